@@ -19,7 +19,7 @@ use kraftlint_checks::diagnostic::mask::mask_lines;
 use kraftlint_checks::diagnostic::{Code, Diagnostic};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Settings;
-use kraftlint_reading::source::{Content, FileId, MemoryFiles, Span};
+use kraftlint_reading::source::{FileContent, FileId, MemoryFiles, Span};
 use kraftlint_reading::yaml;
 
 /// The same as in the program.
@@ -81,7 +81,7 @@ fn parse_yaml() -> Outcome {
 }
 
 fn parse_and_walk(source: &str) {
-    let tree = yaml::parse(FileId(0), &Content::utf8(source), true);
+    let tree = yaml::parse(FileId(0), &FileContent::utf8(source), true);
     for document in tree.documents() {
         black_box(tree.text(*document));
     }

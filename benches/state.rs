@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
 use crate::growth::Folder;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 
 const TOPICS_PER_BROKER: usize = 200;
 const PARTITIONS: usize = 10;
@@ -44,7 +44,7 @@ fn settings(id: usize) -> String {
 
 fn broker(id: usize, settings: &str, out: &mut impl Write) -> io::Result<()> {
     writeln!(out, "All configs for broker {id} are:")?;
-    for key in catalog::keys(Scope::Server) {
+    for key in catalog::keys(ConfigScope::Server) {
         match settings.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('=')) {
             Some(value) => entry(key, value, "STATIC_BROKER_CONFIG", out)?,
             None => entry(key, "1000", "DEFAULT_CONFIG", out)?,

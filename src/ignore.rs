@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::fix;
-use crate::input::Input;
+use crate::input::RunInput;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Edit};
 use kraftlint_checks::report::Report;
 use kraftlint_model::Model;
@@ -14,11 +14,11 @@ use kraftlint_reading::by_name;
 use kraftlint_reading::comment_signs::{is_hcl, lines_covered};
 use kraftlint_reading::comments::{directive, template};
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::{Order as _, distinct};
-use kraftlint_reading::source::{File, FileId, Files, Overlay, Role, Sources, Span, role_of};
+use kraftlint_reading::sort::{StableSort as _, distinct};
+use kraftlint_reading::source::{File, FileId, Files, OverlayFiles, Role, Sources, Span, role_of};
 
 /// The comments for all findings of a report.
-pub(crate) struct Comments {
+pub(crate) struct IgnoreComments {
     /// By file, sorted by position.
     pub(crate) edits: BTreeMap<FileId, Vec<Edit>>,
     /// How many findings they ignore.
@@ -47,7 +47,7 @@ enum Spot {
 }
 
 /// The comments that ignore all findings, each with `reason`.
-pub(crate) fn all(report: &Report, input: &Input, reason: &str) -> Comments {
+pub(crate) fn all(report: &Report, input: &RunInput, reason: &str) -> IgnoreComments {
     let disk = input.disk();
     let mut writer = Writer::new(report, input, &disk, reason);
     let takes_comment =
@@ -60,13 +60,13 @@ pub(crate) fn all(report: &Report, input: &Input, reason: &str) -> Comments {
         writer.accept_all(&groups, writer.unignored)
     };
     let ignored = report.diagnostics.len() - left;
-    Comments { edits: writer.edits, ignored, failed: wanted.len().saturating_sub(ignored) }
+    IgnoreComments { edits: writer.edits, ignored, failed: wanted.len().saturating_sub(ignored) }
 }
 
 /// The comment that ignores one finding in `files`, if one works.
 pub(crate) fn one(
     report: &Report,
-    input: &Input,
+    input: &RunInput,
     files: &dyn Files,
     finding: &Diagnostic,
 ) -> Option<Vec<Edit>> {
@@ -114,7 +114,7 @@ fn node_lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {
 
 struct Writer<'r> {
     report: &'r Report,
-    input: &'r Input,
+    input: &'r RunInput,
     disk: &'r dyn Files,
     reason: &'r str,
     /// How many findings there are without new comments.
@@ -125,7 +125,7 @@ struct Writer<'r> {
 }
 
 impl<'r> Writer<'r> {
-    fn new(report: &'r Report, input: &'r Input, disk: &'r dyn Files, reason: &'r str) -> Writer<'r> {
+    fn new(report: &'r Report, input: &'r RunInput, disk: &'r dyn Files, reason: &'r str) -> Writer<'r> {
         let (now, model) = input.lint_files(disk);
         let (unignored, node_lines) = (now.diagnostics.len(), node_lines(&model, &now.sources));
         Writer { report, input, disk, reason, unignored, node_lines, edits: BTreeMap::new() }
@@ -228,7 +228,7 @@ impl<'r> Writer<'r> {
             let file = self.report.sources.file(id);
             changed.insert(file.name().to_owned(), fix::apply(file, &edits));
         }
-        self.input.lint_files(&Overlay::new(self.disk, changed)).0
+        self.input.lint_files(&OverlayFiles::new(self.disk, changed)).0
     }
 
     /// `None` if the file takes no comment there.

@@ -2,7 +2,7 @@
 
 use crate::output::key;
 use kraftlint_knowledge::image::{Family, of_family, style};
-use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, ConfigScope};
 use kraftlint_knowledge::kafka::version::VersionSet;
 
 /// The key that `name` means: itself, or what an image makes of it as a variable.
@@ -20,7 +20,7 @@ pub(crate) fn one_key(name: &str) -> Option<String> {
 
 fn is_known(name: &str) -> bool {
     let (_, key) = key::without_prefix(name);
-    Scope::ALL.into_iter().any(|scope| {
+    ConfigScope::ALL.into_iter().any(|scope| {
         !catalog::defs(scope, key).is_empty()
             || catalog::key_changes(scope, key)
                 .any(|change| change.kind == ChangeKind::Gone && change.key == key)

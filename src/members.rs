@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
-use crate::names::Names;
+use crate::names::ShortNames;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, RefusedBy};
 use kraftlint_checks::report::Report;
 use kraftlint_model::{ClusterRef, Table};
@@ -11,7 +11,7 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 
 /// Who belongs to which cluster.
-pub(crate) struct Members<'r> {
+pub(crate) struct ClusterMembers<'r> {
     /// The names of nodes and clients.
     pub(crate) names: HashMap<&'r str, ClusterRef>,
     /// Files; `None` for one that several clusters share.
@@ -19,19 +19,19 @@ pub(crate) struct Members<'r> {
     files_of_nodes: HashSet<&'r str>,
     /// The clusters whose verdicts rest on a finding that names none of them, by its rule and place.
     harmed: HashMap<(Code, Span), Vec<ClusterRef>>,
-    short_names: Table<ClusterRef, OnceCell<Names<'r>>>,
-    long_names: Names<'r>,
+    short_names: Table<ClusterRef, OnceCell<ShortNames<'r>>>,
+    long_names: ShortNames<'r>,
 }
 
-impl<'r> Members<'r> {
-    pub(crate) fn new(report: &'r Report) -> Members<'r> {
-        let mut members = Members {
+impl<'r> ClusterMembers<'r> {
+    pub(crate) fn new(report: &'r Report) -> ClusterMembers<'r> {
+        let mut members = ClusterMembers {
             names: HashMap::default(),
             files: HashMap::default(),
             files_of_nodes: HashSet::default(),
             harmed: HashMap::default(),
             short_names: report.clusters.iter().map(|_| OnceCell::new()).collect(),
-            long_names: Names::default(),
+            long_names: ShortNames::default(),
         };
         for (at, cluster) in report.clusters.entries() {
             for fault in cluster.forecast.iter().flat_map(|own| &own.unnamed_faults) {
@@ -53,14 +53,14 @@ impl<'r> Members<'r> {
     }
 
     /// What a text about `d` calls the nodes. If it is about several clusters, they keep their long names.
-    pub(crate) fn short_names(&self, d: &Diagnostic, report: &'r Report) -> &Names<'r> {
+    pub(crate) fn short_names(&self, d: &Diagnostic, report: &'r Report) -> &ShortNames<'r> {
         let clusters = self.clusters_with(d.own_nodes(), d, report);
         if clusters.len() == 1
             && let Some(&at) = clusters.first()
             && let Some(names) = self.short_names.get(at)
             && let Some(cluster) = report.clusters.get(at)
         {
-            return names.get_or_init(|| Names::of(cluster));
+            return names.get_or_init(|| ShortNames::of(cluster));
         }
         &self.long_names
     }

@@ -247,10 +247,10 @@ fn without_number(name: &str) -> &str {
 
 /// The short names of the nodes and clients of one cluster, by their names in the report.
 #[derive(Default)]
-pub(crate) struct Names<'r>(HashMap<&'r str, String>);
+pub(crate) struct ShortNames<'r>(HashMap<&'r str, String>);
 
-impl<'r> Names<'r> {
-    pub(crate) fn of(cluster: &'r Cluster) -> Names<'r> {
+impl<'r> ShortNames<'r> {
+    pub(crate) fn of(cluster: &'r Cluster) -> ShortNames<'r> {
         let long = cluster.nodes.iter().map(|node| node.name.as_str());
         let mut names: HashMap<&str, String> = long.zip(of_nodes(&cluster.nodes)).collect();
 
@@ -274,12 +274,12 @@ impl<'r> Names<'r> {
             names.entry(&client.name).or_insert(format!("{short}{}", extension(client, short)));
         }
         names.retain(|long, short| long != short);
-        Names(names)
+        ShortNames(names)
     }
 
     /// The same for a summary, which has no source lines to explain a name that is in no file.
-    pub(crate) fn for_summary(cluster: &'r Cluster) -> Names<'r> {
-        let mut names = Names::of(cluster);
+    pub(crate) fn for_summary(cluster: &'r Cluster) -> ShortNames<'r> {
+        let mut names = ShortNames::of(cluster);
         for node in &cluster.nodes {
             if let Some(better) = instead_of_made_up(names.get(&node.name), node, cluster) {
                 names.0.insert(&node.name, better);
@@ -307,12 +307,12 @@ impl<'r> Names<'r> {
         renamed(text, |one| Mention { name: self.get(one.name), ..one })
     }
 
-    /// Like [`Names::shorten`], but for prose: a name that would be read as a word gets quotes.
+    /// Like [`ShortNames::shorten`], but for prose: a name that would be read as a word gets quotes.
     pub(crate) fn in_prose(&self, text: &str) -> String {
         renamed(text, |one| Mention { name: self.in_sentence(one.name), ..one })
     }
 
-    /// The message or a label of `finding`, with the names of [`Names::in_prose`].
+    /// The message or a label of `finding`, with the names of [`ShortNames::in_prose`].
     pub(crate) fn in_finding(&self, finding: &Diagnostic, text: &str) -> String {
         self.in_prose(finding.marked(text))
     }
@@ -436,7 +436,7 @@ mod tests {
 
     fn nodes(nodes: &[&str]) -> String {
         let cluster = cluster("prod", nodes);
-        let names = Names::of(&cluster);
+        let names = ShortNames::of(&cluster);
         Vec::from_iter(cluster.nodes.iter().map(|node| names.get(&node.name))).join(" ")
     }
 

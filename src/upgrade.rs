@@ -6,17 +6,17 @@
 
 use kraftlint_reading::hash::{HashMap, HashSet};
 
-use kraftlint_checks::diagnostic::{self, About, Code, Diagnostic, Effect, Severity};
+use kraftlint_checks::diagnostic::{self, Code, Diagnostic, Effect, RuleTopic, Severity};
 use kraftlint_checks::report::{Report, Suppressed};
 use kraftlint_checks::settings::Settings;
 use kraftlint_engine::lint;
-use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, ConfigScope, DefaultValue, KeyChange};
 use kraftlint_knowledge::kafka::cluster_id;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_knowledge::kafka::version::{Parts, VersionSet};
+use kraftlint_knowledge::kafka::version::{VersionNumbers, VersionSet};
 use kraftlint_model::files::config_scope;
-use kraftlint_model::{Lookup, Model};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_model::{Model, SettingLookup};
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Files;
 
 /// The changes.
@@ -218,13 +218,13 @@ fn findings(before: &Report, after: &Report, nodes: &[Node]) -> Vec<(Kind, Diagn
 
 fn kind(d: &Diagnostic) -> Kind {
     // A check only warns of an unsupported release, since the files may not name the operator that runs.
-    if is_refusal(d) || d.code.is_about(About::UnsupportedRelease) {
+    if is_refusal(d) || d.code.is_about(RuleTopic::UnsupportedRelease) {
         return Kind::Refused;
     }
-    if d.code.is_about(About::Deprecation) {
+    if d.code.is_about(RuleTopic::Deprecation) {
         return Kind::Deprecated;
     }
-    if d.code.is_about(About::IgnoredSetting) && d.severity >= Severity::Warning {
+    if d.code.is_about(RuleTopic::IgnoredSetting) && d.severity >= Severity::Warning {
         Kind::Lost
     } else {
         Kind::Found
@@ -252,7 +252,7 @@ fn mended(
     // A finding that was only possible is not fixed just because the release is known.
     let was_sure = |d: &Diagnostic| d.severity == Severity::Error || d.refused_in.is_empty();
     let gone = |d: &&Diagnostic| {
-        !d.code.is_about(About::Deprecation)
+        !d.code.is_about(RuleTopic::Deprecation)
             && was_sure(d)
             && !still.contains(&identity(d, before))
             && !is_lost(d)
@@ -300,7 +300,7 @@ pub(crate) fn new_defaults(
 ) -> impl Iterator<Item = NewDefault> {
     let tiered = node.lookup(TIERED_SWITCH).known().is_some_and(|on| on.eq_ignore_ascii_case("true"));
     let only_controls = node.roles().is_some_and(|r| r.controller && !r.broker);
-    catalog::keys(Scope::Server).filter_map(move |key| {
+    catalog::keys(ConfigScope::Server).filter_map(move |key| {
         let left_out = key.starts_with(TIERED) && !tiered
             || only_controls && OF_BROKERS.iter().any(|prefix| key.starts_with(prefix));
         if left_out || !is_public(key, node.versions) || !is_public(key, then.versions) {
@@ -323,34 +323,35 @@ pub(crate) fn new_defaults(
 
 /// Do all of these releases document the key, agree on whether it has a default, and not deprecate it?
 fn is_public(key: &str, versions: VersionSet) -> bool {
-    let defs = catalog::defs(Scope::Server, key).iter();
+    let defs = catalog::defs(ConfigScope::Server, key).iter();
     let public = defs.filter(|def| !def.internal && def.default != DefaultValue::Required);
     let public = VersionSet::from_bits(public.fold(0, |all, def| all | def.releases));
-    let deprecated = VersionSet::from_bits(catalog::deprecated_in(Scope::Server, key, true));
+    let deprecated = VersionSet::from_bits(catalog::deprecated_in(ConfigScope::Server, key, true));
     // A new default is always listed if its effect is known.
-    let told = catalog::key_changes(Scope::Server, key).any(|change| change.kind == ChangeKind::Default);
+    let told =
+        catalog::key_changes(ConfigScope::Server, key).any(|change| change.kind == ChangeKind::Default);
     versions.within(public) && (told || !versions.within(deprecated))
 }
 
 /// The node's default for a key; `None` if the node sets the key or may set it.
 fn default(node: &kraftlint_model::Node, key: &str) -> Option<Option<&'static str>> {
     match node.lookup(key) {
-        Lookup::Default(value) => Some(Some(value)),
-        Lookup::Unset => Some(None),
-        Lookup::Set(_) | Lookup::Unknown(_) => None,
+        SettingLookup::Default(value) => Some(Some(value)),
+        SettingLookup::Unset => Some(None),
+        SettingLookup::Set(_) | SettingLookup::Unknown(_) => None,
     }
 }
 
 /// The effects of changes to a default between two sets of releases.
 fn why(key: &str, from: VersionSet, to: VersionSet) -> impl Iterator<Item = &'static KeyChange> {
-    catalog::key_changes(Scope::Server, key).filter(move |change| {
+    catalog::key_changes(ConfigScope::Server, key).filter(move |change| {
         let at = VersionSet::from_bits(change.releases).oldest();
         change.kind == ChangeKind::Default && at > from.newest() && at <= to.oldest()
     })
 }
 
 /// The first KRaft level that Kafka 4 can read (upgrade notes of 4.0).
-const OLDEST_FOR_4: Parts = (3, 3, 0);
+const OLDEST_FOR_4: VersionNumbers = (3, 3, 0);
 
 fn is_too_far(nodes: &[Node], to: VersionSet) -> bool {
     let is_too_old = |node: &Node| node.is_told && node.from.within(VersionSet::before(OLDEST_FOR_4));

@@ -105,19 +105,19 @@ fn main() {
     let _ = writeln!(out, "pub const NUMBERS: &[(u32, u32, u32)] = &[{}];\n", numbers.join(", "));
     for ((_, variant), rows) in SCOPES.iter().zip(&mut rows) {
         rows.sort_by(|a, b| (a.name.as_bytes(), a.first_release).cmp(&(b.name.as_bytes(), b.first_release)));
-        let _ = writeln!(out, "static {}: &[Def] = &[", variant.to_uppercase());
+        let _ = writeln!(out, "static {}: &[ConfigDef] = &[", variant.to_uppercase());
         for row in rows {
             let _ = writeln!(out, "    {},", row.source);
         }
         let _ = writeln!(out, "];\n");
     }
-    let _ = writeln!(out, "static NAMES: &[Name] = &[");
+    let _ = writeln!(out, "static NAMES: &[PreparedKey] = &[");
     for ((lower, name), masks) in &names {
         let releases = masks.map(|mask| format!("{mask:#x}")).join(", ");
         let bag = letter_bag(lower.as_bytes());
         let _ = writeln!(
             out,
-            "    Name {{ name: {}, lower: {}, bag: {bag:#x}, releases: [{releases}] }},",
+            "    PreparedKey {{ name: {}, lower: {}, bag: {bag:#x}, releases: [{releases}] }},",
             texts.add(name),
             texts.add(lower)
         );
@@ -299,8 +299,8 @@ fn definition(
         _ => line.refuse("unknown flags"),
     };
     format!(
-        "Def {{ name: {}, scope: Scope::{}, ty: Type::{ty}, default: DefaultValue::{default}, validator: {}, \
-         importance: Importance::{importance}, internal: {internal}, deprecated: {deprecated}, releases: {mask:#x} }}",
+        "ConfigDef {{ name: {}, scope: ConfigScope::{}, ty: ConfigType::{ty}, default: DefaultValue::{default}, validator: {}, \
+         importance: ConfigImportance::{importance}, internal: {internal}, deprecated: {deprecated}, releases: {mask:#x} }}",
         texts.add(name),
         SCOPES[scope].1,
         texts.add(&unescape(columns[5], line)),
@@ -311,7 +311,7 @@ fn write_classes(path: &Path, releases: &[String], texts: &mut Texts, out: &mut 
     let mut classes: BTreeMap<String, String> = BTreeMap::new();
     read_table(path, 3, |line, columns| {
         let source = format!(
-            "Class {{ name: {}, kinds: {}, releases: {:#x} }}",
+            "KafkaClass {{ name: {}, kinds: {}, releases: {:#x} }}",
             texts.add(columns[0]),
             texts.add(columns[1]),
             release_mask(columns[2], releases, line)
@@ -320,7 +320,7 @@ fn write_classes(path: &Path, releases: &[String], texts: &mut Texts, out: &mut 
             line.refuse("a class twice");
         }
     });
-    let _ = writeln!(out, "static CLASSES: &[Class] = &[");
+    let _ = writeln!(out, "static CLASSES: &[KafkaClass] = &[");
     for class in classes.values() {
         let _ = writeln!(out, "    {class},");
     }
@@ -379,7 +379,7 @@ fn write_key_changes(path: &Path, releases: &[String], out: &mut String) {
         }
         let instead = if columns[4] == "-" { "" } else { columns[4] };
         let source = format!(
-            "KeyChange {{ scope: Scope::{scope}, key: {:?}, kind: ChangeKind::{}, releases: {mask:#x}, instead: {instead:?}, why: {:?} }}",
+            "KeyChange {{ scope: ConfigScope::{scope}, key: {:?}, kind: ChangeKind::{}, releases: {mask:#x}, instead: {instead:?}, why: {:?} }}",
             columns[1], key_changes[at].1, columns[5]
         );
         rows.push((columns[1].to_owned(), line.number, source));

@@ -89,12 +89,12 @@ fn main() {
     let mut code =
         format!("static NAMES: &str = {:?};\n\nconst SERVICE: Schema = Schema({service});\n", table.names);
     let lists = [
-        ("NODES: [Node", &table.rows),
+        ("NODES: [SchemaNode", &table.rows),
         ("CASTS: [CastRow", &casts),
         ("DEFINITIONS: [(Word, Schema)", &definitions),
         ("SCHEMAS: [Schema", &table.schemas.items),
         ("PROPERTIES: [(Word, Schema)", &table.properties.items),
-        ("PATTERNS: [(Pattern, Schema)", &table.patterns.items),
+        ("PATTERNS: [(SchemaPattern, Schema)", &table.patterns.items),
         ("WORDS: [Word", &table.words.items),
     ];
     for (head, rows) in lists {
@@ -180,13 +180,13 @@ impl<'s> Table<'s> {
             properties.into_iter().map(|(name, at)| format!("({}, Schema({at}))", self.word(name))).collect();
         let patterns = self.map(schema, "patternProperties").into_iter();
         let patterns =
-            patterns.map(|(p, at)| format!("(Pattern::{}, Schema({at}))", pattern_name(p))).collect();
+            patterns.map(|(p, at)| format!("(SchemaPattern::{}, Schema({at}))", pattern_name(p))).collect();
         let items = schema.get("items").map(|s| format!("Schema({})", self.put(s)));
         let bits: Vec<String> = types.iter().map(|t| format!("1 << {} as u8", type_name(t))).collect();
         let bits = bits.join(" | ");
         let (required, words) = (self.texts(schema, "required"), self.texts(schema, "enum"));
         format!(
-            "Node {{ types: Types({}), one_of: {one_of}, all_of: {all_of}, properties: {}, patterns: {}, closed: {}, required: \
+            "SchemaNode {{ types: JsonTypes({}), one_of: {one_of}, all_of: {all_of}, properties: {}, patterns: {}, closed: {}, required: \
              {required}, items: {}, unique: {}, words: {words}, pattern: {}, minimum: {}, maximum: {} }}",
             if bits.is_empty() { "0" } else { bits.as_str() },
             self.properties.put(properties),
@@ -194,7 +194,7 @@ impl<'s> Table<'s> {
             is_false("additionalProperties") || is_false("unevaluatedProperties"),
             items.map_or("None".to_owned(), |s| format!("Some({s})")),
             schema.get("uniqueItems") == Some(&Value::Bool(true)),
-            pattern.map_or("None".to_owned(), |p| format!("Some(Pattern::{})", pattern_name(p))),
+            pattern.map_or("None".to_owned(), |p| format!("Some(SchemaPattern::{})", pattern_name(p))),
             number("minimum", "i64::MIN"),
             number("maximum", "i64::MAX"),
         )
@@ -234,7 +234,9 @@ impl<'s> Table<'s> {
         let field = parts.next().unwrap_or_default();
         let below = parts.collect();
         let below = self.words.put(below);
-        format!("CastRow {{ field: {field}, below: {below}, cast: Cast::{cast}, moment: Moment::{moment} }}")
+        format!(
+            "CastRow {{ field: {field}, below: {below}, cast: CastTarget::{cast}, moment: CastTime::{moment} }}"
+        )
     }
 
     /// The position of a name in all names.
@@ -254,13 +256,13 @@ fn pattern_name(pattern: &str) -> &'static str {
 
 fn type_name(name: &Value) -> &'static str {
     match name.as_str() {
-        Some("null") => "Type::Null",
-        Some("boolean") => "Type::Boolean",
-        Some("integer") => "Type::Integer",
-        Some("number") => "Type::Number",
-        Some("string") => "Type::String",
-        Some("object") => "Type::Object",
-        Some("array") => "Type::Array",
+        Some("null") => "JsonType::Null",
+        Some("boolean") => "JsonType::Boolean",
+        Some("integer") => "JsonType::Integer",
+        Some("number") => "JsonType::Number",
+        Some("string") => "JsonType::String",
+        Some("object") => "JsonType::Object",
+        Some("array") => "JsonType::Array",
         _ => fail(&format!("unknown type {name}")),
     }
 }

@@ -2,39 +2,41 @@
 
 use std::collections::BTreeMap;
 
-use super::write::{self, Change};
-use super::{Failure, note};
-use crate::ignore::{self, Comments};
-use crate::input::Input;
+use super::write::{self, FileUpdate};
+use super::{CommandError, note};
+use crate::ignore::{self, IgnoreComments};
+use crate::input::RunInput;
 use crate::{fix, output};
 use kraftlint_checks::diagnostic::Edit;
 use kraftlint_checks::report::Report;
-use kraftlint_reading::source::{Content, FileId, Files as _, ReadError};
+use kraftlint_reading::source::{FileContent, FileId, Files as _, ReadError};
 
 /// Writes the comments, then reads everything again.
-pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report, Failure> {
+pub(super) fn run(report: Report, input: &RunInput, reason: &str) -> Result<Report, CommandError> {
     if input.stdin.is_some() {
-        return Err(Failure("--add-ignore cannot write to standard input; name the file as PATH".to_owned()));
+        return Err(CommandError(
+            "--add-ignore cannot write to standard input; name the file as PATH".to_owned(),
+        ));
     }
     if let Some(text) = input.texts.all().first() {
-        return Err(Failure(format!(
+        return Err(CommandError(format!(
             "--add-ignore cannot write to the files inside {}; write the comments by hand",
             text.name
         )));
     }
     let reason = reason.trim();
     if reason.is_empty() && needs_reason(&report, input) {
-        return Err(Failure("the settings require a reason: --add-ignore=REASON".to_owned()));
+        return Err(CommandError("the settings require a reason: --add-ignore=REASON".to_owned()));
     }
     if reason.is_empty() && report.diagnostics.iter().any(|d| d.code.is_about_change()) {
-        return Err(Failure(
+        return Err(CommandError(
             "to accept a change, describe how you made it safe: --add-ignore=REASON".to_owned(),
         ));
     }
     if reason.contains(char::is_control) {
-        return Err(Failure("--add-ignore: the reason must be one line".to_owned()));
+        return Err(CommandError("--add-ignore: the reason must be one line".to_owned()));
     }
-    let Comments { edits, ignored, failed } = ignore::all(&report, input, reason);
+    let IgnoreComments { edits, ignored, failed } = ignore::all(&report, input, reason);
     let edited = |(id, edits): (&FileId, &Vec<Edit>)| {
         let file = report.sources.file(*id);
         (file.name(), file.content().to_disk(), fix::apply(file, edits))
@@ -42,8 +44,8 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
     let files: Vec<(&str, Vec<u8>, Vec<u8>)> = edits.iter().map(edited).collect();
     let lists = lists_of_deletions(&report, input, reason)?;
     let mut changes: Vec<_> =
-        files.iter().map(|(path, old, new)| Change { path, old: Some(old), new }).collect();
-    changes.extend(lists.iter().map(|list| Change {
+        files.iter().map(|(path, old, new)| FileUpdate { path, old: Some(old), new }).collect();
+    changes.extend(lists.iter().map(|list| FileUpdate {
         path: list.path,
         old: list.old.as_deref(),
         new: &list.new,
@@ -66,7 +68,7 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
 }
 
 /// Do the top-level settings require a reason, or those of a folder that would get a comment?
-fn needs_reason(report: &Report, input: &Input) -> bool {
+fn needs_reason(report: &Report, input: &RunInput) -> bool {
     let mut files = report.diagnostics.iter().map(|finding| report.sources.name(finding.primary.span.file));
     input.settings.require_reason || files.any(|file| input.settings.at([file]).require_reason)
 }
@@ -80,7 +82,11 @@ struct List<'r> {
     added: usize,
 }
 
-fn lists_of_deletions<'r>(report: &'r Report, input: &Input, reason: &str) -> Result<Vec<List<'r>>, Failure> {
+fn lists_of_deletions<'r>(
+    report: &'r Report,
+    input: &RunInput,
+    reason: &str,
+) -> Result<Vec<List<'r>>, CommandError> {
     let mut lines: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for deletion in report.diagnostics.iter().filter_map(|finding| finding.deletion.as_ref()) {
         lines.entry(&deletion.list).or_default().push(deletion.line(reason));
@@ -88,14 +94,14 @@ fn lists_of_deletions<'r>(report: &'r Report, input: &Input, reason: &str) -> Re
     lines.into_iter().map(|(path, lines)| with_lines(input, path, &lines)).collect()
 }
 
-fn with_lines<'r>(input: &Input, path: &'r str, lines: &[String]) -> Result<List<'r>, Failure> {
+fn with_lines<'r>(input: &RunInput, path: &'r str, lines: &[String]) -> Result<List<'r>, CommandError> {
     let old = match input.disk().read(path) {
         Ok(bytes) => Some(bytes),
         Err(ReadError::Missing) => None,
-        Err(why) => return Err(Failure(format!("cannot write {path}: {why}"))),
+        Err(why) => return Err(CommandError(format!("cannot write {path}: {why}"))),
     };
 
-    let content = Content::decode(old.as_deref().unwrap_or_default());
+    let content = FileContent::decode(old.as_deref().unwrap_or_default());
     let is_line_open = !content.body().is_empty() && !content.body().ends_with('\n');
     let mut text = String::from(if is_line_open { "\n" } else { "" });
     text.extend(lines.iter().map(|line| format!("{line}\n")));

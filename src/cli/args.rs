@@ -29,53 +29,53 @@ const RUFFS_FORMAT: &str = "output-format";
 )]
 pub(super) struct Args {
     #[command(subcommand)]
-    pub(super) command: Option<Command>,
+    pub(super) command: Option<CliCommand>,
     #[command(flatten)]
-    pub(super) check: Check,
+    pub(super) check: CheckArgs,
 }
 
 #[derive(Debug, Subcommand)]
-pub(super) enum Command {
+pub(super) enum CliCommand {
     /// Check files and folders (the default)
-    Check(Box<Check>),
+    Check(Box<CheckArgs>),
     /// Show how your edits affect the running clusters, and how to roll them out
-    Changes(Box<Changes>),
+    Changes(Box<ChangesArgs>),
     /// Show each cluster's checks, settings and connections
-    Show(Box<Show>),
+    Show(Box<ShowArgs>),
     /// Print the commands that save a running cluster's state for use with --state
-    State(Box<State>),
+    State(Box<StateCommandArgs>),
     /// Draw a diagram of the clusters, their clients and the findings
-    Graph(Box<Graph>),
+    Graph(Box<GraphArgs>),
     /// Record the current findings, so that only new ones are reported
     #[command(subcommand)]
     Baseline(Box<BaselineCommand>),
     /// Create a kraftlint.toml with commented-out settings
-    Init(Init),
+    Init(InitArgs),
     /// Create a misconfigured three-host cluster to try kraftlint on
-    Example(Example),
+    Example(ExampleArgs),
     /// Explain a rule, a Kafka setting or an error in a Kafka log
-    Explain(Box<Explain>),
+    Explain(Box<ExplainArgs>),
     /// Show how a Kafka upgrade would affect your configuration
-    Upgrade(Box<Upgrade>),
+    Upgrade(Box<UpgradeArgs>),
     /// Run the language server, which shows findings in your editor
-    Lsp(Lsp),
+    Lsp(LspArgs),
     /// List all rules
-    Rules(List),
+    Rules(ListArgs),
     /// Print a shell completion script
-    Completions(Completions),
+    Completions(CompletionsArgs),
     /// Print the man page in roff format
-    Man(Man),
+    Man(ManArgs),
     /// Print help for a command
-    Help(Help),
+    Help(HelpArgs),
     /// Print the version
     #[command(hide = true)]
     Version,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Check {
+pub(super) struct CheckArgs {
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
     /// Skip untracked files (git-ignored files such as .env are still read)
     #[arg(long, conflicts_with = "add_ignore", help_heading = "Input")]
     pub(super) tracked: bool,
@@ -131,8 +131,8 @@ pub(super) struct Check {
     #[arg(long, conflicts_with_all = ["diff", "format"], help_heading = "Output")]
     pub(super) statistics: bool,
     /// When to use colours
-    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
-    pub(super) color: Color,
+    #[arg(long, value_enum, default_value_t = ColorArgs::Auto, value_name = "WHEN", help_heading = "Output")]
+    pub(super) color: ColorArgs,
     /// Show hints as well as errors and warnings
     #[arg(long, help_heading = "Output")]
     pub(super) hints: bool,
@@ -148,7 +148,7 @@ pub(super) struct Check {
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Changes {
+pub(super) struct ChangesArgs {
     /// Git revision to compare with; `main...` means the merge base with main [default: HEAD]
     #[arg(long, value_name = "REV", overrides_with = "since")]
     pub(super) since: Option<String>,
@@ -156,7 +156,7 @@ pub(super) struct Changes {
     #[arg(long, value_name = "DIR", value_parser = path, conflicts_with = "since")]
     pub(super) before: Option<String>,
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
     /// Skip untracked files (git-ignored files such as .env are still read)
     #[arg(long, help_heading = "Input")]
     pub(super) tracked: bool,
@@ -176,8 +176,8 @@ pub(super) struct Changes {
     #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = ChangesFormat::Text, help_heading = "Output")]
     pub(super) format: ChangesFormat,
     /// When to use colours
-    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
-    pub(super) color: Color,
+    #[arg(long, value_enum, default_value_t = ColorArgs::Auto, value_name = "WHEN", help_heading = "Output")]
+    pub(super) color: ColorArgs,
     /// Shorter output for git hooks: omit the steps of a routine restart and the details that `kraftlint check` shows, and print nothing if nothing changed
     #[arg(long, help_heading = "Output")]
     pub(super) brief: bool,
@@ -190,9 +190,9 @@ pub(super) struct Changes {
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Show {
+pub(super) struct ShowArgs {
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
     #[command(flatten)]
     pub(super) state: StateArgs,
 
@@ -209,20 +209,20 @@ pub(super) struct Show {
     #[arg(long, help_heading = "Output")]
     pub(super) compose: bool,
     /// When to use colours
-    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
-    pub(super) color: Color,
+    #[arg(long, value_enum, default_value_t = ColorArgs::Auto, value_name = "WHEN", help_heading = "Output")]
+    pub(super) color: ColorArgs,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct State {
+pub(super) struct StateCommandArgs {
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Graph {
+pub(super) struct GraphArgs {
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
 
     /// Output format: Mermaid (for Markdown) or SVG [default: svg if FILE ends with .svg, otherwise mermaid]
     #[arg(long, alias = RUFFS_FORMAT, value_enum, help_heading = "Output")]
@@ -245,7 +245,7 @@ pub(super) enum BaselineCommand {
 #[derive(Debug, ClapArgs)]
 pub(super) struct BaselineArgs {
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
     #[command(flatten)]
     pub(super) state: StateArgs,
     #[command(flatten)]
@@ -257,7 +257,7 @@ pub(super) struct BaselineArgs {
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Completions {
+pub(super) struct CompletionsArgs {
     /// Shell to generate completions for
     #[arg(value_enum)]
     pub(super) shell: clap_complete::Shell,
@@ -267,26 +267,26 @@ pub(super) struct Completions {
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Man {
+pub(super) struct ManArgs {
     /// Command to describe, such as `show` or `baseline create` [default: kraftlint itself]
     pub(super) command: Vec<String>,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Help {
+pub(super) struct HelpArgs {
     /// Command to describe, such as `show` or `baseline create` [default: kraftlint itself]
     pub(super) command: Vec<String>,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Example {
+pub(super) struct ExampleArgs {
     /// Folder to create
     #[arg(value_name = "DIR", value_parser = path, default_value = "three-hosts")]
     pub(super) folder: String,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Init {
+pub(super) struct InitArgs {
     /// Folder to create kraftlint.toml in
     #[arg(value_name = "PATH", value_parser = path, default_value = ".")]
     pub(super) folder: String,
@@ -296,7 +296,7 @@ pub(super) struct Init {
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Explain {
+pub(super) struct ExplainArgs {
     /// A rule (KL101, duplicate-node-id), a Kafka setting (log.dirs, KAFKA_LOG_DIRS) or a log. Pass a log as one or
     /// more files, as a quoted line, or as - for standard input
     #[arg(value_name = "RULE|KEY|LOG")]
@@ -308,30 +308,30 @@ pub(super) struct Explain {
     #[arg(long, value_name = "DIR", value_parser = path, conflicts_with = "since")]
     pub(super) before: Option<String>,
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
     /// When to use colours
-    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
-    pub(super) color: Color,
+    #[arg(long, value_enum, default_value_t = ColorArgs::Auto, value_name = "WHEN", help_heading = "Output")]
+    pub(super) color: ColorArgs,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Upgrade {
+pub(super) struct UpgradeArgs {
     /// Kafka release to upgrade to, such as 4.0, 4.0.1, latest or Confluent's 8.0
     #[arg(long, value_name = "V")]
     pub(super) to: String,
     #[command(flatten)]
-    pub(super) reading: Reading,
+    pub(super) reading: ReadingArgs,
 
     /// Output format
     #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = TextOrJson::Text, help_heading = "Output")]
     pub(super) format: TextOrJson,
     /// When to use colours
-    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
-    pub(super) color: Color,
+    #[arg(long, value_enum, default_value_t = ColorArgs::Auto, value_name = "WHEN", help_heading = "Output")]
+    pub(super) color: ColorArgs,
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct Lsp {
+pub(super) struct LspArgs {
     /// Communicate over standard input and output (the default and only transport)
     #[arg(long)]
     pub(super) stdio: bool,
@@ -341,13 +341,13 @@ pub(super) struct Lsp {
 }
 
 #[derive(Debug, ClapArgs)]
-pub(super) struct List {
+pub(super) struct ListArgs {
     /// Output format
     #[arg(long, alias = RUFFS_FORMAT, value_enum, default_value_t = TextOrJson::Text)]
     pub(super) format: TextOrJson,
     /// When to use colours
-    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
-    pub(super) color: Color,
+    #[arg(long, value_enum, default_value_t = ColorArgs::Auto, value_name = "WHEN")]
+    pub(super) color: ColorArgs,
 }
 
 /// The clusters that run.
@@ -386,7 +386,7 @@ pub(super) struct RuleArgs {
 
 /// What is read, and how.
 #[derive(Debug, Default, Clone, ClapArgs)]
-pub(super) struct Reading {
+pub(super) struct ReadingArgs {
     /// Files and folders to read, or - for standard input [default: .]
     #[arg(value_name = "PATH", value_parser = path)]
     pub(super) paths: Vec<String>,
@@ -420,7 +420,7 @@ pub(super) struct Reading {
     pub(super) one_cluster: bool,
     /// Whether the cluster is for development or production
     #[arg(long, value_enum, help_heading = "Input")]
-    pub(super) deployment: Option<Deployment>,
+    pub(super) deployment: Option<DeploymentArg>,
     /// Settings file [default: the nearest kraftlint.toml in or above PATH]
     #[arg(long, value_name = "FILE", value_parser = path, help_heading = "Input")]
     pub(super) config: Option<String>,
@@ -520,19 +520,19 @@ pub(super) enum TextOrJson {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum Color {
+pub(super) enum ColorArgs {
     Auto,
     Always,
     Never,
 }
 
-impl Color {
+impl ColorArgs {
     /// `auto` depends on standard output, where the colours go.
     pub(super) fn wanted(self) -> bool {
         match self {
-            Color::Always => true,
-            Color::Never => false,
-            Color::Auto => anstream::AutoStream::choice(&io::stdout()) != anstream::ColorChoice::Never,
+            ColorArgs::Always => true,
+            ColorArgs::Never => false,
+            ColorArgs::Auto => anstream::AutoStream::choice(&io::stdout()) != anstream::ColorChoice::Never,
         }
     }
 }
@@ -558,7 +558,7 @@ impl FailOn {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum Deployment {
+pub(super) enum DeploymentArg {
     Dev,
     Prod,
 }
@@ -581,6 +581,6 @@ mod tests {
         assert_eq!(args.check.reading.paths, ["a", "./show"]);
         assert_eq!(args.check.rules.ignore, ["KL1", "KL2"]);
         let args = Args::try_parse_from(["kraftlint", "show", "--all", "dir"]).unwrap();
-        assert!(matches!(args.command, Some(Command::Show(s)) if s.all && s.reading.paths == ["dir"]));
+        assert!(matches!(args.command, Some(CliCommand::Show(s)) if s.all && s.reading.paths == ["dir"]));
     }
 }

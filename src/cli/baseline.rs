@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use super::args::{BaselineArgs, BaselineCommand};
-use super::write::{self, Change};
-use super::{Failure, Outcome, check, note, read, saved_state};
-use crate::input::{Input, baseline};
-use crate::invocation::{Purpose, typed_path};
+use super::write::{self, FileUpdate};
+use super::{CommandError, Outcome, check, note, read, saved_state};
+use crate::input::{RunInput, baseline};
+use crate::invocation::{OptionPurpose, typed_path};
 use crate::output::plain;
-use crate::output::text::{Audience, tame};
+use crate::output::text::{OutputAudience, tame};
 use kraftlint_checks::diagnostic::{self, Baseline};
 use kraftlint_checks::join_names;
 use kraftlint_checks::path_base::PathBase;
@@ -16,17 +16,17 @@ use kraftlint_checks::path_base::PathBase;
 /// The default file.
 const NAME: &str = "kraftlint-baseline.json";
 
-pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
+pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, CommandError> {
     let (BaselineCommand::Create(args) | BaselineCommand::Update(args) | BaselineCommand::Prune(args)) =
         command;
     let mut input = read::input(&args.reading, &args.rules)?;
     saved_state::read(&mut input, &args.state)?;
-    input.invocation.add(Purpose::Rules, "--baseline", &args.baseline);
+    input.invocation.add(OptionPurpose::Rules, "--baseline", &args.baseline);
     let path = path(args, &input);
     let before = match command {
         BaselineCommand::Create(_) if Path::new(path).exists() => {
             let update = input.invocation.command(&["baseline", "update"]);
-            return Err(Failure(format!("{path} already exists; {update} rewrites it")));
+            return Err(CommandError(format!("{path} already exists; {update} rewrites it")));
         }
         BaselineCommand::Create(_) => Baseline::default(),
         _ => baseline::read(path, &input.invocation)?,
@@ -53,7 +53,11 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     if !matches!(command, BaselineCommand::Prune(_)) {
         after.extend(found);
     }
-    write::files(&[Change { path, old: None, new: tame(&after.text(), Audience::Json).as_bytes() }])?;
+    write::files(&[FileUpdate {
+        path,
+        old: None,
+        new: tame(&after.text(), OutputAudience::Json).as_bytes(),
+    }])?;
     let (added, removed) = (after.more_than(&before), before.more_than(&after));
     let findings = if after.len() == 1 { "finding" } else { "findings" };
     note(&format!("{path}: {} known {findings} ({added} added, {removed} removed)", after.len()));
@@ -70,7 +74,7 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
 }
 
 /// If settings further up name this file, its paths are relative to them. Otherwise the entries of other folders would be lost.
-fn outer_base<'i>(input: &'i Input, written: &str) -> Option<&'i PathBase> {
+fn outer_base<'i>(input: &'i RunInput, written: &str) -> Option<&'i PathBase> {
     let own = &input.settings.path_base;
     let whole = |name: &str| kraftlint_reading::source::path::join(&own.working_directory, name);
     let mut outer = input.settings.run.folders.values().iter().filter(|folder| folder.is_outer);
@@ -79,7 +83,7 @@ fn outer_base<'i>(input: &'i Input, written: &str) -> Option<&'i PathBase> {
 }
 
 /// A run writes one file, with the findings of all folders.
-fn other_baselines(input: &Input, written: &str) -> Option<String> {
+fn other_baselines(input: &RunInput, written: &str) -> Option<String> {
     let folders = input.settings.run.folders.values();
     let files = folders.iter().filter_map(|folder| folder.baseline_file.as_deref());
     let files = Vec::from_iter(files.filter(|file| *file != written));
@@ -92,6 +96,6 @@ fn other_baselines(input: &Input, written: &str) -> Option<String> {
     ))
 }
 
-fn path<'a>(args: &'a BaselineArgs, input: &'a Input) -> &'a str {
+fn path<'a>(args: &'a BaselineArgs, input: &'a RunInput) -> &'a str {
     args.baseline.as_deref().or(input.baseline_file.as_deref()).unwrap_or(NAME)
 }

@@ -2,32 +2,32 @@
 
 use std::collections::BTreeSet;
 
-use super::args::{Changes, ChangesFormat};
+use super::args::{ChangesArgs, ChangesFormat};
 use super::check::{fails_on_hints, nothing_found, options, outcome};
-use super::progress::Progress;
-use super::{Failure, Outcome, gate, print, read, saved_state, unmerged};
-use crate::input::{Input, baseline, node_files};
-use crate::invocation::{Command, Purpose};
+use super::progress::ProgressLine;
+use super::{CommandError, Outcome, gate, print, read, saved_state, unmerged};
+use crate::input::{RunInput, baseline, node_files};
+use crate::invocation::{OptionPurpose, SuggestedCommand};
 use crate::output::plan;
-use crate::plan::{Cluster, Plan, Verdict};
+use crate::plan::{ChangePlan, ClusterPlan, PlanVerdict};
 use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
-use kraftlint_checks::nested::Owners;
+use kraftlint_checks::nested::SettingsByNode;
 use kraftlint_checks::settings::{Detail, Settings};
 use kraftlint_model::files::config_scope;
 
 /// Enough digits of a commit's hash for the largest repositories.
 const HASH_DIGITS: usize = 12;
 
-pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
-    let git = read::Git { compares: args.before.is_none(), only_tracked: args.tracked };
+pub(super) fn run(args: &ChangesArgs) -> Result<Outcome, CommandError> {
+    let git = read::GitRequest { compares: args.before.is_none(), only_tracked: args.tracked };
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
     baseline::choose(&mut input, args.baseline.as_deref(), args.no_baseline)?;
     input.settings.detail = Detail::Names;
     input.settings.run.is_for_plan = true;
-    let progress = Progress::start(&input.reads, false);
+    let progress = ProgressLine::start(&input.reads, false);
     read::earlier(&mut input, args.since.as_deref().or(Some("HEAD")), args.before.as_deref())?;
     let files = input.disk();
     let mut after = input.revision(&files);
@@ -42,11 +42,11 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         after.report.diagnostics.retain(|d| d.severity > Severity::Info || d.code.is_about_change());
     }
     leave_out_errors_of_untouched_clusters(&input, before, &mut after);
-    let mut plan = Plan::new(before, &after);
+    let mut plan = ChangePlan::new(before, &after);
     let has_news = remarks.has_news
         || !plan.findings.is_empty()
         || !plan.unknown.is_empty()
-        || !plan.clusters.iter().all(Cluster::is_quiet);
+        || !plan.clusters.iter().all(ClusterPlan::is_quiet);
     plan.is_brief = args.brief;
     if let (Some(_), [root]) = (&args.before, input.roots.as_slice()) {
         plan.root.clone_from(root);
@@ -78,7 +78,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
         plan.notes.extend(gate::note_on_findings(&input, &after.report, &after.model).or(on_refusal));
     }
     // The output of the hook is shown at every commit.
-    let is_routine = matches!(plan.verdict(), Verdict::NoRestart | Verdict::RollingRestart);
+    let is_routine = matches!(plan.verdict(), PlanVerdict::NoRestart | PlanVerdict::RollingRestart);
     if args.brief && is_routine && outcome == Outcome::Clean {
         plan.command_for_steps = command_for_steps(&input);
     }
@@ -96,7 +96,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
 }
 
 /// An error from a git-ignored file is only part of the plan if the change touches its cluster, and so rolls the error out.
-fn leave_out_errors_of_untouched_clusters(input: &Input, before: &Revision, after: &mut Revision) {
+fn leave_out_errors_of_untouched_clusters(input: &RunInput, before: &Revision, after: &mut Revision) {
     let sources = &after.report.sources;
     let may_be_old = |finding: &mut Diagnostic| {
         input.is_error_without_history(finding, sources)
@@ -109,7 +109,7 @@ fn leave_out_errors_of_untouched_clusters(input: &Input, before: &Revision, afte
     }
 
     let mut touched_nodes = BTreeSet::new();
-    for cluster in Plan::new(before, after).clusters.iter().filter(|cluster| cluster.is_touched()) {
+    for cluster in ChangePlan::new(before, after).clusters.iter().filter(|cluster| cluster.is_touched()) {
         touched_nodes.extend(cluster.nodes.later().map(|node| node.name.clone()));
     }
     let is_rolled_out = |error: &Diagnostic| error.nodes.iter().any(|node| touched_nodes.contains(node));
@@ -117,10 +117,10 @@ fn leave_out_errors_of_untouched_clusters(input: &Input, before: &Revision, afte
 }
 
 /// The command that prints the whole plan. It names the commit by its hash, because the hook's commit moves `HEAD`.
-fn command_for_steps(input: &Input) -> Option<Command> {
+fn command_for_steps(input: &RunInput) -> Option<SuggestedCommand> {
     let mut invocation = input.invocation.without(&["--since"]);
     if input.invocation.value_of("--since").is_some() {
-        invocation.add(Purpose::Comparison, "--since", [input.earlier_commit()?.get(..HASH_DIGITS)?]);
+        invocation.add(OptionPurpose::Comparison, "--since", [input.earlier_commit()?.get(..HASH_DIGITS)?]);
     }
     Some(invocation.command(&["changes"]))
 }
@@ -152,13 +152,13 @@ impl Objection<'_> {
 
 /// Each cluster is judged by the settings of its nodes. A doubt about no cluster may concern any folder.
 fn objections<'s>(
-    plan: &Plan<'_>,
+    plan: &ChangePlan<'_>,
     top: &'s Settings,
     before: &Revision,
     after: &'s Revision,
     ignored_files: &BTreeSet<String>,
 ) -> Vec<Objection<'s>> {
-    let owners = Owners::new(top, &after.model, &after.report.sources);
+    let owners = SettingsByNode::new(top, &after.model, &after.report.sources);
     let mut all =
         Vec::from_iter(plan.harm_outside().map(|finding| Objection::Refusal(owners.settings(finding))));
     if !plan.unknown.is_empty() {
@@ -176,14 +176,14 @@ fn objections<'s>(
     all
 }
 
-fn uses_any(cluster: &Cluster<'_>, after: &Revision, files: &BTreeSet<String>) -> bool {
+fn uses_any(cluster: &ClusterPlan<'_>, after: &Revision, files: &BTreeSet<String>) -> bool {
     let nodes = Vec::from_iter(cluster.nodes.later());
     !files.is_empty() && !node_files::of_nodes(&nodes, &after.model, &after.report.sources).is_disjoint(files)
 }
 
 /// Those at the top if the cluster has no nodes.
 fn settings_of_nodes<'s>(
-    cluster: &Cluster<'_>,
+    cluster: &ClusterPlan<'_>,
     top: &'s Settings,
     before: &Revision,
     after: &Revision,

@@ -4,21 +4,19 @@ use std::io::{self, IsTerminal as _};
 
 use terminal_size::{Height, Width, terminal_size_of};
 
-use super::args::{Check, Color, FormatName};
-use super::progress::Progress;
-use super::write::{self, Change};
+use super::args::{CheckArgs, ColorArgs, FormatName};
+use super::progress::ProgressLine;
+use super::write::{self, FileUpdate};
 use super::{
-    Failure, Outcome, add_ignore, file_ending, gate, note, overwrite, read, review, saved_state, unmerged,
+    CommandError, Outcome, add_ignore, file_ending, gate, note, overwrite, read, review, saved_state,
+    unmerged,
 };
-use crate::config;
-use crate::fix::{
-    self,
-    mend::{Mended, mend},
-};
-use crate::input::{FixUse, Input, baseline};
+use crate::fix::mend::{FixedFiles, mend};
+use crate::input::{FixUse, RunInput, baseline};
 use crate::output::{self, Format, Options};
+use crate::{config, fix};
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
-use kraftlint_checks::nested::Owners;
+use kraftlint_checks::nested::SettingsByNode;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::rollout::is_harmless_repair;
 use kraftlint_checks::settings::{Detail, Settings};
@@ -36,8 +34,8 @@ fn detail(format: FormatName) -> Detail {
     }
 }
 
-pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
-    let git = read::Git { compares: args.since.is_some(), only_tracked: args.tracked };
+pub(super) fn run(args: &CheckArgs) -> Result<Outcome, CommandError> {
+    let git = read::GitRequest { compares: args.since.is_some(), only_tracked: args.tracked };
     let mut input = read::top(&args.reading, &args.rules, git)?;
     read::complete(&mut input, &args.reading, &args.rules, args.before.as_deref())?;
     saved_state::read(&mut input, &args.state)?;
@@ -46,7 +44,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
     input.fix_use = fix_use(args, &input);
 
-    let progress = Progress::start(&input.reads, args.quiet);
+    let progress = ProgressLine::start(&input.reads, args.quiet);
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
     let mut files = input.disk();
     let (mut report, mut model) = input.lint_files(&files);
@@ -64,7 +62,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if args.diff {
         let mended = mend(&input, args.unsafe_fixes);
         review = review::of(&mended, &input, args);
-        let patch = output::diff::Patch::new(mended.texts(), &report.sources);
+        let patch = output::diff::MaskedPatch::new(mended.texts(), &report.sources);
         write::stdout(patch.text.as_bytes())?;
         if !args.quiet
             && let Some(text) = patch.note()
@@ -79,7 +77,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         match &input.stdin {
             Some(stdin) => write::stdout(mended.texts().next().map_or(&stdin.text, |(_, _, new)| new))?,
             None => {
-                let changes = mended.texts().map(|(path, old, new)| Change { path, old: Some(old), new });
+                let changes = mended.texts().map(|(path, old, new)| FileUpdate { path, old: Some(old), new });
                 write::files(&Vec::from_iter(changes))?;
             }
         }
@@ -127,7 +125,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if !args.quiet && !nothing && (args.format != FormatName::Json || args.diff) {
         if is_for_reading {
             let options = Options { hints: with_hints(args, &input), ..for_standard_error(args.color) };
-            let run = output::Run {
+            let run = output::RunFacts {
                 fixed: args.fix.then_some(fixed),
                 has_output_file: args.output_file.is_some(),
                 tolerates_warnings: input
@@ -162,7 +160,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     }
     if let Some(review) = review {
         let is_redirected = !io::stderr().is_terminal();
-        let color = if is_redirected { args.color == Color::Always } else { args.color.wanted() };
+        let color = if is_redirected { args.color == ColorArgs::Always } else { args.color.wanted() };
         let options = Options { hints: with_hints(args, &input), ..options(color, is_redirected) };
         review::write(review, args, &options)?;
     }
@@ -175,7 +173,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     Ok(outcome)
 }
 
-fn fix_use(args: &Check, input: &Input) -> FixUse {
+fn fix_use(args: &CheckArgs, input: &RunInput) -> FixUse {
     if args.fix || args.diff {
         return FixUse::Applied;
     }
@@ -185,7 +183,7 @@ fn fix_use(args: &Check, input: &Input) -> FixUse {
 }
 
 /// What to type after `--diff`.
-fn after_preview(mended: &Mended, allows_unsafe: bool) -> Option<&'static str> {
+fn after_preview(mended: &FixedFiles, allows_unsafe: bool) -> Option<&'static str> {
     let has_more =
         !allows_unsafe && fix::plan(&mended.report, true).applied > fix::plan(&mended.report, false).applied;
     Some(match (mended.fixed, has_more) {
@@ -199,7 +197,7 @@ fn after_preview(mended: &Mended, allows_unsafe: bool) -> Option<&'static str> {
 }
 
 /// Explains the logs in the texts of a check on standard error, which leaves standard output to the findings.
-fn explain_logs(input: &Input, report: &Report) {
+fn explain_logs(input: &RunInput, report: &Report) {
     for (log, faults) in input.texts.faulty_logs(report) {
         let text = output::log::text(&log.text, Some(&faults), report, &options(false, false));
         note(&format!("The log in {}:\n\n{}", output::plain(&log.place), String::from_utf8_lossy(&text)));
@@ -207,8 +205,8 @@ fn explain_logs(input: &Input, report: &Report) {
 }
 
 /// Is a finding severe enough for the exit code?
-pub(super) fn outcome(input: &Input, report: &Report, model: &Model) -> Outcome {
-    let owners = Owners::new(&input.settings, model, &report.sources);
+pub(super) fn outcome(input: &RunInput, report: &Report, model: &Model) -> Outcome {
+    let owners = SettingsByNode::new(&input.settings, model, &report.sources);
     let fails = report.diagnostics.iter().any(|finding| fails(finding, owners.settings(finding)));
     if fails { Outcome::Findings } else { Outcome::Clean }
 }
@@ -222,19 +220,19 @@ fn fails(finding: &Diagnostic, settings: &Settings) -> bool {
 }
 
 /// Can a hint decide the exit code?
-pub(super) fn fails_on_hints(input: &Input) -> bool {
+pub(super) fn fails_on_hints(input: &RunInput) -> bool {
     input.settings.with_nested().any(|settings| settings.fail_on == Some(Severity::Info))
 }
 
 /// Are hints shown to people? Where they decide the exit code, and to who asks for them or for single rules.
-fn with_hints(args: &Check, input: &Input) -> bool {
+fn with_hints(args: &CheckArgs, input: &RunInput) -> bool {
     args.hints || fails_on_hints(input) || !args.rules.select.is_empty()
 }
 
 /// Writes the findings wherever they are wanted. The files come first: if one cannot be written, nothing is.
-fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Failure> {
+fn write_findings(args: &CheckArgs, input: &RunInput, report: &Report) -> Result<(), CommandError> {
     let render = |format: Option<Format>, to_file: bool| {
-        let color = if to_file { args.color == Color::Always } else { args.color.wanted() };
+        let color = if to_file { args.color == ColorArgs::Always } else { args.color.wanted() };
         let mut text = Vec::new();
         match format {
             Some(format) => {
@@ -245,7 +243,7 @@ fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Fa
             }
             None => output::statistics(report, color, &mut text),
         }
-        .map_err(|e| Failure(format!("cannot write the findings: {e}")))?;
+        .map_err(|e| CommandError(format!("cannot write the findings: {e}")))?;
         Ok(text)
     };
     let format = (!args.statistics).then(|| args.format.format());
@@ -256,7 +254,7 @@ fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Fa
     }
     let main_file = args.output_file.as_deref().map(|path| (path, &main));
     let all = texts.iter().map(|(path, text)| (*path, text)).chain(main_file);
-    let files: Vec<_> = all.map(|(path, new)| Change { path, old: None, new }).collect();
+    let files: Vec<_> = all.map(|(path, new)| FileUpdate { path, old: None, new }).collect();
     write::files(&files)?;
     if let Some(file) = &args.output_file {
         if format == Some(Format::Full)
@@ -273,7 +271,7 @@ fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Fa
 
 /// Says that there is no node and no client, and why: findings in the files, such as a mistake in the YAML, or else how the files were
 /// used.
-pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
+pub(super) fn nothing_found(input: &RunInput, report: &Report) -> Outcome {
     if !report.diagnostics.is_empty() && !report.nothing_found() {
         let mut text = Vec::new();
         // Into memory, writing cannot fail.
@@ -293,7 +291,7 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         note(&output::plain(&format!(
             "kraftlint: the Kafka configuration in {called} could not be checked."
         )));
-        note(&output::not_checked(report, &for_standard_error(Color::Never)));
+        note(&output::not_checked(report, &for_standard_error(ColorArgs::Never)));
         return Outcome::NothingFound;
     }
     let is_yaml = |root: &String| kraftlint_reading::by_name::is_yaml(root);
@@ -336,9 +334,9 @@ pub(super) fn options(color: bool, to_file: bool) -> Options {
 }
 
 /// The same for the summary.
-fn for_standard_error(color: Color) -> Options {
+fn for_standard_error(color: ColorArgs) -> Options {
     if !io::stderr().is_terminal() {
-        return Options { color: color == Color::Always, width: WIDTH, ..Options::default() };
+        return Options { color: color == ColorArgs::Always, width: WIDTH, ..Options::default() };
     }
     let width = screen_width(terminal_size_of(io::stderr()));
     Options { color: color.wanted(), unicode: draws_unicode(), width, ..Options::default() }

@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use super::args::{Explain, RuleArgs};
+use super::args::{ExplainArgs, RuleArgs};
 use super::check::{nothing_found, options};
-use super::logs::{self, Log};
-use super::{Failure, Outcome, print, quick_check, read, stdin};
+use super::logs::{self, LogFile};
+use super::{CommandError, Outcome, print, quick_check, read, stdin};
 use crate::key_names::one_key;
 use crate::output::{cluster_id, key, plain, rules};
 use kraftlint_checks::diagnostic::code::META;
@@ -18,12 +18,12 @@ use kraftlint_knowledge::kafka::version::VersionSet;
 /// How many keys are suggested for an unknown one.
 const SUGGESTIONS: usize = 3;
 
-pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
+pub(super) fn run(args: &ExplainArgs) -> Result<Outcome, CommandError> {
     if let Some(code) = one_rule(&args.what) {
         return print(|out| rules::explain(code, &options(args.color.wanted(), false), out));
     }
     if args.what == stdin::PATH {
-        return logs::explain(Log::of_stdin(args)?, args);
+        return logs::explain(LogFile::of_stdin(args)?, args);
     }
     if cluster_id::is_variable(&args.what) {
         return print(|out| cluster_id::write(&args.what, &options(args.color.wanted(), false), out));
@@ -33,10 +33,10 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
             return print(|out| rules::explain(Code::KL904, &options(args.color.wanted(), false), out));
         }
         if is_file(&args.what) {
-            return logs::explain(Log::of_file(&args.what, args)?, args);
+            return logs::explain(LogFile::of_file(&args.what, args)?, args);
         }
         if is_log(&args.what) {
-            return logs::explain(Log::of_line(&args.what), args);
+            return logs::explain(LogFile::of_line(&args.what), args);
         }
         return Err(unknown(&args.what));
     };
@@ -52,10 +52,10 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
 }
 
 /// Is it the name of a rule of the user's own? For a log, the folders are not searched for more settings files.
-fn is_policy(args: &Explain) -> bool {
+fn is_policy(args: &ExplainArgs) -> bool {
     let rules = RuleArgs::default();
     let input = if is_file(&args.what) || is_log(&args.what) {
-        read::top(&args.reading, &rules, read::Git::default())
+        read::top(&args.reading, &rules, read::GitRequest::default())
     } else {
         read::input(&args.reading, &rules)
     };
@@ -87,16 +87,16 @@ fn one_rule(name: &str) -> Option<Code> {
 }
 
 /// One line, with what was probably meant.
-fn unknown(name: &str) -> Failure {
+fn unknown(name: &str) -> CommandError {
     // It may be a piece of a log, such as `password=…`.
     let masked = mask::mask_message(name);
     let shown = plain(&masked);
     // Rules are called like-this, keys like.this.
     if name.to_ascii_uppercase().starts_with("KL") || name.contains('-') && !name.contains('.') {
-        return Failure(format!("there is no rule `{shown}`{}", super::nearest_rule(name)));
+        return CommandError(format!("there is no rule `{shown}`{}", super::nearest_rule(name)));
     }
     if variable::is_for_scripts(name) {
-        return Failure(format!(
+        return CommandError(format!(
             "`{shown}` is not a Kafka key: it is a variable that the start scripts read"
         ));
     }
@@ -104,13 +104,15 @@ fn unknown(name: &str) -> Failure {
     let near = catalog::similar(&typed, SUGGESTIONS);
     let near: Vec<String> = near.iter().map(|key| format!("`{key}`")).collect();
     match near.split_last() {
-        Some((last, [])) => Failure(format!("there is no key `{shown}`, did you mean {last}?")),
+        Some((last, [])) => CommandError(format!("there is no key `{shown}`, did you mean {last}?")),
         Some((last, rest)) => {
-            Failure(format!("there is no key `{shown}`, did you mean {} or {last}?", rest.join(", ")))
+            CommandError(format!("there is no key `{shown}`, did you mean {} or {last}?", rest.join(", ")))
         }
         None => match Code::nearest(name) {
-            Some(rule) => Failure(format!("there is no rule or key `{shown}`, did you mean `{rule}`?")),
-            None => Failure(format!("there is no rule and no Kafka key (3.0 or later) called `{shown}`")),
+            Some(rule) => CommandError(format!("there is no rule or key `{shown}`, did you mean `{rule}`?")),
+            None => {
+                CommandError(format!("there is no rule and no Kafka key (3.0 or later) called `{shown}`"))
+            }
         },
     }
 }

@@ -1,8 +1,8 @@
 //! Which unsafe changes `fail-on` can let pass, and the note that says so, so that nobody switches the gate off by accident.
 
-use crate::input::Input;
+use crate::input::RunInput;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, Severity};
-use kraftlint_checks::nested::Owners;
+use kraftlint_checks::nested::SettingsByNode;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::rollout::is_harmless_repair;
 use kraftlint_checks::settings::Settings;
@@ -16,8 +16,8 @@ pub(super) fn loses_data(finding: &Diagnostic) -> bool {
 }
 
 /// The note for a comparison with exit code 0, if only `fail-on` lets its findings pass.
-pub(super) fn note_on_findings(input: &Input, report: &Report, model: &Model) -> Option<String> {
-    let owners = Owners::new(&input.settings, model, &report.sources);
+pub(super) fn note_on_findings(input: &RunInput, report: &Report, model: &Model) -> Option<String> {
+    let owners = SettingsByNode::new(&input.settings, model, &report.sources);
     let unsafe_ones = report.diagnostics.iter().filter(|finding| makes_change_unsafe(finding));
     let worst = unsafe_ones.max_by_key(|finding| loses_data(finding))?;
     if !loses_data(worst) {

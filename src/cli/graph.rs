@@ -1,13 +1,13 @@
 //! `kraftlint graph`: the clusters as a picture.
 
-use super::args::{Graph, GraphFormat, RuleArgs};
+use super::args::{GraphArgs, GraphFormat, RuleArgs};
 use super::check::nothing_found;
-use super::write::{self, Change};
-use super::{Failure, Outcome, file_ending, note, overwrite, print, read};
+use super::write::{self, FileUpdate};
+use super::{CommandError, Outcome, file_ending, note, overwrite, print, read};
 use crate::output::{picture, plain};
 use kraftlint_checks::settings::Detail;
 
-pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
+pub(super) fn run(args: &GraphArgs) -> Result<Outcome, CommandError> {
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.settings.detail = Detail::Settings;
     let (report, _) = input.lint();
@@ -22,8 +22,8 @@ pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
     let Some(path) = &args.output_file else { return print(|out| draw(&report, out)) };
     overwrite::refuse_inputs([path], &input, &report, None)?;
     let mut new = Vec::new();
-    draw(&report, &mut new).map_err(|e| Failure(format!("cannot write the diagram: {e}")))?;
-    write::files(&[Change { path, old: None, new: &new }])?;
+    draw(&report, &mut new).map_err(|e| CommandError(format!("cannot write the diagram: {e}")))?;
+    write::files(&[FileUpdate { path, old: None, new: &new }])?;
     if let Some(line) = file_ending::note_for_graph(path) {
         note(&plain(&line));
     }

@@ -1,15 +1,16 @@
 //! What git and pre-commit tell a hook about the commits that it is to check.
 
-use super::Failure;
+use super::CommandError;
 use crate::input::first_folder;
-use kraftlint_reading::source::{Untracked, newer_commit_of_main, start_of_range, untracked_around};
+use kraftlint_reading::source::{UntrackedFiles, newer_commit_of_main, start_of_range, untracked_around};
 
 /// The files that the commit will not have.
-pub(super) fn untracked(roots: &[String]) -> Result<Untracked, Failure> {
+pub(super) fn untracked(roots: &[String]) -> Result<UntrackedFiles, CommandError> {
     // `git commit --all` and `git commit FILE` give their hooks an index of its own.
     let named = std::env::var_os("GIT_INDEX_FILE").and_then(|file| std::path::absolute(file).ok());
     let index_of_hook = named.filter(|file| file.is_file());
-    untracked_around(&first_folder(roots), index_of_hook).map_err(|why| Failure(format!("--tracked: {why}")))
+    untracked_around(&first_folder(roots), index_of_hook)
+        .map_err(|why| CommandError(format!("--tracked: {why}")))
 }
 
 /// The names of its other parents. They only exist during a merge.

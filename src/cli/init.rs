@@ -6,38 +6,38 @@ use kraftlint_reading::by_name;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use super::args::{Init, Reading, RuleArgs};
-use super::write::{self, Change};
-use super::{Failure, Outcome, note, read};
+use super::args::{InitArgs, ReadingArgs, RuleArgs};
+use super::write::{self, FileUpdate};
+use super::{CommandError, Outcome, note, read};
 use crate::config::{NAME, NAMES, find};
 use crate::names::ClusterNames;
 use crate::output;
 use crate::paths::folder_of;
 use kraftlint_checks::diagnostic::Code;
 use kraftlint_checks::report::{Cluster, Report};
-use kraftlint_knowledge::kafka::version::Release;
-use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_knowledge::kafka::version::KafkaRelease;
+use kraftlint_reading::sort::{Groups, StableSort as _};
 use kraftlint_reading::source::path;
 
-pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
+pub(super) fn run(args: &InitArgs) -> Result<Outcome, CommandError> {
     let target = path::join(&args.folder, NAME);
     let mut own = NAMES.iter().map(|name| path::join(&args.folder, name));
     if let Some(existing) = own.find(|file| Path::new(file).exists()) {
-        return Err(Failure(format!("{existing} already exists")));
+        return Err(CommandError(format!("{existing} already exists")));
     }
 
     let above = find::nearest_to(&args.folder, None);
-    let reading = Reading {
+    let reading = ReadingArgs {
         paths: vec![args.folder.clone()],
         isolated: above.is_none(),
         render: args.render,
-        ..Reading::default()
+        ..ReadingArgs::default()
     };
     let (report, _) = read::input(&reading, &RuleArgs::default())?.lint();
     let extend = above.as_deref().and_then(|above| seen_from(&args.folder, above));
     let text = text(&report, &path::normalise(&args.folder), extend.as_deref());
 
-    write::files(&[Change { path: &target, old: None, new: text.as_bytes() }])?;
+    write::files(&[FileUpdate { path: &target, old: None, new: text.as_bytes() }])?;
     note(&format!("Wrote {target}: {}", output::summary_of_faults(&report)));
     if let Some(above) = above {
         note(&output::plain(&format!("It extends {above}, so those settings still apply here.")));
@@ -211,7 +211,7 @@ fn releases(report: &Report) -> Vec<String> {
 
 /// The release that the files name; `None` if they name several. If they name none, the newest one that most nodes may run.
 fn release_to_offer(report: &Report) -> Option<&'static str> {
-    let series = |release: Release| release.name().rsplit_once('.').map(|(series, _)| series);
+    let series = |release: KafkaRelease| release.name().rsplit_once('.').map(|(series, _)| series);
     let (mut named, mut possible) = (BTreeSet::new(), Groups::default());
     for node in report.nodes() {
         let (Some(oldest), Some(newest)) = (node.versions.oldest(), node.versions.newest()) else { continue };

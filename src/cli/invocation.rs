@@ -2,22 +2,22 @@
 
 use clap::ValueEnum;
 
-use super::args::{Check, Reading, RuleArgs};
-use crate::invocation::{Invocation, Purpose};
+use super::args::{CheckArgs, ReadingArgs, RuleArgs};
+use crate::invocation::{Invocation, OptionPurpose};
 
-pub(super) fn of_reading(args: &Reading) -> Invocation {
+pub(super) fn of_reading(args: &ReadingArgs) -> Invocation {
     let mut run = Invocation::default().with_paths(&args.paths);
-    run.add(Purpose::Reading, "--exclude", &args.exclude);
-    run.add(Purpose::Reading, "--stdin-filename", &args.stdin_filename);
-    run.add(Purpose::Reading, "-f", &args.file);
-    run.add(Purpose::Reading, "--compose-profile", &args.compose_profile);
-    run.add(Purpose::Reading, "--env-file", &args.env_file);
-    run.add(Purpose::Reading, "--kafka-version", &args.kafka_version);
-    run.add(Purpose::Reading, "--deployment", name_of(args.deployment));
-    run.add(Purpose::Reading, "--config", &args.config);
-    run.add_flag(Purpose::Reading, "--render", args.render);
-    run.add_flag(Purpose::Reading, "--one-cluster", args.one_cluster);
-    run.add_flag(Purpose::Reading, "--isolated", args.isolated);
+    run.add(OptionPurpose::Reading, "--exclude", &args.exclude);
+    run.add(OptionPurpose::Reading, "--stdin-filename", &args.stdin_filename);
+    run.add(OptionPurpose::Reading, "-f", &args.file);
+    run.add(OptionPurpose::Reading, "--compose-profile", &args.compose_profile);
+    run.add(OptionPurpose::Reading, "--env-file", &args.env_file);
+    run.add(OptionPurpose::Reading, "--kafka-version", &args.kafka_version);
+    run.add(OptionPurpose::Reading, "--deployment", name_of(args.deployment));
+    run.add(OptionPurpose::Reading, "--config", &args.config);
+    run.add_flag(OptionPurpose::Reading, "--render", args.render);
+    run.add_flag(OptionPurpose::Reading, "--one-cluster", args.one_cluster);
+    run.add_flag(OptionPurpose::Reading, "--isolated", args.isolated);
     for (name, value) in &args.env {
         run.add_variable(name, value);
     }
@@ -25,26 +25,26 @@ pub(super) fn of_reading(args: &Reading) -> Invocation {
 }
 
 /// The state, the baseline and the earlier files are added when they are read.
-pub(super) fn with_rules(args: &Reading, rules: &RuleArgs, only_tracked: bool) -> Invocation {
+pub(super) fn with_rules(args: &ReadingArgs, rules: &RuleArgs, only_tracked: bool) -> Invocation {
     let mut run = of_reading(args);
-    run.add(Purpose::Rules, "--select", &rules.select);
-    run.add(Purpose::Rules, "--extend-select", &rules.extend_select);
-    run.add(Purpose::Rules, "--ignore", &rules.ignore);
-    run.add(Purpose::Rules, "--fail-on", name_of(rules.fail_on));
-    run.add_flag(Purpose::Rules, "--strict", rules.strict);
-    run.add_flag(Purpose::Rules, "--require-reason", rules.require_reason);
-    run.add_flag(Purpose::Rules, "--no-ignore-comments", rules.no_ignore_comments);
-    run.add_flag(Purpose::Commit, "--tracked", only_tracked);
+    run.add(OptionPurpose::Rules, "--select", &rules.select);
+    run.add(OptionPurpose::Rules, "--extend-select", &rules.extend_select);
+    run.add(OptionPurpose::Rules, "--ignore", &rules.ignore);
+    run.add(OptionPurpose::Rules, "--fail-on", name_of(rules.fail_on));
+    run.add_flag(OptionPurpose::Rules, "--strict", rules.strict);
+    run.add_flag(OptionPurpose::Rules, "--require-reason", rules.require_reason);
+    run.add_flag(OptionPurpose::Rules, "--no-ignore-comments", rules.no_ignore_comments);
+    run.add_flag(OptionPurpose::Commit, "--tracked", only_tracked);
     run
 }
 
 /// For a check that does not get to read anything.
-pub(super) fn of_check(args: &Check) -> Invocation {
+pub(super) fn of_check(args: &CheckArgs) -> Invocation {
     let mut run = with_rules(&args.reading, &args.rules, args.tracked);
-    run.add(Purpose::State, "--state", &args.state.folders);
-    run.add(Purpose::Rules, "--baseline", &args.baseline);
-    run.add(Purpose::Comparison, "--since", &args.since);
-    run.add(Purpose::Comparison, "--before", &args.before);
+    run.add(OptionPurpose::State, "--state", &args.state.folders);
+    run.add(OptionPurpose::Rules, "--baseline", &args.baseline);
+    run.add(OptionPurpose::Comparison, "--since", &args.since);
+    run.add(OptionPurpose::Comparison, "--before", &args.before);
     run
 }
 

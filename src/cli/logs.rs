@@ -4,24 +4,24 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use super::args::{Explain, Reading, RuleArgs};
+use super::args::{ExplainArgs, ReadingArgs, RuleArgs};
 use super::check::options;
 use super::long_log::{self, LongLog};
-use super::{Failure, Outcome, invocation, note, print, quick_check, read};
-use crate::input::Input;
-use crate::invocation::{Invocation, Purpose, typed_path};
+use super::{CommandError, Outcome, invocation, note, print, quick_check, read};
+use crate::input::RunInput;
+use crate::invocation::{Invocation, OptionPurpose, typed_path};
 use crate::key_names::one_key;
 use crate::output::log::ReadLimits;
-use crate::output::text::{Audience, tame};
+use crate::output::text::{OutputAudience, tame};
 use crate::output::{self, Options, count, plain};
 use crate::paths::{is_named_like_log, may_be_log};
 use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic, Severity};
-use kraftlint_checks::logs::{KnownLine, SizeLimits, faults_in};
+use kraftlint_checks::logs::{ConfiguredLimits, KnownLine, faults_in};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Detail;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
-use kraftlint_reading::source::{Filtered, path};
+use kraftlint_reading::sort::StableSort as _;
+use kraftlint_reading::source::{FilteredFiles, path};
 
 /// So many errors in the files are listed below a log that shows none.
 const MOST_ERRORS: usize = 5;
@@ -29,29 +29,29 @@ const MOST_ERRORS: usize = 5;
 /// The first bytes of a compressed log.
 const GZIP: &[u8] = b"\x1f\x8b";
 
-pub(super) struct Log {
+pub(super) struct LogFile {
     name: String,
     text: String,
 }
 
-impl Log {
-    pub(super) fn of_line(line: &str) -> Log {
-        Log { name: "the given line".to_owned(), text: line.to_owned() }
+impl LogFile {
+    pub(super) fn of_line(line: &str) -> LogFile {
+        LogFile { name: "the given line".to_owned(), text: line.to_owned() }
     }
 
-    pub(super) fn of_stdin(args: &Explain) -> Result<Log, Failure> {
+    pub(super) fn of_stdin(args: &ExplainArgs) -> Result<LogFile, CommandError> {
         let name = "standard input".to_owned();
-        Ok(Log { text: read_log(io::stdin().lock(), &name, args)?, name })
+        Ok(LogFile { text: read_log(io::stdin().lock(), &name, args)?, name })
     }
 
-    pub(super) fn of_file(name: &str, args: &Explain) -> Result<Log, Failure> {
-        let file = File::open(name).map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
-        Ok(Log { name: name.to_owned(), text: read_log(file, name, args)? })
+    pub(super) fn of_file(name: &str, args: &ExplainArgs) -> Result<LogFile, CommandError> {
+        let file = File::open(name).map_err(|e| CommandError(format!("cannot read {name}: {e}")))?;
+        Ok(LogFile { name: name.to_owned(), text: read_log(file, name, args)? })
     }
 }
 
-fn read_log(mut source: impl Read, name: &str, args: &Explain) -> Result<String, Failure> {
-    let failed = |e: io::Error| Failure(format!("cannot read {name}: {e}"));
+fn read_log(mut source: impl Read, name: &str, args: &ExplainArgs) -> Result<String, CommandError> {
+    let failed = |e: io::Error| CommandError(format!("cannot read {name}: {e}"));
     let start = long_log::read_start(&mut source).map_err(failed)?;
     if start.starts_with(GZIP) {
         return Err(compressed(name, args));
@@ -67,27 +67,27 @@ fn read_log(mut source: impl Read, name: &str, args: &Explain) -> Result<String,
     Ok(text)
 }
 
-fn compressed(name: &str, args: &Explain) -> Failure {
+fn compressed(name: &str, args: &ExplainArgs) -> CommandError {
     let file = if Path::new(name).exists() { typed_path(name) } else { "FILE".to_owned() };
     let paths = args.reading.paths.iter().filter(|path| !is_another_log(path, &args.what));
     let mut run = invocation::of_reading(&args.reading).with_paths(&Vec::from_iter(paths.cloned()));
-    run.add(Purpose::Reading, "--since", &args.since);
-    run.add(Purpose::Reading, "--before", &args.before);
+    run.add(OptionPurpose::Reading, "--since", &args.since);
+    run.add(OptionPurpose::Reading, "--before", &args.before);
 
     let mut command = run.command(&["explain", "-"]);
     command.line.insert_str(0, &format!("gzip -dc {file} | "));
-    Failure(format!("{name} is compressed: use {command}"))
+    CommandError(format!("{name} is compressed: use {command}"))
 }
 
 /// Explains `first`, and the logs among the paths of `args`.
-pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
+pub(super) fn explain(first: LogFile, args: &ExplainArgs) -> Result<Outcome, CommandError> {
     let (others, paths): (Vec<String>, _) =
         args.reading.paths.iter().cloned().partition(|name| is_another_log(name, &args.what));
     let lacks_quotes = !first.text.trim().contains(char::is_whitespace) && !paths.is_empty();
-    let reading = Reading { paths, ..args.reading.clone() };
+    let reading = ReadingArgs { paths, ..args.reading.clone() };
     let mut input = match read::input(&reading, &RuleArgs::default()) {
-        Err(Failure(why)) if lacks_quotes => {
-            Err(Failure(format!("{why}; to explain a log line, put it in quotes")))
+        Err(CommandError(why)) if lacks_quotes => {
+            Err(CommandError(format!("{why}; to explain a log line, put it in quotes")))
         }
         input => input,
     }?;
@@ -110,21 +110,24 @@ pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
 
     let mut sections = vec![Section::of(&first, &report, limits, &options)];
     for name in others {
-        sections.push(Section::of(&Log::of_file(&name, args)?, &report, limits, &options));
+        sections.push(Section::of(&LogFile::of_file(&name, args)?, &report, limits, &options));
     }
     explain_several(sections, &report, run)
 }
 
 /// Loads the model again, because a report does not keep its clusters. Skips the folders in which the check has read nothing.
-fn size_limits(input: &Input, report: &Report) -> SizeLimits {
+fn size_limits(input: &RunInput, report: &Report) -> ConfiguredLimits {
     fn top_folder(file: &str) -> Option<&str> {
         file.split_once('/').map(|(folder, _)| folder)
     }
     let folders = HashSet::from_iter(report.sources.ids().map(|file| top_folder(report.sources.name(file))));
     let disk = input.disk();
     let files =
-        Filtered::new(&disk, |file| top_folder(file).is_none() || folders.contains(&top_folder(file)));
-    SizeLimits::of(kraftlint_engine::loading::load(&files, &input.roots, &input.settings), &input.settings)
+        FilteredFiles::new(&disk, |file| top_folder(file).is_none() || folders.contains(&top_folder(file)));
+    ConfiguredLimits::of(
+        kraftlint_engine::loading::load(&files, &input.roots, &input.settings),
+        &input.settings,
+    )
 }
 
 /// Is this path named like a log, as `server.log.1` is, or like the `first` one?
@@ -145,7 +148,7 @@ fn explain_one(
     limits: ReadLimits<'_>,
     run: &Invocation,
     options: &Options,
-) -> Result<Outcome, Failure> {
+) -> Result<Outcome, CommandError> {
     let is_one_line = log.trim().lines().nth(1).is_none();
     let Some(faults) = faults_in(log, report) else {
         return Err(unknown_log(log, is_one_line, report, run));
@@ -197,9 +200,10 @@ struct Section {
 }
 
 impl Section {
-    fn of(log: &Log, report: &Report, limits: ReadLimits<'_>, options: &Options) -> Section {
+    fn of(log: &LogFile, report: &Report, limits: ReadLimits<'_>, options: &Options) -> Section {
         let faults = faults_in(&log.text, report);
-        let mut text = format!("=== {} ===\n\n", tame(&plain(&log.name), Audience::People)).into_bytes();
+        let mut text =
+            format!("=== {} ===\n\n", tame(&plain(&log.name), OutputAudience::People)).into_bytes();
         text.extend(output::log::text_with_limits(&log.text, faults.as_deref(), report, limits, options));
 
         let unknown = if log.text.trim().is_empty() { Cause::NoFault } else { Cause::Unknown };
@@ -211,7 +215,7 @@ fn explain_several(
     mut sections: Vec<Section>,
     report: &Report,
     run: &Invocation,
-) -> Result<Outcome, Failure> {
+) -> Result<Outcome, CommandError> {
     sections.order_by_key(|section| section.cause);
     let text = Vec::from_iter(sections.iter().map(|section| section.text.as_slice())).join(&b'\n');
     print(|out| out.write_all(&text))?;
@@ -248,7 +252,7 @@ fn mention_errors(report: &Report, run: &Invocation) {
 }
 
 /// One line, with the next step.
-fn unknown_log(log: &str, is_one_line: bool, report: &Report, run: &Invocation) -> Failure {
+fn unknown_log(log: &str, is_one_line: bool, report: &Report, run: &Invocation) -> CommandError {
     let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     let mut words = log.split(|c| !is_part(c)).map(|word| word.trim_end_matches('.'));
     let key = words.find(|word| word.contains(['.', '_']) && one_key(word).is_some());
@@ -266,5 +270,5 @@ fn unknown_log(log: &str, is_one_line: bool, report: &Report, run: &Invocation) 
             format!("to see the {errors} errors in your files, run {}", run.command(&[]))
         }
     };
-    Failure(format!("the cause is not known; {next}"))
+    CommandError(format!("the cause is not known; {next}"))
 }

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::io::{self, Read};
 
 use crate::output::log::decode;
-use kraftlint_reading::source::Content;
+use kraftlint_reading::source::FileContent;
 
 /// How much of the start is kept, and how much of the end, in bytes.
 const KEPT: u64 = 32 << 20;
@@ -55,7 +55,7 @@ pub(super) fn read_rest(mut start: Vec<u8>, mut source: impl Read) -> io::Result
 
 /// The two bytes with which UTF-16 begins; empty for other encodings.
 fn encoding_mark(start: &[u8]) -> Vec<u8> {
-    start.get(..2).filter(|mark| Content::decode(mark).encoding().is_utf16()).unwrap_or_default().to_vec()
+    start.get(..2).filter(|mark| FileContent::decode(mark).encoding().is_utf16()).unwrap_or_default().to_vec()
 }
 
 fn read_up_to(source: &mut impl Read, length: u64) -> io::Result<Vec<u8>> {

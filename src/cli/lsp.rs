@@ -2,13 +2,12 @@
 
 use std::io::{self, BufReader};
 
-use super::args::{Reading, RuleArgs};
-use super::read;
-use super::{Failure, Outcome};
-use crate::input::{Input, open};
-use crate::lsp::{self, Opener};
+use super::args::{ReadingArgs, RuleArgs};
+use super::{CommandError, Outcome, read};
+use crate::input::{RunInput, open};
+use crate::lsp::{self, FolderOpener};
 
-pub(super) fn run(render: bool) -> Result<Outcome, Failure> {
+pub(super) fn run(render: bool) -> Result<Outcome, CommandError> {
     let report = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
         // Standard error is often not shown.
@@ -17,8 +16,8 @@ pub(super) fn run(render: bool) -> Result<Outcome, Failure> {
     }));
     match lsp::serve(BufReader::new(io::stdin()), &mut io::stdout(), &Disk { render }) {
         Ok(true) => Ok(Outcome::Clean),
-        Ok(false) => Err(Failure("the editor ended the session without `shutdown`".to_owned())),
-        Err(e) => Err(Failure(format!("cannot write to standard output: {e}"))),
+        Ok(false) => Err(CommandError("the editor ended the session without `shutdown`".to_owned())),
+        Err(e) => Err(CommandError(format!("cannot write to standard output: {e}"))),
     }
 }
 
@@ -27,13 +26,13 @@ struct Disk {
     render: bool,
 }
 
-impl Opener for Disk {
+impl FolderOpener for Disk {
     fn enter(&self, folder: &str) -> io::Result<()> {
         std::env::set_current_dir(folder)
     }
 
-    fn open(&self, root: &str) -> Result<Input, String> {
-        let reading = Reading { render: self.render, ..Reading::default() };
+    fn open(&self, root: &str) -> Result<RunInput, String> {
+        let reading = ReadingArgs { render: self.render, ..ReadingArgs::default() };
         open::for_editor(root, &read::overrides(&reading, &RuleArgs::default()))
             .map_err(|failure| failure.to_string())
     }

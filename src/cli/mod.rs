@@ -45,10 +45,10 @@ use std::process::ExitCode;
 use clap::error::ErrorKind;
 use clap::{Args as _, CommandFactory as _, FromArgMatches as _, Subcommand as _};
 
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use crate::output::rules;
-use crate::output::text::{Audience, tame};
-use args::{Args, Check, Color, Command, TextOrJson};
+use crate::output::text::{OutputAudience, tame};
+use args::{Args, CheckArgs, CliCommand, ColorArgs, TextOrJson};
 use kraftlint_checks::diagnostic::Code;
 
 /// The result of a command.
@@ -64,7 +64,7 @@ pub fn main() -> ExitCode {
     let args = match parse(std::env::args_os().collect()) {
         Ok(args) => args,
         Err(e) if e.kind() == ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
-            return fail(&Failure("baseline needs a command: create, update or prune".to_owned()));
+            return fail(&CommandError("baseline needs a command: create, update or prune".to_owned()));
         }
         Err(e) if matches!(e.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) => {
             return match e.print() {
@@ -72,7 +72,7 @@ pub fn main() -> ExitCode {
                 _ => ExitCode::SUCCESS,
             };
         }
-        Err(e) => return fail(&Failure(argument_error(&e.render().to_string()))),
+        Err(e) => return fail(&CommandError(argument_error(&e.render().to_string()))),
     };
     match run(args) {
         Ok(Outcome::Clean) => ExitCode::SUCCESS,
@@ -97,16 +97,16 @@ fn parse(words: Vec<OsString>) -> Result<Args, clap::Error> {
 }
 
 /// The usual run names no command. Setting up the options of all the others would take as long as checking a small cluster.
-fn parse_plain_check(words: &[OsString]) -> Option<Check> {
-    if words.iter().any(|word| word.to_str().is_none_or(Command::has_subcommand)) {
+fn parse_plain_check(words: &[OsString]) -> Option<CheckArgs> {
+    if words.iter().any(|word| word.to_str().is_none_or(CliCommand::has_subcommand)) {
         return None;
     }
     let mut matches =
-        Check::augment_args(clap::Command::new("kraftlint")).try_get_matches_from(words).ok()?;
-    Check::from_arg_matches_mut(&mut matches).ok()
+        CheckArgs::augment_args(clap::Command::new("kraftlint")).try_get_matches_from(words).ok()?;
+    CheckArgs::from_arg_matches_mut(&mut matches).ok()
 }
 
-fn fail(failure: &Failure) -> ExitCode {
+fn fail(failure: &CommandError) -> ExitCode {
     note(&format!("kraftlint: {failure}"));
     ExitCode::from(2)
 }
@@ -114,7 +114,7 @@ fn fail(failure: &Failure) -> ExitCode {
 /// Writes one line to standard error, if that is open.
 fn note(line: &str) {
     // Build servers read commands from there too.
-    _ = writeln!(io::stderr(), "{}", tame(line, Audience::People));
+    _ = writeln!(io::stderr(), "{}", tame(line, OutputAudience::People));
 }
 
 /// clap's paragraph as one line.
@@ -152,59 +152,57 @@ fn argument_error(text: &str) -> String {
     out
 }
 
-fn run(args: Args) -> Result<Outcome, Failure> {
+fn run(args: Args) -> Result<Outcome, CommandError> {
     match args.command {
         None => {
             words::check_paths(&args.check)?;
             check::run(&args.check)
         }
-        Some(Command::Check(check)) => check::run(&check),
-        Some(Command::Changes(args)) => changes::run(&args),
-        Some(Command::Show(show)) => show::run(&show),
-        Some(Command::State(args)) => state::run(&args),
-        Some(Command::Graph(args)) => graph::run(&args),
-        Some(Command::Baseline(command)) => baseline::run(&command),
-        Some(Command::Init(args)) => init::run(&args),
-        Some(Command::Explain(args)) => explain::run(&args),
-        Some(Command::Upgrade(args)) => upgrade::run(&args),
-        Some(Command::Lsp(args)) => lsp::run(args.render),
-        Some(Command::Rules(list)) => print(|out| match list.format {
+        Some(CliCommand::Check(check)) => check::run(&check),
+        Some(CliCommand::Changes(args)) => changes::run(&args),
+        Some(CliCommand::Show(show)) => show::run(&show),
+        Some(CliCommand::State(args)) => state::run(&args),
+        Some(CliCommand::Graph(args)) => graph::run(&args),
+        Some(CliCommand::Baseline(command)) => baseline::run(&command),
+        Some(CliCommand::Init(args)) => init::run(&args),
+        Some(CliCommand::Explain(args)) => explain::run(&args),
+        Some(CliCommand::Upgrade(args)) => upgrade::run(&args),
+        Some(CliCommand::Lsp(args)) => lsp::run(args.render),
+        Some(CliCommand::Rules(list)) => print(|out| match list.format {
             TextOrJson::Text if io::stdout().is_terminal() => {
                 rules::fitted_table(&check::options(list.color.wanted(), false), out)
             }
             TextOrJson::Text => rules::table(list.color.wanted(), out),
             TextOrJson::Json => rules::json(out),
         }),
-        Some(Command::Completions(args)) => {
+        Some(CliCommand::Completions(args)) => {
             write::stdout(&completions::run(&args))?;
             Ok(Outcome::Clean)
         }
-        Some(Command::Man(man)) => {
+        Some(CliCommand::Man(man)) => {
             let mut kraftlint = Args::command();
             kraftlint.build();
             let command = words::command(&kraftlint, &man.command)?.clone();
             print(|out| clap_mangen::Man::new(command).render(out))
         }
-        Some(Command::Example(args)) => example::run(&args),
-        Some(Command::Help(args)) => {
+        Some(CliCommand::Example(args)) => example::run(&args),
+        Some(CliCommand::Help(args)) => {
             let mut kraftlint = Args::command();
             kraftlint.build();
             // What is printed depends on the terminal, as with --help.
             let help = words::command(&kraftlint, &args.command)?.clone().render_help();
-            print(
-                |out| {
-                    if Color::Auto.wanted() { write!(out, "{}", help.ansi()) } else { write!(out, "{help}") }
-                },
-            )
+            print(|out| {
+                if ColorArgs::Auto.wanted() { write!(out, "{}", help.ansi()) } else { write!(out, "{help}") }
+            })
         }
-        Some(Command::Version) => print(|out| write!(out, "{}", Args::command().render_long_version())),
+        Some(CliCommand::Version) => print(|out| write!(out, "{}", Args::command().render_long_version())),
     }
 }
 
 /// Lets `write` fill standard output.
-fn print(write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>) -> Result<Outcome, Failure> {
+fn print(write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>) -> Result<Outcome, CommandError> {
     let mut text = Vec::new();
-    write(&mut text).map_err(|e| Failure(format!("cannot write the output: {e}")))?;
+    write(&mut text).map_err(|e| CommandError(format!("cannot write the output: {e}")))?;
     self::write::stdout(&text)?;
     Ok(Outcome::Clean)
 }

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kraftlint_reading::source::{Content, native};
+use kraftlint_reading::source::{FileContent, native};
 use same_file::is_same_file;
 
-use super::Failure;
-use crate::input::Input;
+use super::CommandError;
+use crate::input::RunInput;
 use kraftlint_checks::logs::without_colours;
 use kraftlint_checks::report::Report;
 use kraftlint_reading::by_name;
@@ -24,10 +24,10 @@ const OTHER_OUTPUTS: [&str; 3] = [
 /// Call this after the check, which finds the inputs, and before anything is written.
 pub(super) fn refuse_inputs<'o>(
     outputs: impl IntoIterator<Item = &'o String>,
-    input: &Input,
+    input: &RunInput,
     report: &Report,
     baseline: Option<&str>,
-) -> Result<(), Failure> {
+) -> Result<(), CommandError> {
     for output in outputs {
         // A pipe or a device loses nothing, and opening it may block.
         if !Path::new(output).is_file() {
@@ -39,7 +39,7 @@ pub(super) fn refuse_inputs<'o>(
         if is_among(named_files(input, baseline))
             || is_among(found_files(input, report)) && !is_earlier_output(output)
         {
-            return Err(Failure(format!(
+            return Err(CommandError(format!(
                 "cannot write {output}: it is an input of this run; choose another file for the output"
             )));
         }
@@ -49,7 +49,7 @@ pub(super) fn refuse_inputs<'o>(
 
 /// The files that the run has found and read. The searches for scripts, guides and connectors also open earlier reports, so a
 /// file with the name of a report only counts if the run has used it.
-fn found_files(input: &Input, report: &Report) -> Vec<PathBuf> {
+fn found_files(input: &RunInput, report: &Report) -> Vec<PathBuf> {
     let mut files = input.opened.paths();
     files.retain(|file| !by_name::may_be_report(&native::from_system(file)));
 
@@ -61,7 +61,7 @@ fn found_files(input: &Input, report: &Report) -> Vec<PathBuf> {
 }
 
 /// The inputs that the command line or the settings name: paths, settings files, baselines and saved state.
-fn named_files(input: &Input, baseline: Option<&str>) -> Vec<PathBuf> {
+fn named_files(input: &RunInput, baseline: Option<&str>) -> Vec<PathBuf> {
     let mut names = Vec::from_iter(input.allowed.iter().map(String::as_str));
     names.extend(input.stdin.as_ref().map(|stdin| stdin.name.as_str()));
     for settings in input.settings.with_nested() {
@@ -81,7 +81,7 @@ fn named_files(input: &Input, baseline: Option<&str>) -> Vec<PathBuf> {
 /// Whether kraftlint wrote the file at `path`. Several formats are empty, or an empty list, if there are no findings.
 fn is_earlier_output(path: &str) -> bool {
     let Ok(bytes) = fs::read(path) else { return false };
-    let content = Content::decode(&bytes);
+    let content = FileContent::decode(&bytes);
     let text = without_colours(content.body());
     matches!(text.trim(), "" | "[]")
         || kraftlint_load::is_report(text.as_bytes())

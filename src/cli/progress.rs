@@ -14,13 +14,13 @@ const LONG: Duration = Duration::from_secs(1);
 const STEP: Duration = Duration::from_millis(200);
 
 /// Shows how far the run is, until it is dropped.
-pub(super) struct Progress(Option<(Sender<()>, JoinHandle<()>)>);
+pub(super) struct ProgressLine(Option<(Sender<()>, JoinHandle<()>)>);
 
-impl Progress {
+impl ProgressLine {
     /// Starts to watch `read`, the number of files that were read, unless it would not be seen.
-    pub(super) fn start(read: &Arc<AtomicUsize>, is_quiet: bool) -> Progress {
+    pub(super) fn start(read: &Arc<AtomicUsize>, is_quiet: bool) -> ProgressLine {
         if is_quiet || !io::stderr().is_terminal() {
-            return Progress(None);
+            return ProgressLine(None);
         }
         let (stop, stopped) = mpsc::channel();
         let (read, start) = (Arc::clone(read), Instant::now());
@@ -37,11 +37,11 @@ impl Progress {
         };
         // Without a thread there is no progress line, but everything else works.
         let thread = std::thread::Builder::new().spawn(show).ok();
-        Progress(thread.map(|thread| (stop, thread)))
+        ProgressLine(thread.map(|thread| (stop, thread)))
     }
 }
 
-impl Drop for Progress {
+impl Drop for ProgressLine {
     fn drop(&mut self) {
         if let Some((stop, thread)) = self.0.take() {
             drop(stop);

@@ -1,13 +1,13 @@
 //! The check behind `explain`, which must answer at once. Without a PATH, it leaves out the largest folders of a large tree.
 
 use super::note;
-use crate::input::Input;
+use crate::input::RunInput;
 use crate::output::plain;
 use kraftlint_checks::report::Report;
 use kraftlint_model::Model;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
-use kraftlint_reading::source::{Candidate, Files as _, Filtered};
+use kraftlint_reading::sort::StableSort as _;
+use kraftlint_reading::source::{Candidate, Files as _, FilteredFiles};
 
 /// How many files that may configure Kafka are read without a PATH.
 const MOST_FILES: usize = 1_000;
@@ -16,7 +16,7 @@ const MOST_FILES: usize = 1_000;
 const MOST_NAMED: usize = 3;
 
 /// Checks all of the `paths` that the user has named, or else as much of the working directory as is quick.
-pub(super) fn run(input: &Input, paths: &[String]) -> (Report, Model) {
+pub(super) fn run(input: &RunInput, paths: &[String]) -> (Report, Model) {
     // In a comparison, what is left out would look deleted.
     if !paths.is_empty() || input.known.before.is_some() {
         return input.lint();
@@ -31,7 +31,7 @@ pub(super) fn run(input: &Input, paths: &[String]) -> (Report, Model) {
 
     note(&plain(&not_checked(&left_out)));
     let left_out: HashSet<&str> = left_out.into_iter().collect();
-    input.lint_files(&Filtered::new(&disk, |file| !left_out.contains(top_folder(file))))
+    input.lint_files(&FilteredFiles::new(&disk, |file| !left_out.contains(top_folder(file))))
 }
 
 /// Those without which the rest is small enough, the largest first. A whole folder goes, because a cluster is usually in one.

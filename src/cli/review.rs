@@ -1,10 +1,10 @@
 //! The review at the end of `--fix` and `--diff`.
 
-use super::args::{Check, FormatName};
-use super::{Failure, note, write};
-use crate::fix::mend::Mended;
+use super::args::{CheckArgs, FormatName};
+use super::{CommandError, note, write};
+use crate::fix::mend::FixedFiles;
 use crate::fix::review;
-use crate::input::Input;
+use crate::input::RunInput;
 use crate::output::{self, Format, Options};
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::Report;
@@ -12,7 +12,7 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 
 /// It leaves out the findings that `--fix` reports anyway.
-pub(super) fn of(mended: &Mended, input: &Input, args: &Check) -> Option<Report> {
+pub(super) fn of(mended: &FixedFiles, input: &RunInput, args: &CheckArgs) -> Option<Report> {
     let mut review = review::of(mended, input)?;
     if args.fix && !args.statistics {
         let reported =
@@ -23,7 +23,7 @@ pub(super) fn of(mended: &Mended, input: &Input, args: &Check) -> Option<Report>
 }
 
 /// Writes to standard error, since standard output is a patch, a fixed file or a report.
-pub(super) fn write(mut review: Report, args: &Check, options: &Options) -> Result<(), Failure> {
+pub(super) fn write(mut review: Report, args: &CheckArgs, options: &Options) -> Result<(), CommandError> {
     review.diagnostics.retain(|d| options.hints || d.severity > Severity::Info);
     if review.diagnostics.is_empty() {
         return Ok(());

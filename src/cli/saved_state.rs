@@ -2,19 +2,19 @@
 
 use std::path::Path;
 
-use super::Failure;
+use super::CommandError;
 use super::args::StateArgs;
-use crate::input::Input;
-use crate::invocation::{Invocation, Purpose, helps};
+use crate::input::RunInput;
+use crate::invocation::{Invocation, OptionPurpose, helps};
 use crate::names::ClusterNames;
 use kraftlint_checks::report::Report;
 use kraftlint_model::Model;
-use kraftlint_model::snapshots::cluster_state::{Owner, SavedState};
+use kraftlint_model::snapshots::cluster_state::{SavedState, StateOwner};
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{StateFolder, native};
 
-pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
-    input.invocation.add(Purpose::State, "--state", &args.folders);
+pub(super) fn read(input: &mut RunInput, args: &StateArgs) -> Result<(), CommandError> {
+    input.invocation.add(OptionPurpose::State, "--state", &args.folders);
     for argument in &args.folders {
         let folder = match argument.split_once('=') {
             Some((cluster, place)) if !Path::new(argument).exists() => {
@@ -31,7 +31,7 @@ pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
 }
 
 /// Loading only knows the long names, which come first. The short ones depend on all clusters, so they take a run.
-fn resolve_short_names(input: &mut Input) {
+fn resolve_short_names(input: &mut RunInput) {
     let (report, model) = input.lint();
     let roots = input.roots.iter().map(String::as_str).take(1);
     let names = Vec::from_iter(
@@ -39,7 +39,7 @@ fn resolve_short_names(input: &mut Input) {
     );
 
     for (saved, folder) in model.states.iter().zip(&mut input.settings.run.states) {
-        let (Owner::Nobody, Some(name)) = (&saved.owner, &mut folder.cluster) else { continue };
+        let (StateOwner::Nobody, Some(name)) = (&saved.owner, &mut folder.cluster) else { continue };
         if let Some((long, _)) = names.iter().find(|(_, short)| short == name.trim_end_matches('/')) {
             (*long).clone_into(name);
         }
@@ -47,7 +47,7 @@ fn resolve_short_names(input: &mut Input) {
 }
 
 /// A run that passes without its state would say more than it has checked.
-pub(super) fn require_use(input: &Input, model: &Model, report: &Report) -> Result<(), Failure> {
+pub(super) fn require_use(input: &RunInput, model: &Model, report: &Report) -> Result<(), CommandError> {
     for (saved, folder) in model.states.iter().zip(&input.settings.run.states) {
         if let Some(why) = why_unused(saved, folder.cluster.as_deref(), report) {
             return Err(failure(&why, &input.invocation));
@@ -56,8 +56,8 @@ pub(super) fn require_use(input: &Input, model: &Model, report: &Report) -> Resu
     Ok(())
 }
 
-fn failure(why: &str, invocation: &Invocation) -> Failure {
-    Failure(format!("--state: {}", helps::completed(why, invocation)))
+fn failure(why: &str, invocation: &Invocation) -> CommandError {
+    CommandError(format!("--state: {}", helps::completed(why, invocation)))
 }
 
 fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Option<String> {
@@ -77,13 +77,15 @@ fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Optio
     let names = names.join(" or ");
     let choose = format!("write --state 'CLUSTER={folder}', with {names} for CLUSTER");
     match (owner, named) {
-        (Owner::Cluster(_) | Owner::Removed, _) => None,
-        (Owner::Taken, _) => {
+        (StateOwner::Cluster(_) | StateOwner::Removed, _) => None,
+        (StateOwner::Taken, _) => {
             Some(format!("{folder} is for the same cluster as another state; give only one"))
         }
-        (Owner::Unclear, _) => Some(format!("{folder} matches several clusters; to choose one, {choose}")),
-        (Owner::Nobody, Some(name)) => Some(format!("there is no cluster `{name}`; use {names}")),
-        (Owner::Nobody, None) => Some(format!(
+        (StateOwner::Unclear, _) => {
+            Some(format!("{folder} matches several clusters; to choose one, {choose}"))
+        }
+        (StateOwner::Nobody, Some(name)) => Some(format!("there is no cluster `{name}`; use {names}")),
+        (StateOwner::Nobody, None) => Some(format!(
             "the ids and addresses in {folder} match no cluster in these files; to compare them anyway, {choose}"
         )),
     }

@@ -4,13 +4,13 @@ use std::io::{self, IsTerminal as _};
 
 use std::collections::HashSet;
 
-use super::args::{RuleArgs, Show, ShowFormat};
+use super::args::{RuleArgs, ShowArgs, ShowFormat};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, note, print, read, saved_state};
-use crate::input::Input;
-use crate::names::Names;
+use super::{CommandError, Outcome, note, print, read, saved_state};
+use crate::input::RunInput;
+use crate::names::ShortNames;
 use crate::output;
-use crate::output::show::Wanted;
+use crate::output::show::ShowRequest;
 use kraftlint_checks::join_names;
 use kraftlint_checks::report::{Node, Report};
 use kraftlint_checks::settings::Detail;
@@ -18,9 +18,12 @@ use kraftlint_model::Model;
 use kraftlint_reading::compose;
 use kraftlint_reading::source::{Glob, Sources};
 
-pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
+pub(super) fn run(args: &ShowArgs) -> Result<Outcome, CommandError> {
     if args.compose {
-        return show_compose(args, &read::top(&args.reading, &RuleArgs::default(), read::Git::default())?);
+        return show_compose(
+            args,
+            &read::top(&args.reading, &RuleArgs::default(), read::GitRequest::default())?,
+        );
     }
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.notes.iter().for_each(|line| note(&output::plain(&format!("note: {line}"))));
@@ -37,13 +40,16 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
         keep(chosen, &mut report);
     }
     if matches!(args.format, ShowFormat::Properties) && report.node_count() > 1 {
-        return Err(Failure(format!("choose one with --node: {}", names(&report))));
+        return Err(CommandError(format!("choose one with --node: {}", names(&report))));
     }
     print(|out| match args.format {
         ShowFormat::Json => output::show_json(&report, args.all, out),
         ShowFormat::Text => {
-            let wanted =
-                Wanted { defaults: args.all, nodes: chosen.as_ref(), folds_rows: io::stdout().is_terminal() };
+            let wanted = ShowRequest {
+                defaults: args.all,
+                nodes: chosen.as_ref(),
+                folds_rows: io::stdout().is_terminal(),
+            };
             output::show::write_part(&report, wanted, &options(args.color.wanted(), false), out)
         }
         ShowFormat::Properties => {
@@ -58,8 +64,8 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
 
 /// The nodes that `name` means: the one of that name, or else those with that short name, the pods of that workload and all
 /// that match it as a pattern.
-fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String>, Failure> {
-    let glob = Glob::new(name).map_err(|why| Failure(format!("--node: `{name}`: {why}")))?;
+fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String>, CommandError> {
+    let glob = Glob::new(name).map_err(|why| CommandError(format!("--node: `{name}`: {why}")))?;
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
     let has_plain_name =
@@ -68,7 +74,7 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
         model.nodes.iter().filter(|node| model.workload_name(node) == name || has_plain_name(&node.name));
     let mut others: HashSet<String> = pods.map(|node| node.name.clone()).collect();
     for cluster in report.clusters.iter() {
-        let short = Names::of(cluster);
+        let short = ShortNames::of(cluster);
         others.extend(
             cluster.nodes.iter().map(|node| node.name.clone()).filter(|long| short.get(long) == name),
         );
@@ -81,7 +87,7 @@ fn meant_by(name: &str, report: &Report, model: &Model) -> Result<HashSet<String
         }
     };
     if report.node_count() > 0 && !nodes().any(is_meant) {
-        return Err(Failure(format!("--node: there is no node `{name}`, only {}", names(report))));
+        return Err(CommandError(format!("--node: there is no node `{name}`, only {}", names(report))));
     }
     Ok(nodes().filter(|node| is_meant(node)).map(|node| node.name.clone()).collect())
 }
@@ -102,9 +108,9 @@ fn names(report: &Report) -> String {
 }
 
 /// `kraftlint show --compose`: exit code 1 when Compose refuses the project.
-fn show_compose(args: &Show, input: &Input) -> Result<Outcome, Failure> {
+fn show_compose(args: &ShowArgs, input: &RunInput) -> Result<Outcome, CommandError> {
     let [at] = input.roots.as_slice() else {
-        return Err(Failure("--compose shows one project; name one PATH".to_owned()));
+        return Err(CommandError("--compose shows one project; name one PATH".to_owned()));
     };
     let (mut sources, disk) = (Sources::default(), input.disk());
     let Some(resolved) = compose::resolve(&disk, &mut sources, at, &input.settings.compose) else {
@@ -113,7 +119,7 @@ fn show_compose(args: &Show, input: &Input) -> Result<Outcome, Failure> {
     };
     kraftlint_checks::hide_secrets_of(&resolved.project, &mut sources);
     let write = match args.format {
-        ShowFormat::Properties => return Err(Failure("--compose prints text or json".to_owned())),
+        ShowFormat::Properties => return Err(CommandError("--compose prints text or json".to_owned())),
         ShowFormat::Json => output::compose::json,
         ShowFormat::Text => output::compose::text,
     };

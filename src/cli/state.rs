@@ -1,11 +1,11 @@
 //! `kraftlint state`: the commands that save what `--state` reads.
 
-use super::args::{RuleArgs, State};
+use super::args::{RuleArgs, StateCommandArgs};
 use super::check::nothing_found;
-use super::{Failure, Outcome, note, print, read};
+use super::{CommandError, Outcome, note, print, read};
 use crate::output::save_state;
 
-pub(super) fn run(args: &State) -> Result<Outcome, Failure> {
+pub(super) fn run(args: &StateCommandArgs) -> Result<Outcome, CommandError> {
     let input = read::input(&args.reading, &RuleArgs::default())?;
     let mut revision = input.revision(&input.disk());
     if revision.report.node_count() + revision.report.client_count() == 0 {

@@ -42,7 +42,7 @@ type Outcome = Result<String, String>;
 
 /// The programs in the user's PATH.
 #[derive(Debug, Default)]
-pub(super) struct Tools {
+pub(super) struct InstalledTools {
     /// By a digest of the job, whose files may be large.
     kept: Mutex<HashMap<u64, Outcome>>,
 }
@@ -52,7 +52,7 @@ pub(super) fn is_switched_on() -> bool {
     env::var(SWITCH).is_ok_and(|value| matches!(value.as_str(), "1" | "true"))
 }
 
-impl Renderer for Tools {
+impl Renderer for InstalledTools {
     fn render(&self, jobs: &[Job]) -> Vec<Outcome> {
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         if kept.len() > MOST_KEPT {

@@ -1,15 +1,15 @@
 //! `kraftlint upgrade`: read, compare, write.
 
-use super::args::{RuleArgs, TextOrJson, Upgrade};
+use super::args::{RuleArgs, TextOrJson, UpgradeArgs};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, print, read};
+use super::{CommandError, Outcome, print, read};
 use crate::config::releases;
 use crate::output;
 use crate::upgrade::compare_runs;
 use kraftlint_checks::settings::{Detail, Settings};
 use kraftlint_knowledge::kafka::version::VersionSet;
 
-pub(super) fn run(args: &Upgrade) -> Result<Outcome, Failure> {
+pub(super) fn run(args: &UpgradeArgs) -> Result<Outcome, CommandError> {
     let to = releases::target(&args.to)?;
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.settings.detail = Detail::Verdicts;
@@ -24,7 +24,7 @@ pub(super) fn run(args: &Upgrade) -> Result<Outcome, Failure> {
     }
     if upgrade.is_downgrade() {
         let from = upgrade.nodes.iter().fold(VersionSet::NONE, |all, node| all.or(node.from));
-        return Err(Failure(format!(
+        return Err(CommandError(format!(
             "--to: Kafka {} is older than what runs here ({})",
             to.describe(),
             from.describe()

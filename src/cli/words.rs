@@ -6,8 +6,8 @@ use std::path::Path;
 
 use clap::{Arg, Command, CommandFactory as _};
 
-use super::args::{Args, Check};
-use super::{Failure, explain, invocation, stdin};
+use super::args::{Args, CheckArgs};
+use super::{CommandError, explain, invocation, stdin};
 use crate::output::plain;
 use kraftlint_checks::diagnostic::code::nearest;
 
@@ -106,7 +106,7 @@ pub(super) fn takes_value(arg: &Arg) -> bool {
 }
 
 /// An error if the first path does not exist and was probably meant as a command.
-pub(super) fn check_paths(args: &Check) -> Result<(), Failure> {
+pub(super) fn check_paths(args: &CheckArgs) -> Result<(), CommandError> {
     let Some((word, rest)) = args.reading.paths.split_first() else { return Ok(()) };
     if word.contains(['/', '\\']) || word == stdin::PATH || Path::new(word).exists() {
         return Ok(());
@@ -120,7 +120,7 @@ pub(super) fn check_paths(args: &Check) -> Result<(), Failure> {
     };
 
     let command = invocation::of_check(args).with_paths(rest).command(&Vec::from_iter(meant.split(' ')));
-    Err(Failure(format!("{word}: it does not exist; did you mean {command}?")))
+    Err(CommandError(format!("{word}: it does not exist; did you mean {command}?")))
 }
 
 /// The command that `word` was probably meant to be, as it is to be typed.
@@ -133,14 +133,18 @@ fn meant(kraftlint: &Command, word: &str) -> Option<String> {
 }
 
 /// The command that `names` lead to.
-pub(super) fn command<'c>(kraftlint: &'c Command, names: &[String]) -> Result<&'c Command, Failure> {
+pub(super) fn command<'c>(kraftlint: &'c Command, names: &[String]) -> Result<&'c Command, CommandError> {
     names.iter().try_fold(kraftlint, |command, name| {
         command.find_subcommand(name).ok_or_else(|| {
             let near = meant(command, name).map(|meant| match meant.strip_prefix("explain ") {
                 Some(_) => format!("; did you mean `kraftlint {meant}`?"),
                 None => format!("; did you mean `{meant}`?"),
             });
-            Failure(format!("there is no command `{}`{}", plain(&names.join(" ")), near.unwrap_or_default()))
+            CommandError(format!(
+                "there is no command `{}`{}",
+                plain(&names.join(" ")),
+                near.unwrap_or_default()
+            ))
         })
     })
 }

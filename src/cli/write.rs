@@ -6,29 +6,29 @@
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read as _, Write as _};
 
-use super::{Failure, signals};
+use super::{CommandError, signals};
 
 /// Writes to standard output. A closed pipe is not an error: the reader has seen enough.
-pub(super) fn stdout(text: &[u8]) -> Result<(), Failure> {
+pub(super) fn stdout(text: &[u8]) -> Result<(), CommandError> {
     stream(&mut io::stdout().lock(), "standard output", text)
 }
 
 /// The same to standard error.
-pub(super) fn stderr(text: &[u8]) -> Result<(), Failure> {
+pub(super) fn stderr(text: &[u8]) -> Result<(), CommandError> {
     stream(&mut io::stderr().lock(), "standard error", text)
 }
 
-fn stream(out: &mut dyn io::Write, name: &str, text: &[u8]) -> Result<(), Failure> {
+fn stream(out: &mut dyn io::Write, name: &str, text: &[u8]) -> Result<(), CommandError> {
     match out.write_all(text).and_then(|()| out.flush()) {
         Err(e) if e.kind() != io::ErrorKind::BrokenPipe => {
-            Err(Failure(format!("cannot write to {name}: {e}")))
+            Err(CommandError(format!("cannot write to {name}: {e}")))
         }
         _ => Ok(()),
     }
 }
 
 /// New contents for a file.
-pub(super) struct Change<'a> {
+pub(super) struct FileUpdate<'a> {
     pub(super) path: &'a str,
     /// The contents when it was read; `None` for a file that kraftlint creates.
     pub(super) old: Option<&'a [u8]>,
@@ -38,15 +38,15 @@ pub(super) struct Change<'a> {
 /// Writes all of `changes`. If one fails, the others are restored; files that cannot be restored are named.
 ///
 /// Ctrl-C waits until they are written, unless one is a pipe, whose reader may never come.
-pub(super) fn files(changes: &[Change<'_>]) -> Result<(), Failure> {
-    let is_stream = |change: &Change<'_>| fs::metadata(change.path).is_ok_and(|meta| !meta.is_file());
+pub(super) fn files(changes: &[FileUpdate<'_>]) -> Result<(), CommandError> {
+    let is_stream = |change: &FileUpdate<'_>| fs::metadata(change.path).is_ok_and(|meta| !meta.is_file());
     if changes.is_empty() || changes.iter().any(is_stream) {
         return all_or_none(changes);
     }
     signals::postponed(|| all_or_none(changes))
 }
 
-fn all_or_none(changes: &[Change<'_>]) -> Result<(), Failure> {
+fn all_or_none(changes: &[FileUpdate<'_>]) -> Result<(), CommandError> {
     let mut opened = Vec::new();
     for change in changes {
         match Opened::new(change) {
@@ -65,7 +65,7 @@ fn all_or_none(changes: &[Change<'_>]) -> Result<(), Failure> {
 }
 
 /// Restores the files, and says why `path` could not be written.
-fn undone(opened: &mut [Opened<'_>], path: &str, why: &str, all: usize) -> Failure {
+fn undone(opened: &mut [Opened<'_>], path: &str, why: &str, all: usize) -> CommandError {
     // In reverse, because two of them may be the same file.
     let changed: Vec<&str> = opened.iter_mut().rev().filter_map(|f| f.undo().err().map(|_| f.path)).collect();
     let others = if !changed.is_empty() {
@@ -75,7 +75,7 @@ fn undone(opened: &mut [Opened<'_>], path: &str, why: &str, all: usize) -> Failu
     } else {
         String::new()
     };
-    Failure(format!("cannot write {path}: {why}{others}"))
+    CommandError(format!("cannot write {path}: {why}{others}"))
 }
 
 /// A file that can be written, with its contents before. It is closed in between, since a process may only have a few hundred open.
@@ -96,7 +96,7 @@ enum Before {
 
 impl<'a> Opened<'a> {
     /// Tries to open a file without changing it, or says why that is not possible.
-    fn new(change: &Change<'a>) -> Result<Opened<'a>, String> {
+    fn new(change: &FileUpdate<'a>) -> Result<Opened<'a>, String> {
         let path = change.path;
         let say = |e: io::Error| match e.kind() {
             io::ErrorKind::NotFound => "its folder does not exist".to_owned(),
@@ -172,7 +172,7 @@ mod tests {
         let path = folder.join("a.properties");
         fs::write(&path, "older").unwrap();
         let path = path.to_str().unwrap();
-        let change = |old| Change { path, old: Some(old), new: b"new" };
+        let change = |old| FileUpdate { path, old: Some(old), new: b"new" };
         assert!(files(&[change(b"other")]).unwrap_err().0.contains("changed"));
         files(&[change(b"older")]).unwrap();
         assert_eq!(fs::read(path).unwrap(), b"new");
@@ -186,7 +186,7 @@ mod tests {
         let path = |name: &str| folder.join(name).to_str().unwrap().to_owned();
         fs::write(path("a"), "old").unwrap();
         let (a, b, no) = (path("a"), path("b"), path("no/such"));
-        let new = |path, new| Change { path, old: None, new };
+        let new = |path, new| FileUpdate { path, old: None, new };
         let why = files(&[new(&a, b"new"), new(&b, b"new"), new(&no, b"new")]).unwrap_err().0;
         assert!(why.contains("no/such: its folder does not exist; no file was changed"), "{why}");
         assert_eq!((fs::read(&a).unwrap(), fs::read_dir(&folder).unwrap().count()), (b"old".to_vec(), 1));
@@ -200,7 +200,7 @@ mod tests {
         let folder = folder("write-back");
         let path = folder.join("a").to_str().unwrap().to_owned();
         fs::write(&path, "longer than new").unwrap();
-        let mut file = Opened::new(&Change { path: &path, old: None, new: b"new" }).unwrap();
+        let mut file = Opened::new(&FileUpdate { path: &path, old: None, new: b"new" }).unwrap();
         file.write(b"new").unwrap();
         assert_eq!(fs::read(&path).unwrap(), b"new");
         file.undo().unwrap();

@@ -2,12 +2,16 @@
 
 use std::path::PathBuf;
 
-use super::{Config, Document, Word, parse_extending};
-use crate::failure::Failure;
-use kraftlint_reading::source::{Content, fs, native, path};
+use super::{Document, SettingsToml, Word, parse_extending};
+use crate::failure::CommandError;
+use kraftlint_reading::source::{FileContent, fs, native, path};
 
 /// Reads the file that `word` names. `chain` has the real paths of those that lead to the `document`.
-pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> Result<Config, Failure> {
+pub(super) fn read(
+    word: &Word,
+    document: &Document<'_>,
+    chain: &[PathBuf],
+) -> Result<SettingsToml, CommandError> {
     let name = path::join(path::parent(document.name), &native::with_slashes(word.get_ref()));
     let wrong = |why: &str| document.wrong(word, &format!("cannot extend {name}: {why}"));
     let real = fs::canonicalize(&name).map_err(|_| wrong("it does not exist"))?;
@@ -23,11 +27,11 @@ pub(super) fn read(word: &Word, document: &Document<'_>, chain: &[PathBuf]) -> R
     }
 
     let bytes = fs::read(&real).map_err(|why| wrong(&why.to_string()))?;
-    parse_extending(&name, Content::decode(&bytes).body(), &|path| fs::exists(path), &chain)
+    parse_extending(&name, FileContent::decode(&bytes).body(), &|path| fs::exists(path), &chain)
 }
 
 /// Takes from `base` what `config` does not set. All that has paths stays in `base`, because they are relative to it.
-pub(super) fn inherit(config: &mut Config, mut base: Config) {
+pub(super) fn inherit(config: &mut SettingsToml, mut base: SettingsToml) {
     config.kafka_version = config.kafka_version.or(base.kafka_version);
     config.production = config.production.or(base.production);
     config.fail_on = config.fail_on.or(base.fail_on);

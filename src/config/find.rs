@@ -4,10 +4,10 @@ use std::path::Path;
 
 use super::NAMES;
 use crate::paths::{folder_of, work_tree, working_directory};
-use kraftlint_reading::source::{Untracked, fs, native, path};
+use kraftlint_reading::source::{UntrackedFiles, fs, native, path};
 
 /// The settings file for the top of a run: that of all `roots` or, if they have different ones, the nearest one above them all.
-pub(crate) fn for_top(roots: &[String], untracked: Option<&Untracked>) -> Option<String> {
+pub(crate) fn for_top(roots: &[String], untracked: Option<&UntrackedFiles>) -> Option<String> {
     let mut found: Vec<String> =
         roots.iter().map(|root| nearest_to(root, untracked)).collect::<Option<_>>()?;
     found.dedup();
@@ -20,13 +20,13 @@ pub(crate) fn for_top(roots: &[String], untracked: Option<&Untracked>) -> Option
     nearest_to(&folders.first()?.ancestors().find(has_all)?.to_string_lossy(), untracked)
 }
 
-pub(crate) fn nearest_to(root: &str, untracked: Option<&Untracked>) -> Option<String> {
+pub(crate) fn nearest_to(root: &str, untracked: Option<&UntrackedFiles>) -> Option<String> {
     all_above(root, untracked).into_iter().next()
 }
 
 /// Those in the folder of `root` and above it, the nearest first: up to the top of its git work tree, or else up to the working
 /// directory.
-pub(crate) fn all_above(root: &str, untracked: Option<&Untracked>) -> Vec<String> {
+pub(crate) fn all_above(root: &str, untracked: Option<&UntrackedFiles>) -> Vec<String> {
     let Some(folder) = folder_of(root) else { return Vec::new() };
     let (here, top) = (working_directory(), work_tree(root));
     let top = top.as_ref().or(here.as_ref().filter(|here| folder.starts_with(here))).unwrap_or(&folder);

@@ -11,7 +11,7 @@ pub(crate) mod releases;
 mod schema;
 
 use kraftlint_reading::by_name;
-use kraftlint_reading::source::{Content, Glob, fs, native, path, without_dot};
+use kraftlint_reading::source::{FileContent, Glob, fs, native, path, without_dot};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -19,16 +19,16 @@ use std::path::PathBuf;
 use serde::Deserialize;
 use toml::Spanned;
 
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::diagnostic::code::nearest;
 use kraftlint_checks::policy::Policy;
 use kraftlint_checks::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
 use kraftlint_knowledge::image::Family;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_reading::compose::ProjectFiles;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// The name of the settings file.
 pub(crate) const NAME: &str = "kraftlint.toml";
@@ -38,7 +38,7 @@ pub(crate) const NAMES: [&str; 2] = [NAME, ".kraftlint.toml"];
 
 /// The contents of the settings file, or the defaults.
 #[derive(Debug, Default)]
-pub(crate) struct Config {
+pub(crate) struct SettingsToml {
     pub(crate) kafka_version: Option<VersionSet>,
     pub(crate) one_cluster: bool,
     pub(crate) production: Option<bool>,
@@ -59,7 +59,7 @@ pub(crate) struct Config {
     pub(crate) baseline: Option<String>,
     pub(crate) exclude: Vec<Glob>,
     /// What is left of the files that it extends, the nearest first: their choice of rules, and all that has paths.
-    pub(crate) extended: Vec<Config>,
+    pub(crate) extended: Vec<SettingsToml>,
     /// The file itself; `None` when there is none.
     pub(crate) file: Option<SettingsFile>,
 }
@@ -127,7 +127,7 @@ struct Written {
     /// Nodes that form one complete cluster.
     cluster: Vec<WrittenCluster>,
     /// Your own rules: what a setting of the nodes must be.
-    policy: Vec<policy::Written>,
+    policy: Vec<policy::PolicyTable>,
 }
 
 #[derive(Deserialize)]
@@ -175,16 +175,16 @@ struct WrittenRelease {
 }
 
 /// Reads the settings file at `name`.
-pub(crate) fn read(name: &str) -> Result<Config, Failure> {
+pub(crate) fn read(name: &str) -> Result<SettingsToml, CommandError> {
     let bytes = fs::read(name).map_err(|e| match e.kind() {
-        std::io::ErrorKind::NotFound => Failure(format!("{name}: it does not exist")),
-        _ => Failure(format!("{name}: {e}")),
+        std::io::ErrorKind::NotFound => CommandError(format!("{name}: it does not exist")),
+        _ => CommandError(format!("{name}: {e}")),
     })?;
-    of_text(name, Content::decode(&bytes).body())
+    of_text(name, FileContent::decode(&bytes).body())
 }
 
 /// The same for a file that was read already.
-pub(crate) fn of_text(name: &str, text: &str) -> Result<Config, Failure> {
+pub(crate) fn of_text(name: &str, text: &str) -> Result<SettingsToml, CommandError> {
     parse(name, text, |p| fs::exists(p))
 }
 
@@ -195,7 +195,7 @@ pub(crate) fn patterns(file: &SettingsFile) -> Vec<String> {
     written.exclude.into_iter().chain(of_ignores).map(Word::into_inner).collect()
 }
 
-fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config, Failure> {
+fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<SettingsToml, CommandError> {
     parse_extending(name, text, &exists, &[])
 }
 
@@ -205,14 +205,14 @@ fn parse_extending(
     text: &str,
     exists: &dyn Fn(&str) -> bool,
     chain: &[PathBuf],
-) -> Result<Config, Failure> {
+) -> Result<SettingsToml, CommandError> {
     let document = Document { name, text };
     let written: Written =
         toml::from_str(text).map_err(|e| document.failure(e.span(), &parse_error::reworded(&e, text)))?;
     let base = written.extend.as_ref().map(|word| extend::read(word, &document, chain)).transpose()?;
 
     let path_of = |word: &Word| path::join(path::parent(name), &native::with_slashes(word.get_ref()));
-    let files = |list: &[Word]| -> Result<Vec<String>, Failure> {
+    let files = |list: &[Word]| -> Result<Vec<String>, CommandError> {
         list.iter()
             .map(|word| {
                 let path = path_of(word);
@@ -238,7 +238,7 @@ fn parse_extending(
         }
         pattern
     };
-    let mut config = Config {
+    let mut config = SettingsToml {
         one_cluster: written.one_cluster,
         strict: written.strict,
         require_reason: written.require_reason,
@@ -248,7 +248,7 @@ fn parse_extending(
             ignore: written.ignore.iter().map(&mut rule).collect(),
         },
         baseline: written.baseline.as_ref().map(path_of),
-        ..Config::default()
+        ..SettingsToml::default()
     };
     if let Some(version) = &written.kafka_version {
         config.kafka_version = Some(releases::versions(&document.at(version), version.get_ref())?);
@@ -290,7 +290,7 @@ fn parse_extending(
             let file = file.ok_or_else(|| {
                 document.wrong(origin, &format!("the Dockerfile {} does not exist", path_of(origin)))
             })?;
-            if Reference::parse(repository.get_ref()).tag.is_some() {
+            if ImageReference::parse(repository.get_ref()).tag.is_some() {
                 return Err(document.wrong(repository, "write the name of the image without its tag"));
             }
             config.dockerfiles.push((repository.get_ref().clone(), file));
@@ -374,13 +374,13 @@ impl Document<'_> {
         inner.map_or(whole.clone(), |at| whole.start + at..whole.start + at + word.get_ref().len())
     }
 
-    fn wrong(&self, word: &Word, why: &str) -> Failure {
+    fn wrong(&self, word: &Word, why: &str) -> CommandError {
         self.failure(Some(word.span()), why)
     }
 
-    fn failure(&self, range: Option<Range<usize>>, why: &str) -> Failure {
+    fn failure(&self, range: Option<Range<usize>>, why: &str) -> CommandError {
         let misplaced = range.as_ref().and_then(|range| self.misplaced(range.start));
-        Failure(format!("{}: {}", self.place(range), misplaced.as_deref().unwrap_or(why)))
+        CommandError(format!("{}: {}", self.place(range), misplaced.as_deref().unwrap_or(why)))
     }
 
     /// What to do if the line of this byte is a setting that was appended to a table.
@@ -398,7 +398,7 @@ impl Document<'_> {
     }
 
     /// The value that `word` names.
-    fn choice<T: Copy>(&self, word: &Word, choices: &[(&str, T)]) -> Result<T, Failure> {
+    fn choice<T: Copy>(&self, word: &Word, choices: &[(&str, T)]) -> Result<T, CommandError> {
         let found = choices.iter().find(|(name, _)| name == word.get_ref());
         found.map(|(_, value)| *value).ok_or_else(|| {
             let names: Vec<&str> = choices.iter().map(|(name, _)| *name).collect();

@@ -4,11 +4,11 @@ use serde::Deserialize;
 use toml::{Spanned, Value};
 
 use super::{Document, SEVERITIES, Word};
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use kraftlint_checks::diagnostic::{Code, Severity};
 use kraftlint_checks::policy::{Demand, Policy};
 use kraftlint_checks::settings::Pattern;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_knowledge::kafka::role::Roles;
 
 /// A rule as written.
@@ -16,7 +16,7 @@ use kraftlint_knowledge::kafka::role::Roles;
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(rename = "WrittenPolicy"))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub(super) struct Written {
+pub(super) struct PolicyTable {
     /// Its name, for comments, --ignore and baselines.
     #[cfg_attr(test, schemars(with = "String"))]
     name: Word,
@@ -46,14 +46,14 @@ pub(super) struct Written {
     severity: Option<Word>,
 }
 
-impl Written {
+impl PolicyTable {
     pub(super) fn is_called(&self, name: &Pattern) -> bool {
         name.names(self.name.get_ref())
     }
 }
 
 /// Every rule of the file.
-pub(super) fn all(written: &[Written], document: &Document<'_>) -> Result<Vec<Policy>, Failure> {
+pub(super) fn all(written: &[PolicyTable], document: &Document<'_>) -> Result<Vec<Policy>, CommandError> {
     let mut policies: Vec<Policy> = Vec::new();
     for one in written {
         let policy = policy(one, document)?;
@@ -67,7 +67,7 @@ pub(super) fn all(written: &[Written], document: &Document<'_>) -> Result<Vec<Po
     Ok(policies)
 }
 
-fn policy(written: &Written, document: &Document<'_>) -> Result<Policy, Failure> {
+fn policy(written: &PolicyTable, document: &Document<'_>) -> Result<Policy, CommandError> {
     let name = written.name.get_ref();
     let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if !name.starts_with(|c: char| c.is_ascii_lowercase()) || !name.chars().all(is_plain) {
@@ -80,9 +80,9 @@ fn policy(written: &Written, document: &Document<'_>) -> Result<Policy, Failure>
         return Err(document.wrong(&written.name, &format!("kraftlint already has a rule called `{name}`")));
     }
     let key = written.key.get_ref();
-    if Scope::ALL.iter().all(|scope| catalog::defs(*scope, key).is_empty())
+    if ConfigScope::ALL.iter().all(|scope| catalog::defs(*scope, key).is_empty())
         && !catalog::is_extra(key)
-        && let Some(near) = catalog::nearest(&[Scope::Server], key, catalog::all_releases())
+        && let Some(near) = catalog::nearest(&[ConfigScope::Server], key, catalog::all_releases())
     {
         return Err(document
             .wrong(&written.key, &format!("there is no setting `{key}`, did you mean `{}`?", near.key)));
@@ -119,7 +119,7 @@ fn policy(written: &Written, document: &Document<'_>) -> Result<Policy, Failure>
 }
 
 /// `is = false` and `is = 3` mean the same as in quotes.
-fn as_word(value: &Spanned<Value>, document: &Document<'_>) -> Result<Word, Failure> {
+fn as_word(value: &Spanned<Value>, document: &Document<'_>) -> Result<Word, CommandError> {
     let word = |text: String| Word::new(value.span(), text);
     match value.get_ref() {
         Value::String(text) => Ok(word(text.clone())),

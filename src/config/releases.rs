@@ -1,12 +1,12 @@
 //! Kafka releases as the user names them, in an option or in the settings file.
 
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use crate::output;
 use kraftlint_knowledge::kafka::newer::NewerRelease;
-use kraftlint_knowledge::kafka::version::{Named, Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, NamedReleases, VersionSet};
 
 /// The releases that `text` names. `place` says where it was written.
-pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
+pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, CommandError> {
     let set = VersionSet::parse_range(text);
     if set.is_empty() {
         if let Some((from, to)) = text.split_once("..")
@@ -14,20 +14,20 @@ pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
             && !VersionSet::parse(to).is_empty()
         {
             let (from, to) = (output::plain(from.trim()), output::plain(to.trim()));
-            return Err(Failure(format!(
+            return Err(CommandError(format!(
                 "{place}: `{from}..{to}` is in the wrong order; write {to}..{from}"
             )));
         }
         if let Some(newer) = NewerRelease::parse(text.trim()) {
-            return Err(Failure(format!(
+            return Err(CommandError(format!(
                 "{place}: Kafka {newer} is newer than the releases that kraftlint knows; write {} to use the newest of them",
                 newer.judged_as.name()
             )));
         }
-        let name = |r: Option<Release>| r.map_or("", Release::name);
+        let name = |r: Option<KafkaRelease>| r.map_or("", KafkaRelease::name);
         let all = VersionSet::all();
         let (oldest, newest) = (name(all.oldest()), name(all.newest()));
-        return Err(Failure(format!(
+        return Err(CommandError(format!(
             "{place}: `{}` is not a Kafka release from {oldest} to {newest}",
             output::plain(text)
         )));
@@ -36,7 +36,7 @@ pub(crate) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
 }
 
 /// The releases that `--to` names: also `latest`, or a version of Confluent Platform.
-pub(crate) fn target(text: &str) -> Result<VersionSet, Failure> {
+pub(crate) fn target(text: &str) -> Result<VersionSet, CommandError> {
     let name = if text == "latest"
         && let Some(newest) = VersionSet::all().newest()
     {
@@ -45,7 +45,7 @@ pub(crate) fn target(text: &str) -> Result<VersionSet, Failure> {
         text
     };
 
-    versions("--to", name).or_else(|failure| match Named::parse_confluent(text) {
+    versions("--to", name).or_else(|failure| match NamedReleases::parse_confluent(text) {
         Some(named) if !named.early && NewerRelease::parse_confluent(text).is_none() => Ok(named.versions),
         _ => Err(failure),
     })

@@ -5,19 +5,19 @@
 
 use std::collections::BTreeMap;
 
-use super::parts::Parts;
+use super::parts::FindingsByCluster;
 use crate::fix::{self, Plan, cure};
-use crate::input::Input;
+use crate::input::RunInput;
 use crate::output;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Edit, Fix, Safety, Severity};
 use kraftlint_checks::report::Report;
-use kraftlint_checks::{Health, join_names};
-use kraftlint_engine::fixes::{self, Harm};
+use kraftlint_checks::{ProblemCounts, join_names};
+use kraftlint_engine::fixes::{self, FixRegression};
 use kraftlint_model::Model;
 use kraftlint_model::diff::effective;
 use kraftlint_model::mention::{marking, mention};
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::source::{Files, Filtered, Overlay, Sources, fs};
+use kraftlint_reading::source::{Files, FilteredFiles, OverlayFiles, Sources, fs};
 
 /// Fixes may uncover more findings with fixes. No real file needs more rounds.
 const ROUNDS: usize = 8;
@@ -26,7 +26,7 @@ const ROUNDS: usize = 8;
 const MANY_CLUSTERS: usize = 8;
 
 /// Files with fixes, still in memory.
-pub(crate) struct Mended {
+pub(crate) struct FixedFiles {
     /// What is found in them.
     pub(crate) report: Report,
     /// The number of findings that are fixed.
@@ -34,14 +34,14 @@ pub(crate) struct Mended {
     /// For each of them, its file, its rule and what the fix did.
     done: Vec<String>,
     model: Model,
-    health: Health,
+    health: ProblemCounts,
     /// For each fix that is left out, a sentence that says why.
     left_out: Vec<String>,
     /// The contents of the changed files, before and after, by name.
     texts: BTreeMap<String, (Vec<u8>, Vec<u8>)>,
 }
 
-impl Mended {
+impl FixedFiles {
     /// Each changed file: its name, and its contents before and after.
     pub(crate) fn texts(&self) -> impl Iterator<Item = (&str, &[u8], &[u8])> {
         self.texts.iter().map(|(name, (old, new))| (name.as_str(), old.as_slice(), new.as_slice()))
@@ -67,7 +67,7 @@ impl Mended {
 }
 
 /// Applies the fixes, safe ones first: then only what unsafe ones do is blamed on them.
-pub(crate) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
+pub(crate) fn mend(input: &RunInput, allow_unsafe: bool) -> FixedFiles {
     let disk = input.disk();
     let mut mender = Mender::new(input, &disk);
     mender.run(false);
@@ -79,7 +79,7 @@ pub(crate) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
 
 /// Only applies the fixes of `findings`, which have the same severity.
 #[cfg(target_family = "wasm")]
-pub(crate) fn mend_only(input: &Input, findings: &[&Diagnostic], allow_unsafe: bool) -> Mended {
+pub(crate) fn mend_only(input: &RunInput, findings: &[&Diagnostic], allow_unsafe: bool) -> FixedFiles {
     let disk = input.disk();
     let mut mender = Mender::new(input, &disk);
     let severity = findings.first().map_or(Severity::Info, |first| first.severity);
@@ -89,10 +89,10 @@ pub(crate) fn mend_only(input: &Input, findings: &[&Diagnostic], allow_unsafe: b
 
 /// The findings whose fix `--fix --unsafe-fixes` would leave out. `None` if that takes more than `most_trials`.
 pub(super) fn left_out(
-    input: &Input,
+    input: &RunInput,
     files: &dyn Files,
     most_trials: usize,
-) -> Option<HashMap<u64, Refusal>> {
+) -> Option<HashMap<u64, SkippedFixReason>> {
     let mut mender = Mender { trials_left: most_trials, ..Mender::new(input, files) };
     mender.run(false);
     mender.run(true);
@@ -100,24 +100,30 @@ pub(super) fn left_out(
 }
 
 /// Why a fix is left out.
-pub(super) struct Refusal {
-    harm: Harm,
+pub(super) struct SkippedFixReason {
+    harm: FixRegression,
     /// The finding that it would bring, in one line.
     brings: Option<String>,
     /// What to do instead, if it only makes its node differ from others with the same fault in the baseline.
     together: Option<String>,
 }
 
-impl Refusal {
-    fn new(harm: Harm, fixed: Option<&Diagnostic>, before: &Mended, after: &Report) -> Refusal {
+impl SkippedFixReason {
+    fn new(
+        harm: FixRegression,
+        fixed: Option<&Diagnostic>,
+        before: &FixedFiles,
+        after: &Report,
+    ) -> SkippedFixReason {
         let known = HashSet::from_iter(before.report.diagnostics.iter().map(|old| &old.message));
         let is_it = |new: &&Diagnostic| {
-            matches!(harm, Harm::Finding(code) if code == new.code) && !known.contains(&new.message)
+            matches!(harm, FixRegression::Finding(code) if code == new.code) && !known.contains(&new.message)
         };
         let brings = after.diagnostics.iter().find(is_it).map(|new| output::in_one_line(new, &after.sources));
-        let drifts = matches!(harm, Harm::Finding(Code::KL314)) && before.report.suppressed.by_baseline > 0;
+        let drifts =
+            matches!(harm, FixRegression::Finding(Code::KL314)) && before.report.suppressed.by_baseline > 0;
         let together = fixed.filter(|_| drifts).and_then(|finding| fix_together(finding, before));
-        Refusal { harm, brings, together }
+        SkippedFixReason { harm, brings, together }
     }
 
     /// Takes the fix from `finding`. Its help has the same change, so that says what else is needed.
@@ -134,7 +140,7 @@ impl Refusal {
 }
 
 /// Names the other nodes of the cluster that have the setting of `finding` with the same value, and how to fix all.
-fn fix_together(finding: &Diagnostic, run: &Mended) -> Option<String> {
+fn fix_together(finding: &Diagnostic, run: &FixedFiles) -> Option<String> {
     let (own, key) = (finding.nodes.first()?, finding.keys.first()?);
     let nodes = run.model.nodes.iter();
     let values = HashMap::from_iter(
@@ -160,18 +166,18 @@ fn fix_together(finding: &Diagnostic, run: &Mended) -> Option<String> {
 }
 
 struct Mender<'i> {
-    input: &'i Input,
+    input: &'i RunInput,
     files: &'i dyn Files,
     trials_left: usize,
-    mended: Mended,
+    mended: FixedFiles,
     /// The findings whose fix is left out, by fingerprint.
-    refused: HashMap<u64, Refusal>,
+    refused: HashMap<u64, SkippedFixReason>,
 }
 
 impl<'i> Mender<'i> {
-    fn new(input: &'i Input, files: &'i dyn Files) -> Mender<'i> {
+    fn new(input: &'i RunInput, files: &'i dyn Files) -> Mender<'i> {
         let (report, model, health) = input.lint_for_fixes(files);
-        let mended = Mended {
+        let mended = FixedFiles {
             report,
             model,
             health,
@@ -183,7 +189,7 @@ impl<'i> Mender<'i> {
         Mender { input, files, trials_left: usize::MAX, mended, refused: HashMap::default() }
     }
 
-    fn finish(self) -> Mended {
+    fn finish(self) -> FixedFiles {
         let Mender { mut mended, refused, .. } = self;
         // A check without findings does not mark them, but the changed values are printed.
         kraftlint_checks::hide_secret_variables(&mended.model, &mut mended.report.sources);
@@ -253,17 +259,21 @@ impl<'i> Mender<'i> {
         findings: &[u64],
         severity: Severity,
         allow_unsafe: bool,
-    ) -> HashMap<u64, Refusal> {
+    ) -> HashMap<u64, SkippedFixReason> {
         let mut refused = HashMap::default();
-        let parts = Parts::new(&self.mended.report, &self.mended.model, &findings.iter().copied().collect());
+        let parts = FindingsByCluster::new(
+            &self.mended.report,
+            &self.mended.model,
+            &findings.iter().copied().collect(),
+        );
         if parts.all.len() < MANY_CLUSTERS {
             return refused;
         }
 
         let texts = self.mended.texts().map(|(name, _, new)| (name.to_owned(), new.to_vec()));
-        let so_far = Overlay::new(self.files, texts.collect());
+        let so_far = OverlayFiles::new(self.files, texts.collect());
         for part in &parts.all {
-            let files = Filtered::new(&so_far, |file| parts.needs(part, file));
+            let files = FilteredFiles::new(&so_far, |file| parts.needs(part, file));
             let mut alone = Mender::new(self.input, &files);
             if !alone.try_together(&part.findings, severity, allow_unsafe) {
                 alone.accept_halves(&part.findings, severity, allow_unsafe);
@@ -287,7 +297,7 @@ impl<'i> Mender<'i> {
         let (now, next) = (&self.mended, self.after(&plan, &applied));
         let fixed = Vec::from_iter(applied.iter().map(|(finding, _)| *finding));
         let harm = if !cure::are_cured(&fixed, &now.report, &next.report) {
-            Some(Harm::NoCure)
+            Some(FixRegression::NoCure)
         } else if allow_unsafe {
             fixes::harm((&now.model, &now.health), (&next.model, &next.health), severity)
         } else {
@@ -297,9 +307,10 @@ impl<'i> Mender<'i> {
 
         match (harm, findings) {
             (None, _) => self.mended = next,
-            (Some(harm), [one]) => {
-                drop(self.refused.insert(*one, Refusal::new(harm, fixed.first().copied(), now, &next.report)))
-            }
+            (Some(harm), [one]) => drop(
+                self.refused
+                    .insert(*one, SkippedFixReason::new(harm, fixed.first().copied(), now, &next.report)),
+            ),
             (Some(_), _) => return false,
         }
         true
@@ -324,7 +335,7 @@ impl<'i> Mender<'i> {
     }
 
     /// The files with `plan` applied, too.
-    fn after(&self, plan: &Plan, applied: &[(&Diagnostic, &Fix)]) -> Mended {
+    fn after(&self, plan: &Plan, applied: &[(&Diagnostic, &Fix)]) -> FixedFiles {
         let sources = &self.mended.report.sources;
         let mut new = HashMap::default();
         for (id, edits) in &plan.files {
@@ -342,14 +353,14 @@ impl<'i> Mender<'i> {
         texts.retain(|_, (old, new)| old != new);
         let changed: HashMap<String, Vec<u8>> =
             texts.iter().map(|(name, (_, new))| (name.clone(), new.clone())).collect();
-        let (report, model, health) = self.input.lint_for_fixes(&Overlay::new(self.files, changed));
+        let (report, model, health) = self.input.lint_for_fixes(&OverlayFiles::new(self.files, changed));
 
         let mut done = self.mended.done.clone();
         for (finding, fix) in applied {
             let Some(edit) = fix.edits.first() else { continue };
             done.push(format!("{}: {} {}", sources.name(edit.span.file), finding.code.id(), fix.message));
         }
-        Mended {
+        FixedFiles {
             report,
             model,
             health,

@@ -8,7 +8,7 @@ use kraftlint_reading::sort::Groups;
 use kraftlint_reading::source::path;
 
 /// The findings of one cluster, and the files that it takes to find them.
-pub(super) struct Part<'r> {
+pub(super) struct ClusterFindings<'r> {
     /// Their fingerprints.
     pub(super) findings: Vec<u64>,
     files: HashSet<&'r str>,
@@ -16,14 +16,14 @@ pub(super) struct Part<'r> {
     folders: HashSet<&'r str>,
 }
 
-pub(super) struct Parts<'r> {
-    pub(super) all: Vec<Part<'r>>,
+pub(super) struct FindingsByCluster<'r> {
+    pub(super) all: Vec<ClusterFindings<'r>>,
     /// The files that define a node.
     of_nodes: HashSet<&'r str>,
 }
 
-impl<'r> Parts<'r> {
-    pub(super) fn new(report: &'r Report, model: &Model, wanted: &HashSet<u64>) -> Parts<'r> {
+impl<'r> FindingsByCluster<'r> {
+    pub(super) fn new(report: &'r Report, model: &Model, wanted: &HashSet<u64>) -> FindingsByCluster<'r> {
         let mut by_cluster = Groups::default();
         for finding in report.diagnostics.iter().filter(|one| wanted.contains(&one.fingerprint)) {
             if let Some(cluster) = finding.cluster {
@@ -36,32 +36,32 @@ impl<'r> Parts<'r> {
         for (cluster, findings) in by_cluster {
             let members = report.clusters.get(cluster).into_iter().flat_map(|cluster| &cluster.nodes);
             let members = members.filter_map(|member| nodes.get(member.name.as_str()).copied());
-            all.push(Part::new(report, members, &findings));
+            all.push(ClusterFindings::new(report, members, &findings));
         }
-        Parts {
+        FindingsByCluster {
             all,
             of_nodes: model.nodes.iter().map(|node| report.sources.name(node.anchor.file)).collect(),
         }
     }
 
     /// Is it a file of this part, or one near them that defines no other node?
-    pub(super) fn needs(&self, part: &Part<'_>, file: &str) -> bool {
+    pub(super) fn needs(&self, part: &ClusterFindings<'_>, file: &str) -> bool {
         part.files.contains(file)
             || part.folders.contains(path::parent(file)) && !self.of_nodes.contains(file)
     }
 }
 
-impl<'r> Part<'r> {
+impl<'r> ClusterFindings<'r> {
     fn new<'n>(
         report: &'r Report,
         nodes: impl Iterator<Item = &'n Node>,
         findings: &[&Diagnostic],
-    ) -> Part<'r> {
+    ) -> ClusterFindings<'r> {
         let of_nodes = nodes.flat_map(|node| node.files.iter().copied().chain([node.anchor.file]));
         let labelled = findings.iter().flat_map(|one| one.labels()).map(|(label, _)| label.span.file);
         let files = HashSet::from_iter(of_nodes.chain(labelled).map(|file| report.sources.name(file)));
 
         let folders = files.iter().flat_map(|file| path::folders_above(file)).collect();
-        Part { findings: findings.iter().map(|one| one.fingerprint).collect(), files, folders }
+        ClusterFindings { findings: findings.iter().map(|one| one.fingerprint).collect(), files, folders }
     }
 }

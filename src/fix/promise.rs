@@ -3,7 +3,7 @@
 use std::sync::atomic::Ordering;
 
 use super::mend;
-use crate::input::Input;
+use crate::input::RunInput;
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::Report;
 use kraftlint_reading::source::Files;
@@ -16,7 +16,7 @@ const MOST_BYTES: usize = 1 << 20;
 const FEWEST_TRIALS: usize = 4;
 
 /// Takes from `report` the fixes that would be left out.
-pub(crate) fn keep_working_fixes(report: &mut Report, input: &Input, files: &dyn Files) {
+pub(crate) fn keep_working_fixes(report: &mut Report, input: &RunInput, files: &dyn Files) {
     if report.diagnostics.iter().all(|d| d.fixes.is_empty() || d.severity == Severity::Info) {
         return;
     }

@@ -5,36 +5,36 @@
 
 use std::cell::OnceCell;
 
-use super::mend::Mended;
-use crate::input::{Input, step};
+use super::mend::FixedFiles;
+use crate::input::{RunInput, step};
 use kraftlint_checks::Revision;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Detail, Settings};
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::source::{Files, Overlay};
+use kraftlint_reading::source::{Files, OverlayFiles};
 
 pub(crate) const HEADING: &str =
     "If the cluster is already deployed, read this before you roll out the fixes:";
 
 /// Reviews all fixes together. The files must not have been written yet.
-pub(crate) fn of(mended: &Mended, input: &Input) -> Option<Report> {
+pub(crate) fn of(mended: &FixedFiles, input: &RunInput) -> Option<Report> {
     if mended.fixed == 0 {
         return None;
     }
     let unfixed = input.disk();
     let texts = mended.texts().map(|(name, _, new)| (name.to_owned(), new.to_vec()));
-    Some(Reviewer::default().review(input, &unfixed, &Overlay::new(&unfixed, texts.collect())))
+    Some(FixReviewer::default().review(input, &unfixed, &OverlayFiles::new(&unfixed, texts.collect())))
 }
 
 /// Reviews several fixes of the same files, and reads those only once.
 #[derive(Default)]
-pub(crate) struct Reviewer {
+pub(crate) struct FixReviewer {
     unfixed: OnceCell<(Revision, Settings)>,
 }
 
-impl Reviewer {
+impl FixReviewer {
     /// Only the findings about the change from `unfixed` to `fixed`.
-    pub(crate) fn review(&self, input: &Input, unfixed: &dyn Files, fixed: &dyn Files) -> Report {
+    pub(crate) fn review(&self, input: &RunInput, unfixed: &dyn Files, fixed: &dyn Files) -> Report {
         let mut settings = Settings { detail: Detail::Names, ..input.settings.unfiltered() };
         let Some(running) = &input.known.before else {
             let read = || (step::earlier(&input.texts, unfixed, &input.roots, &mut settings), settings);

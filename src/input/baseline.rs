@@ -1,17 +1,17 @@
 //! Reads the baselines of a run.
 
-use super::Input;
-use crate::failure::Failure;
-use crate::invocation::{Invocation, Purpose, helps, typed_path};
+use super::RunInput;
+use crate::failure::CommandError;
+use crate::invocation::{Invocation, OptionPurpose, helps, typed_path};
 use kraftlint_checks::diagnostic::Baseline;
 use kraftlint_checks::join_names;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Settings;
-use kraftlint_reading::source::{Content, Untracked, fs, path};
+use kraftlint_reading::source::{FileContent, UntrackedFiles, fs, path};
 
 /// Leaves out the findings of the baseline that the user has `named`, or else of those in the settings.
-pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
-    input.invocation.add(Purpose::Rules, "--baseline", named);
+pub(crate) fn apply(input: &mut RunInput, named: Option<&str>) -> Result<(), CommandError> {
+    input.invocation.add(OptionPurpose::Rules, "--baseline", named);
     let untracked = input.untracked.as_deref();
     input.known.baseline = match (named, &input.baseline_file) {
         (Some(file), _) => Some(read(file, &input.invocation)?),
@@ -31,7 +31,7 @@ pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failur
         let of_folder = input.invocation.with_paths(&[folder_of(&folder.settings)]);
         match read_from_settings(file, &of_folder, untracked) {
             Ok(baseline) => folder.baseline = Some(baseline),
-            Err(Failure(why)) if folder.is_outer => input.notes.push(why),
+            Err(CommandError(why)) if folder.is_outer => input.notes.push(why),
             Err(failure) => return Err(failure),
         }
     }
@@ -39,17 +39,21 @@ pub(crate) fn apply(input: &mut Input, named: Option<&str>) -> Result<(), Failur
 }
 
 /// Applies the baseline, unless it `is_skipped` with `--no-baseline`. A command in the advice then still updates the baseline that is there.
-pub(crate) fn choose(input: &mut Input, named: Option<&str>, is_skipped: bool) -> Result<(), Failure> {
+pub(crate) fn choose(
+    input: &mut RunInput,
+    named: Option<&str>,
+    is_skipped: bool,
+) -> Result<(), CommandError> {
     if !is_skipped {
         return apply(input, named);
     }
-    input.invocation.add(Purpose::Rules, "--baseline", named);
+    input.invocation.add(OptionPurpose::Rules, "--baseline", named);
     input.invocation.has_baseline = named.is_some() || input.baseline_file.is_some();
     Ok(())
 }
 
 /// The way out if findings may only be reported because their files have moved.
-pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
+pub(crate) fn note_on_move(input: &RunInput, report: &Report) -> Option<String> {
     if report.diagnostics.is_empty() {
         return None;
     }
@@ -80,27 +84,27 @@ pub(crate) fn note_on_move(input: &Input, report: &Report) -> Option<String> {
 }
 
 /// Reads a baseline, which the paths and options of `invocation` would create.
-pub(crate) fn read(file: &str, invocation: &Invocation) -> Result<Baseline, Failure> {
+pub(crate) fn read(file: &str, invocation: &Invocation) -> Result<Baseline, CommandError> {
     let bytes = fs::read(file).map_err(|e| match e.kind() {
         std::io::ErrorKind::NotFound => {
             let create = invocation.command(&["baseline", "create"]);
-            Failure(format!("{file}: it does not exist; {create} creates it"))
+            CommandError(format!("{file}: it does not exist; {create} creates it"))
         }
-        _ => Failure(format!("{file}: {e}")),
+        _ => CommandError(format!("{file}: {e}")),
     })?;
-    Baseline::parse(Content::decode(&bytes).body())
-        .map_err(|why| Failure(format!("{file}: {}", helps::completed(&why, invocation))))
+    Baseline::parse(FileContent::decode(&bytes).body())
+        .map_err(|why| CommandError(format!("{file}: {}", helps::completed(&why, invocation))))
 }
 
 /// A commit with the settings but without their baseline would fail in every other clone.
 fn read_from_settings(
     file: &str,
     invocation: &Invocation,
-    untracked: Option<&Untracked>,
-) -> Result<Baseline, Failure> {
+    untracked: Option<&UntrackedFiles>,
+) -> Result<Baseline, CommandError> {
     let baseline = read(file, invocation)?;
     if untracked.is_some_and(|untracked| untracked.hides(file)) {
-        return Err(Failure(format!(
+        return Err(CommandError(format!(
             "{file}: the settings name this baseline, but it is not in git; run `git add {}`",
             typed_path(file)
         )));

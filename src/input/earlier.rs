@@ -3,16 +3,16 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::remarks::Since;
-use super::{Input, first_folder, step};
+use super::remarks::SinceRevision;
+use super::{RunInput, first_folder, step};
 use kraftlint_checks::diagnostic::Baseline;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::{
-    DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, commit_hash, is_unchanged, native, path,
+    DiskFiles, Files, GitFiles, Kind, ReadError, RelocatedFiles, commit_hash, is_unchanged, native, path,
     recording_in, unreadable_on, with_named_paths,
 };
 
-impl Input {
+impl RunInput {
     /// From now on, compares with the files at `revision`, and leaves out the findings that they had.
     pub(crate) fn since(&mut self, revision: &str) -> Result<(), String> {
         let folder = first_folder(&self.roots);
@@ -44,7 +44,7 @@ impl Input {
         let files = Arc::new(files);
         self.known.git = Some(Arc::clone(&files));
         self.compare_with(&*files, &roots);
-        self.known.since = Some(Since { revision: revision.to_owned(), files });
+        self.known.since = Some(SinceRevision { revision: revision.to_owned(), files });
         Ok(())
     }
 
@@ -64,7 +64,7 @@ impl Input {
         let allowed: Vec<&str> = self.allowed.iter().map(String::as_str).chain([copy]).collect();
         let (disk, excluded) = (DiskFiles::below(&allowed).counted(&self.reads), self.excluded.clone());
         let disk = with_named_paths(recording_in(disk, &self.opened), &[root.clone(), copy.to_owned()]);
-        let files = Elsewhere::new(&disk, copy, root, &excluded);
+        let files = RelocatedFiles::new(&disk, copy, root, &excluded);
         if let Some(folder) = inside(root, copy) {
             self.excluded.add_folder(&folder);
             self.forget_walked();

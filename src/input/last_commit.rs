@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use super::{Input, first_folder};
+use super::{RunInput, first_folder};
 use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use kraftlint_checks::report::Report;
@@ -14,7 +14,7 @@ use kraftlint_reading::source::{GitFiles, sparse};
 const SPARSE: &str = "this is a sparse checkout, so findings that the missing files could cause are only \
                       reported if they are new";
 
-impl Input {
+impl RunInput {
     /// With `--tracked`, reads the last commit if that may clear a finding of `report`. True if the files are to be checked again.
     pub(crate) fn ask_last_commit(&mut self, report: &Report) -> bool {
         let (Some(untracked), None) = (&self.untracked, &self.known.before) else { return false };

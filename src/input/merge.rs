@@ -1,12 +1,12 @@
 //! In the commit of a merge, a finding is only new if it is new to each of the parents.
 
-use super::{Input, first_folder, moved};
+use super::{RunInput, first_folder, moved};
 use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Baseline, Code, Diagnostic};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::{Files, GitFiles, lacking_in};
 
-impl Input {
+impl RunInput {
     /// From now on, what these `revisions` have counts as known. Those that do not exist are not being merged.
     pub(crate) fn merging(&mut self, revisions: &[String]) {
         let folder = first_folder(&self.roots);

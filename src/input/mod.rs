@@ -24,26 +24,26 @@ use std::path::Path;
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use crate::invocation::{Invocation, helps};
 use kraftlint_checks::diagnostic::{Baseline, Diagnostic, Severity};
-use kraftlint_checks::nested::Owners;
+use kraftlint_checks::nested::SettingsByNode;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Settings;
-use kraftlint_checks::{Health, Revision};
+use kraftlint_checks::{ProblemCounts, Revision};
 use kraftlint_model::Model;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::{
-    DiskFiles, Excluded, Files, GitFiles, Opened, Sources, Unreadable, Untracked, path, recording_in,
-    with_named_paths, without_untracked,
+    DiskFiles, ExcludePatterns, Files, GitFiles, OpenedPaths, Sources, UnreadablePaths, UntrackedFiles, path,
+    recording_in, with_named_paths, without_untracked,
 };
-use outside::{Searched, surveyor_for};
-use pasted::Texts;
-use remarks::{Remarks, Since};
+use outside::{SearchedArea, surveyor_for};
+use pasted::SplitFiles;
+use remarks::{InputRemarks, SinceRevision};
 
 pub(crate) use outside::FixUse;
-pub(crate) use overrides::Overrides;
-pub(crate) use stdin::{Given, Stdin};
+pub(crate) use overrides::CliOverrides;
+pub(crate) use stdin::{FilesWithStdin, StdinFile};
 
 const WORSENED: &str =
     "This finding was known before, but it is reported because this change makes the problem worse.";
@@ -52,7 +52,7 @@ const WITHOUT_HISTORY: &str =
 
 /// What a run reads, and its settings.
 #[derive(Debug)]
-pub(crate) struct Input {
+pub(crate) struct RunInput {
     /// Where to look.
     pub(crate) roots: Vec<String>,
     /// What may be read: the roots, and every other file that was named.
@@ -63,29 +63,29 @@ pub(crate) struct Input {
     /// The baseline that the settings file names.
     pub(crate) baseline_file: Option<String>,
     /// Findings that are not reported.
-    pub(crate) known: Known,
+    pub(crate) known: KnownFindings,
     /// How many files were read so far.
     pub(crate) reads: Arc<AtomicUsize>,
     /// Which files those were.
-    pub(crate) opened: Opened,
+    pub(crate) opened: OpenedPaths,
     /// Standard input, if it is read in place of a file.
-    pub(crate) stdin: Option<Stdin>,
+    pub(crate) stdin: Option<StdinFile>,
     /// The files that are read as several.
-    pub(crate) texts: Texts,
-    pub(crate) excluded: Excluded,
+    pub(crate) texts: SplitFiles,
+    pub(crate) excluded: ExcludePatterns,
     /// With `--tracked`, the files that count as missing.
-    pub(crate) untracked: Option<Arc<Untracked>>,
+    pub(crate) untracked: Option<Arc<UntrackedFiles>>,
     /// Settings that have no effect in this run, one line for each.
     pub(crate) notes: Vec<String>,
     /// The disk as the search for settings files has listed it, until the first check takes it.
     pub(crate) walked: Mutex<Option<DiskFiles>>,
     pub(crate) fix_use: FixUse,
-    pub(crate) searched: Searched,
+    pub(crate) searched: SearchedArea,
 }
 
 /// Findings that existed before.
 #[derive(Debug, Default)]
-pub(crate) struct Known {
+pub(crate) struct KnownFindings {
     pub(crate) baseline: Option<Baseline>,
     /// What was found at the revision of `--since`.
     pub(crate) old: Baseline,
@@ -98,16 +98,16 @@ pub(crate) struct Known {
     /// Why the range of commits that pre-commit gave was not compared.
     pub(crate) skipped_range: Option<String>,
     /// Where git has it from.
-    since: Option<Since>,
+    since: Option<SinceRevision>,
     /// What could not be read of it, if it is a copy.
-    unreadable_in_copy: Unreadable,
+    unreadable_in_copy: UnreadablePaths,
     /// The changes of a release that `kafka-version` hides, one line for each.
     hidden_releases: Vec<String>,
     /// It has the files that a sparse checkout leaves out.
     git: Option<Arc<GitFiles>>,
 }
 
-impl Input {
+impl RunInput {
     /// Reads everything again, and leaves out known findings. Gives the report, and the model behind it.
     pub(crate) fn lint(&self) -> (Report, Model) {
         self.lint_files(&self.disk())
@@ -120,18 +120,18 @@ impl Input {
     }
 
     /// The same, with what it takes to tell whether a fix makes things worse.
-    pub(crate) fn lint_for_fixes(&self, files: &dyn Files) -> (Report, Model, Health) {
+    pub(crate) fn lint_for_fixes(&self, files: &dyn Files) -> (Report, Model, ProblemCounts) {
         let Revision { report, model, health, .. } = self.revision(files);
         (report, model, health)
     }
 
     /// The same, with all that it takes to compare it with the earlier revision.
     pub(crate) fn revision(&self, files: &dyn Files) -> Revision {
-        let Known { baseline, old, before, .. } = &self.known;
+        let KnownFindings { baseline, old, before, .. } = &self.known;
         let mut now = self.compared_with(before.as_ref(), files);
         let moved = before.as_ref().map(|before| moved::findings(before, &now)).unwrap_or_default();
         let report = &mut now.report;
-        let owners = Owners::new(&self.settings, &now.model, &report.sources);
+        let owners = SettingsByNode::new(&self.settings, &now.model, &report.sources);
         let in_other_baseline = HashSet::from_iter(owners.in_baselines(&report.diagnostics));
         let (left_out, sources) = (&mut report.suppressed, &report.sources);
         report.diagnostics.retain_mut(|d| {
@@ -200,7 +200,7 @@ impl Input {
     }
 
     /// From now on, reads each of these files as several, if it needs that.
-    pub(crate) fn split(&mut self, names: &[String]) -> Result<(), Failure> {
+    pub(crate) fn split(&mut self, names: &[String]) -> Result<(), CommandError> {
         for name in names.iter().map(|name| path::normalise(name)) {
             if let Ok(bytes) = self.given(self.only_disk()).read(&name) {
                 self.texts.add(&name, bytes)?;
@@ -213,11 +213,11 @@ impl Input {
     /// What to know about the comparison with `files`, once they are checked. An error if it cannot be trusted.
     pub(crate) fn remarks(
         &self,
-        files: &Given,
+        files: &FilesWithStdin,
         model: &Model,
         sources: &Sources,
-    ) -> Result<Remarks, Failure> {
-        let mut remarks = Remarks::default();
+    ) -> Result<InputRemarks, CommandError> {
+        let mut remarks = InputRemarks::default();
         let Some(before) = &self.known.before else { return Ok(remarks) };
         if let Some(since) = &self.known.since {
             let earlier = node_files::of(&before.model, &before.report.sources);
@@ -233,13 +233,13 @@ impl Input {
     }
 
     /// What this run may read: the disk, and standard input in place of one file.
-    pub(crate) fn disk(&self) -> Given {
+    pub(crate) fn disk(&self) -> FilesWithStdin {
         let walked = self.walked.lock().unwrap_or_else(PoisonError::into_inner).take();
         self.given(walked.unwrap_or_else(|| self.only_disk()))
     }
 
-    fn given(&self, disk: DiskFiles) -> Given {
-        Given {
+    fn given(&self, disk: DiskFiles) -> FilesWithStdin {
+        FilesWithStdin {
             disk,
             stdin: self.stdin.clone(),
             deleted: self.known.deleted_roots.clone(),

@@ -6,7 +6,7 @@ use kraftlint_checks::diagnostic::Diagnostic;
 use kraftlint_model::Node;
 use kraftlint_model::diff::change::compare;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Sources, Span, path};
 
 /// What a finding is about, in the names of the later revision.

@@ -4,19 +4,23 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use super::overrides::{self, Overridden, Overrides};
-use super::{Input, outer};
-use crate::config::{self, Config, NAMES, find, notes};
-use crate::failure::Failure;
+use super::overrides::{self, CliOverrides, OverriddenSettings};
+use super::{RunInput, outer};
+use crate::config::{self, NAMES, SettingsToml, find, notes};
+use crate::failure::CommandError;
 use crate::paths;
 use kraftlint_checks::join_names;
-use kraftlint_checks::settings::{ClusterGroup, Folder};
+use kraftlint_checks::settings::{ClusterGroup, SettingsFolder};
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
-use kraftlint_reading::source::{Content, DiskFiles, Files as _, exclude_within, path};
+use kraftlint_reading::sort::StableSort as _;
+use kraftlint_reading::source::{DiskFiles, FileContent, Files as _, exclude_within, path};
 
 /// Adds them to the `input`. Those in the `copy` that the run compares with are left out.
-pub(crate) fn add(input: &mut Input, overrides: &Overrides, copy: Option<&str>) -> Result<(), Failure> {
+pub(crate) fn add(
+    input: &mut RunInput,
+    overrides: &CliOverrides,
+    copy: Option<&str>,
+) -> Result<(), CommandError> {
     if overrides.isolated {
         return Ok(());
     }
@@ -46,8 +50,8 @@ pub(crate) fn add(input: &mut Input, overrides: &Overrides, copy: Option<&str>) 
 }
 
 struct Search<'s> {
-    input: &'s mut Input,
-    overrides: &'s Overrides,
+    input: &'s mut RunInput,
+    overrides: &'s CliOverrides,
     /// Normalised.
     roots: Vec<String>,
     /// The real folders of the files that were found so far.
@@ -59,7 +63,7 @@ struct Search<'s> {
 
 impl Search<'_> {
     /// The nearest file of each root, unless it is that of the top.
-    fn above_roots(&mut self) -> Result<(), Failure> {
+    fn above_roots(&mut self) -> Result<(), CommandError> {
         if self.roots.len() == 1 {
             return Ok(());
         }
@@ -81,7 +85,7 @@ impl Search<'_> {
     }
 
     /// Goes down level by level, because each file says what is excluded below it.
-    fn below_roots(&mut self) -> Result<(), Failure> {
+    fn below_roots(&mut self) -> Result<(), CommandError> {
         loop {
             let disk = self.input.walk();
             let names = self.next_level(&disk);
@@ -92,9 +96,9 @@ impl Search<'_> {
 
             for name in names {
                 // The user has not named this file, so it gets the same care as those that are checked.
-                let bytes = disk.read(&name).map_err(|why| Failure(format!("{name}: {why}")))?;
+                let bytes = disk.read(&name).map_err(|why| CommandError(format!("{name}: {why}")))?;
                 self.add_folder(
-                    config::of_text(&name, Content::decode(&bytes).body())?,
+                    config::of_text(&name, FileContent::decode(&bytes).body())?,
                     &[path::parent(&name).to_owned()],
                 )?;
             }
@@ -137,11 +141,11 @@ impl Search<'_> {
     }
 
     /// The first of the `folders` has the file.
-    fn add_folder(&mut self, mut config: Config, folders: &[String]) -> Result<(), Failure> {
+    fn add_folder(&mut self, mut config: SettingsToml, folders: &[String]) -> Result<(), CommandError> {
         if std::mem::take(&mut config.one_cluster) {
             config.clusters = vec![ClusterGroup { name: None, paths: folders.to_vec() }];
         }
-        let Overridden { settings, excluded, baseline_file } =
+        let OverriddenSettings { settings, excluded, baseline_file } =
             overrides::apply(config, self.overrides, &self.input.roots)?;
 
         let whole = |name: &str| path::join(&settings.path_base.working_directory, name);
@@ -150,7 +154,7 @@ impl Search<'_> {
 
         self.input.allowed.extend(overrides::named_paths(&settings));
         exclude_within(&mut self.input.excluded, folders, excluded);
-        let folder = Folder { settings, name_start, is_outer: false, baseline_file, baseline: None };
+        let folder = SettingsFolder { settings, name_start, is_outer: false, baseline_file, baseline: None };
         self.input.settings.run.folders_mut().add(folders, folder);
         Ok(())
     }
@@ -161,9 +165,9 @@ fn real_folder(file: &str) -> Option<PathBuf> {
 }
 
 /// `one-cluster` at the top takes the nodes of all folders, apart from those that a nearer file gives a cluster.
-fn leave_nodes_to_nearer_clusters(input: &mut Input, roots: Vec<String>) {
+fn leave_nodes_to_nearer_clusters(input: &mut RunInput, roots: Vec<String>) {
     let top = &mut input.settings;
-    let has_clusters = |folder: &Folder| !folder.settings.clusters.is_empty();
+    let has_clusters = |folder: &SettingsFolder| !folder.settings.clusters.is_empty();
     if top.one_cluster && top.run.folders.values().iter().any(has_clusters) {
         top.one_cluster = false;
         top.clusters = vec![ClusterGroup { name: None, paths: roots }];

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_model::diff::node_inputs::{Content, Parts};
+use kraftlint_model::diff::node_inputs::{InputContent, InputParts};
 use kraftlint_model::{Model, Node, Process};
 use kraftlint_reading::compose::names_project;
 use kraftlint_reading::container::MountSource;
@@ -37,9 +37,9 @@ pub(crate) fn of_nodes(nodes: &[&Node], model: &Model, sources: &Sources) -> BTr
 
     for content in inputs(nodes) {
         match content {
-            Content::Values(values) => read.extend(values.iter().flat_map(files_of)),
-            Content::Text(text) => read.extend(files_of(text)),
-            Content::File(file) => _ = names.insert(file.name.clone()),
+            InputContent::Values(values) => read.extend(values.iter().flat_map(files_of)),
+            InputContent::Text(text) => read.extend(files_of(text)),
+            InputContent::File(file) => _ = names.insert(file.name.clone()),
             _ => {}
         }
     }
@@ -65,12 +65,12 @@ fn files_of(value: &Text) -> impl Iterator<Item = FileId> {
 }
 
 /// All else that a plan compares. What nodes share comes once.
-fn inputs<'m>(nodes: &[&'m Node]) -> Vec<&'m Content> {
-    let mut open: Vec<&Parts> = nodes.iter().map(|node| &node.inputs).collect();
+fn inputs<'m>(nodes: &[&'m Node]) -> Vec<&'m InputContent> {
+    let mut open: Vec<&InputParts> = nodes.iter().map(|node| &node.inputs).collect();
     let (mut all, mut seen) = (Vec::new(), HashSet::default());
     while let Some(parts) = open.pop() {
         for part in parts.values() {
-            if let Content::Object(inner, _) | Content::Shared(inner) = &part.content
+            if let InputContent::Object(inner, _) | InputContent::Shared(inner) = &part.content
                 && seen.insert(Arc::as_ptr(inner))
             {
                 open.push(inner);

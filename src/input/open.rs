@@ -1,20 +1,20 @@
-//! Makes an [`Input`] of paths and their settings files.
+//! Makes an [`RunInput`] of paths and their settings files.
 
 use std::sync::{Arc, Mutex};
 
-use super::outside::{FixUse, Searched};
-use super::overrides::{self, Overridden, Overrides};
-use super::pasted::Texts;
-use super::{Input, Known, Stdin, baseline, nested};
-use crate::config::{self, Config};
-use crate::failure::Failure;
+use super::outside::{FixUse, SearchedArea};
+use super::overrides::{self, CliOverrides, OverriddenSettings};
+use super::pasted::SplitFiles;
+use super::{KnownFindings, RunInput, StdinFile, baseline, nested};
+use crate::config::{self, SettingsToml};
+use crate::failure::CommandError;
 use crate::invocation::Invocation;
 use crate::paths;
 use kraftlint_checks::settings::Detail;
-use kraftlint_reading::source::{Nearest, Opened, ReadError, Untracked, fs, native, path};
+use kraftlint_reading::source::{NearestByFolder, OpenedPaths, ReadError, UntrackedFiles, fs, native, path};
 
 /// What `kraftlint ROOT` would read, for an editor, which also shows the settings of the nodes.
-pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Failure> {
+pub(crate) fn for_editor(root: &str, overrides: &CliOverrides) -> Result<RunInput, CommandError> {
     openable(root)?;
     let mut input = top(vec![root.to_owned()], overrides, None, None)?;
     nested::add(&mut input, overrides, None)?;
@@ -27,16 +27,16 @@ pub(crate) fn for_editor(root: &str, overrides: &Overrides) -> Result<Input, Fai
 /// The part of the input that needs no search through the folders; [`nested::add`] adds the rest.
 pub(crate) fn top(
     mut roots: Vec<String>,
-    overrides: &Overrides,
-    stdin: Option<Stdin>,
-    untracked: Option<Untracked>,
-) -> Result<Input, Failure> {
+    overrides: &CliOverrides,
+    stdin: Option<StdinFile>,
+    untracked: Option<UntrackedFiles>,
+) -> Result<RunInput, CommandError> {
     let config = match (&overrides.config, overrides.isolated) {
-        (_, true) => Config::default(),
+        (_, true) => SettingsToml::default(),
         (Some(path), _) => config::read(path)?,
         (None, _) => match config::find::for_top(&roots, untracked.as_ref()) {
             Some(path) => config::read(&path)?,
-            None => Config::default(),
+            None => SettingsToml::default(),
         },
     };
     // Absolute and relative paths have no folder in common, in which their nodes could meet.
@@ -49,41 +49,42 @@ pub(crate) fn top(
         }
     }
 
-    let Overridden { mut settings, excluded, baseline_file } = overrides::apply(config, overrides, &roots)?;
+    let OverriddenSettings { mut settings, excluded, baseline_file } =
+        overrides::apply(config, overrides, &roots)?;
     for files in [&mut settings.compose.files, &mut settings.compose.env_files] {
         for file in files {
             openable(file)?;
             *file = path::normalise(file);
         }
     }
-    *settings.run.folders_mut() = Nearest::new(&settings.path_base.working_directory);
+    *settings.run.folders_mut() = NearestByFolder::new(&settings.path_base.working_directory);
 
     let mut allowed = roots.clone();
     allowed.extend(stdin.as_ref().map(|stdin| stdin.folder().to_owned()));
     allowed.extend(settings.compose.files.iter().chain(&settings.compose.env_files).cloned());
     allowed.extend(overrides::named_paths(&settings));
-    Ok(Input {
+    Ok(RunInput {
         roots,
         allowed,
         settings,
         invocation: Invocation::default(),
         baseline_file,
-        known: Known::default(),
+        known: KnownFindings::default(),
         reads: Arc::default(),
-        opened: Opened::default(),
+        opened: OpenedPaths::default(),
         stdin,
-        texts: Texts::default(),
+        texts: SplitFiles::default(),
         excluded,
         untracked: untracked.map(Arc::new),
         notes: Vec::new(),
         walked: Mutex::default(),
         fix_use: FixUse::default(),
-        searched: Searched::default(),
+        searched: SearchedArea::default(),
     })
 }
 
 /// An error unless `path` is a file or a folder that can be opened.
-pub(crate) fn openable(path: &str) -> Result<(), Failure> {
+pub(crate) fn openable(path: &str) -> Result<(), CommandError> {
     let opened = fs::metadata(path).and_then(|meta| {
         if meta.is_dir() {
             fs::read_dir(path).map(|_| true)
@@ -95,13 +96,13 @@ pub(crate) fn openable(path: &str) -> Result<(), Failure> {
     });
     match opened {
         Ok(true) => Ok(()),
-        Ok(false) => Err(Failure(format!("{path}: {}", ReadError::NotRegular))),
+        Ok(false) => Err(CommandError(format!("{path}: {}", ReadError::NotRegular))),
         Err(e) if e.kind() == std::io::ErrorKind::NotFound => {
-            Err(Failure(format!("{path}: {}", ReadError::Missing)))
+            Err(CommandError(format!("{path}: {}", ReadError::Missing)))
         }
         Err(e) if e.kind() == std::io::ErrorKind::PermissionDenied => {
-            Err(Failure(format!("{path}: {}", ReadError::Denied)))
+            Err(CommandError(format!("{path}: {}", ReadError::Denied)))
         }
-        Err(e) => Err(Failure(format!("{path}: {e}"))),
+        Err(e) => Err(CommandError(format!("{path}: {e}"))),
     }
 }

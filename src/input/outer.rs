@@ -1,39 +1,45 @@
 //! The settings files that are above the nearest one, or that are extended. Their baselines, clusters, projects and releases cover all
 //! paths that they name, so they also count if the PATH is a folder with its own file.
 
-use super::Input;
-use super::overrides::{self, Overridden, Overrides};
-use crate::config::{self, Config, find};
-use crate::failure::Failure;
-use kraftlint_checks::settings::{ClusterGroup, Folder, SettingsFile};
+use super::RunInput;
+use super::overrides::{self, CliOverrides, OverriddenSettings};
+use crate::config::{self, SettingsToml, find};
+use crate::failure::CommandError;
+use kraftlint_checks::settings::{ClusterGroup, SettingsFile, SettingsFolder};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::{fs, path};
 
-pub(super) fn add(input: &mut Input, overrides: &Overrides) -> Result<(), Failure> {
+pub(super) fn add(input: &mut RunInput, overrides: &CliOverrides) -> Result<(), CommandError> {
     for name in names(input, overrides) {
         // A mistake in it must not stop a team that has its own file.
         let config = match config::read(&name) {
             Ok(config) => for_roots(config, &name, input),
-            Err(Failure(why)) => {
+            Err(CommandError(why)) => {
                 input.notes.push(format!("{why}; that file is not used"));
                 continue;
             }
         };
 
-        let Overridden { settings, baseline_file, .. } = overrides::apply(config, overrides, &input.roots)?;
+        let OverriddenSettings { settings, baseline_file, .. } =
+            overrides::apply(config, overrides, &input.roots)?;
         input.allowed.extend(overrides::named_paths(&settings));
         if overrides::named_paths(&settings).next().is_some() {
             input.forget_walked();
         }
-        let folder =
-            Folder { settings, name_start: String::new(), is_outer: true, baseline_file, baseline: None };
+        let folder = SettingsFolder {
+            settings,
+            name_start: String::new(),
+            is_outer: true,
+            baseline_file,
+            baseline: None,
+        };
         input.settings.run.folders_mut().add(&[], folder);
     }
     Ok(())
 }
 
 /// Those that the run does not have yet.
-fn names(input: &Input, overrides: &Overrides) -> Vec<String> {
+fn names(input: &RunInput, overrides: &CliOverrides) -> Vec<String> {
     let extended = input.settings.with_nested().flat_map(|one| &one.run.surroundings.extended);
     let mut names = Vec::from_iter(extended.map(|one| one.file.name.clone()));
     let used = input.settings.with_nested().filter_map(|one| one.file.as_ref());
@@ -47,7 +53,7 @@ fn names(input: &Input, overrides: &Overrides) -> Vec<String> {
 }
 
 /// The part of the file at `name` that counts for the roots.
-fn for_roots(config: Config, name: &str, input: &Input) -> Config {
+fn for_roots(config: SettingsToml, name: &str, input: &RunInput) -> SettingsToml {
     let whole = |name: &str| path::join(&input.settings.path_base.working_directory, name);
     let roots = Vec::from_iter(input.roots.iter().map(|root| whole(root)));
     let is_met = |name: &String| {
@@ -55,7 +61,7 @@ fn for_roots(config: Config, name: &str, input: &Input) -> Config {
         roots.iter().any(|root| path::is_below(&name, root) || path::is_below(root, &name))
     };
 
-    let Config { mut clusters, mut projects, mut releases, one_cluster, baseline, file, .. } = config;
+    let SettingsToml { mut clusters, mut projects, mut releases, one_cluster, baseline, file, .. } = config;
     if one_cluster {
         let folder = whole(path::parent(name));
         let inside = input.roots.iter().filter(|root| path::is_below(&whole(root), &folder));
@@ -68,5 +74,13 @@ fn for_roots(config: Config, name: &str, input: &Input) -> Config {
 
     let file =
         file.map(|file| SettingsFile { name: file.name, text: String::new(), unknown_rules: Vec::new() });
-    Config { clusters, projects, releases, baseline, file, fail_on: Some(None), ..Config::default() }
+    SettingsToml {
+        clusters,
+        projects,
+        releases,
+        baseline,
+        file,
+        fail_on: Some(None),
+        ..SettingsToml::default()
+    }
 }

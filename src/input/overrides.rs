@@ -3,19 +3,19 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::config::Config;
+use crate::config::SettingsToml;
 use crate::config::releases::versions;
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use crate::paths;
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::path_base::PathBase;
-use kraftlint_checks::settings::{Detail, Extended, Renderer, Settings, Surroundings};
+use kraftlint_checks::settings::{Detail, ExtendedPatterns, PatternContext, Renderer, Settings};
 use kraftlint_reading::compose;
-use kraftlint_reading::source::{Excluded, fs, native, path};
+use kraftlint_reading::source::{ExcludePatterns, fs, native, path};
 
 /// The options that say which settings files count, or that win over them.
 #[derive(Default)]
-pub(crate) struct Overrides {
+pub(crate) struct CliOverrides {
     /// The only settings file.
     pub(crate) config: Option<String>,
     /// No settings file counts.
@@ -33,24 +33,28 @@ pub(crate) struct Overrides {
 }
 
 /// What a settings file and the command line say together.
-pub(super) struct Overridden {
+pub(super) struct OverriddenSettings {
     /// Still without the rules that the command line chooses.
     pub(super) settings: Settings,
-    pub(super) excluded: Excluded,
+    pub(super) excluded: ExcludePatterns,
     pub(super) baseline_file: Option<String>,
 }
 
-pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> Result<Overridden, Failure> {
+pub(super) fn apply(
+    config: SettingsToml,
+    overrides: &CliOverrides,
+    roots: &[String],
+) -> Result<OverriddenSettings, CommandError> {
     let kafka_version = match &overrides.kafka_version {
         Some(text) => Some(versions("--kafka-version", text)?),
         None => config.kafka_version,
     };
     let path_base = path_base(config.file.as_ref().map(|f| f.name.as_str()), roots);
-    let mut excluded = Excluded::new(&path_base.working_directory);
+    let mut excluded = ExcludePatterns::new(&path_base.working_directory);
     excluded.add(&path_base.folder, config.exclude);
     for pattern in &overrides.exclude {
         let (folder, glob) = native::typed_glob(pattern, &path_base.working_directory)
-            .map_err(|why| Failure(format!("--exclude: `{pattern}`: {why}")))?;
+            .map_err(|why| CommandError(format!("--exclude: `{pattern}`: {why}")))?;
         excluded.add(folder, [glob]);
     }
     let mut settings = Settings {
@@ -86,13 +90,13 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
     settings.choose(&config.choice);
 
     let mut extended = Vec::new();
-    for Config { file, exclude, path_ignores, node_ignores, .. } in config.extended {
+    for SettingsToml { file, exclude, path_ignores, node_ignores, .. } in config.extended {
         let Some(file) = file else { continue };
         let path_base = base_of_extended(&file.name, &settings.path_base);
         excluded.add(&path_base.folder, exclude);
-        extended.push(Extended { file, path_base, path_ignores, node_ignores });
+        extended.push(ExtendedPatterns { file, path_base, path_ignores, node_ignores });
     }
-    settings.run.surroundings = Surroundings { name_root: name_root(roots), extended }.into();
+    settings.run.surroundings = PatternContext { name_root: name_root(roots), extended }.into();
 
     let of_projects =
         settings.compose.projects.iter_mut().flat_map(|p| p.files.iter_mut().chain(&mut p.env_files));
@@ -104,7 +108,7 @@ pub(super) fn apply(config: Config, overrides: &Overrides, roots: &[String]) -> 
             *named = same;
         }
     }
-    Ok(Overridden { settings, excluded, baseline_file: config.baseline })
+    Ok(OverriddenSettings { settings, excluded, baseline_file: config.baseline })
 }
 
 /// The paths of its projects, clusters and images. They may be read, wherever they are.

@@ -4,20 +4,20 @@
 
 use std::collections::BTreeSet;
 
-use super::Input;
+use super::RunInput;
 use crate::config::releases;
 use kraftlint_checks::Revision;
-use kraftlint_checks::settings::{History, Settings};
+use kraftlint_checks::settings::{RevisionHistory, Settings};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::diff::change::{ClusterChange, NodeChange, compare};
 use kraftlint_model::files::config_scope;
-use kraftlint_model::{Node, Witness};
+use kraftlint_model::{Node, ReleaseEvidenceKind};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Files;
 
 const SET_ASIDE: &str = "kafka-version does not apply to a cluster whose release changes in the files";
 
-impl Input {
+impl RunInput {
     /// Prepares the settings for a comparison with the `earlier` files below `roots`.
     pub(super) fn follow_releases(&mut self, earlier: &dyn Files, roots: &[String]) {
         if self.settings.with_nested().all(|settings| settings.kafka_version.is_none()) {
@@ -26,7 +26,7 @@ impl Input {
         let before = self.without_setting(earlier, roots);
         let after = self.without_setting(&self.disk(), &self.roots);
 
-        let mut history = History::clone(&self.settings.run.history);
+        let mut history = RevisionHistory::clone(&self.settings.run.history);
         let (mut doubts, mut edits) = (BTreeSet::new(), HashMap::default());
         for change in compare(before.side(), after.side()).iter().filter(|change| change.before.is_some()) {
             let is_changed = changes_release(change);
@@ -98,7 +98,7 @@ fn homes_if_named(revision: &Revision, node: &Node) -> Vec<String> {
 /// The tags of the user's own image may only look like releases. They probably do if the setting fits neither.
 fn about_own_tags(old: &Node, new: &Node, settings: &Settings) -> Option<String> {
     let (was, is, set) = (named(old)?, named(new)?, settings.kafka_version?);
-    let image = &new.evidence.first().filter(|evidence| evidence.witness == Witness::Tag)?.words;
+    let image = &new.evidence.first().filter(|evidence| evidence.witness == ReleaseEvidenceKind::Tag)?.words;
     let is_own = !new.image_known || settings.images.iter().any(|(repository, _)| image.contains(repository));
     if !is_own || was == is || set.meets(was.or(is)) {
         return None;

@@ -8,7 +8,7 @@ use kraftlint_reading::source::{GitFiles, path, sparse};
 
 /// The revision of `--since`.
 #[derive(Debug)]
-pub(super) struct Since {
+pub(super) struct SinceRevision {
     /// As the user wrote it.
     pub(super) revision: String,
     pub(super) files: Arc<GitFiles>,
@@ -16,7 +16,7 @@ pub(super) struct Since {
 
 /// Each is one line.
 #[derive(Default)]
-pub(crate) struct Remarks {
+pub(crate) struct InputRemarks {
     /// The comparison is complete, but perhaps of other files than the user thinks.
     pub(crate) notes: Vec<String>,
     /// What could not be compared.
@@ -27,27 +27,27 @@ pub(crate) struct Remarks {
     pub(crate) has_news: bool,
 }
 
-impl Remarks {
+impl InputRemarks {
     pub(crate) fn on_ignored_files(&self) -> Option<String> {
         let remark = "not in git, so not compared; to compare with a copy, use `--before DIR`";
         about(self.ignored_files.iter().cloned(), remark)
     }
 }
 
-impl Since {
+impl SinceRevision {
     /// `earlier` and `later` are the files that count in each revision.
     pub(super) fn remarks(
         &self,
         roots: &[String],
         earlier: &BTreeSet<String>,
         later: &BTreeSet<String>,
-    ) -> Remarks {
+    ) -> InputRemarks {
         let notes = [self.behind(), self.staged(roots, earlier | later), self.moved_out(roots, earlier)];
         let notes = Vec::from_iter(notes.into_iter().flatten());
         let has_news = !notes.is_empty() || !self.files.unread_submodules(roots).is_empty();
         let not_in_git = later.iter().filter(|name| self.files.is_untracked(name)).cloned();
         let (ignored_files, untracked) = not_in_git.partition(|name| self.files.has_no_history(name));
-        Remarks { notes, unknown: self.unknown(roots, later, untracked), ignored_files, has_news }
+        InputRemarks { notes, unknown: self.unknown(roots, later, untracked), ignored_files, has_news }
     }
 
     fn behind(&self) -> Option<String> {

@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Candidate, DiskFiles, Files, GitFiles, Kind, ReadError, path, sparse};
 
 /// What standard input held, and the file that it is read as.
 #[derive(Debug, Clone)]
-pub(crate) struct Stdin {
+pub(crate) struct StdinFile {
     /// Normalised; `stdin` when no file is named.
     pub(crate) name: String,
     pub(crate) text: Vec<u8>,
 }
 
-impl Stdin {
+impl StdinFile {
     /// The folder of the file, from which more may be read.
     pub(crate) fn folder(&self) -> &str {
         Some(path::parent(&self.name)).filter(|folder| !folder.is_empty()).unwrap_or(".")
@@ -21,26 +21,26 @@ impl Stdin {
 }
 
 /// The disk, with standard input in place of one file.
-pub(crate) struct Given {
+pub(crate) struct FilesWithStdin {
     pub(super) disk: DiskFiles,
-    pub(super) stdin: Option<Stdin>,
+    pub(super) stdin: Option<StdinFile>,
     /// Roots that only an earlier revision has. They count as empty folders.
     pub(super) deleted: Vec<String>,
     /// It has the files that a sparse checkout leaves out.
     pub(super) git: Option<Arc<GitFiles>>,
 }
 
-impl Given {
+impl FilesWithStdin {
     fn left_out<T>(&self, name: &str, ask: fn(&GitFiles, &str) -> Option<T>) -> Option<T> {
         ask(self.git.as_ref()?, name)
     }
 
-    fn replaced(&self, name: &str) -> Option<&Stdin> {
+    fn replaced(&self, name: &str) -> Option<&StdinFile> {
         self.stdin.as_ref().filter(|stdin| stdin.name == name)
     }
 }
 
-impl Files for Given {
+impl Files for FilesWithStdin {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
         match self.replaced(name) {
             Some(stdin) => Ok(stdin.text.clone()),
@@ -68,7 +68,7 @@ impl Files for Given {
     }
 
     fn lacks(&self, folder: &str, names: &[&str]) -> bool {
-        let is_one = |stdin: &Stdin| {
+        let is_one = |stdin: &StdinFile| {
             path::parent(&stdin.name) == folder && names.contains(&path::file_name(&stdin.name))
         };
         let leaves_out =
@@ -80,7 +80,7 @@ impl Files for Given {
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
         let mut listed = self.disk.listed(wanted);
-        if let Some(Stdin { name, .. }) = &self.stdin
+        if let Some(StdinFile { name, .. }) = &self.stdin
             && wanted(path::file_name(name))
             && !listed.contains(name)
         {

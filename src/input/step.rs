@@ -1,7 +1,7 @@
 //! The two runs that judge the step from one revision to the next, with the restarts that it needs.
 
-use super::Input;
-use super::pasted::Texts;
+use super::RunInput;
+use super::pasted::SplitFiles;
 use crate::plan;
 use kraftlint_checks::Revision;
 use kraftlint_checks::rollout::has_data_at_stake;
@@ -11,7 +11,7 @@ use kraftlint_reading::source::Files;
 
 /// Reads the earlier revision, and prepares `settings` for [`later`].
 pub(crate) fn earlier(
-    texts: &Texts,
+    texts: &SplitFiles,
     files: &dyn Files,
     roots: &[String],
     settings: &mut Settings,
@@ -33,7 +33,7 @@ pub(crate) fn earlier(
 /// Both revisions must have that stage, or neither.
 pub(super) fn with_plain_starts(
     before: &Revision,
-    input: &Input,
+    input: &RunInput,
     files: &dyn Files,
     roots: &[String],
 ) -> Option<(Revision, Settings)> {
@@ -48,7 +48,7 @@ pub(super) fn with_plain_starts(
 }
 
 /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.
-pub(crate) fn later(before: &Revision, input: &Input, files: &dyn Files, settings: &Settings) -> Revision {
+pub(crate) fn later(before: &Revision, input: &RunInput, files: &dyn Files, settings: &Settings) -> Revision {
     let lint = |settings: &Settings| input.check(Some(before), files, settings);
     if settings.run.states.is_empty() && !has_data_at_stake(before) {
         return lint(settings);

@@ -2,22 +2,27 @@
 
 use std::collections::BTreeSet;
 
-use super::{Given, Known, node_files};
+use super::{FilesWithStdin, KnownFindings, node_files};
 use kraftlint_checks::path_base::PathBase;
 use kraftlint_model::files::config_scope;
 use kraftlint_model::{Deployment, Model, Process};
 use kraftlint_reading::source::{Files as _, Sources, path};
 
 /// Those of the files that were read that differ between the revisions.
-pub(super) struct Edits<'m> {
+pub(super) struct DifferingFiles<'m> {
     names: BTreeSet<String>,
     model: &'m Model,
     sources: &'m Sources,
 }
 
-impl<'m> Edits<'m> {
+impl<'m> DifferingFiles<'m> {
     /// `model` and `sources` are those of today's `files`.
-    pub(super) fn of(known: &Known, files: &Given, model: &'m Model, sources: &'m Sources) -> Edits<'m> {
+    pub(super) fn of(
+        known: &KnownFindings,
+        files: &FilesWithStdin,
+        model: &'m Model,
+        sources: &'m Sources,
+    ) -> DifferingFiles<'m> {
         let mut names = BTreeSet::new();
         if let (Some(before), Some(since)) = (&known.before, &known.since) {
             for (model, sources) in [(&before.model, &before.report.sources), (model, sources)] {
@@ -26,7 +31,7 @@ impl<'m> Edits<'m> {
             }
             names.retain(|name| since.files.read(name).ok() != files.read(name).ok());
         }
-        Edits { names, model, sources }
+        DifferingFiles { names, model, sources }
     }
 
     pub(super) fn is_empty(&self) -> bool {

@@ -9,16 +9,17 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::remarks::{Since, about};
-use super::unfetched::Edits;
-use super::{Given, Input, node_files};
-use crate::failure::Failure;
+use super::remarks::{SinceRevision, about};
+use super::unfetched::DifferingFiles;
+use super::{FilesWithStdin, RunInput, node_files};
+use crate::failure::CommandError;
 use crate::output::count;
 use kraftlint_checks::save_state::quoted;
 use kraftlint_model::Model;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::{
-    Lacking, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, sparse, unreadable_on,
+    MissingGitObject, ReadError, Sources, is_in_git, is_sealed, lacking_in, path, role_of, sparse,
+    unreadable_on,
 };
 
 const USE_COPY: &str = "compare with a copy of the earlier files: --before DIR";
@@ -41,7 +42,7 @@ impl Unread {
         Unread { name, when: String::new(), why, remedy: remedy.to_owned() }
     }
 
-    fn in_git(Lacking { path, why, repository, fetch }: Lacking, when: String) -> Unread {
+    fn in_git(MissingGitObject { path, why, repository, fetch }: MissingGitObject, when: String) -> Unread {
         let mut unread = Unread { when, ..Unread::on_disk(path, why) };
         if !unread.is_too_large() {
             let git = match repository.as_str() {
@@ -64,15 +65,15 @@ impl Unread {
     }
 }
 
-impl Input {
+impl RunInput {
     /// Refuses the comparison with `files` if something could not be read. Only data and the source code of an application
     /// may be missing; the result has a doubt for those.
     pub(super) fn require_readable(
         &self,
-        files: &Given,
+        files: &FilesWithStdin,
         model: &Model,
         sources: &Sources,
-    ) -> Result<Vec<String>, Failure> {
+    ) -> Result<Vec<String>, CommandError> {
         let of_nodes = node_files::of(model, sources);
         let since = self.known.since.as_ref();
         if let Some(since) = since {
@@ -80,7 +81,7 @@ impl Input {
         }
 
         let (mut needed, mut others) = (Vec::new(), Vec::new());
-        let edits = LazyCell::new(|| Edits::of(&self.known, files, model, sources));
+        let edits = LazyCell::new(|| DifferingFiles::of(&self.known, files, model, sources));
         for file in self.unread(files)? {
             let is_left_out = since.is_some_and(|since| sparse::is_unchanged(&since.files, &file.name));
             if is_left_out && edits.is_empty() {
@@ -100,7 +101,7 @@ impl Input {
             } else {
                 format!(" (and {})", count(more.len(), "more file"))
             };
-            return Err(Failure(format!(
+            return Err(CommandError(format!(
                 "the change cannot be checked without {name}{when}{more}: {why}; {remedy}"
             )));
         }
@@ -110,13 +111,13 @@ impl Input {
     }
 
     /// Those of the earlier revision come first.
-    fn unread(&self, files: &Given) -> Result<Vec<Unread>, Failure> {
+    fn unread(&self, files: &FilesWithStdin) -> Result<Vec<Unread>, CommandError> {
         let on_disk = |(name, why)| Unread::on_disk(name, why);
         let mut earlier = Vec::from_iter(self.known.unreadable_in_copy.clone().into_iter().map(on_disk));
         let mut later = Vec::from_iter(unreadable_on(&files.disk).into_iter().map(on_disk));
 
-        if let Some(Since { revision, files }) = &self.known.since {
-            let lacking = lacking_in(files).map_err(|why| Failure(format!("--since: {why}")))?;
+        if let Some(SinceRevision { revision, files }) = &self.known.since {
+            let lacking = lacking_in(files).map_err(|why| CommandError(format!("--since: {why}")))?;
             let mut left_out = sparse::lacking(files);
             left_out.retain(|one| lacking.iter().all(|earlier| earlier.path != one.path));
             later.extend(left_out.into_iter().map(|one| Unread::in_git(one, String::new())));
@@ -149,10 +150,14 @@ impl Input {
 }
 
 /// A key store is only compared, but settings have to be read.
-fn require_unsealed(since: &Since, of_nodes: &BTreeSet<String>, sources: &Sources) -> Result<(), Failure> {
+fn require_unsealed(
+    since: &SinceRevision,
+    of_nodes: &BTreeSet<String>,
+    sources: &Sources,
+) -> Result<(), CommandError> {
     let mut parsed = of_nodes.iter().filter(|name| is_configuration(name) && sources.find(name).is_some());
     let Some(name) = parsed.find(|name| is_sealed(&since.files, name)) else { return Ok(()) };
-    Err(Failure(format!(
+    Err(CommandError(format!(
         "the change cannot be checked without {name} at {}: only Git LFS or git-crypt can read it; {USE_COPY}",
         since.revision
     )))

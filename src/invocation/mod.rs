@@ -13,7 +13,7 @@ use kraftlint_reading::source::fs;
 
 /// What an option is for. A command that takes one kind also takes those above it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Purpose {
+pub(crate) enum OptionPurpose {
     /// Which files are read, and how.
     Reading,
     /// The saved state of the clusters.
@@ -28,7 +28,7 @@ pub(crate) enum Purpose {
 
 #[derive(Debug, Clone)]
 struct Argument {
-    purpose: Purpose,
+    purpose: OptionPurpose,
     name: &'static str,
     value: Option<String>,
 }
@@ -45,7 +45,7 @@ pub(crate) struct Invocation {
 }
 
 /// A command to paste. In a sentence, it shows in backticks and with what it lacks.
-pub(crate) struct Command {
+pub(crate) struct SuggestedCommand {
     pub(crate) line: String,
     /// What the user has to add: `the same --env for PASSWORD`.
     pub(crate) lacks: Option<String>,
@@ -55,7 +55,7 @@ impl Invocation {
     /// Adds the option `name` once for each of `values`.
     pub(crate) fn add(
         &mut self,
-        purpose: Purpose,
+        purpose: OptionPurpose,
         name: &'static str,
         values: impl IntoIterator<Item = impl Into<String>>,
     ) {
@@ -66,13 +66,13 @@ impl Invocation {
         }));
     }
 
-    pub(crate) fn add_flag(&mut self, purpose: Purpose, name: &'static str, is_set: bool) {
+    pub(crate) fn add_flag(&mut self, purpose: OptionPurpose, name: &'static str, is_set: bool) {
         self.options.extend(is_set.then_some(Argument { purpose, name, value: None }));
     }
 
     pub(crate) fn add_variable(&mut self, name: &str, value: &str) {
         if variables::may_be_printed(name, value) {
-            self.add(Purpose::Reading, "--env", [format!("{name}={value}")]);
+            self.add(OptionPurpose::Reading, "--env", [format!("{name}={value}")]);
         } else {
             self.withheld.push(name.to_owned());
         }
@@ -89,7 +89,7 @@ impl Invocation {
         rest
     }
 
-    pub(crate) fn has(&self, purpose: Purpose) -> bool {
+    pub(crate) fn has(&self, purpose: OptionPurpose) -> bool {
         self.options.iter().any(|option| option.purpose == purpose)
     }
 
@@ -102,7 +102,7 @@ impl Invocation {
     }
 
     /// The command that begins with the words `start`. An option among them replaces that of this run.
-    pub(crate) fn command(&self, start: &[&str]) -> Command {
+    pub(crate) fn command(&self, start: &[&str]) -> SuggestedCommand {
         let mut words = vec!["kraftlint".to_owned()];
         words.extend(start.iter().map(|word| shell_word(word)));
 
@@ -115,14 +115,14 @@ impl Invocation {
         if proof != Some(".") {
             words.extend(self.paths.iter().map(|path| typed_path(path)));
         }
-        Command { line: words.join(" "), lacks: widest.and(self.lacks()) }
+        SuggestedCommand { line: words.join(" "), lacks: widest.and(self.lacks()) }
     }
 
     /// The check that accepts the findings of `rules` about this change, and no others.
-    pub(crate) fn accept(&self, rules: &str) -> Command {
+    pub(crate) fn accept(&self, rules: &str) -> SuggestedCommand {
         let mut check = self.without(&["--tracked", "--extend-select"]);
-        if !check.has(Purpose::Comparison) {
-            check.add(Purpose::Comparison, "--since", ["HEAD"]);
+        if !check.has(OptionPurpose::Comparison) {
+            check.add(OptionPurpose::Comparison, "--since", ["HEAD"]);
         }
         check.command(&["--add-ignore=REASON", "--select", rules])
     }
@@ -130,7 +130,9 @@ impl Invocation {
     /// What shows that `start` is a command, if a file or folder has the same name.
     fn proof_of_command(&self, start: &[&str]) -> Option<&'static str> {
         match start {
-            ["changes"] if !self.has(Purpose::Comparison) && fs::exists("changes") => Some("--since HEAD"),
+            ["changes"] if !self.has(OptionPurpose::Comparison) && fs::exists("changes") => {
+                Some("--since HEAD")
+            }
             ["state"] if self.paths.iter().all(|path| path == ".") && fs::exists("state") => Some("."),
             _ => None,
         }
@@ -149,29 +151,29 @@ impl Invocation {
 }
 
 /// The commands, each with the last kind of options that it takes.
-const COMMANDS: [(&str, Option<Purpose>); 16] = [
-    ("baseline", Some(Purpose::Rules)),
-    ("changes", Some(Purpose::Commit)),
-    ("check", Some(Purpose::Commit)),
+const COMMANDS: [(&str, Option<OptionPurpose>); 16] = [
+    ("baseline", Some(OptionPurpose::Rules)),
+    ("changes", Some(OptionPurpose::Commit)),
+    ("check", Some(OptionPurpose::Commit)),
     ("completions", None),
     ("example", None),
-    ("explain", Some(Purpose::Reading)),
-    ("graph", Some(Purpose::Reading)),
+    ("explain", Some(OptionPurpose::Reading)),
+    ("graph", Some(OptionPurpose::Reading)),
     ("help", None),
     ("init", None),
     ("lsp", None),
     ("man", None),
     ("rules", None),
-    ("show", Some(Purpose::State)),
-    ("state", Some(Purpose::Reading)),
-    ("upgrade", Some(Purpose::Reading)),
+    ("show", Some(OptionPurpose::State)),
+    ("state", Some(OptionPurpose::Reading)),
+    ("upgrade", Some(OptionPurpose::Reading)),
     ("version", None),
 ];
 
 /// Without the name of a command, it is a check.
-fn widest_purpose(first_word: Option<&str>) -> Option<Purpose> {
+fn widest_purpose(first_word: Option<&str>) -> Option<OptionPurpose> {
     let command = COMMANDS.iter().find(|(name, _)| Some(*name) == first_word);
-    command.map_or(Some(Purpose::Commit), |(_, purpose)| *purpose)
+    command.map_or(Some(OptionPurpose::Commit), |(_, purpose)| *purpose)
 }
 
 /// `path` as one word that is neither an option nor a command.
@@ -197,7 +199,7 @@ impl Argument {
     }
 }
 
-impl fmt::Display for Command {
+impl fmt::Display for SuggestedCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let lacks = self.lacks.as_ref().map(|what| format!(" (with {what})")).unwrap_or_default();
         f.write_str(&format!("`{}`{lacks}", self.line).replace(char::is_control, "\u{fffd}"))

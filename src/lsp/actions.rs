@@ -1,6 +1,6 @@
 //! Quick fixes, and comments that ignore a finding.
 
-use super::check::Check;
+use super::check::EditorCheck;
 use super::editor::Editor;
 use super::findings::finding;
 use crate::output::{capital, plain};
@@ -17,7 +17,7 @@ pub(super) const FIX_ALL: &str = "source.fixAll.kraftlint";
 const MOST_TRIALS: usize = 8;
 
 /// The actions that `params` ask for.
-pub(super) fn find(editor: &Editor, check: &Check, params: &CodeActionParams) -> Vec<CodeAction> {
+pub(super) fn find(editor: &Editor, check: &EditorCheck, params: &CodeActionParams) -> Vec<CodeAction> {
     let sources = &check.report.sources;
     let name = editor.name(&params.text_document.uri);
     let Some(file) = name.and_then(|name| sources.find(&name)) else { return Vec::new() };
@@ -38,7 +38,7 @@ pub(super) fn find(editor: &Editor, check: &Check, params: &CodeActionParams) ->
 }
 
 /// Every action for the findings with a label in `range` of the file.
-fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> Vec<CodeAction> {
+fn for_findings(editor: &Editor, check: &EditorCheck, file: FileId, range: Range) -> Vec<CodeAction> {
     let sources = &check.report.sources;
     let text = sources.file(file);
     let start = editor.encoding.offset(text, range.start);
@@ -74,7 +74,7 @@ fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> V
 }
 
 /// A fix for one node can set it apart from the others. Then it is offered for all that have the same fault.
-fn for_fix(editor: &Editor, check: &Check, d: &Diagnostic, fix: &Fix) -> Option<CodeAction> {
+fn for_fix(editor: &Editor, check: &EditorCheck, d: &Diagnostic, fix: &Fix) -> Option<CodeAction> {
     let action = |places: &str, edits: &[Edit], review: &Report| {
         let risk = risk(review, fix.safety);
         CodeAction {
@@ -110,7 +110,7 @@ fn risk(review: &Report, safety: Safety) -> String {
     if safety == Safety::Safe { String::new() } else { " (may change how the cluster behaves)".to_owned() }
 }
 
-fn quick_fix(d: &Diagnostic, editor: &Editor, check: &Check) -> CodeAction {
+fn quick_fix(d: &Diagnostic, editor: &Editor, check: &EditorCheck) -> CodeAction {
     CodeAction {
         kind: Some(CodeActionKind::QuickFix),
         diagnostics: Some(vec![finding(d, &check.report.sources, editor)]),
@@ -121,7 +121,7 @@ fn quick_fix(d: &Diagnostic, editor: &Editor, check: &Check) -> CodeAction {
 /// Adds the changes to an action that the user chose.
 pub(super) fn resolve<'c>(
     editor: &Editor,
-    check_of: impl Fn(&str) -> Option<&'c Check>,
+    check_of: impl Fn(&str) -> Option<&'c EditorCheck>,
     mut action: CodeAction,
 ) -> CodeAction {
     let field = |name| action.data.as_ref().and_then(|data| data.get(name)).and_then(Value::as_str);
@@ -133,12 +133,12 @@ pub(super) fn resolve<'c>(
 }
 
 /// A comment that ignores `d`, if one works.
-fn ignore(editor: &Editor, check: &Check, d: &Diagnostic) -> Option<WorkspaceEdit> {
+fn ignore(editor: &Editor, check: &EditorCheck, d: &Diagnostic) -> Option<WorkspaceEdit> {
     Some(editor.changes(&check.report.sources, &check.ignore(editor, d)?))
 }
 
 /// All safe fixes of a file at once, which editors can apply when they save it.
-fn fix_all(editor: &Editor, check: &Check, file: FileId) -> Option<CodeAction> {
+fn fix_all(editor: &Editor, check: &EditorCheck, file: FileId) -> Option<CodeAction> {
     let is_own =
         |d: &Diagnostic| d.fixes.iter().flat_map(|fix| &fix.edits).all(|edit| edit.span.file == file);
     let plan = kraftlint_engine::fixes::plan_for(&check.report, false, is_own);

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use super::check::Check;
+use super::check::EditorCheck;
 use kraftlint_knowledge::kafka::address;
 use memchr::memmem;
 
 /// The addresses of a region, each as the text that another file would have.
 #[derive(Debug, Default)]
-pub(super) struct Addresses {
+pub(super) struct RegionAddresses {
     all: BTreeSet<String>,
     /// Those that lead to no node of the region.
     loose: BTreeSet<String>,
 }
 
-impl Addresses {
+impl RegionAddresses {
     /// Those in the files of a check, and in the settings that result from them.
-    pub(super) fn of(check: &Check) -> Addresses {
-        let (sources, mut found) = (&check.report.sources, Addresses::default());
+    pub(super) fn of(check: &EditorCheck) -> RegionAddresses {
+        let (sources, mut found) = (&check.report.sources, RegionAddresses::default());
         for file in sources.ids().map(|id| sources.file(id)).filter(|file| check.owns(file.name())) {
             found.all.extend(in_text(file.as_str()));
         }
@@ -37,7 +37,7 @@ impl Addresses {
     }
 
     /// Those that were not there `before`, or led to a node.
-    pub(super) fn new_since<'a>(&'a self, before: &'a Addresses) -> impl Iterator<Item = &'a String> {
+    pub(super) fn new_since<'a>(&'a self, before: &'a RegionAddresses) -> impl Iterator<Item = &'a String> {
         self.all.difference(&before.all).chain(self.loose.difference(&before.loose))
     }
 }

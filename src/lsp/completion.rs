@@ -4,17 +4,17 @@ use gen_lsp_types::{
     CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit, TextEdit,
 };
 
-use super::context::{self, Context, Form};
+use super::context::{self, CompletionContext, EntrySyntax};
 use super::cursor::{Cursor, configures};
-use super::editor::{Editor, Texts};
+use super::editor::{DocumentTexts, Editor};
 use crate::output::key;
 use kraftlint_checks::diagnostic::{Secrets, mask};
-use kraftlint_knowledge::image::{Facts, style};
-use kraftlint_knowledge::kafka::catalog::{self, Def, Scope, Type};
+use kraftlint_knowledge::image::{ImageFacts, style};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigDef, ConfigScope, ConfigType};
 use kraftlint_knowledge::kafka::history;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::{DocumentKind, Model, Node};
+use kraftlint_model::{Model, Node, PropertyFileKind};
 use kraftlint_reading::source::{File, Sources};
 
 /// Something to choose.
@@ -66,7 +66,7 @@ fn variables(cursor: &Cursor<'_>) -> Option<(usize, Vec<Choice>)> {
     Some((start, variables.iter().map(choice).collect()))
 }
 
-fn without_line(cursor: &Cursor<'_>) -> Texts {
+fn without_line(cursor: &Cursor<'_>) -> DocumentTexts {
     let (file, mut texts) = (cursor.text(), cursor.editor.texts());
     let line = file.line_of(cursor.offset);
     let start = file.lines().get(line).map_or(0, |start| *start as usize);
@@ -78,7 +78,7 @@ fn without_line(cursor: &Cursor<'_>) -> Texts {
 
 /// What reads the settings that are being typed.
 struct Place<'m> {
-    scope: Scope,
+    scope: ConfigScope,
     versions: VersionSet,
     node: Option<&'m Node>,
     /// The other nodes of the run.
@@ -87,19 +87,24 @@ struct Place<'m> {
 
 impl Default for Place<'_> {
     fn default() -> Self {
-        Place { scope: Scope::Server, versions: VersionSet::all(), node: None, others: Vec::new() }
+        Place { scope: ConfigScope::Server, versions: VersionSet::all(), node: None, others: Vec::new() }
     }
 }
 
 /// The node, or the client of a property file, whose settings are in `context`.
-fn place<'m>(context: &Context, name: &str, sources: &Sources, model: &'m Model) -> Option<Place<'m>> {
-    if context.form == Form::Config(Scope::Topic) {
-        return Some(Place { scope: Scope::Topic, ..Place::default() });
+fn place<'m>(
+    context: &CompletionContext,
+    name: &str,
+    sources: &Sources,
+    model: &'m Model,
+) -> Option<Place<'m>> {
+    if context.form == EntrySyntax::Config(ConfigScope::Topic) {
+        return Some(Place { scope: ConfigScope::Topic, ..Place::default() });
     }
 
     let file = sources.find(name)?;
     let document = model.documents.iter().find(|document| document.file == file);
-    if let Some(DocumentKind::Client(kind)) = document.map(|document| document.kind) {
+    if let Some(PropertyFileKind::Client(kind)) = document.map(|document| document.kind) {
         return Some(Place { scope: kind.scope()?, ..Place::default() });
     }
     let is_it = |node: &&Node| {
@@ -111,15 +116,15 @@ fn place<'m>(context: &Context, name: &str, sources: &Sources, model: &'m Model)
     };
     let node = model.nodes.iter().find(is_it)?;
     let others = model.nodes.iter().filter(|other| *other != node).collect();
-    Some(Place { scope: Scope::Server, versions: node.versions, node: Some(node), others })
+    Some(Place { scope: ConfigScope::Server, versions: node.versions, node: Some(node), others })
 }
 
 impl Place<'_> {
-    fn choices(&self, context: &Context) -> Vec<Choice> {
+    fn choices(&self, context: &CompletionContext) -> Vec<Choice> {
         match &context.key {
             Some(name) => {
                 let key = match context.form {
-                    Form::Properties | Form::Config(_) => Some(name.clone()),
+                    EntrySyntax::Properties | EntrySyntax::Config(_) => Some(name.clone()),
                     _ => self.image().property(name, self.versions),
                 };
                 key.map(|key| self.values(&key)).unwrap_or_default()
@@ -129,23 +134,23 @@ impl Place<'_> {
     }
 
     /// The variables of an unknown image are named as those of Apache's.
-    fn image(&self) -> &'static Facts {
+    fn image(&self) -> &'static ImageFacts {
         self.node.map(|node| node.image.facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
     }
 
     /// The newest definition of a key that one of the releases has.
-    fn def(&self, key: &str) -> Option<&'static Def> {
+    fn def(&self, key: &str) -> Option<&'static ConfigDef> {
         let defs = catalog::defs(self.scope, key).iter();
         defs.rev().find(|def| def.releases & self.versions.bits() != 0)
     }
 
-    fn keys(&self, form: Form) -> Vec<Choice> {
+    fn keys(&self, form: EntrySyntax) -> Vec<Choice> {
         let deprecated =
             |key: &str| catalog::deprecated_in(self.scope, key, true) & self.versions.bits() != 0;
         let choice = |key: &'static str| {
             let def = self.def(key).filter(|def| !def.internal)?;
             let text = match form {
-                Form::Properties | Form::Config(_) => key.to_owned(),
+                EntrySyntax::Properties | EntrySyntax::Config(_) => key.to_owned(),
                 _ => self.image().variable(key, self.versions)?,
             };
             Some(Choice { text, about: key::now(key, def), is_deprecated: deprecated(key) })
@@ -182,7 +187,7 @@ impl Place<'_> {
             _ => {}
         }
         if let Some(def) = self.def(key) {
-            if def.ty == Type::Boolean {
+            if def.ty == ConfigType::Boolean {
                 add("true", "");
                 add("false", "");
             }

@@ -1,12 +1,12 @@
 //! What is being typed: a key or a value, in what kind of file. Only the text counts, because a file with half a word is often not valid.
 
-use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_reading::source::{File, Role, role_of_named};
 
 /// See the module's documentation.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Context {
-    pub(super) form: Form,
+pub(super) struct CompletionContext {
+    pub(super) form: EntrySyntax,
     /// The service of a compose file whose environment it is.
     pub(super) service: Option<String>,
     /// The key, if its value is being typed.
@@ -19,7 +19,7 @@ pub(super) struct Context {
 
 /// How keys and values are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum EntrySyntax {
     /// `KEY: value`
     Mapping,
     /// `- KEY=value`
@@ -31,22 +31,22 @@ pub(super) enum Form {
     /// `key=value` of a property file.
     Properties,
     /// `key: value` in a resource of Strimzi, or in the values of Bitnami's chart.
-    Config(Scope),
+    Config(ConfigScope),
 }
 
-impl Form {
+impl EntrySyntax {
     /// What is between key and value.
     pub(super) fn separator(self) -> &'static str {
         match self {
-            Form::Mapping | Form::Config(_) => ": ",
-            Form::Manifest => "",
-            Form::List | Form::EnvFile | Form::Properties => "=",
+            EntrySyntax::Mapping | EntrySyntax::Config(_) => ": ",
+            EntrySyntax::Manifest => "",
+            EntrySyntax::List | EntrySyntax::EnvFile | EntrySyntax::Properties => "=",
         }
     }
 }
 
 /// The context of byte `offset`; `None` where no setting of Kafka can be.
-pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
+pub(super) fn at(file: &File, offset: usize) -> Option<CompletionContext> {
     let line = file.line_of(u32::try_from(offset).ok()?);
     let line_start = *file.lines().get(line)? as usize;
     let before = file.text(file.line_start(line)..offset).into_owned();
@@ -61,27 +61,35 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
             let lines: Vec<&str> = above.lines().collect();
             if let Some((key, word)) = variable_of_container(&lines, &before) {
                 let (key, start) = (key.map(str::to_owned), offset - last_word(word).len());
-                return Some(Context { form: Form::Manifest, service: None, key, start, is_at_end });
+                return Some(CompletionContext {
+                    form: EntrySyntax::Manifest,
+                    service: None,
+                    key,
+                    start,
+                    is_at_end,
+                });
             }
             match config(&lines, &before) {
-                Some(scope) => (Form::Config(scope), None),
-                None if before.trim_start().starts_with('-') => (Form::List, environment(&lines, &before)?),
-                None => (Form::Mapping, environment(&lines, &before)?),
+                Some(scope) => (EntrySyntax::Config(scope), None),
+                None if before.trim_start().starts_with('-') => {
+                    (EntrySyntax::List, environment(&lines, &before)?)
+                }
+                None => (EntrySyntax::Mapping, environment(&lines, &before)?),
             }
         }
-        _ if is_env_file(file.name()) => (Form::EnvFile, None),
-        Role::Properties if !is_for_ansible(file.name()) => (Form::Properties, None),
+        _ if is_env_file(file.name()) => (EntrySyntax::EnvFile, None),
+        Role::Properties if !is_for_ansible(file.name()) => (EntrySyntax::Properties, None),
         _ => return None,
     };
     let typed = before.trim_start();
-    let typed = if form == Form::List { typed.trim_start_matches('-').trim_start() } else { typed };
+    let typed = if form == EntrySyntax::List { typed.trim_start_matches('-').trim_start() } else { typed };
     let typed = typed.trim_start_matches(['"', '\'']);
     let (key, word) = match typed.split_once(form.separator().trim_end()) {
         Some((key, value)) => (Some(key.trim().trim_matches(['"', '\''])), value),
         None => (None, typed),
     };
     let start = offset - last_word(word).len();
-    Some(Context { form, service, key: key.map(str::to_owned), start, is_at_end })
+    Some(CompletionContext { form, service, key: key.map(str::to_owned), start, is_at_end })
 }
 
 /// Of a list, the last element.
@@ -105,13 +113,13 @@ fn variable_of_container<'t>(above: &[&'t str], before: &'t str) -> Option<(Opti
 }
 
 /// Whose settings the line that starts with `before` has, if it is in a mapping of Kafka's own keys.
-fn config(above: &[&str], before: &str) -> Option<Scope> {
+fn config(above: &[&str], before: &str) -> Option<ConfigScope> {
     let kind = above.iter().rev().find_map(|line| line.strip_prefix("kind:")).map(str::trim);
     match (parents(above, before).as_slice(), kind) {
         (["overrideConfiguration", ..], _) | (["config", "kafka", "spec"], Some("Kafka")) => {
-            Some(Scope::Server)
+            Some(ConfigScope::Server)
         }
-        (["config", "spec"], Some("KafkaTopic")) => Some(Scope::Topic),
+        (["config", "spec"], Some("KafkaTopic")) => Some(ConfigScope::Topic),
         _ => None,
     }
 }
@@ -168,7 +176,7 @@ mod tests {
     use kraftlint_reading::source::Sources;
 
     /// The context at `|`.
-    fn context(name: &str, text: &str) -> Option<(Form, Option<String>, Option<String>, String)> {
+    fn context(name: &str, text: &str) -> Option<(EntrySyntax, Option<String>, Option<String>, String)> {
         let offset = text.find('|').unwrap();
         let mut sources = Sources::default();
         let id = sources.add(name, text.replace('|', ""));
@@ -184,19 +192,31 @@ mod tests {
             |line: &str| format!("containers:\n- name: kafka\n  env:\n  - name: B\n    value: c\n  {line}");
         let kafka = || Some("kafka".to_owned());
         for (name, text, expected) in [
-            ("c.yml", compose("      KAFKA_|"), Some((Form::Mapping, kafka(), None, "KAFKA_"))),
-            ("c.yml", compose("      A: 1\n\n      |"), Some((Form::Mapping, kafka(), None, ""))),
-            ("c.yml", compose("    - KAFKA_|"), Some((Form::List, kafka(), None, "KAFKA_"))),
-            ("c.yml", compose("      - A=b,c|"), Some((Form::List, kafka(), Some("A"), "c"))),
-            ("c.yml", compose("      A: \"b|"), Some((Form::Mapping, kafka(), Some("A"), "b"))),
+            ("c.yml", compose("      KAFKA_|"), Some((EntrySyntax::Mapping, kafka(), None, "KAFKA_"))),
+            ("c.yml", compose("      A: 1\n\n      |"), Some((EntrySyntax::Mapping, kafka(), None, ""))),
+            ("c.yml", compose("    - KAFKA_|"), Some((EntrySyntax::List, kafka(), None, "KAFKA_"))),
+            ("c.yml", compose("      - A=b,c|"), Some((EntrySyntax::List, kafka(), Some("A"), "c"))),
+            ("c.yml", compose("      A: \"b|"), Some((EntrySyntax::Mapping, kafka(), Some("A"), "b"))),
             ("c.yml", compose("      # KAFKA_|"), None),
             ("c.yml", compose("    KAFKA_|"), None),
-            ("c.yml", "x-env: &env\n  KAFKA_|".to_owned(), Some((Form::Mapping, None, None, "KAFKA_"))),
-            ("k.yml", pod("- name: KAFKA_|"), Some((Form::Manifest, None, None, "KAFKA_"))),
-            ("k.yml", pod("- name: A\n    value: \"b,c|"), Some((Form::Manifest, None, Some("A"), "c"))),
+            (
+                "c.yml",
+                "x-env: &env\n  KAFKA_|".to_owned(),
+                Some((EntrySyntax::Mapping, None, None, "KAFKA_")),
+            ),
+            ("k.yml", pod("- name: KAFKA_|"), Some((EntrySyntax::Manifest, None, None, "KAFKA_"))),
+            (
+                "k.yml",
+                pod("- name: A\n    value: \"b,c|"),
+                Some((EntrySyntax::Manifest, None, Some("A"), "c")),
+            ),
             ("k.yml", pod("ports:\n  - name: a|"), None),
-            ("server.properties", "a=1\r\nlog.d|".to_owned(), Some((Form::Properties, None, None, "log.d"))),
-            ("a/.env", "A=|".to_owned(), Some((Form::EnvFile, None, Some("A"), ""))),
+            (
+                "server.properties",
+                "a=1\r\nlog.d|".to_owned(),
+                Some((EntrySyntax::Properties, None, None, "log.d")),
+            ),
+            ("a/.env", "A=|".to_owned(), Some((EntrySyntax::EnvFile, None, Some("A"), ""))),
             ("start.sh", "A=|".to_owned(), None),
         ] {
             let expected = expected

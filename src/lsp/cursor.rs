@@ -1,11 +1,11 @@
 //! What is at one place of a file: the settings, the variable and the word.
 
-use super::check::Check;
+use super::check::EditorCheck;
 use super::editor::Editor;
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_model::{Deployment, Node};
 use kraftlint_reading::dotenv;
-use kraftlint_reading::source::render::Origin;
+use kraftlint_reading::source::render::RenderedOrigin;
 use kraftlint_reading::source::{File, FileId, Sources, Span};
 use kraftlint_reading::text::{Slice, Text};
 
@@ -13,7 +13,7 @@ use kraftlint_reading::text::{Slice, Text};
 #[derive(Clone, Copy)]
 pub(super) struct Cursor<'s> {
     pub(super) editor: &'s Editor,
-    pub(super) check: &'s Check,
+    pub(super) check: &'s EditorCheck,
     pub(super) file: FileId,
     pub(super) offset: u32,
 }
@@ -41,8 +41,8 @@ impl<'s> Cursor<'s> {
     }
 
     /// Does `origin` bring what is here into the rendered `span`?
-    fn leads_to(&self, span: Span, origin: &Origin) -> bool {
-        let Origin { rendered, source, through } = *origin;
+    fn leads_to(&self, span: Span, origin: &RenderedOrigin) -> bool {
+        let RenderedOrigin { rendered, source, through } = *origin;
         if rendered.end <= span.start || span.end <= rendered.start {
             return false;
         }

@@ -5,7 +5,7 @@ use gen_lsp_types::Location;
 use super::cursor::Cursor;
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_model::{Node, Resolved};
+use kraftlint_model::{Node, ResolvedHost};
 use kraftlint_reading::source::Span;
 
 pub(super) fn find(cursor: &Cursor<'_>) -> Vec<Location> {
@@ -52,7 +52,7 @@ fn of_setting(cursor: &Cursor<'_>, node: &Node, setting: &Setting) -> Vec<Span> 
             let Some(address) = on.and_then(|server| server.address) else { return Vec::new() };
             let Some(host) = address.host.known() else { return Vec::new() };
             let model = &cursor.check.model;
-            let Resolved::Node(node) = model.resolve(node, host) else { return Vec::new() };
+            let ResolvedHost::Node(node) = model.resolve(node, host) else { return Vec::new() };
             let listeners = node.listeners().map(|(_, listeners)| listeners);
             let with_port = |port| listeners.and_then(|all| all.iter().find(|l| l.port() == Some(port)));
             address.port().and_then(with_port).map(|l| l.entry.span()).into_iter().collect()

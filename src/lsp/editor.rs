@@ -5,21 +5,21 @@ use std::collections::BTreeMap;
 use gen_lsp_types::{Location, TextEdit, Uri, WorkspaceEdit};
 use serde_json::Value;
 
-use super::position::Encoding;
+use super::position::PositionEncoding;
 use super::uri;
 use kraftlint_checks::diagnostic::Edit;
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::source::{BYTE_ORDER_MARK, Content, Sources, Span, path};
+use kraftlint_reading::source::{BYTE_ORDER_MARK, FileContent, Sources, Span, path};
 
 /// The contents of some files, by name.
-pub(super) type Texts = HashMap<String, Vec<u8>>;
+pub(super) type DocumentTexts = HashMap<String, Vec<u8>>;
 
 /// See the module's documentation.
 #[derive(Debug, Default)]
 pub(super) struct Editor {
     /// The folder in which kraftlint works, as the editor writes it. Names of files are relative to it.
     pub(super) home: String,
-    pub(super) encoding: Encoding,
+    pub(super) encoding: PositionEncoding,
     /// It shows the other places of a finding by itself.
     pub(super) shows_related: bool,
     /// It asks for the changes of an action when the user chooses it.
@@ -38,7 +38,7 @@ struct Document {
     uri: Uri,
     text: String,
     /// The file on disk when it was opened, which shows the encoding.
-    disk: Content,
+    disk: FileContent,
 }
 
 impl Editor {
@@ -50,7 +50,7 @@ impl Editor {
         let formats = can("textDocument/hover/contentFormat").and_then(Value::as_array);
         Editor {
             wants_plain_text: formats.and_then(|all| all.first()).is_some_and(|first| first == "plaintext"),
-            encoding: Encoding::chosen(can("general/positionEncodings")),
+            encoding: PositionEncoding::chosen(can("general/positionEncodings")),
             shows_related: is_set("textDocument/publishDiagnostics/relatedInformation"),
             resolves_actions: resolved.is_some_and(|all| all.iter().any(|property| property == "edit")),
             watches_files: is_set("workspace/didChangeWatchedFiles/dynamicRegistration"),
@@ -78,7 +78,7 @@ impl Editor {
 
     /// Opens a document. `disk` is the file as it was saved.
     pub(super) fn open(&mut self, name: &str, uri: Uri, text: String, disk: Vec<u8>) {
-        self.documents.insert(name.to_owned(), Document { uri, text, disk: Content::decode(&disk) });
+        self.documents.insert(name.to_owned(), Document { uri, text, disk: FileContent::decode(&disk) });
     }
 
     pub(super) fn change(&mut self, name: &str, text: String) {
@@ -92,7 +92,7 @@ impl Editor {
     }
 
     /// The open documents as they would be on disk.
-    pub(super) fn texts(&self) -> Texts {
+    pub(super) fn texts(&self) -> DocumentTexts {
         self.documents.iter().map(|(name, document)| (name.clone(), document.saved())).collect()
     }
 

@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use gen_lsp_types::Diagnostic;
-use kraftlint_reading::source::{Content, Files as _, Kind, path};
+use kraftlint_reading::source::{FileContent, Files as _, Kind, path};
 
-use super::addresses::{self, Addresses};
-use super::check::{Check, View};
-use super::editor::{Editor, Texts};
-use super::region::{Region, Ties};
-use crate::input::Input;
+use super::addresses::{self, RegionAddresses};
+use super::check::{EditorCheck, EditorFiles};
+use super::editor::{DocumentTexts, Editor};
+use super::region::{FileTies, Region};
+use crate::input::RunInput;
 use kraftlint_reading::sort::distinct;
 
 /// With no more files than this, a whole check is quick enough.
@@ -26,11 +26,11 @@ const FEW_CHANGES: usize = 16;
 const WORDS: [&str; 2] = ["kafka", "bootstrap"];
 
 /// See the module's documentation.
-pub(super) struct Folder {
+pub(super) struct CheckedFolder {
     /// As the PATH of the command line.
     pub(super) root: String,
-    input: Rc<Input>,
-    whole: Option<Check>,
+    input: Rc<RunInput>,
+    whole: Option<EditorCheck>,
     /// The regions that were checked since then. No two of them meet.
     parts: Vec<Part>,
     /// The files that were edited since then.
@@ -39,20 +39,20 @@ pub(super) struct Folder {
 
 /// The check of a region.
 struct Part {
-    check: Check,
+    check: EditorCheck,
     before: Rc<Before>,
 }
 
 /// What a check of a region gives for the files as the whole check saw them.
 struct Before {
-    addresses: Addresses,
+    addresses: RegionAddresses,
     /// The findings in files that it sees, but does not own.
     others: BTreeMap<String, Vec<Diagnostic>>,
 }
 
-impl Folder {
-    pub(super) fn new(root: &str, input: Input) -> Folder {
-        Folder {
+impl CheckedFolder {
+    pub(super) fn new(root: &str, input: RunInput) -> CheckedFolder {
+        CheckedFolder {
             root: root.to_owned(),
             input: Rc::new(input),
             whole: None,
@@ -80,7 +80,7 @@ impl Folder {
     }
 
     /// The check that has read the file called `name` last.
-    pub(super) fn check_of(&self, name: &str) -> Option<&Check> {
+    pub(super) fn check_of(&self, name: &str) -> Option<&EditorCheck> {
         self.checks().find(|check| check.owns(name)).filter(|check| check.report.sources.find(name).is_some())
     }
 
@@ -101,7 +101,7 @@ impl Folder {
     }
 
     /// The whole check comes last.
-    fn checks(&self) -> impl Iterator<Item = &Check> {
+    fn checks(&self) -> impl Iterator<Item = &EditorCheck> {
         self.parts.iter().map(|part| &part.check).chain(&self.whole)
     }
 
@@ -110,7 +110,7 @@ impl Folder {
         // Two models of a large folder would take twice the memory.
         (self.whole, self.parts, self.edited) = Default::default();
         self.input.searched.forget();
-        self.whole = Some(Check::new(View::whole(&self.input), editor.texts(), editor));
+        self.whole = Some(EditorCheck::new(EditorFiles::whole(&self.input), editor.texts(), editor));
     }
 
     /// Checks what the files with these `names` concern, which may have changed.
@@ -152,13 +152,15 @@ impl Folder {
         let (view, before) = match known {
             Some(part) => (part.check.view.clone(), Rc::clone(&part.before)),
             None => {
-                let ties = Ties::new(&whole.report, &whole.model);
+                let ties = FileTies::new(&whole.report, &whole.model);
                 let old = old.unwrap_or_else(|| whole.view.disk.read(name).unwrap_or_default());
                 if is_bystander(name, [&old, &text], whole, &ties) {
-                    let check = Check::new(within(whole, Region::alone(name)), texts.clone(), editor);
+                    let check = EditorCheck::new(within(whole, Region::alone(name)), texts.clone(), editor);
                     if check.report.clusters.is_empty() && check.findings.is_empty() {
-                        let before =
-                            Rc::new(Before { addresses: Addresses::default(), others: BTreeMap::new() });
+                        let before = Rc::new(Before {
+                            addresses: RegionAddresses::default(),
+                            others: BTreeMap::new(),
+                        });
                         self.keep(Part { check, before });
                         return Some(());
                     }
@@ -166,7 +168,7 @@ impl Folder {
                 self.find_region(name, &ties, editor)?
             }
         };
-        let check = Check::new(view, texts, editor);
+        let check = EditorCheck::new(view, texts, editor);
         if others(&check) != before.others || self.reaches_out(&check, &before) {
             return None;
         }
@@ -175,10 +177,15 @@ impl Folder {
     }
 
     /// The smallest region around a file that gives the same findings by itself as it did in the whole check.
-    fn find_region(&self, name: &str, ties: &Ties<'_>, editor: &Editor) -> Option<(View, Rc<Before>)> {
+    fn find_region(
+        &self,
+        name: &str,
+        ties: &FileTies<'_>,
+        editor: &Editor,
+    ) -> Option<(EditorFiles, Rc<Before>)> {
         let whole = self.whole.as_ref()?;
         let sources = &whole.report.sources;
-        let mut texts: Texts = editor.texts();
+        let mut texts: DocumentTexts = editor.texts();
         texts.extend(self.edited.iter().filter_map(|name| Some((name.clone(), text_in(whole, name)?))));
         let mut region = ties.around([ties.start(name)].into_iter());
         loop {
@@ -192,10 +199,10 @@ impl Folder {
             if sources.ids().filter(|id| region.sees(sources.name(*id))).count() > sources.len() / 2 {
                 return None;
             }
-            let check = Check::new(within(whole, region), texts.clone(), editor);
+            let check = EditorCheck::new(within(whole, region), texts.clone(), editor);
             let is_own = |(name, _): &(&String, &Vec<Diagnostic>)| check.owns(name);
             if check.findings.iter().filter(is_own).eq(whole.findings.iter().filter(is_own)) {
-                let before = Before { addresses: Addresses::of(&check), others: others(&check) };
+                let before = Before { addresses: RegionAddresses::of(&check), others: others(&check) };
                 return Some((check.view, Rc::new(before)));
             }
             let paths = check.view.region.as_deref()?.paths();
@@ -205,8 +212,8 @@ impl Folder {
     }
 
     /// Has the region of `check` got an address that a file outside of it has too?
-    fn reaches_out(&self, check: &Check, before: &Before) -> bool {
-        let now = Addresses::of(check);
+    fn reaches_out(&self, check: &EditorCheck, before: &Before) -> bool {
+        let now = RegionAddresses::of(check);
         let new: Vec<&String> = now.new_since(&before.addresses).collect();
         let is_outside = |address: &&String| {
             let files = self
@@ -226,24 +233,24 @@ impl Folder {
     }
 }
 
-fn within(whole: &Check, region: Region) -> View {
-    View { region: Some(Rc::new(region)), ..whole.view.clone() }
+fn within(whole: &EditorCheck, region: Region) -> EditorFiles {
+    EditorFiles { region: Some(Rc::new(region)), ..whole.view.clone() }
 }
 
 /// The file called `name` as a check has read it.
-fn text_in(check: &Check, name: &str) -> Option<Vec<u8>> {
+fn text_in(check: &EditorCheck, name: &str) -> Option<Vec<u8>> {
     let content = check.report.sources.file(check.report.sources.find(name)?).content();
     Some(content.to_disk())
 }
 
-fn others(check: &Check) -> BTreeMap<String, Vec<Diagnostic>> {
+fn others(check: &EditorCheck) -> BTreeMap<String, Vec<Diagnostic>> {
     let others = check.findings.iter().filter(|(name, _)| !check.owns(name));
     others.map(|(name, found)| (name.clone(), found.clone())).collect()
 }
 
 /// Has a file nothing to do with Kafka, neither with its old nor with its new text?
-fn is_bystander(name: &str, texts: [&[u8]; 2], whole: &Check, ties: &Ties<'_>) -> bool {
-    let [old, new] = texts.map(|text| Content::decode(text).as_str().to_ascii_lowercase());
+fn is_bystander(name: &str, texts: [&[u8]; 2], whole: &EditorCheck, ties: &FileTies<'_>) -> bool {
+    let [old, new] = texts.map(|text| FileContent::decode(text).as_str().to_ascii_lowercase());
     let [old_lines, new_lines]: [BTreeSet<&str>; 2] = [old.lines().collect(), new.lines().collect()];
     let has_word = |text: &str| WORDS.iter().any(|word| text.contains(word));
     let is_unused = whole.report.files.iter().any(|file| file.path == name && !file.used);

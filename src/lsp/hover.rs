@@ -3,7 +3,7 @@
 use gen_lsp_types::{Contents, Hover};
 
 use super::cursor::{Cursor, configures};
-use super::markup::{self, Block};
+use super::markup::{self, MarkupBlock};
 use crate::key_names::one_key;
 use crate::output::{key, plain};
 use kraftlint_checks::diagnostic::Secrets;
@@ -23,7 +23,7 @@ pub(super) fn hover(cursor: &Cursor<'_>) -> Option<Hover> {
 }
 
 /// `${NAME}`: its value, and where that is set.
-fn variable(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
+fn variable(cursor: &Cursor<'_>) -> Option<(Span, Vec<MarkupBlock>)> {
     let (span, name) = cursor.variable()?;
     let variables = cursor.variables();
     let secrets = Secrets::new(cursor.sources());
@@ -32,16 +32,19 @@ fn variable(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
             let place = place(cursor, value.place());
             let shown = secrets.value(&name, value.as_str(), &value.slice().spans());
             let lines = format!("{name}={shown}").lines().map(str::to_owned).collect();
-            vec![Block::Code(lines), Block::Text(format!("Set in {place}"))]
+            vec![MarkupBlock::Code(lines), MarkupBlock::Text(format!("Set in {place}"))]
         }
         // A password with a dollar sign.
         None if !secrets.touching(span.file, span.range()).is_empty() => return None,
-        None => vec![Block::Code(vec![name]), Block::Text("No .env file sets this variable.".to_owned())],
+        None => vec![
+            MarkupBlock::Code(vec![name]),
+            MarkupBlock::Text("No .env file sets this variable.".to_owned()),
+        ],
     };
     Some((span, text))
 }
 
-fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
+fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<MarkupBlock>)> {
     let secrets = Secrets::new(cursor.sources());
     let mut settings = cursor.settings();
     settings.retain(|(_, setting)| !secrets.is_part_of_secret(setting.key(), &setting.name));
@@ -65,18 +68,18 @@ fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
     }
     let releases = nodes.iter().fold(VersionSet::NONE, |all, node| all.or(node.versions));
     let releases = if releases.is_empty() { VersionSet::all() } else { releases };
-    let mut text = vec![Block::Title(key.clone())];
-    text.extend(key::in_release(&key, releases).map(Block::Text));
+    let mut text = vec![MarkupBlock::Title(key.clone())];
+    text.extend(key::in_release(&key, releases).map(MarkupBlock::Text));
     let here = key::here(&key, &cursor.check.report, &cursor.check.model);
     // The nodes that the pointer is on come first.
     let (first, rest): (Vec<_>, Vec<_>) =
         here.set.iter().partition(|(who, _)| nodes.iter().any(|node| node.name == *who));
     let rows: Vec<String> = first.iter().chain(&rest).map(|(who, what)| format!("{who}: {what}")).collect();
     if !rows.is_empty() {
-        text.push(Block::Code(rows.into_iter().take(MOST_ROWS).collect()));
+        text.push(MarkupBlock::Code(rows.into_iter().take(MOST_ROWS).collect()));
     }
-    text.extend(here.unset.iter().cloned().map(Block::Text));
-    text.extend(key::link(&key, releases).map(|link| Block::Link("Kafka's documentation", link)));
+    text.extend(here.unset.iter().cloned().map(MarkupBlock::Text));
+    text.extend(key::link(&key, releases).map(|link| MarkupBlock::Link("Kafka's documentation", link)));
     Some((span, text))
 }
 

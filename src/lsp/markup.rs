@@ -5,7 +5,7 @@ use gen_lsp_types::{MarkupContent, MarkupKind};
 use crate::output::plain;
 
 /// A paragraph.
-pub(super) enum Block {
+pub(super) enum MarkupBlock {
     Title(String),
     Text(String),
     /// Lines in which no character has a meaning.
@@ -14,17 +14,17 @@ pub(super) enum Block {
     Link(&'static str, String),
 }
 
-pub(super) fn write(blocks: &[Block], is_plain: bool) -> MarkupContent {
+pub(super) fn write(blocks: &[MarkupBlock], is_plain: bool) -> MarkupContent {
     let paragraphs = blocks.iter().map(|block| match block {
-        Block::Title(text) | Block::Text(text) if is_plain => plain(text).into_owned(),
-        Block::Title(text) => format!("**{}**", escaped(text)),
-        Block::Text(text) => escaped(text),
-        Block::Code(lines) => {
+        MarkupBlock::Title(text) | MarkupBlock::Text(text) if is_plain => plain(text).into_owned(),
+        MarkupBlock::Title(text) => format!("**{}**", escaped(text)),
+        MarkupBlock::Text(text) => escaped(text),
+        MarkupBlock::Code(lines) => {
             let text = lines.iter().map(|line| plain(line)).collect::<Vec<_>>().join("\n");
             if is_plain { text } else { format!("```text\n{}\n```", text.replace("```", "'''")) }
         }
-        Block::Link(text, address) if is_plain => format!("{text}: {address}"),
-        Block::Link(text, address) => format!("[{text}]({address})"),
+        MarkupBlock::Link(text, address) if is_plain => format!("{text}: {address}"),
+        MarkupBlock::Link(text, address) => format!("[{text}]({address})"),
     });
     let kind = if is_plain { MarkupKind::PlainText } else { MarkupKind::Markdown };
     MarkupContent { kind, value: paragraphs.collect::<Vec<_>>().join("\n\n") }

@@ -17,7 +17,7 @@ const LONGEST_LINE: u64 = 64 * 1024;
 
 /// A message from the editor. A notification has no id, and an answer has no method.
 #[derive(Debug, Default, Deserialize)]
-pub(super) struct Message {
+pub(super) struct RpcMessage {
     #[serde(default)]
     pub(super) id: Option<Id>,
     #[serde(default)]
@@ -28,7 +28,7 @@ pub(super) struct Message {
 
 /// JSON-RPC's codes for errors.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Fault {
+pub(super) enum RpcErrorCode {
     Parse = -32700,
     InvalidRequest = -32600,
     MethodNotFound = -32601,
@@ -38,7 +38,7 @@ pub(super) enum Fault {
 }
 
 /// Reads the next message; `None` at the end of the input. The inner error says why this message was skipped.
-pub(super) fn read(input: &mut dyn BufRead) -> io::Result<Option<Result<Message, String>>> {
+pub(super) fn read(input: &mut dyn BufRead) -> io::Result<Option<Result<RpcMessage, String>>> {
     let Some(length) = header(input)? else { return Ok(None) };
     let mut body = input.take(length);
     if length > LONGEST {
@@ -87,7 +87,7 @@ pub(super) fn call(id: Option<i64>, method: &str, params: impl serde::Serialize)
 }
 
 /// The answer to the request `id`.
-pub(super) fn answer(id: &Id, result: Result<Value, (Fault, String)>) -> Value {
+pub(super) fn answer(id: &Id, result: Result<Value, (RpcErrorCode, String)>) -> Value {
     match result {
         Ok(result) => json!({ "jsonrpc": "2.0", "id": id, "result": result }),
         Err((fault, message)) => {

@@ -26,10 +26,10 @@ use std::io::{self, BufRead, Write};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 
-use message::Message;
-use server::Server;
+use message::RpcMessage;
+use server::LanguageServer;
 
-pub(crate) use server::{Opener, crash};
+pub(crate) use server::{FolderOpener, crash};
 
 /// Answers the messages in `input` until the editor ends the session. Returns whether it said so before.
 ///
@@ -38,7 +38,7 @@ pub(crate) use server::{Opener, crash};
 pub(crate) fn serve(
     mut input: impl BufRead + Send + 'static,
     output: &mut dyn Write,
-    opener: &dyn Opener,
+    opener: &dyn FolderOpener,
 ) -> io::Result<bool> {
     let (sender, inbox) = mpsc::channel();
     thread::spawn(move || {
@@ -48,7 +48,7 @@ pub(crate) fn serve(
             }
         }
     });
-    let mut server = Server::new(output, opener);
+    let mut server = LanguageServer::new(output, opener);
     loop {
         let next = match server.pause() {
             None => inbox.recv().ok(),
@@ -63,7 +63,7 @@ pub(crate) fn serve(
         };
         match next {
             None => return Ok(server.is_over()),
-            Some(Ok(Message { method, .. })) if method == "exit" => return Ok(server.is_over()),
+            Some(Ok(RpcMessage { method, .. })) if method == "exit" => return Ok(server.is_over()),
             Some(Ok(message)) => server.handle(message)?,
             Some(Err(why)) => server.refuse(&why)?,
         }

@@ -7,7 +7,7 @@ use kraftlint_reading::source::{File, Sources, Span, stand_in};
 
 /// What an editor counts in a line.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Encoding {
+pub(super) enum PositionEncoding {
     Utf8,
     /// What every editor knows.
     #[default]
@@ -15,20 +15,23 @@ pub(super) enum Encoding {
     Utf32,
 }
 
-impl Encoding {
-    const ALL: [Encoding; 3] = [Encoding::Utf8, Encoding::Utf16, Encoding::Utf32];
+impl PositionEncoding {
+    const ALL: [PositionEncoding; 3] =
+        [PositionEncoding::Utf8, PositionEncoding::Utf16, PositionEncoding::Utf32];
 
     /// The first of those that the editor offers, because it prefers that one.
-    pub(super) fn chosen(offered: Option<&Value>) -> Encoding {
+    pub(super) fn chosen(offered: Option<&Value>) -> PositionEncoding {
         let mut offered = offered.and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str);
-        offered.find_map(|name| Encoding::ALL.into_iter().find(|e| e.name() == name)).unwrap_or_default()
+        offered
+            .find_map(|name| PositionEncoding::ALL.into_iter().find(|e| e.name() == name))
+            .unwrap_or_default()
     }
 
     pub(super) fn name(self) -> &'static str {
         match self {
-            Encoding::Utf8 => "utf-8",
-            Encoding::Utf16 => "utf-16",
-            Encoding::Utf32 => "utf-32",
+            PositionEncoding::Utf8 => "utf-8",
+            PositionEncoding::Utf16 => "utf-16",
+            PositionEncoding::Utf32 => "utf-32",
         }
     }
 
@@ -36,9 +39,9 @@ impl Encoding {
         // The editor shows a byte that is not UTF-8 as one ordinary letter.
         let c = stand_in::letter(c);
         match self {
-            Encoding::Utf8 => c.len_utf8(),
-            Encoding::Utf16 => c.len_utf16(),
-            Encoding::Utf32 => 1,
+            PositionEncoding::Utf8 => c.len_utf8(),
+            PositionEncoding::Utf16 => c.len_utf16(),
+            PositionEncoding::Utf32 => 1,
         }
     }
 
@@ -87,7 +90,9 @@ mod tests {
         let id = sources.add("a.yml", text);
         let file = sources.file(id);
         let at = |what: &str| u32::try_from(text.find(what).unwrap()).unwrap();
-        for (encoding, column) in [(Encoding::Utf8, 9), (Encoding::Utf16, 6), (Encoding::Utf32, 5)] {
+        for (encoding, column) in
+            [(PositionEncoding::Utf8, 9), (PositionEncoding::Utf16, 6), (PositionEncoding::Utf32, 5)]
+        {
             let position = encoding.position(file, at("x"));
             assert_eq!(position, Position { line: 0, character: column }, "{encoding:?}");
             assert_eq!(encoding.position(file, at("a:")), Position { line: 0, character: 0 });
@@ -107,15 +112,15 @@ mod tests {
     fn a_character_of_latin_1_is_one_column() {
         let mut sources = Sources::default();
         let id = sources.add("a.properties", *b"a=\xe9\xe8x");
-        let position = Encoding::Utf16.position(sources.file(id), 10);
+        let position = PositionEncoding::Utf16.position(sources.file(id), 10);
         assert_eq!(position, Position { line: 0, character: 4 });
-        assert_eq!(Encoding::Utf16.offset(sources.file(id), position), 10);
+        assert_eq!(PositionEncoding::Utf16.offset(sources.file(id), position), 10);
     }
 
     #[test]
     fn the_editor_prefers_an_encoding() {
-        let chosen = |offered: Value| Encoding::chosen(Some(&offered));
-        assert_eq!(chosen(serde_json::json!(["utf-7", "utf-32", "utf-8"])), Encoding::Utf32);
-        assert_eq!([chosen(Value::Null), Encoding::chosen(None)], [Encoding::Utf16; 2]);
+        let chosen = |offered: Value| PositionEncoding::chosen(Some(&offered));
+        assert_eq!(chosen(serde_json::json!(["utf-7", "utf-32", "utf-8"])), PositionEncoding::Utf32);
+        assert_eq!([chosen(Value::Null), PositionEncoding::chosen(None)], [PositionEncoding::Utf16; 2]);
     }
 }

@@ -47,7 +47,7 @@ impl Region {
 }
 
 /// Which files belong together: those of a cluster, of a client, or of a finding.
-pub(super) struct Ties<'r> {
+pub(super) struct FileTies<'r> {
     report: &'r Report,
     model: &'r Model,
     groups: Vec<Vec<&'r str>>,
@@ -55,8 +55,8 @@ pub(super) struct Ties<'r> {
     clusters: usize,
 }
 
-impl<'r> Ties<'r> {
-    pub(super) fn new(report: &'r Report, model: &'r Model) -> Ties<'r> {
+impl<'r> FileTies<'r> {
+    pub(super) fn new(report: &'r Report, model: &'r Model) -> FileTies<'r> {
         let name = |span: kraftlint_reading::source::Span| report.sources.name(span.file);
         let files = |files: &'r [String], connections: &'r [Connection]| {
             files.iter().map(String::as_str).chain(connections.iter().map(|connection| name(connection.span)))
@@ -78,7 +78,7 @@ impl<'r> Ties<'r> {
         groups.extend(
             report.diagnostics.iter().map(|d| d.labels().map(|(label, _)| name(label.span)).collect()),
         );
-        Ties { report, model, groups, clusters }
+        FileTies { report, model, groups, clusters }
     }
 
     /// The files that have a part in a cluster, a client or a finding.

@@ -10,7 +10,7 @@ use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter::Voter;
 use kraftlint_model::Node;
-use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_reading::sort::{Groups, StableSort as _};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Slice;
 

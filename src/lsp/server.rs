@@ -11,13 +11,13 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::check::Check;
+use super::check::EditorCheck;
 use super::cursor::Cursor;
 use super::editor::Editor;
-use super::folder::Folder;
-use super::message::{self, Fault, Message};
+use super::folder::CheckedFolder;
+use super::message::{self, RpcErrorCode, RpcMessage};
 use super::{actions, completion, definition, hover, rename, uri};
-use crate::input::Input;
+use crate::input::RunInput;
 use kraftlint_reading::source::path;
 
 /// A check that takes longer waits until the user pauses.
@@ -30,7 +30,7 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 const AFTER_SAVING: Duration = Duration::from_secs(2);
 
 /// Gives the server access to folders.
-pub(crate) trait Opener {
+pub(crate) trait FolderOpener {
     /// Makes `folder` the working directory, so that files have the same names as on the command line there.
     ///
     /// # Errors
@@ -41,19 +41,19 @@ pub(crate) trait Opener {
     ///
     /// # Errors
     /// Why it cannot be read, such as a mistake in `kraftlint.toml`.
-    fn open(&self, root: &str) -> Result<Input, String>;
+    fn open(&self, root: &str) -> Result<RunInput, String>;
 }
 
 /// See the module's documentation.
-pub(super) struct Server<'a> {
+pub(super) struct LanguageServer<'a> {
     output: &'a mut dyn Write,
-    opener: &'a dyn Opener,
+    opener: &'a dyn FolderOpener,
     state: State,
     editor: Editor,
     /// The folders of the workspace, and open files outside of them, as PATHs of the command line.
     roots: Vec<String>,
     /// Those of them that can be read.
-    folders: Vec<Folder>,
+    folders: Vec<CheckedFolder>,
     /// The findings that the editor shows, by the name of their file.
     shown: BTreeMap<String, Vec<Diagnostic>>,
     /// Something changed since the last check.
@@ -73,7 +73,7 @@ enum State {
     Over,
 }
 
-type Answer = Result<Value, (Fault, String)>;
+type Answer = Result<Value, (RpcErrorCode, String)>;
 
 /// The parameters of the notifications about documents and files.
 #[derive(Deserialize)]
@@ -96,9 +96,9 @@ struct Change {
     text: String,
 }
 
-impl<'a> Server<'a> {
-    pub(super) fn new(output: &'a mut dyn Write, opener: &'a dyn Opener) -> Server<'a> {
-        Server {
+impl<'a> LanguageServer<'a> {
+    pub(super) fn new(output: &'a mut dyn Write, opener: &'a dyn FolderOpener) -> LanguageServer<'a> {
+        LanguageServer {
             output,
             opener,
             state: State::New,
@@ -124,7 +124,7 @@ impl<'a> Server<'a> {
         self.is_stale.then_some(pause).or(self.is_saved.then_some(AFTER_SAVING))
     }
 
-    /// Does what has waited for the [`Server::pause`].
+    /// Does what has waited for the [`LanguageServer::pause`].
     pub(super) fn use_pause(&mut self) -> io::Result<()> {
         if self.is_stale {
             return self.check();
@@ -141,12 +141,12 @@ impl<'a> Server<'a> {
 
     /// Tells of a message that cannot be read.
     pub(super) fn refuse(&mut self, why: &str) -> io::Result<()> {
-        self.send(&message::answer(&Id::Null, Err((Fault::Parse, why.to_owned()))))?;
+        self.send(&message::answer(&Id::Null, Err((RpcErrorCode::Parse, why.to_owned()))))?;
         self.tell(why)
     }
 
-    pub(super) fn handle(&mut self, message: Message) -> io::Result<()> {
-        let Message { id, method, params } = message;
+    pub(super) fn handle(&mut self, message: RpcMessage) -> io::Result<()> {
+        let RpcMessage { id, method, params } = message;
         match id {
             // An answer to one of our requests.
             _ if method.is_empty() => Ok(()),
@@ -162,10 +162,13 @@ impl<'a> Server<'a> {
         match (self.state, method) {
             (State::New, "initialize") => return Ok(Ok(self.initialize(&params))),
             (State::New, _) => {
-                return Ok(Err((Fault::NotInitialized, "`initialize` must be the first request".to_owned())));
+                return Ok(Err((
+                    RpcErrorCode::NotInitialized,
+                    "`initialize` must be the first request".to_owned(),
+                )));
             }
             (State::Over, _) => {
-                return Ok(Err((Fault::InvalidRequest, "the server has been shut down".to_owned())));
+                return Ok(Err((RpcErrorCode::InvalidRequest, "the server has been shut down".to_owned())));
             }
             (State::Running, "shutdown") => {
                 self.state = State::Over;
@@ -183,7 +186,8 @@ impl<'a> Server<'a> {
             "textDocument/prepareRename" => self.at(params, |cursor, _| Ok(json!(rename::prepare(cursor)))),
             "textDocument/rename" => self.at(params, |cursor, params| {
                 let new = params.get("newName").and_then(Value::as_str).unwrap_or("");
-                let renamed = rename::rename(cursor, new).map_err(|why| (Fault::RequestFailed, why))?;
+                let renamed =
+                    rename::rename(cursor, new).map_err(|why| (RpcErrorCode::RequestFailed, why))?;
                 Ok(json!(renamed))
             }),
             "textDocument/codeAction" => parsed::<gen_lsp_types::CodeActionParams>(params).map(|params| {
@@ -193,7 +197,7 @@ impl<'a> Server<'a> {
             }),
             "codeAction/resolve" => parsed::<CodeAction>(params)
                 .map(|action| json!(actions::resolve(&self.editor, |name| self.check_of(name), action))),
-            _ => Err((Fault::MethodNotFound, format!("kraftlint does not support `{method}`"))),
+            _ => Err((RpcErrorCode::MethodNotFound, format!("kraftlint does not support `{method}`"))),
         })
     }
 
@@ -211,7 +215,7 @@ impl<'a> Server<'a> {
     }
 
     /// The check that has read the file called `name`; if several have, that of its own folder.
-    fn check_of(&self, name: &str) -> Option<&Check> {
+    fn check_of(&self, name: &str) -> Option<&EditorCheck> {
         let own = self.folders.iter().filter(|folder| folder.holds(name));
         own.chain(&self.folders).find_map(|folder| folder.check_of(name))
     }
@@ -300,7 +304,7 @@ impl<'a> Server<'a> {
                 let is_known = self.folders.iter().any(|folder| folder.holds(&name));
                 if !is_known && let Ok(input) = self.open(&name) {
                     self.roots.push(name.clone());
-                    self.folders.push(Folder::new(&name, input));
+                    self.folders.push(CheckedFolder::new(&name, input));
                 }
                 let folder = self.folders.iter().find(|folder| folder.holds(&name));
                 let disk = folder.map(|folder| folder.saved(&name)).unwrap_or_default();
@@ -349,7 +353,7 @@ impl<'a> Server<'a> {
         for root in &self.roots {
             let known = old.iter().position(|folder| folder.root == *root).map(|at| old.swap_remove(at));
             match (self.open(root), known) {
-                (Ok(input), _) => self.folders.push(Folder::new(root, input)),
+                (Ok(input), _) => self.folders.push(CheckedFolder::new(root, input)),
                 (Err(why), known) => {
                     failures.push(why);
                     self.folders.extend(known);
@@ -360,7 +364,7 @@ impl<'a> Server<'a> {
     }
 
     /// A relative `root` is in the first folder of the workspace. It must never be read from another one.
-    fn open(&self, root: &str) -> Result<Input, String> {
+    fn open(&self, root: &str) -> Result<RunInput, String> {
         let home = &self.editor.home;
         if Path::new(root).is_relative()
             && let Err(why) = self.opener.enter(home)
@@ -397,7 +401,7 @@ impl<'a> Server<'a> {
     fn publish(&mut self) -> io::Result<()> {
         let mut found: BTreeMap<&String, Vec<&Diagnostic>> =
             self.shown.keys().map(|name| (name, Vec::new())).collect();
-        for (name, findings) in self.folders.iter().flat_map(Folder::findings) {
+        for (name, findings) in self.folders.iter().flat_map(CheckedFolder::findings) {
             let known = found.entry(name).or_default();
             // One folder may be inside another.
             let new: Vec<&Diagnostic> = findings.iter().filter(|finding| !known.contains(finding)).collect();
@@ -443,6 +447,6 @@ fn is_setting(name: &str) -> bool {
         || matches!(path::file_name(name), "kraftlint-baseline.json" | ".gitignore" | ".ignore")
 }
 
-fn parsed<T: DeserializeOwned>(params: Value) -> Result<T, (Fault, String)> {
-    serde_json::from_value(params).map_err(|why| (Fault::InvalidParams, why.to_string()))
+fn parsed<T: DeserializeOwned>(params: Value) -> Result<T, (RpcErrorCode, String)> {
+    serde_json::from_value(params).map_err(|why| (RpcErrorCode::InvalidParams, why.to_string()))
 }

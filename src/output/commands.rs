@@ -4,13 +4,13 @@
 
 /// A part of a text.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Block<'t> {
+pub(super) enum TextBlock<'t> {
     Prose(String),
     Command(&'t str),
 }
 
 /// Each command goes below its sentence: ``Run `ls -l` as root.`` becomes `Run this command as root:` and `ls -l`.
-pub(super) fn blocks(mut text: &str) -> Vec<Block<'_>> {
+pub(super) fn blocks(mut text: &str) -> Vec<TextBlock<'_>> {
     let mut blocks = Vec::new();
     while let Some((before, command, after)) = next_command(text) {
         let (lead, rest) = match rest_of_sentence(after) {
@@ -18,11 +18,11 @@ pub(super) fn blocks(mut text: &str) -> Vec<Block<'_>> {
             Some((end, rest)) => (format!("{before} this command{end}:"), rest),
             None => (format!("{before}:"), after.trim_start_matches([',', ';', ' '])),
         };
-        blocks.extend([Block::Prose(lead), Block::Command(command)]);
+        blocks.extend([TextBlock::Prose(lead), TextBlock::Command(command)]);
         text = rest;
     }
     if !text.is_empty() {
-        blocks.push(Block::Prose(text.to_owned()));
+        blocks.push(TextBlock::Prose(text.to_owned()));
     }
     blocks
 }
@@ -76,8 +76,8 @@ mod tests {
     #[test]
     fn a_command_goes_below_its_sentence() {
         let line = |block| match block {
-            Block::Prose(text) => text,
-            Block::Command(command) => format!("$ {command}"),
+            TextBlock::Prose(text) => text,
+            TextBlock::Command(command) => format!("$ {command}"),
         };
         for (text, shown) in [
             ("Stop it: run `a b`. Wait.", "Stop it:|$ a b|Wait."),

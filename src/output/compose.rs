@@ -7,14 +7,14 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 
-use super::text::{Audience, tamed};
+use super::text::{OutputAudience, tamed};
 use super::{Views, plain};
 use kraftlint_checks::diagnostic::mask;
 use kraftlint_checks::path_base::PathBase;
-use kraftlint_reading::compose::{Problem, Resolved, Service};
-use kraftlint_reading::container::{MountKind, MountSource, Port, PortRange};
-use kraftlint_reading::gap::Gap;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::compose::{ComposeProblem, ComposeService, ResolvedProject};
+use kraftlint_reading::container::{MountKind, MountSource, PortMapping, PortRange};
+use kraftlint_reading::gap::InputGap;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Sources, Span, path};
 use kraftlint_reading::text::Text;
 use serde_json::{Map, Value, json};
@@ -24,7 +24,7 @@ use serde_json::{Map, Value, json};
 /// # Errors
 /// If writing to `out` fails.
 pub fn json(
-    resolved: &Resolved,
+    resolved: &ResolvedProject,
     sources: &Sources,
     path_base: &PathBase,
     out: &mut dyn io::Write,
@@ -61,9 +61,9 @@ pub fn json(
 }
 
 /// What the project refers to but kraftlint could not read.
-fn not_seen(resolved: &Resolved) -> impl Iterator<Item = &Gap> {
+fn not_seen(resolved: &ResolvedProject) -> impl Iterator<Item = &InputGap> {
     resolved.project.problems.iter().filter_map(|p| match p {
-        Problem::NotSeen(gap) => Some(gap),
+        ComposeProblem::NotSeen(gap) => Some(gap),
         _ => None,
     })
 }
@@ -73,16 +73,16 @@ fn not_seen(resolved: &Resolved) -> impl Iterator<Item = &Gap> {
 /// # Errors
 /// If writing to `out` fails.
 pub(crate) fn text(
-    resolved: &Resolved,
+    resolved: &ResolvedProject,
     sources: &Sources,
     path_base: &PathBase,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    tamed(Audience::People, out, |out| yaml(resolved, sources, path_base, out))
+    tamed(OutputAudience::People, out, |out| yaml(resolved, sources, path_base, out))
 }
 
 fn yaml(
-    resolved: &Resolved,
+    resolved: &ResolvedProject,
     sources: &Sources,
     path_base: &PathBase,
     out: &mut dyn io::Write,
@@ -136,7 +136,7 @@ struct Field {
     origins: Vec<Option<Span>>,
 }
 
-fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
+fn service(s: &ComposeService, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     let mut fields = Vec::new();
     let mut add = |key: &str, value: Value, origins: Vec<Option<Span>>| {
         fields.push(Field { key: key.to_owned(), value, origins });
@@ -216,7 +216,7 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
 
 /// The services that a service waits for: those that it names, and those that it needs in other ways
 /// (compose-go `loader/normalize.go`).
-fn dependencies(s: &Service) -> BTreeMap<String, (Value, Span)> {
+fn dependencies(s: &ComposeService) -> BTreeMap<String, (Value, Span)> {
     let mut all = BTreeMap::new();
     for d in &s.depends_on {
         let condition = d.condition.as_ref().map_or("service_started", Text::as_str);
@@ -246,7 +246,7 @@ fn shown(text: &Text) -> Value {
 }
 
 /// The entries that Compose makes for one port: a range becomes one entry for each port.
-fn port(port: &Port) -> Vec<Value> {
+fn port(port: &PortMapping) -> Vec<Value> {
     let entry = |target: i64, published: Option<String>| {
         let mode = port.long.as_ref().and_then(|l| l.mode.as_ref()).map_or("ingress", Text::as_str);
         let mut map = Map::new();
@@ -305,7 +305,7 @@ fn volume(mount: &kraftlint_reading::container::Mount, path_base: &PathBase) -> 
     Value::Object(map)
 }
 
-fn network(attachment: &kraftlint_reading::compose::Attachment) -> Value {
+fn network(attachment: &kraftlint_reading::compose::NetworkAttachment) -> Value {
     let mut map = Map::new();
     if !attachment.aliases.is_empty() {
         let aliases: Vec<&str> = attachment.aliases.iter().map(Text::as_str).collect();

@@ -8,7 +8,7 @@ use similar::algorithms::{Capture, Compact, Replace, myers};
 use similar::udiff::UnifiedHunkHeader;
 use similar::{DiffOp, DiffTag};
 
-use super::text::{Audience, tame};
+use super::text::{OutputAudience, tame};
 use super::{View, Views, plain};
 use kraftlint_checks::diagnostic::mask;
 use kraftlint_reading::hash::HashSet;
@@ -19,19 +19,19 @@ const CONTEXT: usize = 3;
 
 /// A unified diff without secrets.
 #[derive(Default)]
-pub(crate) struct Patch {
+pub(crate) struct MaskedPatch {
     pub(crate) text: String,
     has_stars: bool,
     lacks_context: bool,
 }
 
-impl Patch {
+impl MaskedPatch {
     /// Of files before and after. The files that were `checked` know which of their values end up in a secret.
     pub(crate) fn new<'c>(
         changes: impl IntoIterator<Item = (&'c str, &'c [u8], &'c [u8])>,
         checked: &Sources,
-    ) -> Patch {
-        let mut patch = Patch::default();
+    ) -> MaskedPatch {
+        let mut patch = MaskedPatch::default();
         for (name, old, new) in changes {
             let (mut before, mut after) = (Sources::default(), Sources::default());
             let (old, new) = (before.add(name, old), after.add(name, new));
@@ -42,7 +42,7 @@ impl Patch {
                 patch.file(&plain(name), &Side::new(old), &Side::new(new));
             }
         }
-        patch.text = tame(&patch.text, Audience::People).into_owned();
+        patch.text = tame(&patch.text, OutputAudience::People).into_owned();
         patch
     }
 
@@ -220,7 +220,7 @@ mod tests {
 
     fn hunks(old: &str, from: &str, to: &str) -> String {
         let new = old.replace(from, to);
-        let diff = Patch::new([("a.env", old.as_bytes(), new.as_bytes())], &Sources::default()).text;
+        let diff = MaskedPatch::new([("a.env", old.as_bytes(), new.as_bytes())], &Sources::default()).text;
         diff.replace("--- a/a.env\n+++ b/a.env\n", "")
     }
 

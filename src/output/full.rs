@@ -10,17 +10,17 @@ mod snippet;
 use std::io;
 
 use super::{Options, Views, count, plain};
-use crate::members::Members;
+use crate::members::ClusterMembers;
 use crate::names::{ClusterNames, OTHER_CLIENTS};
 use kraftlint_checks::diagnostic::Code;
 use kraftlint_checks::join_names;
 use kraftlint_checks::report::Report;
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::FileId;
-use sections::{Section, sections};
+use sections::{FindingSection, sections};
 
-pub(super) use page::Page;
+pub(super) use page::FindingPrinter;
 
 /// Findings of one rule in one file that are shown; more would not be read. The others are counted.
 const MOST_FINDINGS: usize = 200;
@@ -31,8 +31,8 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
         return Ok(());
     }
 
-    let (views, members) = (Views::new(&report.sources), Members::new(report));
-    let (page, names) = (Page::new(report, &views, &members, options), ClusterNames::new(report));
+    let (views, members) = (Views::new(&report.sources), ClusterMembers::new(report));
+    let (page, names) = (FindingPrinter::new(report, &views, &members, options), ClusterNames::new(report));
     let mut shown: HashMap<(Code, FileId), usize> = HashMap::default();
     let mut is_first = true;
     for section in &sections {
@@ -68,7 +68,7 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
 }
 
 /// What the findings of `section` are about, where there are several sections.
-fn heading(section: &Section<'_>, report: &Report, names: &ClusterNames<'_>) -> String {
+fn heading(section: &FindingSection<'_>, report: &Report, names: &ClusterNames<'_>) -> String {
     let clusters = Vec::from_iter(section.clusters.iter().filter_map(|at| report.clusters.get(*at)));
     let with_nodes = clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
     match Vec::from_iter(with_nodes.map(|cluster| plain(&names.of(cluster)).into_owned())).as_slice() {
@@ -85,7 +85,7 @@ mod tests {
     use super::super::tests::{find, render, three_hosts, two_hosts};
     use super::*;
     use kraftlint_checks::diagnostic::Diagnostic;
-    use kraftlint_model::{ClusterRef, Ref};
+    use kraftlint_model::{ClusterRef, RowRef};
 
     #[test]
     fn places_beyond_the_limit_are_counted() {

@@ -6,7 +6,7 @@
 
 use std::io;
 
-use super::text::{Audience, tame};
+use super::text::{OutputAudience, tame};
 use super::{Views, concise, lines};
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::report::Report;
@@ -33,7 +33,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
         }
     }
     for d in rest {
-        writeln!(out, "{}", tame(&concise::text(d, &views), Audience::People))?;
+        writeln!(out, "{}", tame(&concise::text(d, &views), OutputAudience::People))?;
     }
     Ok(())
 }
@@ -42,7 +42,7 @@ fn annotation(kind: &str, d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::W
     let span = d.primary.span;
     let (line, column) = views.position(span);
     let (end_line, end_column) = views.position(Span { start: span.end, ..span });
-    write!(out, "::{kind} file={},line={line}", tame(&property(&views.path(span)), Audience::People))?;
+    write!(out, "::{kind} file={},line={line}", tame(&property(&views.path(span)), OutputAudience::People))?;
     // Columns only make sense within a single line.
     if end_line == line {
         write!(out, ",col={column},endColumn={}", end_column.saturating_sub(1).max(column))?;
@@ -51,7 +51,7 @@ fn annotation(kind: &str, d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::W
     }
     let message = lines(d, d.related.iter().map(|l| views.seen(l)));
     let title = format!("{} {}", d.code.id(), d.rule_name());
-    writeln!(out, ",title={}::{}", property(&title), data(&tame(&message, Audience::People)))
+    writeln!(out, ",title={}::{}", property(&title), data(&tame(&message, OutputAudience::People)))
 }
 
 /// `actions/toolkit`, `packages/core/src/command.ts`: `escapeData`.

@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::io;
 
-use super::text::{Audience, tame};
+use super::text::{OutputAudience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, capital, plain};
 use crate::pages;
@@ -12,11 +12,13 @@ use kraftlint_checks::diagnostic::Secrets;
 use kraftlint_checks::diagnostic::code::META;
 use kraftlint_checks::report::Report;
 use kraftlint_knowledge::image::{Family, of_family};
-use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, Def, DefaultValue, Scope, Type};
-use kraftlint_knowledge::kafka::history::{self, Step};
+use kraftlint_knowledge::kafka::catalog::{
+    self, ChangeKind, ConfigDef, ConfigScope, ConfigType, DefaultValue,
+};
+use kraftlint_knowledge::kafka::history::{self, KeyHistoryStep};
 use kraftlint_knowledge::kafka::setting::KafkaSettings;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::{Lookup, Model};
+use kraftlint_model::{Model, SettingLookup};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::HOLE;
 
@@ -56,9 +58,9 @@ pub(crate) fn write(
     }
     variables(key, &page, &mut text);
     // Only servers read keys with such prefixes.
-    let scopes: &[Scope] = if prefix.is_empty() { &Scope::ALL } else { &[Scope::Server] };
+    let scopes: &[ConfigScope] = if prefix.is_empty() { &ConfigScope::ALL } else { &[ConfigScope::Server] };
     history(own, scopes, &page, &mut text);
-    let is_listed = Scope::ALL.iter().any(|scope| !catalog::defs(*scope, own).is_empty());
+    let is_listed = ConfigScope::ALL.iter().any(|scope| !catalog::defs(*scope, own).is_empty());
     match catalog::why_extra(own) {
         Some(why) if is_listed => page.line(&mut text, 2, &format!("In other releases: {why}.")),
         Some(why) => {
@@ -69,7 +71,7 @@ pub(crate) fn write(
     }
     places(key, report, model, &page, &mut text);
     spoken_of(own, &page, &mut text);
-    out.write_all(tame(&text, Audience::People).as_bytes())
+    out.write_all(tame(&text, OutputAudience::People).as_bytes())
 }
 
 /// The page of a variable that stands for no key.
@@ -92,7 +94,9 @@ pub(super) fn write_variable(
 pub(crate) fn without_prefix(key: &str) -> (&str, &str) {
     let rest = behind_listener(key);
     let own = match rest.split_once('.') {
-        Some((_, own)) if catalog::is_of_mechanism(rest) && catalog::defs(Scope::Server, rest).is_empty() => {
+        Some((_, own))
+            if catalog::is_of_mechanism(rest) && catalog::defs(ConfigScope::Server, rest).is_empty() =>
+        {
             own
         }
         _ => rest,
@@ -140,7 +144,7 @@ impl Page<'_> {
 }
 
 fn variables(key: &str, page: &Page<'_>, out: &mut String) {
-    let is_servers = !catalog::defs(Scope::Server, without_prefix(key).1).is_empty();
+    let is_servers = !catalog::defs(ConfigScope::Server, without_prefix(key).1).is_empty();
     let variable = |family| of_family(family).variable(key, VersionSet::all());
     let named = [(Family::Apache, "Apache, Confluent"), (Family::Bitnami, "Bitnami")];
     let names: Vec<String> = named
@@ -153,8 +157,8 @@ fn variables(key: &str, page: &Page<'_>, out: &mut String) {
 }
 
 /// One section for each kind of program that has the key; identical sections are merged.
-fn history(key: &str, scopes: &[Scope], page: &Page<'_>, out: &mut String) {
-    let mut sections: Vec<(Vec<Scope>, String)> = Vec::new();
+fn history(key: &str, scopes: &[ConfigScope], page: &Page<'_>, out: &mut String) {
+    let mut sections: Vec<(Vec<ConfigScope>, String)> = Vec::new();
     for scope in scopes.iter().copied() {
         let mut body = String::new();
         of_scope(scope, key, page, &mut body);
@@ -183,7 +187,7 @@ fn title(names: &[&str]) -> String {
     capital(&names.join(", "))
 }
 
-fn of_scope(scope: Scope, key: &str, page: &Page<'_>, out: &mut String) {
+fn of_scope(scope: ConfigScope, key: &str, page: &Page<'_>, out: &mut String) {
     let steps = history::steps(scope, key);
     let zookeeper = catalog::key_changes(scope, key).find(|change| change.kind == ChangeKind::ZooKeeper);
     let Some(last) = steps.iter().rev().find_map(|step| step.def) else {
@@ -204,14 +208,14 @@ fn of_scope(scope: Scope, key: &str, page: &Page<'_>, out: &mut String) {
         page.line(out, 2, &format!("If it is not set, {}: {}.", counts(change), change.why));
     }
     match scope {
-        Scope::Topic => {
+        ConfigScope::Topic => {
             if let Some(server) = catalog::broker_default(key) {
                 page.line(out, 2, &format!("Topics that do not set it use the brokers' {server}."));
             }
         }
-        Scope::Server => {
+        ConfigScope::Server => {
             let topics =
-                catalog::keys(Scope::Topic).find(|topic| catalog::broker_default(topic) == Some(key));
+                catalog::keys(ConfigScope::Topic).find(|topic| catalog::broker_default(topic) == Some(key));
             if let Some(topic) = topics {
                 page.line(out, 2, &format!("A topic can override it with {topic}."));
             }
@@ -220,7 +224,7 @@ fn of_scope(scope: Scope, key: &str, page: &Page<'_>, out: &mut String) {
     }
     let names: Vec<String> = steps.iter().map(|step| format!("Kafka {}", short(step))).collect();
     let width = names.iter().map(String::len).max().unwrap_or(0);
-    let mut before: Option<&Step> = None;
+    let mut before: Option<&KeyHistoryStep> = None;
     for (step, name) in steps.iter().zip(&names) {
         page.row(out, 2, name, width, &change(scope, key, before, step));
         before = Some(step);
@@ -237,13 +241,13 @@ fn counts(change: &catalog::KeyChange) -> String {
     }
 }
 
-fn short(step: &Step) -> &'static str {
+fn short(step: &KeyHistoryStep) -> &'static str {
     let name = step.from.name();
     name.strip_suffix(".0").unwrap_or(name)
 }
 
 /// The changes in one step, with explanations.
-fn change(scope: Scope, key: &str, before: Option<&Step>, step: &Step) -> String {
+fn change(scope: ConfigScope, key: &str, before: Option<&KeyHistoryStep>, step: &KeyHistoryStep) -> String {
     let why = |text: String, kinds: &[ChangeKind]| {
         let change = catalog::key_changes(scope, key).find(|change| {
             let begins = VersionSet::from_bits(change.releases).oldest() == Some(step.from);
@@ -303,7 +307,7 @@ fn change(scope: Scope, key: &str, before: Option<&Step>, step: &Step) -> String
 }
 
 /// How the accepted values of two definitions differ.
-fn taken(old: &Def, new: &Def) -> Option<String> {
+fn taken(old: &ConfigDef, new: &ConfigDef) -> Option<String> {
     let (was, is) = (history::words(old), history::words(new));
     if was == is {
         return None;
@@ -372,24 +376,24 @@ pub(crate) fn link(key: &str, releases: VersionSet) -> Option<String> {
     history::documentation(scope_of(own)?, own, releases)
 }
 
-fn scope_of(key: &str) -> Option<Scope> {
-    Scope::ALL.into_iter().find(|scope| !catalog::defs(*scope, key).is_empty())
+fn scope_of(key: &str) -> Option<ConfigScope> {
+    ConfigScope::ALL.into_iter().find(|scope| !catalog::defs(*scope, key).is_empty())
 }
 
 /// What the newest definition accepts.
-pub(crate) fn now(key: &str, def: &Def) -> String {
+pub(crate) fn now(key: &str, def: &ConfigDef) -> String {
     let ty = match def.ty {
-        Type::Boolean => "true or false",
-        Type::Int | Type::Short | Type::Long => "a whole number",
-        Type::Double => "a number",
-        Type::String => "a string",
-        Type::List => "a comma-separated list",
-        Type::Class => "a class name",
-        Type::Password => "a secret string",
+        ConfigType::Boolean => "true or false",
+        ConfigType::Int | ConfigType::Short | ConfigType::Long => "a whole number",
+        ConfigType::Double => "a number",
+        ConfigType::String => "a string",
+        ConfigType::List => "a comma-separated list",
+        ConfigType::Class => "a class name",
+        ConfigType::Password => "a secret string",
     };
     let words = history::words(def);
     let words = match words.strip_prefix("of ") {
-        Some(list) if def.ty != Type::List => format!(", one of {list}"),
+        Some(list) if def.ty != ConfigType::List => format!(", one of {list}"),
         _ if words.is_empty() => String::new(),
         _ => format!(", {words}"),
     };
@@ -399,7 +403,7 @@ pub(crate) fn now(key: &str, def: &Def) -> String {
 }
 
 /// `default 5`, with a size or time if that is easier to read.
-fn default(key: &str, def: &Def) -> String {
+fn default(key: &str, def: &ConfigDef) -> String {
     match def.default {
         DefaultValue::Required => "must be set".to_owned(),
         DefaultValue::Null => "no default".to_owned(),
@@ -440,7 +444,7 @@ fn in_words(key: &str, value: &str) -> Option<String> {
 
 /// What the files say about a key.
 #[derive(Debug, Default)]
-pub(crate) struct Here {
+pub(crate) struct KeyInFiles {
     /// Who sets it, and the value with its place.
     pub(crate) set: Vec<(String, String)>,
     /// What applies to the nodes that do not set it.
@@ -449,7 +453,7 @@ pub(crate) struct Here {
 
 /// Where the files set it, and which nodes do not.
 fn places(key: &str, report: &Report, model: &Model, page: &Page<'_>, out: &mut String) {
-    let Here { set, unset } = here(key, report, model);
+    let KeyInFiles { set, unset } = here(key, report, model);
     if set.is_empty() && unset.is_empty() {
         return;
     }
@@ -463,8 +467,8 @@ fn places(key: &str, report: &Report, model: &Model, page: &Page<'_>, out: &mut 
     }
 }
 
-/// See [`Here`].
-pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
+/// See [`KeyInFiles`].
+pub(crate) fn here(key: &str, report: &Report, model: &Model) -> KeyInFiles {
     let views = Views::new(&report.sources);
     let mut rows: Vec<(String, String)> = Vec::new();
     let behind = format!(".{key}");
@@ -482,20 +486,22 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
 
         if !is_set
             && let Some(known) = model.nodes.iter().find(|n| n.name == node.name)
-            && !catalog::defs(Scope::Server, key).is_empty()
+            && !catalog::defs(ConfigScope::Server, key).is_empty()
         {
             let what = match known.lookup(key) {
-                Lookup::Default(value) => format!("Kafka's default is {}", shown(key, value)),
-                Lookup::Unknown(Some(_)) => "it may be set somewhere that kraftlint cannot see".to_owned(),
-                Lookup::Unknown(None) => "Kafka's default depends on its release".to_owned(),
-                Lookup::Unset
-                    if catalog::known_in(Scope::Server, key) & node.versions.bits() == 0
+                SettingLookup::Default(value) => format!("Kafka's default is {}", shown(key, value)),
+                SettingLookup::Unknown(Some(_)) => {
+                    "it may be set somewhere that kraftlint cannot see".to_owned()
+                }
+                SettingLookup::Unknown(None) => "Kafka's default depends on its release".to_owned(),
+                SettingLookup::Unset
+                    if catalog::known_in(ConfigScope::Server, key) & node.versions.bits() == 0
                         && !catalog::is_extra(key) =>
                 {
                     "unknown to its release".to_owned()
                 }
                 _ => {
-                    let mut key_changes = catalog::key_changes(Scope::Server, key);
+                    let mut key_changes = catalog::key_changes(ConfigScope::Server, key);
                     let fallback = key_changes.find(|change| change.kind == ChangeKind::Fallback);
                     fallback.map_or_else(|| "it has no default".to_owned(), counts)
                 }
@@ -531,7 +537,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
     let line = |(what, names): &(String, Vec<&str>)| {
         format!("Not set by {}: {what}.", plain(&kraftlint_checks::join_names(names)))
     };
-    Here { set: rows, unset: unset.iter().map(line).collect() }
+    KeyInFiles { set: rows, unset: unset.iter().map(line).collect() }
 }
 
 fn place(span: Option<Span>, origin: &str, views: &Views<'_>) -> String {
@@ -597,7 +603,7 @@ mod tests {
     #[test]
     fn every_key_can_be_explained() {
         let (report, model) = (Report::default(), Model::default());
-        for key in Scope::ALL.into_iter().flat_map(catalog::keys) {
+        for key in ConfigScope::ALL.into_iter().flat_map(catalog::keys) {
             let mut out = Vec::new();
             write(key, key, &report, &model, &Options::default(), &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();

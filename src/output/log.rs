@@ -2,16 +2,16 @@
 
 use std::io;
 
-use super::text::{Audience, tamed};
+use super::text::{OutputAudience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
 use kraftlint_checks::logs::{
-    KnownLine, LogMask, OpenCauses, SizeLimits, TooLarge, findings_behind, open_causes, without_colours,
+    ConfiguredLimits, KnownLine, LogMask, OpenCauses, TooLarge, findings_behind, open_causes, without_colours,
 };
 use kraftlint_checks::report::Report;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::source::{Content, FileEncoding, without_mark};
+use kraftlint_reading::source::{FileContent, FileEncoding, without_mark};
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;
@@ -24,7 +24,7 @@ const STOPS_NODE: &str =
     "No finding matches this line, but the following may keep a node from joining its cluster:";
 
 /// Reads the size limits in the files. Only a line about a large message needs them.
-pub(crate) type ReadLimits<'r> = &'r dyn Fn() -> SizeLimits;
+pub(crate) type ReadLimits<'r> = &'r dyn Fn() -> ConfiguredLimits;
 
 /// Writes about the first of the `known` lines of `log`.
 ///
@@ -37,7 +37,7 @@ pub fn write(
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    write_with_limits(log, known, report, &SizeLimits::default, options, out)
+    write_with_limits(log, known, report, &ConfiguredLimits::default, options, out)
 }
 
 /// Like [`write`], but also compares a line about a large message with the size limits in the files.
@@ -50,7 +50,7 @@ pub(crate) fn write_with_limits(
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let mask = LogMask::new(&report.sources);
-    tamed(Audience::People, out, |out| {
+    tamed(OutputAudience::People, out, |out| {
         for (i, line) in known.iter().take(MOST_LINES).enumerate() {
             if i > 0 {
                 writeln!(out)?;
@@ -67,7 +67,7 @@ pub(crate) fn write_with_limits(
 
 /// The text for any result of `faults_in`.
 pub(crate) fn text(log: &str, faults: Option<&[KnownLine]>, report: &Report, options: &Options) -> Vec<u8> {
-    text_with_limits(log, faults, report, &SizeLimits::default, options)
+    text_with_limits(log, faults, report, &ConfiguredLimits::default, options)
 }
 
 /// Like [`text`], but also compares a line about a large message with the size limits in the files.
@@ -90,7 +90,7 @@ pub(crate) fn text_with_limits(
 
 /// A log in any of the encodings and with any of the line ends that files may have.
 pub(crate) fn decode(bytes: Vec<u8>) -> String {
-    let content = Content::decode(&bytes);
+    let content = FileContent::decode(&bytes);
     let text = match content.encoding() {
         _ if content.is_full_of_nuls() => content.body().replace('\0', "").into(),
         // A log that is cut in the middle of a character is still UTF-8.
@@ -196,7 +196,7 @@ fn paragraph(text: &str, options: &Options, out: &mut dyn io::Write) -> io::Resu
 /// Writes which key to raise, and then where the files set the limits.
 fn size_advice(
     error: &TooLarge,
-    limits: &SizeLimits,
+    limits: &ConfiguredLimits,
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {

@@ -5,12 +5,12 @@
 
 use std::io;
 
-use super::full::sections::{Fault, by_place};
+use super::full::sections::{FindingGroup, by_place};
 use super::steps::{as_html, how_to_accept};
-use super::summary::{Depth, Findings, NOT_CHECKED, Reader, Summary};
+use super::summary::{FindingsPosition, NOT_CHECKED, Summary, SummaryDepth, SummaryOptions};
 use super::{Views, count, noun, plain};
 use crate::invocation::Invocation;
-use crate::names::Names;
+use crate::names::ShortNames;
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::Report;
 
@@ -32,7 +32,7 @@ pub(super) fn write(report: &Report, invocation: &Invocation, out: &mut dyn io::
     let sections = [Severity::Error, Severity::Warning, Severity::Info].map(|s| (s, with(s).count()));
     let counts: Vec<String> =
         sections.iter().filter(|(_, n)| *n > 0).map(|(s, n)| count(*n, noun(*s))).collect();
-    let summary = Summary::of(report, Reader::new(Depth::Glance, Findings::Nearby));
+    let summary = Summary::of(report, SummaryOptions::new(SummaryDepth::Glance, FindingsPosition::Nearby));
     let accept = how_to_accept(&report.diagnostics, &report.sources, invocation).map(|how| inline(&how));
     let tail = [
         Some(inline(&summary.totals.scope())),
@@ -116,7 +116,7 @@ fn checklists(summary: &Summary<'_>) -> Vec<String> {
 }
 
 /// One fault as a list item. It has no blank line, which would space out all items.
-pub(super) fn item(fault: &Fault<'_>, views: &Views<'_>) -> String {
+pub(super) fn item(fault: &FindingGroup<'_>, views: &Views<'_>) -> String {
     let d = fault.whole();
     let meta = d.code.meta();
     let message = plain(&d.message);
@@ -131,7 +131,7 @@ pub(super) fn item(fault: &Fault<'_>, views: &Views<'_>) -> String {
     }
     if !d.help.is_empty() {
         // A line that begins with this element is not read as Markdown (CommonMark, "HTML blocks", kind 6).
-        let help = as_html(&fault.help(&Names::default()), "<br>", html, html);
+        let help = as_html(&fault.help(&ShortNames::default()), "<br>", html, html);
         out.push_str(&format!("  <details><summary>What to do</summary>{help}</details>\n"));
     }
     out

@@ -6,14 +6,14 @@ use std::fmt;
 
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
 use kraftlint_checks::report::{Client, Cluster, Node, Report};
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span};
 
 const BROKER_LIMIT: &str = "message.max.bytes";
 
 /// The errors and warnings of a report, by node and by place.
-pub(super) struct Marks<'r> {
+pub(super) struct FindingMarks<'r> {
     sources: &'r Sources,
     nodes: HashMap<&'r str, Vec<&'r Diagnostic>>,
     /// By broker, the findings that compare a client with a size limit that it has.
@@ -25,11 +25,11 @@ pub(super) struct Marks<'r> {
 
 /// The rules of some findings, errors first. Never empty.
 #[derive(Clone)]
-pub(super) struct Mark(BTreeSet<(Reverse<Severity>, Code)>);
+pub(super) struct FindingMark(BTreeSet<(Reverse<Severity>, Code)>);
 
-impl<'r> Marks<'r> {
-    pub(super) fn new(report: &'r Report) -> Marks<'r> {
-        let mut marks = Marks {
+impl<'r> FindingMarks<'r> {
+    pub(super) fn new(report: &'r Report) -> FindingMarks<'r> {
+        let mut marks = FindingMarks {
             sources: &report.sources,
             nodes: HashMap::default(),
             limits: HashMap::default(),
@@ -76,12 +76,12 @@ impl<'r> Marks<'r> {
     }
 
     /// The findings for which this node is at fault.
-    pub(super) fn of_node(&self, name: &str) -> Option<Mark> {
-        Mark::of(self.nodes.get(name).into_iter().chain(self.limits.get(name)).flatten().copied())
+    pub(super) fn of_node(&self, name: &str) -> Option<FindingMark> {
+        FindingMark::of(self.nodes.get(name).into_iter().chain(self.limits.get(name)).flatten().copied())
     }
 
     /// The findings that call a value of this node wrong. Without a `place`, the value is missing or in no file.
-    pub(super) fn of_value(&self, node: &str, key: &str, place: Option<Span>) -> Option<Mark> {
+    pub(super) fn of_value(&self, node: &str, key: &str, place: Option<Span>) -> Option<FindingMark> {
         let place = place.map(|place| self.sources.origin(place));
         let is_about_it = |finding: &&Diagnostic| {
             let Some(place) = place else { return finding.keys.first().is_some_and(|own| own == key) };
@@ -97,11 +97,11 @@ impl<'r> Marks<'r> {
                 || place.contains(marked)
                 || finding.keys.iter().any(|own| own == key) && (is_in_line(marked) || has_other_label())
         };
-        Mark::of(self.nodes.get(node)?.iter().copied().filter(is_about_it))
+        FindingMark::of(self.nodes.get(node)?.iter().copied().filter(is_about_it))
     }
 
     /// The findings about the addresses of a client, and about its settings in files that are only its own.
-    pub(super) fn of_client(&self, client: &Client) -> Option<Mark> {
+    pub(super) fn of_client(&self, client: &Client) -> Option<FindingMark> {
         let own = client.files.iter().filter(|file| self.readers.get(file.as_str()) == Some(&1));
         let labels = own.filter_map(|file| self.places.get(&self.sources.find(file)?)).flatten();
         let settings = labels.filter(|(_, finding)| is_about_client(finding)).map(|(span, _)| *span);
@@ -109,18 +109,20 @@ impl<'r> Marks<'r> {
     }
 
     /// The findings that point to one of these places.
-    pub(super) fn at(&self, places: impl IntoIterator<Item = Span>) -> Option<Mark> {
+    pub(super) fn at(&self, places: impl IntoIterator<Item = Span>) -> Option<FindingMark> {
         let there = places.into_iter().map(|place| self.sources.origin(place)).flat_map(|place| {
             let all = self.places.get(&place.file).into_iter().flatten();
             all.filter(move |(span, _)| span.start < place.end && place.start < span.end)
         });
-        Mark::of(there.map(|(_, finding)| *finding))
+        FindingMark::of(there.map(|(_, finding)| *finding))
     }
 }
 
 fn is_about_client(finding: &Diagnostic) -> bool {
     let Some(key) = finding.keys.first() else { return false };
-    [Scope::Producer, Scope::Consumer].into_iter().any(|scope| !catalog::defs(scope, key).is_empty())
+    [ConfigScope::Producer, ConfigScope::Consumer]
+        .into_iter()
+        .any(|scope| !catalog::defs(scope, key).is_empty())
 }
 
 fn is_about_size_of_client(finding: &Diagnostic) -> bool {
@@ -139,13 +141,13 @@ fn may_be_broker(node: &Node) -> bool {
     !matches!(node.roles.as_deref(), Some([only]) if only == "controller")
 }
 
-impl Mark {
-    fn of<'d>(findings: impl Iterator<Item = &'d Diagnostic>) -> Option<Mark> {
-        Mark::new(findings.map(|finding| (Reverse(finding.severity), finding.code)).collect())
+impl FindingMark {
+    fn of<'d>(findings: impl Iterator<Item = &'d Diagnostic>) -> Option<FindingMark> {
+        FindingMark::new(findings.map(|finding| (Reverse(finding.severity), finding.code)).collect())
     }
 
-    fn new(rules: BTreeSet<(Reverse<Severity>, Code)>) -> Option<Mark> {
-        (!rules.is_empty()).then_some(Mark(rules))
+    fn new(rules: BTreeSet<(Reverse<Severity>, Code)>) -> Option<FindingMark> {
+        (!rules.is_empty()).then_some(FindingMark(rules))
     }
 
     /// That of the worst finding.
@@ -159,17 +161,17 @@ impl Mark {
     }
 
     /// What both have.
-    pub(super) fn and(&self, other: &Mark) -> Option<Mark> {
-        Mark::new(&self.0 & &other.0)
+    pub(super) fn and(&self, other: &FindingMark) -> Option<FindingMark> {
+        FindingMark::new(&self.0 & &other.0)
     }
 
     /// What only this one has.
-    pub(super) fn without(&self, other: &Mark) -> Option<Mark> {
-        Mark::new(&self.0 - &other.0)
+    pub(super) fn without(&self, other: &FindingMark) -> Option<FindingMark> {
+        FindingMark::new(&self.0 - &other.0)
     }
 }
 
-impl fmt::Display for Mark {
+impl fmt::Display for FindingMark {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.codes().join(", "))
     }

@@ -50,7 +50,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use crate::invocation::Invocation;
-use crate::output::text::{Audience, tamed};
+use crate::output::text::{OutputAudience, tamed};
 use kraftlint_checks::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, mask, real_name};
 use kraftlint_checks::path_base::PathBase;
 use kraftlint_checks::report::Report;
@@ -62,8 +62,9 @@ pub(crate) use changes::changes;
 pub(crate) use json::show as show_json;
 pub(crate) use json::upgrade as upgrade_json;
 pub(crate) use statistics::statistics;
-pub(crate) use summary::summary;
-pub(crate) use summary::{Run, closing_after, is_about_harm, not_checked, summary_of_faults, with_verdicts};
+pub(crate) use summary::{
+    RunFacts, closing_after, is_about_harm, not_checked, summary, summary_of_faults, with_verdicts,
+};
 pub(crate) use text::plain;
 
 /// How findings are written.
@@ -131,17 +132,19 @@ pub(crate) fn write_for(
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     match format {
-        Format::Full => tamed(Audience::People, out, |out| full::write(report, options, out)),
-        Format::Concise => tamed(Audience::People, out, |out| concise::write(report, options, out)),
-        Format::Markdown => tamed(Audience::People, out, |out| markdown::write(report, invocation, out)),
+        Format::Full => tamed(OutputAudience::People, out, |out| full::write(report, options, out)),
+        Format::Concise => tamed(OutputAudience::People, out, |out| concise::write(report, options, out)),
+        Format::Markdown => {
+            tamed(OutputAudience::People, out, |out| markdown::write(report, invocation, out))
+        }
         Format::Html => html::write(report, out),
         Format::Github => github::write(report, out),
         Format::Json => json::write(report, out),
         Format::Sarif => sarif::write(report, out),
         Format::Gitlab => gitlab::write(report, options, out),
         Format::Rdjson => rdjson::write(report, out),
-        Format::Junit => tamed(Audience::Xml, out, |out| junit::write(report, out)),
-        Format::Checkstyle => tamed(Audience::Xml, out, |out| checkstyle::write(report, out)),
+        Format::Junit => tamed(OutputAudience::Xml, out, |out| junit::write(report, out)),
+        Format::Checkstyle => tamed(OutputAudience::Xml, out, |out| checkstyle::write(report, out)),
     }
 }
 
@@ -399,7 +402,7 @@ pub(crate) mod tests {
     use kraftlint_checks::report::{Cluster, Node};
     use kraftlint_knowledge::kafka::version::VersionSet;
     use kraftlint_model::mention::{Mention, marking};
-    use kraftlint_model::{ClusterRef, Ref};
+    use kraftlint_model::{ClusterRef, RowRef};
 
     pub(crate) fn render(report: &Report, format: Format) -> String {
         let mut out = Vec::new();

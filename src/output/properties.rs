@@ -2,7 +2,7 @@
 
 use std::io;
 
-use super::text::{Audience, tame};
+use super::text::{OutputAudience, tame};
 use super::{Views, plain};
 use kraftlint_checks::report::{Node, Report, Setting};
 use kraftlint_model::Model;
@@ -42,7 +42,7 @@ pub(crate) fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn i
         }
     }
     // Its escapes are those of JSON.
-    out.write_all(tame(&text, Audience::Json).as_bytes())
+    out.write_all(tame(&text, OutputAudience::Json).as_bytes())
 }
 
 /// A control character without a short escape such as `\n`.

@@ -13,7 +13,7 @@ use super::{Views, lines, plain, text};
 use crate::pages;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Label, Severity, real_name};
 use kraftlint_checks::report::Report;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Span;
 
 /// The URL of the specification's schema (OASIS, SARIF 2.1.0 Errata 01).

@@ -6,11 +6,11 @@
 use std::collections::HashSet;
 use std::io;
 
-use super::text::{Audience, plain, tamed};
-use crate::invocation::{Command, Invocation};
+use super::text::{OutputAudience, plain, tamed};
+use crate::invocation::{Invocation, SuggestedCommand};
 use crate::names::ClusterNames;
 use kraftlint_checks::report::Report;
-use kraftlint_checks::save_state::{Blank, StateCommands, StateOutput};
+use kraftlint_checks::save_state::{StateCommands, StateOutput, UserSuppliedValue};
 
 const FOLDER: &str = "kafka-state";
 
@@ -41,7 +41,7 @@ pub(crate) fn write(
         let lines = Vec::from_iter(lines.iter().flatten().map(|line| plain(line)));
         blocks.push(format!("sh <<'END'\n{}\nEND\n", lines.join("\n")));
     }
-    tamed(Audience::People, out, |out| out.write_all(blocks.join("\n").as_bytes()))
+    tamed(OutputAudience::People, out, |out| out.write_all(blocks.join("\n").as_bytes()))
 }
 
 /// `kafka-state-prod-kafka` for the cluster `prod/kafka`.
@@ -67,7 +67,7 @@ fn preamble(commands: &StateCommands, cluster: &str, folder: &str) -> Vec<String
     if !preamble.blanks.is_empty() {
         lines.push("# First, set the values that are not in the files, with `export NAME=value`:".to_owned());
     }
-    for Blank { variable, meaning } in &preamble.blanks {
+    for UserSuppliedValue { variable, meaning } in &preamble.blanks {
         lines.push(format!(": \"${{{variable}:?export it with {meaning}}}\""));
     }
     lines
@@ -101,7 +101,7 @@ fn save(commands: &StateCommands) -> Vec<String> {
 }
 
 fn closing(state: &str, run: &Invocation) -> Vec<String> {
-    let Command { line, lacks } = run.command(&["--state", state]);
+    let SuggestedCommand { line, lacks } = run.command(&["--state", state]);
     let lead = lacks.map_or("Next, run:".to_owned(), |what| format!("Next, with {what}, run:"));
 
     // Some versions of `echo` would change a backslash.

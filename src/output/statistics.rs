@@ -7,7 +7,7 @@ use super::noun;
 use super::{RESET, paint};
 use kraftlint_checks::diagnostic::{Code, Severity};
 use kraftlint_checks::report::Report;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// Writes one line per rule, the most frequent first.
 ///

@@ -1,6 +1,6 @@
 //! The parts of a help that people read better as a list, and the way to say that the steps of a change are done.
 
-use super::commands::{Block, blocks};
+use super::commands::{TextBlock, blocks};
 use super::plain;
 use crate::invocation::Invocation;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, HelpPart, Severity};
@@ -15,9 +15,9 @@ pub(super) fn as_html(
     escape: impl Fn(&str) -> String,
     prose: impl Fn(&str) -> String,
 ) -> String {
-    let block = |block: Block<'_>| match block {
-        Block::Prose(text) => prose(&text),
-        Block::Command(command) => format!("<pre>{}</pre>", escape(command)),
+    let block = |block: TextBlock<'_>| match block {
+        TextBlock::Prose(text) => prose(&text),
+        TextBlock::Command(command) => format!("<pre>{}</pre>", escape(command)),
     };
     let advice = |text: &str| String::from_iter(blocks(text).into_iter().map(block));
 

@@ -66,7 +66,7 @@ pub(super) fn is_control(c: char) -> bool {
 
 /// Who reads an output. It decides how the second mark of a command (`#` or `:`) is written, so that it is not a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Audience {
+pub(crate) enum OutputAudience {
     /// For people: a blank goes before it.
     People,
     /// A JSON escape: whoever parses it gets the same text.
@@ -78,14 +78,14 @@ pub(crate) enum Audience {
 /// An output without commands to a build server: `##[group]` and `##vso[…]` anywhere in a line, `::error::` (actions/runner,
 /// `ActionCommand.cs`; microsoft/azure-pipelines-agent, `Command.cs`). Of JSON, controls are escaped too. A byte that is not UTF-8 is
 /// shown as its Latin-1 character.
-pub(crate) fn tame(text: &str, reader: Audience) -> Cow<'_, str> {
+pub(crate) fn tame(text: &str, reader: OutputAudience) -> Cow<'_, str> {
     if let Cow::Owned(shown) = stand_in::shown(text) {
         return tame(&shown, reader).into_owned().into();
     }
 
     // Nearly every text is plain ASCII.
     let is_plain = |b| matches!(b, b'\n' | b' '..=b'~');
-    let controls = reader == Audience::Json
+    let controls = reader == OutputAudience::Json
         && !text.bytes().all(is_plain)
         && text.contains(|c| c != '\n' && is_control(c));
     let has_marks = |text: &str| text.contains("##") || text.contains("::");
@@ -104,9 +104,9 @@ pub(crate) fn tame(text: &str, reader: Audience) -> Cow<'_, str> {
             let is_second = c == before && matches!(c, '#' | ':');
             if is_second && is_command(c, line.get(at + 1..).unwrap_or(""), at < last) {
                 match reader {
-                    Audience::People => out.extend([' ', c]),
-                    Audience::Json => out.push_str(&format!("\\u{:04x}", u32::from(c))),
-                    Audience::Xml => out.push_str(&format!("&#{};", u32::from(c))),
+                    OutputAudience::People => out.extend([' ', c]),
+                    OutputAudience::Json => out.push_str(&format!("\\u{:04x}", u32::from(c))),
+                    OutputAudience::Xml => out.push_str(&format!("&#{};", u32::from(c))),
                 }
             } else if controls && c != '\n' && is_control(c) {
                 for unit in c.encode_utf16(&mut [0; 2]) {
@@ -136,7 +136,7 @@ fn is_command(mark: char, rest: &str, is_closed: bool) -> bool {
 
 /// Lets `write` make a text, and passes it on without commands to a build server.
 pub(super) fn tamed(
-    audience: Audience,
+    audience: OutputAudience,
     out: &mut dyn io::Write,
     write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>,
 ) -> io::Result<()> {
@@ -148,7 +148,7 @@ pub(super) fn tamed(
 /// Writes `value` as JSON and ends the line. Whoever parses it gets every text as it is; whoever prints it is safe.
 pub(super) fn json(value: &impl Serialize, is_pretty: bool, out: &mut dyn io::Write) -> io::Result<()> {
     let text = if is_pretty { serde_json::to_string_pretty(value) } else { serde_json::to_string(value) }?;
-    out.write_all(tame(&text, Audience::Json).as_bytes())?;
+    out.write_all(tame(&text, OutputAudience::Json).as_bytes())?;
     out.write_all(b"\n")
 }
 
@@ -171,12 +171,12 @@ mod tests {
             ("  ::set-env name=x::y", "  : :set-env name=x::y"),
             ("a\n::error::b", "a\n: :error::b"),
         ] {
-            assert_eq!(tame(text, Audience::People), tamed);
+            assert_eq!(tame(text, OutputAudience::People), tamed);
         }
         for text in
             ["## Listeners", "#### x", "::1 and fe80::1", "[::]:9092", "::error: x", "::warning about it"]
         {
-            assert_eq!(tame(text, Audience::People), text);
+            assert_eq!(tame(text, OutputAudience::People), text);
         }
     }
 

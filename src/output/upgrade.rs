@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::io;
 
 use super::key::shown;
-use super::text::{Audience, tame};
+use super::text::{OutputAudience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, paint, plain};
 use crate::upgrade::{Kind, NewDefault, Node, Upgrade};
@@ -44,7 +44,7 @@ pub(crate) fn write(upgrade: &Upgrade, options: &Options, out: &mut dyn io::Writ
         text.push('\n');
         set.lines(&mut text, 0, note);
     }
-    out.write_all(tame(&text, Audience::People).as_bytes())
+    out.write_all(tame(&text, OutputAudience::People).as_bytes())
 }
 
 /// The nodes by what they run now.

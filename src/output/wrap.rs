@@ -6,7 +6,7 @@ use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
 use unicode_width::UnicodeWidthChar as _;
 
-use super::commands::{Block, blocks, split_code};
+use super::commands::{TextBlock, blocks, split_code};
 use super::text::is_control;
 
 /// Columns that a terminal gives to a text; escape sequences take none.
@@ -65,8 +65,8 @@ pub(super) fn with_commands(text: &str, room: usize) -> Vec<String> {
     let mut lines = Vec::new();
     for block in blocks(text) {
         match block {
-            Block::Prose(prose) => lines.extend(wrap(&prose, room).map(String::from)),
-            Block::Command(command) => lines.push(format!("  {command}")),
+            TextBlock::Prose(prose) => lines.extend(wrap(&prose, room).map(String::from)),
+            TextBlock::Command(command) => lines.push(format!("  {command}")),
         }
     }
     lines

@@ -3,20 +3,20 @@
 use std::collections::BTreeMap;
 
 use super::data_location;
-use super::difference::{Difference, Kind};
-use super::pair::Pair;
+use super::difference::{DifferenceKind, PlanDifference};
+use super::pair::NodeDifferences;
 use super::parts::first_other_value;
 use super::project;
-use super::side::Side;
-use kraftlint_model::diff::effective::Value;
-use kraftlint_model::diff::node_inputs::Takes;
-use kraftlint_model::diff::subject::Subject;
+use super::side::NodeInRevision;
+use kraftlint_model::diff::effective::EffectiveValue;
+use kraftlint_model::diff::node_inputs::TakesEffect;
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_model::storage::disks::Disk;
 use kraftlint_model::storage::partly_known::{self, PartlyKnown, with_variable_names};
 use kraftlint_model::{Node, Process};
-use kraftlint_reading::container::{Mount, MountSource, Port, PortRange};
-use kraftlint_reading::size::Units;
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::container::{Mount, MountSource, PortMapping, PortRange};
+use kraftlint_reading::size::SizeNotation;
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{HOLE, Text};
 
@@ -24,13 +24,13 @@ const REPLICAS: &str = "replicas";
 const MEMORY: &str = "memory";
 
 /// The parts of a container.
-type Parts = BTreeMap<Subject, Value>;
+type Parts = BTreeMap<InputSubject, EffectiveValue>;
 
-pub(super) fn compare(pair: &mut Pair<'_, '_>) {
+pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let known = pair.differences.len();
     compare_parts(pair);
-    compare_words(pair, Subject::Command, command);
-    compare_words(pair, Subject::field("health check"), health_check);
+    compare_words(pair, InputSubject::Command, command);
+    compare_words(pair, InputSubject::field("health check"), health_check);
     project::compare(pair);
     data_location::compare(pair);
 
@@ -39,56 +39,68 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     if !pair.new.is_in_kubernetes()
         && (has_changed || (known > 0 && variables(pair.old) != variables(pair.new)))
     {
-        pair.takes = Takes::Restart;
+        pair.takes = TakesEffect::Restart;
     }
 }
 
-fn compare_parts(pair: &mut Pair<'_, '_>) {
+fn compare_parts(pair: &mut NodeDifferences<'_, '_>) {
     let with_data = Vec::from_iter([pair.old, pair.new].into_iter().flat_map(mounts_with_data));
     let (old, new) = (parts(pair.old, &with_data), parts(pair.new, &with_data));
     let units = pair.new.model().platform(pair.new.node.process).units();
 
     for subject in distinct(old.keys().chain(new.keys())) {
-        let [was, is] = [&old, &new].map(|parts| parts.get(subject).unwrap_or(&Value::Unset));
+        let [was, is] = [&old, &new].map(|parts| parts.get(subject).unwrap_or(&EffectiveValue::Unset));
         let field = subject.field_path().unwrap_or_default();
-        let kind = if field == REPLICAS { Kind::Count } else { Kind::Runtime };
+        let kind = if field == REPLICAS { DifferenceKind::Count } else { DifferenceKind::Runtime };
         if !is_only_content(pair, subject, was, is) {
             pair.compare(kind, subject.clone(), was, is, |text| normalise(field, text, units));
         } else if was.text() != is.text() {
-            pair.takes = Takes::Restart;
+            pair.takes = TakesEffect::Restart;
         }
     }
 }
 
 /// Where a mounted file comes from does not matter if the inputs have its content.
-fn is_only_content(pair: &Pair<'_, '_>, subject: &Subject, was: &Value, is: &Value) -> bool {
-    let is_known = |side: Side<'_, '_>, value: &Value| {
-        *value == Value::Unset || side.node.inputs.contains_key(&subject.to_string())
+fn is_only_content(
+    pair: &NodeDifferences<'_, '_>,
+    subject: &InputSubject,
+    was: &EffectiveValue,
+    is: &EffectiveValue,
+) -> bool {
+    let is_known = |side: NodeInRevision<'_, '_>, value: &EffectiveValue| {
+        *value == EffectiveValue::Unset || side.node.inputs.contains_key(&subject.to_string())
     };
     let has_same_mode =
         was.text().zip(is.text()).is_none_or(|(was, is)| was.ends_with(":ro") == is.ends_with(":ro"));
-    matches!(subject, Subject::Mount(_)) && has_same_mode && is_known(pair.old, was) && is_known(pair.new, is)
+    matches!(subject, InputSubject::Mount(_))
+        && has_same_mode
+        && is_known(pair.old, was)
+        && is_known(pair.new, is)
 }
 
 /// The words are never shown.
-fn compare_words<'r>(pair: &mut Pair<'_, 'r>, subject: Subject, words: fn(Side<'_, 'r>) -> Vec<&'r Text>) {
+fn compare_words<'r>(
+    pair: &mut NodeDifferences<'_, 'r>,
+    subject: InputSubject,
+    words: fn(NodeInRevision<'_, 'r>) -> Vec<&'r Text>,
+) {
     let (before, after) = (pair.old.sources(), pair.new.sources());
     let (old, new) = (words(pair.old), words(pair.new));
     let Some(place) = first_other_value(before, &old, after, &new) else { return };
 
-    let difference = Difference::new(Kind::Runtime, subject, None);
-    pair.differences.push(Difference { place: Some(place), ..difference });
+    let difference = PlanDifference::new(DifferenceKind::Runtime, subject, None);
+    pair.differences.push(PlanDifference { place: Some(place), ..difference });
     pair.listed_old.extend(old.iter().map(|word| word.span()));
     pair.listed_new.extend(new.iter().map(|word| word.span()));
 }
 
-fn variables<'r>(side: Side<'_, 'r>) -> BTreeMap<&'r str, Option<&'r str>> {
+fn variables<'r>(side: NodeInRevision<'_, 'r>) -> BTreeMap<&'r str, Option<&'r str>> {
     let all = side.process().into_iter().flat_map(|process| &process.environment);
     all.map(|variable| (variable.name.as_str(), variable.value.as_ref().map(Text::as_str))).collect()
 }
 
 /// `1g` and `1024m` are the same limit.
-fn normalise(name: &str, text: &str, units: Units) -> String {
+fn normalise(name: &str, text: &str, units: SizeNotation) -> String {
     match units.bytes(text) {
         Some(bytes) if name == MEMORY => bytes.to_string(),
         _ => text.to_owned(),
@@ -96,7 +108,7 @@ fn normalise(name: &str, text: &str, units: Units) -> String {
 }
 
 /// A node that does not run in a container has no parts.
-fn parts(side: Side<'_, '_>, with_data: &[&str]) -> Parts {
+fn parts(side: NodeInRevision<'_, '_>, with_data: &[&str]) -> Parts {
     let mut parts = Parts::new();
     if let Some(process) = side.process() {
         add_options(&mut parts, side.node, process);
@@ -121,42 +133,44 @@ fn add_options(parts: &mut Parts, node: &Node, process: &Process) {
     ];
     for (name, value) in options {
         if let Some(value) = value {
-            parts.insert(Subject::field(name), value);
+            parts.insert(InputSubject::field(name), value);
         }
     }
 }
 
 /// Numbered pods come and go as nodes, so each of them is one copy.
-fn replicas(process: &Process) -> Value {
+fn replicas(process: &Process) -> EffectiveValue {
     match &process.workload().count {
         Some(count) if process.instance.ordinal.is_none() => value_of(count),
-        _ => Value::Default("1"),
+        _ => EffectiveValue::Default("1"),
     }
 }
 
-fn command<'r>(side: Side<'_, 'r>) -> Vec<&'r Text> {
+fn command<'r>(side: NodeInRevision<'_, 'r>) -> Vec<&'r Text> {
     let of_pod = side.model().pod(side.node).into_iter().flat_map(|pod| &pod.commands);
     side.process().into_iter().flat_map(Process::words).chain(of_pod.flat_map(|one| &one.words)).collect()
 }
 
-fn health_check<'r>(side: Side<'_, 'r>) -> Vec<&'r Text> {
+fn health_check<'r>(side: NodeInRevision<'_, 'r>) -> Vec<&'r Text> {
     let test = side.process().and_then(|process| process.health_test.as_ref());
     // A single string is short for that.
     test.into_iter().flat_map(|test| &test.words).skip_while(|word| word.as_str() == "CMD-SHELL").collect()
 }
 
 /// `with_data` has the mount points that lead to a data directory in either revision.
-fn add_mounts(parts: &mut Parts, side: Side<'_, '_>, process: &Process, with_data: &[&str]) {
+fn add_mounts(parts: &mut Parts, side: NodeInRevision<'_, '_>, process: &Process, with_data: &[&str]) {
     // The inputs have the files that are written inside others.
     for mount in process.mounts.iter().filter(|mount| !matches!(mount.source, MountSource::Content(_))) {
-        let source =
-            Value::Set(mount_source(side, mount, with_data.contains(&mount.path())), process.name.span());
-        parts.insert(Subject::Mount(path::normalise(mount.target.as_str())), source);
+        let source = EffectiveValue::Set(
+            mount_source(side, mount, with_data.contains(&mount.path())),
+            process.name.span(),
+        );
+        parts.insert(InputSubject::Mount(path::normalise(mount.target.as_str())), source);
     }
 }
 
 /// `volume shop_data` or `./secrets:ro`
-fn mount_source(side: Side<'_, '_>, mount: &Mount, has_data: bool) -> String {
+fn mount_source(side: NodeInRevision<'_, '_>, mount: &Mount, has_data: bool) -> String {
     let source = match &mount.source {
         MountSource::Bind(written, _) | MountSource::Variable(written)
             if has_data && written.known().is_none() =>
@@ -182,23 +196,23 @@ fn mount_source(side: Side<'_, '_>, mount: &Mount, has_data: bool) -> String {
     if mount.read_only { format!("{source}:ro") } else { source }
 }
 
-fn fixed_name<'r>(side: Side<'_, 'r>, volume: &Text) -> Option<&'r Text> {
+fn fixed_name<'r>(side: NodeInRevision<'_, 'r>, volume: &Text) -> Option<&'r Text> {
     side.deployment()?.volume(volume)?.fixed_name.as_ref()
 }
 
 /// The mount points of the node's data directories.
-fn mounts_with_data<'r>(side: Side<'_, 'r>) -> Vec<&'r str> {
+fn mounts_with_data<'r>(side: NodeInRevision<'_, 'r>) -> Vec<&'r str> {
     side.model().data_dirs(side.node).iter().filter_map(|dir| dir.mount).map(Mount::path).collect()
 }
 
-fn disk_behind(side: Side<'_, '_>, mount: &Mount) -> Disk {
+fn disk_behind(side: NodeInRevision<'_, '_>, mount: &Mount) -> Disk {
     let mut dirs = side.model().data_dirs(side.node).into_iter();
     let own = dirs.find(|dir| dir.mount.is_some_and(|of_dir| std::ptr::eq(of_dir, mount)));
     own.unwrap_or_else(|| side.model().dir_at(side.node, mount.path())).disk
 }
 
 /// `127.0.0.1:19092:9092`
-fn port_mapping(port: &Port) -> String {
+fn port_mapping(port: &PortMapping) -> String {
     let hole_if = |is_unknown: bool| is_unknown.then(|| HOLE.to_string());
 
     let mut parts = Vec::new();
@@ -214,15 +228,15 @@ fn port_range(PortRange { start, end }: PortRange) -> String {
     if start == end { start.to_string() } else { format!("{start}-{end}") }
 }
 
-fn value_of(text: &Text) -> Value {
-    Value::Set(text.to_string(), text.span())
+fn value_of(text: &Text) -> EffectiveValue {
+    EffectiveValue::Set(text.to_string(), text.span())
 }
 
 /// A list in which the order does not count; `None` if it is empty.
-fn unordered(mut elements: Vec<String>, place: Span) -> Option<Value> {
+fn unordered(mut elements: Vec<String>, place: Span) -> Option<EffectiveValue> {
     if elements.is_empty() {
         return None;
     }
     elements.order();
-    Some(Value::Set(elements.join(", "), place))
+    Some(EffectiveValue::Set(elements.join(", "), place))
 }

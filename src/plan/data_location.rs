@@ -1,9 +1,9 @@
 //! Asks for a review if unknown variables decide whether a node keeps its data directory.
 
-use super::pair::Pair;
+use super::pair::NodeDifferences;
 use kraftlint_model::storage::disks::DataDir;
 
-pub(super) fn compare(pair: &mut Pair<'_, '_>) {
+pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let [old_dirs, new_dirs] = [pair.old, pair.new].map(|side| side.model().data_dirs(side.node));
     for was in old_dirs.iter().filter(|dir| dir.may_last()) {
         if new_dirs.iter().any(|is| was.is_same(is) == Some(true)) {

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::difference::Difference;
-use super::parts::Comparison;
-use super::reviews::Reviews;
-use super::side::Snapshot;
-use kraftlint_model::diff::node_inputs::Content;
+use super::difference::PlanDifference;
+use super::parts::PartComparison;
+use super::reviews::NewReviewComments;
+use super::side::IndexedRevision;
+use kraftlint_model::diff::node_inputs::InputContent;
 use kraftlint_model::kubernetes::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Text;
@@ -15,15 +15,18 @@ use kraftlint_reading::text::Text;
 type Lines<'r> = BTreeMap<usize, Vec<&'r str>>;
 
 /// A doubt for each file in which something that deploys Kafka has changed, by its path.
-pub(super) fn doubts<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMap<String, String> {
+pub(super) fn doubts<'r>(
+    before: &IndexedRevision<'r>,
+    after: &IndexedRevision<'r>,
+) -> BTreeMap<String, String> {
     if before.model.nodes.is_empty() && before.model.unread.is_empty() {
         return BTreeMap::new();
     }
     let (old, new) = (&before.model.applied.deployers, &after.model.applied.deployers);
 
     let mut doubts = BTreeMap::new();
-    for changed in Comparison::new(before, after).changes(old, new) {
-        let Difference { key, place: Some(place), .. } = &changed.difference else { continue };
+    for changed in PartComparison::new(before, after).changes(old, new) {
+        let PlanDifference { key, place: Some(place), .. } = &changed.difference else { continue };
         let place_to_review = match Edit::of(before, after, &place.file) {
             Edit::Reviewed => continue,
             Edit::OpenAt(line) => format!("{}:{line}", place.file),
@@ -38,7 +41,7 @@ pub(super) fn doubts<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> BTreeMa
 }
 
 /// Does this file have commands that deploy Kafka, or variables that these use?
-pub(super) fn has_commands(revision: &Snapshot<'_>, file: &str) -> bool {
+pub(super) fn has_commands(revision: &IndexedRevision<'_>, file: &str) -> bool {
     !words_in(revision, file).is_empty()
 }
 
@@ -51,8 +54,8 @@ enum Edit {
 }
 
 impl Edit {
-    fn of<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>, file: &str) -> Edit {
-        let reviews = Reviews::new(before, after, file);
+    fn of<'r>(before: &IndexedRevision<'r>, after: &IndexedRevision<'r>, file: &str) -> Edit {
+        let reviews = NewReviewComments::new(before, after, file);
         if reviews.is_empty() || !has_commands(before, file) && !has_commands(after, file) {
             return Edit::Open;
         }
@@ -66,18 +69,19 @@ impl Edit {
     }
 }
 
-fn words_in<'r>(revision: &Snapshot<'r>, file: &str) -> Vec<&'r Text> {
-    let Some(Content::Shared(parts)) = revision.model.applied.deployers.get(file).map(|part| &part.content)
+fn words_in<'r>(revision: &IndexedRevision<'r>, file: &str) -> Vec<&'r Text> {
+    let Some(InputContent::Shared(parts)) =
+        revision.model.applied.deployers.get(file).map(|part| &part.content)
     else {
         return Vec::new();
     };
     match parts.get(DEPLOYING_COMMANDS).or(parts.get(DEPLOYING_VARIABLES)).map(|part| &part.content) {
-        Some(Content::Values(words)) => words.iter().collect(),
+        Some(InputContent::Values(words)) => words.iter().collect(),
         _ => Vec::new(),
     }
 }
 
-fn lines_in<'r>(revision: &Snapshot<'r>, file: &str) -> Lines<'r> {
+fn lines_in<'r>(revision: &IndexedRevision<'r>, file: &str) -> Lines<'r> {
     let mut lines = Lines::new();
     for word in words_in(revision, file) {
         lines.entry(revision.sources().line(word.span()).1 + 1).or_default().push(word.as_str());

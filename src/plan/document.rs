@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::difference::Place;
-use kraftlint_model::diff::node_inputs::{Content, File};
-use kraftlint_reading::sort::Order as _;
+use super::difference::PlanLocation;
+use kraftlint_model::diff::node_inputs::{InputContent, InputFile};
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileEncoding, Sources, Span, path};
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
@@ -36,7 +36,7 @@ const WITH_COMMENTS: [&str; 19] = [
 
 /// A file, or a text that becomes one.
 #[derive(Clone, Copy)]
-pub(super) struct Document<'d> {
+pub(super) struct ComparedDocument<'d> {
     sources: &'d Sources,
     /// It tells the format.
     name: &'d str,
@@ -45,27 +45,31 @@ pub(super) struct Document<'d> {
 
 #[derive(Clone, Copy)]
 enum Body<'d> {
-    File(&'d File),
+    File(&'d InputFile),
     Text(&'d Text),
 }
 
 /// A line that counts.
-pub(super) struct Line {
+pub(super) struct ComparedLine {
     pub(super) code: Vec<u8>,
     /// Where it is in its document, without the indent; `None` for a binary file, which is one line, and for the encoding.
     range: Option<Range<usize>>,
 }
 
-impl<'d> Document<'d> {
-    pub(super) fn file(sources: &'d Sources, file: &'d File) -> Document<'d> {
-        Document { sources, name: &file.name, body: Body::File(file) }
+impl<'d> ComparedDocument<'d> {
+    pub(super) fn file(sources: &'d Sources, file: &'d InputFile) -> ComparedDocument<'d> {
+        ComparedDocument { sources, name: &file.name, body: Body::File(file) }
     }
 
     /// `None` unless the part `name` is a file.
-    pub(super) fn of(sources: &'d Sources, name: &'d str, content: &'d Content) -> Option<Document<'d>> {
+    pub(super) fn of(
+        sources: &'d Sources,
+        name: &'d str,
+        content: &'d InputContent,
+    ) -> Option<ComparedDocument<'d>> {
         match content {
-            Content::File(file) => Some(Document::file(sources, file)),
-            Content::Text(text) => Some(Document { sources, name, body: Body::Text(text) }),
+            InputContent::File(file) => Some(ComparedDocument::file(sources, file)),
+            InputContent::Text(text) => Some(ComparedDocument { sources, name, body: Body::Text(text) }),
             _ => None,
         }
     }
@@ -90,7 +94,7 @@ impl<'d> Document<'d> {
         self.span_of(0..self.bytes().len())
     }
 
-    pub(super) fn span(self, line: &Line) -> Option<Span> {
+    pub(super) fn span(self, line: &ComparedLine) -> Option<Span> {
         self.span_of(line.range.clone()?)
     }
 
@@ -101,20 +105,20 @@ impl<'d> Document<'d> {
         }
     }
 
-    pub(super) fn place(self, line: &Line) -> Place {
+    pub(super) fn place(self, line: &ComparedLine) -> PlanLocation {
         if let Some(span) = self.span(line) {
-            return Place::of(self.sources, span);
+            return PlanLocation::of(self.sources, span);
         }
         let before = line.range.as_ref().and_then(|range| self.bytes().get(..range.start));
         let line = before.map(|before| before.split(|byte| *byte == b'\n').count());
-        Place { file: self.name.to_owned(), line, is_earlier: false }
+        PlanLocation { file: self.name.to_owned(), line, is_earlier: false }
     }
 
     /// The lines that a program reads.
-    pub(super) fn lines(self) -> Vec<Line> {
+    pub(super) fn lines(self) -> Vec<ComparedLine> {
         let text = self.as_str();
         if matches!(self.body, Body::File(file) if file.content.is_binary()) {
-            return vec![Line { code: text.into(), range: None }];
+            return vec![ComparedLine { code: text.into(), range: None }];
         }
         let format = self.format(text);
         let code = format.map_or(Cow::Borrowed(text), |format| comments::blank(&format!(".{format}"), text));
@@ -125,7 +129,7 @@ impl<'d> Document<'d> {
             let code = if is_exact { written } else { code.trim_end() };
             if (is_exact || !code.is_empty()) && !self.is_ignore_in_template(written) {
                 let range = start + code.len() - code.trim_start().len()..start + code.len();
-                lines.push(Line { code: code.into(), range: Some(range) });
+                lines.push(ComparedLine { code: code.into(), range: Some(range) });
             }
             start += written.len() + 1;
         }
@@ -138,7 +142,7 @@ impl<'d> Document<'d> {
         }
         // The same text in UTF-16 is a change, too.
         if self.encoding().is_utf16() {
-            lines.push(Line { code: format!("{:?}", self.encoding()).into(), range: None });
+            lines.push(ComparedLine { code: format!("{:?}", self.encoding()).into(), range: None });
         }
         lines
     }
@@ -163,18 +167,18 @@ impl<'d> Document<'d> {
     }
 
     /// The first place at which this revision differs from the `earlier` one.
-    pub(super) fn difference_from(self, earlier: Document<'_>) -> Option<Place> {
+    pub(super) fn difference_from(self, earlier: ComparedDocument<'_>) -> Option<PlanLocation> {
         if self.bytes() == earlier.bytes() && self.encoding() == earlier.encoding() {
             return None;
         }
         Some(match first_difference(&earlier.lines(), &self.lines())? {
-            Edit::Removed(line) => earlier.place(line).earlier(),
-            Edit::Written(line) => self.place(line),
+            LineEdit::Removed(line) => earlier.place(line).earlier(),
+            LineEdit::Written(line) => self.place(line),
         })
     }
 }
 
-impl Line {
+impl ComparedLine {
     /// That of a property. Only the order of lines with the same key counts.
     fn key(&self) -> &[u8] {
         self.code.trim_ascii_start().split(|byte| b"=: \t".contains(byte)).next().unwrap_or_default()
@@ -182,18 +186,18 @@ impl Line {
 }
 
 /// A line that only one revision has.
-pub(super) enum Edit<'l> {
-    Removed(&'l Line),
-    Written(&'l Line),
+pub(super) enum LineEdit<'l> {
+    Removed(&'l ComparedLine),
+    Written(&'l ComparedLine),
 }
 
-pub(super) fn first_difference<'l>(old: &'l [Line], new: &'l [Line]) -> Option<Edit<'l>> {
-    let is_same = |(old, new): &(&Line, &Line)| old.code == new.code;
+pub(super) fn first_difference<'l>(old: &'l [ComparedLine], new: &'l [ComparedLine]) -> Option<LineEdit<'l>> {
+    let is_same = |(old, new): &(&ComparedLine, &ComparedLine)| old.code == new.code;
     let start = old.iter().zip(new).take_while(is_same).count();
     let end = old.iter().rev().zip(new.iter().rev()).take_while(is_same).count();
 
     if new.len() < old.len() && start + end >= new.len() {
-        return old.get(start).map(Edit::Removed);
+        return old.get(start).map(LineEdit::Removed);
     }
-    new.get(start).map(Edit::Written)
+    new.get(start).map(LineEdit::Written)
 }

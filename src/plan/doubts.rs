@@ -3,30 +3,31 @@
 use kraftlint_reading::by_name;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::difference::Place;
-use super::document::Document;
+use super::difference::PlanLocation;
+use super::document::ComparedDocument;
 use super::meaning::is_start_script;
-use super::pair::Pair;
-use super::parts::Comparison;
-use super::side::{Side, Snapshot};
+use super::pair::NodeDifferences;
+use super::parts::PartComparison;
+use super::side::{IndexedRevision, NodeInRevision};
 use kraftlint_checks::diagnostic::{Code, Severity, mask};
-use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_knowledge::kafka::setting::SettingOrigin;
 use kraftlint_model::diff::change::ClusterChange;
-use kraftlint_model::diff::node_inputs::File;
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::node_inputs::InputFile;
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_model::kubernetes::deployer;
-use kraftlint_model::{Model, Tool};
+use kraftlint_model::{Model, ToolInvocation};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Role, role_of};
 
 /// Adds the doubts about a node as a whole, once all of its differences are known.
-pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_>) {
+pub(super) fn about_node(pair: &mut NodeDifferences<'_, '_>, comparison: &PartComparison<'_, '_>) {
     let (old, new) = (unknown_settings(pair.old), unknown_settings(pair.new));
-    let differs =
-        |is_it: fn(&Subject) -> bool| pair.differences.iter().any(|difference| is_it(&difference.subject));
+    let differs = |is_it: fn(&InputSubject) -> bool| {
+        pair.differences.iter().any(|difference| is_it(&difference.subject))
+    };
     // Nearly any volume of a pod counts as one that may have settings.
     let is_for_volume =
-        pair.new.is_in_kubernetes() && differs(|subject| matches!(subject, Subject::Mount(_)));
+        pair.new.is_in_kubernetes() && differs(|subject| matches!(subject, InputSubject::Mount(_)));
     let has_other_image =
         !pair.new.node.image_known && differs(|subject| subject.field_path() == Some("image"));
     if (old != new && !is_for_volume) || has_other_image || starts_otherwise(pair) {
@@ -42,34 +43,36 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
     let (before, after) = (pair.old.sources(), pair.new.sources());
     for file in programs_with_gaps(pair.new) {
         let Some(earlier) = before.find(after.name(file)) else { continue };
-        let (old, new) = (File::of(before, earlier), File::of(after, file));
-        if let Some(place) = comparison.in_files(Document::file(before, &old), Document::file(after, &new)) {
+        let (old, new) = (InputFile::of(before, earlier), InputFile::of(after, file));
+        if let Some(place) =
+            comparison.in_files(ComparedDocument::file(before, &old), ComparedDocument::file(after, &new))
+        {
             pair.doubts.insert(format!("{place} has changed, and not all settings from that file are known"));
         }
     }
 }
 
-fn starts_otherwise(pair: &Pair<'_, '_>) -> bool {
+fn starts_otherwise(pair: &NodeDifferences<'_, '_>) -> bool {
     let (old, new) = (&pair.old.node.handling, &pair.new.node.handling);
     let runs_other_code = (old.code, old.commands) != (new.code, new.commands);
     let is_followed = |difference| pair.parts.get(difference).is_some_and(|part| is_start_script(pair, part));
 
     pair.differences.iter().any(|difference| match &difference.subject {
-        Subject::Command => runs_other_code,
-        Subject::File(..) if is_followed(difference) => runs_other_code,
-        Subject::File(_, path) => by_name::is_sh(path),
-        Subject::Field(path) => path.contains(".envFrom["),
+        InputSubject::Command => runs_other_code,
+        InputSubject::File(..) if is_followed(difference) => runs_other_code,
+        InputSubject::File(_, path) => by_name::is_sh(path),
+        InputSubject::Field(path) => path.contains(".envFrom["),
         _ => false,
     })
 }
 
-fn other_namespace(old: Side<'_, '_>, new: Side<'_, '_>) -> Option<String> {
+fn other_namespace(old: NodeInRevision<'_, '_>, new: NodeInRevision<'_, '_>) -> Option<String> {
     let moved = deployer::moved(old.model().placement_of(old.node)?, new.model().placement_of(new.node)?)?;
     Some(format!("the steps do not cover the move from the namespace {} to {}", moved.from, moved.to))
 }
 
 /// Why the node may have settings that the files do not show.
-fn unknown_settings(side: Side<'_, '_>) -> Option<String> {
+fn unknown_settings(side: NodeInRevision<'_, '_>) -> Option<String> {
     match &side.node.incomplete {
         Some(gap) => Some(mask::mask_message(&gap.why).into_owned()),
         None if !side.node.image_known => Some("an unknown image may add settings".to_owned()),
@@ -78,7 +81,7 @@ fn unknown_settings(side: Side<'_, '_>) -> Option<String> {
 }
 
 /// The scripts and templates that give the node something unknown. Any of their lines may decide it.
-fn programs_with_gaps(side: Side<'_, '_>) -> BTreeSet<FileId> {
+fn programs_with_gaps(side: NodeInRevision<'_, '_>) -> BTreeSet<FileId> {
     let sources = side.sources();
     // The inputs have all of a manifest, apart from the statements of a template that was not rendered.
     if side.is_in_kubernetes() {
@@ -86,7 +89,7 @@ fn programs_with_gaps(side: Side<'_, '_>) -> BTreeSet<FileId> {
         return file.into_iter().filter(|file| side.is_template(*file)).collect();
     }
 
-    let written = side.node.settings.iter().filter(|setting| setting.origin != Origin::Image);
+    let written = side.node.settings.iter().filter(|setting| setting.origin != SettingOrigin::Image);
     let variables = side.process().into_iter().flat_map(|process| process.values().chain(&process.image));
     let holes = written.map(|setting| &setting.value).chain(variables).filter(|text| text.known().is_none());
 
@@ -115,7 +118,7 @@ pub(super) fn about_brokers_elsewhere(change: &ClusterChange<'_>) -> Option<Stri
 }
 
 /// A line for each thing that was not read, and is not the same in both revisions.
-pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Vec<String> {
+pub(super) fn about_files<'r>(before: &IndexedRevision<'r>, after: &IndexedRevision<'r>) -> Vec<String> {
     let with_nuls = HashSet::from_iter(files_with_nuls(before).chain(files_with_nuls(after)));
     let (old, new) = (Unread::new(before, &with_nuls), Unread::new(after, &with_nuls));
     let (mut earlier, later) = (old.changed(&new), new.changed(&old));
@@ -132,7 +135,7 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
 }
 
 /// The files that are full of NUL bytes, and have a warning or an error.
-fn files_with_nuls<'r>(revision: &Snapshot<'r>) -> impl Iterator<Item = &'r str> {
+fn files_with_nuls<'r>(revision: &IndexedRevision<'r>) -> impl Iterator<Item = &'r str> {
     let sources = revision.sources();
     let findings = revision.report.diagnostics.iter().filter(|finding| finding.severity != Severity::Info);
     let files = findings.map(move |finding| sources.file(finding.primary.span.file));
@@ -141,21 +144,21 @@ fn files_with_nuls<'r>(revision: &Snapshot<'r>) -> impl Iterator<Item = &'r str>
 
 /// A line for each new command with which a container deletes topics or records, unless KL974 reports it. Applying the
 /// files runs it.
-pub(super) fn about_tools(before: &Snapshot<'_>, after: &Snapshot<'_>) -> Vec<String> {
+pub(super) fn about_tools(before: &IndexedRevision<'_>, after: &IndexedRevision<'_>) -> Vec<String> {
     let earlier: HashSet<&str> = deleting(before.model).map(|tool| tool.call.task.as_str()).collect();
     let new = deleting(after.model).filter(|tool| !earlier.contains(tool.call.task.as_str()));
     let findings = after.report.diagnostics.iter().filter(|finding| finding.code == Code::KL974);
     let new =
         new.filter(|tool| !findings.clone().any(|finding| tool.call.span.contains(finding.primary.span)));
-    let places = BTreeSet::from_iter(new.map(|tool| Place::of(after.sources(), tool.call.span)));
+    let places = BTreeSet::from_iter(new.map(|tool| PlanLocation::of(after.sources(), tool.call.span)));
     places
         .iter()
         .map(|place| format!("{place}: a new command deletes messages, and kraftlint cannot tell which ones"))
         .collect()
 }
 
-fn deleting(model: &Model) -> impl Iterator<Item = &Tool> {
-    let deletes = |tool: &&Tool| match by_name::without_sh(&tool.call.tool) {
+fn deleting(model: &Model) -> impl Iterator<Item = &ToolInvocation> {
+    let deletes = |tool: &&ToolInvocation| match by_name::without_sh(&tool.call.tool) {
         "kafka-topics" => tool.call.task.contains("--delete") && !tool.call.task.contains("--delete-config"),
         name => name == "kafka-delete-records",
     };
@@ -164,9 +167,9 @@ fn deleting(model: &Model) -> impl Iterator<Item = &Tool> {
 
 /// What was not read in one revision.
 struct Unread<'s, 'r> {
-    revision: &'s Snapshot<'r>,
+    revision: &'s IndexedRevision<'r>,
     /// Each with the files that count for it.
-    things: BTreeMap<Thing<'r>, Vec<File>>,
+    things: BTreeMap<Thing<'r>, Vec<InputFile>>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -177,42 +180,43 @@ struct Thing<'r> {
 
 impl<'s, 'r> Unread<'s, 'r> {
     /// Leaves out what is unknown about a node, since its cluster lists that.
-    fn new(revision: &'s Snapshot<'r>, with_nuls: &HashSet<&str>) -> Unread<'s, 'r> {
+    fn new(revision: &'s IndexedRevision<'r>, with_nuls: &HashSet<&str>) -> Unread<'s, 'r> {
         let sources = revision.sources();
         let mut things = BTreeMap::new();
         for finding in revision.report.unread.iter().filter(|finding| finding.nodes.is_empty()) {
             let file = finding.primary.span.file;
             let files = revision.model.unread_inputs.get(&file).cloned();
             let thing = Thing { file: sources.name(file), message: &finding.message };
-            things.insert(thing, files.unwrap_or_else(|| vec![File::of(sources, file)]));
+            things.insert(thing, files.unwrap_or_else(|| vec![InputFile::of(sources, file)]));
         }
         for file in with_nuls.iter().filter_map(|name| sources.find(name)) {
             if sources.file(file).content().is_full_of_nuls() {
                 let message = "it contains NUL bytes; probably UTF-16 without a byte order mark";
-                things.insert(Thing { file: sources.name(file), message }, vec![File::of(sources, file)]);
+                things
+                    .insert(Thing { file: sources.name(file), message }, vec![InputFile::of(sources, file)]);
             }
         }
         Unread { revision, things }
     }
 
     /// The things that the `other` revision lacks, or has otherwise; these come with the place that differs.
-    fn changed(&self, other: &Unread<'_, 'r>) -> BTreeMap<&Thing<'r>, Option<Place>> {
+    fn changed(&self, other: &Unread<'_, 'r>) -> BTreeMap<&Thing<'r>, Option<PlanLocation>> {
         let own: HashSet<&str> = self.things.values().flatten().map(|file| file.name.as_str()).collect();
-        let named: HashMap<&str, &File> =
+        let named: HashMap<&str, &InputFile> =
             other.things.values().flatten().map(|file| (file.name.as_str(), file)).collect();
         let moved = named.values().filter(|file| !own.contains(file.name.as_str()));
         let moved: HashSet<_> = moved.map(|file| &file.content).collect();
         let messages: HashSet<&str> = other.things.keys().map(|thing| thing.message).collect();
 
         // Two things may count different parts of one file.
-        let counterpart = |thing: &Thing<'r>, file: &File| {
+        let counterpart = |thing: &Thing<'r>, file: &InputFile| {
             let same = other.things.get(thing).and_then(|all| all.iter().find(|one| one.name == file.name));
             same.or(named.get(file.name.as_str()).copied())
         };
-        let difference = |thing: &Thing<'r>, file: &File| match counterpart(thing, file) {
+        let difference = |thing: &Thing<'r>, file: &InputFile| match counterpart(thing, file) {
             Some(theirs) => self.document(file).difference_from(other.document(theirs)),
             None if moved.contains(&file.content) => None,
-            None => Some(Place { file: file.name.clone(), line: None, is_earlier: false }),
+            None => Some(PlanLocation { file: file.name.clone(), line: None, is_earlier: false }),
         };
 
         let mut changed = BTreeMap::new();
@@ -227,7 +231,7 @@ impl<'s, 'r> Unread<'s, 'r> {
         changed
     }
 
-    fn document<'d>(&'d self, file: &'d File) -> Document<'d> {
-        Document::file(self.revision.sources(), file)
+    fn document<'d>(&'d self, file: &'d InputFile) -> ComparedDocument<'d> {
+        ComparedDocument::file(self.revision.sources(), file)
     }
 }

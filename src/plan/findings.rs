@@ -4,24 +4,24 @@ use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::members::Members;
+use crate::members::ClusterMembers;
 use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::report::Report;
 use kraftlint_model::ClusterRef;
 use kraftlint_model::diff::change::ClusterChange;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// The findings of one cluster, the most severe first.
 #[derive(Clone, Default)]
-pub(crate) struct Findings<'r> {
+pub(crate) struct PlanFindings<'r> {
     /// The findings about the change, and the new ones about the files.
     pub(crate) reported: Vec<&'r Diagnostic>,
     /// The findings about the change that a comment accepts.
     pub(crate) accepted: Vec<&'r Diagnostic>,
 }
 
-impl Findings<'_> {
+impl PlanFindings<'_> {
     pub(super) fn is_empty(&self) -> bool {
         self.reported.is_empty() && self.accepted.is_empty()
     }
@@ -42,7 +42,7 @@ impl Owner {
 
 /// All findings of the later revision.
 pub(super) struct ByCluster<'r> {
-    clusters: BTreeMap<Owner, Findings<'r>>,
+    clusters: BTreeMap<Owner, PlanFindings<'r>>,
     /// The findings that belong to no cluster with nodes.
     pub(super) outside: Vec<&'r Diagnostic>,
     /// One of those is an error. A broken file has no nodes, so they look as if they were removed.
@@ -63,7 +63,7 @@ impl<'r> ByCluster<'r> {
 
         let mut clusters = BTreeMap::new();
         for cluster in changes.iter().filter_map(Owner::of) {
-            let findings = Findings {
+            let findings = PlanFindings {
                 reported: reported.remove(&Some(cluster)).unwrap_or_default(),
                 accepted: accepted.remove(&Some(cluster)).unwrap_or_default(),
             };
@@ -75,7 +75,7 @@ impl<'r> ByCluster<'r> {
     }
 
     /// The findings of one cluster.
-    pub(super) fn of(&self, change: &ClusterChange<'_>) -> Findings<'r> {
+    pub(super) fn of(&self, change: &ClusterChange<'_>) -> PlanFindings<'r> {
         Owner::of(change).and_then(|cluster| self.clusters.get(&cluster)).cloned().unwrap_or_default()
     }
 }
@@ -89,7 +89,7 @@ fn group<'r>(findings: &'r [Diagnostic], report: &Report) -> BTreeMap<Option<Own
     let mut sorted: Vec<&Diagnostic> = findings.iter().collect();
     sorted.order_by_key(|finding| Reverse(finding.severity));
 
-    let members = LazyCell::new(|| Members::new(report));
+    let members = LazyCell::new(|| ClusterMembers::new(report));
     let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for finding in sorted {
         for cluster in clusters_of(finding, &members, report) {
@@ -100,7 +100,11 @@ fn group<'r>(findings: &'r [Diagnostic], report: &Report) -> BTreeMap<Option<Own
 }
 
 /// The deployments of one chart share a finding in its templates, and it counts for the verdict of each.
-fn clusters_of(finding: &Diagnostic, members: &Members<'_>, report: &Report) -> BTreeSet<Option<Owner>> {
+fn clusters_of(
+    finding: &Diagnostic,
+    members: &ClusterMembers<'_>,
+    report: &Report,
+) -> BTreeSet<Option<Owner>> {
     // The names in such a finding are those of the earlier revision.
     if let Some(deletion) = &finding.deletion {
         return BTreeSet::from([deletion.cluster.map(Owner::Removed).or(finding.cluster.map(Owner::Later))]);

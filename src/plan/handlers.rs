@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::difference::{Difference, Kind, Place};
-use super::pair::Pair;
-use super::side::Side;
+use super::difference::{DifferenceKind, PlanDifference, PlanLocation};
+use super::pair::NodeDifferences;
+use super::side::NodeInRevision;
 use kraftlint_checks::join_names;
-use kraftlint_model::diff::ansible_handlers::Outcome;
-use kraftlint_model::diff::subject::{Route, Subject};
+use kraftlint_model::diff::ansible_handlers::TaskOutcome;
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 
@@ -16,15 +16,15 @@ const ONLY_FOR_HANDLER: &str =
 
 /// The handlers that restart the nodes of one cluster in this change.
 #[derive(Default)]
-pub(super) struct Handlers {
-    places: BTreeSet<Place>,
+pub(super) struct RestartHandlers {
+    places: BTreeSet<PlanLocation>,
     /// The hosts on which one runs together with other hosts.
     parallel_hosts: BTreeSet<String>,
 }
 
-impl Handlers {
+impl RestartHandlers {
     /// Comes once the differences of a node are judged. The one that it may add does nothing but restart the node.
-    pub(super) fn compare(&mut self, pair: &mut Pair<'_, '_>) {
+    pub(super) fn compare(&mut self, pair: &mut NodeDifferences<'_, '_>) {
         let (old, new) = (pair.old, pair.new);
         let earlier = HashSet::from_iter(outcomes(old).iter().map(|outcome| outcome.digest));
         let restarts_anyway = pair.differences.iter().any(|difference| difference.needs_restart);
@@ -33,8 +33,9 @@ impl Handlers {
             let Some(restart) = outcome.restart.filter(|_| !is_for_other_node(outcome, new)) else {
                 continue;
             };
-            let handler = Place::of(new.sources(), restart.place);
-            let edit = Place::of(new.sources(), first_edit(outcome, outcomes(old)).unwrap_or(outcome.task));
+            let handler = PlanLocation::of(new.sources(), restart.place);
+            let edit =
+                PlanLocation::of(new.sources(), first_edit(outcome, outcomes(old)).unwrap_or(outcome.task));
             if !restart.is_certain {
                 let doubt =
                     format!("the change at {edit} runs the handler at {handler}, which may restart Kafka");
@@ -57,7 +58,7 @@ impl Handlers {
 
     /// What the plan says below its steps.
     pub(super) fn note(&self) -> Option<String> {
-        let places = Vec::from_iter(self.places.iter().map(Place::to_string));
+        let places = Vec::from_iter(self.places.iter().map(PlanLocation::to_string));
         let mut note = match places.as_slice() {
             [] => return None,
             [place] => format!("The handler at {place} restarts Kafka when the playbook runs."),
@@ -72,33 +73,33 @@ impl Handlers {
     }
 }
 
-fn outcomes<'r>(side: Side<'_, 'r>) -> &'r [Outcome] {
+fn outcomes<'r>(side: NodeInRevision<'_, 'r>) -> &'r [TaskOutcome] {
     let of_host = side.node.host.as_ref().and_then(|host| side.model().hosts.outcomes.get(&host.folder));
     of_host.map_or(&[], Vec::as_slice)
 }
 
 /// A broker and a controller on one host have a file each. Unless they share a handler, each only restarts for its own.
-fn is_for_other_node(outcome: &Outcome, side: Side<'_, '_>) -> bool {
+fn is_for_other_node(outcome: &TaskOutcome, side: NodeInRevision<'_, '_>) -> bool {
     let Some(roles) = side.node.lookup("process.roles").known() else { return false };
     let same_handler = outcomes(side).iter().filter(|other| other.restart == outcome.restart);
-    let served = Vec::from_iter(same_handler.filter_map(Outcome::roles));
+    let served = Vec::from_iter(same_handler.filter_map(TaskOutcome::roles));
     !served.is_empty() && !served.contains(&roles.trim())
 }
 
-fn difference(outcome: &Outcome, edit: Place) -> Difference {
+fn difference(outcome: &TaskOutcome, edit: PlanLocation) -> PlanDifference {
     let subject = match &outcome.path {
-        Some(path) => Subject::File(Route::Host, path.clone()),
-        None => Subject::Other("a task with a handler"),
+        Some(path) => InputSubject::File(FileRoute::Host, path.clone()),
+        None => InputSubject::Other("a task with a handler"),
     };
-    Difference {
+    PlanDifference {
         why: vec![ONLY_FOR_HANDLER],
         place: Some(edit),
-        ..Difference::new(Kind::Runtime, subject, None)
+        ..PlanDifference::new(DifferenceKind::Runtime, subject, None)
     }
 }
 
 /// The first line of its file that differs from the `earlier` one.
-fn first_edit(outcome: &Outcome, earlier: &[Outcome]) -> Option<Span> {
+fn first_edit(outcome: &TaskOutcome, earlier: &[TaskOutcome]) -> Option<Span> {
     let was = earlier.iter().find(|old| old.path == outcome.path)?.text.as_ref()?;
     let mut old_lines = was.as_str().split('\n');
     let line =

@@ -2,16 +2,16 @@
 
 use std::cell::LazyCell;
 
-use super::difference::{Difference, Kind};
-use super::document::{Document, Edit, Line, first_difference};
-use super::pair::Pair;
-use super::parts::{Changed, Comparison};
-use super::side::Side;
-use kraftlint_knowledge::kafka::setting::{Origin, Setting};
-use kraftlint_model::diff::node_inputs::{Content, DEFINITION, ENCRYPTED};
-use kraftlint_model::diff::subject::Subject;
+use super::difference::{DifferenceKind, PlanDifference};
+use super::document::{ComparedDocument, ComparedLine, LineEdit, first_difference};
+use super::pair::NodeDifferences;
+use super::parts::{ChangedPart, PartComparison};
+use super::side::NodeInRevision;
+use kraftlint_knowledge::kafka::setting::{Setting, SettingOrigin};
+use kraftlint_model::diff::node_inputs::{DEFINITION, ENCRYPTED, InputContent};
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 
@@ -20,13 +20,13 @@ const MAY_RECREATE_VOLUME: &str = "a volume's definition changes, so Compose wil
     which erases its data; answer no, and do not pass --yes";
 
 /// Comes after all other comparisons, so that it does not repeat what they have found.
-pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, 'r>) {
+pub(super) fn compare<'r>(pair: &mut NodeDifferences<'_, 'r>, comparison: &PartComparison<'_, 'r>) {
     let (was, is) = (pair.old, pair.new);
     let (old, new) = (LazyCell::new(|| Understood::new(was)), LazyCell::new(|| Understood::new(is)));
 
     let mut is_recreated = false;
     for changed in comparison.changes(&was.node.inputs, &is.node.inputs) {
-        if let (Some(Content::BeyondLimit(why)), _) | (_, Some(Content::BeyondLimit(why))) =
+        if let (Some(InputContent::BeyondLimit(why)), _) | (_, Some(InputContent::BeyondLimit(why))) =
             (changed.old, changed.new)
         {
             pair.doubts.insert(format!("{} was not compared: {why}", changed.difference.key));
@@ -45,7 +45,7 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
         }
 
         pair.doubts.extend(may_be_refused(&changed));
-        if let Subject::Resource { kind, field, .. } = &changed.difference.subject
+        if let InputSubject::Resource { kind, field, .. } = &changed.difference.subject
             && kind == "volume"
             && field != "external"
         {
@@ -71,7 +71,7 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
     }
 }
 
-fn recreation(side: Side<'_, '_>) -> Difference {
+fn recreation(side: NodeInRevision<'_, '_>) -> PlanDifference {
     let (key, why) = match side.is_in_kubernetes() {
         true => ("pod template", "Kafka's settings do not change, but Kubernetes replaces the pods."),
         false => (
@@ -79,13 +79,16 @@ fn recreation(side: Side<'_, '_>) -> Difference {
             "Kafka's settings do not change, but the next `docker compose up -d` recreates the container.",
         ),
     };
-    Difference { why: vec![why], ..Difference::new(Kind::Runtime, Subject::Definition(key), None) }
+    PlanDifference {
+        why: vec![why],
+        ..PlanDifference::new(DifferenceKind::Runtime, InputSubject::Definition(key), None)
+    }
 }
 
 /// Kubernetes fills in these fields of a claim or a Service, and then keeps them.
-fn may_be_refused(changed: &Changed<'_>) -> Option<String> {
+fn may_be_refused(changed: &ChangedPart<'_>) -> Option<String> {
     const FILLED_IN: [&str; 3] = ["spec.clusterIP", "spec.storageClassName", "spec.volumeName"];
-    let (None, Some(Content::Values(values))) = (changed.old, changed.new) else { return None };
+    let (None, Some(InputContent::Values(values))) = (changed.old, changed.new) else { return None };
     if !FILLED_IN.contains(&changed.name) || values.first()?.as_str() == "None" {
         return None;
     }
@@ -96,20 +99,20 @@ fn may_be_refused(changed: &Changed<'_>) -> Option<String> {
 }
 
 /// Nodes often share a folder or a Secret, of which each only reads its own settings and key store.
-fn is_for_others(side: Side<'_, '_>, name: &str, content: Option<&Content>) -> bool {
+fn is_for_others(side: NodeInRevision<'_, '_>, name: &str, content: Option<&InputContent>) -> bool {
     match content {
         None => true,
-        Some(Content::File(file)) if file.id.is_some_and(|file| side.is_config_of_others(file)) => true,
-        Some(Content::File(_) | Content::Text(_)) => side.is_key_store_of_others(name),
+        Some(InputContent::File(file)) if file.id.is_some_and(|file| side.is_config_of_others(file)) => true,
+        Some(InputContent::File(_) | InputContent::Text(_)) => side.is_key_store_of_others(name),
         Some(_) => false,
     }
 }
 
 /// Is a value at one of these places?
-fn touches(content: Option<&Content>, places: &[Span]) -> bool {
+fn touches(content: Option<&InputContent>, places: &[Span]) -> bool {
     let values = match content {
-        Some(Content::Values(values)) => values.as_slice(),
-        Some(Content::Text(text)) if !text.as_str().contains('\n') => std::slice::from_ref(text),
+        Some(InputContent::Values(values)) => values.as_slice(),
+        Some(InputContent::Text(text)) if !text.as_str().contains('\n') => std::slice::from_ref(text),
         _ => &[],
     };
     values.iter().any(|value| places.iter().any(|place| value.place().contains(*place)))
@@ -117,36 +120,36 @@ fn touches(content: Option<&Content>, places: &[Span]) -> bool {
 
 /// The difference, unless it is in a file of which only settings differ. Those are compared by their meaning.
 fn beyond_settings(
-    changed: &Changed<'_>,
+    changed: &ChangedPart<'_>,
     old: &Understood<'_, '_>,
     new: &Understood<'_, '_>,
-) -> Option<Difference> {
-    let was = changed.old.and_then(|content| Document::of(old.side.sources(), changed.name, content));
-    let is = changed.new.and_then(|content| Document::of(new.side.sources(), changed.name, content));
+) -> Option<PlanDifference> {
+    let was = changed.old.and_then(|content| ComparedDocument::of(old.side.sources(), changed.name, content));
+    let is = changed.new.and_then(|content| ComparedDocument::of(new.side.sources(), changed.name, content));
     if !old.has_settings_in(was) && !new.has_settings_in(is) {
         return Some(changed.difference.clone());
     }
 
     let place = match first_difference(&old.other_lines(was), &new.other_lines(is))? {
-        Edit::Removed(line) => was?.place(line).earlier(),
-        Edit::Written(line) => is?.place(line),
+        LineEdit::Removed(line) => was?.place(line).earlier(),
+        LineEdit::Written(line) => is?.place(line),
     };
-    Some(Difference { place: Some(place), ..changed.difference.clone() })
+    Some(PlanDifference { place: Some(place), ..changed.difference.clone() })
 }
 
 /// The places from which a node has its settings as they are written.
 struct Understood<'s, 'r> {
-    side: Side<'s, 'r>,
+    side: NodeInRevision<'s, 'r>,
     values: HashSet<(Span, &'r str)>,
     /// Each `key=value`, sorted.
     properties: HashMap<FileId, Vec<Span>>,
 }
 
 impl<'s, 'r> Understood<'s, 'r> {
-    fn new(side: Side<'s, 'r>) -> Understood<'s, 'r> {
+    fn new(side: NodeInRevision<'s, 'r>) -> Understood<'s, 'r> {
         let mut found = Understood { side, values: HashSet::default(), properties: HashMap::default() };
         for setting in side.node.settings.iter().chain(&side.node.provided) {
-            if setting.origin == Origin::Image || setting.value.known().is_none() {
+            if setting.origin == SettingOrigin::Image || setting.value.known().is_none() {
                 continue;
             }
             found.values.insert((setting.value.span(), setting.value.as_str()));
@@ -173,14 +176,14 @@ impl<'s, 'r> Understood<'s, 'r> {
     }
 
     /// Is it absent, or nothing but the value of a setting?
-    fn has_value(&self, content: Option<&Content>) -> bool {
+    fn has_value(&self, content: Option<&InputContent>) -> bool {
         let has = |text: &Text| {
             self.values.contains(&(text.span(), text.as_str())) || self.is_property(text.span())
         };
         match content {
             None => true,
-            Some(Content::Values(values)) => values.iter().all(has),
-            Some(Content::Text(text)) => has(text),
+            Some(InputContent::Values(values)) => values.iter().all(has),
+            Some(InputContent::Text(text)) => has(text),
             Some(_) => false,
         }
     }
@@ -190,12 +193,12 @@ impl<'s, 'r> Understood<'s, 'r> {
         all.get(all.partition_point(|one| one.end < span.end)).is_some_and(|one| one.contains(span))
     }
 
-    fn has_settings_in(&self, document: Option<Document<'_>>) -> bool {
-        let Some(whole) = document.and_then(Document::whole) else { return false };
+    fn has_settings_in(&self, document: Option<ComparedDocument<'_>>) -> bool {
+        let Some(whole) = document.and_then(ComparedDocument::whole) else { return false };
         self.properties.get(&whole.file).is_some_and(|all| all.iter().any(|one| whole.contains(*one)))
     }
 
-    fn other_lines(&self, document: Option<Document<'_>>) -> Vec<Line> {
+    fn other_lines(&self, document: Option<ComparedDocument<'_>>) -> Vec<ComparedLine> {
         let Some(document) = document else { return Vec::new() };
         let mut lines = document.lines();
         lines.retain(|line| !document.span(line).is_some_and(|span| self.is_property(span)));

@@ -33,31 +33,31 @@ mod unfollowed;
 
 use std::collections::BTreeSet;
 
-use crate::invocation::{Command, Invocation};
-use findings::{ByCluster, Findings, has_errors};
+use crate::invocation::{Invocation, SuggestedCommand};
+use findings::{ByCluster, PlanFindings, has_errors};
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::report::Report;
-use kraftlint_checks::rollout::{Comparable, Transition};
+use kraftlint_checks::rollout::{ClusterTransition, ComparableClusters};
 use kraftlint_checks::{Revision, join_names};
 use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::mention::marking;
 use kraftlint_reading::hash::HashSet;
-use nodes::Nodes;
-use rollout::Planner;
-use side::Snapshot;
+use nodes::ComparedNodes;
+use rollout::RolloutPlanner;
+use side::IndexedRevision;
 
-pub(crate) use difference::{Difference, Kind, Shown, Values};
+pub(crate) use difference::{BeforeAndAfter, DifferenceKind, PlanDifference, PrintableValue};
 pub(crate) use nodes::SharedDifference;
-pub(crate) use rollout::{Rollout, Step, Verdict};
+pub(crate) use rollout::{PlanStep, PlanVerdict, Rollout};
 
 const NOT_COMPARED: &str = "cannot be parsed in one of the revisions, so its nodes were not compared";
 
 /// The plan for all clusters.
-pub(crate) struct Plan<'r> {
+pub(crate) struct ChangePlan<'r> {
     /// The report of the later revision, into which all findings point.
     pub(crate) report: &'r Report,
     /// Every cluster, including those that stay as they are.
-    pub(crate) clusters: Vec<Cluster<'r>>,
+    pub(crate) clusters: Vec<ClusterPlan<'r>>,
     /// The new findings that belong to no cluster.
     pub(crate) findings: Vec<&'r Diagnostic>,
     /// The files that were not read, and have changed.
@@ -69,7 +69,7 @@ pub(crate) struct Plan<'r> {
     /// The findings that a check reports too are only to be named.
     pub(crate) is_brief: bool,
     /// The command that is printed in place of the steps, if a brief plan leaves them out.
-    pub(crate) command_for_steps: Option<Command>,
+    pub(crate) command_for_steps: Option<SuggestedCommand>,
     /// The earlier report, which has the clusters that are gone.
     pub(crate) earlier: &'r Report,
     /// The folder of the later revision, if each has its own. It is no part of a cluster's name.
@@ -79,24 +79,24 @@ pub(crate) struct Plan<'r> {
 }
 
 /// The plan for one cluster.
-pub(crate) struct Cluster<'r> {
+pub(crate) struct ClusterPlan<'r> {
     pub(crate) name: &'r str,
-    pub(crate) nodes: Nodes<'r>,
-    pub(crate) findings: Findings<'r>,
+    pub(crate) nodes: ComparedNodes<'r>,
+    pub(crate) findings: PlanFindings<'r>,
     pub(crate) rollout: Rollout,
     /// Why there may be more differences.
     pub(crate) unknown: Vec<String>,
 }
 
-impl<'r> Plan<'r> {
+impl<'r> ChangePlan<'r> {
     /// `after` must have been checked against `before`, and only have its new findings.
-    pub(crate) fn new(before: &'r Revision, after: &'r Revision) -> Plan<'r> {
-        let Comparable { clusters: changes, left_out } = Comparable::of(before, after);
-        let (old, new) = (Snapshot::new(before), Snapshot::new(after));
+    pub(crate) fn new(before: &'r Revision, after: &'r Revision) -> ChangePlan<'r> {
+        let ComparableClusters { clusters: changes, left_out } = ComparableClusters::of(before, after);
+        let (old, new) = (IndexedRevision::new(before), IndexedRevision::new(after));
         let mut unknown = doubts::about_files(&old, &new);
         let findings = ByCluster::new(after, &changes, !unknown.is_empty());
 
-        let clusters = changes.iter().filter_map(|change| Cluster::new(change, &old, &new, &findings));
+        let clusters = changes.iter().filter_map(|change| ClusterPlan::new(change, &old, &new, &findings));
         let clusters = Vec::from_iter(clusters);
         let mut review_comment = None;
         if !clusters.iter().any(|cluster| cluster.rollout.is_refused()) {
@@ -111,7 +111,7 @@ impl<'r> Plan<'r> {
         unknown.extend(left_out.iter().map(|file| format!("{file} {NOT_COMPARED}")));
         unknown.extend(doubts::about_tools(&old, &new));
         unknown.extend(switched_off(before, after));
-        Plan {
+        ChangePlan {
             report: &after.report,
             clusters,
             findings: findings.outside,
@@ -127,11 +127,11 @@ impl<'r> Plan<'r> {
     }
 
     /// The most demanding verdict.
-    pub(crate) fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> PlanVerdict {
         if self.harm_outside().next().is_some() {
-            return Verdict::ManualSteps;
+            return PlanVerdict::ManualSteps;
         }
-        self.clusters.iter().map(|cluster| cluster.rollout.verdict).max().unwrap_or(Verdict::Nothing)
+        self.clusters.iter().map(|cluster| cluster.rollout.verdict).max().unwrap_or(PlanVerdict::Nothing)
     }
 
     /// The findings of no cluster that need manual steps. A topic may be for a cluster that is not in the files.
@@ -157,22 +157,23 @@ impl<'r> Plan<'r> {
     }
 }
 
-impl<'r> Cluster<'r> {
+impl<'r> ClusterPlan<'r> {
     fn new(
         change: &ClusterChange<'r>,
-        old: &Snapshot<'r>,
-        new: &Snapshot<'r>,
+        old: &IndexedRevision<'r>,
+        new: &IndexedRevision<'r>,
         all_findings: &ByCluster<'r>,
-    ) -> Option<Cluster<'r>> {
+    ) -> Option<ClusterPlan<'r>> {
         let summary = match change.after {
             Some(cluster) => new.report.clusters.get(cluster)?,
             None => old.report.clusters.get(change.before?)?,
         };
-        let nodes = Nodes::compare(change, old, new, summary.may_lack_nodes());
+        let nodes = ComparedNodes::compare(change, old, new, summary.may_lack_nodes());
         let findings = all_findings.of(change);
         let state = change.after.and_then(|cluster| new.revision.clusters.get(cluster)?.state.as_deref());
-        let cluster = Transition { before: old.revision, model: new.model, nodes: &change.nodes, state };
-        let planner = Planner {
+        let cluster =
+            ClusterTransition { before: old.revision, model: new.model, nodes: &change.nodes, state };
+        let planner = RolloutPlanner {
             cluster,
             order: cluster.choose_order(new.revision),
             old_cluster: change.before.and_then(|cluster| old.revision.clusters.get(cluster)),
@@ -198,25 +199,25 @@ impl<'r> Cluster<'r> {
             unknown.push("the removed nodes may be in a file that was not read".to_owned());
         }
 
-        Some(Cluster { name: &summary.name, nodes, findings, rollout, unknown })
+        Some(ClusterPlan { name: &summary.name, nodes, findings, rollout, unknown })
     }
 
     /// Whether the change does, or may do, anything to the cluster.
     pub(crate) fn is_touched(&self) -> bool {
-        self.rollout.verdict != Verdict::Nothing || !self.unknown.is_empty()
+        self.rollout.verdict != PlanVerdict::Nothing || !self.unknown.is_empty()
     }
 
     /// Is there nothing to say about it?
     pub(crate) fn is_quiet(&self) -> bool {
-        self.rollout.verdict == Verdict::Nothing && self.findings.is_empty() && self.unknown.is_empty()
+        self.rollout.verdict == PlanVerdict::Nothing && self.findings.is_empty() && self.unknown.is_empty()
     }
 }
 
 /// The names of the nodes that the change restarts.
 pub(crate) fn restarts(before: &Revision, after: &Revision) -> BTreeSet<String> {
-    let (old, new) = (Snapshot::new(before), Snapshot::new(after));
-    let changes = Comparable::of(before, after).clusters;
-    let nodes = changes.iter().flat_map(|change| Nodes::compare(change, &old, &new, false).restarts);
+    let (old, new) = (IndexedRevision::new(before), IndexedRevision::new(after));
+    let changes = ComparableClusters::of(before, after).clusters;
+    let nodes = changes.iter().flat_map(|change| ComparedNodes::compare(change, &old, &new, false).restarts);
     nodes.map(|node| node.name.clone()).collect()
 }
 

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::difference::{Difference, Kind, Place};
-use super::handlers::Handlers;
-use super::pair::Pair;
-use super::parts::Comparison;
-use super::side::Snapshot;
+use super::difference::{DifferenceKind, PlanDifference, PlanLocation};
+use super::handlers::RestartHandlers;
+use super::pair::NodeDifferences;
+use super::parts::PartComparison;
+use super::side::IndexedRevision;
 use super::{container, doubts, inputs, meaning, settings};
 use kraftlint_checks::join_names;
-use kraftlint_checks::rollout::Applying;
+use kraftlint_checks::rollout::ApplyEffect;
 use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::mention::mention;
 use kraftlint_model::{Node, NodeRef};
@@ -17,7 +17,7 @@ use kraftlint_reading::hash::HashMap;
 
 /// The nodes of one cluster in both revisions.
 #[derive(Default)]
-pub(crate) struct Nodes<'r> {
+pub(crate) struct ComparedNodes<'r> {
     pub(crate) added: Vec<&'r Node>,
     pub(crate) removed: Vec<&'r Node>,
     /// The nodes that both revisions have, as they are in the later one.
@@ -25,12 +25,12 @@ pub(crate) struct Nodes<'r> {
     /// The kept nodes that must restart.
     pub(crate) restarts: Vec<&'r Node>,
     /// What applying the files does to each kept node.
-    pub(super) applying: HashMap<NodeRef, Applying>,
-    pub(super) handlers: Handlers,
+    pub(super) applying: HashMap<NodeRef, ApplyEffect>,
+    pub(super) handlers: RestartHandlers,
     /// The kept nodes that get another number of copies.
     pub(super) scaled: Vec<&'r Node>,
     /// Each difference, with the names of the kept nodes that have it.
-    pub(crate) differences: BTreeMap<Difference, Vec<&'r str>>,
+    pub(crate) differences: BTreeMap<PlanDifference, Vec<&'r str>>,
     /// The keys of those that are neither harmless nor judged by a rule.
     not_understood: BTreeSet<String>,
     /// Each reason why there may be more differences, with the names of the nodes that it applies to.
@@ -41,24 +41,24 @@ pub(crate) struct Nodes<'r> {
 
 /// A difference that several nodes may have, each in a file of its own.
 pub(crate) struct SharedDifference<'n, 'r> {
-    pub(crate) difference: &'n Difference,
+    pub(crate) difference: &'n PlanDifference,
     pub(crate) nodes: Vec<&'r str>,
-    pub(crate) places: Vec<&'n Place>,
+    pub(crate) places: Vec<&'n PlanLocation>,
 }
 
-impl<'r> Nodes<'r> {
+impl<'r> ComparedNodes<'r> {
     pub(super) fn compare(
         change: &ClusterChange<'r>,
-        before: &Snapshot<'r>,
-        after: &Snapshot<'r>,
+        before: &IndexedRevision<'r>,
+        after: &IndexedRevision<'r>,
         lacks_nodes: bool,
-    ) -> Nodes<'r> {
-        let comparison = Comparison::new(before, after);
-        let mut nodes = Nodes::default();
+    ) -> ComparedNodes<'r> {
+        let comparison = PartComparison::new(before, after);
+        let mut nodes = ComparedNodes::default();
         for node in &change.nodes {
             match (node.before, node.after) {
                 (Some(old), Some(new)) => {
-                    nodes.keep(Pair::new(before.side(old), after.side(new)), &comparison)
+                    nodes.keep(NodeDifferences::new(before.side(old), after.side(new)), &comparison)
                 }
                 (Some(old), None) => nodes.removed.push(old),
                 (None, Some(new)) => nodes.added.push(new),
@@ -72,7 +72,7 @@ impl<'r> Nodes<'r> {
     }
 
     /// Compares a node that stays, and records the result.
-    fn keep(&mut self, mut pair: Pair<'_, 'r>, comparison: &Comparison<'_, 'r>) {
+    fn keep(&mut self, mut pair: NodeDifferences<'_, 'r>, comparison: &PartComparison<'_, 'r>) {
         settings::compare(&mut pair);
         container::compare(&mut pair);
         inputs::compare(&mut pair, comparison);
@@ -88,7 +88,7 @@ impl<'r> Nodes<'r> {
         if applying.restarts() {
             self.restarts.push(node);
         }
-        if pair.differences.iter().any(|difference| difference.kind == Kind::Count) {
+        if pair.differences.iter().any(|difference| difference.kind == DifferenceKind::Count) {
             self.scaled.push(node);
         }
 
@@ -101,7 +101,7 @@ impl<'r> Nodes<'r> {
     }
 
     /// The differences of these `kinds` as people read them: an edit that is made for each host comes once.
-    pub(crate) fn shared_differences(&self, kinds: &[Kind]) -> Vec<SharedDifference<'_, 'r>> {
+    pub(crate) fn shared_differences(&self, kinds: &[DifferenceKind]) -> Vec<SharedDifference<'_, 'r>> {
         let mut all: Vec<SharedDifference<'_, 'r>> = Vec::new();
         for (difference, nodes) in self.differences.iter().filter(|(one, _)| kinds.contains(&one.kind)) {
             match all.last_mut().filter(|last| last.difference.is_same_edit(difference)) {

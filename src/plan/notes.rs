@@ -2,21 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use super::nodes::Nodes;
+use super::nodes::ComparedNodes;
 use kraftlint_checks::join_names;
-use kraftlint_checks::rollout::{Action, Order, Outage, Step, Transition};
+use kraftlint_checks::rollout::{ClusterTransition, Outage, RolloutAction, RolloutOrder, RolloutStep};
 use kraftlint_model::storage::disks::Disk;
 use kraftlint_model::{Cluster, Model, Node, NodeRef};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 
 /// For a user who restarts the nodes by hand.
-pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
+pub(super) fn on_order(nodes: &ComparedNodes<'_>, steps: &[RolloutStep<'_>]) -> Vec<String> {
     let mut notes = Vec::new();
     if nodes.restarts.len() > 1 {
         notes.push("Restart one node at a time.");
     }
-    if steps.first().is_some_and(|step| step.action == Action::Start) {
+    if steps.first().is_some_and(|step| step.action == RolloutAction::Start) {
         notes.push("New controllers start first, so that the others find a majority when they restart.");
     }
     if nodes.restarts.iter().filter(|node| node.is_controller()).count() > 1 {
@@ -26,7 +26,7 @@ pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
 }
 
 /// Why all nodes stop if the only voter gets another metadata directory.
-pub(super) fn on_moved_voter(cluster: Transition<'_>) -> &'static str {
+pub(super) fn on_moved_voter(cluster: ClusterTransition<'_>) -> &'static str {
     if cluster.earlier().nth(1).is_none() {
         return "The node's metadata directory changes.";
     }
@@ -35,7 +35,7 @@ pub(super) fn on_moved_voter(cluster: Transition<'_>) -> &'static str {
 }
 
 /// Why there is no restart order if half or more of several voters get another metadata directory.
-pub(super) fn on_moved_quorum(nodes: &Nodes<'_>) -> Vec<String> {
+pub(super) fn on_moved_quorum(nodes: &ComparedNodes<'_>) -> Vec<String> {
     let mut notes = vec![
         "The metadata directory changes on at least half of the voters, and the files do not show which \
          directories hold the cluster's data. A restart could corrupt that data or roll it back, so this plan \
@@ -48,11 +48,11 @@ pub(super) fn on_moved_quorum(nodes: &Nodes<'_>) -> Vec<String> {
     notes.into_iter().map(str::to_owned).collect()
 }
 
-fn is_alone(nodes: &Nodes<'_>) -> bool {
+fn is_alone(nodes: &ComparedNodes<'_>) -> bool {
     nodes.is_count_exact && nodes.kept.len() == 1 && nodes.added.is_empty()
 }
 
-pub(super) fn on_outages(nodes: &Nodes<'_>, of_steps: &[Vec<Outage>]) -> Vec<String> {
+pub(super) fn on_outages(nodes: &ComparedNodes<'_>, of_steps: &[Vec<Outage>]) -> Vec<String> {
     let outages = distinct(of_steps.iter().flatten().copied());
     if is_alone(nodes) && outages.contains(&Outage::Brokers) {
         return vec!["There is only one node, so the cluster is unavailable while it restarts.".to_owned()];
@@ -83,7 +83,11 @@ pub(super) fn on_outages(nodes: &Nodes<'_>, of_steps: &[Vec<Outage>]) -> Vec<Str
 }
 
 /// The topics in the earlier files that have no replica to spare.
-pub(super) fn on_topics(model: &Model, cluster: Option<&Cluster>, nodes: &Nodes<'_>) -> Option<String> {
+pub(super) fn on_topics(
+    model: &Model,
+    cluster: Option<&Cluster>,
+    nodes: &ComparedNodes<'_>,
+) -> Option<String> {
     const MINIMUM: &str = "min.insync.replicas";
     let broker = nodes.restarts.iter().find(|node| node.serves_clients())?;
     let usual = broker.lookup(MINIMUM).known().and_then(|value| value.parse().ok()).unwrap_or(1);
@@ -109,7 +113,11 @@ pub(super) fn on_topics(model: &Model, cluster: Option<&Cluster>, nodes: &Nodes<
 }
 
 /// The topics of the saved state that stop, step by step.
-pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
+pub(super) fn on_real_topics(
+    cluster: ClusterTransition<'_>,
+    nodes: &ComparedNodes<'_>,
+    steps: &[RolloutStep<'_>],
+) -> Vec<String> {
     const MOST: usize = 10;
     if is_alone(nodes) {
         return Vec::new();
@@ -132,19 +140,20 @@ pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: 
 
 /// The warning that the `steps` erase data, or may erase it, because nodes keep it in their containers or pods.
 pub(super) fn on_temporary_data(
-    cluster: Transition<'_>,
-    order: &Order<'_>,
-    steps: &[Step<'_>],
+    cluster: ClusterTransition<'_>,
+    order: &RolloutOrder<'_>,
+    steps: &[RolloutStep<'_>],
 ) -> Option<String> {
     // The first step looks into their new directories.
     let looked_at: HashSet<NodeRef> = match order {
-        Order::AllAtOnce(moved) => moved.iter().map(|log| log.new.at).collect(),
+        RolloutOrder::AllAtOnce(moved) => moved.iter().map(|log| log.new.at).collect(),
         _ => HashSet::default(),
     };
 
     let model = &cluster.before.model;
     let (mut erased, mut at_risk) = (Vec::new(), Vec::new());
-    let starts = steps.iter().filter(|step| matches!(step.action, Action::Restart | Action::Start));
+    let starts =
+        steps.iter().filter(|step| matches!(step.action, RolloutAction::Restart | RolloutAction::Start));
     for node in starts.flat_map(|step| &step.nodes) {
         let Some((old, new)) = node.before.zip(node.after) else { continue };
         if looked_at.contains(&new.at) {

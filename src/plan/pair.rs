@@ -3,31 +3,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::difference::{Difference, Kind, Values};
+use super::difference::{BeforeAndAfter, DifferenceKind, PlanDifference};
 use super::holes;
-use super::parts::Changed;
-use super::side::{Side, holds_secret};
+use super::parts::ChangedPart;
+use super::side::{NodeInRevision, holds_secret};
 use kraftlint_checks::diagnostic::mask;
 use kraftlint_checks::join_names;
-use kraftlint_checks::rollout::{Applying, Update};
-use kraftlint_knowledge::kafka::setting::Origin;
-use kraftlint_model::diff::effective::Value;
-use kraftlint_model::diff::node_inputs::Takes;
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_checks::rollout::{ApplyEffect, StaticUpdate};
+use kraftlint_knowledge::kafka::setting::SettingOrigin;
+use kraftlint_model::diff::effective::EffectiveValue;
+use kraftlint_model::diff::node_inputs::TakesEffect;
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::HOLE;
 
 /// One node in both revisions, and the differences found so far.
-pub(super) struct Pair<'s, 'r> {
-    pub(super) old: Side<'s, 'r>,
-    pub(super) new: Side<'s, 'r>,
-    pub(super) differences: Vec<Difference>,
+pub(super) struct NodeDifferences<'s, 'r> {
+    pub(super) old: NodeInRevision<'s, 'r>,
+    pub(super) new: NodeInRevision<'s, 'r>,
+    pub(super) differences: Vec<PlanDifference>,
     /// The parts behind those differences that come from its inputs.
-    pub(super) parts: BTreeMap<Difference, Rc<Changed<'r>>>,
+    pub(super) parts: BTreeMap<PlanDifference, Rc<ChangedPart<'r>>>,
     /// Why it may have more differences.
     pub(super) doubts: BTreeSet<String>,
     /// The most that a change of its container or of its inputs takes.
-    pub(super) takes: Takes,
+    pub(super) takes: TakesEffect,
     /// The places of the earlier values in the `differences`.
     pub(super) listed_old: Vec<Span>,
     /// The same for the later values.
@@ -36,15 +36,15 @@ pub(super) struct Pair<'s, 'r> {
     unknown_keys: BTreeSet<String>,
 }
 
-impl<'s, 'r> Pair<'s, 'r> {
-    pub(super) fn new(old: Side<'s, 'r>, new: Side<'s, 'r>) -> Pair<'s, 'r> {
-        Pair {
+impl<'s, 'r> NodeDifferences<'s, 'r> {
+    pub(super) fn new(old: NodeInRevision<'s, 'r>, new: NodeInRevision<'s, 'r>) -> NodeDifferences<'s, 'r> {
+        NodeDifferences {
             old,
             new,
             differences: Vec::new(),
             parts: BTreeMap::new(),
             doubts: BTreeSet::new(),
-            takes: Takes::NoRestart,
+            takes: TakesEffect::NoRestart,
             listed_old: Vec::new(),
             listed_new: Vec::new(),
             unknown_keys: BTreeSet::new(),
@@ -54,10 +54,10 @@ impl<'s, 'r> Pair<'s, 'r> {
     /// Records the values of a subject, unless `normalise` shows that they mean the same.
     pub(super) fn compare(
         &mut self,
-        kind: Kind,
-        subject: Subject,
-        old: &Value,
-        new: &Value,
+        kind: DifferenceKind,
+        subject: InputSubject,
+        old: &EffectiveValue,
+        new: &EffectiveValue,
         normalise: impl Fn(&str) -> String,
     ) {
         let key = &subject.to_string();
@@ -68,32 +68,37 @@ impl<'s, 'r> Pair<'s, 'r> {
         }
 
         self.add(kind, subject, if is_same { None } else { self.shown(kind, key, old, new) });
-        if kind != Kind::Count {
+        if kind != DifferenceKind::Count {
             self.listed_old.extend(places_of(self.old, key, old));
             self.listed_new.extend(places_of(self.new, key, new));
         }
 
         // No rule about a change would judge these, even if they were known.
         let is_new_secret = old.text().is_none() && holds_secret(key);
-        if !has_same_source && kind != Kind::Variable && !is_new_secret {
+        if !has_same_source && kind != DifferenceKind::Variable && !is_new_secret {
             self.unknown_keys.insert(self.printable(key));
         }
     }
 
     /// Records a difference. Without `values`, the plan only says that the subject has changed.
-    pub(super) fn add(&mut self, kind: Kind, subject: Subject, values: Option<Values>) {
-        let difference = Difference::new(kind, subject, values);
-        self.differences.push(Difference { key: self.printable(&difference.key), ..difference });
+    pub(super) fn add(
+        &mut self,
+        kind: DifferenceKind,
+        subject: InputSubject,
+        values: Option<BeforeAndAfter>,
+    ) {
+        let difference = PlanDifference::new(kind, subject, values);
+        self.differences.push(PlanDifference { key: self.printable(&difference.key), ..difference });
     }
 
     /// Asks the platform what it does with each difference, and gives the result for the node.
-    pub(super) fn apply(&mut self) -> Applying {
+    pub(super) fn apply(&mut self) -> ApplyEffect {
         let (model, old, new) = (self.new.model(), self.old.node, self.new.node);
-        let mut most = Applying::ChangesLive;
+        let mut most = ApplyEffect::ChangesLive;
         for difference in self.differences.iter_mut().filter(|difference| difference.needs_restart) {
-            let setting = (difference.kind == Kind::Setting).then_some(difference.key.as_str());
-            let applying = Update { model, old, new, setting, takes: self.takes }.applying();
-            difference.needs_restart = applying != Applying::ChangesLive;
+            let setting = (difference.kind == DifferenceKind::Setting).then_some(difference.key.as_str());
+            let applying = StaticUpdate { model, old, new, setting, takes: self.takes }.applying();
+            difference.needs_restart = applying != ApplyEffect::ChangesLive;
             most = most.max(applying);
         }
         most
@@ -110,8 +115,14 @@ impl<'s, 'r> Pair<'s, 'r> {
         self.doubts.iter().cloned().chain(unknown_values).collect()
     }
 
-    fn shown(&self, kind: Kind, key: &str, old: &Value, new: &Value) -> Option<Values> {
-        Some(Values { old: self.old.shown(kind, key, old)?, new: self.new.shown(kind, key, new)? })
+    fn shown(
+        &self,
+        kind: DifferenceKind,
+        key: &str,
+        old: &EffectiveValue,
+        new: &EffectiveValue,
+    ) -> Option<BeforeAndAfter> {
+        Some(BeforeAndAfter { old: self.old.shown(kind, key, old)?, new: self.new.shown(kind, key, new)? })
     }
 
     fn printable(&self, key: &str) -> String {
@@ -123,13 +134,13 @@ impl<'s, 'r> Pair<'s, 'r> {
 }
 
 /// What the unknown parts of a value refer to. `None` if it has none, or if the platform chooses them.
-fn source_of(side: Side<'_, '_>, key: &str, value: &Value) -> Option<BTreeSet<String>> {
-    let Value::Set(text, span) = value else { return None };
+fn source_of(side: NodeInRevision<'_, '_>, key: &str, value: &EffectiveValue) -> Option<BTreeSet<String>> {
+    let EffectiveValue::Set(text, span) = value else { return None };
     if side.node.provided.iter().any(|setting| setting.key() == key) {
         return Some([text.clone()].into());
     }
     if !text.contains(HOLE)
-        || side.node.settings.get(key).is_some_and(|setting| setting.origin == Origin::Image)
+        || side.node.settings.get(key).is_some_and(|setting| setting.origin == SettingOrigin::Image)
     {
         return None;
     }
@@ -139,7 +150,7 @@ fn source_of(side: Side<'_, '_>, key: &str, value: &Value) -> Option<BTreeSet<St
     }))
 }
 
-fn places_of(side: Side<'_, '_>, key: &str, value: &Value) -> Vec<Span> {
-    let Value::Set(_, span) = value else { return Vec::new() };
+fn places_of(side: NodeInRevision<'_, '_>, key: &str, value: &EffectiveValue) -> Vec<Span> {
+    let EffectiveValue::Set(_, span) = value else { return Vec::new() };
     side.written_value(key).map_or_else(|| vec![*span], |written| written.slice().spans())
 }

@@ -3,58 +3,59 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::difference::{Difference, Kind, Place, Shown, Values};
-use super::document::Document;
+use super::difference::{BeforeAndAfter, DifferenceKind, PlanDifference, PlanLocation, PrintableValue};
+use super::document::ComparedDocument;
 use super::holes;
-use super::side::Snapshot;
+use super::side::IndexedRevision;
 use kraftlint_checks::diagnostic::mask;
-use kraftlint_model::diff::node_inputs::{Content, DEFINITION, Part, Parts, Takes};
-use kraftlint_model::diff::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{DEFINITION, InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::Sources;
 use kraftlint_reading::text::Text;
 
-pub(super) static NO_PARTS: Parts = Parts::new();
+pub(super) static NO_PARTS: InputParts = InputParts::new();
 
 /// A part that differs, comes or goes.
 #[derive(Clone)]
-pub(super) struct Changed<'r> {
+pub(super) struct ChangedPart<'r> {
     /// Its own name, without those of the objects around it.
     pub(super) name: &'r str,
     /// The outermost object, service or folder that it is in.
-    pub(super) owner: Option<&'r Part>,
-    pub(super) old: Option<&'r Content>,
-    pub(super) new: Option<&'r Content>,
-    pub(super) takes: Takes,
-    pub(super) difference: Difference,
+    pub(super) owner: Option<&'r InputPart>,
+    pub(super) old: Option<&'r InputContent>,
+    pub(super) new: Option<&'r InputContent>,
+    pub(super) takes: TakesEffect,
+    pub(super) difference: PlanDifference,
 }
 
-impl Changed<'_> {
+impl ChangedPart<'_> {
     fn is_in_definition(&self) -> bool {
-        let is_value = |content: Option<&Content>| matches!(content, None | Some(Content::Values(_)));
-        self.takes == Takes::Restart && is_value(self.old) && is_value(self.new)
+        let is_value =
+            |content: Option<&InputContent>| matches!(content, None | Some(InputContent::Values(_)));
+        self.takes == TakesEffect::Restart && is_value(self.old) && is_value(self.new)
     }
 }
 
-type Changes<'r> = Vec<Rc<Changed<'r>>>;
+type Changes<'r> = Vec<Rc<ChangedPart<'r>>>;
 
 /// The two revisions, and the results so far.
-pub(super) struct Comparison<'s, 'r> {
-    pub(super) old: &'s Snapshot<'r>,
-    pub(super) new: &'s Snapshot<'r>,
+pub(super) struct PartComparison<'s, 'r> {
+    pub(super) old: &'s IndexedRevision<'r>,
+    pub(super) new: &'s IndexedRevision<'r>,
     /// By the addresses of the parts.
-    groups: RefCell<HashMap<[*const Parts; 2], Changes<'r>>>,
+    groups: RefCell<HashMap<[*const InputParts; 2], Changes<'r>>>,
     /// By the addresses of the bytes.
-    files: RefCell<HashMap<[*const [u8]; 2], Option<Place>>>,
+    files: RefCell<HashMap<[*const [u8]; 2], Option<PlanLocation>>>,
 }
 
-impl<'s, 'r> Comparison<'s, 'r> {
-    pub(super) fn new(old: &'s Snapshot<'r>, new: &'s Snapshot<'r>) -> Comparison<'s, 'r> {
-        Comparison { old, new, groups: RefCell::default(), files: RefCell::default() }
+impl<'s, 'r> PartComparison<'s, 'r> {
+    pub(super) fn new(old: &'s IndexedRevision<'r>, new: &'s IndexedRevision<'r>) -> PartComparison<'s, 'r> {
+        PartComparison { old, new, groups: RefCell::default(), files: RefCell::default() }
     }
 
-    pub(super) fn changes(&self, old: &'r Parts, new: &'r Parts) -> Changes<'r> {
+    pub(super) fn changes(&self, old: &'r InputParts, new: &'r InputParts) -> Changes<'r> {
         let key = [old, new].map(std::ptr::from_ref);
         if let Some(known) = self.groups.borrow().get(&key) {
             return known.clone();
@@ -71,50 +72,56 @@ impl<'s, 'r> Comparison<'s, 'r> {
         changes
     }
 
-    fn part(&self, name: &'r str, old: Option<&'r Part>, new: Option<&'r Part>) -> Changes<'r> {
+    fn part(&self, name: &'r str, old: Option<&'r InputPart>, new: Option<&'r InputPart>) -> Changes<'r> {
         let Some(part) = new.or(old) else { return Vec::new() };
-        let takes = old.iter().chain(&new).map(|part| part.takes).max().unwrap_or(Takes::Restart);
+        let takes = old.iter().chain(&new).map(|part| part.takes).max().unwrap_or(TakesEffect::Restart);
         let (old, new) = (old.map(|part| &part.content), new.map(|part| &part.content));
 
         let place = match (old, new) {
-            (Some(Content::Shared(_)), _) | (_, Some(Content::Shared(_))) => {
+            (Some(InputContent::Shared(_)), _) | (_, Some(InputContent::Shared(_))) => {
                 return self.changes(shared(old), shared(new));
             }
-            (Some(Content::Object(old, _)), Some(Content::Object(new, _))) => {
+            (Some(InputContent::Object(old, _)), Some(InputContent::Object(new, _))) => {
                 return self.changes(old, new).iter().map(|changed| inside(name, part, changed)).collect();
             }
-            (Some(Content::BeyondLimit(_)), _) | (_, Some(Content::BeyondLimit(_))) | (None, None) => None,
+            (Some(InputContent::BeyondLimit(_)), _)
+            | (_, Some(InputContent::BeyondLimit(_)))
+            | (None, None) => None,
             (Some(old), Some(new)) => match self.first_difference(name, old, new) {
                 None => return Vec::new(),
                 place => place,
             },
-            (Some(old), None) => place_of(self.old.sources(), old).map(Place::earlier),
+            (Some(old), None) => place_of(self.old.sources(), old).map(PlanLocation::earlier),
             (None, Some(new)) => place_of(self.new.sources(), new),
         };
 
         let values = shown(self.old, name, old).zip(shown(self.new, name, new));
-        let plain = Difference::new(
-            Kind::Runtime,
+        let plain = PlanDifference::new(
+            DifferenceKind::Runtime,
             part.subject.clone(),
-            values.map(|(old, new)| Values { old, new }),
+            values.map(|(old, new)| BeforeAndAfter { old, new }),
         );
-        let difference =
-            Difference { key: printable(name), place, needs_restart: takes != Takes::NoRestart, ..plain };
-        vec![Rc::new(Changed { name, owner: None, old, new, takes, difference })]
+        let difference = PlanDifference {
+            key: printable(name),
+            place,
+            needs_restart: takes != TakesEffect::NoRestart,
+            ..plain
+        };
+        vec![Rc::new(ChangedPart { name, owner: None, old, new, takes, difference })]
     }
 
-    fn first_difference(&self, name: &str, old: &Content, new: &Content) -> Option<Place> {
+    fn first_difference(&self, name: &str, old: &InputContent, new: &InputContent) -> Option<PlanLocation> {
         let (before, after) = (self.old.sources(), self.new.sources());
         match (old, new) {
-            (Content::Values(old), Content::Values(new)) => {
+            (InputContent::Values(old), InputContent::Values(new)) => {
                 first_other_value(before, &Vec::from_iter(old), after, &Vec::from_iter(new))
             }
-            (Content::Text(was), Content::Text(is))
+            (InputContent::Text(was), InputContent::Text(is))
                 if holes::sources_of(before, was) != holes::sources_of(after, is) =>
             {
                 place_of(after, new)
             }
-            _ => match Document::of(before, name, old).zip(Document::of(after, name, new)) {
+            _ => match ComparedDocument::of(before, name, old).zip(ComparedDocument::of(after, name, new)) {
                 Some((old, new)) => self.in_files(old, new),
                 None => place_of(after, new),
             },
@@ -122,7 +129,11 @@ impl<'s, 'r> Comparison<'s, 'r> {
     }
 
     /// The bytes of both must last as long as the revisions.
-    pub(super) fn in_files(&self, old: Document<'_>, new: Document<'_>) -> Option<Place> {
+    pub(super) fn in_files(
+        &self,
+        old: ComparedDocument<'_>,
+        new: ComparedDocument<'_>,
+    ) -> Option<PlanLocation> {
         let key = [old.bytes(), new.bytes()].map(std::ptr::from_ref);
         self.files.borrow_mut().entry(key).or_insert_with(|| new.difference_from(old)).clone()
     }
@@ -134,49 +145,55 @@ pub(super) fn first_other_value(
     old: &[&Text],
     after: &Sources,
     new: &[&Text],
-) -> Option<Place> {
+) -> Option<PlanLocation> {
     let is_same = |(old, new): &(&&Text, &&Text)| {
         old.as_str() == new.as_str() && holes::sources_of(before, old) == holes::sources_of(after, new)
     };
     let same = old.iter().zip(new).take_while(is_same).count();
     match new.get(same) {
-        Some(text) => Some(Place::of(after, text.span())),
-        None => Some(Place::of(before, old.get(same)?.span()).earlier()),
+        Some(text) => Some(PlanLocation::of(after, text.span())),
+        None => Some(PlanLocation::of(before, old.get(same)?.span()).earlier()),
     }
 }
 
-fn shared(content: Option<&Content>) -> &Parts {
-    if let Some(Content::Shared(parts)) = content { parts } else { &NO_PARTS }
+fn shared(content: Option<&InputContent>) -> &InputParts {
+    if let Some(InputContent::Shared(parts)) = content { parts } else { &NO_PARTS }
 }
 
 /// The same change, named as a part of `object`.
-fn inside<'r>(title: &str, object: &'r Part, changed: &Changed<'r>) -> Rc<Changed<'r>> {
-    let is_folder = matches!(&object.subject, Subject::File(Route::Mount | Route::Copy, _));
+fn inside<'r>(title: &str, object: &'r InputPart, changed: &ChangedPart<'r>) -> Rc<ChangedPart<'r>> {
+    let is_folder = matches!(&object.subject, InputSubject::File(FileRoute::Mount | FileRoute::Copy, _));
     let separator = if is_folder { '/' } else { ' ' };
 
-    let mut changed = Changed { owner: Some(object), ..changed.clone() };
+    let mut changed = ChangedPart { owner: Some(object), ..changed.clone() };
     changed.difference.key =
         format!("{}{separator}{}", printable(title.trim_end_matches('/')), changed.difference.key);
     Rc::new(changed)
 }
 
-fn place_of(sources: &Sources, content: &Content) -> Option<Place> {
+fn place_of(sources: &Sources, content: &InputContent) -> Option<PlanLocation> {
     let span = match content {
-        Content::Values(values) => values.first()?.span(),
-        Content::Text(text) => text.span(),
-        Content::Object(_, place) => *place,
-        Content::File(file) => return Some(Place { file: file.name.clone(), line: None, is_earlier: false }),
-        Content::Shared(_) | Content::BeyondLimit(_) => return None,
+        InputContent::Values(values) => values.first()?.span(),
+        InputContent::Text(text) => text.span(),
+        InputContent::Object(_, place) => *place,
+        InputContent::File(file) => {
+            return Some(PlanLocation { file: file.name.clone(), line: None, is_earlier: false });
+        }
+        InputContent::Shared(_) | InputContent::BeyondLimit(_) => return None,
     };
-    Some(Place::of(sources, span))
+    Some(PlanLocation::of(sources, span))
 }
 
-fn shown(revision: &Snapshot<'_>, name: &str, content: Option<&Content>) -> Option<Shown> {
+fn shown(
+    revision: &IndexedRevision<'_>,
+    name: &str,
+    content: Option<&InputContent>,
+) -> Option<PrintableValue> {
     match content {
-        None => Some(Shown::Unset),
-        Some(Content::Object(..)) => Some(Shown::Set("defined".to_owned())),
-        Some(Content::Values(values)) if values.iter().all(|value| revision.may_show(name, value)) => {
-            Some(Shown::Set(Vec::from_iter(values.iter().map(Text::as_str)).join(", ")))
+        None => Some(PrintableValue::Unset),
+        Some(InputContent::Object(..)) => Some(PrintableValue::Set("defined".to_owned())),
+        Some(InputContent::Values(values)) if values.iter().all(|value| revision.may_show(name, value)) => {
+            Some(PrintableValue::Set(Vec::from_iter(values.iter().map(Text::as_str)).join(", ")))
         }
         Some(_) => None,
     }

@@ -1,17 +1,17 @@
 //! Compares the name of a Compose project. Two names that only a guess makes equal leave a doubt.
 
-use super::difference::Kind;
-use super::pair::Pair;
+use super::difference::DifferenceKind;
+use super::pair::NodeDifferences;
 use kraftlint_model::compose::project_name::ProjectName;
-use kraftlint_model::diff::effective::Value;
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::effective::EffectiveValue;
+use kraftlint_model::diff::subject::InputSubject;
 
 const PROJECT: &str = "the Compose project's name may change, in which case a node may start without its data; \
                        check the name with `docker compose ls` on each host";
 const VOLUME: &str = "the data volume's name may change, in which case a node starts without its data; check the \
                       name with `docker volume ls` on each host";
 
-pub(super) fn compare(pair: &mut Pair<'_, '_>) {
+pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let [Some(old), Some(new)] = [pair.old, pair.new].map(|side| side.model().project_name(side.node)) else {
         return;
     };
@@ -22,9 +22,11 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     if let (Some(was), Some(is)) = (&old.name, &new.name)
         && (was_in == is_in || !is_guess)
     {
-        let (was, is) =
-            (Value::Set(was.clone(), pair.old.node.anchor), Value::Set(is.clone(), pair.new.node.anchor));
-        pair.compare(Kind::Runtime, Subject::field("project"), &was, &is, str::to_owned);
+        let (was, is) = (
+            EffectiveValue::Set(was.clone(), pair.old.node.anchor),
+            EffectiveValue::Set(is.clone(), pair.new.node.anchor),
+        );
+        pair.compare(DifferenceKind::Runtime, InputSubject::field("project"), &was, &is, str::to_owned);
     }
 
     let basis = |project: &ProjectName| (project.source, project.may_be_replaced, project.name.is_some());
@@ -36,7 +38,7 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
 }
 
 /// Does one revision state the name of a volume that is guessed in the other?
-fn keeps_volume_by_guess(&Pair { old, new, .. }: &Pair<'_, '_>) -> bool {
+fn keeps_volume_by_guess(&NodeDifferences { old, new, .. }: &NodeDifferences<'_, '_>) -> bool {
     let later = new.model().data_dirs(new.node);
     old.model().data_dirs(old.node).iter().any(|was| {
         let was_guessed = old.model().has_guessed_name(old.node, was);

@@ -4,17 +4,21 @@
 
 use std::ops::RangeInclusive;
 
-use super::side::Snapshot;
-use kraftlint_model::diff::unfollowed_lines::Review;
+use super::side::IndexedRevision;
+use kraftlint_model::diff::unfollowed_lines::ReviewComment;
 use kraftlint_reading::comments::directive;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Sources;
 
 /// The new comments in one file, each as the lines that it covers.
-pub(super) struct Reviews<'r>(Vec<&'r RangeInclusive<usize>>);
+pub(super) struct NewReviewComments<'r>(Vec<&'r RangeInclusive<usize>>);
 
-impl<'r> Reviews<'r> {
-    pub(super) fn new(before: &Snapshot<'r>, after: &Snapshot<'r>, file: &str) -> Reviews<'r> {
+impl<'r> NewReviewComments<'r> {
+    pub(super) fn new(
+        before: &IndexedRevision<'r>,
+        after: &IndexedRevision<'r>,
+        file: &str,
+    ) -> NewReviewComments<'r> {
         let mut earlier: HashMap<u64, usize> = HashMap::default();
         all_in(before, file).iter().for_each(|review| *earlier.entry(review.digest).or_default() += 1);
 
@@ -25,7 +29,7 @@ impl<'r> Reviews<'r> {
                 _ => added.push(&review.lines),
             }
         }
-        Reviews(added)
+        NewReviewComments(added)
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -44,12 +48,12 @@ impl<'r> Reviews<'r> {
     }
 }
 
-fn all_in<'r>(revision: &Snapshot<'r>, file: &str) -> &'r [Review] {
+fn all_in<'r>(revision: &IndexedRevision<'r>, file: &str) -> &'r [ReviewComment] {
     revision.model.applied.searched.get(file).map_or(&[], |found| &found.reviews)
 }
 
 /// The comment that accepts an edit of `file`. `None` if the file is gone, or its format has no comments.
-pub(super) fn comment_for(after: &Snapshot<'_>, file: &str) -> Option<String> {
+pub(super) fn comment_for(after: &IndexedRevision<'_>, file: &str) -> Option<String> {
     after.model.applied.searched.get(file)?;
     let mut by_name = Sources::default();
     let empty = by_name.add(file, Vec::new());

@@ -2,19 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use super::findings::{Findings, has_errors};
+use super::findings::{PlanFindings, has_errors};
 use super::follow_ups;
-use super::nodes::Nodes;
+use super::nodes::ComparedNodes;
 use super::notes;
-use kraftlint_checks::diagnostic::{About, Code, Diagnostic, Effect, Severity};
-use kraftlint_checks::rollout::{self, Action, Instructions, Order, Outage, Transition, is_harmless_repair};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, RuleTopic, Severity};
+use kraftlint_checks::rollout::{
+    self, ClusterTransition, Outage, RolloutAction, RolloutInstructions, RolloutOrder, is_harmless_repair,
+};
 use kraftlint_checks::{Revision, join_names};
 use kraftlint_model::{Cluster, Node, NodeRef};
 use kraftlint_reading::hash::HashSet;
 
 /// What a change takes, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Verdict {
+pub(crate) enum PlanVerdict {
     Nothing,
     /// The nodes that stay keep running.
     NoRestart,
@@ -25,8 +27,8 @@ pub(crate) enum Verdict {
 }
 
 /// What happens to some nodes, and what does not work meanwhile.
-pub(crate) struct Step {
-    pub(crate) action: Action,
+pub(crate) struct PlanStep {
+    pub(crate) action: RolloutAction,
     pub(crate) nodes: Vec<String>,
     pub(crate) stops_quorum: bool,
     pub(crate) stops_clients: bool,
@@ -38,9 +40,9 @@ pub(crate) struct Step {
 
 /// How to roll out the change of one cluster.
 pub(crate) struct Rollout {
-    pub(crate) verdict: Verdict,
+    pub(crate) verdict: PlanVerdict,
     /// Empty until the manual steps are done, because those may replace them.
-    pub(crate) steps: Vec<Step>,
+    pub(crate) steps: Vec<PlanStep>,
     /// The warning that the steps erase data, or may erase it. It is printed before the first step.
     pub(crate) data_loss: Option<String>,
     /// What one types to take these steps.
@@ -55,23 +57,23 @@ pub(crate) struct Rollout {
 
 impl Rollout {
     pub(crate) fn is_refused(&self) -> bool {
-        self.verdict == Verdict::ManualSteps && !self.are_files_right
+        self.verdict == PlanVerdict::ManualSteps && !self.are_files_right
     }
 }
 
 /// All that is known about the change of one cluster.
-pub(super) struct Planner<'p> {
-    pub(super) cluster: Transition<'p>,
-    pub(super) order: Order<'p>,
+pub(super) struct RolloutPlanner<'p> {
+    pub(super) cluster: ClusterTransition<'p>,
+    pub(super) order: RolloutOrder<'p>,
     pub(super) old_cluster: Option<&'p Cluster>,
     pub(super) after: &'p Revision,
-    pub(super) nodes: &'p Nodes<'p>,
-    pub(super) findings: &'p Findings<'p>,
+    pub(super) nodes: &'p ComparedNodes<'p>,
+    pub(super) findings: &'p PlanFindings<'p>,
     /// A file outside all clusters has a new error.
     pub(super) has_broken_file: bool,
 }
 
-impl Planner<'_> {
+impl RolloutPlanner<'_> {
     pub(super) fn rollout(&self) -> Rollout {
         let restarts = refs(&self.nodes.restarts);
         let rolling = self
@@ -87,7 +89,7 @@ impl Planner<'_> {
         // A comment on KL961 says that the cluster has the new addresses or passwords by now.
         let can_connect = rolling.refusals.is_empty()
             || !full_stop_helps && self.findings.accepted.iter().any(|finding| finding.code == Code::KL961);
-        if matches!(self.order, Order::Undecided(_)) && (can_connect || full_stop_helps) {
+        if matches!(self.order, RolloutOrder::Undecided(_)) && (can_connect || full_stop_helps) {
             return self.without_order();
         }
         if self.has_repair() {
@@ -110,7 +112,7 @@ impl Planner<'_> {
 
     /// The rollout if only the disks can show how to apply the change. Both procedures of KL952 stop all nodes.
     fn without_order(&self) -> Rollout {
-        let mut rollout = without_steps(Verdict::ManualSteps, notes::on_moved_quorum(self.nodes));
+        let mut rollout = without_steps(PlanVerdict::ManualSteps, notes::on_moved_quorum(self.nodes));
         rollout.are_files_right = true;
         rollout.instructions = self.instructions().compare_directories(self.cluster);
         rollout.instructions.extend(follow_ups::last_steps(&self.findings.reported));
@@ -144,8 +146,8 @@ impl Planner<'_> {
     }
 
     /// The rollout if old and new nodes can connect, so that the `rolling` steps are possible.
-    fn follow_order<'s>(&'s self, rolling: Vec<rollout::Step<'s>>) -> Rollout {
-        if matches!(self.order, Order::AllAtOnce(_)) {
+    fn follow_order<'s>(&'s self, rolling: Vec<rollout::RolloutStep<'s>>) -> Rollout {
+        if matches!(self.order, RolloutOrder::AllAtOnce(_)) {
             return self.stop_all(notes::on_moved_voter(self.cluster).to_owned());
         }
         self.keep_running(rolling)
@@ -155,17 +157,18 @@ impl Planner<'_> {
         let steps = self.cluster.full_stop();
         let outages = self.cluster.outages(&steps, self.nodes.is_count_exact);
 
-        let mut rollout = self.with_steps(Verdict::StopAll, &steps, &outages);
+        let mut rollout = self.with_steps(PlanVerdict::StopAll, &steps, &outages);
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
         rollout.notes =
             vec![why, "The cluster is unavailable to clients until all nodes have started again.".to_owned()];
         rollout
     }
 
-    fn keep_running<'s>(&'s self, mut steps: Vec<rollout::Step<'s>>) -> Rollout {
+    fn keep_running<'s>(&'s self, mut steps: Vec<rollout::RolloutStep<'s>>) -> Rollout {
         let scaled = refs(&self.nodes.scaled);
         steps.extend(
-            self.cluster.step(Action::Scale, |node| node.after.is_some_and(|new| scaled.contains(&new.at))),
+            self.cluster
+                .step(RolloutAction::Scale, |node| node.after.is_some_and(|new| scaled.contains(&new.at))),
         );
         if steps.is_empty() && self.nodes.differences.is_empty() {
             return self.without_changed_nodes();
@@ -180,7 +183,7 @@ impl Planner<'_> {
         }
 
         let verdict =
-            if self.nodes.restarts.is_empty() { Verdict::NoRestart } else { Verdict::RollingRestart };
+            if self.nodes.restarts.is_empty() { PlanVerdict::NoRestart } else { PlanVerdict::RollingRestart };
         let mut rollout = self.with_steps(verdict, &steps, &outages);
         rollout.notes.extend(self.nodes.handlers.note());
         if self.instructions().are_by_hand(&steps) {
@@ -199,19 +202,19 @@ impl Planner<'_> {
     /// The rollout if all nodes get the same configuration as before. Existing topics may still need a command.
     fn without_changed_nodes(&self) -> Rollout {
         let instructions = follow_ups::last_steps(&self.findings.reported);
-        let verdict = if instructions.is_empty() { Verdict::Nothing } else { Verdict::NoRestart };
+        let verdict = if instructions.is_empty() { PlanVerdict::Nothing } else { PlanVerdict::NoRestart };
         Rollout { instructions, ..without_steps(verdict, Vec::new()) }
     }
 
     /// The step at which the change takes the majority away. What any restart of this cluster does is only
     /// worth a note: with fewer than three voters, or if its platform restarts several at once.
-    fn lost_quorum(&self, steps: &[rollout::Step<'_>], outages: &[Vec<Outage>]) -> Option<String> {
+    fn lost_quorum(&self, steps: &[rollout::RolloutStep<'_>], outages: &[Vec<Outage>]) -> Option<String> {
         let is_small = self.cluster.staying_controllers().count() < 3;
         for (step, outages) in steps.iter().zip(outages) {
             let controllers =
                 step.nodes.iter().filter(|node| node.before.is_some_and(Node::is_controller)).count();
             let is_usual =
-                step.action == Action::Restart && (controllers > 1 || (controllers == 1 && is_small));
+                step.action == RolloutAction::Restart && (controllers > 1 || (controllers == 1 && is_small));
             if outages.contains(&Outage::Quorum) && !is_usual {
                 let names = Vec::from_iter(step.latest().map(Node::title));
                 return Some(format!(
@@ -223,7 +226,12 @@ impl Planner<'_> {
         None
     }
 
-    fn with_steps(&self, verdict: Verdict, steps: &[rollout::Step<'_>], outages: &[Vec<Outage>]) -> Rollout {
+    fn with_steps(
+        &self,
+        verdict: PlanVerdict,
+        steps: &[rollout::RolloutStep<'_>],
+        outages: &[Vec<Outage>],
+    ) -> Rollout {
         let locks_out_clients = self.locks_out_clients();
         let mut rollout = without_steps(verdict, Vec::new());
         let partitions = self.cluster.partitions();
@@ -232,7 +240,7 @@ impl Planner<'_> {
             let stops_quorum = outages.contains(&Outage::Quorum);
             // Without a quorum, the partitions of a broker that stops get no other leader.
             let has_broker = step.latest().any(Node::serves_clients);
-            rollout.steps.push(Step {
+            rollout.steps.push(PlanStep {
                 action: step.action,
                 nodes: step.latest().map(|node| node.name.clone()).collect(),
                 stops_quorum,
@@ -253,8 +261,8 @@ impl Planner<'_> {
         self.findings.reported.iter().any(|finding| finding.code == Code::KL972)
     }
 
-    fn instructions(&self) -> Instructions<'_> {
-        Instructions {
+    fn instructions(&self) -> RolloutInstructions<'_> {
+        RolloutInstructions {
             before: self.cluster.before,
             after: self.after,
             applying: &self.nodes.applying,
@@ -272,7 +280,7 @@ fn does_harm(finding: &Diagnostic, running: &HashSet<&str>) -> bool {
         // The steps stay the same, and say what stops.
         _ if finding.code == Code::KL973 => false,
         _ if follow_ups::can_wait(finding) => false,
-        _ if finding.nodes.is_empty() && finding.code.is_about(About::Neighbour) => false,
+        _ if finding.nodes.is_empty() && finding.code.is_about(RuleTopic::Neighbour) => false,
         Effect::RefusesStart | Effect::CannotJoin => true,
         _ if finding.code.is_about_change() => true,
         _ if finding.nodes.is_empty() => !running.is_empty() && finding.client.is_none(),
@@ -282,7 +290,7 @@ fn does_harm(finding: &Diagnostic, running: &HashSet<&str>) -> bool {
 
 fn manual_steps(mut notes: Vec<String>) -> Rollout {
     notes.insert(0, "Do not apply these files yet.".to_owned());
-    without_steps(Verdict::ManualSteps, notes)
+    without_steps(PlanVerdict::ManualSteps, notes)
 }
 
 fn repair(can_roll: bool) -> Rollout {
@@ -292,10 +300,10 @@ fn repair(can_roll: bool) -> Rollout {
 
     let note = "If these nodes have never run, just apply the files. Otherwise follow the instructions for \
                 KL975. Then, once all nodes are up, update any other changed nodes one at a time.";
-    Rollout { are_files_right: true, ..without_steps(Verdict::ManualSteps, vec![note.to_owned()]) }
+    Rollout { are_files_right: true, ..without_steps(PlanVerdict::ManualSteps, vec![note.to_owned()]) }
 }
 
-fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
+fn without_steps(verdict: PlanVerdict, notes: Vec<String>) -> Rollout {
     Rollout {
         verdict,
         steps: Vec::new(),

@@ -4,20 +4,20 @@
 
 use std::collections::BTreeMap;
 
-use super::difference::{Difference, Kind, Shown, Values};
-use super::pair::Pair;
+use super::difference::{BeforeAndAfter, DifferenceKind, PlanDifference, PrintableValue};
+use super::pair::NodeDifferences;
 use crate::upgrade::{NewDefault, new_defaults};
 use kraftlint_knowledge::kafka::spelling::normalise;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::diff::effective::Value;
-use kraftlint_model::diff::subject::Subject;
-use kraftlint_model::{Lookup, Node};
+use kraftlint_model::diff::effective::EffectiveValue;
+use kraftlint_model::diff::subject::InputSubject;
+use kraftlint_model::{Node, SettingLookup};
 
 /// The old and the new value of each key.
-type Table<'k> = BTreeMap<&'k str, (Value, Value)>;
+type Table<'k> = BTreeMap<&'k str, (EffectiveValue, EffectiveValue)>;
 
-pub(super) fn compare(pair: &mut Pair<'_, '_>) {
+pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {
     let (Some(old), Some(new)) = (pair.old.program(), pair.new.program()) else { return };
 
     let mut table = old.beside(new);
@@ -34,38 +34,40 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
     compare_releases(pair);
 }
 
-fn classify(key: &str, pair: &Pair<'_, '_>) -> (Kind, Subject) {
+fn classify(key: &str, pair: &NodeDifferences<'_, '_>) -> (DifferenceKind, InputSubject) {
     let is_setting = pair.old.node.settings.get(key).is_some() || pair.new.node.settings.get(key).is_some();
     let looks_like_variable = key.starts_with(|c: char| !c.is_ascii_lowercase());
     if looks_like_variable && !is_setting {
-        return (Kind::Variable, Subject::Variable(key.to_owned()));
+        return (DifferenceKind::Variable, InputSubject::Variable(key.to_owned()));
     }
-    (Kind::Setting, Subject::Setting(key.to_owned()))
+    (DifferenceKind::Setting, InputSubject::Setting(key.to_owned()))
 }
 
 /// Records a new release, and the defaults that change with it.
-fn compare_releases(pair: &mut Pair<'_, '_>) {
+fn compare_releases(pair: &mut NodeDifferences<'_, '_>) {
     let (old, new) = (pair.old.node, pair.new.node);
     let may_be_same = old.versions.meets(new.versions) && old.newer_release() == new.newer_release();
     if !names_release(old) || !names_release(new) || may_be_same {
         return;
     }
 
-    let releases =
-        Values { old: Shown::Set(old.describe_release()), new: Shown::Set(new.describe_release()) };
-    pair.add(Kind::Runtime, Subject::field("Kafka release"), Some(releases));
+    let releases = BeforeAndAfter {
+        old: PrintableValue::Set(old.describe_release()),
+        new: PrintableValue::Set(new.describe_release()),
+    };
+    pair.add(DifferenceKind::Runtime, InputSubject::field("Kafka release"), Some(releases));
     pair.listed_new.extend(new.evidence.first().and_then(|evidence| evidence.span));
 
     for NewDefault { key, was, is, why, .. } in new_defaults(old, new) {
         if was.map(|text| normalise(key, text)) == is.map(|text| normalise(key, text)) {
             continue;
         }
-        let old = was.map_or(Shown::Unset, Shown::Default);
-        let new = is.map_or(Shown::Unset, Shown::Default);
-        let values = Some(Values { old, new });
-        pair.differences.push(Difference {
+        let old = was.map_or(PrintableValue::Unset, PrintableValue::Default);
+        let new = is.map_or(PrintableValue::Unset, PrintableValue::Default);
+        let values = Some(BeforeAndAfter { old, new });
+        pair.differences.push(PlanDifference {
             why,
-            ..Difference::new(Kind::Default, Subject::Setting(key.to_owned()), values)
+            ..PlanDifference::new(DifferenceKind::Default, InputSubject::Setting(key.to_owned()), values)
         });
     }
 }
@@ -80,11 +82,11 @@ struct Synonym {
     key: &'static str,
     /// In milliseconds; 0 for text.
     unit: i64,
-    value: Value,
+    value: EffectiveValue,
 }
 
 /// Replaces the keys of `group` with the one that counts.
-fn merge_synonyms(table: &mut Table<'_>, group: &[(&'static str, i64)], pair: &Pair<'_, '_>) {
+fn merge_synonyms(table: &mut Table<'_>, group: &[(&'static str, i64)], pair: &NodeDifferences<'_, '_>) {
     let &[(strongest, _), .., (weakest, weakest_unit)] = group else { return };
 
     let (mut old, mut new) = (Vec::new(), Vec::new());
@@ -110,20 +112,20 @@ fn merge_synonyms(table: &mut Table<'_>, group: &[(&'static str, i64)], pair: &P
     }
 }
 
-fn default_of(node: &Node, key: &str) -> Value {
+fn default_of(node: &Node, key: &str) -> EffectiveValue {
     match node.lookup(key) {
-        Lookup::Default(value) => Value::Default(value),
-        _ => Value::Unknown,
+        SettingLookup::Default(value) => EffectiveValue::Default(value),
+        _ => EffectiveValue::Unknown,
     }
 }
 
 impl Synonym {
     fn is_set(&self) -> bool {
-        matches!(self.value, Value::Set(..))
+        matches!(self.value, EffectiveValue::Set(..))
     }
 
     /// Text stays as it is.
-    fn in_milliseconds(self, node: &Node) -> Value {
+    fn in_milliseconds(self, node: &Node) -> EffectiveValue {
         let number = match self.value.text().map(str::parse::<i64>) {
             Some(Ok(number)) if self.unit > 0 => number,
             _ => return self.value,
@@ -131,7 +133,7 @@ impl Synonym {
 
         // In every unit, -1 means that there is no limit.
         let milliseconds = number.saturating_mul(self.unit).max(-1);
-        let place = if let Value::Set(_, span) = self.value { span } else { node.anchor };
-        Value::Set(milliseconds.to_string(), place)
+        let place = if let EffectiveValue::Set(_, span) = self.value { span } else { node.anchor };
+        EffectiveValue::Set(milliseconds.to_string(), place)
     }
 }

@@ -2,13 +2,13 @@
 
 use std::cell::{OnceCell, RefCell};
 
-use super::difference::{Kind, Shown};
+use super::difference::{DifferenceKind, PrintableValue};
 use kraftlint_checks::Revision;
 use kraftlint_checks::diagnostic::{Secrets, mask};
 use kraftlint_checks::report::Report;
-use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
-use kraftlint_model::diff::effective::{Program, Value, programs};
-use kraftlint_model::{Deployment, Model, Node, Process, Ref as _};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope, ConfigType};
+use kraftlint_model::diff::effective::{ConfiguredProgram, EffectiveValue, programs};
+use kraftlint_model::{Deployment, Model, Node, Process, RowRef as _};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span, path};
 use kraftlint_reading::text::Text;
@@ -37,12 +37,12 @@ const PLAIN_FIELDS: [&str; 19] = [
 ];
 
 /// A revision, with the lookups that all of its nodes share.
-pub(super) struct Snapshot<'r> {
+pub(super) struct IndexedRevision<'r> {
     pub(super) revision: &'r Revision,
     pub(super) model: &'r Model,
     pub(super) report: &'r Report,
     secrets: Secrets<'r>,
-    programs: Vec<Program<'r>>,
+    programs: Vec<ConfiguredProgram<'r>>,
     /// The files that configure a node or a client.
     configs: OnceCell<HashSet<FileId>>,
     /// The names of the key stores of all nodes.
@@ -50,11 +50,11 @@ pub(super) struct Snapshot<'r> {
     templates: RefCell<HashMap<FileId, bool>>,
 }
 
-impl<'r> Snapshot<'r> {
-    pub(super) fn new(revision: &'r Revision) -> Snapshot<'r> {
+impl<'r> IndexedRevision<'r> {
+    pub(super) fn new(revision: &'r Revision) -> IndexedRevision<'r> {
         let Revision { model, report, .. } = revision;
         let sources = &report.sources;
-        Snapshot {
+        IndexedRevision {
             revision,
             model,
             report,
@@ -84,19 +84,19 @@ impl<'r> Snapshot<'r> {
         is_plain || mask::only_harmless(path, text) == text
     }
 
-    pub(super) fn side(&self, node: &'r Node) -> Side<'_, 'r> {
-        Side { snapshot: self, node }
+    pub(super) fn side(&self, node: &'r Node) -> NodeInRevision<'_, 'r> {
+        NodeInRevision { snapshot: self, node }
     }
 }
 
 /// A node in its revision.
 #[derive(Clone, Copy)]
-pub(super) struct Side<'s, 'r> {
-    snapshot: &'s Snapshot<'r>,
+pub(super) struct NodeInRevision<'s, 'r> {
+    snapshot: &'s IndexedRevision<'r>,
     pub(super) node: &'r Node,
 }
 
-impl<'s, 'r> Side<'s, 'r> {
+impl<'s, 'r> NodeInRevision<'s, 'r> {
     pub(super) fn model(self) -> &'r Model {
         self.snapshot.model
     }
@@ -159,28 +159,33 @@ impl<'s, 'r> Side<'s, 'r> {
     }
 
     /// The settings and variables that the node runs with.
-    pub(super) fn program(self) -> Option<&'s Program<'r>> {
+    pub(super) fn program(self) -> Option<&'s ConfiguredProgram<'r>> {
         self.snapshot.programs.get(self.node.at.position())
     }
 
     /// `None` unless the value is known to be harmless, because a plan lists values that nobody asked for.
-    pub(super) fn shown(self, kind: Kind, key: &str, value: &Value) -> Option<Shown> {
+    pub(super) fn shown(
+        self,
+        kind: DifferenceKind,
+        key: &str,
+        value: &EffectiveValue,
+    ) -> Option<PrintableValue> {
         if holds_secret(key) {
             return None;
         }
         match value {
-            Value::Set(text, span) if self.is_harmless(kind, key, text, *span) => {
-                Some(Shown::Set(text.clone()))
+            EffectiveValue::Set(text, span) if self.is_harmless(kind, key, text, *span) => {
+                Some(PrintableValue::Set(text.clone()))
             }
-            Value::Set(..) => None,
-            Value::Default(text) => Some(Shown::Default(text)),
-            Value::Unset => Some(Shown::Unset),
-            Value::Unknown => Some(Shown::Unknown),
+            EffectiveValue::Set(..) => None,
+            EffectiveValue::Default(text) => Some(PrintableValue::Default(text)),
+            EffectiveValue::Unset => Some(PrintableValue::Unset),
+            EffectiveValue::Unknown => Some(PrintableValue::Unknown),
         }
     }
 
     /// Does masking leave `text` as it is?
-    fn is_harmless(self, kind: Kind, key: &str, text: &str, span: Span) -> bool {
+    fn is_harmless(self, kind: DifferenceKind, key: &str, text: &str, span: Span) -> bool {
         // A value may be put together from several places, and any of them may be a secret.
         let places = match self.written_value(key) {
             Some(value) => value.slice().spans(),
@@ -191,12 +196,12 @@ impl<'s, 'r> Side<'s, 'r> {
         }
 
         // The parts of a container are only names.
-        kind == Kind::Runtime || mask::only_harmless(key, text) == text
+        kind == DifferenceKind::Runtime || mask::only_harmless(key, text) == text
     }
 
     /// Is `key` itself a part of a secret? In an env file, a line of a private key looks like a variable.
     pub(super) fn is_inside_secret(self, key: &str) -> bool {
-        if !catalog::defs(Scope::Server, key).is_empty() {
+        if !catalog::defs(ConfigScope::Server, key).is_empty() {
             return false;
         }
         let Some(span) = self.written_name(key).map(Text::span) else { return false };
@@ -226,8 +231,8 @@ fn key_stores(node: &Node) -> impl Iterator<Item = &Text> {
 }
 
 pub(super) fn holds_secret(key: &str) -> bool {
-    let definitions = catalog::defs(Scope::Server, without_listener(key));
-    mask::is_secret_key(key) || definitions.iter().any(|definition| definition.ty == Type::Password)
+    let definitions = catalog::defs(ConfigScope::Server, without_listener(key));
+    mask::is_secret_key(key) || definitions.iter().any(|definition| definition.ty == ConfigType::Password)
 }
 
 /// `ssl.client.auth` for `listener.name.internal.ssl.client.auth`.

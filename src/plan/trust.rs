@@ -1,14 +1,14 @@
 //! Whether old and new nodes trust each other's certificates. kraftlint does not open key stores.
 
-use super::difference::Shown;
-use super::nodes::Nodes;
+use super::difference::PrintableValue;
+use super::nodes::ComparedNodes;
 use kraftlint_model::Node;
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;
 
 /// A doubt if the nodes use TLS among themselves, and their keys change together with whom they trust.
-pub(super) fn doubt(nodes: &Nodes<'_>) -> Option<String> {
+pub(super) fn doubt(nodes: &ComparedNodes<'_>) -> Option<String> {
     let with_tls = Vec::from_iter(nodes.restarts.iter().copied().filter(|node| calls_with_tls(node)));
     if with_tls.len() < 2
         || !changes(nodes, &with_tls, "ssl.keystore.")
@@ -32,7 +32,7 @@ fn calls_with_tls(node: &Node) -> bool {
 }
 
 /// Does the path or the content of a store differ?
-fn changes(nodes: &Nodes<'_>, with_tls: &[&Node], store: &str) -> bool {
+fn changes(nodes: &ComparedNodes<'_>, with_tls: &[&Node], store: &str) -> bool {
     let is_store = |key: &str| {
         key.split_once(store).is_some_and(|(_, rest)| rest == "location" || rest.starts_with("certificate"))
     };
@@ -40,10 +40,10 @@ fn changes(nodes: &Nodes<'_>, with_tls: &[&Node], store: &str) -> bool {
     let files: HashSet<&str> = settings.map(|setting| path::file_name(setting.value.as_str())).collect();
 
     nodes.differences.keys().any(|difference| {
-        let is_new = difference.values.as_ref().is_some_and(|values| values.old == Shown::Unset);
+        let is_new = difference.values.as_ref().is_some_and(|values| values.old == PrintableValue::Unset);
         let is_about_store = match &difference.subject {
-            Subject::Setting(key) => is_store(key),
-            Subject::File(_, file) | Subject::Mount(file) => files.contains(path::file_name(file)),
+            InputSubject::Setting(key) => is_store(key),
+            InputSubject::File(_, file) | InputSubject::Mount(file) => files.contains(path::file_name(file)),
             _ => false,
         };
         is_about_store && !is_new

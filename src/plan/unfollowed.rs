@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::reviews::Reviews;
-use super::side::Snapshot;
+use super::reviews::NewReviewComments;
+use super::side::IndexedRevision;
 use kraftlint_checks::diagnostic::mask;
 use kraftlint_checks::join_names;
 use kraftlint_model::NodeRef;
 use kraftlint_model::diff::change::ClusterChange;
-use kraftlint_model::diff::unfollowed_lines::{Line, Reason, Unfollowed};
+use kraftlint_model::diff::unfollowed_lines::{LineRelevance, UnfollowedFiles, UnfollowedLine};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{Sources, path};
 use kraftlint_reading::words::is_listed;
@@ -22,15 +22,15 @@ const COMMAND_WORDS: &str =
 
 /// What was found in one revision.
 struct Found<'r> {
-    files: &'r Unfollowed,
+    files: &'r UnfollowedFiles,
     /// The nodes that the other revision has too. No others have data that must last.
     kept: HashSet<NodeRef>,
 }
 
 /// A doubt for each file with such lines, by its path.
 pub(super) fn doubts<'r>(
-    before: &Snapshot<'r>,
-    after: &Snapshot<'r>,
+    before: &IndexedRevision<'r>,
+    after: &IndexedRevision<'r>,
     changes: &[ClusterChange<'_>],
 ) -> BTreeMap<String, String> {
     let pairs = changes.iter().flat_map(|change| &change.nodes).filter_map(|one| one.before.zip(one.after));
@@ -40,16 +40,16 @@ pub(super) fn doubts<'r>(
 
     let (mut doubts, changed) = (BTreeMap::new(), BTreeMap::from_iter(new.changed(&old)));
     for (file, mut lines) in old.changed(&new) {
-        lines.retain(|line| line.reason != Reason::CallsRemoval);
+        lines.retain(|line| line.reason != LineRelevance::CallsRemoval);
         let numbers = Vec::from_iter(changed.get(file).into_iter().flatten().map(|line| line.number));
-        if !Reviews::new(before, after, file).cover_removal(lines.len(), &numbers) {
+        if !NewReviewComments::new(before, after, file).cover_removal(lines.len(), &numbers) {
             doubts.extend(old.doubt(file, &lines, "removed").map(|doubt| (file.to_owned(), doubt)));
         }
     }
     // A line that is there now is easier to look at.
     for (file, mut lines) in changed {
         lines.extend(without_their_options(new.lines(file), &old.lines(file)));
-        let reviews = Reviews::new(before, after, file);
+        let reviews = NewReviewComments::new(before, after, file);
         lines.retain(|line| !reviews.cover(line.number));
         doubts.extend(new.doubt(file, &lines, "changed").map(|doubt| (file.to_owned(), doubt)));
     }
@@ -58,7 +58,7 @@ pub(super) fn doubts<'r>(
 
 impl<'r> Found<'r> {
     /// For each edited file, the lines that the `other` revision does not have.
-    fn changed(&self, other: &Found<'r>) -> Vec<(&'r str, Vec<&'r Line>)> {
+    fn changed(&self, other: &Found<'r>) -> Vec<(&'r str, Vec<&'r UnfollowedLine>)> {
         let elsewhere = other.files.iter().filter(|(name, _)| !self.files.contains_key(*name));
         let moved = HashSet::from_iter(elsewhere.map(|(name, file)| (path::file_name(name), file.digest)));
 
@@ -75,16 +75,16 @@ impl<'r> Found<'r> {
         changed
     }
 
-    fn lines(&self, file: &str) -> Vec<&'r Line> {
+    fn lines(&self, file: &str) -> Vec<&'r UnfollowedLine> {
         let all = self.files.get(file).into_iter().flat_map(|file| &file.lines);
         all.filter(|line| line.nodes.iter().any(|node| self.kept.contains(node))).collect()
     }
 
     /// The sentence that asks for a review of these `lines`, and quotes the first.
-    fn doubt(&self, file: &str, lines: &[&Line], edit: &str) -> Option<String> {
+    fn doubt(&self, file: &str, lines: &[&UnfollowedLine], edit: &str) -> Option<String> {
         // A command may do more harm than a variable.
-        let (variables, others): (Vec<&Line>, Vec<&Line>) =
-            lines.iter().partition(|line| line.reason == Reason::SetsVariable);
+        let (variables, others): (Vec<&UnfollowedLine>, Vec<&UnfollowedLine>) =
+            lines.iter().partition(|line| line.reason == LineRelevance::SetsVariable);
         let lines = [others, variables].concat();
         let (first, more) = lines.split_first()?;
         let numbers = join_names(&Vec::from_iter(more.iter().map(|line| line.number.to_string())));
@@ -121,7 +121,7 @@ impl<'r> Found<'r> {
 }
 
 /// If both have the same lines, it is those that have changed places.
-fn only_in<'r>(own: Vec<&'r Line>, other: &[&Line]) -> Vec<&'r Line> {
+fn only_in<'r>(own: Vec<&'r UnfollowedLine>, other: &[&UnfollowedLine]) -> Vec<&'r UnfollowedLine> {
     let mut unmatched: HashMap<u64, usize> = HashMap::default();
     for line in other {
         *unmatched.entry(line.digest).or_default() += 1;
@@ -141,10 +141,13 @@ fn only_in<'r>(own: Vec<&'r Line>, other: &[&Line]) -> Vec<&'r Line> {
 }
 
 /// The `new` lines that only differ from an old one in that they lack an option such as `--wait`.
-fn without_their_options<'r>(new: Vec<&'r Line>, old: &[&Line]) -> Vec<&'r Line> {
-    let mut by_digest: HashMap<u64, Vec<&Line>> = HashMap::default();
+fn without_their_options<'r>(
+    new: Vec<&'r UnfollowedLine>,
+    old: &[&UnfollowedLine],
+) -> Vec<&'r UnfollowedLine> {
+    let mut by_digest: HashMap<u64, Vec<&UnfollowedLine>> = HashMap::default();
     old.iter().rev().for_each(|line| by_digest.entry(line.digest).or_default().push(line));
-    let lacks_option = |line: &&Line| {
+    let lacks_option = |line: &&UnfollowedLine| {
         let was = by_digest.get_mut(&line.digest).and_then(Vec::pop);
         was.is_some_and(|was| {
             was.harmless_options.iter().any(|option| !line.harmless_options.contains(option))
@@ -153,12 +156,14 @@ fn without_their_options<'r>(new: Vec<&'r Line>, old: &[&Line]) -> Vec<&'r Line>
     new.into_iter().filter(lacks_option).collect()
 }
 
-fn effect(reason: Reason) -> &'static str {
+fn effect(reason: LineRelevance) -> &'static str {
     match reason {
-        Reason::RunsCompose => "affects how Compose runs Kafka",
-        Reason::NamesData => "refers to a Kafka data directory",
-        Reason::CallsRemoval => "calls a task that can delete Kafka's volumes or data",
-        Reason::SetsVariable => "sets a variable that Kafka uses, for a command that kraftlint cannot follow",
-        Reason::LongValue => "uses variables that expand beyond kraftlint's limit of 300 characters",
+        LineRelevance::RunsCompose => "affects how Compose runs Kafka",
+        LineRelevance::NamesData => "refers to a Kafka data directory",
+        LineRelevance::CallsRemoval => "calls a task that can delete Kafka's volumes or data",
+        LineRelevance::SetsVariable => {
+            "sets a variable that Kafka uses, for a command that kraftlint cannot follow"
+        }
+        LineRelevance::LongValue => "uses variables that expand beyond kraftlint's limit of 300 characters",
     }
 }

@@ -4,17 +4,17 @@ use serde_json::{Value, json};
 
 use super::controls::{Buttons, advice, place};
 use super::{File, logs, options};
-use crate::failure::Failure;
-use crate::input::Input;
-use crate::output::html::{Page, prose, written};
+use crate::failure::CommandError;
+use crate::input::RunInput;
+use crate::output::html::{HtmlPage, prose, written};
 use crate::output::xml::text;
 use crate::output::{self, Format, Options, count, plain};
 use kraftlint_checks::report::Report;
 
-pub(super) fn of(input: &Input, files: &[File]) -> Value {
+pub(super) fn of(input: &RunInput, files: &[File]) -> Value {
     let (report, _) = input.lint();
     let buttons = Buttons::new(&report.sources);
-    let page = Page::new(&report, &buttons);
+    let page = HtmlPage::new(&report, &buttons);
     let logs = logs::explain(input, &report, files);
 
     let mut html = String::new();
@@ -35,7 +35,7 @@ pub(super) fn of(input: &Input, files: &[File]) -> Value {
 }
 
 /// The report for a forum, followed by the explanations of the logs. If there are only logs, the empty report is left out.
-pub(super) fn markdown(input: &Input, files: &[File]) -> String {
+pub(super) fn markdown(input: &RunInput, files: &[File]) -> String {
     let (report, _) = input.lint();
     let logs = logs::explain(input, &report, files);
     let has_only_logs = !logs.is_empty() && report.nothing_found() && report.diagnostics.is_empty();
@@ -44,11 +44,11 @@ pub(super) fn markdown(input: &Input, files: &[File]) -> String {
         true => "### kraftlint\n".to_owned(),
         false => written(|out| output::write(&report, Format::Markdown, &Options::default(), out)),
     };
-    markdown.extend(logs.iter().map(logs::Explanation::markdown));
+    markdown.extend(logs.iter().map(logs::LogExplanation::markdown));
     markdown
 }
 
-pub(super) fn failed(failure: &Failure, files: &[File]) -> Value {
+pub(super) fn failed(failure: &CommandError, files: &[File]) -> Value {
     let html = advice(&format!("<article class=\"error\">{}</article>", prose(&failure.0)));
     answer("Could not check the files", &html, &[], files, false)
 }
@@ -76,7 +76,7 @@ fn marks(report: &Report) -> Vec<Value> {
 }
 
 /// People expect the files that they add to count. In a repository most do not, so a long list is folded.
-fn unused(input: &Input, report: &Report, files: &[File]) -> String {
+fn unused(input: &RunInput, report: &Report, files: &[File]) -> String {
     const MOST_UNFOLDED: usize = 3;
 
     let mut items = Vec::new();
@@ -100,7 +100,7 @@ fn unused(input: &Input, report: &Report, files: &[File]) -> String {
 }
 
 /// Settings, baselines and ignore files count, but the report does not list them.
-fn is_for_kraftlint(name: &str, input: &Input) -> bool {
+fn is_for_kraftlint(name: &str, input: &RunInput) -> bool {
     let settings = input.settings.with_nested().filter_map(|one| Some(&one.file.as_ref()?.name));
     let baselines = input.settings.run.folders.values().iter().flat_map(|one| &one.baseline_file);
     let mut own = settings.chain(baselines).chain(&input.baseline_file);

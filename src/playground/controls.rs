@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::output::html::Controls;
+use crate::output::html::HtmlControls;
 use crate::output::xml::{escape, text};
 use kraftlint_checks::diagnostic::code::META;
 use kraftlint_checks::diagnostic::{Code, Diagnostic};
@@ -21,7 +21,7 @@ impl<'s> Buttons<'s> {
     }
 }
 
-impl Controls for Buttons<'_> {
+impl HtmlControls for Buttons<'_> {
     fn place(&self, name: String, span: Span) -> String {
         match self.sources {
             Some(sources) if fs::is_file(sources.name(sources.origin(span).file)) => {

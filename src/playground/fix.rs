@@ -4,25 +4,25 @@ use serde_json::{Value, json};
 
 use super::controls::Buttons;
 use super::{File, pages};
-use crate::failure::Failure;
+use crate::failure::CommandError;
 use crate::fix::mend::{mend, mend_only};
 use crate::fix::review;
-use crate::input::Input;
+use crate::input::RunInput;
 use crate::output::capital;
-use crate::output::diff::Patch;
-use crate::output::html::{Page, prose, written};
+use crate::output::diff::MaskedPatch;
+use crate::output::html::{HtmlPage, prose, written};
 use crate::output::xml::{escape, text};
 use kraftlint_checks::diagnostic::{Diagnostic, Safety};
 use kraftlint_reading::sort::distinct;
 
-pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Result<Value, Failure> {
+pub(super) fn preview(input: &RunInput, fingerprints: &str, files: &[File]) -> Result<Value, CommandError> {
     let (report, model) = input.lint();
     let wanted: Vec<u64> = fingerprints.split(' ').flat_map(str::parse).collect();
     let is_wanted =
         |d: &&Diagnostic| !d.fixes.is_empty() && (wanted.is_empty() || wanted.contains(&d.fingerprint));
     let findings = Vec::from_iter(report.diagnostics.iter().filter(is_wanted));
     let Some(fix) = findings.iter().find_map(|d| d.fixes.first()) else {
-        return Err(Failure("The files have changed, and this fix no longer applies.".to_owned()));
+        return Err(CommandError("The files have changed, and this fix no longer applies.".to_owned()));
     };
 
     let risky = distinct(findings.iter().filter(|d| !has_safe_fix(d)).map(|d| d.code));
@@ -33,7 +33,7 @@ pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Resu
     let notes = mended.notes((&model, &report.sources));
     if mended.fixed == 0 {
         let why = notes.into_iter().next();
-        return Err(Failure(why.unwrap_or_else(|| {
+        return Err(CommandError(why.unwrap_or_else(|| {
             "This fix cannot be applied. Follow the finding's help text instead.".to_owned()
         })));
     }
@@ -44,13 +44,13 @@ pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Resu
         let why = pages::fix_safety(code);
         html += &format!("<article class=\"warning\"><b>{warning}</b>{why}</article>");
     }
-    html += &coloured(&Patch::new(mended.texts(), &report.sources).text);
+    html += &coloured(&MaskedPatch::new(mended.texts(), &report.sources).text);
     html += &format!("<pre>{}</pre>", escape(&notes.join("\n")));
     if let Some(review) = review::of(&mended, input)
         && !review.diagnostics.is_empty()
     {
         html += &format!("<h3>{}</h3>", review::HEADING);
-        html += &written(|out| Page::new(&review, &Buttons::ONLY_RULES).only_findings(out));
+        html += &written(|out| HtmlPage::new(&review, &Buttons::ONLY_RULES).only_findings(out));
     }
 
     let index = |name| files.iter().position(|file| file.name == name);
@@ -58,7 +58,7 @@ pub(super) fn preview(input: &Input, fingerprints: &str, files: &[File]) -> Resu
     Ok(json!({ "html": html, "changes": Vec::from_iter(changes) }))
 }
 
-pub(super) fn failed(failure: &Failure) -> Value {
+pub(super) fn failed(failure: &CommandError) -> Value {
     json!({ "html": format!("<h2>No fix</h2><p>{}</p>", text(&failure.0)), "changes": [] })
 }
 

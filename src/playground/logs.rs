@@ -2,16 +2,16 @@
 
 use super::File;
 use super::controls::{Buttons, advice};
-use crate::input::Input;
-use crate::output::html::{Controls as _, prose};
+use crate::input::RunInput;
+use crate::output::html::{HtmlControls as _, prose};
 use crate::output::xml::text;
 use crate::output::{self, Options, plain};
 use kraftlint_checks::diagnostic::Severity;
-use kraftlint_checks::logs::{SizeLimits, faults_in, findings_behind};
+use kraftlint_checks::logs::{ConfiguredLimits, faults_in, findings_behind};
 use kraftlint_checks::report::Report;
 use kraftlint_reading::source::Span;
 
-pub(super) struct Explanation {
+pub(super) struct LogExplanation {
     title: String,
     /// Whether the log is only a part of a text, such as a terminal session.
     is_inside_text: bool,
@@ -21,30 +21,32 @@ pub(super) struct Explanation {
 }
 
 /// Explains the log files, and then the logs inside other texts.
-pub(super) fn explain(input: &Input, report: &Report, files: &[File]) -> Vec<Explanation> {
+pub(super) fn explain(input: &RunInput, report: &Report, files: &[File]) -> Vec<LogExplanation> {
     let mut explanations = Vec::new();
     for file in files.iter().filter(|file| file.is_log()) {
         let log = output::log::decode(file.bytes.clone());
         if !log.trim().is_empty() {
-            explanations.push(Explanation::new(file.name.clone(), &log, input, report));
+            explanations.push(LogExplanation::new(file.name.clone(), &log, input, report));
         }
     }
     for (log, _) in input.texts.faulty_logs(report) {
         let title = format!("What the log in {} says", log.place);
-        explanations
-            .push(Explanation { is_inside_text: true, ..Explanation::new(title, &log.text, input, report) });
+        explanations.push(LogExplanation {
+            is_inside_text: true,
+            ..LogExplanation::new(title, &log.text, input, report)
+        });
     }
     explanations
 }
 
-impl Explanation {
-    fn new(title: String, log: &str, input: &Input, report: &Report) -> Explanation {
+impl LogExplanation {
+    fn new(title: String, log: &str, input: &RunInput, report: &Report) -> LogExplanation {
         let faults = faults_in(log, report);
         let unwrapped = Options { width: usize::from(u16::MAX), ..Options::default() };
         let limits = || size_limits(input);
         let text = output::log::text_with_limits(log, faults.as_deref(), report, &limits, &unwrapped);
         let findings = faults.iter().flatten().flat_map(|line| findings_behind(log, line, report));
-        Explanation {
+        LogExplanation {
             title,
             is_inside_text: false,
             text: String::from_utf8_lossy(&text).into_owned(),
@@ -89,8 +91,8 @@ impl Explanation {
 }
 
 /// Loads the model again, because a report does not keep its clusters.
-fn size_limits(input: &Input) -> SizeLimits {
-    SizeLimits::of(
+fn size_limits(input: &RunInput) -> ConfiguredLimits {
+    ConfiguredLimits::of(
         kraftlint_engine::loading::load(&input.disk(), &input.roots, &input.settings),
         &input.settings,
     )

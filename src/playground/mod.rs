@@ -14,14 +14,13 @@ mod pages;
 use serde_json::json;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::failure::Failure;
-use crate::input::pasted;
-use crate::input::{Input, Overrides, open};
+use crate::failure::CommandError;
+use crate::input::{CliOverrides, RunInput, open, pasted};
 use crate::output::html::written;
 use crate::output::{self, Format, Options};
 use crate::paths::is_named_like_log;
 use kraftlint_checks::settings::Detail;
-use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionSet};
 use kraftlint_reading::source::fs;
 
 const GUESS: &str = "The names of pasted files are guesses. Give them their real names if one file refers to another, \
@@ -94,14 +93,14 @@ impl Folder {
     }
 
     /// A folder that has all files is the PATH, so that its `kraftlint.toml` is the top one.
-    fn open(&mut self) -> Result<Input, Failure> {
+    fn open(&mut self) -> Result<RunInput, CommandError> {
         let has_guess = self.name_all();
         let files = self.files.iter().filter(|file| file.is_checked());
         fs::mount(files.clone().map(|file| (file.name.as_str(), file.bytes.as_slice())));
 
         let tops = files.map(|file| file.name.split_once('/').map_or(".", |(top, _)| top));
         let root = tops.reduce(|one, other| if one == other { one } else { "." }).unwrap_or(".");
-        let overrides = Overrides { kafka_version: self.release.clone(), ..Overrides::default() };
+        let overrides = CliOverrides { kafka_version: self.release.clone(), ..CliOverrides::default() };
         let mut input = open::for_editor(root, &overrides)?;
 
         // A document in a dropped folder was not named by the user.
@@ -128,7 +127,7 @@ impl Folder {
 /// What the menus offer.
 #[wasm_bindgen]
 pub fn choices() -> String {
-    let mut releases = Vec::from_iter(VersionSet::all().iter().map(Release::name));
+    let mut releases = Vec::from_iter(VersionSet::all().iter().map(KafkaRelease::name));
     releases.reverse();
     json!({ "version": crate::VERSION, "releases": releases, "examples": pages::examples() }).to_string()
 }

@@ -11,7 +11,7 @@ pub mod logs;
 mod rules;
 mod run;
 
-pub use base::context::health::Health;
+pub use base::context::health::ProblemCounts;
 pub use base::context::revision::Revision;
 pub use base::english::join_names;
 pub use base::{diagnostic, nested, path_base, policy, report, settings};
@@ -20,20 +20,20 @@ pub use run::report::passed_secrets::{hide_passed_secrets, hide_secret_variables
 
 /// What `kraftlint changes` makes its plan of.
 pub mod rollout {
-    pub use crate::base::changes::order::Order;
-    pub use crate::base::changes::transition::{Action, Step, Transition};
-    pub use crate::base::platform::applying::{Applying, Update};
-    pub use crate::base::wording::instructions::Instructions;
+    pub use crate::base::changes::order::RolloutOrder;
+    pub use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
+    pub use crate::base::platform::applying::{ApplyEffect, StaticUpdate};
+    pub use crate::base::wording::instructions::RolloutInstructions;
     pub use crate::rules::changes::erases_data::restart::has_data_at_stake;
     pub use crate::rules::changes::fault_repaired::is_harmless_repair;
     pub use crate::rules::changes::no_effect::created_topics::is_topic_edit;
     pub use crate::rules::changes::rollout::Outage;
-    pub use crate::run::passes::unparsed::Comparable;
+    pub use crate::run::passes::unparsed::ComparableClusters;
 }
 
 /// What `kraftlint state` makes its script of.
 pub mod save_state {
     pub use crate::base::shell_word::quoted;
     pub use crate::base::wording::save_state::commands::{StateCommands, StateOutput, commands};
-    pub use crate::base::wording::save_state::preamble::{Blank, Preamble};
+    pub use crate::base::wording::save_state::preamble::{StatePreamble, UserSuppliedValue};
 }

@@ -6,23 +6,23 @@ use std::cmp::Reverse;
 use kraftlint_checks::settings::{ClusterGroup, Release, Settings};
 use kraftlint_reading::compose::ProjectFiles;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// See the module's documentation.
 #[derive(Default)]
-pub(crate) struct Declared {
+pub(crate) struct Declarations {
     pub(crate) clusters: Vec<ClusterGroup>,
     pub(crate) projects: Vec<ProjectFiles>,
     pub(crate) releases: Vec<Release>,
 }
 
-impl Declared {
-    pub(crate) fn by(top: &Settings) -> Declared {
+impl Declarations {
+    pub(crate) fn by(top: &Settings) -> Declarations {
         // The first cluster that names a node gets it, so the nearer file comes first.
         let mut files = Vec::from_iter(top.with_nested());
         files.order_by_key(|settings| Reverse(settings.path_base.folder.matches('/').count()));
 
-        let mut all = Declared::default();
+        let mut all = Declarations::default();
         let mut seen = HashSet::default();
         for settings in files {
             // Each host of a cluster may have a copy of the same file.

@@ -8,7 +8,7 @@ pub mod loading;
 
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Settings, Survey};
-use kraftlint_checks::{Health, Revision};
+use kraftlint_checks::{ProblemCounts, Revision};
 use kraftlint_model::Model;
 use kraftlint_model::compose::stage::ReplacedValues;
 use kraftlint_reading::source::Files;
@@ -20,8 +20,12 @@ pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report
     (report, model)
 }
 
-/// Like [`lint`], but also returns the [`Health`] of the nodes, which is needed to tell whether a fix makes things worse.
-pub fn lint_for_fixes(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model, Health) {
+/// Like [`lint`], but also returns the [`ProblemCounts`] of the nodes, which is needed to tell whether a fix makes things worse.
+pub fn lint_for_fixes(
+    files: &dyn Files,
+    roots: &[String],
+    settings: &Settings,
+) -> (Report, Model, ProblemCounts) {
     let Revision { report, model, health, .. } = lint_since(None, files, roots, settings);
     (report, model, health)
 }

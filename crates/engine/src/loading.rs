@@ -1,29 +1,29 @@
 //! Passes the settings on to the loader, which builds the model.
 
-use crate::declared::Declared;
+use crate::declared::Declarations;
 use kraftlint_checks::settings::Settings;
-use kraftlint_model::Loaded;
-use kraftlint_model::diff::change::Side;
+use kraftlint_model::LoadedModel;
+use kraftlint_model::diff::change::RevisionModel;
 use kraftlint_reading::source::Files;
 
 /// Reads everything below `roots` and builds the model.
-pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded {
+pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> LoadedModel {
     load_since(None, files, roots, settings)
 }
 
 /// The same for files that are applied on top of an `earlier` revision.
 pub(crate) fn load_since(
-    earlier: Option<Side<'_>>,
+    earlier: Option<RevisionModel<'_>>,
     files: &dyn Files,
     roots: &[String],
     settings: &Settings,
-) -> Loaded {
-    let Declared { clusters, projects, releases } = Declared::by(settings);
+) -> LoadedModel {
+    let Declarations { clusters, projects, releases } = Declarations::by(settings);
     let mut compose = kraftlint_reading::compose::Options { projects, ..settings.compose.clone() };
     compose.run.keeps_other_options = settings.run.is_for_plan;
     compose.run.is_compared = settings.run.is_compared;
     let history = &settings.run.history;
-    let options = kraftlint_load::Options {
+    let options = kraftlint_load::LoadOptions {
         top: local(settings),
         nested: &settings.run.folders.map(|folder| local(&folder.settings)),
         own_releases: if earlier.is_some() { &history.later_releases } else { &history.earlier_releases },
@@ -49,8 +49,8 @@ pub(crate) fn load_since(
     loaded
 }
 
-fn local(settings: &Settings) -> kraftlint_load::Local<'_> {
-    kraftlint_load::Local {
+fn local(settings: &Settings) -> kraftlint_load::FolderOptions<'_> {
+    kraftlint_load::FolderOptions {
         kafka_version: settings.kafka_version,
         images: &settings.images,
         dockerfiles: &settings.dockerfiles,

@@ -9,7 +9,7 @@ use std::net::IpAddr;
 
 /// The names in a certificate.
 #[derive(Debug, Clone, Default)]
-pub struct Names {
+pub struct CertificateNames {
     /// The common name of its subject (`CN`).
     pub common: Vec<Text>,
     /// Its alternative names of type `DNS`.
@@ -18,7 +18,7 @@ pub struct Names {
     pub addresses: Vec<Text>,
 }
 
-impl Names {
+impl CertificateNames {
     /// The names that clients compare with a host. The common name only counts if there are no other host names.
     pub fn counted(&self) -> impl Iterator<Item = &Text> {
         self.for_hosts().iter().chain(&self.addresses)

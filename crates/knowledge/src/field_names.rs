@@ -3,10 +3,10 @@
 //! Sources: the models of Kubernetes' client for Python 37, and Strimzi's CRDs.
 
 /// The path of a mapping, in which `*` stands for each item, and its fields with spaces between them.
-pub type Names = (&'static str, &'static str);
+pub type MappingFields = (&'static str, &'static str);
 
 /// Those of any object.
-pub const OBJECT: &[Names] = &[
+pub const OBJECT: &[MappingFields] = &[
     ("", "apiVersion binaryData data kind metadata spec stringData"),
     (
         "metadata",
@@ -17,7 +17,7 @@ pub const OBJECT: &[Names] = &[
 ];
 
 /// Those of a pod.
-pub const POD: &[Names] = &[
+pub const POD: &[MappingFields] = &[
     (
         "spec",
         "activeDeadlineSeconds affinity automountServiceAccountToken containers dnsConfig dnsPolicy \
@@ -43,7 +43,7 @@ pub const POD: &[Names] = &[
 ];
 
 /// Those of a container.
-pub const CONTAINER: &[Names] = &[
+pub const CONTAINER: &[MappingFields] = &[
     (
         "",
         "args command env envFrom image imagePullPolicy lifecycle livenessProbe name ports readinessProbe \
@@ -62,7 +62,7 @@ pub const CONTAINER: &[Names] = &[
     ),
 ];
 
-const STATEFUL_SET: &[Names] = &[
+const STATEFUL_SET: &[MappingFields] = &[
     (
         "spec",
         "minReadySeconds ordinals persistentVolumeClaimRetentionPolicy podManagementPolicy replicas \
@@ -75,13 +75,13 @@ const STATEFUL_SET: &[Names] = &[
     ),
 ];
 
-const DEPLOYMENT: &[Names] = &[(
+const DEPLOYMENT: &[MappingFields] = &[(
     "spec",
     "minReadySeconds paused progressDeadlineSeconds replicas revisionHistoryLimit selector strategy \
          template",
 )];
 
-const SERVICE: &[Names] = &[
+const SERVICE: &[MappingFields] = &[
     (
         "spec",
         "allocateLoadBalancerNodePorts clusterIP clusterIPs externalIPs externalName externalTrafficPolicy \
@@ -92,7 +92,7 @@ const SERVICE: &[Names] = &[
     ("spec.ports.*", "appProtocol name nodePort port protocol targetPort"),
 ];
 
-const KAFKA: &[Names] = &[
+const KAFKA: &[MappingFields] = &[
     ("spec", "clientsCa clusterCa cruiseControl entityOperator kafka kafkaExporter maintenanceTimeWindows"),
     (
         "spec.kafka",
@@ -103,7 +103,7 @@ const KAFKA: &[Names] = &[
     ("spec.entityOperator", "template topicOperator userOperator"),
 ];
 
-const POOL: &[Names] = &[
+const POOL: &[MappingFields] = &[
     ("spec", "jvmOptions replicas resources roles storage template"),
     (
         "spec.storage",
@@ -115,20 +115,20 @@ const POOL: &[Names] = &[
     ),
 ];
 
-const TOPIC: &[Names] = &[("spec", "config partitions replicas topicName")];
+const TOPIC: &[MappingFields] = &[("spec", "config partitions replicas topicName")];
 
-const USER: &[Names] = &[("spec", "authentication authorization quotas template")];
+const USER: &[MappingFields] = &[("spec", "authentication authorization quotas template")];
 
 // Of Confluent's resources, only the fields that kraftlint reads.
-const CONFLUENT_SERVER: &[Names] = &[
+const CONFLUENT_SERVER: &[MappingFields] = &[
     ("spec", "configOverrides dataVolumeCapacity dependencies listeners replicas"),
     ("spec.configOverrides", "server"),
 ];
 
-const CONFLUENT_TOPIC: &[Names] = &[("spec", "configs kafkaClusterRef partitionCount replicas")];
+const CONFLUENT_TOPIC: &[MappingFields] = &[("spec", "configs kafkaClusterRef partitionCount replicas")];
 
 /// Those of a kind of object, apart from its metadata and its pods.
-pub fn of(api: &str, kind: &str) -> &'static [Names] {
+pub fn of(api: &str, kind: &str) -> &'static [MappingFields] {
     match (api.split_once('/').map_or("", |(group, _)| group), kind) {
         ("", "Service") => SERVICE,
         ("apps", "StatefulSet") => STATEFUL_SET,

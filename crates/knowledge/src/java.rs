@@ -1,6 +1,6 @@
 //! Recognises the Java release in the name of a package or folder: `openjdk-11-jre`, `/usr/lib/jvm/java-11-openjdk`.
 
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use std::ops::Range;
 
 /// Every release that `text` names, with its place, in order.

@@ -2,12 +2,12 @@
 //!
 //! Sources: `types.go` of k8s.io/api, tried with kubectl 1.32, and the CRDs of Strimzi 0.51 and 1.2.
 
-use Demand::{Has, Is, OneOf, Removed};
-use Type::{Boolean, List, Mapping, Number, Text};
+use FieldRequirement::{Has, Is, OneOf, Removed};
+use KubernetesType::{Boolean, List, Mapping, Number, Text};
 
 /// The type of a value, as kubectl reads it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Type {
+pub enum KubernetesType {
     /// `kafka`, `"1"`.
     Text,
     /// `1`, `0x10`, `1.5`.
@@ -20,7 +20,7 @@ pub enum Type {
     Mapping,
 }
 
-impl Type {
+impl KubernetesType {
     /// `a number`
     pub fn describe(self) -> &'static str {
         match self {
@@ -44,9 +44,9 @@ pub fn boolean(word: &str) -> Option<bool> {
 
 /// What a field must be, if it is there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Demand {
+pub enum FieldRequirement {
     /// It has this type.
-    Is(Type),
+    Is(KubernetesType),
     /// It has all of these fields.
     Has(&'static [&'static str]),
     /// It is one of these words.
@@ -56,10 +56,10 @@ pub enum Demand {
 }
 
 /// The path of a field, in which `*` stands for each item or entry, and what it must be.
-pub type Field = (&'static str, Demand);
+pub type SchemaField = (&'static str, FieldRequirement);
 
 /// The fields of any object, and of the template of its pods.
-pub const METADATA: &[Field] = &[
+pub const METADATA: &[SchemaField] = &[
     ("metadata.labels", Is(Mapping)),
     ("metadata.labels.*", Is(Text)),
     ("metadata.annotations", Is(Mapping)),
@@ -67,7 +67,7 @@ pub const METADATA: &[Field] = &[
 ];
 
 /// The fields of a pod.
-pub const POD: &[Field] = &[
+pub const POD: &[SchemaField] = &[
     ("spec.containers", Is(List)),
     ("spec.initContainers", Is(List)),
     ("spec.volumes", Is(List)),
@@ -80,7 +80,7 @@ pub const POD: &[Field] = &[
 ];
 
 /// The fields of a container.
-pub const CONTAINER: &[Field] = &[
+pub const CONTAINER: &[SchemaField] = &[
     ("env", Is(List)),
     ("env.*", Is(Mapping)),
     ("env.*", Has(&["name"])),
@@ -101,11 +101,11 @@ pub const CONTAINER: &[Field] = &[
     ("livenessProbe.exec.command.*", Is(Text)),
 ];
 
-const WORKLOAD: &[Field] = &[("spec.replicas", Is(Number)), ("spec.selector.matchLabels.*", Is(Text))];
+const WORKLOAD: &[SchemaField] = &[("spec.replicas", Is(Number)), ("spec.selector.matchLabels.*", Is(Text))];
 
-const DATA: &[Field] = &[("data", Is(Mapping)), ("data.*", Is(Text)), ("stringData.*", Is(Text))];
+const DATA: &[SchemaField] = &[("data", Is(Mapping)), ("data.*", Is(Text)), ("stringData.*", Is(Text))];
 
-const SERVICE: &[Field] = &[
+const SERVICE: &[SchemaField] = &[
     ("spec.type", OneOf(&["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"])),
     ("spec.selector.*", Is(Text)),
     ("spec.publishNotReadyAddresses", Is(Boolean)),
@@ -115,7 +115,7 @@ const SERVICE: &[Field] = &[
     ("spec.ports.*.nodePort", Is(Number)),
 ];
 
-const KAFKA: &[Field] = &[
+const KAFKA: &[SchemaField] = &[
     ("spec.kafka.version", Is(Text)),
     ("spec.kafka.metadataVersion", Is(Text)),
     ("spec.kafka.config", Is(Mapping)),
@@ -126,14 +126,14 @@ const KAFKA: &[Field] = &[
     ("spec.kafka.authorization", Has(&["type"])),
 ];
 
-const KAFKA_V1BETA2: &[Field] = &[
+const KAFKA_V1BETA2: &[SchemaField] = &[
     ("spec.kafka.listeners.*.authentication.type", OneOf(&["tls", "scram-sha-512", "oauth", "custom"])),
     ("spec.kafka.authorization.type", OneOf(&["simple", "opa", "keycloak", "custom"])),
 ];
 
-const IN_POOLS: Demand = Removed("Set it in each KafkaNodePool.");
+const IN_POOLS: FieldRequirement = Removed("Set it in each KafkaNodePool.");
 
-const KAFKA_V1: &[Field] = &[
+const KAFKA_V1: &[SchemaField] = &[
     ("spec.kafka.listeners.*.authentication.type", OneOf(&["tls", "scram-sha-512", "custom"])),
     ("spec.kafka.authorization.type", OneOf(&["simple", "custom"])),
     ("spec.kafka.replicas", IN_POOLS),
@@ -147,7 +147,7 @@ const KAFKA_V1: &[Field] = &[
     ("spec.jmxTrans", Removed("Remove it.")),
 ];
 
-const POOL: &[Field] = &[
+const POOL: &[SchemaField] = &[
     ("spec", Has(&["replicas", "roles"])),
     ("spec.replicas", Is(Number)),
     ("spec.roles", Is(List)),
@@ -160,25 +160,26 @@ const POOL: &[Field] = &[
     ("spec.storage.volumes.*.size", Is(Text)),
 ];
 
-const BY_CLASS: Demand = Removed("Give each storage class a node pool of its own.");
+const BY_CLASS: FieldRequirement = Removed("Give each storage class a node pool of its own.");
 
-const POOL_V1: &[Field] =
+const POOL_V1: &[SchemaField] =
     &[("spec.storage.overrides", BY_CLASS), ("spec.storage.volumes.*.overrides", BY_CLASS)];
 
-const TOPIC: &[Field] =
+const TOPIC: &[SchemaField] =
     &[("spec.partitions", Is(Number)), ("spec.replicas", Is(Number)), ("spec.config", Is(Mapping))];
 
-const USER: &[Field] = &[("spec.authentication.type", OneOf(&["tls", "tls-external", "scram-sha-512"]))];
+const USER: &[SchemaField] =
+    &[("spec.authentication.type", OneOf(&["tls", "tls-external", "scram-sha-512"]))];
 
-const USER_V1: &[Field] =
+const USER_V1: &[SchemaField] =
     &[("spec.authorization.acls.*.operation", Removed("Use `operations`, which takes a list."))];
 
-const CLIENT_LOGIN: Demand = OneOf(&["tls", "scram-sha-256", "scram-sha-512", "plain", "custom"]);
+const CLIENT_LOGIN: FieldRequirement = OneOf(&["tls", "scram-sha-256", "scram-sha-512", "plain", "custom"]);
 
-const EXTERNAL: Field =
+const EXTERNAL: SchemaField =
     ("spec.externalConfiguration", Removed("Add variables and volumes in spec.template."));
 
-const CONNECT_V1: &[Field] = &[
+const CONNECT_V1: &[SchemaField] = &[
     (
         "spec",
         Has(&[
@@ -194,11 +195,12 @@ const CONNECT_V1: &[Field] = &[
     EXTERNAL,
 ];
 
-const CONNECTOR_V1: &[Field] = &[("spec.pause", Removed("Use state: paused or state: running."))];
+const CONNECTOR_V1: &[SchemaField] = &[("spec.pause", Removed("Use state: paused or state: running."))];
 
-const BY_SOURCE: Demand = Removed("Describe the clusters in spec.target, and in the source of each mirror.");
+const BY_SOURCE: FieldRequirement =
+    Removed("Describe the clusters in spec.target, and in the source of each mirror.");
 
-const MIRROR_V1: &[Field] = &[
+const MIRROR_V1: &[SchemaField] = &[
     ("spec.clusters", BY_SOURCE),
     ("spec.connectCluster", BY_SOURCE),
     ("spec.mirrors.*.sourceCluster", BY_SOURCE),
@@ -221,22 +223,22 @@ const MIRROR_V1: &[Field] = &[
     EXTERNAL,
 ];
 
-const BRIDGE_V1: &[Field] = &[
+const BRIDGE_V1: &[SchemaField] = &[
     ("spec", Has(&["replicas", "bootstrapServers"])),
     ("spec.authentication.type", CLIENT_LOGIN),
     ("spec.enableMetrics", Removed("Use spec.metricsConfig.")),
 ];
 
-const CONFLUENT_SERVER: &[Field] = &[
+const CONFLUENT_SERVER: &[SchemaField] = &[
     ("spec.replicas", Is(Number)),
     ("spec.configOverrides.server", Is(List)),
     ("spec.configOverrides.server.*", Is(Text)),
 ];
 
-const CONFLUENT_TOPIC: &[Field] = &[("spec.replicas", Is(Number)), ("spec.configs.*", Is(Text))];
+const CONFLUENT_TOPIC: &[SchemaField] = &[("spec.replicas", Is(Number)), ("spec.configs.*", Is(Text))];
 
 /// The fields of a kind of object, apart from its metadata and its pods. `None` for a kind that is not known.
-pub fn fields(api: &str, kind: &str) -> Option<[&'static [Field]; 2]> {
+pub fn fields(api: &str, kind: &str) -> Option<[&'static [SchemaField]; 2]> {
     const STRIMZI: &str = "kafka.strimzi.io";
     const CONFLUENT: &str = "platform.confluent.io";
     let (group, version) = api.split_once('/').unwrap_or(("", api));

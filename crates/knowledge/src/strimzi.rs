@@ -9,7 +9,7 @@ pub const CLUSTER_LABEL: &str = "strimzi.io/cluster";
 
 /// A release of the operator.
 #[derive(Debug, Clone, Copy)]
-pub struct Release {
+pub struct StrimziRelease {
     /// `0.45.1`
     pub name: &'static str,
     kafka: &'static str,
@@ -67,21 +67,21 @@ fn numbers(name: &str) -> Option<[u32; 3]> {
     Some([parts.next()??, parts.next()??, parts.next()??])
 }
 
-impl Release {
+impl StrimziRelease {
     /// All that are known, oldest first.
-    pub fn all() -> impl Iterator<Item = Release> {
-        RELEASES.into_iter().map(|(name, kafka)| Release { name, kafka })
+    pub fn all() -> impl Iterator<Item = StrimziRelease> {
+        RELEASES.into_iter().map(|(name, kafka)| StrimziRelease { name, kafka })
     }
 
     /// The one with exactly this name.
-    pub fn named(name: &str) -> Option<Release> {
-        Release::all().find(|release| release.name == name)
+    pub fn named(name: &str) -> Option<StrimziRelease> {
+        StrimziRelease::all().find(|release| release.name == name)
     }
 
     /// The newest known one that is not newer than `name`. What it has dropped does not come back.
-    pub fn up_to(name: &str) -> Option<Release> {
+    pub fn up_to(name: &str) -> Option<StrimziRelease> {
         let wanted = numbers(name)?;
-        Release::all().take_while(|release| numbers(release.name) <= Some(wanted)).last()
+        StrimziRelease::all().take_while(|release| numbers(release.name) <= Some(wanted)).last()
     }
 
     /// Is this release of Kafka older than all that it runs?

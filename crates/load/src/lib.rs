@@ -28,7 +28,7 @@ mod diff;
 
 mod phases;
 
-pub use options::{Local, Options};
+pub use options::{FolderOptions, LoadOptions};
 pub use phases::load;
 pub use select::discover::reports::is_report;
 pub use uncertainty::test_data::is_in_data_folder;

@@ -6,29 +6,32 @@ use crate::compose_starts::{
 };
 use crate::diff::{deploy_effects, deploy_routines, hole_sources, node_inputs, saved_state};
 use crate::group;
-use crate::nodes::saved_nodes::Homes;
+use crate::nodes::saved_nodes::SavedNodeFolders;
 use crate::nodes::{container, host, release, setup_scripts};
-use crate::options::Options;
-use crate::platform::{self, Platforms, kubernetes};
+use crate::options::LoadOptions;
+use crate::platform::{self, PlatformResults, kubernetes};
 use crate::select::{discover, server_files};
-use crate::shared::files::node_names::Names;
+use crate::shared::files::node_names::NodeNamer;
 use crate::shared::prelude::*;
 use crate::uncertainty::{
     commands, doubts, overlooked_nodes, partial_input, referenced_paths, test_data, unread,
 };
-use kraftlint_model::snapshots::nodes::View;
-use kraftlint_model::{Loaded, Places};
-use kraftlint_reading::source::Filtered;
+use kraftlint_model::snapshots::nodes::SnapshotView;
+use kraftlint_model::{HostNameIndex, LoadedModel};
+use kraftlint_reading::source::FilteredFiles;
 
 /// Reads everything below `roots` and builds the model.
-pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
+pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> LoadedModel {
     let files = &discover::reports::WithoutReports(files);
-    let mut loaded = load_view(View::Both, files, roots, options);
+    let mut loaded = load_view(SnapshotView::Both, files, roots, options);
 
     // A model has one value for each setting. If files saved from running nodes may disagree with the other files, each side gets a
     // model of its own, so that neither hides a problem in the other.
     let finished = &loaded.model.finished;
-    let views = [(View::Source, !finished.files.is_empty()), (View::Saved, !finished.differences.is_empty())];
+    let views = [
+        (SnapshotView::Source, !finished.files.is_empty()),
+        (SnapshotView::Saved, !finished.differences.is_empty()),
+    ];
     for (view, is_needed) in views {
         if is_needed {
             loaded.other_views.push((view, load_view(view, files, roots, options)));
@@ -45,18 +48,18 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
 /// If a missing `.env` has an example, loads the files again with its values. Returns the model to report on, with the other one as
 /// its counterpart.
 fn add_dotenv_examples(
-    without: Loaded,
+    without: LoadedModel,
     files: &dyn Files,
     roots: &[String],
-    options: &Options<'_>,
-) -> Loaded {
+    options: &LoadOptions<'_>,
+) -> LoadedModel {
     let dotenv_examples = platform::compose::dotenv_examples::find(files, &without);
     if dotenv_examples.is_empty() {
         return without;
     }
     let compose = &mut options.compose.clone();
     compose.run.dotenv_examples = dotenv_examples;
-    let with = load_view(View::Both, files, roots, &Options { compose, ..*options });
+    let with = load_view(SnapshotView::Both, files, roots, &LoadOptions { compose, ..*options });
     if with.model.compose.dotenv_examples.is_empty() {
         return without;
     }
@@ -71,15 +74,20 @@ fn add_dotenv_examples(
 }
 
 /// Runs all phases once. `view` says whether the files saved from running nodes fill gaps, win, or are left out.
-fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
+fn load_view(
+    view: SnapshotView,
+    files: &dyn Files,
+    roots: &[String],
+    options: &LoadOptions<'_>,
+) -> LoadedModel {
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
-    let deployed = Filtered::new(files, |file| discover::why_foreign(file, &normalised).is_none());
-    let mut reader = Reader::new(&deployed, *options, Names::new(&normalised));
+    let deployed = FilteredFiles::new(files, |file| discover::why_foreign(file, &normalised).is_none());
+    let mut reader = Reader::new(&deployed, *options, NodeNamer::new(&normalised));
     let mut found = discover::files(&mut reader, files, &normalised);
-    let mut saved_nodes = Homes::take(&mut reader, &mut found, view);
+    let mut saved_nodes = SavedNodeFolders::take(&mut reader, &mut found, view);
     // Samples and backups are removed first, so that no later phase treats them as evidence.
     let mut selected = server_files::files(&mut reader, &mut found);
-    let Platforms { mut model, manifests, mut other_files, templates, unused_inventories } =
+    let PlatformResults { mut model, manifests, mut other_files, templates, unused_inventories } =
         platform::read(&mut reader, &found.files);
     // A property file or a script that was rendered is not also run as it is.
     for files in [&mut found.files, &mut other_files] {
@@ -115,7 +123,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
-    model.places = Places::new(&model.deployments, &model.nodes, &model.neighbours);
+    model.places = HostNameIndex::new(&model.deployments, &model.nodes, &model.neighbours);
     setup_scripts::firewalls::read(&mut reader, &mut model, &other_files);
     setup_scripts::other_files::find(&mut reader, &mut model);
 
@@ -199,7 +207,7 @@ fn load_view(view: View, files: &dyn Files, roots: &[String], options: &Options<
     model.deletions = discover::deletions::read(files, &normalised);
 
     // A saved state may be out of date, so it must not affect how the files are read.
-    let mut loaded = Loaded {
+    let mut loaded = LoadedModel {
         sources: reader.sources,
         notes,
         comments: reader.log.comments,

@@ -20,46 +20,51 @@ mod table;
 pub mod uncertainty;
 
 pub use clients::application::{
-    Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
+    ApplicationCode, ClientFeature, ForeignSetting, MisnamedVariable, OutgoingRequests, OwnCode,
+    ScrapeTarget, SpringListener, UsedLibrary,
 };
-pub use clients::client::{Client, ClientKind, Output, Runner, Tool, Topic, TopicFile};
+pub use clients::client::{Client, ClientKind, ProducerOutput, ToolInvocation, ToolRunner, Topic, TopicFile};
 pub use clients::connector::Connector;
-pub use clients::neighbour::{Link, Neighbour};
-pub use deployments::deployment::{BuildSource, Deployment, EnvEntry, Parsed, Phase, Platform, Process};
-pub use deployments::entrypoint::Entry;
-pub use deployments::host::{FirstId, Host, Hosts, Numbering, OtherFile};
+pub use clients::neighbour::{Neighbour, NeighbourConnection};
+pub use deployments::deployment::{
+    BuildSource, Deployment, EnvEntry, ParsedCommands, Platform, Process, ProcessPhase,
+};
+pub use deployments::entrypoint::ImageEntrypoint;
+pub use deployments::host::{FirstId, Host, HostNumbering, Hosts, OtherFile};
 pub use deployments::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
-pub use deployments::probe::{Action, Probe};
-pub use deployments::referenced_paths::{Absent, Paths};
+pub use deployments::probe::{Probe, ProbeAction};
+pub use deployments::referenced_paths::{MissingFileFacts, ReferencedPaths};
 pub use deployments::variant::{Variant, VariantKind, Variants};
 pub use deployments::workflow::STEPS;
 pub use kafka::jaas_file::JaasFile;
-pub use kafka::login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
-pub use kafka::node::{AdvertisedListener, InterBroker, Known, Lookup, Meta, Node};
-pub use kafka::node_names::Naming;
-pub use kafka::release_evidence::{Evidence, Witness};
-pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, Lack};
+pub use kafka::login::{LoginModule, LoginRefusal, LoginResult, OwnLogin, RejectedLoginPart, SaslLogin};
+pub use kafka::node::{AdvertisedListener, InterBroker, MetaProperties, Node, NodeCache, SettingLookup};
+pub use kafka::node_names::NodeNameParts;
+pub use kafka::release_evidence::{ReleaseEvidence, ReleaseEvidenceKind};
+pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, MissingReleaseInput};
 pub use kubernetes::charts::{ChartNotes, MisspeltValue};
-pub use kubernetes::fixed::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
-pub use kubernetes::invalid::{Flaw, InvalidField, InvalidObject};
-pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
-pub use kubernetes::operator::{Member, Operator};
+pub use kubernetes::fixed::{ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
+pub use kubernetes::invalid::{FieldFlaw, InvalidField, InvalidObject};
+pub use kubernetes::network_policy::{Labels, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyRule};
+pub use kubernetes::operator::{Operator, OperatorMember};
 pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
-pub use kubernetes::resources::Resources;
-pub use kubernetes::service::{Service, ServiceLink, ServicePort};
+pub use kubernetes::resources::KubernetesResources;
+pub use kubernetes::service::{KubernetesService, ServiceLink, ServicePort};
 pub use kubernetes::strimzi::{
-    Pool, Resource, Strimzi, StrimziClient, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror,
-    StrimziWorker, TopicOrUser,
+    NodePool, StrimziClient, StrimziClientResource, StrimziCluster, StrimziConnector, StrimziListener,
+    StrimziMirror, StrimziResources, StrimziWorker, TopicOrUser,
 };
 pub use kubernetes::topic::TopicResource;
-pub use kubernetes::volume::{Backing, PodVolume, VolumeClaim};
-pub use model::{Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, given};
-pub use network::places::index::Places;
-pub use network::places::{Resolved, Through, is_local};
-pub use network::stack::Stack;
-pub use scripts::encoding_problems::{Invisible, Saved};
-pub use scripts::files::{Download, ScriptFile, Scripts, Start};
-pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
-pub use uncertainty::doubt_lookups::Deployed;
-pub use uncertainty::doubts::Aspect;
-pub use uncertainty::unread::{Excerpt, Form, LooseLimit, Unread};
+pub use kubernetes::volume::{PodVolume, VolumeClaim, VolumeSource};
+pub use model::{
+    Cluster, ClusterGroup, Clusters, LoadedModel, Model, PropertyFile, PropertyFileKind, cluster_of, given,
+};
+pub use network::places::index::HostNameIndex;
+pub use network::places::{HostPortTarget, ResolvedHost, is_local};
+pub use network::stack::NetworkStack;
+pub use scripts::encoding_problems::{InvisibleCharacter, ScriptEncodingProblem};
+pub use scripts::files::{ComposeUpCall, KafkaDownload, ScriptFile, Scripts};
+pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, RowRef, Table};
+pub use uncertainty::doubt_lookups::InDeployment;
+pub use uncertainty::doubts::DoubtAspect;
+pub use uncertainty::unread::{Excerpt, LooseLimit, UnreadDeployment, UnreadKind};

@@ -5,37 +5,37 @@ use std::sync::{Arc, OnceLock};
 
 use crate::clients::application::ForeignSetting;
 use crate::clients::build_folders::BuiltFrom;
-use crate::clients::client::{Client, ClientKind, Tool, Topic, TopicFile};
+use crate::clients::client::{Client, ClientKind, ToolInvocation, Topic, TopicFile};
 use crate::clients::connector::Connector;
 use crate::clients::neighbour::Neighbour;
-use crate::clients::size_limits::SizeLimits;
-use crate::compose::launch::Launch;
+use crate::clients::size_limits::NamedSizeLimits;
+use crate::compose::launch::ProjectLaunch;
 use crate::compose::project_name::ProjectName;
 use crate::compose::projects::ComposeFacts;
 use crate::compose::stage::Stage;
 use crate::deployments::deployment::Deployment;
 use crate::deployments::host::Hosts;
-use crate::deployments::referenced_paths::Paths;
-use crate::diff::accepted_deletions::Deletions;
+use crate::deployments::referenced_paths::ReferencedPaths;
+use crate::diff::accepted_deletions::AcceptedDeletions;
 use crate::files::note::FileNote;
 use crate::files::selection::FileSelection;
 use crate::kafka::node::Node;
-use crate::kubernetes::applied::Applied;
+use crate::kubernetes::applied::AppliedManifests;
 use crate::kubernetes::bitnami::BitnamiRelease;
-use crate::kubernetes::resources::Index;
+use crate::kubernetes::resources::ResourceIndex;
 use crate::kubernetes::topic::TopicResource;
-use crate::network::places::index::Places;
-use crate::scripts::command_origin::Origin;
+use crate::network::places::index::HostNameIndex;
+use crate::scripts::command_origin::CommandOrigin;
 use crate::scripts::files::Scripts;
-use crate::snapshots::nodes::{Finished, View};
+use crate::snapshots::nodes::{NodeSnapshots, SnapshotView};
 use crate::storage::partly_known::HoleSources;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::uncertainty::doubts::Doubts;
-use crate::uncertainty::unread::{Excerpt, Unread};
-use kraftlint_knowledge::kafka::cluster_id::ClusterId;
-use kraftlint_knowledge::script::{DynamicSetting, Format, ScramUser, Script};
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::gap::Gap;
+use crate::uncertainty::unread::{Excerpt, UnreadDeployment};
+use kraftlint_knowledge::kafka::cluster_id::NodeClusterId;
+use kraftlint_knowledge::script::{DynamicSetting, FormatCall, ScramUser, Script};
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::properties::Properties;
 use kraftlint_reading::source::{FileId, Sources, Span};
@@ -43,7 +43,7 @@ use kraftlint_reading::text::Text;
 
 /// The result of loading: the files, the model built from them, and its clusters.
 #[derive(Debug)]
-pub struct Loaded {
+pub struct LoadedModel {
     /// Every file that was read.
     pub sources: Sources,
     /// How each file was used.
@@ -55,15 +55,15 @@ pub struct Loaded {
     /// Which nodes, clients and topics belong together.
     pub clusters: Clusters,
     /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks take them out.
-    pub other_views: Vec<(View, Loaded)>,
+    pub other_views: Vec<(SnapshotView, LoadedModel)>,
     /// If a missing `.env` has an example: the same files without its values if this model has them, and the other way round. The
     /// checks take it out.
-    pub counterpart: Option<Box<Loaded>>,
+    pub counterpart: Option<Box<LoadedModel>>,
 }
 
 /// Everything that the checked files define: deployments, nodes, clients, topics and scripts.
 ///
-/// The clusters are kept separately, in [`Loaded`], so that code which only gets the model cannot compare the nodes of a cluster.
+/// The clusters are kept separately, in [`LoadedModel`], so that code which only gets the model cannot compare the nodes of a cluster.
 #[derive(Debug, Default)]
 pub struct Model {
     /// Every deployment, with the processes that it runs.
@@ -77,19 +77,19 @@ pub struct Model {
     /// The reasons why what runs may differ from the files. They make findings and the results of the six checks less certain.
     pub doubts: Doubts,
     /// Property files with Kafka configuration, for rules that check their text.
-    pub documents: Vec<Document>,
+    pub documents: Vec<PropertyFile>,
     /// Every Kafka node.
     pub nodes: Table<NodeRef, Node>,
     /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
     pub hole_sources: HoleSources,
     /// What the files saved from running nodes have added.
-    pub finished: Finished,
+    pub finished: NodeSnapshots,
     /// An index of the Kubernetes resources by name. Built on first use.
-    pub(crate) kubernetes: OnceLock<Index>,
+    pub(crate) kubernetes: OnceLock<ResourceIndex>,
     /// For a file that was not read, all files that count with it: the templates and values of a chart. Only collected for a plan.
-    pub unread_inputs: HashMap<FileId, Vec<crate::diff::node_inputs::File>>,
+    pub unread_inputs: HashMap<FileId, Vec<crate::diff::node_inputs::InputFile>>,
     /// The commands and controllers that apply manifests and charts to Kubernetes.
-    pub applied: Applied,
+    pub applied: AppliedManifests,
     /// The Helm releases of Bitnami's Kafka chart.
     pub bitnami_releases: Vec<BitnamiRelease>,
     /// Further facts about the Helm charts that were rendered.
@@ -114,15 +114,15 @@ pub struct Model {
     /// The property files with the settings of topics, by their cluster.
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The message size limits that were only found by their names.
-    pub size_limits: SizeLimits,
+    pub size_limits: NamedSizeLimits,
     /// Every `KafkaTopic` resource.
     pub topic_resources: Vec<TopicResource>,
     /// The deletions that the user has accepted.
-    pub deletions: Deletions,
+    pub deletions: AcceptedDeletions,
     /// The Kafka tools, such as `kafka-topics`, that containers run against a broker.
-    pub tools: Vec<Tool>,
+    pub tools: Vec<ToolInvocation>,
     /// An index of the host names and addresses of nodes and services.
-    pub places: Places,
+    pub places: HostNameIndex,
     /// The nodes in each folder or below it. Built on first use, which must come after all nodes are added.
     pub(crate) setups: OnceLock<HashMap<String, Vec<NodeRef>>>,
     /// The folders from which the images of applications are built. Computed on first use.
@@ -130,23 +130,23 @@ pub struct Model {
     /// The dynamic broker settings that commands store in clusters. Computed on first use.
     pub(crate) dynamic_settings: OnceLock<Vec<DynamicSetting>>,
     /// Problems in files that do not belong to any project.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<ComposeProblem>,
     /// Mistakes in the files of Ansible, Helm and Kustomize.
-    pub slips: Vec<crate::deployments::template_mistakes::Slips>,
+    pub slips: Vec<crate::deployments::template_mistakes::TemplateMistakes>,
     /// What looks like a deployment, but was not read.
-    pub unread: Vec<Unread>,
+    pub unread: Vec<UnreadDeployment>,
     /// The settings that templates and scripts contain as literal text, file by file.
     pub excerpts: Vec<Excerpt>,
     /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
     pub other_comments: Vec<Span>,
     /// What readers skipped to stay within a limit.
-    pub left_out: Vec<Gap>,
+    pub left_out: Vec<InputGap>,
     /// What exists at the paths that deployments mount or include.
-    pub paths: Paths,
+    pub paths: ReferencedPaths,
     /// Shell scripts, systemd units and makefiles.
     pub scripts: Scripts,
     /// The parsed commands of scripts and pipelines, each with its origin. Read them through [`Model::all_scripts`].
-    pub commands: Vec<(Origin, Arc<Script>)>,
+    pub commands: Vec<(CommandOrigin, Arc<Script>)>,
     /// The saved output of Kafka's tools, one for each `--state`.
     pub states: Vec<crate::snapshots::cluster_state::SavedState>,
 }
@@ -194,7 +194,7 @@ impl Model {
     }
 
     /// How the Compose project of a node is started.
-    pub fn launch_of(&self, node: &Node) -> Option<&Launch> {
+    pub fn launch_of(&self, node: &Node) -> Option<&ProjectLaunch> {
         self.compose.launches.get(&node.process?.deployment)
     }
 
@@ -239,29 +239,29 @@ pub struct ClusterGroup {
 
 /// A parsed property file.
 #[derive(Debug)]
-pub struct Document {
+pub struct PropertyFile {
     /// The file.
     pub file: FileId,
     /// Its properties.
     pub properties: Arc<Properties>,
     /// What it configures.
-    pub kind: DocumentKind,
+    pub kind: PropertyFileKind,
     /// The node that it configures, if any.
     pub node: Option<NodeRef>,
     /// The client that it configures, if any.
     pub client: Option<usize>,
 }
 
-impl Document {
+impl PropertyFile {
     /// The `server.properties` of a node.
-    pub fn of_node(file: FileId, properties: Arc<Properties>, node: NodeRef) -> Document {
-        Document { file, properties, kind: DocumentKind::Server, node: Some(node), client: None }
+    pub fn of_node(file: FileId, properties: Arc<Properties>, node: NodeRef) -> PropertyFile {
+        PropertyFile { file, properties, kind: PropertyFileKind::Server, node: Some(node), client: None }
     }
 }
 
 /// What a property file configures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DocumentKind {
+pub enum PropertyFileKind {
     /// A broker or controller.
     Server,
     /// A client.
@@ -296,13 +296,13 @@ pub struct Cluster {
     /// The tools that containers run against it.
     pub tools: Vec<usize>,
     /// Cluster ids in commands and files for this cluster that do not name a node.
-    pub ids: Vec<ClusterId>,
+    pub ids: Vec<NodeClusterId>,
     /// Format commands for this cluster that do not name a node.
-    pub formats: Vec<Format>,
+    pub formats: Vec<FormatCall>,
     /// The users for SCRAM that commands may create in it.
     pub scram_users: Vec<ScramUser>,
     /// What Kafka's tools have said about it.
-    pub state: Option<Arc<kraftlint_reading::state::State>>,
+    pub state: Option<Arc<kraftlint_reading::state::ClusterState>>,
 }
 
 /// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.

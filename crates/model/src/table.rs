@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut, Index};
 
 /// A reference to a row of a [`Table`].
-pub trait Ref: Copy {
+pub trait RowRef: Copy {
     /// The reference to the row at this position.
     fn of(position: usize) -> Self;
     /// The position of its row.
@@ -18,7 +18,7 @@ macro_rules! references {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
         pub struct $name(usize);
 
-        impl Ref for $name {
+        impl RowRef for $name {
             fn of(position: usize) -> $name {
                 $name(position)
             }
@@ -68,7 +68,7 @@ pub struct Table<R, T> {
     refs: PhantomData<R>,
 }
 
-impl<R: Ref, T> Table<R, T> {
+impl<R: RowRef, T> Table<R, T> {
     /// The row of `at`.
     pub fn get(&self, at: impl Into<R>) -> Option<&T> {
         self.rows.get(at.into().position())

@@ -7,24 +7,24 @@
 
 use std::cell::Cell;
 
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::source::Span;
 
 /// Which limit was met, in words for the user. "It" is what was not read.
-pub type Limit = &'static str;
+pub type BudgetLimit = &'static str;
 
 /// Tells the user `what` was not checked at `span`, and why.
-pub fn beyond(limit: Limit, span: Span, what: &str) -> Gap {
-    Gap::new(span, GapCause::OverLimit, format!("{what}: {limit}"))
+pub fn beyond(limit: BudgetLimit, span: Span, what: &str) -> InputGap {
+    InputGap::new(span, GapCause::OverLimit, format!("{what}: {limit}"))
 }
 
 /// One step takes about as long as one part of an expression does.
 const STEPS: usize = 40_000_000;
-const TOO_MANY_STEPS: Limit = "it would exceed the limit of 40 million steps per run";
+const TOO_MANY_STEPS: BudgetLimit = "it would exceed the limit of 40 million steps per run";
 
 /// An estimate of the memory that stays in use.
 const BYTES: usize = 256 << 20;
-const TOO_MANY_BYTES: Limit = "it would exceed the limit of 256 MiB per run";
+const TOO_MANY_BYTES: BudgetLimit = "it would exceed the limit of 256 MiB per run";
 
 /// What is left for one reader.
 #[derive(Debug)]
@@ -32,9 +32,9 @@ pub struct Budget {
     steps: Account,
     bytes: Account,
     /// The first limit that made a value of the current part unknown.
-    noted: Cell<Option<Limit>>,
+    noted: Cell<Option<BudgetLimit>>,
     /// The limit that ended the current part.
-    stopped: Cell<Option<Limit>>,
+    stopped: Cell<Option<BudgetLimit>>,
 }
 
 impl Default for Budget {
@@ -59,7 +59,7 @@ impl Budget {
 
     /// Does one part of the work, such as an inventory, and also returns the limit that it has noted.
     /// A part that was stopped has no result, because findings about half of a cluster would be false.
-    pub fn part<T>(&self, work: impl FnOnce() -> T) -> Result<(T, Option<Limit>), Limit> {
+    pub fn part<T>(&self, work: impl FnOnce() -> T) -> Result<(T, Option<BudgetLimit>), BudgetLimit> {
         self.steps.release_share();
         self.bytes.release_share();
 
@@ -88,16 +88,16 @@ impl Budget {
     }
 
     /// Records that a value is unknown because of `limit`. The part goes on.
-    pub fn note(&self, limit: Limit) {
+    pub fn note(&self, limit: BudgetLimit) {
         self.noted.set(self.noted.get().or(Some(limit)));
     }
 
     /// Ends the part because of `limit`.
-    pub fn stop(&self, limit: Limit) {
+    pub fn stop(&self, limit: BudgetLimit) {
         self.stopped.set(self.stopped.get().or(Some(limit)));
     }
 
-    fn take(&self, account: &Account, amount: usize, limit: Limit) -> bool {
+    fn take(&self, account: &Account, amount: usize, limit: BudgetLimit) -> bool {
         if self.stopped.get().is_some() {
             return false;
         }

@@ -8,36 +8,36 @@ use crate::source::{File, MARK};
 
 /// What comes before and after the text of a comment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Signs {
+pub struct CommentSigns {
     /// Such as `//`.
     pub open: &'static str,
     /// Empty if the comment ends with its line.
     pub close: &'static str,
 }
 
-pub(crate) const HASH: Signs = Signs::line("#");
-pub(crate) const SLASHES: Signs = Signs::line("//");
-pub(crate) const DASHES: Signs = Signs::line("--");
-pub(crate) const REM: Signs = Signs::line("REM");
-pub(crate) const MARKUP: Signs = Signs { open: "<!--", close: "-->" };
-pub(crate) const JINJA: Signs = Signs { open: "{#", close: "#}" };
+pub(crate) const HASH: CommentSigns = CommentSigns::line("#");
+pub(crate) const SLASHES: CommentSigns = CommentSigns::line("//");
+pub(crate) const DASHES: CommentSigns = CommentSigns::line("--");
+pub(crate) const REM: CommentSigns = CommentSigns::line("REM");
+pub(crate) const MARKUP: CommentSigns = CommentSigns { open: "<!--", close: "-->" };
+pub(crate) const JINJA: CommentSigns = CommentSigns { open: "{#", close: "#}" };
 
 /// Apart from `#` and `!`, which may be repeated.
-const OTHERS: [Signs; 9] = [
+const OTHERS: [CommentSigns; 9] = [
     SLASHES,
     DASHES,
     REM,
     MARKUP,
     JINJA,
-    Signs::line("rem"),
-    Signs::line("::"),
-    Signs::line(";"),
-    Signs { open: "/*", close: "*/" },
+    CommentSigns::line("rem"),
+    CommentSigns::line("::"),
+    CommentSigns::line(";"),
+    CommentSigns { open: "/*", close: "*/" },
 ];
 
-impl Signs {
-    const fn line(open: &'static str) -> Signs {
-        Signs { open, close: "" }
+impl CommentSigns {
+    const fn line(open: &'static str) -> CommentSigns {
+        CommentSigns { open, close: "" }
     }
 
     /// The comment that says `text`, unless that would end it early or continue it on the next line.
@@ -51,7 +51,7 @@ impl Signs {
 }
 
 /// The signs of a comment that begins with our name, and where the text between them is.
-pub fn split(comment: &str) -> Option<(Signs, Range<usize>)> {
+pub fn split(comment: &str) -> Option<(CommentSigns, Range<usize>)> {
     let other = OTHERS.iter().find_map(|signs| Some((*signs, comment.strip_prefix(signs.open)?)));
     let (signs, rest) = other.unwrap_or_else(|| (HASH, comment.trim_start_matches(['#', '!'])));
 

@@ -68,7 +68,7 @@ pub struct PortRange {
 
 /// One entry of `ports`.
 #[derive(Debug, Clone)]
-pub struct Port {
+pub struct PortMapping {
     /// The whole entry.
     pub text: Text,
     /// Host address, when one is named.
@@ -144,7 +144,7 @@ pub enum MountSource {
 
 /// Options of a container of which it only matters whether they are set.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Switches {
+pub struct ContainerSwitches {
     /// `group_add`: its user is in more groups.
     pub has_more_groups: bool,
     /// One of its `secrets` has a `target`, which can be any path.
@@ -157,7 +157,7 @@ pub struct Switches {
 
 /// Words of a command.
 #[derive(Debug, Clone)]
-pub struct Words {
+pub struct CommandWords {
     /// The words, as the container gets them.
     pub words: Vec<Text>,
     /// The whole value.
@@ -206,7 +206,7 @@ impl PortRange {
     }
 }
 
-impl Port {
+impl PortMapping {
     /// True when `port` of the host is surely published by this entry.
     pub fn publishes(&self, port: u16) -> bool {
         self.published.is_some_and(|p| p.covers(port))

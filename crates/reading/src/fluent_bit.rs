@@ -53,12 +53,12 @@ pub fn is_it(text: &str) -> bool {
 mod tests {
     use super::*;
     use crate::source::{FileId, Span};
-    use crate::text::Encoding;
+    use crate::text::ValueEncoding;
 
     #[test]
     fn has_the_keys_of_the_yaml_format() {
         let source = "[SERVICE]\n  flush 5\n[INPUT]\n  name tail\n# [OUTPUT]\n[OUTPUT]\n  Name   kafka\n\tbrokers  a:1, b:2\r\n[Output]\n  name stdout\n";
-        let text = Text::literal(source, Span::new(FileId(0), 0..source.len()), Encoding::default());
+        let text = Text::literal(source, Span::new(FileId(0), 0..source.len()), ValueEncoding::default());
         let shown: Vec<String> = settings(text.slice()).iter().map(|(k, v)| format!("{k}={v}")).collect();
         assert_eq!(
             shown,

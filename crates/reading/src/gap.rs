@@ -4,7 +4,7 @@ use crate::source::{ReadError, Span};
 
 /// Something that kraftlint could not read.
 #[derive(Debug, Clone)]
-pub struct Gap {
+pub struct InputGap {
     /// The place that refers to it.
     pub span: Span,
     /// What is in the way. Code decides by this, and never by `why`.
@@ -13,7 +13,7 @@ pub struct Gap {
     pub why: String,
 }
 
-/// Why there is a [`Gap`].
+/// Why there is a [`InputGap`].
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum GapCause {
     /// An env file was not read.
@@ -63,22 +63,22 @@ impl GapCause {
     }
 }
 
-impl Gap {
+impl InputGap {
     /// Creates a gap at `span`.
-    pub fn new(span: Span, cause: GapCause, why: impl Into<String>) -> Gap {
-        Gap { span, cause, why: why.into() }
+    pub fn new(span: Span, cause: GapCause, why: impl Into<String>) -> InputGap {
+        InputGap { span, cause, why: why.into() }
     }
 
     /// Creates the gap for a template that nothing fills in.
-    pub fn unfilled_template(span: Span) -> Gap {
+    pub fn unfilled_template(span: Span) -> InputGap {
         let why = "kraftlint could not fill in the placeholders of this template";
-        Gap::new(span, GapCause::UnfilledTemplate, why)
+        InputGap::new(span, GapCause::UnfilledTemplate, why)
     }
 
     /// Creates the gap for a mount of the file `source`, which does not exist.
-    pub fn missing_mount(span: Span, source: &str) -> Gap {
+    pub fn missing_mount(span: Span, source: &str) -> InputGap {
         let why = format!("the container mounts {source}, which does not exist");
-        Gap::new(span, GapCause::MissingMount(source.to_owned()), why)
+        InputGap::new(span, GapCause::MissingMount(source.to_owned()), why)
     }
 
     /// Returns `true` for an env file or its like in Kubernetes, which has variables, but no mounts, ports or services.

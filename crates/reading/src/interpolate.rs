@@ -8,14 +8,14 @@
 //! The caller decides which variables exist. This module only sees scalars, not YAML.
 
 use crate::source::Span;
-use crate::text::{Encoding, HOLE, Slice, Text, Use};
+use crate::text::{HOLE, Slice, Text, ValueEncoding, VariableReference};
 
 /// The maximum nesting of words. Anything deeper is left unknown; no one writes it by hand.
 const MAX_DEPTH: u32 = 64;
 
 /// What is known about a variable.
 #[derive(Debug, Clone, Copy)]
-pub enum Value<'v> {
+pub enum VariableValue<'v> {
     /// It has this value, which may be empty or have holes.
     Set(&'v Text),
     /// It has no value.
@@ -26,7 +26,7 @@ pub enum Value<'v> {
 
 /// What a variable without a value or default is replaced with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Unset {
+pub enum UnsetReplacement {
     /// An empty string, as in Compose: all variables are known.
     Empty,
     /// A hole: the `.env` that sets it is often missing.
@@ -35,16 +35,16 @@ pub enum Unset {
 
 /// A problem in a string.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Problem {
+pub struct InterpolationProblem {
     /// The faulty `${…}`.
     pub span: Span,
     /// What is wrong with it.
-    pub kind: ProblemKind,
+    pub kind: InterpolationProblemKind,
 }
 
-/// See [`Problem`].
+/// See [`InterpolationProblem`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ProblemKind {
+pub enum InterpolationProblemKind {
     /// Compose rejects the string: there is no name after `${`, an invalid operator after the name, or no `}`
     /// on the line. A literal `$` is written `$$`.
     Invalid,
@@ -53,7 +53,7 @@ pub enum ProblemKind {
         /// The variable.
         name: String,
     },
-    /// `${X:?…}` or `${X?…}` without a value. Compose rejects it; with [`Unset::Hole`], a value may come from
+    /// `${X:?…}` or `${X?…}` without a value. Compose rejects it; with [`UnsetReplacement::Hole`], a value may come from
     /// elsewhere unless `empty`.
     Required {
         /// The variable.
@@ -67,17 +67,17 @@ pub enum ProblemKind {
 
 /// A string with its variables replaced.
 #[derive(Debug, Clone)]
-pub struct Interpolated {
+pub struct InterpolatedText {
     /// The result, with a hole for what Compose would reject.
     pub text: Text,
     /// The problems, in text order.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<InterpolationProblem>,
 }
 
-impl Interpolated {
-    /// True if Compose rejects the string, with [`Unset::Empty`].
+impl InterpolatedText {
+    /// True if Compose rejects the string, with [`UnsetReplacement::Empty`].
     pub fn is_refused(&self) -> bool {
-        self.problems.iter().any(|p| !matches!(p.kind, ProblemKind::Unset { .. }))
+        self.problems.iter().any(|p| !matches!(p.kind, InterpolationProblemKind::Unset { .. }))
     }
 }
 
@@ -95,12 +95,16 @@ pub(crate) fn is_settled(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
 ///
 /// Existing text keeps its place, and so does the word of a default. A variable's value has the place of the
 /// variable and records the use; a hole has the place of the `${…}`.
-pub fn interpolate<'v>(text: Slice<'_>, lookup: &dyn Fn(&str) -> Value<'v>, unset: Unset) -> Interpolated {
+pub fn interpolate<'v>(
+    text: Slice<'_>,
+    lookup: &dyn Fn(&str) -> VariableValue<'v>,
+    unset: UnsetReplacement,
+) -> InterpolatedText {
     let whole = text.bounds() == (0..text.text().as_str().len());
     let mut out = Text::at(if whole { text.text().place() } else { text.span() });
     let mut run = Interpolator { source: text, lookup, unset, unused: 0, problems: Vec::new() };
     run.template(0, text.as_str().len(), 0, &mut out);
-    Interpolated { text: out, problems: run.problems }
+    InterpolatedText { text: out, problems: run.problems }
 }
 
 /// The effect of an operator, without its colon.
@@ -126,11 +130,11 @@ enum Presence {
 
 struct Interpolator<'a, 'v> {
     source: Slice<'a>,
-    lookup: &'a dyn Fn(&str) -> Value<'v>,
-    unset: Unset,
+    lookup: &'a dyn Fn(&str) -> VariableValue<'v>,
+    unset: UnsetReplacement,
     /// The number of enclosing words that are not used; problems in them do not count.
     unused: u32,
-    problems: Vec<Problem>,
+    problems: Vec<InterpolationProblem>,
 }
 
 /// The rest of a line: where it ends, and its last `}`. Cached, so that many `${` on one line need only one
@@ -152,13 +156,13 @@ impl<'v> Interpolator<'_, 'v> {
 
     fn literal(&self, from: usize, to: usize, out: &mut Text) {
         if from < to {
-            out.push_slice(self.source.range(from..to), |e| Encoding { dollar: true, ..e });
+            out.push_slice(self.source.range(from..to), |e| ValueEncoding { dollar: true, ..e });
         }
     }
 
-    fn problem(&mut self, span: Span, kind: ProblemKind) {
+    fn problem(&mut self, span: Span, kind: InterpolationProblemKind) {
         if self.unused == 0 {
-            self.problems.push(Problem { span, kind });
+            self.problems.push(InterpolationProblem { span, kind });
         }
     }
 
@@ -235,8 +239,10 @@ impl<'v> Interpolator<'_, 'v> {
         match (operator, line.last_brace.filter(|last| *last >= word)) {
             (Some(operator), Some(last)) if name_end > name_start => {
                 let close = self.closing_brace(dollar, last).unwrap_or(last);
-                let usage =
-                    Use { span: self.span(dollar, close + 1), name: self.str(name_start, name_end).into() };
+                let usage = VariableReference {
+                    span: self.span(dollar, close + 1),
+                    name: self.str(name_start, name_end).into(),
+                };
                 self.operation(usage, (operator, colon), word..close, depth, out);
                 close + 1
             }
@@ -275,7 +281,7 @@ impl<'v> Interpolator<'_, 'v> {
         let span = self.span(dollar, end);
         // An unknown part may make it valid.
         if !self.str(dollar, end).contains(HOLE) {
-            self.problem(span, ProblemKind::Invalid);
+            self.problem(span, InterpolationProblemKind::Invalid);
         }
         out.push_hole(span);
         end
@@ -283,15 +289,18 @@ impl<'v> Interpolator<'_, 'v> {
 
     /// `$X` or `${X}`.
     fn plain(&mut self, all: std::ops::Range<usize>, name: std::ops::Range<usize>, out: &mut Text) {
-        let usage = Use { span: self.span(all.start, all.end), name: self.str(name.start, name.end).into() };
+        let usage = VariableReference {
+            span: self.span(all.start, all.end),
+            name: self.str(name.start, name.end).into(),
+        };
         match (self.lookup)(&usage.name) {
-            Value::Set(text) => out.push_use(text.slice(), usage),
-            Value::Unknown => out.push_hole(usage.span),
-            Value::Unset => {
-                if self.unset == Unset::Hole {
+            VariableValue::Set(text) => out.push_use(text.slice(), usage),
+            VariableValue::Unknown => out.push_hole(usage.span),
+            VariableValue::Unset => {
+                if self.unset == UnsetReplacement::Hole {
                     out.push_hole(usage.span);
                 }
-                self.problem(usage.span, ProblemKind::Unset { name: usage.name.into() });
+                self.problem(usage.span, InterpolationProblemKind::Unset { name: usage.name.into() });
             }
         }
     }
@@ -299,7 +308,7 @@ impl<'v> Interpolator<'_, 'v> {
     /// `${X` operator `word}`.
     fn operation(
         &mut self,
-        usage: Use,
+        usage: VariableReference,
         (operator, colon): (Operator, bool),
         word: std::ops::Range<usize>,
         depth: u32,
@@ -307,12 +316,14 @@ impl<'v> Interpolator<'_, 'v> {
     ) {
         let value = (self.lookup)(&usage.name);
         let presence = match value {
-            Value::Unset => Presence::Unset,
-            Value::Unknown => Presence::Unknown,
-            Value::Set(text) if colon && text.as_str().is_empty() => Presence::Empty,
+            VariableValue::Unset => Presence::Unset,
+            VariableValue::Unknown => Presence::Unknown,
+            VariableValue::Set(text) if colon && text.as_str().is_empty() => Presence::Empty,
             // A value of only holes may be empty.
-            Value::Set(text) if colon && text.as_str().chars().all(|c| c == HOLE) => Presence::Unknown,
-            Value::Set(_) => Presence::Here,
+            VariableValue::Set(text) if colon && text.as_str().chars().all(|c| c == HOLE) => {
+                Presence::Unknown
+            }
+            VariableValue::Set(_) => Presence::Here,
         };
         let absent = matches!(presence, Presence::Empty | Presence::Unset);
         let takes_word = match operator {
@@ -327,10 +338,10 @@ impl<'v> Interpolator<'_, 'v> {
             match (operator, presence, value) {
                 (_, Presence::Unknown, _) => out.push_hole(usage.span),
                 (Operator::Alternative, ..) => {}
-                (_, Presence::Here, Value::Set(text)) => out.push_use(text.slice(), usage),
+                (_, Presence::Here, VariableValue::Set(text)) => out.push_use(text.slice(), usage),
                 _ => {
                     out.push_hole(usage.span);
-                    let kind = ProblemKind::Required {
+                    let kind = InterpolationProblemKind::Required {
                         name: usage.name.into(),
                         message: aside.as_str().to_owned(),
                         empty: presence == Presence::Empty,
@@ -350,20 +361,23 @@ mod tests {
 
     use super::*;
     use crate::source::FileId;
-    use crate::text::Base;
+    use crate::text::FileGrammar;
 
-    const PLAIN: Encoding = Encoding { base: Base::YamlPlain, dollar: false, properties: None };
+    const PLAIN: ValueEncoding =
+        ValueEncoding { base: FileGrammar::YamlPlain, dollar: false, properties: None };
 
     fn text(s: &str) -> Text {
         Text::literal(s, Span::new(FileId(0), 100..100 + s.len()), PLAIN)
     }
 
-    fn run(input: &str, env: &[(&str, &str)], unset: Unset) -> Interpolated {
+    fn run(input: &str, env: &[(&str, &str)], unset: UnsetReplacement) -> InterpolatedText {
         let env: HashMap<&str, Text> = env
             .iter()
-            .map(|(k, v)| (*k, Text::literal(*v, Span::new(FileId(1), 7..7 + v.len()), Encoding::default())))
+            .map(|(k, v)| {
+                (*k, Text::literal(*v, Span::new(FileId(1), 7..7 + v.len()), ValueEncoding::default()))
+            })
             .collect();
-        let lookup = |name: &str| env.get(name).map_or(Value::Unset, Value::Set);
+        let lookup = |name: &str| env.get(name).map_or(VariableValue::Unset, VariableValue::Set);
         interpolate(text(input).slice(), &lookup, unset)
     }
 
@@ -379,7 +393,7 @@ mod tests {
                 .iter()
                 .map(|(k, v)| (k.as_str(), v.as_str().unwrap()))
                 .collect();
-            let got = run(input, &env, Unset::Empty);
+            let got = run(input, &env, UnsetReplacement::Empty);
             assert_eq!(!got.is_refused(), case["ok"].as_bool().unwrap(), "{input:?}");
             if let Some(out) = case["out"].as_str() {
                 assert_eq!(got.text.as_str(), out, "{input:?}");
@@ -402,7 +416,7 @@ mod tests {
 
     #[test]
     fn every_part_keeps_its_place() {
-        let got = run("a${X}b$$${U:-d$Y}", &[("X", "value"), ("Y", "y")], Unset::Empty).text;
+        let got = run("a${X}b$$${U:-d$Y}", &[("X", "value"), ("Y", "y")], UnsetReplacement::Empty).text;
         assert_eq!(got.as_str(), "avalueb$dy");
         let at = |range| got.slice().range(range).spans();
         assert_eq!(at(0..1), [Span::new(FileId(0), 100..101)]);
@@ -418,30 +432,33 @@ mod tests {
 
     #[test]
     fn unset_variables_leave_holes() {
-        let shown = |s: &str| run(s, &[("E", ""), ("S", "v")], Unset::Hole).text.as_str().replace(HOLE, "?");
+        let shown = |s: &str| {
+            run(s, &[("E", ""), ("S", "v")], UnsetReplacement::Hole).text.as_str().replace(HOLE, "?")
+        };
         assert_eq!(shown("PLAINTEXT://${H}:9092"), "PLAINTEXT://?:9092");
         assert_eq!(shown("$U ${U:-d} ${U-d} <${U:+w}> <${U+w}> ${U:?m} ${U?m}"), "? d d <> <> ? ?");
         assert_eq!(shown("<$E> ${E:-d} <${E-d}> <${E:+w}> ${E+w} <${E?m}> ${S:+w}"), "<> d <> <> w <> w");
-        let hole = run("${H} ", &[], Unset::Hole).text;
+        let hole = run("${H} ", &[], UnsetReplacement::Hole).text;
         assert_eq!(hole.slice().range(0..3).span(), Span::new(FileId(0), 100..104));
     }
 
     #[test]
     fn unknown_is_neither_set_nor_unset() {
         let t = text("$A ${A} ${A:-d} ${A-d} ${A:+w} ${A+w} ${A:?m} ${A?m}");
-        let got = interpolate(t.slice(), &|_| Value::Unknown, Unset::Empty);
+        let got = interpolate(t.slice(), &|_| VariableValue::Unknown, UnsetReplacement::Empty);
         assert_eq!(got.text.as_str().replace(HOLE, "?"), "? ? ? ? ? ? ? ?");
         assert!(got.problems.is_empty());
         let hole = Text::hole(Span::new(FileId(1), 0..4));
-        let got = interpolate(t.slice(), &|_| Value::Set(&hole), Unset::Empty);
+        let got = interpolate(t.slice(), &|_| VariableValue::Set(&hole), UnsetReplacement::Empty);
         assert_eq!(got.text.as_str().replace(HOLE, "?"), "? ? ? ? ? w ? ?");
     }
 
     #[test]
     fn problems_point() {
-        let got = run("x${1} ${U} ${U:?say $S} ${E:-${N:?}}", &[("S", "so"), ("E", "")], Unset::Empty);
+        let got =
+            run("x${1} ${U} ${U:?say $S} ${E:-${N:?}}", &[("S", "so"), ("E", "")], UnsetReplacement::Empty);
         let all: Vec<_> = got.problems.iter().map(|p| (p.span.range(), &p.kind)).collect();
-        let required = |name: &str, message: &str| ProblemKind::Required {
+        let required = |name: &str, message: &str| InterpolationProblemKind::Required {
             name: name.into(),
             message: message.into(),
             empty: false,
@@ -449,26 +466,29 @@ mod tests {
         assert_eq!(
             all,
             [
-                (101..105, &ProblemKind::Invalid),
-                (106..110, &ProblemKind::Unset { name: "U".into() }),
+                (101..105, &InterpolationProblemKind::Invalid),
+                (106..110, &InterpolationProblemKind::Unset { name: "U".into() }),
                 (111..123, &required("U", "say so")),
                 (129..135, &required("N", "")),
             ]
         );
-        let unused = run("${S:-${N:?} ${1}}", &[("S", "v")], Unset::Empty);
+        let unused = run("${S:-${N:?} ${1}}", &[("S", "v")], UnsetReplacement::Empty);
         assert!(unused.problems.is_empty());
     }
 
     #[test]
     fn long_hostile_input_ends_like_short_input() {
         for part in ["${A:-", "${A:-{}", "${", "${A:-x}", "{}$}", "${A:-${!", "$", "${A"] {
-            for (end, unset) in [("", Unset::Hole), ("}", Unset::Empty)] {
+            for (end, unset) in [("", UnsetReplacement::Hole), ("}", UnsetReplacement::Empty)] {
                 let [short, long] = [200, 40_000].map(|count| run(&(part.repeat(count) + end), &[], unset));
                 assert_eq!(long.is_refused(), short.is_refused(), "{part}{end}");
                 let variables = 40_000 * part.matches('$').count();
                 assert!(long.problems.len() <= variables, "{part}{end} was read more than once");
             }
         }
-        assert_eq!(run(&"${A:-x}".repeat(40_000), &[], Unset::Empty).text.as_str(), "x".repeat(40_000));
+        assert_eq!(
+            run(&"${A:-x}".repeat(40_000), &[], UnsetReplacement::Empty).text.as_str(),
+            "x".repeat(40_000)
+        );
     }
 }

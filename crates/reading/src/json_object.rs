@@ -1,30 +1,34 @@
 //! One JSON object inside another text, such as the body of a request in a script, where its quotes may be escaped: `{\"a\": 1}`.
 
 use crate::source::{FileId, Span};
-use crate::text::{Encoding, Text};
+use crate::text::{Text, ValueEncoding};
 use std::ops::Range;
 
 /// The members of an object.
 #[derive(Debug, Default)]
-pub struct Object {
+pub struct JsonObject {
     /// Keys and values, as written. A value is unknown if a shell may change it, or if it is a list or an object.
     pub members: Vec<(Text, Text)>,
     /// There cannot be any others: all of it is JSON.
     pub is_complete: bool,
 }
 
-impl Object {
+impl JsonObject {
     /// The innermost object around byte `at` of the file.
-    pub fn around(file: FileId, text: &str, at: usize) -> Option<Object> {
+    pub fn around(file: FileId, text: &str, at: usize) -> Option<JsonObject> {
         let mut depth = 0;
         let start = text.get(..at)?.bytes().rposition(|b| {
             depth += i32::from(b == b'}') - i32::from(b == b'{');
             depth < 0
         })?;
         let mut cursor = Cursor { text, at: start + 1 };
-        let mut object = Object { members: Vec::new(), is_complete: true };
+        let mut object = JsonObject { members: Vec::new(), is_complete: true };
         let literal = |range: Range<usize>| {
-            Text::literal(text.get(range.clone()).unwrap_or(""), Span::new(file, range), Encoding::default())
+            Text::literal(
+                text.get(range.clone()).unwrap_or(""),
+                Span::new(file, range),
+                ValueEncoding::default(),
+            )
         };
         while !cursor.skip_blanks(",").starts_with('}') {
             if cursor.rest().is_empty() {
@@ -134,7 +138,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> (String, bool) {
-        let object = Object::around(FileId(0), text, text.find("class").unwrap()).unwrap();
+        let object = JsonObject::around(FileId(0), text, text.find("class").unwrap()).unwrap();
         let shown = |(key, value): &(Text, Text)| format!("{key}={}", value.known().unwrap_or("?"));
         (object.members.iter().map(shown).collect::<Vec<_>>().join(" "), object.is_complete)
     }

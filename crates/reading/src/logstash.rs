@@ -197,10 +197,10 @@ impl<'s> PipelineParser<'s> {
 mod tests {
     use super::*;
     use crate::source::{FileId, Span};
-    use crate::text::Encoding;
+    use crate::text::ValueEncoding;
 
     fn read(source: &str) -> Vec<String> {
-        let text = Text::literal(source, Span::new(FileId(0), 0..source.len()), Encoding::default());
+        let text = Text::literal(source, Span::new(FileId(0), 0..source.len()), ValueEncoding::default());
         settings(text.slice()).iter().map(|(k, v)| format!("{k}={v}")).collect()
     }
 

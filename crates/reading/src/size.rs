@@ -2,20 +2,20 @@
 
 /// Whose way of writing a size applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Units {
+pub enum SizeNotation {
     /// Each unit is 1024 times the one before, in upper or lower case. Java counts in the same way.
     Docker,
     /// `Gi` is 1024 `Mi`, but `G` is 1000 `M`, and `m` is a thousandth (apimachinery `resource.ParseQuantity`).
     Kubernetes,
 }
 
-impl Units {
+impl SizeNotation {
     /// The bytes that `text` stands for; `None` if it is not a size, or a negative one.
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number from 0 on")]
     pub fn bytes(self, text: &str) -> Option<u64> {
         let size = match self {
-            Units::Docker => docker(text.trim()),
-            Units::Kubernetes => kubernetes(text.trim()),
+            SizeNotation::Docker => docker(text.trim()),
+            SizeNotation::Kubernetes => kubernetes(text.trim()),
         };
         size.filter(|size| (0.0..1e18).contains(size)).map(|size| size as u64)
     }
@@ -80,7 +80,7 @@ mod tests {
             ("x", None, None),
         ] {
             assert_eq!(
-                (Units::Docker.bytes(text), Units::Kubernetes.bytes(text)),
+                (SizeNotation::Docker.bytes(text), SizeNotation::Kubernetes.bytes(text)),
                 (docker, kubernetes),
                 "{text}"
             );

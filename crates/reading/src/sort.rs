@@ -6,7 +6,7 @@
 use std::cmp::Ordering;
 
 /// Like `sort`, `sort_by` and `sort_by_key`. Equal items keep their order.
-pub trait Order<T> {
+pub trait StableSort<T> {
     /// Sorts with a function that compares two items.
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
 
@@ -25,7 +25,7 @@ pub trait Order<T> {
 }
 
 #[expect(clippy::indexing_slicing, reason = "all positions are below the length")]
-impl<T> Order<T> for [T] {
+impl<T> StableSort<T> for [T] {
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
         if let Some(positions) = sorted_positions(self.len(), &|a, b| compare(&self[a], &self[b])) {
             arrange(positions, &mut |a, b| self.swap(a, b));
@@ -109,14 +109,14 @@ impl<K: Ord, V> IntoIterator for Groups<K, V> {
 
 /// Disjoint sets of 0..n.
 #[derive(Debug)]
-pub struct Union {
+pub struct DisjointSets {
     parent: Vec<usize>,
 }
 
-impl Union {
+impl DisjointSets {
     /// Each number in a set of its own.
-    pub fn new(n: usize) -> Union {
-        Union { parent: (0..n).collect() }
+    pub fn new(n: usize) -> DisjointSets {
+        DisjointSets { parent: (0..n).collect() }
     }
 
     /// The smallest number in the set of `i`.

@@ -72,11 +72,11 @@ fn join(above: &str, key: &str) -> String {
 mod tests {
     use super::*;
     use crate::source::{FileId, Span};
-    use crate::text::Encoding;
+    use crate::text::ValueEncoding;
 
     fn text(source: &str) -> Text {
         let end = u32::try_from(source.len()).unwrap();
-        Text::literal(source, Span { file: FileId(0), start: 0, end }, Encoding::default())
+        Text::literal(source, Span { file: FileId(0), start: 0, end }, ValueEncoding::default())
     }
 
     #[test]

@@ -36,20 +36,20 @@ pub fn is_listed(word: &str, list: &str) -> bool {
 
 /// Which groups of three bytes a text has. One pass over it then rules out most words without a search.
 #[derive(Debug)]
-pub struct Triples(Box<[u8; SLOTS / 8]>);
+pub struct TrigramFilter(Box<[u8; SLOTS / 8]>);
 
 const SLOTS: usize = 1 << 12;
 
-impl Triples {
+impl TrigramFilter {
     /// Those of `text`.
-    pub fn of(text: &[u8]) -> Triples {
+    pub fn of(text: &[u8]) -> TrigramFilter {
         let mut seen = Box::new([0; SLOTS / 8]);
         for slot in slots(text) {
             if let Some(bits) = seen.get_mut(slot / 8) {
                 *bits |= 1 << (slot % 8);
             }
         }
-        Triples(seen)
+        TrigramFilter(seen)
     }
 
     /// False if the text cannot contain `word`.
@@ -78,7 +78,7 @@ mod tests {
             assert_eq!(starts_with_any(&text, &words), words.iter().any(|word| text.starts_with(word)));
             assert_eq!(ends_with_any(&text, &words), words.iter().any(|word| text.ends_with(word)));
             assert_eq!(is_listed(&a, &format!("{text} {b}")), a == text || a == b);
-            assert!(Triples::of([&*a, &*b, &*text].concat().as_bytes()).allow(&b));
+            assert!(TrigramFilter::of([&*a, &*b, &*text].concat().as_bytes()).allow(&b));
             assert_eq!(contains_any(&text, &words), words.iter().any(|word| text.contains(word)));
         }
     }

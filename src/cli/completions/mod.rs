@@ -7,15 +7,15 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Arg, Command, CommandFactory as _};
 use clap_complete::Shell;
 
-use super::args::{Args, Completions};
+use super::args::{Args, CompletionsArgs};
 use super::words;
 use kraftlint_checks::diagnostic::code::META;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
-use kraftlint_knowledge::kafka::version::{Release, VersionSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionSet};
+use kraftlint_reading::sort::StableSort as _;
 
 /// The script, or completions for the last word of `args`.
-pub(super) fn run(args: &Completions) -> Vec<u8> {
+pub(super) fn run(args: &CompletionsArgs) -> Vec<u8> {
     match (args.shell, args.words.as_slice()) {
         (_, [before @ .., word]) => found(before, word).into_bytes(),
         (Shell::Bash, []) => include_bytes!("kraftlint.bash").to_vec(),
@@ -163,7 +163,7 @@ fn values(arg: &Arg, word: &str, described: &Command) -> Found {
         "RULE|KEY|LOG" if word.starts_with(|c: char| c.is_lowercase()) => rules(word).chain(keys()).collect(),
         "RULE|KEY|LOG" => rules(word).collect(),
         "V" | "V|V1..V2" => {
-            let mut releases: Vec<Release> = VersionSet::all().iter().collect();
+            let mut releases: Vec<KafkaRelease> = VersionSet::all().iter().collect();
             releases.reverse();
             releases.into_iter().map(|release| (release.name().to_owned(), String::new())).collect()
         }
@@ -189,7 +189,7 @@ fn rules(word: &str) -> impl Iterator<Item = (String, String)> {
 }
 
 fn keys() -> impl Iterator<Item = (String, String)> {
-    let mut keys: Vec<&str> = Scope::ALL.into_iter().flat_map(catalog::keys).collect();
+    let mut keys: Vec<&str> = ConfigScope::ALL.into_iter().flat_map(catalog::keys).collect();
     keys.order();
     keys.dedup();
     keys.into_iter().map(|key| (key.to_owned(), String::new()))

@@ -1,13 +1,13 @@
 //! The folders around the roots of a run, and those files in them that may start another cluster.
 
-use super::mentions::{Candidate, files_tied_to};
-use super::scope::{Extent, Scope};
+use super::mentions::{ReferringFile, files_tied_to};
+use super::scope::{SurveyExtent, SurveyScope};
 use crate::paths::{folder_of, working_directory};
 use kraftlint_checks::settings::{EditedFiles, Settings, Survey};
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{
-    FileId, Files as _, Filtered, Overlay, Role, Sources, fs, native, path, role_of,
+    FileId, Files as _, FilteredFiles, OverlayFiles, Role, Sources, fs, native, path, role_of,
 };
 
 /// An overlay that no command names is at most as far below its base as `overlays/prod/compose.yml`.
@@ -15,26 +15,26 @@ const OVERLAY_DEPTH: usize = 3;
 
 /// See the module's documentation.
 #[derive(Debug)]
-pub(super) struct Area {
-    extent: Extent,
+pub(super) struct SurveyArea {
+    extent: SurveyExtent,
     /// The working directory, absolute.
     here: String,
     /// The files that the run has read.
     read: Vec<String>,
     /// The files that may start or configure a cluster, and that the run has had no chance to read.
-    unread: Vec<Candidate>,
+    unread: Vec<ReferringFile>,
 }
 
-impl Area {
+impl SurveyArea {
     /// `sources` are the files of the run.
-    pub(super) fn search(scope: &Scope, sources: &Sources) -> Area {
+    pub(super) fn search(scope: &SurveyScope, sources: &Sources) -> SurveyArea {
         let here = native::from_system(&working_directory().unwrap_or_default());
-        let mut area = Area { extent: scope.extent(&here), here, read: Vec::new(), unread: Vec::new() };
+        let mut area = SurveyArea { extent: scope.extent(&here), here, read: Vec::new(), unread: Vec::new() };
         area.read = sources.ids().filter_map(|file| area.name_of(sources.name(file))).collect();
         area.unread = area
             .unread_files(scope)
             .into_iter()
-            .map(|name| Candidate::read(&area.extent.disk, name))
+            .map(|name| ReferringFile::read(&area.extent.disk, name))
             .collect();
         area
     }
@@ -49,7 +49,12 @@ impl Area {
     }
 
     /// Surveys the clusters that may use the `edited` files. `None` if no other file has to do with them.
-    pub(super) fn survey(&self, scope: &Scope, sources: &Sources, edited: &EditedFiles) -> Option<Survey> {
+    pub(super) fn survey(
+        &self,
+        scope: &SurveyScope,
+        sources: &Sources,
+        edited: &EditedFiles,
+    ) -> Option<Survey> {
         let targets =
             Vec::from_iter(edited.files.iter().filter_map(|file| self.name_of(sources.name(*file))));
         let mut others = files_tied_to(&self.here, &targets, &self.unread);
@@ -63,8 +68,9 @@ impl Area {
 
         let files = self.read.iter().map(String::as_str).chain(others);
         let folders = HashSet::from_iter(files.flat_map(path::folders_above));
-        let all = Overlay::new(&self.extent.disk, self.texts(sources));
-        let files = Filtered::new(&all, |name| edited.has_ansible || folders.contains(path::parent(name)));
+        let all = OverlayFiles::new(&self.extent.disk, self.texts(sources));
+        let files =
+            FilteredFiles::new(&all, |name| edited.has_ansible || folders.contains(path::parent(name)));
         Some(kraftlint_engine::survey(&files, &self.extent.tops, &for_all_clusters(&scope.settings)))
     }
 
@@ -89,8 +95,8 @@ impl Area {
         })
     }
 
-    fn unread_files(&self, scope: &Scope) -> Vec<String> {
-        let Extent { disk, tops, .. } = &self.extent;
+    fn unread_files(&self, scope: &SurveyScope) -> Vec<String> {
+        let SurveyExtent { disk, tops, .. } = &self.extent;
         tops.iter().for_each(|top| _ = disk.discover(top));
         let read = HashSet::from_iter(&self.read);
         let folders = scope.roots.iter().filter(|root| fs::is_dir(root) && !scope.has_excludes);
@@ -108,7 +114,7 @@ impl Area {
     }
 
     /// The files that may go on top of the `targets` without naming them, as an overlay or an env file does.
-    fn files_beside(&self, scope: &Scope, targets: &[String]) -> Vec<&str> {
+    fn files_beside(&self, scope: &SurveyScope, targets: &[String]) -> Vec<&str> {
         let folders = HashSet::from_iter(targets.iter().map(|file| path::parent(file)));
         let named = scope
             .roots

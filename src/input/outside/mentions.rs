@@ -2,17 +2,21 @@
 
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::source::{Content, Files, Role, path, role_of};
+use kraftlint_reading::source::{FileContent, Files, Role, path, role_of};
 
 /// Those of the `candidates` that may be used together with one of the `targets`. `here` is the working directory.
-pub(super) fn files_tied_to<'c>(here: &str, targets: &[String], candidates: &'c [Candidate]) -> Vec<&'c str> {
+pub(super) fn files_tied_to<'c>(
+    here: &str,
+    targets: &[String],
+    candidates: &'c [ReferringFile],
+) -> Vec<&'c str> {
     let mut ways = Ways::default();
     targets.iter().for_each(|target| ways.add(&path::join(here, target)));
     let mut open = Vec::from_iter(candidates);
 
     let mut found = Vec::new();
     loop {
-        let is_tied = |one: &mut &Candidate| ways.are_named(&path::join(here, &one.name), &one.parts);
+        let is_tied = |one: &mut &ReferringFile| ways.are_named(&path::join(here, &one.name), &one.parts);
         let new = Vec::from_iter(open.extract_if(.., is_tied));
         if new.is_empty() {
             break;
@@ -34,25 +38,25 @@ pub(super) fn files_tied_to<'c>(here: &str, targets: &[String], candidates: &'c 
 
 /// A file that may refer to others.
 #[derive(Debug)]
-pub(super) struct Candidate {
+pub(super) struct ReferringFile {
     pub(super) name: String,
     /// The folders and files in all words of its text that look like paths.
     parts: HashSet<String>,
 }
 
-impl Candidate {
-    pub(super) fn read(files: &dyn Files, name: String) -> Candidate {
+impl ReferringFile {
+    pub(super) fn read(files: &dyn Files, name: String) -> ReferringFile {
         // Only `.env` can start Compose files by itself. Any other may hold secrets, and counts if something names it.
         let is_env_file = by_name::is_env_file(&name) || role_of(&name) == Some(Role::Dotenv);
         let is_opened = !is_env_file || path::file_name(&name) == ".env";
         let bytes = if is_opened { files.read(&name).unwrap_or_default() } else { Vec::new() };
 
-        let text = Content::decode(&bytes).body().replace('\\', "/");
+        let text = FileContent::decode(&bytes).body().replace('\\', "/");
         let words = text.split(|sign| sign != '/' && !is_in_word(sign));
         let paths =
             words.filter(|word| word.contains(['/', '.'])).chain(text.lines().filter_map(deployed_folder));
         let parts = paths.flat_map(|word| word.split('/'));
-        Candidate { name, parts: parts.filter(|part| !part.is_empty()).map(str::to_owned).collect() }
+        ReferringFile { name, parts: parts.filter(|part| !part.is_empty()).map(str::to_owned).collect() }
     }
 }
 

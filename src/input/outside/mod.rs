@@ -8,43 +8,43 @@ mod scope;
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use super::Input;
-use area::Area;
-use kraftlint_checks::settings::{EditedFiles, Outside, Surveyor};
+use super::RunInput;
+use area::SurveyArea;
+use kraftlint_checks::settings::{EditedFiles, OutsideFacts, Surveyor};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Sources, excludes_something, fs};
 pub(crate) use scope::FixUse;
-use scope::Scope;
+use scope::SurveyScope;
 
 /// The files around the roots, once they were searched. Each trial of a fix needs the same.
 #[derive(Debug, Default, Clone)]
-pub(crate) struct Searched(Arc<Mutex<Option<Arc<Area>>>>);
+pub(crate) struct SearchedArea(Arc<Mutex<Option<Arc<SurveyArea>>>>);
 
-impl Searched {
+impl SearchedArea {
     /// Needed when files may have come or gone.
     pub(crate) fn forget(&self) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
-    fn area(&self, scope: &Scope, sources: &Sources) -> Arc<Area> {
+    fn area(&self, scope: &SurveyScope, sources: &Sources) -> Arc<SurveyArea> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(known.get_or_insert_with(|| Arc::new(Area::search(scope, sources))))
+        Arc::clone(known.get_or_insert_with(|| Arc::new(SurveyArea::search(scope, sources))))
     }
 }
 
 /// Looks for the other clusters on the disk.
 #[derive(Debug)]
 struct DiskSurveyor {
-    scope: Scope,
-    searched: Searched,
+    scope: SurveyScope,
+    searched: SearchedArea,
 }
 
 /// `None` for a pasted text, which is in no folder.
-pub(super) fn surveyor_for(input: &Input) -> Option<Arc<dyn Surveyor>> {
+pub(super) fn surveyor_for(input: &RunInput) -> Option<Arc<dyn Surveyor>> {
     if !input.texts.all().is_empty() {
         return None;
     }
-    let scope = Scope {
+    let scope = SurveyScope {
         roots: input.roots.clone(),
         allowed: input.allowed.clone(),
         settings: input.settings.clone(),
@@ -64,8 +64,8 @@ impl Surveyor for DiskSurveyor {
         self.scope.is_partial()
     }
 
-    fn survey(&self, sources: &Sources, edited: &EditedFiles) -> Outside {
-        let mut outside = Outside { identities: identities(sources), ..Outside::default() };
+    fn survey(&self, sources: &Sources, edited: &EditedFiles) -> OutsideFacts {
+        let mut outside = OutsideFacts { identities: identities(sources), ..OutsideFacts::default() };
         if edited.files.is_empty() {
             return outside;
         }

@@ -8,8 +8,8 @@ use kraftlint_checks::settings::Settings;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{
-    DiskFiles, Excluded, Files as _, Glob, Untracked, fs, has_more_entries, native, path, with_named_paths,
-    without_untracked,
+    DiskFiles, ExcludePatterns, Files as _, Glob, UntrackedFiles, fs, has_more_entries, native, path,
+    with_named_paths, without_untracked,
 };
 
 /// A folder above PATH with more files and folders than this is not searched for the sake of a help.
@@ -32,18 +32,18 @@ pub(crate) enum FixUse {
 
 /// The parts of a run's input that the search depends on.
 #[derive(Debug)]
-pub(super) struct Scope {
+pub(super) struct SurveyScope {
     pub(super) roots: Vec<String>,
     pub(super) allowed: Vec<String>,
     pub(super) settings: Settings,
     pub(super) has_excludes: bool,
-    pub(super) untracked: Option<Arc<Untracked>>,
+    pub(super) untracked: Option<Arc<UntrackedFiles>>,
     pub(super) fix_use: FixUse,
 }
 
 /// The folders that are searched.
 #[derive(Debug)]
-pub(super) struct Extent {
+pub(super) struct SurveyExtent {
     pub(super) disk: DiskFiles,
     /// The highest of them, relative to the working directory.
     pub(super) tops: Vec<String>,
@@ -53,7 +53,7 @@ pub(super) struct Extent {
     pub(super) seen: Vec<PathBuf>,
 }
 
-impl Scope {
+impl SurveyScope {
     /// Whether the run may have missed a file that starts a cluster.
     pub(super) fn is_partial(&self) -> bool {
         self.roots.iter().any(|root| {
@@ -67,13 +67,13 @@ impl Scope {
     }
 
     /// `here` is the working directory.
-    pub(super) fn extent(&self, here: &str) -> Extent {
+    pub(super) fn extent(&self, here: &str) -> SurveyExtent {
         // The search is for the other clusters of the work tree, so it leaves out all that git ignores.
         let disk = with_named_paths(DiskFiles::below(&self.allowed), &[]);
         let disk = without_untracked(disk, self.untracked.clone());
-        let mut extent = Extent { disk, tops: Vec::new(), is_cut_short: false, seen: Vec::new() };
+        let mut extent = SurveyExtent { disk, tops: Vec::new(), is_cut_short: false, seen: Vec::new() };
 
-        let (mut shallow, mut known) = (Excluded::new(here), HashSet::default());
+        let (mut shallow, mut known) = (ExcludePatterns::new(here), HashSet::default());
         for root in &self.roots {
             let Some(folder) = folder_of(root) else { continue };
             if !known.insert((folder.clone(), self.is_whole(root))) {
@@ -96,7 +96,7 @@ impl Scope {
                 extent.seen.push(folder);
             }
         }
-        Extent { tops: outermost(extent.tops, here), disk: extent.disk.excluding(&shallow), ..extent }
+        SurveyExtent { tops: outermost(extent.tops, here), disk: extent.disk.excluding(&shallow), ..extent }
     }
 
     /// The highest folder that is small enough, from that of `root` up to `highest`.

@@ -1,15 +1,15 @@
 //! Lines that are left out may still change a file above them. That casts doubt on the findings about their keys.
 
 use super::excerpts::RECAP;
-use super::node::{Node, nodes};
-use super::piece::{Piece, places};
+use super::node::{PieceIdentity, nodes};
+use super::piece::{PastedPiece, places};
 use super::versions::FOREIGN;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
 
 /// For each file. This keeps the work in proportion to the text.
 const MOST_KEYS: usize = 200;
 
-pub(super) fn cast_doubt(pieces: &mut [Piece<'_>]) {
+pub(super) fn cast_doubt(pieces: &mut [PastedPiece<'_>]) {
     let nodes = nodes(pieces);
     for node in &nodes {
         let Some([file, below @ ..]) = pieces.get_mut(node.at..) else { continue };
@@ -20,10 +20,10 @@ pub(super) fn cast_doubt(pieces: &mut [Piece<'_>]) {
         for (change, key) in keys.take(MOST_KEYS) {
             let names_node = change.ids() == node.ids || change.host.is_some();
             let about = match file.has(key) {
-                false => About::AsWritten,
+                false => DoubtAbout::AsWritten,
                 true if file.agrees_on(key, change) => continue,
-                true if names_node => About::AsWritten,
-                true if is_alone => About::Placed,
+                true if names_node => DoubtAbout::AsWritten,
+                true if is_alone => DoubtAbout::Placed,
                 true => continue,
             };
             let guess = format!(
@@ -35,7 +35,7 @@ pub(super) fn cast_doubt(pieces: &mut [Piece<'_>]) {
     }
 }
 
-fn may_change(piece: &Piece<'_>, node: &Node<'_>) -> bool {
+fn may_change(piece: &PastedPiece<'_>, node: &PieceIdentity<'_>) -> bool {
     piece.left_out.as_deref().is_some_and(|why| ![RECAP, FOREIGN].contains(&why))
         && piece.kind == node.kind
         && piece.is_picked_by_hand()

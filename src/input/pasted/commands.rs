@@ -1,21 +1,21 @@
 //! Collects the commands of a text into one script for each host.
 
 use super::caption::{Caption, FILE, hosts_in};
-use super::lines::{Line, dedent};
-use super::pattern::Pattern;
-use super::piece::{Kind, Piece};
-use super::shape::Shape;
+use super::lines::{PastedLine, dedent};
+use super::pattern::LazyPattern;
+use super::piece::{PastedPiece, PieceKind};
+use super::shape::LineShape;
 use kraftlint_reading::hash::{HashMap, HashSet};
 
-static HERE_DOCUMENT: Pattern = Pattern::new(r#"[^<]<<-?\s*["'\\]?(\w+)"#);
-static CLIENT: Pattern = Pattern::new(r"--(?:bootstrap-\w+|broker-list|zookeeper)\b");
-static CONTAINER: Pattern = Pattern::new(r"(?:docker|podman)\s+(?:container\s+)?(?:run|create)\s");
-static NAME: Pattern = Pattern::new(r"--name[= ]+(\S+)");
-static NETWORK: Pattern = Pattern::new(r"--(?:net|network|link)[= ]+(\S+)");
-static ADVERTISED: Pattern = Pattern::new(r"ADVERTISED_LISTENERS=(\S+)");
+static HERE_DOCUMENT: LazyPattern = LazyPattern::new(r#"[^<]<<-?\s*["'\\]?(\w+)"#);
+static CLIENT: LazyPattern = LazyPattern::new(r"--(?:bootstrap-\w+|broker-list|zookeeper)\b");
+static CONTAINER: LazyPattern = LazyPattern::new(r"(?:docker|podman)\s+(?:container\s+)?(?:run|create)\s");
+static NAME: LazyPattern = LazyPattern::new(r"--name[= ]+(\S+)");
+static NETWORK: LazyPattern = LazyPattern::new(r"--(?:net|network|link)[= ]+(\S+)");
+static ADVERTISED: LazyPattern = LazyPattern::new(r"ADVERTISED_LISTENERS=(\S+)");
 
-pub(super) struct Command<'t> {
-    pub(super) lines: Vec<Line<'t>>,
+pub(super) struct PastedCommand<'t> {
+    pub(super) lines: Vec<PastedLine<'t>>,
     /// The number of lines before its here-document.
     head: usize,
     /// It would swallow the next command.
@@ -23,17 +23,17 @@ pub(super) struct Command<'t> {
 }
 
 /// The command that starts with `first`; `None` if it is of no use.
-pub(super) fn read<'t>(first: Line<'t>, rest: &[Line<'t>]) -> Option<Command<'t>> {
-    if !matches!(first.shape, Shape::Command | Shape::Variable) {
+pub(super) fn read<'t>(first: PastedLine<'t>, rest: &[PastedLine<'t>]) -> Option<PastedCommand<'t>> {
+    if !matches!(first.shape, LineShape::Command | LineShape::Variable) {
         return None;
     }
     let mut rest = rest.iter().copied().take_while(|line| !line.shape.is_border());
     let (mut lines, mut last, mut quote) = (vec![first], first, open_quote(None, first.text));
-    while (last.is_continued() || quote.is_some() || last.shape == Shape::Ellipsis)
+    while (last.is_continued() || quote.is_some() || last.shape == LineShape::Ellipsis)
         && !HERE_DOCUMENT.is_match(last.text)
     {
-        let Some(next) = rest.next().filter(|next| next.shape != Shape::Blank || quote.is_none()) else {
-            return Some(Command { head: lines.len(), lines, is_cut_off: true });
+        let Some(next) = rest.next().filter(|next| next.shape != LineShape::Blank || quote.is_none()) else {
+            return Some(PastedCommand { head: lines.len(), lines, is_cut_off: true });
         };
         (last, quote) = (next, open_quote(quote, next.text));
         lines.push(next);
@@ -50,7 +50,7 @@ pub(super) fn read<'t>(first: Line<'t>, rest: &[Line<'t>]) -> Option<Command<'t>
         }
         lines.extend(dedent(&body));
     }
-    Some(Command { lines, head, is_cut_off: false })
+    Some(PastedCommand { lines, head, is_cut_off: false })
 }
 
 fn open_quote(mut open: Option<char>, line: &str) -> Option<char> {
@@ -68,12 +68,14 @@ fn open_quote(mut open: Option<char>, line: &str) -> Option<char> {
     open
 }
 
-impl<'t> Command<'t> {
+impl<'t> PastedCommand<'t> {
     /// The file that its here-document makes. Properties stay in the script, which may fill them in or add to them.
-    pub(super) fn written_file(&self) -> Option<(Kind, &'t str, &[Line<'t>])> {
+    pub(super) fn written_file(&self) -> Option<(PieceKind, &'t str, &[PastedLine<'t>])> {
         let (head, body) = self.lines.split_at(self.head);
         let file = FILE.group(head.last()?.text)?;
-        let kind = [Kind::Yaml, Kind::Variables, Kind::Unit].into_iter().find(|kind| kind.fits(file))?;
+        let kind = [PieceKind::Yaml, PieceKind::Variables, PieceKind::Unit]
+            .into_iter()
+            .find(|kind| kind.fits(file))?;
         Some((kind, file, body.split_last()?.1))
     }
 
@@ -83,7 +85,7 @@ impl<'t> Command<'t> {
 }
 
 #[derive(Default)]
-pub(super) struct Scripts<'t> {
+pub(super) struct PastedScripts<'t> {
     all: Vec<Script<'t>>,
     /// The script that the next command of each host goes to.
     open: HashMap<Option<String>, usize>,
@@ -92,25 +94,25 @@ pub(super) struct Scripts<'t> {
 #[derive(Default)]
 struct Script<'t> {
     host: Option<String>,
-    lines: Vec<Line<'t>>,
+    lines: Vec<PastedLine<'t>>,
     containers: HashSet<String>,
 }
 
-impl<'t> Scripts<'t> {
+impl<'t> PastedScripts<'t> {
     pub(super) fn len(&self) -> usize {
         self.all.len()
     }
 
     /// Variables may be for a command as well as for a compose file.
-    pub(super) fn assign(&mut self, lines: &[Line<'t>], host: Option<String>) {
-        let is_plain = |line: &&Line<'_>| {
-            line.shape == Shape::Variable && !line.is_continued() && open_quote(None, line.text).is_none()
+    pub(super) fn assign(&mut self, lines: &[PastedLine<'t>], host: Option<String>) {
+        let is_plain = |line: &&PastedLine<'_>| {
+            line.shape == LineShape::Variable && !line.is_continued() && open_quote(None, line.text).is_none()
         };
         self.append(host, None, &Vec::from_iter(lines.iter().filter(is_plain).copied()));
     }
 
     /// The host of its prompt is certain. The `named` one may also be a container.
-    pub(super) fn add(&mut self, command: &Command<'t>, prompt: Option<&str>, named: Option<String>) {
+    pub(super) fn add(&mut self, command: &PastedCommand<'t>, prompt: Option<&str>, named: Option<String>) {
         let text = command.text();
         let is_container = CONTAINER.is_match(&text);
         let host = match prompt {
@@ -128,7 +130,7 @@ impl<'t> Scripts<'t> {
     }
 
     /// A second container of the same name is for another host, or a second try.
-    fn append(&mut self, host: Option<String>, container: Option<&str>, lines: &[Line<'t>]) {
+    fn append(&mut self, host: Option<String>, container: Option<&str>, lines: &[PastedLine<'t>]) {
         let open = self.open.get(&host).and_then(|at| self.all.get(*at));
         if open.is_none_or(|script| container.is_some_and(|name| script.containers.contains(name))) {
             self.open.insert(host.clone(), self.all.len());
@@ -140,9 +142,9 @@ impl<'t> Scripts<'t> {
         }
     }
 
-    pub(super) fn finish(self) -> impl Iterator<Item = Piece<'t>> {
+    pub(super) fn finish(self) -> impl Iterator<Item = PastedPiece<'t>> {
         self.all.into_iter().filter_map(|Script { host, lines, .. }| {
-            Piece::new(Kind::Script, &lines, Caption { host, ..Caption::default() }, true)
+            PastedPiece::new(PieceKind::Script, &lines, Caption { host, ..Caption::default() }, true)
         })
     }
 }

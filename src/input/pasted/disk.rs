@@ -4,35 +4,35 @@ use std::sync::Arc;
 
 use std::borrow::Cow;
 
-use super::file::File;
-use super::{Log, Paste, split, trace};
-use crate::failure::Failure;
+use super::file::PieceFile;
+use super::{PastedLog, PastedText, split, trace};
+use crate::failure::CommandError;
 use kraftlint_checks::Revision;
 use kraftlint_checks::logs::{KnownLine, faults_in};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Settings;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Candidate, Files, Kind, ReadError, Role, path, role_of};
 
 /// The files of a run that are split.
 #[derive(Debug, Default)]
-pub(crate) struct Texts {
+pub(crate) struct SplitFiles {
     /// As they were at the start.
-    pastes: Vec<Paste>,
+    pastes: Vec<PastedText>,
     /// Their nodes may form clusters with those of other files.
     pub(crate) are_together: bool,
 }
 
-impl Texts {
+impl SplitFiles {
     /// Adds the file if it needs splitting.
-    pub(crate) fn add(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), Failure> {
+    pub(crate) fn add(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), CommandError> {
         if !self.has(name) {
             self.pastes.extend(split(name, bytes)?);
         }
         Ok(())
     }
 
-    pub(crate) fn all(&self) -> &[Paste] {
+    pub(crate) fn all(&self) -> &[PastedText] {
         &self.pastes
     }
 
@@ -41,7 +41,7 @@ impl Texts {
     }
 
     /// The first logs that have faults, each with them. The nodes of a cluster often log the same.
-    pub(crate) fn faulty_logs(&self, report: &Report) -> Vec<(&Log, Vec<KnownLine>)> {
+    pub(crate) fn faulty_logs(&self, report: &Report) -> Vec<(&PastedLog, Vec<KnownLine>)> {
         const MOST_LOGS: usize = 3;
         let logs = self.pastes.iter().flat_map(|paste| &paste.logs);
         let judged = logs.filter_map(|log| Some((log, faults_in(&log.text, report)?)));
@@ -68,7 +68,7 @@ impl Texts {
 }
 
 /// The text as it is in `files`, which may have fixes or be an earlier revision.
-fn current<'p>(paste: &'p Paste, files: &dyn Files) -> Option<Cow<'p, Paste>> {
+fn current<'p>(paste: &'p PastedText, files: &dyn Files) -> Option<Cow<'p, PastedText>> {
     let bytes = files.read(&paste.name).ok()?;
     if bytes == paste.content.to_disk() {
         return Some(Cow::Borrowed(paste));
@@ -78,7 +78,7 @@ fn current<'p>(paste: &'p Paste, files: &dyn Files) -> Option<Cow<'p, Paste>> {
 
 struct Split<'f> {
     under: &'f dyn Files,
-    pastes: Vec<Cow<'f, Paste>>,
+    pastes: Vec<Cow<'f, PastedText>>,
 }
 
 impl Split<'_> {
@@ -101,7 +101,7 @@ impl Split<'_> {
         self.pastes.iter().any(|paste| path::is_below(name, &paste.name))
     }
 
-    fn files(&self) -> impl Iterator<Item = &File> {
+    fn files(&self) -> impl Iterator<Item = &PieceFile> {
         self.pastes.iter().flat_map(|paste| &paste.files)
     }
 }

@@ -1,10 +1,10 @@
 //! Which pieces are parts of one file, and which are all of their file.
 
 use super::lines::filled;
-use super::piece::{Kind, Piece, places};
+use super::piece::{PastedPiece, PieceKind, places};
 use super::services;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
-use kraftlint_model::uncertainty::partial_input::Extent;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::partial_input::FileCoverage;
 
 pub(super) const RECAP: &str = "a recap";
 
@@ -31,10 +31,10 @@ const OWN_KEYS: [&str; 8] = [
 ];
 
 /// Joins the parts of a file that has prose between them.
-pub(super) fn join(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
-    let mut joined: Vec<Piece<'_>> = Vec::new();
+pub(super) fn join(pieces: Vec<PastedPiece<'_>>) -> Vec<PastedPiece<'_>> {
+    let mut joined: Vec<PastedPiece<'_>> = Vec::new();
     for piece in pieces {
-        let compose_file = joined.iter_mut().rfind(|file| file.kind == Kind::Compose && file.level == 0);
+        let compose_file = joined.iter_mut().rfind(|file| file.kind == PieceKind::Compose && file.level == 0);
         if let Some(file) = compose_file.filter(|file| services::are_for(file, &piece)) {
             services::add(file, &piece);
             continue;
@@ -43,8 +43,8 @@ pub(super) fn join(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
             joined.push(piece);
             continue;
         };
-        if piece.is_excerpt() || piece.is_framed && piece.kind == Kind::Properties {
-            above.caveat.extent = Extent::Excerpt;
+        if piece.is_excerpt() || piece.is_framed && piece.kind == PieceKind::Properties {
+            above.caveat.extent = FileCoverage::Excerpt;
         }
         above.has_gaps |= piece.has_gaps;
         above.is_framed |= piece.is_framed;
@@ -55,10 +55,10 @@ pub(super) fn join(pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
 }
 
 /// A tutorial may also go key by key, and give the value for each node.
-fn continued(above: &[Piece<'_>], piece: &Piece<'_>) -> Option<usize> {
+fn continued(above: &[PastedPiece<'_>], piece: &PastedPiece<'_>) -> Option<usize> {
     let number =
         piece.host.as_ref().and_then(|host| host.strip_prefix("node").or(host.strip_prefix("broker")));
-    let is_on_host = |other: &Piece<'_>| {
+    let is_on_host = |other: &PastedPiece<'_>| {
         piece.host.is_some() && other.host == piece.host || number.is_some_and(|id| other.ids() == [id])
     };
     if let Some(at) = above.iter().rposition(|other| is_on_host(other) && continues(other, piece)) {
@@ -69,11 +69,11 @@ fn continued(above: &[Piece<'_>], piece: &Piece<'_>) -> Option<usize> {
     let ends_list = earlier.last().is_some_and(|other| {
         other.is_server() && other.is_framed && other.settings.keys().eq(last.settings.keys())
     });
-    let is_elsewhere = piece.host.is_some() && piece.kind == Kind::Properties;
+    let is_elsewhere = piece.host.is_some() && piece.kind == PieceKind::Properties;
     (!ends_list && !is_elsewhere && continues(last, piece)).then_some(earlier.len())
 }
 
-fn continues(above: &Piece<'_>, piece: &Piece<'_>) -> bool {
+fn continues(above: &PastedPiece<'_>, piece: &PastedPiece<'_>) -> bool {
     if above.level == 1 && piece.level == 1 {
         let service = filled(&piece.lines).next().map_or("", |line| line.key());
         let is_new = filled(&above.lines).all(|line| line.text.strip_suffix(':') != Some(service));
@@ -89,7 +89,7 @@ fn continues(above: &Piece<'_>, piece: &Piece<'_>) -> bool {
 }
 
 /// How many it lacks of the keys that nearly every file of a server has.
-fn missing_basics(piece: &Piece<'_>) -> usize {
+fn missing_basics(piece: &PastedPiece<'_>) -> usize {
     let for_kraft = |key| piece.has(key) || piece.has("zookeeper.connect");
     let has_folder = !piece.values(&["log.dirs", "log.dir", "metadata.log.dir"]).is_empty();
     let (has_id, has_quorum) = (!piece.ids().is_empty(), piece.quorum().is_some());
@@ -99,38 +99,38 @@ fn missing_basics(piece: &Piece<'_>) -> usize {
 }
 
 /// A tutorial often shows only the lines to change in Kafka's sample, without any dots.
-pub(super) fn measure(pieces: &mut [Piece<'_>]) {
+pub(super) fn measure(pieces: &mut [PastedPiece<'_>]) {
     let complete = pieces.iter().filter(|piece| piece.is_server() && missing_basics(piece) == 0).count();
     let is_alone = pieces.iter().filter(|piece| piece.is_node()).count() == 1;
     for piece in pieces {
-        if piece.kind != Kind::Properties || piece.is_printed || piece.is_excerpt() || piece.is_meta() {
+        if piece.kind != PieceKind::Properties || piece.is_printed || piece.is_excerpt() || piece.is_meta() {
             continue;
         }
         piece.caveat.extent = match (missing_basics(piece), piece.settings.len()) {
-            (_, 3..) if piece.is_client() && piece.file.is_some() => Extent::Whole,
-            _ if piece.is_for_sample && !piece.has(KEY_OF_SAMPLES) && complete <= 1 => Extent::Excerpt,
-            (0..=2, MANY_KEYS..) => Extent::Whole,
-            (0, _) if complete > 1 => Extent::Whole,
-            (0, _) => Extent::Unsure,
+            (_, 3..) if piece.is_client() && piece.file.is_some() => FileCoverage::Whole,
+            _ if piece.is_for_sample && !piece.has(KEY_OF_SAMPLES) && complete <= 1 => FileCoverage::Excerpt,
+            (0..=2, MANY_KEYS..) => FileCoverage::Whole,
+            (0, _) if complete > 1 => FileCoverage::Whole,
+            (0, _) => FileCoverage::Unsure,
             (1, keys) if complete > 1 || keys > FEW_KEYS && (is_alone || !piece.has("log.dirs")) => {
-                Extent::Unsure
+                FileCoverage::Unsure
             }
-            _ => Extent::Excerpt,
+            _ => FileCoverage::Excerpt,
         };
     }
 }
 
 /// Leaves out each excerpt that only repeats some lines of a longer piece, above or below it.
-pub(super) fn leave_out_recaps(pieces: &mut [Piece<'_>]) {
+pub(super) fn leave_out_recaps(pieces: &mut [PastedPiece<'_>]) {
     let is_recap =
-        |piece: &Piece<'_>| piece.is_picked_by_hand() && pieces.iter().any(|file| repeats(piece, file));
+        |piece: &PastedPiece<'_>| piece.is_picked_by_hand() && pieces.iter().any(|file| repeats(piece, file));
     let recaps = Vec::from_iter(pieces.iter().map(is_recap));
     for (piece, _) in pieces.iter_mut().zip(recaps).filter(|(_, is_recap)| *is_recap) {
         piece.left_out = Some(RECAP.to_owned());
     }
 }
 
-fn repeats(piece: &Piece<'_>, file: &Piece<'_>) -> bool {
+fn repeats(piece: &PastedPiece<'_>, file: &PastedPiece<'_>) -> bool {
     let is_named_apart =
         piece.host.is_some() && piece.host != file.host || piece.file.is_some() && piece.file != file.file;
     let may_be_other_node = !piece.ids().is_empty() && (is_named_apart || file.is_excerpt());
@@ -142,7 +142,7 @@ fn repeats(piece: &Piece<'_>, file: &Piece<'_>) -> bool {
 }
 
 /// Completes each piece that only shows how its node differs from the nearest one that names the controllers.
-pub(super) fn borrow(pieces: &mut [Piece<'_>]) {
+pub(super) fn borrow(pieces: &mut [PastedPiece<'_>]) {
     let servers = pieces.iter_mut().filter(|piece| piece.is_server() && piece.left_out.is_none());
     let (mut bases, others): (Vec<_>, Vec<_>) = servers.partition(|piece| piece.quorum().is_some());
     for piece in others.into_iter().filter(|piece| piece.is_picked_by_hand() && piece.is_node()) {
@@ -166,7 +166,7 @@ pub(super) fn borrow(pieces: &mut [Piece<'_>]) {
             places(&[piece.bounds()]),
             places(&[base.bounds()])
         );
-        piece.caveat.guesses.push(Doubt::assumed(About::Placed, guess));
+        piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess));
         piece.note_settings(&lines);
         piece.borrowed = lines;
         if is_common {

@@ -3,21 +3,21 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::lines::Line;
-use super::piece::{Kind, Piece};
+use super::lines::PastedLine;
+use super::piece::{PastedPiece, PieceKind};
 use super::{caption, placeholders, sentences, yaml};
-use kraftlint_model::uncertainty::partial_input::Caveat;
+use kraftlint_model::uncertainty::partial_input::PartialFile;
 
 /// It has two bytes.
 pub(super) const NO_BREAK: char = '\u{a0}';
 
 #[derive(Debug, Clone)]
-pub(super) struct File {
+pub(super) struct PieceFile {
     /// Below the name of the text, as if that were a folder.
     pub(super) name: String,
     pub(super) text: String,
-    pub(super) caveat: Caveat,
-    pub(super) rows: Vec<Row>,
+    pub(super) caveat: PartialFile,
+    pub(super) rows: Vec<CopiedRange>,
     /// Where its borrowed lines start.
     pub(super) own_end: usize,
     /// A new line would need a margin, or another indentation.
@@ -26,17 +26,17 @@ pub(super) struct File {
 
 /// Bytes that the file has from the text.
 #[derive(Debug, Clone)]
-pub(super) struct Row {
+pub(super) struct CopiedRange {
     pub(super) own: Range<usize>,
     pub(super) in_text: usize,
     /// No fix may touch it.
     pub(super) may_be_sentence: bool,
 }
 
-impl File {
-    pub(super) fn new(name: String, piece: &Piece<'_>) -> File {
+impl PieceFile {
+    pub(super) fn new(name: String, piece: &PastedPiece<'_>) -> PieceFile {
         let text = yaml::header(piece.level, service(piece));
-        let mut file = File {
+        let mut file = PieceFile {
             name,
             text,
             caveat: piece.caveat.clone(),
@@ -53,7 +53,7 @@ impl File {
         file
     }
 
-    fn push(&mut self, line: &Line<'_>, piece: &Piece<'_>) {
+    fn push(&mut self, line: &PastedLine<'_>, piece: &PastedPiece<'_>) {
         // Web pages indent with no-break spaces.
         let is_plain = line.text.chars().take(line.indent()).all(|blank| blank.is_ascii());
         let (indent, text) = if is_plain { (0, line.text) } else { (line.indent(), line.text.trim_start()) };
@@ -64,10 +64,10 @@ impl File {
         let start = self.text.len();
         let masked = placeholders::mask(&with_slashes(text, piece.kind), piece.kind, piece.is_template);
         match piece.kind {
-            Kind::Compose | Kind::Script => self.text += &masked.replace(NO_BREAK, "  "),
+            PieceKind::Compose | PieceKind::Script => self.text += &masked.replace(NO_BREAK, "  "),
             _ => self.text += &masked,
         }
-        self.rows.push(Row {
+        self.rows.push(CopiedRange {
             own: start..self.text.len(),
             in_text: line.start + line.text.len() - text.len(),
             may_be_sentence: sentences::may_be_one(line, piece.kind),
@@ -92,7 +92,7 @@ impl File {
 }
 
 /// A service whose name is not shown is taken to have the one that its settings use.
-fn service<'t>(piece: &Piece<'t>) -> &'t str {
+fn service<'t>(piece: &PastedPiece<'t>) -> &'t str {
     let voters = piece.quorum().into_iter().flat_map(|list| list.split(','));
     let own = voters.filter(|voter| voter.split('@').next() == piece.ids().first().copied());
     let addresses = own.chain(piece.values(&["advertised.listeners", "listeners"]).iter().copied());
@@ -100,8 +100,8 @@ fn service<'t>(piece: &Piece<'t>) -> &'t str {
 }
 
 /// The line with slashes in the paths of a command for Windows. A shell would drop its backslashes.
-fn with_slashes(line: &str, kind: Kind) -> Cow<'_, str> {
-    if kind != Kind::Script || !line.contains(".bat") {
+fn with_slashes(line: &str, kind: PieceKind) -> Cow<'_, str> {
+    if kind != PieceKind::Script || !line.contains(".bat") {
         return Cow::Borrowed(line);
     }
     let (command, end) = line.split_at(line.trim_end_matches('\\').len());

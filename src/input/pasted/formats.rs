@@ -2,15 +2,15 @@
 //!
 //! One with neither an id nor a file only counts if it follows a prompt, and the text has no whole command.
 
-use super::lines::Line;
-use super::pattern::Pattern;
-use super::piece::{Kind, Piece};
+use super::lines::PastedLine;
+use super::pattern::LazyPattern;
+use super::piece::{PastedPiece, PieceKind};
 use super::placeholders::{ID_OPTION, stands_for_id};
 use super::steps::EARLIER;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
 use kraftlint_reading::sort::distinct;
 
-static FORMAT: Pattern = Pattern::new(r#"kafka-storage(?:\.sh|\.bat)?"?[\s\\]+format\b(.*)"#);
+static FORMAT: LazyPattern = LazyPattern::new(r#"kafka-storage(?:\.sh|\.bat)?"?[\s\\]+format\b(.*)"#);
 
 struct Format {
     line: usize,
@@ -20,7 +20,7 @@ struct Format {
 }
 
 impl Format {
-    fn read(command: &[Line<'_>]) -> Option<Format> {
+    fn read(command: &[PastedLine<'_>]) -> Option<Format> {
         let first = command.first()?;
         let text = String::from_iter(command.iter().flat_map(|line| [line.text, " "]));
         let options =
@@ -31,7 +31,7 @@ impl Format {
 
     /// Has it neither an id nor a file?
     fn is_bare(&self) -> bool {
-        static NEEDED: Pattern = Pattern::new(r"\s(?:-t|-c|--c)|\$");
+        static NEEDED: LazyPattern = LazyPattern::new(r"\s(?:-t|-c|--c)|\$");
         !NEEDED.is_match(&self.options)
     }
 
@@ -52,7 +52,7 @@ impl Format {
     }
 }
 
-pub(super) fn choose(pieces: &mut Vec<Piece<'_>>) {
+pub(super) fn choose(pieces: &mut Vec<PastedPiece<'_>>) {
     let whole = pieces.iter().flat_map(formats).filter(|format| !format.is_bare() && !format.is_shortened());
     let last_whole = whole.map(|format| format.line).max();
     leave_out(pieces, "only a part of a command", |format| {
@@ -66,27 +66,27 @@ pub(super) fn choose(pieces: &mut Vec<Piece<'_>>) {
     let nodes = pieces.iter().filter(|piece| piece.is_node()).count();
     for script in pieces.iter_mut().filter(|piece| may_format_again(piece, nodes)) {
         let guess = "kraftlint assumes that no format command replaces an earlier one.";
-        script.caveat.guesses.push(Doubt::assumed(About::Placed, guess).subject(Some("cluster.id")));
+        script.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess).subject(Some("cluster.id")));
     }
 }
 
-fn commands<'p, 't>(piece: &'p Piece<'t>) -> impl Iterator<Item = &'p [Line<'t>]> {
-    let is_script = piece.kind == Kind::Script && piece.left_out.is_none();
+fn commands<'p, 't>(piece: &'p PastedPiece<'t>) -> impl Iterator<Item = &'p [PastedLine<'t>]> {
+    let is_script = piece.kind == PieceKind::Script && piece.left_out.is_none();
     piece.lines.chunk_by(|above, _| above.is_continued()).take_while(move |_| is_script)
 }
 
-fn formats(piece: &Piece<'_>) -> Vec<Format> {
+fn formats(piece: &PastedPiece<'_>) -> Vec<Format> {
     commands(piece).filter_map(Format::read).collect()
 }
 
 /// Moves the commands that are not run to a piece of their own, so that the note names them.
-fn leave_out(pieces: &mut Vec<Piece<'_>>, why: &str, is_not_run: impl Fn(&Format) -> bool) {
+fn leave_out(pieces: &mut Vec<PastedPiece<'_>>, why: &str, is_not_run: impl Fn(&Format) -> bool) {
     let mut moved = Vec::new();
     for piece in pieces.iter_mut() {
         let (gone, kept): (Vec<_>, Vec<_>) =
             commands(piece).partition(|command| Format::read(command).as_ref().is_some_and(&is_not_run));
         if !gone.is_empty() {
-            moved.push(Piece { lines: gone.concat(), left_out: Some(why.to_owned()), ..piece.clone() });
+            moved.push(PastedPiece { lines: gone.concat(), left_out: Some(why.to_owned()), ..piece.clone() });
             piece.lines = kept.concat();
         }
     }
@@ -95,14 +95,14 @@ fn leave_out(pieces: &mut Vec<Piece<'_>>, why: &str, is_not_run: impl Fn(&Format
 }
 
 /// The line of the first node that is checked, if it follows an earlier step.
-fn start_of_last_step(pieces: &[Piece<'_>]) -> Option<usize> {
-    let (above, rest) = pieces.split_at(pieces.iter().position(Piece::is_node)?);
+fn start_of_last_step(pieces: &[PastedPiece<'_>]) -> Option<usize> {
+    let (above, rest) = pieces.split_at(pieces.iter().position(PastedPiece::is_node)?);
     let follows_step = above.iter().any(|piece| piece.left_out.as_deref() == Some(EARLIER));
     follows_step.then_some(rest.first()?.bounds().0)
 }
 
 /// Does it format one file with several ids, and not just once for each node?
-fn may_format_again(script: &Piece<'_>, nodes: usize) -> bool {
+fn may_format_again(script: &PastedPiece<'_>, nodes: usize) -> bool {
     let formats = formats(script);
     !script.is_node()
         && formats.len() != nodes

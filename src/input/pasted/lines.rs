@@ -1,27 +1,27 @@
 //! The lines of a text without their margins: the marks of a quote, line numbers, and the names that grep prints.
 
-use super::pattern::Pattern;
-use super::shape::Shape;
+use super::pattern::LazyPattern;
+use super::shape::LineShape;
 use kraftlint_reading::source::without_mark;
 
-static QUOTE: Pattern = Pattern::new(r"^(?: {0,3}>)+ ?");
-static NUMBER: Pattern = Pattern::new(r"^\s*(\d{1,6})(?:[\t:-]| *[|│] ?|\.? )?");
+static QUOTE: LazyPattern = LazyPattern::new(r"^(?: {0,3}>)+ ?");
+static NUMBER: LazyPattern = LazyPattern::new(r"^\s*(\d{1,6})(?:[\t:-]| *[|│] ?|\.? )?");
 /// A file as grep prints it, or a host as pdsh does.
-static SOURCE: Pattern = Pattern::new(
+static SOURCE: LazyPattern = LazyPattern::new(
     r"^(?:([\w./~@-]*\.(?:properties|ya?ml|env|conf|cfg))[:-](?:\d+[:-])?|([\w.-]*\d[\w.-]*): )",
 );
-static INLINE_CODE: Pattern = Pattern::new(
+static INLINE_CODE: LazyPattern = LazyPattern::new(
     r"^\s*`+([^`]+)`*\s*$|^([^`]+?)(?:```|(?:</code>|</pre>)+)\s*$|^\s*(?:<(?:pre|code)[^>]*>)+([^<]+)",
 );
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Line<'t> {
+pub(super) struct PastedLine<'t> {
     /// From 1.
     pub(super) number: usize,
     /// The offset of `text` in the whole text.
     pub(super) start: usize,
     pub(super) text: &'t str,
-    pub(super) shape: Shape,
+    pub(super) shape: LineShape,
     /// The file or host that its margin names.
     pub(super) source: &'t str,
     pub(super) has_margin: bool,
@@ -31,12 +31,12 @@ pub(super) struct Line<'t> {
     pub(super) closes_fence: bool,
 }
 
-impl<'t> Line<'t> {
+impl<'t> PastedLine<'t> {
     /// Without its first bytes.
-    pub(super) fn after(self, margin: usize) -> Line<'t> {
+    pub(super) fn after(self, margin: usize) -> PastedLine<'t> {
         let text = self.text.get(margin..).unwrap_or_default();
         let has_margin = self.has_margin || margin > 0;
-        Line { start: self.start + margin, text, shape: Shape::of_line(text), has_margin, ..self }
+        PastedLine { start: self.start + margin, text, shape: LineShape::of_line(text), has_margin, ..self }
     }
 
     pub(super) fn indent(&self) -> usize {
@@ -58,13 +58,13 @@ impl<'t> Line<'t> {
     }
 
     pub(super) fn is_continued(&self) -> bool {
-        self.shape != Shape::Comment && self.text.trim_end().ends_with('\\')
+        self.shape != LineShape::Comment && self.text.trim_end().ends_with('\\')
     }
 
     /// Only an opening fence has a language, so one that was forgotten does not turn all others around.
     pub(super) fn leaves_fence_open(&self, was_open: bool) -> bool {
         match self.shape {
-            Shape::Fence => !was_open || self.text.ends_with(char::is_alphabetic),
+            LineShape::Fence => !was_open || self.text.ends_with(char::is_alphabetic),
             _ => was_open && !self.closes_fence,
         }
     }
@@ -74,17 +74,17 @@ impl<'t> Line<'t> {
         let starts_so =
             self.text.starts_with(|sign: char| sign.is_alphabetic() && !sign.is_ascii_lowercase());
         match self.shape {
-            Shape::Prose => {
+            LineShape::Prose => {
                 !self.text.contains(['{', '}', '=']) && (starts_so || self.text.trim().contains(' '))
             }
-            Shape::Yaml => starts_so && !self.key().contains('_'),
+            LineShape::Yaml => starts_so && !self.key().contains('_'),
             _ => false,
         }
     }
 }
 
-pub(super) fn read(text: &str) -> Vec<Line<'_>> {
-    let mut lines: Vec<Line<'_>> = Vec::new();
+pub(super) fn read(text: &str) -> Vec<PastedLine<'_>> {
+    let mut lines: Vec<PastedLine<'_>> = Vec::new();
     let mut rest = without_mark(text);
     let mut number = 0;
     while !rest.is_empty() {
@@ -94,11 +94,11 @@ pub(super) fn read(text: &str) -> Vec<Line<'_>> {
         rest = after.strip_prefix("\r\n").or(after.get(1..)).unwrap_or_default();
         number += 1;
 
-        let line = Line {
+        let line = PastedLine {
             number,
             start,
             text: own,
-            shape: Shape::Blank,
+            shape: LineShape::Blank,
             source: "",
             has_margin: false,
             padding: 0,
@@ -111,27 +111,28 @@ pub(super) fn read(text: &str) -> Vec<Line<'_>> {
     lines
 }
 
-fn without_source<'t>(line: Line<'t>, above: Option<&Line<'t>>) -> Option<Line<'t>> {
+fn without_source<'t>(line: PastedLine<'t>, above: Option<&PastedLine<'t>>) -> Option<PastedLine<'t>> {
     let margin = SOURCE.find(line.text)?.as_str();
-    let rest = Line { source: SOURCE.group(margin)?, ..line.after(margin.len()) };
+    let rest = PastedLine { source: SOURCE.group(margin)?, ..line.after(margin.len()) };
     let is_host = margin.ends_with(' ');
-    let fits = if is_host { rest.shape == Shape::Setting } else { rest.shape.has_key() };
+    let fits = if is_host { rest.shape == LineShape::Setting } else { rest.shape.has_key() };
     (fits || above?.source == rest.source).then_some(rest)
 }
 
-fn without_backticks(line: Line<'_>) -> Option<Line<'_>> {
+fn without_backticks(line: PastedLine<'_>) -> Option<PastedLine<'_>> {
     let code = INLINE_CODE.captures(line.text)?.iter().skip(1).flatten().next()?;
-    let inner = Line { text: line.text.get(..code.end())?, closes_fence: line.text.ends_with("```"), ..line }
-        .after(code.start());
-    (inner.shape.has_key() || inner.shape == Shape::Command).then_some(inner)
+    let inner =
+        PastedLine { text: line.text.get(..code.end())?, closes_fence: line.text.ends_with("```"), ..line }
+            .after(code.start());
+    (inner.shape.has_key() || inner.shape == LineShape::Command).then_some(inner)
 }
 
 /// Numbers are a margin if they grow from line to line, and a key follows one of them.
-fn remove_numbers(lines: &mut [Line<'_>]) {
-    let number = |line: &Line<'_>| NUMBER.group(line.text)?.parse::<usize>().ok();
-    let margin = |line: &Line<'_>| NUMBER.find(line.text).map_or(0, |found| found.end());
+fn remove_numbers(lines: &mut [PastedLine<'_>]) {
+    let number = |line: &PastedLine<'_>| NUMBER.group(line.text)?.parse::<usize>().ok();
+    let margin = |line: &PastedLine<'_>| NUMBER.find(line.text).map_or(0, |found| found.end());
 
-    let filled = lines.iter_mut().filter(|line| line.shape != Shape::Blank);
+    let filled = lines.iter_mut().filter(|line| line.shape != LineShape::Blank);
     let mut filled = Vec::from_iter(filled.map(|line| (number(line), line)));
     for run in filled.chunk_by_mut(|(above, _), (below, _)| above.is_some() && above < below) {
         if run.len() > 1 && run.iter().any(|(_, line)| line.after(margin(line)).shape.has_key()) {
@@ -141,17 +142,19 @@ fn remove_numbers(lines: &mut [Line<'_>]) {
 }
 
 /// Those that say something.
-pub(super) fn filled<'l, 't>(lines: &'l [Line<'t>]) -> impl DoubleEndedIterator<Item = &'l Line<'t>> + Clone {
+pub(super) fn filled<'l, 't>(
+    lines: &'l [PastedLine<'t>],
+) -> impl DoubleEndedIterator<Item = &'l PastedLine<'t>> + Clone {
     lines.iter().filter(|line| !line.shape.is_filler())
 }
 
 /// Without the indentation that all of them have.
-pub(super) fn dedent<'t>(lines: &[Line<'t>]) -> Vec<Line<'t>> {
-    let common = filled(lines).map(Line::indent).min().unwrap_or(0);
+pub(super) fn dedent<'t>(lines: &[PastedLine<'t>]) -> Vec<PastedLine<'t>> {
+    let common = filled(lines).map(PastedLine::indent).min().unwrap_or(0);
     if common == 0 {
         return lines.to_vec();
     }
     let margin =
-        |line: &Line<'_>| line.text.chars().take(common.min(line.indent())).map(char::len_utf8).sum();
+        |line: &PastedLine<'_>| line.text.chars().take(common.min(line.indent())).map(char::len_utf8).sum();
     lines.iter().map(|line| line.after(margin(line))).collect()
 }

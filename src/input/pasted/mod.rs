@@ -39,34 +39,34 @@ mod unread;
 mod versions;
 mod yaml;
 
-use crate::failure::Failure;
-use caption::Hosts;
-use file::File;
-use kraftlint_reading::sort::Order as _;
-use kraftlint_reading::source::{Content, Role, path, role_of, role_of_text};
-use lines::Line;
-use piece::{Kind, Piece};
-use samples::Samples;
-use shape::Shape;
+use crate::failure::CommandError;
+use caption::NamedHosts;
+use file::PieceFile;
+use kraftlint_reading::sort::StableSort as _;
+use kraftlint_reading::source::{FileContent, Role, path, role_of, role_of_text};
+use lines::PastedLine;
+use piece::{PastedPiece, PieceKind};
+use samples::NamedSamples;
+use shape::LineShape;
 
-pub(crate) use disk::Texts;
+pub(crate) use disk::SplitFiles;
 
 const MOST_MEGABYTES: usize = 5;
 const MOST_PIECES: usize = 500;
 
 /// A text that was split.
 #[derive(Debug, Clone)]
-pub(crate) struct Paste {
+pub(crate) struct PastedText {
     pub(crate) name: String,
-    content: Content,
-    files: Vec<File>,
+    content: FileContent,
+    files: Vec<PieceFile>,
     /// What was made of it, in a line or two.
     pub(crate) summary: Vec<String>,
-    pub(crate) logs: Vec<Log>,
+    pub(crate) logs: Vec<PastedLog>,
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Log {
+pub(crate) struct PastedLog {
     /// `lines 50-61 of setup.md`
     pub(crate) place: String,
     pub(crate) text: String,
@@ -84,12 +84,12 @@ pub(crate) fn is_document(name: &str) -> bool {
 }
 
 /// `None` if it is one plain file, or has nothing that could be checked.
-fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
-    let content = Content::decode(&bytes);
+fn split(name: &str, bytes: Vec<u8>) -> Result<Option<PastedText>, CommandError> {
+    let content = FileContent::decode(&bytes);
     let text = readable(&content);
     let lines = read_lines(text);
-    let hosts = Hosts::new(text);
-    let blocks::Found { pieces, has_too_many } = blocks::find(&hosts, &lines);
+    let hosts = NamedHosts::new(text);
+    let blocks::FoundPieces { pieces, has_too_many } = blocks::find(&hosts, &lines);
     let pieces = assemble(pieces);
     let is_cut_off = text.len() < content.bytes().len();
     if is_one_file(text, &lines, &pieces) && (!is_cut_off || starts_as_one_file(name, text)) {
@@ -97,7 +97,7 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
     }
 
     let refusal = |limit| {
-        Failure(format!("{name} has more than {limit}; save its parts as files, and check their folder"))
+        CommandError(format!("{name} has more than {limit}; save its parts as files, and check their folder"))
     };
     if is_cut_off {
         return Err(refusal(format!("{MOST_MEGABYTES} MB")));
@@ -110,23 +110,29 @@ fn split(name: &str, bytes: Vec<u8>) -> Result<Option<Paste>, Failure> {
         [] | [_] => vec![pieces],
         parts => parts.iter().map(|part| assemble(blocks::find(&hosts, part).pieces)).collect(),
     };
-    let samples = Samples::named_in(&lines);
+    let samples = NamedSamples::named_in(&lines);
     setups.iter_mut().for_each(|pieces| interpret(pieces, &samples));
     release::assign(&lines, &mut setups);
 
     let files = files(name, &setups);
     let pieces = Vec::from_iter(setups.into_iter().flatten());
     let summary = summary::write(name, &pieces, &unread::find(&lines, &pieces));
-    let logs = pieces.iter().filter(|piece| piece.kind == Kind::Log && piece.left_out.is_none());
-    let logs = logs.map(|log| Log {
+    let logs = pieces.iter().filter(|piece| piece.kind == PieceKind::Log && piece.left_out.is_none());
+    let logs = logs.map(|log| PastedLog {
         place: format!("{} of {name}", piece::places(&[log.bounds()])),
-        text: File::new(String::new(), log).text,
+        text: PieceFile::new(String::new(), log).text,
     });
-    Ok(Some(Paste { name: name.to_owned(), files, summary, logs: logs.collect(), content: content.clone() }))
+    Ok(Some(PastedText {
+        name: name.to_owned(),
+        files,
+        summary,
+        logs: logs.collect(),
+        content: content.clone(),
+    }))
 }
 
 /// Decides what the pieces of one setup stand for.
-fn interpret<'t>(pieces: &mut Vec<Piece<'t>>, samples: &Samples<'t>) {
+fn interpret<'t>(pieces: &mut Vec<PastedPiece<'t>>, samples: &NamedSamples<'t>) {
     excerpts::measure(pieces);
     samples.give_ids(pieces);
     excerpts::leave_out_recaps(pieces);
@@ -139,14 +145,15 @@ fn interpret<'t>(pieces: &mut Vec<Piece<'t>>, samples: &Samples<'t>) {
 }
 
 /// The files below the `name` of the text. Each of several setups gets a folder.
-fn files(name: &str, setups: &[Vec<Piece<'_>>]) -> Vec<File> {
+fn files(name: &str, setups: &[Vec<PastedPiece<'_>>]) -> Vec<PieceFile> {
     let mut files = Vec::new();
     for (number, pieces) in (1..).zip(setups) {
         let folder = if setups.len() > 1 { format!("setup-{number}") } else { String::new() };
-        let kept =
-            Vec::from_iter(pieces.iter().filter(|piece| piece.left_out.is_none() && piece.kind != Kind::Log));
+        let kept = Vec::from_iter(
+            pieces.iter().filter(|piece| piece.left_out.is_none() && piece.kind != PieceKind::Log),
+        );
         for (own, piece) in names::give(&kept).into_iter().zip(kept) {
-            let mut file = File::new(path::child(name, &path::child(&folder, &own)), piece);
+            let mut file = PieceFile::new(path::child(name, &path::child(&folder, &own)), piece);
             file.caveat.setup += &folder;
             files.push(file);
         }
@@ -155,13 +162,13 @@ fn files(name: &str, setups: &[Vec<Piece<'_>>]) -> Vec<File> {
 }
 
 /// The text up to the limit.
-fn readable(content: &Content) -> &str {
+fn readable(content: &FileContent) -> &str {
     let text = content.as_str();
     text.get(..text.floor_char_boundary(MOST_MEGABYTES * 1_000_000)).unwrap_or(text)
 }
 
 /// Each with the shape that it has among its neighbours.
-fn read_lines(text: &str) -> Vec<Line<'_>> {
+fn read_lines(text: &str) -> Vec<PastedLine<'_>> {
     let mut lines = lines::read(text);
     diffs::mark(&mut lines);
     sentences::mark(&mut lines);
@@ -170,26 +177,26 @@ fn read_lines(text: &str) -> Vec<Line<'_>> {
 }
 
 /// Puts the pieces in order, each file in one.
-fn assemble(mut pieces: Vec<Piece<'_>>) -> Vec<Piece<'_>> {
-    static USES_ENV_FILE: pattern::Pattern = pattern::Pattern::new(r"\$\{?\w|env[-_]file");
+fn assemble(mut pieces: Vec<PastedPiece<'_>>) -> Vec<PastedPiece<'_>> {
+    static USES_ENV_FILE: pattern::LazyPattern = pattern::LazyPattern::new(r"\$\{?\w|env[-_]file");
     let reads_variables = pieces.iter().any(|piece| match piece.kind {
-        Kind::Compose => piece.lines.iter().any(|line| USES_ENV_FILE.is_match(line.text)),
+        PieceKind::Compose => piece.lines.iter().any(|line| USES_ENV_FILE.is_match(line.text)),
         _ => piece.lines.iter().any(|line| line.text.contains("--env-file")),
     });
     if !reads_variables {
-        pieces.retain(|piece| piece.kind != Kind::Variables || !piece.ids().is_empty());
-        let lone = pieces.iter().filter(|piece| piece.kind == Kind::Variables);
-        pieces.extend(Vec::from_iter(lone.map(Piece::container)));
+        pieces.retain(|piece| piece.kind != PieceKind::Variables || !piece.ids().is_empty());
+        let lone = pieces.iter().filter(|piece| piece.kind == PieceKind::Variables);
+        pieces.extend(Vec::from_iter(lone.map(PastedPiece::container)));
     }
 
     let mut pieces = excerpts::join(pieces);
-    pieces.order_by_key(Piece::bounds);
+    pieces.order_by_key(PastedPiece::bounds);
     pieces
 }
 
 /// A file may have stray lines and repeated keys. They are faults, and splitting it would hide them.
-fn is_one_file(text: &str, lines: &[Line<'_>], pieces: &[Piece<'_>]) -> bool {
-    if lines.iter().any(|line| line.shape == Shape::Diff) {
+fn is_one_file(text: &str, lines: &[PastedLine<'_>], pieces: &[PastedPiece<'_>]) -> bool {
+    if lines.iter().any(|line| line.shape == LineShape::Diff) {
         return role_of_text(text.as_bytes()) == Some(Role::Script);
     }
     let (Some(first), Some(last)) = (pieces.first(), pieces.last()) else { return true };
@@ -199,21 +206,22 @@ fn is_one_file(text: &str, lines: &[Line<'_>], pieces: &[Piece<'_>]) -> bool {
         Some(_) => {}
     }
 
-    let is_apart = |piece: &Piece<'_>| {
+    let is_apart = |piece: &PastedPiece<'_>| {
         let is_other_file = piece.file.is_some()
             && piece.file != first.file
             && (piece.is_client() || piece.is_meta() || first.file.is_some());
         piece.is_framed
             || piece.level > 0
-            || piece.kind == Kind::Log
+            || piece.kind == PieceKind::Log
             || piece.kind != first.kind
             || is_other_file
     };
     let before = lines.iter().take(first.bounds().0.saturating_sub(1));
-    let after = lines.iter().skip(last.bounds().1).skip_while(|line| line.shape != Shape::Blank);
+    let after = lines.iter().skip(last.bounds().1).skip_while(|line| line.shape != LineShape::Blank);
     let has_prose = before.chain(after).any(|line| line.indent() == 0 && line.is_sentence());
-    let has_prompt =
-        lines.iter().any(|line| matches!(line.shape, Shape::Prompt | Shape::Banner) && line.indent() == 0);
+    let has_prompt = lines
+        .iter()
+        .any(|line| matches!(line.shape, LineShape::Prompt | LineShape::Banner) && line.indent() == 0);
 
     // What Helm prints has the name of a file above each object, and any text inside it.
     let opening = lines::filled(lines).find(|line| line.text != "---");
@@ -230,8 +238,9 @@ fn starts_as_one_file(name: &str, start: &str) -> bool {
 }
 
 /// People also append a few lines to Kafka's sample, to override its id and its addresses.
-fn has_several_nodes(pieces: &[Piece<'_>]) -> bool {
-    match Vec::from_iter(pieces.iter().filter(|piece| piece.is_node() && piece.kind != Kind::Yaml)).as_slice()
+fn has_several_nodes(pieces: &[PastedPiece<'_>]) -> bool {
+    match Vec::from_iter(pieces.iter().filter(|piece| piece.is_node() && piece.kind != PieceKind::Yaml))
+        .as_slice()
     {
         [] | [_] => false,
         [first, second] => {

@@ -2,12 +2,12 @@
 
 use super::caption::FILE;
 use super::lines::filled;
-use super::piece::{Kind, Piece};
+use super::piece::{PastedPiece, PieceKind};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::path;
 
 /// One for each piece, all different.
-pub(super) fn give(pieces: &[&Piece<'_>]) -> Vec<String> {
+pub(super) fn give(pieces: &[&PastedPiece<'_>]) -> Vec<String> {
     let is_tree = is_one_tree(pieces);
     let choices = Vec::from_iter(pieces.iter().map(|piece| choices(piece, is_tree)));
     let (mut names, mut counts) = (Vec::new(), HashMap::<_, usize>::default());
@@ -39,24 +39,24 @@ pub(super) fn give(pieces: &[&Piece<'_>]) -> Vec<String> {
     placed
 }
 
-pub(super) fn usual_name(piece: &Piece<'_>) -> &'static str {
+pub(super) fn usual_name(piece: &PastedPiece<'_>) -> &'static str {
     match piece.kind {
-        Kind::Properties if piece.is_meta() => "meta.properties",
-        Kind::Properties if piece.is_client() => "client.properties",
-        Kind::Properties => "server.properties",
-        Kind::Compose => "compose.yml",
-        Kind::Yaml if piece.lines.iter().any(|line| line.key() == "spring") => "application.yaml",
-        Kind::Yaml if piece.lines.iter().any(|line| line.key() == "apiVersion") => "kafka.yaml",
-        Kind::Yaml => "values.yaml",
-        Kind::Variables => ".env",
-        Kind::Unit => "kafka.service",
-        Kind::Script => "commands.sh",
-        Kind::Log => "kafka.log",
+        PieceKind::Properties if piece.is_meta() => "meta.properties",
+        PieceKind::Properties if piece.is_client() => "client.properties",
+        PieceKind::Properties => "server.properties",
+        PieceKind::Compose => "compose.yml",
+        PieceKind::Yaml if piece.lines.iter().any(|line| line.key() == "spring") => "application.yaml",
+        PieceKind::Yaml if piece.lines.iter().any(|line| line.key() == "apiVersion") => "kafka.yaml",
+        PieceKind::Yaml => "values.yaml",
+        PieceKind::Variables => ".env",
+        PieceKind::Unit => "kafka.service",
+        PieceKind::Script => "commands.sh",
+        PieceKind::Log => "kafka.log",
     }
 }
 
 /// Does the text give each file its own path below one folder?
-fn is_one_tree(pieces: &[&Piece<'_>]) -> bool {
+fn is_one_tree(pieces: &[&PastedPiece<'_>]) -> bool {
     let mut seen = HashSet::default();
     pieces.iter().all(|piece| match (piece.file, &piece.host) {
         (Some(file), host) => {
@@ -64,12 +64,12 @@ fn is_one_tree(pieces: &[&Piece<'_>]) -> bool {
                 && host.iter().all(|host| file.contains(host))
                 && seen.insert(file)
         }
-        (None, host) => piece.kind == Kind::Script && host.is_none(),
+        (None, host) => piece.kind == PieceKind::Script && host.is_none(),
     })
 }
 
 /// Its name on its host, without and with its folders.
-fn choices(piece: &Piece<'_>, is_tree: bool) -> [String; 2] {
+fn choices(piece: &PastedPiece<'_>, is_tree: bool) -> [String; 2] {
     // The prose may name the file that it has just shown, or the next one.
     let file = piece.file.filter(|file| file.ends_with("meta.properties") == piece.is_meta());
     let parts = file.unwrap_or(usual_name(piece)).split(['/', '\\']);
@@ -87,9 +87,9 @@ fn choices(piece: &Piece<'_>, is_tree: bool) -> [String; 2] {
 }
 
 /// The files that compose files refer to, by their names.
-fn mounts<'t>(pieces: &[&Piece<'t>], names: &[String]) -> HashMap<&'t str, HashSet<String>> {
+fn mounts<'t>(pieces: &[&PastedPiece<'t>], names: &[String]) -> HashMap<&'t str, HashSet<String>> {
     let mut mounts: HashMap<_, HashSet<_>> = HashMap::default();
-    for (piece, name) in pieces.iter().zip(names).filter(|(piece, _)| piece.kind == Kind::Compose) {
+    for (piece, name) in pieces.iter().zip(names).filter(|(piece, _)| piece.kind == PieceKind::Compose) {
         let files = filled(&piece.lines).filter_map(|line| FILE.group(line.text));
         for file in files.filter(|file| !file.starts_with(['/', '$', '~']) && !file.contains("..")) {
             mounts.entry(path::file_name(file)).or_default().insert(path::join(path::parent(name), file));
@@ -104,11 +104,11 @@ fn mounted(name: &str, mounts: &HashMap<&str, HashSet<String>>) -> Option<String
 }
 
 /// Variables go beside their compose file, and `meta.properties` beside the file of its node.
-fn beside_user(piece: &Piece<'_>, pieces: &[&Piece<'_>], names: &[String]) -> Option<String> {
+fn beside_user(piece: &PastedPiece<'_>, pieces: &[&PastedPiece<'_>], names: &[String]) -> Option<String> {
     let all = || pieces.iter().zip(names);
     let (_, user) = match piece.kind {
-        Kind::Variables => {
-            let projects = Vec::from_iter(all().filter(|(other, _)| other.kind == Kind::Compose));
+        PieceKind::Variables => {
+            let projects = Vec::from_iter(all().filter(|(other, _)| other.kind == PieceKind::Compose));
             let earlier =
                 pieces.iter().filter(|other| other.kind == piece.kind && other.bounds() < piece.bounds());
             let on_host = projects.iter().find(|(other, _)| other.host.is_some() && other.host == piece.host);

@@ -2,16 +2,16 @@
 
 use super::caption::hosts_in;
 use super::lines::filled;
-use super::piece::{Kind, Piece, places};
+use super::piece::{PastedPiece, PieceKind, places};
 use kraftlint_reading::sort::distinct;
 
 /// Only the start of a longer list is compared.
 const MOST_ENTRIES: usize = 16;
 
 /// What tells a piece from the others.
-pub(super) struct Node<'t> {
+pub(super) struct PieceIdentity<'t> {
     pub(super) at: usize,
-    pub(super) kind: Kind,
+    pub(super) kind: PieceKind,
     pub(super) place: String,
     pub(super) ids: Vec<&'t str>,
     pub(super) voters: Vec<&'t str>,
@@ -27,11 +27,11 @@ pub(super) struct Node<'t> {
     pub(super) is_migrating: bool,
 }
 
-impl<'t> Node<'t> {
-    pub(super) fn new(at: usize, piece: &Piece<'t>) -> Node<'t> {
+impl<'t> PieceIdentity<'t> {
+    pub(super) fn new(at: usize, piece: &PastedPiece<'t>) -> PieceIdentity<'t> {
         let listeners = piece.values(&["advertised.listeners", "listeners"]).iter();
         let voters = piece.quorum().into_iter().flat_map(|list| list.split(','));
-        Node {
+        PieceIdentity {
             at,
             kind: piece.kind,
             place: places(&[piece.bounds()]),
@@ -50,12 +50,12 @@ impl<'t> Node<'t> {
         }
     }
 
-    pub(super) fn shares_voter(&self, other: &Node<'_>) -> bool {
+    pub(super) fn shares_voter(&self, other: &PieceIdentity<'_>) -> bool {
         self.voters.iter().any(|voter| other.voters.contains(voter))
     }
 
     /// Has it no voter's id in common with the other, as before and after a migration?
-    pub(super) fn has_other_quorum(&self, other: &Node<'_>) -> bool {
+    pub(super) fn has_other_quorum(&self, other: &PieceIdentity<'_>) -> bool {
         let id = |voter: &&str| voter.split_once('@').map(|(id, _)| id.to_owned());
         let theirs = Vec::from_iter(other.voters.iter().map(id));
         !self.voters.is_empty()
@@ -68,7 +68,7 @@ impl<'t> Node<'t> {
     }
 
     /// Has the other one all of its nodes, and more?
-    pub(super) fn is_part_of(&self, other: &Node<'_>) -> bool {
+    pub(super) fn is_part_of(&self, other: &PieceIdentity<'_>) -> bool {
         self.kind == other.kind
             && self.ids.len() < other.ids.len()
             && other.ids.len() > 1
@@ -76,13 +76,13 @@ impl<'t> Node<'t> {
     }
 
     /// Do their captions name different hosts or files?
-    pub(super) fn is_named_apart(&self, other: &Node<'_>) -> bool {
+    pub(super) fn is_named_apart(&self, other: &PieceIdentity<'_>) -> bool {
         let is_same_path = |(one, other): (&str, &str)| one.ends_with(other) || other.ends_with(one);
         differ(self.host.as_deref(), other.host.as_deref())
             || !self.file.zip(other.file).is_none_or(is_same_path)
     }
 
-    pub(super) fn is_elsewhere(&self, other: &Node<'_>) -> bool {
+    pub(super) fn is_elsewhere(&self, other: &PieceIdentity<'_>) -> bool {
         if self.is_named_apart(other) {
             return true;
         }
@@ -90,7 +90,7 @@ impl<'t> Node<'t> {
             return false;
         }
 
-        let has_own = |one: &Node<'_>, other: &Node<'_>| {
+        let has_own = |one: &PieceIdentity<'_>, other: &PieceIdentity<'_>| {
             one.addresses.iter().any(|host| !other.addresses.contains(host))
         };
         let are_side_by_side =
@@ -103,11 +103,11 @@ fn differ(one: Option<&str>, other: Option<&str>) -> bool {
     one.is_some() && other.is_some() && one != other
 }
 
-pub(super) fn nodes<'t>(pieces: &[Piece<'t>]) -> Vec<Node<'t>> {
+pub(super) fn nodes<'t>(pieces: &[PastedPiece<'t>]) -> Vec<PieceIdentity<'t>> {
     pieces
         .iter()
         .enumerate()
         .filter(|(_, piece)| piece.is_node())
-        .map(|(at, piece)| Node::new(at, piece))
+        .map(|(at, piece)| PieceIdentity::new(at, piece))
         .collect()
 }

@@ -4,11 +4,11 @@ use std::sync::OnceLock;
 
 use regex::{Captures, Regex};
 
-pub(super) struct Pattern(&'static str, OnceLock<Regex>);
+pub(super) struct LazyPattern(&'static str, OnceLock<Regex>);
 
-impl Pattern {
-    pub(super) const fn new(source: &'static str) -> Pattern {
-        Pattern(source, OnceLock::new())
+impl LazyPattern {
+    pub(super) const fn new(source: &'static str) -> LazyPattern {
+        LazyPattern(source, OnceLock::new())
     }
 
     /// The first group that takes part in the first match.
@@ -26,7 +26,7 @@ fn first_group<'t>(found: &Captures<'t>) -> Option<&'t str> {
     Some(found.iter().skip(1).flatten().next()?.as_str())
 }
 
-impl std::ops::Deref for Pattern {
+impl std::ops::Deref for LazyPattern {
     type Target = Regex;
 
     #[expect(clippy::expect_used, reason = "the patterns are constants, and the tests use each of them")]

@@ -2,20 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use super::caption::{Caption, Printed};
-use super::lines::{Line, dedent, filled};
-use super::pattern::Pattern;
-use super::shape::Shape;
+use super::caption::{Caption, PrintedExtent};
+use super::lines::{PastedLine, dedent, filled};
+use super::pattern::LazyPattern;
+use super::shape::LineShape;
 use super::yaml;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
-use kraftlint_model::uncertainty::partial_input::{Caveat, Extent};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::partial_input::{FileCoverage, PartialFile};
 
-static VARIABLE: Pattern = Pattern::new(r#"\bKAFKA_(?:CFG_)?([A-Z_]+)["']?\s*[:=]\s*["']?([^\s"']+)"#);
-static SHORTENED: Pattern = Pattern::new(r#"(?:\.\.\.|…)["']?$|,\s*(?:\.\.\.|…)"#);
+static VARIABLE: LazyPattern =
+    LazyPattern::new(r#"\bKAFKA_(?:CFG_)?([A-Z_]+)["']?\s*[:=]\s*["']?([^\s"']+)"#);
+static SHORTENED: LazyPattern = LazyPattern::new(r#"(?:\.\.\.|…)["']?$|,\s*(?:\.\.\.|…)"#);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Kind {
+pub(super) enum PieceKind {
     Properties,
     Compose,
     /// Any other YAML.
@@ -26,25 +27,25 @@ pub(super) enum Kind {
     Log,
 }
 
-impl Kind {
+impl PieceKind {
     pub(super) fn fits(self, file: &str) -> bool {
         matches!(
             (self, file.rsplit('.').next().unwrap_or_default()),
-            (Kind::Properties, "properties")
-                | (Kind::Compose | Kind::Yaml, "yml" | "yaml")
-                | (Kind::Variables, "env")
-                | (Kind::Unit, "service")
-                | (Kind::Script, "sh")
+            (PieceKind::Properties, "properties")
+                | (PieceKind::Compose | PieceKind::Yaml, "yml" | "yaml")
+                | (PieceKind::Variables, "env")
+                | (PieceKind::Unit, "service")
+                | (PieceKind::Script, "sh")
         )
     }
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Piece<'t> {
-    pub(super) kind: Kind,
-    pub(super) lines: Vec<Line<'t>>,
+pub(super) struct PastedPiece<'t> {
+    pub(super) kind: PieceKind,
+    pub(super) lines: Vec<PastedLine<'t>>,
     /// The lines of another piece that count for this one too.
-    pub(super) borrowed: Vec<Line<'t>>,
+    pub(super) borrowed: Vec<PastedLine<'t>>,
     /// The keys and values that it keeps from Kafka's sample file.
     pub(super) from_sample: Vec<(&'static str, &'static str)>,
     /// Dots stand for lines that are not shown.
@@ -60,50 +61,52 @@ pub(super) struct Piece<'t> {
     pub(super) is_for_sample: bool,
     /// A program fills in its variables.
     pub(super) is_template: bool,
-    pub(super) caveat: Caveat,
+    pub(super) caveat: PartialFile,
     /// A first look at its values, by key. A compose file has them for each node.
     pub(super) settings: BTreeMap<String, Vec<&'t str>>,
     /// Why it is not checked.
     pub(super) left_out: Option<String>,
 }
 
-impl<'t> Piece<'t> {
+impl<'t> PastedPiece<'t> {
     /// `None` if it has nothing to do with Kafka.
     pub(super) fn new(
-        kind: Kind,
-        lines: &[Line<'t>],
+        kind: PieceKind,
+        lines: &[PastedLine<'t>],
         caption: Caption<'t>,
         is_fenced: bool,
-    ) -> Option<Piece<'t>> {
+    ) -> Option<PastedPiece<'t>> {
         let is_shortened =
-            |line: &Line<'_>| line.shape == Shape::Ellipsis || SHORTENED.is_match(line.value());
+            |line: &PastedLine<'_>| line.shape == LineShape::Ellipsis || SHORTENED.is_match(line.value());
         let (elided, mut lines): (Vec<_>, Vec<_>) = lines.iter().partition(|line| is_shortened(line));
-        let is_excerpt = !elided.is_empty() || caption.printed == Some(Printed::Part);
+        let is_excerpt = !elided.is_empty() || caption.printed == Some(PrintedExtent::Part);
         // A comment in a file may start with dots, and YAML may end with them.
-        let is_gap = |line: &Line<'_>| {
+        let is_gap = |line: &PastedLine<'_>| {
             let is_comment = line.text.contains('#') && line.text.contains(char::is_alphanumeric);
-            line.shape == Shape::Ellipsis && !is_comment && (kind != Kind::Yaml || line.text != "...")
+            line.shape == LineShape::Ellipsis
+                && !is_comment
+                && (kind != PieceKind::Yaml || line.text != "...")
         };
         let is_framed = is_fenced
             || elided.iter().any(is_gap)
             || filled(&lines).any(|line| line.has_margin || line.closes_fence);
 
-        let level = if kind == Kind::Yaml { yaml::level(&lines) } else { None };
+        let level = if kind == PieceKind::Yaml { yaml::level(&lines) } else { None };
         if level == Some(1) {
             yaml::keep_services(&mut lines);
         }
-        if kind == Kind::Yaml && is_excerpt {
+        if kind == PieceKind::Yaml && is_excerpt {
             yaml::remove_empty_keys(&mut lines);
         }
         let extent = match level {
-            _ if is_excerpt => Extent::Excerpt,
-            None | Some(0) => Extent::Whole,
-            Some(1) => Extent::Services,
-            Some(_) => Extent::Excerpt,
+            _ if is_excerpt => FileCoverage::Excerpt,
+            None | Some(0) => FileCoverage::Whole,
+            Some(1) => FileCoverage::Services,
+            Some(_) => FileCoverage::Excerpt,
         };
 
-        let mut piece = Piece {
-            kind: if level.is_some() { Kind::Compose } else { kind },
+        let mut piece = PastedPiece {
+            kind: if level.is_some() { PieceKind::Compose } else { kind },
             lines: dedent(&lines),
             borrowed: Vec::new(),
             from_sample: Vec::new(),
@@ -115,7 +118,7 @@ impl<'t> Piece<'t> {
             is_printed: caption.printed.is_some(),
             is_for_sample: caption.opens_sample,
             is_template: caption.is_template,
-            caveat: Caveat { extent, ..Caveat::default() },
+            caveat: PartialFile { extent, ..PartialFile::default() },
             settings: BTreeMap::new(),
             left_out: None,
         };
@@ -124,15 +127,24 @@ impl<'t> Piece<'t> {
     }
 
     /// A compose file that only gives these variables to a container.
-    pub(super) fn container(&self) -> Piece<'t> {
-        let lines = Vec::from_iter(filled(&self.lines).take(1).map(|first| Line { text: "", ..*first }));
-        let caveat = Caveat { extent: Extent::Excerpt, ..Caveat::default() };
-        Piece { kind: Kind::Compose, level: yaml::ONLY_VARIABLES, lines, caveat, file: None, ..self.clone() }
+    pub(super) fn container(&self) -> PastedPiece<'t> {
+        let lines =
+            Vec::from_iter(filled(&self.lines).take(1).map(|first| PastedLine { text: "", ..*first }));
+        let caveat = PartialFile { extent: FileCoverage::Excerpt, ..PartialFile::default() };
+        PastedPiece {
+            kind: PieceKind::Compose,
+            level: yaml::ONLY_VARIABLES,
+            lines,
+            caveat,
+            file: None,
+            ..self.clone()
+        }
     }
 
-    pub(super) fn note_settings(&mut self, lines: &[Line<'t>]) {
+    pub(super) fn note_settings(&mut self, lines: &[PastedLine<'t>]) {
         for line in filled(lines) {
-            if line.shape == Shape::Setting || self.kind == Kind::Properties && line.shape.has_key() {
+            if line.shape == LineShape::Setting || self.kind == PieceKind::Properties && line.shape.has_key()
+            {
                 self.settings.entry(line.key().to_owned()).or_default().push(line.value());
                 continue;
             }
@@ -143,7 +155,7 @@ impl<'t> Piece<'t> {
     }
 
     /// Takes the lines of a later `change` in place of its own.
-    pub(super) fn apply(&mut self, change: &Piece<'t>) {
+    pub(super) fn apply(&mut self, change: &PastedPiece<'t>) {
         let settings = self.lines.chunk_by(|above, _| above.is_continued());
         let kept = settings.filter(|lines| lines.first().is_none_or(|first| !change.has(first.key())));
         self.lines = kept.flatten().copied().collect();
@@ -153,28 +165,33 @@ impl<'t> Piece<'t> {
 
         let (own, later) = (places(&[self.bounds()]), places(&[change.bounds()]));
         let guess = format!("kraftlint assumes that the node in {own} is changed by {later}.");
-        self.caveat.guesses.push(Doubt::assumed(About::Placed, guess));
+        self.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess));
     }
 
     fn is_about_kafka(&self) -> bool {
-        static IN_YAML: Pattern = Pattern::new(
+        static IN_YAML: LazyPattern = LazyPattern::new(
             r"^\s*(?:apiVersion|bootstrap.?[sS]ervers|listeners|kraft|extraConfig|overrideConfiguration):|\bKAFKA_|process\.roles",
         );
-        static IN_SCRIPT: Pattern = Pattern::new(
+        static IN_SCRIPT: LazyPattern = LazyPattern::new(
             r"kafka-(?:storage|server-start)|max\.|-e\s+.?KAFKA_|--env|^\s*node\.id|/.*kafka(?:-native)?:|ufw|firewall|^helm\s",
         );
-        let is_known = |key: &String| Scope::ALL.into_iter().any(|scope| catalog::known_in(scope, key) != 0);
+        let is_known =
+            |key: &String| ConfigScope::ALL.into_iter().any(|scope| catalog::known_in(scope, key) != 0);
         let mut lines = filled(&self.lines);
 
         match self.kind {
-            Kind::Properties => {
+            PieceKind::Properties => {
                 self.is_client() || self.has("cluster.id") || self.settings.keys().any(is_known)
             }
-            Kind::Compose | Kind::Unit => lines.any(|line| line.text.to_lowercase().contains("kafka")),
-            Kind::Yaml => lines.any(|line| IN_YAML.is_match(line.text)),
-            Kind::Script => lines.any(|line| line.shape != Shape::Variable && IN_SCRIPT.is_match(line.text)),
-            Kind::Variables => lines.any(|line| !line.key().contains(char::is_lowercase)),
-            Kind::Log => lines.next().is_some(),
+            PieceKind::Compose | PieceKind::Unit => {
+                lines.any(|line| line.text.to_lowercase().contains("kafka"))
+            }
+            PieceKind::Yaml => lines.any(|line| IN_YAML.is_match(line.text)),
+            PieceKind::Script => {
+                lines.any(|line| line.shape != LineShape::Variable && IN_SCRIPT.is_match(line.text))
+            }
+            PieceKind::Variables => lines.any(|line| !line.key().contains(char::is_lowercase)),
+            PieceKind::Log => lines.next().is_some(),
         }
     }
 
@@ -183,7 +200,7 @@ impl<'t> Piece<'t> {
     }
 
     /// Has it the value that the `other` gives this key?
-    pub(super) fn agrees_on(&self, key: &str, other: &Piece<'_>) -> bool {
+    pub(super) fn agrees_on(&self, key: &str, other: &PastedPiece<'_>) -> bool {
         other.values(&[key]).last().is_some_and(|value| self.values(&[key]).contains(value))
     }
 
@@ -215,7 +232,7 @@ impl<'t> Piece<'t> {
                 || ["max.request.size", "max.message.bytes", "security.protocol", "group.id", "acks"]
                     .contains(&key.as_str())
         };
-        self.kind == Kind::Properties
+        self.kind == PieceKind::Properties
             && self.ids().is_empty()
             && self.quorum().is_none()
             && self.settings.keys().any(is_of_client)
@@ -223,7 +240,7 @@ impl<'t> Piece<'t> {
 
     /// Is it from the file of a server?
     pub(super) fn is_server(&self) -> bool {
-        self.kind == Kind::Properties && !self.is_meta() && !self.is_client()
+        self.kind == PieceKind::Properties && !self.is_meta() && !self.is_client()
     }
 
     /// Is it checked, and does it have enough to make a node?
@@ -232,11 +249,11 @@ impl<'t> Piece<'t> {
         is_enough
             && self.left_out.is_none()
             && !self.is_meta()
-            && !matches!(self.kind, Kind::Log | Kind::Variables)
+            && !matches!(self.kind, PieceKind::Log | PieceKind::Variables)
     }
 
     pub(super) fn is_excerpt(&self) -> bool {
-        self.caveat.extent == Extent::Excerpt
+        self.caveat.extent == FileCoverage::Excerpt
     }
 
     /// Is it an excerpt that the author has chosen? What grep prints is the state of a real file.

@@ -2,28 +2,29 @@
 
 use std::ops::Range;
 
-use super::pattern::Pattern;
-use super::piece::Kind;
+use super::pattern::LazyPattern;
+use super::piece::PieceKind;
 use kraftlint_knowledge::kafka::placeholder;
 
 /// `<your-ip>`, but not `<<: *common` or `<in >out`.
-static ANGLES: Pattern = Pattern::new(r"(<[^\s<>&/=:$\d](?:[^<>&=:$]{0,40}[^\s<>&=:$])?>)");
+static ANGLES: LazyPattern = LazyPattern::new(r"(<[^\s<>&/=:$\d](?:[^<>&=:$]{0,40}[^\s<>&=:$])?>)");
 /// `{your ip}`, but not `${IP}`, `{1..3}`, `{a,b}` or `{a: b}`.
-static BRACES: Pattern =
-    Pattern::new(r#"[\s/@=:,"'](\{\{ ?[\w-]+ ?\}\}|\{[A-Za-z[:^ascii:]][\w. [:^ascii:]-]{0,40}\})"#);
+static BRACES: LazyPattern =
+    LazyPattern::new(r#"[\s/@=:,"'](\{\{ ?[\w-]+ ?\}\}|\{[A-Za-z[:^ascii:]][\w. [:^ascii:]-]{0,40}\})"#);
 /// With foreign letters in them, braces mean nothing to a shell or to Compose.
-static ANY_BRACKETS: Pattern = Pattern::new(r"(\$?\{+[^{}=:;]{1,40}\}+|<[^<>=:;]{1,40}>|｛[^｝]{1,40}｝)");
+static ANY_BRACKETS: LazyPattern =
+    LazyPattern::new(r"(\$?\{+[^{}=:;]{1,40}\}+|<[^<>=:;]{1,40}>|｛[^｝]{1,40}｝)");
 /// `$ID`. With braces, the engine knows it as a placeholder anyway.
-static VARIABLE: Pattern = Pattern::new(r"(\$[A-Za-z_][A-Za-z0-9_]+)");
-static HOST: Pattern = Pattern::new(r"(?:[A-Z]://|\d@)(\[[^\]:]+\]|[\w.[:^ascii:]-]+):\d");
-static ID_VARIABLE: Pattern = Pattern::new(r#"(?:CLUSTER_ID|UUID)["']?(?:=|: +)["']?([^\s"'$`;]+)"#);
-pub(super) static ID_OPTION: Pattern =
-    Pattern::new(r#"(?:^|\bformat\s(?:.*?\s)?)\s*(?:-t|--cluster-id)[ =]+["']?([^\s"'$`;\\]+)"#);
+static VARIABLE: LazyPattern = LazyPattern::new(r"(\$[A-Za-z_][A-Za-z0-9_]+)");
+static HOST: LazyPattern = LazyPattern::new(r"(?:[A-Z]://|\d@)(\[[^\]:]+\]|[\w.[:^ascii:]-]+):\d");
+static ID_VARIABLE: LazyPattern = LazyPattern::new(r#"(?:CLUSTER_ID|UUID)["']?(?:=|: +)["']?([^\s"'$`;]+)"#);
+pub(super) static ID_OPTION: LazyPattern =
+    LazyPattern::new(r#"(?:^|\bformat\s(?:.*?\s)?)\s*(?:-t|--cluster-id)[ =]+["']?([^\s"'$`;\\]+)"#);
 
 /// The result has the same length, so that each byte still leads back to the text.
-pub(super) fn mask(line: &str, kind: Kind, is_template: bool) -> String {
+pub(super) fn mask(line: &str, kind: PieceKind, is_template: bool) -> String {
     let mut line = line.to_owned();
-    let mut replace = |pattern: &Pattern, is_to_fill: fn(&str) -> bool| {
+    let mut replace = |pattern: &LazyPattern, is_to_fill: fn(&str) -> bool| {
         let found = pattern.captures_iter(&line).filter_map(|found| found.get(1));
         for range in Vec::from_iter(found.filter(|word| is_to_fill(word.as_str())).map(|word| word.range())) {
             make_unknown(&mut line, range, kind);
@@ -32,7 +33,7 @@ pub(super) fn mask(line: &str, kind: Kind, is_template: bool) -> String {
     replace(&ANY_BRACKETS, |word| !word.is_ascii());
     replace(&ANGLES, |_| true);
     replace(&BRACES, |_| true);
-    if is_template && kind == Kind::Properties {
+    if is_template && kind == PieceKind::Properties {
         replace(&VARIABLE, |_| true);
     }
     replace(&HOST, is_description);
@@ -41,18 +42,18 @@ pub(super) fn mask(line: &str, kind: Kind, is_template: bool) -> String {
     line
 }
 
-fn make_unknown(line: &mut String, mut range: Range<usize>, kind: Kind) {
+fn make_unknown(line: &mut String, mut range: Range<usize>, kind: PieceKind) {
     let around = range.start.saturating_sub(1)..range.end + 1;
     let is_quoted =
         line.get(around.clone()).is_some_and(|word| word.starts_with('\'') && word.ends_with('\''));
-    if is_quoted && kind == Kind::Script {
+    if is_quoted && kind == PieceKind::Script {
         range = around;
     }
 
     let word = line.get(range.clone()).unwrap_or_default();
     let unknown = match kind {
-        Kind::Compose | Kind::Script => as_variable(word),
-        Kind::Properties if word.len() > 2 && !(word.is_ascii() && placeholder::is_in(word)) => {
+        PieceKind::Compose | PieceKind::Script => as_variable(word),
+        PieceKind::Properties if word.len() > 2 && !(word.is_ascii() && placeholder::is_in(word)) => {
             format!("<{}>", "x".repeat(word.len() - 2))
         }
         _ => return,
@@ -76,14 +77,15 @@ fn is_description(word: &str) -> bool {
 
 /// `THE_SAME_ID`, `your-id` or `xxxx`. Containers really run with ids such as `my-cluster-id`.
 fn asks_for_id(word: &str) -> bool {
-    static REQUEST: Pattern =
-        Pattern::new(r"^[A-Z]{2,20}$|^[A-Z]+(?:[_-][A-Z]+)+(?:[_-]?\d)?$|^[xX*-]{3,}$|[_-](?:here|above)$");
+    static REQUEST: LazyPattern = LazyPattern::new(
+        r"^[A-Z]{2,20}$|^[A-Z]+(?:[_-][A-Z]+)+(?:[_-]?\d)?$|^[xX*-]{3,}$|[_-](?:here|above)$",
+    );
     REQUEST.is_match(word) || is_description(word) || placeholder::is_in(word)
 }
 
 /// In a command, `uuid` and `my-cluster-id` do too.
 pub(super) fn stands_for_id(word: &str) -> bool {
-    static NAME: Pattern =
-        Pattern::new(r"(?i-u)^(?:[a-z]+[_.-])*(?:[a-z]*(?:cluster|uu)|gu)?id(?:[_-][a-z]+\d?)*$");
+    static NAME: LazyPattern =
+        LazyPattern::new(r"(?i-u)^(?:[a-z]+[_.-])*(?:[a-z]*(?:cluster|uu)|gu)?id(?:[_-][a-z]+\d?)*$");
     asks_for_id(word) || NAME.is_match(word)
 }

@@ -3,30 +3,31 @@
 //! It only gets those that make it a node of its quorum. The rest differs between releases, and stays unknown.
 
 use super::caption;
-use super::lines::Line;
-use super::pattern::Pattern;
-use super::piece::{Piece, places};
+use super::lines::PastedLine;
+use super::pattern::LazyPattern;
+use super::piece::{PastedPiece, places};
 use kraftlint_knowledge::image::samples;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
 use kraftlint_reading::sort::distinct;
 
-static SAMPLE: Pattern = Pattern::new(r"\b(?:config|kraft)[/\\](server|broker|controller)\.properties");
-static LISTENER: Pattern = Pattern::new(r"(\w+)://");
+static SAMPLE: LazyPattern =
+    LazyPattern::new(r"\b(?:config|kraft)[/\\](server|broker|controller)\.properties");
+static LISTENER: LazyPattern = LazyPattern::new(r"(\w+)://");
 
 const ROLES: &str = "process.roles";
 const NAMES: &str = "controller.listener.names";
 const COMBINED: &str = "broker,controller";
 
 /// The samples that a text names: `server`, `broker` or `controller`.
-pub(super) struct Samples<'t>(Vec<&'t str>);
+pub(super) struct NamedSamples<'t>(Vec<&'t str>);
 
-impl<'t> Samples<'t> {
-    pub(super) fn named_in(lines: &[Line<'t>]) -> Samples<'t> {
-        Samples(distinct(lines.iter().flat_map(|line| SAMPLE.groups(line.text))))
+impl<'t> NamedSamples<'t> {
+    pub(super) fn named_in(lines: &[PastedLine<'t>]) -> NamedSamples<'t> {
+        NamedSamples(distinct(lines.iter().flat_map(|line| SAMPLE.groups(line.text))))
     }
 
     /// The first node often keeps the sample's id. It takes a host or a file of its own to tell that from an illustration.
-    pub(super) fn give_ids(&self, pieces: &mut [Piece<'t>]) {
+    pub(super) fn give_ids(&self, pieces: &mut [PastedPiece<'t>]) {
         let servers = pieces.iter().filter(|piece| piece.is_server() || piece.is_node());
         let captions = Vec::from_iter(servers.map(|piece| (piece.host.clone(), piece.file, piece.is_node())));
 
@@ -50,7 +51,7 @@ impl<'t> Samples<'t> {
     }
 
     /// Gives the nodes their roles and listeners, and names the guess.
-    pub(super) fn complete(&self, pieces: &mut [Piece<'t>]) {
+    pub(super) fn complete(&self, pieces: &mut [PastedPiece<'t>]) {
         for piece in pieces.iter_mut().filter(|piece| piece.is_node()) {
             let Some(roles) = self.roles(piece) else { continue };
             for key in [ROLES, "listeners", NAMES] {
@@ -64,13 +65,13 @@ impl<'t> Samples<'t> {
                     "kraftlint assumes that the node in {} has its other settings from Kafka's sample file.",
                     places(&[piece.bounds()])
                 );
-                piece.caveat.guesses.push(Doubt::assumed(About::Placed, guess).subject(Some(key)));
+                piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess).subject(Some(key)));
             }
         }
     }
 
     /// Those of the sample that the piece edits, if it edits one.
-    fn roles(&self, piece: &Piece<'_>) -> Option<&'static str> {
+    fn roles(&self, piece: &PastedPiece<'_>) -> Option<&'static str> {
         let is_for_kraft = piece.quorum().is_some() && !piece.has("zookeeper.connect");
         let is_edit = piece.is_server() && piece.is_picked_by_hand() && !piece.has_gaps;
         if !is_for_kraft || !is_edit || self.0.is_empty() && !piece.is_for_sample {
@@ -89,7 +90,7 @@ impl<'t> Samples<'t> {
 }
 
 /// Other names for its listeners show that the author has changed this key too.
-fn can_keep(piece: &Piece<'_>, key: &str) -> bool {
+fn can_keep(piece: &PastedPiece<'_>, key: &str) -> bool {
     let names = |key| piece.values(&[key]).iter().flat_map(|list| LISTENER.groups(list));
     match key {
         "listeners" => {

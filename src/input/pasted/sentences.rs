@@ -1,51 +1,52 @@
 //! Finds the lines that start with a key, but only explain it.
 
-use super::lines::Line;
-use super::pattern::Pattern;
-use super::piece::Kind;
-use super::shape::Shape;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use super::lines::PastedLine;
+use super::pattern::LazyPattern;
+use super::piece::PieceKind;
+use super::shape::LineShape;
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::words::contains_any;
 
-pub(super) fn mark(lines: &mut [Line<'_>]) {
+pub(super) fn mark(lines: &mut [PastedLine<'_>]) {
     let assigned =
-        HashSet::from_iter(lines.iter().filter(|line| line.shape == Shape::Setting).map(Line::key));
+        HashSet::from_iter(lines.iter().filter(|line| line.shape == LineShape::Setting).map(PastedLine::key));
     for line in lines.iter_mut().filter(|line| is_definition(line, &assigned)) {
-        line.shape = Shape::Prose;
+        line.shape = LineShape::Prose;
     }
 
     // Among real settings or their comments, words after a value are a fault of the file.
-    let set = HashSet::from_iter(lines.iter().filter(|line| !is_remark(line)).map(Line::key));
-    let is_of_file =
-        |line: &Line<'_>| line.shape == Shape::Comment || line.shape.has_key() && !line.is_sentence();
+    let set = HashSet::from_iter(lines.iter().filter(|line| !is_remark(line)).map(PastedLine::key));
+    let is_of_file = |line: &PastedLine<'_>| {
+        line.shape == LineShape::Comment || line.shape.has_key() && !line.is_sentence()
+    };
     for paragraph in lines.split_mut(|line| !is_of_file(line)) {
         let remarks = paragraph.iter().filter(|line| is_remark(line) && set.contains(line.key())).count();
         if 2 * remarks > paragraph.len() {
-            paragraph.iter_mut().for_each(|line| line.shape = Shape::Prose);
+            paragraph.iter_mut().for_each(|line| line.shape = LineShape::Prose);
         }
     }
 }
 
 /// Does a line that was taken for a part of a file read like prose?
-pub(super) fn may_be_one(line: &Line<'_>, kind: Kind) -> bool {
+pub(super) fn may_be_one(line: &PastedLine<'_>, kind: PieceKind) -> bool {
     match kind {
-        Kind::Properties => line.is_sentence() || has_words(line.value()),
+        PieceKind::Properties => line.is_sentence() || has_words(line.value()),
         _ => is_remark(line),
     }
 }
 
 /// `node.id: Its number`. If the text also sets the key with `=`, one word is enough.
-fn is_definition(line: &Line<'_>, assigned: &HashSet<&str>) -> bool {
-    static OPENING: Pattern = Pattern::new(r"^(?:[A-Z][a-z]+(?:[ .,]|$)|[[:^ascii:]])");
-    line.shape == Shape::Yaml
+fn is_definition(line: &PastedLine<'_>, assigned: &HashSet<&str>) -> bool {
+    static OPENING: LazyPattern = LazyPattern::new(r"^(?:[A-Z][a-z]+(?:[ .,]|$)|[[:^ascii:]])");
+    line.shape == LineShape::Yaml
         && may_be_explained(line.key())
         && is_of_server(line.key())
         && (has_words(line.value()) || assigned.contains(line.key()) && OPENING.is_match(line.value()))
 }
 
 /// `node.id=1 gives it a number`, or `KAFKA_NODE_ID: Its own number`
-fn is_remark(line: &Line<'_>) -> bool {
+fn is_remark(line: &PastedLine<'_>) -> bool {
     may_be_explained(line.key()) && has_words(line.value())
 }
 
@@ -56,12 +57,12 @@ fn may_be_explained(key: &str) -> bool {
 }
 
 fn is_of_server(key: &str) -> bool {
-    catalog::known_in(Scope::Server, key) != 0
+    catalog::known_in(ConfigScope::Server, key) != 0
 }
 
 /// Has it two in a row, apart from roles, and those in quotes, placeholders and comments?
 fn has_words(value: &str) -> bool {
-    static NO_PROSE: Pattern = Pattern::new(
+    static NO_PROSE: LazyPattern = LazyPattern::new(
         r#"<[^>]*>|\{[^}]*\}|^["'].*|\s//.*|#.*|\S*=.*|\S*/\S*|^(?:broker|controller|[\s,，])+"#,
     );
     let value = NO_PROSE.replace_all(value, " _ ").replace(['(', ')', '\''], "");

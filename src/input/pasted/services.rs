@@ -3,16 +3,16 @@
 use std::ops::Range;
 
 use super::caption::hosts_in;
-use super::lines::{Line, dedent, filled};
-use super::pattern::Pattern;
-use super::piece::{Kind, Piece, places};
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
-use kraftlint_model::uncertainty::partial_input::Extent;
+use super::lines::{PastedLine, dedent, filled};
+use super::pattern::LazyPattern;
+use super::piece::{PastedPiece, PieceKind, places};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::partial_input::FileCoverage;
 use kraftlint_reading::hash::HashSet;
 
 /// Is the `piece` some more services for that `file`?
-pub(super) fn are_for(file: &Piece<'_>, piece: &Piece<'_>) -> bool {
-    if piece.kind != Kind::Compose || piece.level > 1 || !piece.is_node() {
+pub(super) fn are_for(file: &PastedPiece<'_>, piece: &PastedPiece<'_>) -> bool {
+    if piece.kind != PieceKind::Compose || piece.level > 1 || !piece.is_node() {
         return false;
     }
     let (old, new) = (host_names(file), host_names(piece));
@@ -28,34 +28,34 @@ pub(super) fn are_for(file: &Piece<'_>, piece: &Piece<'_>) -> bool {
     let mut voters = quorum.split(',').filter_map(|voter| hosts_in(voter).next().or(voter.split(':').next()));
     match piece.caveat.extent {
         // It may as well be the file of another host.
-        Extent::Whole => piece.is_framed && !piece.is_printed && voters.all(|host| old.contains(host)),
+        FileCoverage::Whole => piece.is_framed && !piece.is_printed && voters.all(|host| old.contains(host)),
         _ => voters.any(|host| old.contains(host)),
     }
 }
 
-pub(super) fn add<'t>(file: &mut Piece<'t>, piece: &Piece<'t>) {
+pub(super) fn add<'t>(file: &mut PastedPiece<'t>, piece: &PastedPiece<'t>) {
     let guess =
         format!("kraftlint assumes that {} belong to the compose file above.", places(&[piece.bounds()]));
-    let doubts = names(piece).map(|name| Doubt::assumed(About::Placed, &guess).workload(Some(name)));
+    let doubts = names(piece).map(|name| Doubt::assumed(DoubtAbout::Placed, &guess).workload(Some(name)));
     file.caveat.guesses.extend(doubts);
     // Their volumes and networks may not be declared.
     file.caveat.extent =
-        if file.is_excerpt() || piece.is_excerpt() { Extent::Excerpt } else { Extent::Services };
+        if file.is_excerpt() || piece.is_excerpt() { FileCoverage::Excerpt } else { FileCoverage::Services };
     file.is_framed = true;
 
     let (padding, end) = (filled(lines(file)).next().map_or(0, depth), section(file).end);
-    file.lines.splice(end..end, dedent(lines(piece)).into_iter().map(|line| Line { padding, ..line }));
+    file.lines.splice(end..end, dedent(lines(piece)).into_iter().map(|line| PastedLine { padding, ..line }));
     file.note_settings(lines(piece));
 }
 
-fn uses_anchor(file: &Piece<'_>, piece: &Piece<'_>) -> bool {
-    static ALIAS: Pattern = Pattern::new(r"<<: \*([\w-]+)");
+fn uses_anchor(file: &PastedPiece<'_>, piece: &PastedPiece<'_>) -> bool {
+    static ALIAS: LazyPattern = LazyPattern::new(r"<<: \*([\w-]+)");
     let alias = piece.lines.iter().find_map(|line| ALIAS.group(line.text));
     alias.is_some_and(|name| file.lines.iter().any(|line| line.value().strip_prefix('&') == Some(name)))
 }
 
 /// Where the lines below `services` are.
-fn section(piece: &Piece<'_>) -> Range<usize> {
+fn section(piece: &PastedPiece<'_>) -> Range<usize> {
     if piece.level > 0 {
         return 0..piece.lines.len();
     }
@@ -66,20 +66,20 @@ fn section(piece: &Piece<'_>) -> Range<usize> {
     header + 1..borders.next().unwrap_or(piece.lines.len())
 }
 
-fn lines<'p, 't>(piece: &'p Piece<'t>) -> &'p [Line<'t>] {
+fn lines<'p, 't>(piece: &'p PastedPiece<'t>) -> &'p [PastedLine<'t>] {
     piece.lines.get(section(piece)).unwrap_or_default()
 }
 
-fn depth(line: &Line<'_>) -> usize {
+fn depth(line: &PastedLine<'_>) -> usize {
     line.padding + line.indent()
 }
 
-fn names<'t>(piece: &Piece<'t>) -> impl Iterator<Item = &'t str> {
+fn names<'t>(piece: &PastedPiece<'t>) -> impl Iterator<Item = &'t str> {
     let outermost = filled(lines(piece)).next().map(depth);
-    filled(lines(piece)).filter(move |line| Some(depth(line)) == outermost).map(Line::key)
+    filled(lines(piece)).filter(move |line| Some(depth(line)) == outermost).map(PastedLine::key)
 }
 
-fn host_names<'t>(piece: &Piece<'t>) -> HashSet<&'t str> {
+fn host_names<'t>(piece: &PastedPiece<'t>) -> HashSet<&'t str> {
     let given = lines(piece).iter().filter(|line| ["hostname", "container_name"].contains(&line.key()));
     given.map(|line| line.value().trim_matches(['"', '\''])).chain(names(piece)).collect()
 }

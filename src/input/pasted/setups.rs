@@ -5,30 +5,33 @@
 
 use super::caption::Caption;
 use super::excerpts;
-use super::lines::{Line, filled};
-use super::node::Node;
-use super::pattern::Pattern;
-use super::piece::{Kind, Piece};
-use super::shape::Shape;
+use super::lines::{PastedLine, filled};
+use super::node::PieceIdentity;
+use super::pattern::LazyPattern;
+use super::piece::{PastedPiece, PieceKind};
+use super::shape::LineShape;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
-static HEADING: Pattern = Pattern::new(r"^(?:#{1,6} +\S|={1,6} +\w|\*\*[^*]+\*\*:?\s*$)");
-static UNDERLINE: Pattern = Pattern::new(r"^(?:={4,}|-{4,})\s*$");
-static RUNS_KAFKA: Pattern =
-    Pattern::new(r"(?:run|create)\s.*/(?:kafka(?:-native)?|confluent-local)(?::\S+)?$");
-static PUBLISHED: Pattern = Pattern::new(r"(?:-p|--publish)[ =]*(\d+):");
+static HEADING: LazyPattern = LazyPattern::new(r"^(?:#{1,6} +\S|={1,6} +\w|\*\*[^*]+\*\*:?\s*$)");
+static UNDERLINE: LazyPattern = LazyPattern::new(r"^(?:={4,}|-{4,})\s*$");
+static RUNS_KAFKA: LazyPattern =
+    LazyPattern::new(r"(?:run|create)\s.*/(?:kafka(?:-native)?|confluent-local)(?::\S+)?$");
+static PUBLISHED: LazyPattern = LazyPattern::new(r"(?:-p|--publish)[ =]*(\d+):");
 
 /// A piece with nodes.
 struct Member<'p, 't> {
-    piece: &'p Piece<'t>,
-    node: Node<'t>,
+    piece: &'p PastedPiece<'t>,
+    node: PieceIdentity<'t>,
     /// The line of the heading above it.
     heading: usize,
 }
 
 /// The lines of each setup. Most texts have only one.
-pub(super) fn divide<'l, 't>(lines: &'l [Line<'t>], pieces: &[Piece<'t>]) -> Vec<&'l [Line<'t>]> {
+pub(super) fn divide<'l, 't>(
+    lines: &'l [PastedLine<'t>],
+    pieces: &[PastedPiece<'t>],
+) -> Vec<&'l [PastedLine<'t>]> {
     let headings = headings(lines, pieces);
     let heading_above = |line| headings.get(..headings.partition_point(|own| *own < line))?.last().copied();
 
@@ -38,7 +41,7 @@ pub(super) fn divide<'l, 't>(lines: &'l [Line<'t>], pieces: &[Piece<'t>]) -> Vec
     for (at, piece) in pieces.iter().enumerate().filter(|(_, piece)| !piece.is_excerpt()) {
         let member = Member {
             piece,
-            node: Node::new(at, piece),
+            node: PieceIdentity::new(at, piece),
             heading: heading_above(piece.bounds().0).unwrap_or(0),
         };
         if piece.is_node() || member.has_only_defaults() {
@@ -48,7 +51,7 @@ pub(super) fn divide<'l, 't>(lines: &'l [Line<'t>], pieces: &[Piece<'t>]) -> Vec
 
     let starts = starts(&members);
     let reading_env_file = members.iter().filter(|member| member.node.text.contains("${")).count();
-    let env_files = pieces.iter().filter(|piece| piece.kind == Kind::Variables).count();
+    let env_files = pieces.iter().filter(|piece| piece.kind == PieceKind::Variables).count();
     let share_env_file = (1..reading_env_file.min(starts.len() + 1)).contains(&env_files);
     if share_env_file || members.iter().any(|member| member.node.is_migrating) {
         return vec![lines];
@@ -57,18 +60,18 @@ pub(super) fn divide<'l, 't>(lines: &'l [Line<'t>], pieces: &[Piece<'t>]) -> Vec
 }
 
 /// Their line numbers. Inside a fence or a file, a `#` starts a comment.
-fn headings(lines: &[Line<'_>], pieces: &[Piece<'_>]) -> Vec<usize> {
-    let files = pieces.iter().filter(|piece| piece.kind != Kind::Script).map(Piece::bounds);
+fn headings(lines: &[PastedLine<'_>], pieces: &[PastedPiece<'_>]) -> Vec<usize> {
+    let files = pieces.iter().filter(|piece| piece.kind != PieceKind::Script).map(PastedPiece::bounds);
     let files = Vec::from_iter(files);
     let (mut found, mut is_fenced) = (Vec::new(), false);
     for (line, next) in lines.iter().zip(lines.iter().skip(1)) {
         is_fenced = line.leaves_fence_open(is_fenced);
         let is_heading = match line.shape {
             _ if is_fenced => false,
-            Shape::Prose if UNDERLINE.is_match(next.text) => true,
+            LineShape::Prose if UNDERLINE.is_match(next.text) => true,
             _ => {
                 HEADING.is_match(line.text)
-                    && (matches!(next.shape, Shape::Blank | Shape::Fence) || next.is_sentence())
+                    && (matches!(next.shape, LineShape::Blank | LineShape::Fence) || next.is_sentence())
             }
         };
         if is_heading && !files.iter().any(|(first, last)| (*first..*last).contains(&line.number)) {
@@ -79,20 +82,23 @@ fn headings(lines: &[Line<'_>], pieces: &[Piece<'_>]) -> Vec<usize> {
 }
 
 /// The same pieces, but with the commands below each heading as a script of their own.
-fn by_section<'t>(pieces: &[Piece<'t>], heading_above: impl Fn(usize) -> Option<usize>) -> Vec<Piece<'t>> {
+fn by_section<'t>(
+    pieces: &[PastedPiece<'t>],
+    heading_above: impl Fn(usize) -> Option<usize>,
+) -> Vec<PastedPiece<'t>> {
     let mut all = Vec::new();
     for piece in pieces.iter().filter(|piece| piece.left_out.is_none()) {
-        if piece.kind != Kind::Script {
+        if piece.kind != PieceKind::Script {
             all.push(piece.clone());
             continue;
         }
         for lines in piece.lines.chunk_by(|one, next| heading_above(one.number) == heading_above(next.number))
         {
             let caption = Caption { host: piece.host.clone(), ..Caption::default() };
-            all.extend(Piece::new(Kind::Script, lines, caption, true));
+            all.extend(PastedPiece::new(PieceKind::Script, lines, caption, true));
         }
     }
-    all.order_by_key(Piece::bounds);
+    all.order_by_key(PastedPiece::bounds);
     all.truncate(super::MOST_PIECES);
     all
 }
@@ -115,7 +121,7 @@ fn starts(members: &[Member<'_, '_>]) -> Vec<usize> {
 impl Member<'_, '_> {
     /// `docker run apache/kafka` is a cluster of one node.
     fn has_only_defaults(&self) -> bool {
-        self.piece.kind == Kind::Script
+        self.piece.kind == PieceKind::Script
             && self.piece.settings.is_empty()
             && RUNS_KAFKA.is_match(&self.node.text)
     }
@@ -162,7 +168,7 @@ fn is_whole(group: &[&Member<'_, '_>]) -> bool {
 /// Does the `later` group only correct one line of the `earlier` one, or add nodes to it?
 fn is_next_step<'t>(earlier: &[&Member<'_, 't>], later: &[&Member<'_, 't>]) -> bool {
     let Some((first, again)) = earlier.first().zip(later.first()) else { return false };
-    if first.node.kind == Kind::Script || first.node.kind != again.node.kind {
+    if first.node.kind == PieceKind::Script || first.node.kind != again.node.kind {
         return false;
     }
     let size = |group: &[&Member<'_, '_>]| group.iter().map(|member| member.piece.ids().len()).sum::<usize>();

@@ -1,9 +1,9 @@
 //! What a line looks like. No word of the prose counts, so it may be in any language.
 
-use super::pattern::Pattern;
+use super::pattern::LazyPattern;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Shape {
+pub(super) enum LineShape {
     Blank,
     Fence,
     /// `==> server.properties <==`
@@ -28,7 +28,7 @@ pub(super) enum Shape {
 }
 
 /// Its group is the host.
-pub(super) static PROMPT: Pattern = Pattern::new(
+pub(super) static PROMPT: LazyPattern = LazyPattern::new(
     r"(?x) ^\s* (?:\([\w.-]+\)\s)? (?:
         \[ [\w.-]+ @ ([\w.-]+) [\s:] [^\]]* \] \s? [$\#%]
       | (?:[A-Za-z][\w.-]*|I\shave\sno\sname!) @ ([\w.-]+) (?: :\s?[~/][^\s$\#]* | \s\S+ )? \s? [$\#%>]
@@ -38,17 +38,17 @@ pub(super) static PROMPT: Pattern = Pattern::new(
     ) \s*",
 );
 
-static LOG: Pattern = Pattern::new(
+static LOG: LazyPattern = LazyPattern::new(
     r"(?x) ^[^=]{0,80} \d\d:\d\d:\d\d .* \b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b
       | ^ (?:[\w.-]+\s+\|\s+)? (?: \[?(?:INFO|WARN|ERROR|FATAL)\]?\s | ===>\s | Caused\sby:\s | Exception\sin\sthread
                                | [\w.]+\.\w*(?:Exception|Error)(?::|$) | at\s[\w.$/<>]+\( )",
 );
 
-static SETTING: Pattern = Pattern::new(
+static SETTING: LazyPattern = LazyPattern::new(
     r"(?x) ^ (?: [A-Za-z][\w>-]* (?:\.[\w-]+)+ | listeners | clusters | version | acks | retries | port ) \s* =",
 );
 
-static COMMAND: Pattern = Pattern::new(
+static COMMAND: LazyPattern = LazyPattern::new(
     r#"(?x) ^ (?: (?:sudo|nohup|exec|ssh|su|bash|sh|cd|docker\sexec|\w+=\S*) \s (?:.*[\s"'])? )? (?:
         (?:docker|podman) \s+ (?:container\s+)? (?:run|create|network) \s+ [-\\\w]
       | (?:\S*[/\\])? kafka-(?:storage|server-start|topics|configs|[a-z-]*producer[a-z-]*)
@@ -62,53 +62,57 @@ static COMMAND: Pattern = Pattern::new(
     )"#,
 );
 
-static SHAPES: [(Shape, &Pattern); 12] = {
-    static FENCE: Pattern =
-        Pattern::new(r"^(?:```+[^`]*|~~~+\w*|\{(?:code|noformat)[^}]*\}|\[/?code\]|</?pre>)$");
-    static BANNER: Pattern = Pattern::new(r"^(?:==> .* <==|:{8,}|\S+ \| \w+ \| rc=0 >>)$");
-    static ELLIPSIS: Pattern =
-        Pattern::new(r"^(?:#+|//|-)?\s*(?:[\[(<]?(?:\.\.\.|\. \. \.|…|⋮|。。。)|[\[<]snip)");
-    static SHEBANG: Pattern = Pattern::new(r"^#! ?/.*sh\b");
-    static COMMENT: Pattern = Pattern::new("^#");
-    static VARIABLE: Pattern = Pattern::new(r"^[A-Za-z_][\w-]*=");
-    static SECTION: Pattern = Pattern::new(r"^\[(?:Unit|Service|Install)\]$");
-    static YAML: Pattern = Pattern::new(r#"^(?:["']?[\w<][\w.<-]*["']?:(?:\s|$)|-\s+["']?[\w.-]+[:=]|---$)"#);
+static SHAPES: [(LineShape, &LazyPattern); 12] = {
+    static FENCE: LazyPattern =
+        LazyPattern::new(r"^(?:```+[^`]*|~~~+\w*|\{(?:code|noformat)[^}]*\}|\[/?code\]|</?pre>)$");
+    static BANNER: LazyPattern = LazyPattern::new(r"^(?:==> .* <==|:{8,}|\S+ \| \w+ \| rc=0 >>)$");
+    static ELLIPSIS: LazyPattern =
+        LazyPattern::new(r"^(?:#+|//|-)?\s*(?:[\[(<]?(?:\.\.\.|\. \. \.|…|⋮|。。。)|[\[<]snip)");
+    static SHEBANG: LazyPattern = LazyPattern::new(r"^#! ?/.*sh\b");
+    static COMMENT: LazyPattern = LazyPattern::new("^#");
+    static VARIABLE: LazyPattern = LazyPattern::new(r"^[A-Za-z_][\w-]*=");
+    static SECTION: LazyPattern = LazyPattern::new(r"^\[(?:Unit|Service|Install)\]$");
+    static YAML: LazyPattern =
+        LazyPattern::new(r#"^(?:["']?[\w<][\w.<-]*["']?:(?:\s|$)|-\s+["']?[\w.-]+[:=]|---$)"#);
     [
-        (Shape::Setting, &SETTING),
-        (Shape::Ellipsis, &ELLIPSIS),
-        (Shape::Shebang, &SHEBANG),
-        (Shape::Comment, &COMMENT),
-        (Shape::Fence, &FENCE),
-        (Shape::Banner, &BANNER),
-        (Shape::Prompt, &PROMPT),
-        (Shape::Log, &LOG),
-        (Shape::Command, &COMMAND),
-        (Shape::Variable, &VARIABLE),
-        (Shape::Section, &SECTION),
-        (Shape::Yaml, &YAML),
+        (LineShape::Setting, &SETTING),
+        (LineShape::Ellipsis, &ELLIPSIS),
+        (LineShape::Shebang, &SHEBANG),
+        (LineShape::Comment, &COMMENT),
+        (LineShape::Fence, &FENCE),
+        (LineShape::Banner, &BANNER),
+        (LineShape::Prompt, &PROMPT),
+        (LineShape::Log, &LOG),
+        (LineShape::Command, &COMMAND),
+        (LineShape::Variable, &VARIABLE),
+        (LineShape::Section, &SECTION),
+        (LineShape::Yaml, &YAML),
     ]
 };
 
-impl Shape {
-    pub(super) fn of_line(line: &str) -> Shape {
+impl LineShape {
+    pub(super) fn of_line(line: &str) -> LineShape {
         let line = line.trim();
         if line.is_empty() {
-            return Shape::Blank;
+            return LineShape::Blank;
         }
-        SHAPES.iter().find(|(_, pattern)| pattern.is_match(line)).map_or(Shape::Prose, |(shape, _)| *shape)
+        SHAPES
+            .iter()
+            .find(|(_, pattern)| pattern.is_match(line))
+            .map_or(LineShape::Prose, |(shape, _)| *shape)
     }
 
     /// No file goes on past such a line.
     pub(super) fn is_border(self) -> bool {
-        matches!(self, Shape::Fence | Shape::Banner | Shape::Prompt | Shape::Diff)
+        matches!(self, LineShape::Fence | LineShape::Banner | LineShape::Prompt | LineShape::Diff)
     }
 
     /// Any file may have such a line.
     pub(super) fn is_filler(self) -> bool {
-        matches!(self, Shape::Blank | Shape::Comment | Shape::Ellipsis)
+        matches!(self, LineShape::Blank | LineShape::Comment | LineShape::Ellipsis)
     }
 
     pub(super) fn has_key(self) -> bool {
-        matches!(self, Shape::Setting | Shape::Variable | Shape::Yaml)
+        matches!(self, LineShape::Setting | LineShape::Variable | LineShape::Yaml)
     }
 }

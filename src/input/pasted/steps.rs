@@ -1,15 +1,15 @@
 //! A tutorial may set up a small cluster, and then a larger one. Their nodes do not run at the same time.
 
-use super::node::{Node, nodes};
-use super::piece::{Kind, Piece};
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
-use kraftlint_model::uncertainty::partial_input::Extent;
+use super::node::{PieceIdentity, nodes};
+use super::piece::{PastedPiece, PieceKind};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::partial_input::FileCoverage;
 
 pub(super) const EARLIER: &str = "an earlier step";
 
-pub(super) fn follow(pieces: &mut [Piece<'_>]) {
+pub(super) fn follow(pieces: &mut [PastedPiece<'_>]) {
     let mut nodes = nodes(pieces);
-    nodes.retain(|node| node.kind != Kind::Script && !node.ids.is_empty() && !node.is_migrating);
+    nodes.retain(|node| node.kind != PieceKind::Script && !node.ids.is_empty() && !node.is_migrating);
     let steps =
         Vec::from_iter(nodes.chunk_by(|one, next| one.kind == next.kind && one.voters == next.voters));
     for (earlier, later) in steps.iter().zip(steps.iter().skip(1)) {
@@ -20,7 +20,7 @@ pub(super) fn follow(pieces: &mut [Piece<'_>]) {
 
     for (file, next) in nodes.iter().zip(nodes.iter().skip(1)) {
         if gains_services(file, next)
-            && pieces.get(next.at).is_some_and(|piece| piece.caveat.extent == Extent::Whole)
+            && pieces.get(next.at).is_some_and(|piece| piece.caveat.extent == FileCoverage::Whole)
             && let Some(piece) = pieces.get_mut(file.at)
         {
             piece.left_out = Some(EARLIER.to_owned());
@@ -29,7 +29,7 @@ pub(super) fn follow(pieces: &mut [Piece<'_>]) {
 }
 
 /// Are the `earlier` nodes a cluster by themselves, and do the `later` ones have more voters?
-fn grows(earlier: &[Node<'_>], later: &[Node<'_>]) -> bool {
+fn grows(earlier: &[PieceIdentity<'_>], later: &[PieceIdentity<'_>]) -> bool {
     let (Some(old), Some(new)) = (earlier.first(), later.first()) else { return false };
     // An example of one node does not replace a file that works.
     let is_example = later.len() == 1 && new.is_excerpt && !old.shares_voter(new);
@@ -40,19 +40,20 @@ fn grows(earlier: &[Node<'_>], later: &[Node<'_>]) -> bool {
         && !is_example
 }
 
-fn has_all_voters(step: &[Node<'_>]) -> bool {
+fn has_all_voters(step: &[PieceIdentity<'_>]) -> bool {
     let count = step.iter().map(|node| node.ids.len()).sum();
     step.first().is_some_and(|node| (1..=count).contains(&node.voters.len()))
 }
 
-fn gains_services(file: &Node<'_>, next: &Node<'_>) -> bool {
+fn gains_services(file: &PieceIdentity<'_>, next: &PieceIdentity<'_>) -> bool {
     file.is_part_of(next) && file.shares_voter(next) && !file.is_elsewhere(next)
 }
 
 /// Decides what becomes of a `node` of the smaller cluster.
-fn carry_over(node: &Node<'_>, later: &[Node<'_>], pieces: &mut [Piece<'_>]) {
+fn carry_over(node: &PieceIdentity<'_>, later: &[PieceIdentity<'_>], pieces: &mut [PastedPiece<'_>]) {
     let again = later.iter().find(|other| node.ids.iter().all(|id| other.ids.contains(id)));
-    let only_changes = later.iter().all(|other| pieces.get(other.at).is_some_and(Piece::is_picked_by_hand));
+    let only_changes =
+        later.iter().all(|other| pieces.get(other.at).is_some_and(PastedPiece::is_picked_by_hand));
     let new_voters = new_voters(node, later, pieces);
     let Some(piece) = pieces.get_mut(node.at) else { return };
 
@@ -71,18 +72,22 @@ fn carry_over(node: &Node<'_>, later: &[Node<'_>], pieces: &mut [Piece<'_>]) {
             "kraftlint assumes that the node in {} runs at the same time as those below.",
             node.place
         );
-        piece.caveat.guesses.push(Doubt::assumed(About::OneCluster, guess));
+        piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::OneCluster, guess));
     }
 }
 
 /// The piece that gives a `node` the voters of the `later` ones. Below those, it may be a recap, unless it names its host.
-fn new_voters(node: &Node<'_>, later: &[Node<'_>], pieces: &[Piece<'_>]) -> Option<usize> {
+fn new_voters(
+    node: &PieceIdentity<'_>,
+    later: &[PieceIdentity<'_>],
+    pieces: &[PastedPiece<'_>],
+) -> Option<usize> {
     let first = pieces.get(later.first()?.at).filter(|first| first.is_server())?;
-    let is_for_node = |piece: &Piece<'_>| match piece.host.as_deref() {
+    let is_for_node = |piece: &PastedPiece<'_>| match piece.host.as_deref() {
         Some(host) => node.is_on(host),
         None => piece.bounds() < first.bounds(),
     };
-    let is_change = |piece: &Piece<'_>| {
+    let is_change = |piece: &PastedPiece<'_>| {
         piece.is_server()
             && piece.is_picked_by_hand()
             && piece.ids().is_empty()

@@ -1,17 +1,17 @@
 //! Says what was made of a text.
 
 use super::file::NO_BREAK;
-use super::piece::{Kind, Piece, places};
-use super::unread::Unread;
+use super::piece::{PastedPiece, PieceKind, places};
+use super::unread::UnreadLines;
 use super::yaml::ONLY_VARIABLES;
-use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_reading::sort::{Groups, StableSort as _};
 
 /// Reasons for leaving out a piece that are given; the other pieces are only listed.
 const MOST_REASONS: usize = 4;
 const OTHER_REASONS: &str = "more versions and excerpts";
 
 /// One line about what is read, and one about what is left out.
-pub(super) fn write(name: &str, pieces: &[Piece<'_>], unread: &[Unread]) -> Vec<String> {
+pub(super) fn write(name: &str, pieces: &[PastedPiece<'_>], unread: &[UnreadLines]) -> Vec<String> {
     let (mut read, mut left_out) = (Groups::default(), Groups::default());
     let mut reasons = Vec::new();
     for piece in pieces.iter().filter(|piece| piece.level != ONLY_VARIABLES) {
@@ -33,7 +33,7 @@ pub(super) fn write(name: &str, pieces: &[Piece<'_>], unread: &[Unread]) -> Vec<
         _ => format!("{one} ({})", places(&all)),
     });
     let mut indented =
-        pieces.iter().filter(|piece| piece.kind == Kind::Compose).flat_map(|piece| &piece.lines);
+        pieces.iter().filter(|piece| piece.kind == PieceKind::Compose).flat_map(|piece| &piece.lines);
     let spaces = if indented.any(|line| line.text.contains(NO_BREAK)) {
         ", with spaces for its no-break spaces"
     } else {
@@ -49,23 +49,23 @@ pub(super) fn write(name: &str, pieces: &[Piece<'_>], unread: &[Unread]) -> Vec<
     lines
 }
 
-fn noun(piece: &Piece<'_>) -> (&'static str, &'static str) {
+fn noun(piece: &PastedPiece<'_>) -> (&'static str, &'static str) {
     match piece.kind {
-        Kind::Properties if piece.is_meta() => ("a meta.properties", "meta.properties"),
-        Kind::Properties if !piece.from_sample.is_empty() => {
+        PieceKind::Properties if piece.is_meta() => ("a meta.properties", "meta.properties"),
+        PieceKind::Properties if !piece.from_sample.is_empty() => {
             ("an edit of Kafka's sample file", "edits of Kafka's sample file")
         }
-        Kind::Properties if piece.is_excerpt() => ("part of a property file", "parts of property files"),
-        Kind::Properties => ("a property file", "property files"),
-        Kind::Compose if piece.is_excerpt() || piece.level > 0 => {
+        PieceKind::Properties if piece.is_excerpt() => ("part of a property file", "parts of property files"),
+        PieceKind::Properties => ("a property file", "property files"),
+        PieceKind::Compose if piece.is_excerpt() || piece.level > 0 => {
             ("part of a compose file", "parts of compose files")
         }
-        Kind::Compose => ("a compose file", "compose files"),
-        Kind::Yaml => ("a YAML file", "YAML files"),
-        Kind::Variables => ("an env file", "env files"),
-        Kind::Unit => ("a systemd unit", "systemd units"),
-        Kind::Script => ("commands", "commands"),
-        Kind::Log => ("a log", "logs"),
+        PieceKind::Compose => ("a compose file", "compose files"),
+        PieceKind::Yaml => ("a YAML file", "YAML files"),
+        PieceKind::Variables => ("an env file", "env files"),
+        PieceKind::Unit => ("a systemd unit", "systemd units"),
+        PieceKind::Script => ("commands", "commands"),
+        PieceKind::Log => ("a log", "logs"),
     }
 }
 

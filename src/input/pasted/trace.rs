@@ -1,20 +1,20 @@
 //! Moves the findings of a report from the files of a text to the text itself.
 
-use super::Paste;
-use super::file::File;
+use super::PastedText;
+use super::file::PieceFile;
 use kraftlint_checks::diagnostic::{Diagnostic, Edit, mask};
 use kraftlint_checks::report::Report;
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::sort::Order as _;
-use kraftlint_reading::source::render::{self, Origin};
+use kraftlint_reading::sort::StableSort as _;
+use kraftlint_reading::source::render::{self, RenderedOrigin};
 use kraftlint_reading::source::{FileId, Sources, Span};
 
 struct Trace<'p> {
     text: FileId,
-    files: HashMap<FileId, &'p File>,
+    files: HashMap<FileId, &'p PieceFile>,
 }
 
-pub(super) fn back(paste: &Paste, report: &mut Report) {
+pub(super) fn back(paste: &PastedText, report: &mut Report) {
     let sources = &mut report.sources;
     let files = paste.files.iter().filter_map(|file| Some((sources.find(&file.name)?, file))).collect();
     let trace = Trace { files, text: sources.share(&paste.name, paste.content.clone()) };
@@ -45,9 +45,9 @@ impl Trace<'_> {
         self.files.get(&span.file).map_or(span, |file| Span::new(self.text, file.in_text(span.range())))
     }
 
-    fn origins(&self, id: FileId, file: &File) -> Vec<Origin> {
+    fn origins(&self, id: FileId, file: &PieceFile) -> Vec<RenderedOrigin> {
         let rows = file.rows.iter().map(|row| Span::new(id, row.own.clone()));
-        rows.map(|rendered| Origin { rendered, source: self.span(rendered), through: None }).collect()
+        rows.map(|rendered| RenderedOrigin { rendered, source: self.span(rendered), through: None }).collect()
     }
 
     /// A line that several files borrow is only reported once.

@@ -1,13 +1,13 @@
 //! Names for texts that are pasted one after the other, as in the playground.
 
-use super::caption::Hosts;
-use super::piece::Kind;
-use super::shape::Shape;
+use super::caption::NamedHosts;
+use super::piece::PieceKind;
+use super::shape::LineShape;
 use super::{assemble, blocks, is_one_file, lines, names, read_lines, readable};
 use crate::config;
 use kraftlint_checks::logs::faults_in;
 use kraftlint_checks::report::Report;
-use kraftlint_reading::source::{Content, Role, path, role_of, role_of_text};
+use kraftlint_reading::source::{FileContent, Role, path, role_of, role_of_text};
 
 const VARIABLES: &str = ".env";
 
@@ -27,17 +27,17 @@ pub(crate) fn name_all(names: &mut [String], texts: &[&[u8]]) {
 }
 
 fn usual_name(bytes: &[u8]) -> Option<&'static str> {
-    let content = Content::decode(bytes);
+    let content = FileContent::decode(bytes);
     let text = readable(&content);
     let lines = read_lines(text);
     let first = lines::filled(&lines).next()?.text.trim();
-    let pieces = assemble(blocks::find(&Hosts::new(text), &lines).pieces);
+    let pieces = assemble(blocks::find(&NamedHosts::new(text), &lines).pieces);
 
     Some(match (pieces.first(), role_of_text(text.as_bytes())) {
         (_, Some(Role::Script)) => "commands.sh",
         _ if is_for_kraftlint(first) => config::NAME,
-        _ if lines::filled(&lines).all(|line| line.shape == Shape::Variable) => VARIABLES,
-        (Some(_), _) if pieces.iter().all(|piece| piece.kind == Kind::Log) => "kafka.log",
+        _ if lines::filled(&lines).all(|line| line.shape == LineShape::Variable) => VARIABLES,
+        (Some(_), _) if pieces.iter().all(|piece| piece.kind == PieceKind::Log) => "kafka.log",
         (Some(piece), _) if is_one_file(text, &lines, &pieces) => names::usual_name(piece),
         (None, Some(Role::Properties)) => "server.properties",
         (None, _) if faults_in(text, &Report::default()).is_some() => "kafka.log",

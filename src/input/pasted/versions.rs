@@ -4,10 +4,10 @@
 //! checked, and one with the voters of the other nodes is preferred.
 
 use super::caption::hosts_in;
-use super::node::{Node, nodes};
-use super::piece::Piece;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
-use kraftlint_model::uncertainty::partial_input::Extent;
+use super::node::{PieceIdentity, nodes};
+use super::piece::PastedPiece;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::partial_input::FileCoverage;
 use kraftlint_reading::sort::{Groups, distinct};
 
 pub(super) const FOREIGN: &str = "an excerpt of another cluster";
@@ -22,7 +22,7 @@ enum Relation {
     Version,
 }
 
-pub(super) fn choose(pieces: &mut [Piece<'_>]) {
+pub(super) fn choose(pieces: &mut [PastedPiece<'_>]) {
     leave_out_illustrations(pieces);
 
     let mut nodes = nodes(pieces);
@@ -45,7 +45,7 @@ pub(super) fn choose(pieces: &mut [Piece<'_>]) {
     }
     for mut twins in by_id.into_values().filter(|twins| twins.len() > 1) {
         // The version that counts fits the other nodes, is whole, and comes last.
-        let agreement = |node: &Node<'_>| {
+        let agreement = |node: &PieceIdentity<'_>| {
             nodes
                 .iter()
                 .filter(|peer| peer.ids != node.ids && !node.voters.is_empty() && peer.voters == node.voters)
@@ -57,7 +57,7 @@ pub(super) fn choose(pieces: &mut [Piece<'_>]) {
 }
 
 /// If a node is shown both during a migration and outside of it, the text has steps, and not what runs at one time.
-fn set_steps_apart(nodes: &mut Vec<Node<'_>>, pieces: &mut [Piece<'_>]) {
+fn set_steps_apart(nodes: &mut Vec<PieceIdentity<'_>>, pieces: &mut [PastedPiece<'_>]) {
     let (during, outside): (Vec<_>, Vec<_>) = nodes.iter().partition(|node| node.is_migrating);
     if !during.iter().any(|one| outside.iter().any(|other| one.ids == other.ids && !one.is_elsewhere(other)))
     {
@@ -71,7 +71,7 @@ fn set_steps_apart(nodes: &mut Vec<Node<'_>>, pieces: &mut [Piece<'_>]) {
 }
 
 /// Do the only two pieces show one file, before and after its id or its address was corrected?
-fn is_edit(before: &Node<'_>, after: &Node<'_>) -> bool {
+fn is_edit(before: &PieceIdentity<'_>, after: &PieceIdentity<'_>) -> bool {
     let is_alike =
         before.kind == after.kind && before.voters == after.voters && before.log_dirs == after.log_dirs;
     if !is_alike
@@ -82,7 +82,7 @@ fn is_edit(before: &Node<'_>, after: &Node<'_>) -> bool {
     {
         return false;
     }
-    let is_at_voter = |node: &Node<'_>| {
+    let is_at_voter = |node: &PieceIdentity<'_>| {
         node.voters.iter().flat_map(|voter| hosts_in(voter)).any(|host| node.addresses.contains(&host))
     };
     match before.ids == after.ids {
@@ -95,8 +95,8 @@ fn is_edit(before: &Node<'_>, after: &Node<'_>) -> bool {
     }
 }
 
-fn settle(twins: &[&Node<'_>], all: &[Node<'_>], pieces: &mut [Piece<'_>]) {
-    let mut kept: Vec<&Node<'_>> = Vec::new();
+fn settle(twins: &[&PieceIdentity<'_>], all: &[PieceIdentity<'_>], pieces: &mut [PastedPiece<'_>]) {
+    let mut kept: Vec<&PieceIdentity<'_>> = Vec::new();
     for node in twins {
         let Some(piece) = pieces.get_mut(node.at) else { continue };
         let peers = Vec::from_iter(
@@ -116,7 +116,7 @@ fn settle(twins: &[&Node<'_>], all: &[Node<'_>], pieces: &mut [Piece<'_>]) {
                     "kraftlint assumes that {} and {} are the files of two nodes.",
                     node.place, other.place
                 );
-                piece.caveat.guesses.push(Doubt::assumed(About::OneCluster, guess));
+                piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::OneCluster, guess));
             }
             Some((Relation::OtherSetup, _)) if seats.pieces <= 1 => {
                 piece.caveat.setup = node.voters.join(",")
@@ -133,7 +133,7 @@ struct Seats {
     ids: usize,
 }
 
-fn relation(node: &Node<'_>, other: &Node<'_>, seats: &Seats) -> Relation {
+fn relation(node: &PieceIdentity<'_>, other: &PieceIdentity<'_>, seats: &Seats) -> Relation {
     if node.has_other_quorum(other) {
         return Relation::OtherSetup;
     }
@@ -155,7 +155,7 @@ fn relation(node: &Node<'_>, other: &Node<'_>, seats: &Seats) -> Relation {
 }
 
 /// Beside whole files, an excerpt may only be there to explain a setting.
-fn leave_out_illustrations(pieces: &mut [Piece<'_>]) {
+fn leave_out_illustrations(pieces: &mut [PastedPiece<'_>]) {
     let nodes = nodes(pieces);
     let whole = Vec::from_iter(nodes.iter().filter(|node| !node.is_excerpt));
 
@@ -170,7 +170,7 @@ fn leave_out_illustrations(pieces: &mut [Piece<'_>]) {
             Some(node) if nodes.len() > 1 && node.ids.iter().any(|id| id.starts_with('<')) => "a template",
             Some(node) if node.is_excerpt && whole.len() > 1 && is_foreign(node, &whole) => FOREIGN,
             Some(node)
-                if piece.caveat.extent != Extent::Whole
+                if piece.caveat.extent != FileCoverage::Whole
                     && whole.iter().any(|other| node.is_part_of(other)) =>
             {
                 "an excerpt of another file"
@@ -182,12 +182,12 @@ fn leave_out_illustrations(pieces: &mut [Piece<'_>]) {
 }
 
 /// Has it no id, and no host of its own?
-fn is_nobody(node: &Node<'_>, whole: &[&Node<'_>]) -> bool {
+fn is_nobody(node: &PieceIdentity<'_>, whole: &[&PieceIdentity<'_>]) -> bool {
     let mut hosts = node.addresses.iter().copied().chain(node.host.as_deref());
     node.ids.is_empty() && hosts.all(|host| whole.iter().any(|other| other.is_on(host)))
 }
 
-fn is_foreign(node: &Node<'_>, whole: &[&Node<'_>]) -> bool {
+fn is_foreign(node: &PieceIdentity<'_>, whole: &[&PieceIdentity<'_>]) -> bool {
     whole.iter().any(|other| other.ids == node.ids)
         && !node.voters.is_empty()
         && !whole.iter().any(|other| other.shares_voter(node))

@@ -1,8 +1,8 @@
 //! Where YAML starts and ends, and which part of a compose file it is.
 
 use super::caption::{FILE, is_file_label};
-use super::lines::{Line, dedent, filled};
-use super::shape::Shape;
+use super::lines::{PastedLine, dedent, filled};
+use super::shape::LineShape;
 
 const FIRST_KEYS: [&str; 3] = ["services", "version", "apiVersion"];
 
@@ -21,7 +21,7 @@ pub(super) fn header(level: usize, service: &str) -> String {
 }
 
 /// `Before:` and `compose.yml:` look like keys too, but announce a file.
-pub(super) fn starts(lines: &[Line<'_>]) -> bool {
+pub(super) fn starts(lines: &[PastedLine<'_>]) -> bool {
     let Some((first, rest)) = lines.split_first() else { return false };
     let key = first.key();
     if FIRST_KEYS.contains(&key) || key.starts_with("x-") || is_variable(first) {
@@ -35,37 +35,37 @@ pub(super) fn starts(lines: &[Line<'_>]) -> bool {
     let is_item = next.text.trim_start().starts_with("- ");
     match first.value() {
         "" if FIRST_KEYS.contains(&next.key()) => false,
-        "" => is_item || next.shape == Shape::Yaml && next.indent() > first.indent(),
-        _ => next.shape == Shape::Yaml,
+        "" => is_item || next.shape == LineShape::Yaml && next.indent() > first.indent(),
+        _ => next.shape == LineShape::Yaml,
     }
 }
 
-fn is_variable(line: &Line<'_>) -> bool {
+fn is_variable(line: &PastedLine<'_>) -> bool {
     let key = line.key();
-    line.shape == Shape::Yaml
+    line.shape == LineShape::Yaml
         && key.contains('_')
         && !key.contains(char::is_lowercase)
         && !line.value().contains([' ', '，'])
 }
 
 /// It takes lines that are not valid too, so that the mistake is reported.
-pub(super) fn length(lines: &[Line<'_>], is_fenced: bool) -> usize {
+pub(super) fn length(lines: &[PastedLine<'_>], is_fenced: bool) -> usize {
     let Some(first) = lines.first() else { return 0 };
     let (mut length, mut indent) = (1, first.indent());
     for (at, line) in lines.iter().enumerate().skip(1) {
         let is_outer = line.indent() <= indent;
-        let is_other_file = line.source != first.source && line.shape != Shape::Blank;
+        let is_other_file = line.source != first.source && line.shape != LineShape::Blank;
         if is_other_file
             || line.shape.is_border() && (is_outer || is_fenced)
             || is_outer && is_file_label(line)
         {
             break;
         }
-        if matches!(line.shape, Shape::Blank | Shape::Comment) || line.text.trim() == "---" {
+        if matches!(line.shape, LineShape::Blank | LineShape::Comment) || line.text.trim() == "---" {
             continue;
         }
 
-        if is_outer && line.shape != Shape::Ellipsis {
+        if is_outer && line.shape != LineShape::Ellipsis {
             if !goes_on(lines.get(at..).unwrap_or_default(), at == length, is_fenced) {
                 break;
             }
@@ -77,27 +77,30 @@ pub(super) fn length(lines: &[Line<'_>], is_fenced: bool) -> usize {
 }
 
 /// Is the first of these lines, which is not indented, still in the file?
-fn goes_on(lines: &[Line<'_>], is_adjacent: bool, is_fenced: bool) -> bool {
+fn goes_on(lines: &[PastedLine<'_>], is_adjacent: bool, is_fenced: bool) -> bool {
     let Some((line, rest)) = lines.split_first() else { return false };
     let is_entry =
-        line.shape == Shape::Yaml && !line.value().is_empty() || line.text.trim_start().starts_with("- ");
+        line.shape == LineShape::Yaml && !line.value().is_empty() || line.text.trim_start().starts_with("- ");
     let is_inside = rest.first().is_some_and(|next| {
         next.indent() > line.indent()
             && !FIRST_KEYS.contains(&next.key())
-            && !matches!(next.shape, Shape::Variable | Shape::Setting | Shape::Log | Shape::Command)
+            && !matches!(
+                next.shape,
+                LineShape::Variable | LineShape::Setting | LineShape::Log | LineShape::Command
+            )
     });
 
     starts(lines) || is_entry && !line.is_sentence() && (is_adjacent || is_fenced) || is_adjacent && is_inside
 }
 
 /// How many lines of the [`header`] it lacks; `None` if it is not from a compose file.
-pub(super) fn level(lines: &[Line<'_>]) -> Option<usize> {
+pub(super) fn level(lines: &[PastedLine<'_>]) -> Option<usize> {
     let first = filled(lines).next()?;
     let has = |keys: &[&str], indent: usize| {
         lines.iter().any(|line| line.indent() <= indent && keys.contains(&line.key()))
     };
     let of_service = ["environment", "env_file", "container_name"];
-    let inner = filled(lines).map(Line::indent).find(|indent| *indent > first.indent());
+    let inner = filled(lines).map(PastedLine::indent).find(|indent| *indent > first.indent());
 
     if has(&["apiVersion", "hosts", "tasks", "jobs", "spring"], inner.unwrap_or(first.indent())) {
         return None;
@@ -117,22 +120,23 @@ pub(super) fn level(lines: &[Line<'_>]) -> Option<usize> {
 }
 
 /// Makes the lines fit below `services`.
-pub(super) fn keep_services(lines: &mut Vec<Line<'_>>) {
-    let indent = filled(lines).next().map_or(0, Line::indent);
+pub(super) fn keep_services(lines: &mut Vec<PastedLine<'_>>) {
+    let indent = filled(lines).next().map_or(0, PastedLine::indent);
     let is_section =
-        |line: &Line<'_>| line.indent() <= indent && ["volumes", "networks"].contains(&line.key());
+        |line: &PastedLine<'_>| line.indent() <= indent && ["volumes", "networks"].contains(&line.key());
     lines.truncate(lines.iter().position(is_section).unwrap_or(lines.len()));
 
     // A selection often starts at the first name, so only the other services are indented.
     let rest = lines
         .split_off(lines.iter().position(|line| line.indent() > indent && line.shape.has_key()).unwrap_or(0));
-    let is_ragged = indent == 0 && filled(&rest).map(Line::indent).min() < rest.first().map(Line::indent);
+    let is_ragged =
+        indent == 0 && filled(&rest).map(PastedLine::indent).min() < rest.first().map(PastedLine::indent);
     lines.extend(if is_ragged { dedent(&rest) } else { rest });
 }
 
 /// Removes each key below which all is left out.
-pub(super) fn remove_empty_keys(lines: &mut Vec<Line<'_>>) {
-    let mut below: Option<Line<'_>> = None;
+pub(super) fn remove_empty_keys(lines: &mut Vec<PastedLine<'_>>) {
+    let mut below: Option<PastedLine<'_>> = None;
     lines.reverse();
     lines.retain(|line| {
         let has_content = below

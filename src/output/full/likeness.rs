@@ -1,6 +1,6 @@
 //! Which findings are one fault to a reader, and how their helps differ.
 
-use crate::members::Members;
+use crate::members::ClusterMembers;
 use crate::names::own_name;
 use kraftlint_checks::diagnostic::{Diagnostic, HelpPart};
 use kraftlint_checks::report::Report;
@@ -131,7 +131,7 @@ fn for_any_node(d: &Diagnostic, part: &HelpPart) -> String {
     renamed(&text, |one| if is_own(one.name) { Mention { name: "", ..one } } else { one })
 }
 
-impl Members<'_> {
+impl ClusterMembers<'_> {
     /// Does `other` only repeat `first`: for another node or client, or for another key of the same nodes?
     pub(super) fn repeats(&self, first: &Diagnostic, other: &Diagnostic, sources: &Sources) -> bool {
         let bare = |d: &Diagnostic, text: &str| self.without_names(d.marked(text));
@@ -163,7 +163,7 @@ impl Members<'_> {
         let labels = d.labels().map(|(label, _)| label.message.as_ref());
         let texts = [d.message.as_str(), &d.help].into_iter().chain(labels);
         let words: String = texts.map(|text| self.without_names(d.marked(text))).collect();
-        Members::with_rule_and_value(&words, d, report)
+        ClusterMembers::with_rule_and_value(&words, d, report)
     }
 
     /// The same for the nodes of one cluster. Each has its own name, id and ports, and so its own advice.
@@ -176,7 +176,7 @@ impl Members<'_> {
 
         let mut words = self.without_names(&texts.join("\n"));
         words.retain(|c| !c.is_ascii_digit());
-        Members::with_rule_and_value(&words, d, report)
+        ClusterMembers::with_rule_and_value(&words, d, report)
     }
 
     fn with_rule_and_value(words: &str, d: &Diagnostic, report: &Report) -> String {

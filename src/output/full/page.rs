@@ -9,11 +9,11 @@ use std::io;
 use super::super::screen::NARROWEST;
 use super::super::wrap::{numbered, with_commands, wrap};
 use super::super::{BOLD, Options, RESET, Views, count, list, noun, paint, plain};
-use super::places::Places;
-use super::sections::Fault;
-use super::snippet::{Mark, Pen};
-use crate::members::Members;
-use crate::names::Names;
+use super::places::FindingLabels;
+use super::sections::FindingGroup;
+use super::snippet::{SnippetPrinter, Underline};
+use crate::members::ClusterMembers;
+use crate::names::ShortNames;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, HelpPart, Label};
 use kraftlint_checks::join_names;
 use kraftlint_checks::report::Report;
@@ -29,37 +29,41 @@ const MOST_NOTES: usize = 12;
 const MARGIN: usize = 8;
 
 /// What all findings of an output share.
-pub(in crate::output) struct Page<'v, 'r> {
+pub(in crate::output) struct FindingPrinter<'v, 'r> {
     report: &'r Report,
     views: &'v Views<'r>,
-    members: &'v Members<'r>,
-    pen: Pen<'v, 'r>,
+    members: &'v ClusterMembers<'r>,
+    pen: SnippetPrinter<'v, 'r>,
     width: usize,
     color: bool,
     /// The helps that were printed, each with the line of its finding.
     helps: RefCell<HashMap<(Code, FileId, String), usize>>,
 }
 
-impl<'v, 'r> Page<'v, 'r> {
+impl<'v, 'r> FindingPrinter<'v, 'r> {
     pub(in crate::output) fn new(
         report: &'r Report,
         views: &'v Views<'r>,
-        members: &'v Members<'r>,
+        members: &'v ClusterMembers<'r>,
         options: &Options,
-    ) -> Page<'v, 'r> {
+    ) -> FindingPrinter<'v, 'r> {
         let width = options.width.max(NARROWEST);
-        let pen = Pen::new(views, options, width);
-        Page { report, views, members, pen, width, color: options.color, helps: RefCell::default() }
+        let pen = SnippetPrinter::new(views, options, width);
+        FindingPrinter { report, views, members, pen, width, color: options.color, helps: RefCell::default() }
     }
 
     pub(super) fn bold(&self) -> (&'static str, &'static str) {
         if self.color { (BOLD, RESET) } else { ("", "") }
     }
 
-    pub(in crate::output) fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    pub(in crate::output) fn fault(
+        &self,
+        fault: &FindingGroup<'_>,
+        out: &mut dyn io::Write,
+    ) -> io::Result<()> {
         let finding = &*fault.shown();
         let names = self.members.short_names(finding, self.report);
-        let places = Places::of(finding, self.views.sources, self.members);
+        let places = FindingLabels::of(finding, self.views.sources, self.members);
 
         self.header(finding, names, out)?;
         self.frames(finding, &places, names, out)?;
@@ -88,7 +92,7 @@ impl<'v, 'r> Page<'v, 'r> {
         }
     }
 
-    fn header(&self, d: &Diagnostic, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    fn header(&self, d: &Diagnostic, names: &ShortNames<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let (on, (bold, off)) = (if self.color { paint(d.severity) } else { "" }, self.bold());
         let (severity, id, name) = (noun(d.severity), d.code.id(), d.rule_name());
         let text = format!("{on}{severity}[{id}]{off} {bold}{name}:{off} {}", about(d, &d.message, names));
@@ -101,8 +105,8 @@ impl<'v, 'r> Page<'v, 'r> {
     fn frames(
         &self,
         finding: &Diagnostic,
-        places: &Places<'_>,
-        names: &Names<'_>,
+        places: &FindingLabels<'_>,
+        names: &ShortNames<'_>,
         out: &mut dyn io::Write,
     ) -> io::Result<()> {
         let mut marks = Vec::new();
@@ -110,14 +114,18 @@ impl<'v, 'r> Page<'v, 'r> {
             if self.views.sources.is_whole_file(label.span) {
                 self.beside("file", self.wrap(&self.seen(finding, label, names)), out)?;
             } else {
-                marks.push(Mark { span: label.span, text: about(finding, &label.message, names), is_wrong });
+                marks.push(Underline {
+                    span: label.span,
+                    text: about(finding, &label.message, names),
+                    is_wrong,
+                });
             }
         }
         out.write_all(self.pen.draw(finding, &marks).as_bytes())
     }
 
     /// The labels that have no frame. Those that say the same share a row.
-    fn notes(&self, finding: &Diagnostic, places: &Places<'_>, names: &Names<'_>) -> Vec<String> {
+    fn notes(&self, finding: &Diagnostic, places: &FindingLabels<'_>, names: &ShortNames<'_>) -> Vec<String> {
         let mut notes = Vec::new();
         match places.agreeing.as_slice() {
             [] => {}
@@ -153,7 +161,7 @@ impl<'v, 'r> Page<'v, 'r> {
         finding: &Diagnostic,
         label: &Label,
         same: &[&Label],
-        names: &Names<'_>,
+        names: &ShortNames<'_>,
     ) -> String {
         let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
         let note = if text.is_empty() {
@@ -170,9 +178,9 @@ impl<'v, 'r> Page<'v, 'r> {
     fn agreeing(
         &self,
         finding: &Diagnostic,
-        places: &Places<'_>,
+        places: &FindingLabels<'_>,
         labels: &[&Label],
-        names: &Names<'_>,
+        names: &ShortNames<'_>,
     ) -> String {
         let node_of = |label: &Label| {
             Some(names.in_sentence(names_in(finding.marked(&label.message)).next()?).to_owned())
@@ -206,13 +214,13 @@ impl<'v, 'r> Page<'v, 'r> {
     }
 
     /// `path:line:column: what is to be seen there`
-    fn seen(&self, finding: &Diagnostic, label: &Label, names: &Names<'_>) -> String {
+    fn seen(&self, finding: &Diagnostic, label: &Label, names: &ShortNames<'_>) -> String {
         let (place, text) = (self.views.place(label.span), about(finding, &label.message, names));
         if text.is_empty() { place } else { format!("{place}: {text}") }
     }
 
     /// The note on the other nodes or lines with the same fault: each place, with its key or value if that differs.
-    fn others(&self, fault: &Fault<'_>, names: &Names<'_>) -> Option<String> {
+    fn others(&self, fault: &FindingGroup<'_>, names: &ShortNames<'_>) -> Option<String> {
         if fault.others.iter().all(|other| fault.is_on_same_client(other)) {
             return None;
         }
@@ -245,7 +253,7 @@ impl<'v, 'r> Page<'v, 'r> {
         })
     }
 
-    fn help(&self, fault: &Fault<'_>, names: &Names<'_>) -> Vec<String> {
+    fn help(&self, fault: &FindingGroup<'_>, names: &ShortNames<'_>) -> Vec<String> {
         let mut shown = Vec::new();
         for part in fault.help(names) {
             match part {
@@ -286,7 +294,7 @@ impl<'v, 'r> Page<'v, 'r> {
 }
 
 /// The message or a label of `finding` as it is shown.
-fn about(finding: &Diagnostic, text: &str, names: &Names<'_>) -> String {
+fn about(finding: &Diagnostic, text: &str, names: &ShortNames<'_>) -> String {
     plain(&names.in_finding(finding, text)).into_owned()
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::hash_map::Entry;
 
-use crate::members::Members;
+use crate::members::ClusterMembers;
 use kraftlint_checks::diagnostic::{Diagnostic, Label};
 use kraftlint_model::mention::names_in;
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -12,7 +12,7 @@ use kraftlint_reading::source::{Sources, Span};
 const LONGEST_VALUE: usize = 2000;
 
 /// The labels of a finding.
-pub(super) struct Places<'d> {
+pub(super) struct FindingLabels<'d> {
     /// The line to fix, then the one to compare it with; each with whether its value is wrong.
     pub(super) drawn: Vec<(&'d Label, bool)>,
     /// The places that say the same as the second.
@@ -21,8 +21,12 @@ pub(super) struct Places<'d> {
     pub(super) notes: Vec<(&'d Label, Vec<&'d Label>)>,
 }
 
-impl<'d> Places<'d> {
-    pub(super) fn of(finding: &'d Diagnostic, sources: &Sources, members: &Members<'_>) -> Places<'d> {
+impl<'d> FindingLabels<'d> {
+    pub(super) fn of(
+        finding: &'d Diagnostic,
+        sources: &Sources,
+        members: &ClusterMembers<'_>,
+    ) -> FindingLabels<'d> {
         let evidence = evidence(finding, sources);
         let others =
             finding.related.iter().filter(|label| evidence.is_none_or(|one| !std::ptr::eq(one, *label)));
@@ -46,7 +50,7 @@ impl<'d> Places<'d> {
 
         let primary = &finding.primary;
         let Some(evidence) = evidence else {
-            return Places { drawn: vec![(primary, true)], agreeing: Vec::new(), notes: groups };
+            return FindingLabels { drawn: vec![(primary, true)], agreeing: Vec::new(), notes: groups };
         };
         let (_, agreeing) = groups.remove(0);
 
@@ -61,7 +65,7 @@ impl<'d> Places<'d> {
         let is_wrong =
             is_changed_by_fix(finding, evidence) && value(evidence, sources) == value(primary, sources);
         let drawn = vec![(primary, true), (evidence, is_wrong)];
-        Places { drawn, agreeing, notes: groups }
+        FindingLabels { drawn, agreeing, notes: groups }
     }
 }
 

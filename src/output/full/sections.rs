@@ -7,14 +7,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::{all_of, plain};
 use super::likeness::{own_help, own_values};
-use crate::members::Members;
-use crate::names::Names;
+use crate::members::ClusterMembers;
+use crate::names::ShortNames;
 use kraftlint_checks::diagnostic::{Diagnostic, HelpPart, Safety, Severity, paragraphs, party};
 use kraftlint_checks::join_names;
 use kraftlint_checks::report::Report;
 use kraftlint_model::ClusterRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::{FileId, Sources};
 
 /// The other nodes of a fault whose advice is shown.
@@ -23,16 +23,16 @@ const MOST_HELPS: usize = 50;
 const MOST_MODELS: usize = 8;
 
 /// The findings of one cluster, or those that several share.
-pub(in crate::output) struct Section<'r> {
+pub(in crate::output) struct FindingSection<'r> {
     /// None for files that belong to no cluster.
     pub(in crate::output) clusters: BTreeSet<ClusterRef>,
     /// Errors first, then in the order of the report.
-    pub(in crate::output) faults: Vec<Fault<'r>>,
+    pub(in crate::output) faults: Vec<FindingGroup<'r>>,
 }
 
 /// Findings that are one to a reader: they differ only in the node and the place, or have one cause.
 #[derive(Clone)]
-pub(in crate::output) struct Fault<'r> {
+pub(in crate::output) struct FindingGroup<'r> {
     pub(in crate::output) first: &'r Diagnostic,
     /// The findings of other nodes, files or lines.
     pub(in crate::output) others: Vec<&'r Diagnostic>,
@@ -42,7 +42,7 @@ pub(in crate::output) struct Fault<'r> {
     subjects: Vec<String>,
 }
 
-impl<'r> Fault<'r> {
+impl<'r> FindingGroup<'r> {
     pub(in crate::output) fn all(&self) -> impl Iterator<Item = &'r Diagnostic> {
         [self.first].into_iter().chain(self.others.iter().chain(&self.further).copied())
     }
@@ -92,7 +92,7 @@ impl<'r> Fault<'r> {
     }
 
     /// The help of the first node, then what differs for each of the others.
-    pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
+    pub(in crate::output) fn help(&self, names: &ShortNames<'_>) -> Vec<HelpPart> {
         let mut parts = paragraphs(self.shown().advice());
         let mut seen = HashSet::default();
         let others = self.others.iter().filter(|other| other.help != self.first.help);
@@ -136,7 +136,7 @@ impl<'r> Fault<'r> {
 
 #[derive(Default)]
 struct Faults<'r> {
-    list: Vec<Fault<'r>>,
+    list: Vec<FindingGroup<'r>>,
     /// Where in the list a kind of finding is.
     known: HashMap<String, usize>,
     /// How often each node has each kind.
@@ -148,7 +148,7 @@ struct Faults<'r> {
 }
 
 /// With the rule, the severity, the cluster and the node.
-type Cause<'r> = (party::Cause<'r>, &'r str, Severity, Option<ClusterRef>, Option<&'r String>);
+type Cause<'r> = (party::CommonFactor<'r>, &'r str, Severity, Option<ClusterRef>, Option<&'r String>);
 
 /// What the findings in one file have in common if one mistake is repeated on several lines.
 #[derive(PartialEq, Eq, Hash)]
@@ -169,7 +169,7 @@ impl<'r> Series<'r> {
 }
 
 impl<'r> Faults<'r> {
-    fn push(&mut self, d: &'r Diagnostic, members: &Members<'_>, report: &Report) {
+    fn push(&mut self, d: &'r Diagnostic, members: &ClusterMembers<'_>, report: &Report) {
         let cause = d.shared_cause().map(|cause| (cause, d.rule(), d.severity, d.cluster, d.nodes.first()));
         let (_, parties) = d.stable_id();
         if let Some((at, known)) = cause.as_ref().and_then(|cause| self.causes.get_mut(cause))
@@ -193,7 +193,7 @@ impl<'r> Faults<'r> {
         let at = *self.known.entry(kind).or_insert(self.list.len());
         match self.list.get_mut(at) {
             Some(fault) => fault.others.push(d),
-            None => self.list.push(Fault {
+            None => self.list.push(FindingGroup {
                 first: d,
                 others: Vec::new(),
                 further: Vec::new(),
@@ -207,7 +207,12 @@ impl<'r> Faults<'r> {
     }
 
     /// The position of the fault that `d` repeats at another place in the same file.
-    fn repeated_by(&self, d: &'r Diagnostic, members: &Members<'_>, sources: &Sources) -> Option<usize> {
+    fn repeated_by(
+        &self,
+        d: &'r Diagnostic,
+        members: &ClusterMembers<'_>,
+        sources: &Sources,
+    ) -> Option<usize> {
         let mut models = self.series.get(&Series::of(d))?.iter().take(MOST_MODELS);
         let (_, at) = models
             .find(|(model, _)| model.primary.span != d.primary.span && members.repeats(model, d, sources))?;
@@ -217,7 +222,7 @@ impl<'r> Faults<'r> {
     /// The kind of `d`, and how often its node has had that kind. Without a node, the file is treated as one.
     ///
     /// If one node has a kind twice for different reasons, these are two faults, and other nodes may share each.
-    fn numbered_kind(&mut self, d: &Diagnostic, members: &Members<'_>, report: &Report) -> String {
+    fn numbered_kind(&mut self, d: &Diagnostic, members: &ClusterMembers<'_>, report: &Report) -> String {
         let kind = members.kind_in_cluster(d, report);
         let node = d.nodes.first().cloned().unwrap_or_else(|| format!("{:?}", d.primary.span.file));
         let times = self.times.entry(format!("{node}\n{kind}")).or_insert(0);
@@ -227,28 +232,30 @@ impl<'r> Faults<'r> {
 }
 
 /// All findings of `report`, hints only if they are wanted. Clusters with errors come first.
-pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'_>> {
+pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<FindingSection<'_>> {
     let mut findings: Vec<&Diagnostic> =
         report.diagnostics.iter().filter(|d| hints || d.severity > Severity::Info).collect();
     if findings.is_empty() {
         return Vec::new();
     }
 
-    let members = Members::new(report);
+    let members = ClusterMembers::new(report);
     let mut clusters: BTreeMap<BTreeSet<ClusterRef>, Faults<'_>> = BTreeMap::new();
     findings.order_by_key(|d| Reverse(d.severity));
     for d in findings {
         clusters.entry(members.clusters(d, report)).or_default().push(d, &members, report);
     }
-    let mut sections: Vec<Section<'_>> =
-        clusters.into_iter().map(|(clusters, faults)| Section { clusters, faults: faults.list }).collect();
+    let mut sections: Vec<FindingSection<'_>> = clusters
+        .into_iter()
+        .map(|(clusters, faults)| FindingSection { clusters, faults: faults.list })
+        .collect();
     // A file that cannot be read explains what is missing elsewhere, so what belongs to no cluster comes first.
     sections.order_by_key(|s| Reverse(s.faults.first().map(|f| f.first.severity)));
     sections
 }
 
 /// All faults in the order of the report.
-pub(in crate::output) fn by_place(report: &Report) -> Vec<Fault<'_>> {
+pub(in crate::output) fn by_place(report: &Report) -> Vec<FindingGroup<'_>> {
     let mut faults = Vec::from_iter(sections(report, true).into_iter().flat_map(|section| section.faults));
     // They all point into one list.
     faults.order_by_key(|fault| std::ptr::from_ref(fault.first).addr());
@@ -257,9 +264,9 @@ pub(in crate::output) fn by_place(report: &Report) -> Vec<Fault<'_>> {
 
 /// All faults of each cluster, errors first.
 pub(in crate::output) fn by_cluster<'r>(
-    sections: &[Section<'r>],
-) -> HashMap<Option<ClusterRef>, Vec<Fault<'r>>> {
-    let mut faults: HashMap<_, Vec<Fault<'r>>> = HashMap::default();
+    sections: &[FindingSection<'r>],
+) -> HashMap<Option<ClusterRef>, Vec<FindingGroup<'r>>> {
+    let mut faults: HashMap<_, Vec<FindingGroup<'r>>> = HashMap::default();
     for section in sections {
         let no_cluster = section.clusters.is_empty().then_some(None);
         for cluster in section.clusters.iter().copied().map(Some).chain(no_cluster) {
@@ -274,10 +281,10 @@ pub(in crate::output) fn by_cluster<'r>(
 
 /// The `findings` of one cluster in their order, those that differ only in the node and the place as one.
 pub(in crate::output) fn alike_among<'r>(
-    members: &Members<'_>,
+    members: &ClusterMembers<'_>,
     report: &Report,
     findings: impl IntoIterator<Item = &'r Diagnostic>,
-) -> Vec<Fault<'r>> {
+) -> Vec<FindingGroup<'r>> {
     let mut faults = Faults::default();
     findings.into_iter().for_each(|d| faults.push(d, members, report));
     faults.list
@@ -287,16 +294,18 @@ pub(in crate::output) fn alike_among<'r>(
 mod tests {
     use super::super::super::tests::three_hosts;
     use super::*;
-    use kraftlint_model::Ref;
+    use kraftlint_model::RowRef;
 
     /// Code and number of places of each fault.
     type Seen = Vec<(&'static str, usize)>;
 
     fn seen(report: &Report, hints: bool) -> Vec<(Option<usize>, Seen)> {
-        let fault = |f: &Fault<'_>| (f.first.code.id(), 1 + f.others.len());
+        let fault = |f: &FindingGroup<'_>| (f.first.code.id(), 1 + f.others.len());
         sections(report, hints)
             .iter()
-            .map(|s| (s.clusters.first().copied().map(Ref::position), s.faults.iter().map(fault).collect()))
+            .map(|s| {
+                (s.clusters.first().copied().map(RowRef::position), s.faults.iter().map(fault).collect())
+            })
             .collect()
     }
 

@@ -16,7 +16,7 @@ use super::super::wrap::{columns, width, wrap};
 use super::super::{Options, View, Views, plain};
 use super::line;
 use kraftlint_checks::diagnostic::Diagnostic;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Span;
 
 /// The maximum width, in columns, of a value that is shown without its line.
@@ -26,7 +26,7 @@ const LONGEST_VALUE: usize = 40;
 const NARROWEST_LABEL: usize = 12;
 
 /// A span to underline, with the text of its label.
-pub(super) struct Mark {
+pub(super) struct Underline {
     pub(super) span: Span,
     pub(super) text: String,
     /// Whether the span is a value to change, rather than supporting evidence.
@@ -34,7 +34,7 @@ pub(super) struct Mark {
 }
 
 /// Draws source snippets with the colours, characters and width of one output.
-pub(super) struct Pen<'v, 'r> {
+pub(super) struct SnippetPrinter<'v, 'r> {
     wrong: Ink,
     evidence: Ink,
     views: &'v Views<'r>,
@@ -77,10 +77,10 @@ impl Ink {
     }
 }
 
-impl<'v, 'r> Pen<'v, 'r> {
-    pub(super) fn new(views: &'v Views<'r>, options: &Options, width: usize) -> Pen<'v, 'r> {
+impl<'v, 'r> SnippetPrinter<'v, 'r> {
+    pub(super) fn new(views: &'v Views<'r>, options: &Options, width: usize) -> SnippetPrinter<'v, 'r> {
         let (wrong, evidence) = (Ink::new(options, true), Ink::new(options, false));
-        Pen { wrong, evidence, views, width, is_unicode: options.unicode }
+        SnippetPrinter { wrong, evidence, views, width, is_unicode: options.unicode }
     }
 
     /// The ellipsis that replaces the omitted part of a long line.
@@ -89,8 +89,8 @@ impl<'v, 'r> Pen<'v, 'r> {
     }
 
     /// Draws the lines of `marks` in one frame, in the given order. The marks are labels of the diagnostic `d`.
-    pub(super) fn draw(&self, d: &Diagnostic, marks: &[Mark]) -> String {
-        let line_of = |mark: &Mark| (mark.span.file, self.views.position(mark.span).0);
+    pub(super) fn draw(&self, d: &Diagnostic, marks: &[Underline]) -> String {
+        let line_of = |mark: &Underline| (mark.span.file, self.views.position(mark.span).0);
         let digits = |number: usize| number.to_string().len();
         let gutter = marks.iter().map(|mark| digits(line_of(mark).1)).max().unwrap_or(1);
         let room = self.width.saturating_sub(gutter + 4);
@@ -122,7 +122,12 @@ impl<'v, 'r> Pen<'v, 'r> {
     }
 
     /// One snippet for each of `marks`, which must be on one line. All snippets show the same part of that line.
-    fn snippets<'m>(&self, d: &Diagnostic, marks: &'m [Mark], room: usize) -> Vec<(&'m Mark, Snippet)> {
+    fn snippets<'m>(
+        &self,
+        d: &Diagnostic,
+        marks: &'m [Underline],
+        room: usize,
+    ) -> Vec<(&'m Underline, Snippet)> {
         let Some(first) = marks.first() else { return Vec::new() };
         let Some(view) = self.views.get(first.span.file) else { return Vec::new() };
         let number = view.file.line_of(first.span.start);
@@ -154,7 +159,7 @@ impl<'v, 'r> Pen<'v, 'r> {
     }
 
     /// Draws one mark. Its label goes after the underline, or else before it. If neither side has room, miette puts the label below.
-    fn frame(&self, mark: &Mark, mut snippet: Snippet, room: usize) -> String {
+    fn frame(&self, mark: &Underline, mut snippet: Snippet, room: usize) -> String {
         let ink = if mark.is_wrong { &self.wrong } else { &self.evidence };
         let (before, under) =
             (snippet.columns(0..snippet.place.start), snippet.columns(snippet.place.clone()));

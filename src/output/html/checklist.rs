@@ -1,9 +1,9 @@
 //! The summary on a page: the list of the clusters, the checklist of each, and what could not be checked.
 
 use super::{prose, text};
-use crate::output::summary::{Checklist, Entry, Grade, Row, Summary};
+use crate::output::summary::{Checklist, ChecklistRow, GapEntry, Grade, Summary};
 use kraftlint_checks::diagnostic::Code;
-use kraftlint_model::Ref as _;
+use kraftlint_model::RowRef as _;
 use kraftlint_reading::source::Span;
 
 /// A line for each cluster, with a link to it. One cluster needs none.
@@ -31,7 +31,11 @@ pub(super) fn verdict(list: &Checklist) -> String {
 }
 
 /// `rule` and `place` write what may be a link.
-pub(super) fn rows(rows: &[Row], rule: &dyn Fn(Code) -> String, place: &dyn Fn(Span) -> String) -> String {
+pub(super) fn rows(
+    rows: &[ChecklistRow],
+    rule: &dyn Fn(Code) -> String,
+    place: &dyn Fn(Span) -> String,
+) -> String {
     if rows.is_empty() {
         return String::new();
     }
@@ -50,8 +54,8 @@ pub(super) fn rows(rows: &[Row], rule: &dyn Fn(Code) -> String, place: &dyn Fn(S
     html + "</table>\n"
 }
 
-pub(super) fn entries(entries: &[Entry]) -> String {
-    let html = |entry: &Entry| {
+pub(super) fn entries(entries: &[GapEntry]) -> String {
+    let html = |entry: &GapEntry| {
         format!("<p><b>{}</b> {}</p>\n<p>{}</p>\n", entry.title, prose(&entry.text), prose(&entry.help()))
     };
     entries.iter().map(html).collect()

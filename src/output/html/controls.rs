@@ -4,7 +4,7 @@ use crate::output::xml::text;
 use kraftlint_checks::diagnostic::Diagnostic;
 use kraftlint_reading::source::Span;
 
-pub(crate) trait Controls {
+pub(crate) trait HtmlControls {
     /// The `name` of a place in a file.
     fn place(&self, name: String, span: Span) -> String;
 
@@ -23,7 +23,7 @@ pub(crate) trait Controls {
 /// For a page without scripts.
 pub(super) struct NoControls;
 
-impl Controls for NoControls {
+impl HtmlControls for NoControls {
     fn place(&self, name: String, _: Span) -> String {
         name
     }

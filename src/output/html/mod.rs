@@ -7,23 +7,23 @@ mod source;
 
 use std::io;
 
-use super::full::sections::{Fault, by_cluster};
-use super::picture::{self, Picture, Size};
+use super::full::sections::{FindingGroup, by_cluster};
+use super::picture::{self, Picture, PictureSize};
 use super::steps::as_html;
-use super::summary::{Checklist, Depth, Findings, NOT_CHECKED, Reader, Summary};
+use super::summary::{Checklist, FindingsPosition, NOT_CHECKED, Summary, SummaryDepth, SummaryOptions};
 use super::xml::text;
 use super::{Views, capital, noun, show};
-use crate::members::Members;
-use crate::names::Names;
-use crate::output::text::{Audience, tamed};
+use crate::members::ClusterMembers;
+use crate::names::ShortNames;
+use crate::output::text::{OutputAudience, tamed};
 use controls::NoControls;
 use kraftlint_checks::diagnostic::{Code, Severity};
 use kraftlint_checks::report::{Client, Cluster, Node, Report};
-use kraftlint_model::Ref as _;
+use kraftlint_model::RowRef as _;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 
-pub(crate) use controls::Controls;
+pub(crate) use controls::HtmlControls;
 
 const HEAD: &str = concat!(
     "<meta charset=\"utf-8\"/>\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n",
@@ -36,34 +36,38 @@ const OTHER_FILES: &str = "Other files";
 const MOST_PLACES: usize = 20;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    tamed(Audience::Xml, out, |out| Page::new(report, &NoControls).write(out))
+    tamed(OutputAudience::Xml, out, |out| HtmlPage::new(report, &NoControls).write(out))
 }
 
 /// The report, or parts of it.
-pub(crate) struct Page<'r> {
+pub(crate) struct HtmlPage<'r> {
     report: &'r Report,
     views: Views<'r>,
-    members: Members<'r>,
+    members: ClusterMembers<'r>,
     summary: Summary<'r>,
-    controls: &'r dyn Controls,
+    controls: &'r dyn HtmlControls,
 }
 
 /// What the page has about one cluster.
 struct Part<'p> {
     id: usize,
     cluster: &'p Cluster,
-    names: Names<'p>,
+    names: ShortNames<'p>,
     checklist: Option<&'p Checklist>,
     picture: &'p Picture,
-    faults: &'p [Fault<'p>],
+    faults: &'p [FindingGroup<'p>],
 }
 
-impl<'r> Page<'r> {
-    pub(crate) fn new(report: &'r Report, controls: &'r dyn Controls) -> Page<'r> {
-        let (views, members) = (Views::new(&report.sources), Members::new(report));
-        let findings = if controls.starts_with_findings() { Findings::Nearby } else { Findings::Elsewhere };
-        let reader = Reader::new(Depth::Page, findings);
-        Page { report, controls, views, members, summary: Summary::of(report, reader) }
+impl<'r> HtmlPage<'r> {
+    pub(crate) fn new(report: &'r Report, controls: &'r dyn HtmlControls) -> HtmlPage<'r> {
+        let (views, members) = (Views::new(&report.sources), ClusterMembers::new(report));
+        let findings = if controls.starts_with_findings() {
+            FindingsPosition::Nearby
+        } else {
+            FindingsPosition::Elsewhere
+        };
+        let reader = SummaryOptions::new(SummaryDepth::Page, findings);
+        HtmlPage { report, controls, views, members, summary: Summary::of(report, reader) }
     }
 
     fn write(&self, out: &mut dyn io::Write) -> io::Result<()> {
@@ -97,7 +101,10 @@ impl<'r> Page<'r> {
             let id = at.position();
             let Some((cluster, picture)) = report.clusters.get(at).zip(pictures.get(id)) else { continue };
             let faults = faults.get(&Some(at)).map_or(&[][..], Vec::as_slice);
-            self.cluster(&Part { id, cluster, names: Names::of(cluster), checklist, picture, faults }, out)?;
+            self.cluster(
+                &Part { id, cluster, names: ShortNames::of(cluster), checklist, picture, faults },
+                out,
+            )?;
         }
 
         if let Some(faults) = faults.get(&None) {
@@ -136,8 +143,8 @@ impl<'r> Page<'r> {
         let places: HashMap<&str, usize> = all.map(String::as_str).zip(0..).collect();
         let anchor = |name: &str| places.get(name).map(|i| format!("c{id}-{i}"));
         let link = |name: &str| anchor(name).map(|anchor| format!("#{anchor}"));
-        picture::inline(picture, Size::Wide, &link, out)?;
-        picture::inline(picture, Size::Narrow, &link, out)?;
+        picture::inline(picture, PictureSize::Wide, &link, out)?;
+        picture::inline(picture, PictureSize::Narrow, &link, out)?;
         if !self.controls.starts_with_findings() {
             writeln!(out, "<h3>Findings</h3>")?;
             self.findings(&format!("c{id}"), faults, out)?;
@@ -166,14 +173,19 @@ impl<'r> Page<'r> {
     }
 
     /// Errors and warnings, then the hints, which are folded.
-    fn findings(&self, section: &str, faults: &[Fault<'_>], out: &mut dyn io::Write) -> io::Result<()> {
+    fn findings(
+        &self,
+        section: &str,
+        faults: &[FindingGroup<'_>],
+        out: &mut dyn io::Write,
+    ) -> io::Result<()> {
         let (hints, others): (Vec<_>, Vec<_>) =
             faults.iter().partition(|f| f.first.severity == Severity::Info);
         if others.is_empty() {
             writeln!(out, "<p>No errors and no warnings.</p>")?;
         }
         let mut seen = HashSet::default();
-        let mut write = |fault: &Fault<'_>, out: &mut dyn io::Write| {
+        let mut write = |fault: &FindingGroup<'_>, out: &mut dyn io::Write| {
             // The checklist links to the first finding of a rule.
             let code = fault.first.code;
             let id =
@@ -189,7 +201,7 @@ impl<'r> Page<'r> {
         Ok(())
     }
 
-    fn fault(&self, fault: &Fault<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
+    fn fault(&self, fault: &FindingGroup<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
         let (severity, body) = (noun(fault.first.severity), written(|out| self.explain(fault, out)));
         write!(out, "<article class=\"{severity}\"{id}>\n{}", self.controls.advice(body))?;
         writeln!(
@@ -199,7 +211,7 @@ impl<'r> Page<'r> {
         )
     }
 
-    fn explain(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    fn explain(&self, fault: &FindingGroup<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let d = &*fault.shown();
         let (severity, names) = (noun(d.severity), self.members.short_names(d, self.report));
         writeln!(out, "<h4><b>{severity}</b> {}</h4>", prose(&names.in_finding(d, &d.message)))?;
@@ -217,7 +229,7 @@ impl<'r> Page<'r> {
         Ok(())
     }
 
-    fn node(&self, id: &str, node: &Node, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    fn node(&self, id: &str, node: &Node, names: &ShortNames<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         let cluster_id = node.cluster_id.as_ref().map(|id| format!("  cluster id {id}")).unwrap_or_default();
         writeln!(
             out,
@@ -246,7 +258,7 @@ impl<'r> Page<'r> {
         &self,
         id: &str,
         client: &Client,
-        names: &Names<'_>,
+        names: &ShortNames<'_>,
         out: &mut dyn io::Write,
     ) -> io::Result<()> {
         writeln!(

@@ -3,8 +3,8 @@
 use std::io;
 use std::ops::Range;
 
-use super::{Controls, prose, text};
-use crate::names::Names;
+use super::{HtmlControls, prose, text};
+use crate::names::ShortNames;
 use crate::output::shown::ShownLine;
 use crate::output::{View, Views};
 use kraftlint_checks::diagnostic::{Diagnostic, Label, mask};
@@ -20,8 +20,8 @@ const LONGEST: usize = 160;
 pub(super) fn write(
     d: &Diagnostic,
     views: &Views<'_>,
-    names: &Names<'_>,
-    controls: &dyn Controls,
+    names: &ShortNames<'_>,
+    controls: &dyn HtmlControls,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     for (label, is_first) in drawn_labels(d).take(MOST_LABELS) {

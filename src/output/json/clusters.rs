@@ -159,7 +159,7 @@ struct Place<'a> {
 }
 
 pub(super) fn names(versions: VersionSet) -> Vec<&'static str> {
-    versions.iter().map(kraftlint_knowledge::kafka::version::Release::name).collect()
+    versions.iter().map(kraftlint_knowledge::kafka::version::KafkaRelease::name).collect()
 }
 
 /// `settings`: `None`, or whether to include defaults, and the files that contain the settings.

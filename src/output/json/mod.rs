@@ -28,17 +28,17 @@ pub(super) fn urn(meta: &Meta) -> String {
 }
 
 #[derive(Serialize)]
-pub(super) struct Tool {
+pub(super) struct JsonProducer {
     name: &'static str,
     version: &'static str,
 }
 
-pub(super) const TOOL: Tool = Tool { name: "kraftlint", version: env!("CARGO_PKG_VERSION") };
+pub(super) const TOOL: JsonProducer = JsonProducer { name: "kraftlint", version: env!("CARGO_PKG_VERSION") };
 
 #[derive(Serialize)]
 struct Check<'a> {
     version: u32,
-    tool: Tool,
+    tool: JsonProducer,
     clusters: Vec<JsonCluster<'a>>,
     diagnostics: Vec<JsonDiagnostic<'a>>,
     unread: Vec<JsonUnread<'a>>,
@@ -56,7 +56,7 @@ struct JsonUnread<'a> {
 #[derive(Serialize)]
 struct Show<'a> {
     version: u32,
-    tool: Tool,
+    tool: JsonProducer,
     clusters: Vec<JsonCluster<'a>>,
     doubts: Vec<JsonDoubt<'a>>,
 }
@@ -143,7 +143,7 @@ pub fn show(report: &Report, all: bool, out: &mut dyn io::Write) -> io::Result<(
 #[derive(Serialize)]
 struct JsonUpgrade<'a> {
     version: u32,
-    tool: Tool,
+    tool: JsonProducer,
     to: Vec<&'static str>,
     nodes: Vec<UpgradedNode<'a>>,
     refused: Vec<JsonDiagnostic<'a>>,
@@ -226,7 +226,7 @@ mod tests {
     use super::*;
     use kraftlint_checks::report::{Client, Cluster, Config, Evidence, Node, Setting, Verdict};
     use kraftlint_knowledge::kafka::version::VersionSet;
-    use kraftlint_model::{ClusterRef, Ref};
+    use kraftlint_model::{ClusterRef, RowRef};
     use kraftlint_reading::source::FileId;
 
     fn with_cluster() -> Report {

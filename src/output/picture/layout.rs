@@ -22,36 +22,36 @@ const LANE: i32 = 4;
 
 /// For which screen a picture is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::output) enum Size {
+pub(in crate::output) enum PictureSize {
     /// Cards say everything.
     Wide,
     /// For a phone: cards only say who they are, and what is wrong.
     Narrow,
 }
 
-impl Size {
+impl PictureSize {
     /// The most that a picture and a card may measure.
     fn widest(self) -> (i32, i32) {
         match self {
-            Size::Wide => (1120, 340),
-            Size::Narrow => (390, 165),
+            PictureSize::Wide => (1120, 340),
+            PictureSize::Narrow => (390, 165),
         }
     }
 
     /// What a card says between its title and its mark.
     pub(super) fn lines(self, card: &Card) -> &[String] {
         match self {
-            Size::Wide => &card.lines,
-            Size::Narrow => std::slice::from_ref(&card.brief),
+            PictureSize::Wide => &card.lines,
+            PictureSize::Narrow => std::slice::from_ref(&card.brief),
         }
     }
 }
 
 /// The corners of a line.
-pub(super) type Line = Vec<(i32, i32)>;
+pub(super) type Polyline = Vec<(i32, i32)>;
 
 #[derive(Default)]
-pub(super) struct Layout {
+pub(super) struct PictureLayout {
     pub(super) width: i32,
     pub(super) height: i32,
     /// One for each card.
@@ -59,13 +59,13 @@ pub(super) struct Layout {
     /// With the kind of their first card.
     pub(super) bands: Vec<(Kind, Rect)>,
     /// One for each link.
-    pub(super) links: Vec<Line>,
+    pub(super) links: Vec<Polyline>,
     /// The line that joins the controllers.
-    pub(super) bus: Vec<Line>,
+    pub(super) bus: Vec<Polyline>,
     /// From each card of the quorum, by its index, to that line.
-    pub(super) stubs: Vec<(usize, Line)>,
+    pub(super) stubs: Vec<(usize, Polyline)>,
     /// From the brokers to the quorum.
-    pub(super) registration: Option<Line>,
+    pub(super) registration: Option<Polyline>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -108,11 +108,11 @@ fn int(n: usize) -> i32 {
     i32::try_from(n).unwrap_or(0)
 }
 
-pub(super) fn layout(picture: &Picture, size: Size) -> Layout {
+pub(super) fn layout(picture: &Picture, size: PictureSize) -> PictureLayout {
     let bands = bands(picture);
     let (columns, card_width) = columns(picture, &bands, size);
     let width = GAP + (card_width + GAP) * int(columns);
-    let mut layout = Layout { width, ..Layout::default() };
+    let mut layout = PictureLayout { width, ..PictureLayout::default() };
     let mut y = 0;
     for band in bands {
         let cards = picture.cards.get(band.clone()).unwrap_or_default();
@@ -155,7 +155,7 @@ fn bands(picture: &Picture) -> Vec<Range<usize>> {
 }
 
 /// How many columns there are, and how wide: as many as fit, but no more than it takes for that number of rows.
-fn columns(picture: &Picture, bands: &[Range<usize>], size: Size) -> (usize, i32) {
+fn columns(picture: &Picture, bands: &[Range<usize>], size: PictureSize) -> (usize, i32) {
     let (most, widest_card) = size.widest();
     let wanted = picture.cards.iter().map(|card| {
         let lines = size.lines(card).iter().map(|line| text_width(line, LINE_FONT));
@@ -166,11 +166,11 @@ fn columns(picture: &Picture, bands: &[Range<usize>], size: Size) -> (usize, i32
     let largest = bands.iter().map(Range::len).max().unwrap_or(1);
     let columns = largest.div_ceil(largest.div_ceil(fit));
     // The name of a band and the legend need about as much room as a phone has.
-    let (least, _) = Size::Narrow.widest();
+    let (least, _) = PictureSize::Narrow.widest();
     (columns, wanted.max((least - GAP) / int(columns) - GAP))
 }
 
-impl Layout {
+impl PictureLayout {
     /// Joins the cards of the quorum: a line below each row, and one at the right from row to row.
     fn join(&mut self, band: Range<usize>, columns: usize) {
         let cards = self.cards.get(band.clone()).unwrap_or_default();
@@ -188,7 +188,7 @@ impl Layout {
     }
 
     /// From below a client to the left side of a node.
-    fn route(&self, client: usize, node: usize) -> Line {
+    fn route(&self, client: usize, node: usize) -> Polyline {
         let place = |card: usize| self.cards.get(card).copied().unwrap_or_default();
         let (from, to, lane) = (place(client), place(node), LANE * int(client % LANES));
         let (across, down, entry) = (from.bottom() + 8 + lane, to.x - 9 - lane, to.y + 12 + 2 * lane);
@@ -231,9 +231,11 @@ mod tests {
     #[test]
     fn everything_fits_and_nothing_covers_a_card() {
         for (brokers, controllers) in [(0, 1), (0, 3), (1, 0), (12, 3), (53, 7)] {
-            for (name, size) in
-                [("k", Size::Wide), ("broker11", Size::Narrow), (&"long".repeat(30), Size::Wide)]
-            {
+            for (name, size) in [
+                ("k", PictureSize::Wide),
+                ("broker11", PictureSize::Narrow),
+                (&"long".repeat(30), PictureSize::Wide),
+            ] {
                 let layout = layout(&picture(brokers, controllers, name), size);
                 let case = format!("{brokers} {controllers} {name} {size:?}");
                 assert!(layout.width <= size.widest().0, "{case}");
@@ -266,7 +268,7 @@ mod tests {
 
     #[test]
     fn fifteen_nodes_fit_on_the_screen_of_a_phone() {
-        let layout = layout(&picture(12, 3, "broker11"), Size::Narrow);
+        let layout = layout(&picture(12, 3, "broker11"), PictureSize::Narrow);
         assert!(layout.height < 640, "{}", layout.height);
     }
 }

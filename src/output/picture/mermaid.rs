@@ -3,7 +3,7 @@
 use std::io;
 
 use super::{Card, Kind, Picture};
-use crate::output::marks::Mark;
+use crate::output::marks::FindingMark;
 use crate::output::plain;
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_reading::sort::Groups;
@@ -83,7 +83,7 @@ fn node(i: usize, card: &Card) -> String {
         Kind::Controller => ("{{", "}}"),
         Kind::Broker | Kind::MissingVoter => ("[", "]"),
     };
-    let class = match (card.kind, card.mark.as_ref().map(Mark::severity)) {
+    let class = match (card.kind, card.mark.as_ref().map(FindingMark::severity)) {
         (Kind::MissingVoter, _) => ":::missing",
         (_, Some(Severity::Error)) => ":::error",
         (_, Some(_)) => ":::warning",

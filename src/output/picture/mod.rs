@@ -9,18 +9,18 @@ mod svg;
 use std::io;
 
 use super::Views;
-use super::marks::{Mark, Marks};
-use super::summary::{Checklist, Depth, Findings, Grade, Reader, Summary};
-use crate::names::{Names, OTHER_CLIENTS};
-use crate::output::text::{Audience, tamed};
+use super::marks::{FindingMark, FindingMarks};
+use super::summary::{Checklist, FindingsPosition, Grade, Summary, SummaryDepth, SummaryOptions};
+use crate::names::{OTHER_CLIENTS, ShortNames};
+use crate::output::text::{OutputAudience, tamed};
 use kraftlint_checks::diagnostic::{Severity, mask};
 use kraftlint_checks::report::{Client, Cluster, Connection, Node, Report};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::path;
 
-pub(super) use layout::Size;
+pub(super) use layout::PictureSize;
 pub(super) use svg::{STYLE, inline};
 
 /// Lines of a card about its listeners or servers; the others are counted.
@@ -37,7 +37,7 @@ pub(super) struct Picture {
     /// In the order of their kinds.
     cards: Vec<Card>,
     /// The findings that all nodes of a kind have. Their cards do not repeat them, so that the odd one stands out.
-    shared: Vec<(Kind, Mark)>,
+    shared: Vec<(Kind, FindingMark)>,
     links: Vec<Link>,
 }
 
@@ -51,7 +51,7 @@ struct Card {
     /// What a small card says in place of its `lines`.
     brief: String,
     lines: Vec<String>,
-    mark: Option<Mark>,
+    mark: Option<FindingMark>,
     host: Option<String>,
     /// True if an error may keep it out of the cluster.
     is_out: bool,
@@ -88,7 +88,7 @@ struct Link {
 /// # Errors
 /// If writing to `out` fails.
 pub fn mermaid(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    tamed(Audience::People, out, |out| {
+    tamed(OutputAudience::People, out, |out| {
         all(report).iter().try_for_each(|picture| mermaid::write(picture, out))
     })
 }
@@ -98,24 +98,29 @@ pub fn mermaid(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
 /// # Errors
 /// If writing to `out` fails.
 pub fn svg(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    tamed(Audience::Xml, out, |out| svg::file(&all(report), out))
+    tamed(OutputAudience::Xml, out, |out| svg::file(&all(report), out))
 }
 
 /// One for each cluster.
 pub(super) fn all(report: &Report) -> Vec<Picture> {
-    let (views, marks) = (Views::new(&report.sources), Marks::new(report));
-    let summary = Summary::of(report, Reader::new(Depth::Page, Findings::Elsewhere));
+    let (views, marks) = (Views::new(&report.sources), FindingMarks::new(report));
+    let summary = Summary::of(report, SummaryOptions::new(SummaryDepth::Page, FindingsPosition::Elsewhere));
     let checklists = HashMap::from_iter(summary.clusters.iter().map(|checklist| (checklist.at, checklist)));
     let clusters = report.clusters.entries();
     clusters.map(|(at, cluster)| Picture::of(cluster, checklists.get(&at).copied(), &marks, &views)).collect()
 }
 
 impl Picture {
-    fn shared(&self, kind: Kind) -> Option<&Mark> {
+    fn shared(&self, kind: Kind) -> Option<&FindingMark> {
         self.shared.iter().find(|(of, _)| *of == kind).map(|(_, mark)| mark)
     }
 
-    fn of(cluster: &Cluster, checklist: Option<&Checklist>, marks: &Marks<'_>, views: &Views<'_>) -> Picture {
+    fn of(
+        cluster: &Cluster,
+        checklist: Option<&Checklist>,
+        marks: &FindingMarks<'_>,
+        views: &Views<'_>,
+    ) -> Picture {
         let mut nodes: Vec<&Node> = cluster.nodes.iter().collect();
         nodes.order_by_key(|node| (kind(node), node.id));
         let has_hosts = nodes.windows(2).any(|pair| matches!(pair, [a, b] if a.host != b.host));
@@ -126,7 +131,7 @@ impl Picture {
             .filter(|o| o.severity == Severity::Error);
         let out: HashSet<&String> = errors.flat_map(|obstacle| &obstacle.nodes).collect();
         let mut cards: Vec<Card> = cluster.clients.iter().map(|client| of_client(client, marks)).collect();
-        let (names, domain) = (Names::of(cluster), shared_domain(cluster).unwrap_or_default());
+        let (names, domain) = (ShortNames::of(cluster), shared_domain(cluster).unwrap_or_default());
         cards.extend(nodes.iter().map(|node| Card {
             mark: marks.of_node(&node.name),
             is_out: out.contains(&node.name),
@@ -154,7 +159,7 @@ impl Picture {
 }
 
 /// Removes and returns the findings that all cards of a kind share, if there are more than two such cards.
-fn take_shared(cards: &mut [Card], kind: Kind) -> Option<Mark> {
+fn take_shared(cards: &mut [Card], kind: Kind) -> Option<FindingMark> {
     let mut cards: Vec<&mut Card> = cards.iter_mut().filter(|card| card.kind == kind).collect();
     if cards.len() <= 2 {
         return None;
@@ -172,7 +177,7 @@ fn take_shared(cards: &mut [Card], kind: Kind) -> Option<Mark> {
 }
 
 /// One link to each node that answers the client.
-fn links(from: usize, client: &Client, places: &HashMap<&str, usize>, marks: &Marks<'_>) -> Vec<Link> {
+fn links(from: usize, client: &Client, places: &HashMap<&str, usize>, marks: &FindingMarks<'_>) -> Vec<Link> {
     // A finding points to one address, but whichever broker answers on that listener sends the client to the same ones.
     let route = |c: &Connection| Some((c.answer.as_ref()?.1.clone(), c.speaks.clone()));
     let marked = client.connections.iter().filter(|connection| marks.at([connection.span]).is_some());
@@ -253,7 +258,7 @@ fn entry<'l>(list: &'l str, name: &str, separator: &str) -> Option<&'l str> {
     list.split(',').find_map(|entry| entry.trim().strip_prefix(name)?.strip_prefix(separator))
 }
 
-fn of_client(client: &Client, marks: &Marks<'_>) -> Card {
+fn of_client(client: &Client, marks: &FindingMarks<'_>) -> Card {
     let mut addresses: Vec<String> = Vec::new();
     for connection in &client.connections {
         let unknown = if connection.answer.is_none() { " (no match)" } else { "" };

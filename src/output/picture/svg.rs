@@ -3,14 +3,15 @@
 use std::io;
 
 use super::layout::{
-    GAP, LINE, LINE_FONT, Layout, MARK_FONT, PADDING, Rect, Size, TITLE_FONT, layout, text_width,
+    GAP, LINE, LINE_FONT, MARK_FONT, PADDING, PictureLayout, PictureSize, Rect, TITLE_FONT, layout,
+    text_width,
 };
 use super::{Card, Kind, Picture};
-use crate::output::marks::Mark;
+use crate::output::marks::FindingMark;
 use crate::output::wrap::wrap;
 use crate::output::xml::{escape, text};
 use kraftlint_checks::diagnostic::Severity;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// The style for [`inline`].
 pub(in crate::output) const STYLE: &str = include_str!("picture.css");
@@ -24,7 +25,7 @@ const ROW: i32 = 22;
 pub(super) fn file(pictures: &[Picture], out: &mut dyn io::Write) -> io::Result<()> {
     let (mut body, mut width, mut y) = (Vec::new(), 0, 0);
     for picture in pictures {
-        let drawing = Drawing::new(picture, Size::Wide);
+        let drawing = Drawing::new(picture, PictureSize::Wide);
         y += MARGIN + ROW - 6;
         let room = drawing.layout.width;
         line(&mut body, "title", (MARGIN, y), &cut(&picture.title, 18, room))?;
@@ -51,14 +52,14 @@ pub(super) fn file(pictures: &[Picture], out: &mut dyn io::Write) -> io::Result<
 /// A picture inside a page, which has [`STYLE`], the title and the verdict. `link` says where the card with a name leads.
 pub(in crate::output) fn inline(
     picture: &Picture,
-    size: Size,
+    size: PictureSize,
     link: &dyn Fn(&str) -> Option<String>,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let drawing = Drawing::new(picture, size);
     // The borders of the bands reach over the edge.
     let (width, height) = (drawing.layout.width + 2, drawing.height() + 2);
-    let class = if size == Size::Wide { "wide" } else { "narrow" };
+    let class = if size == PictureSize::Wide { "wide" } else { "narrow" };
     write!(out, "<svg class=\"picture {class}\" role=\"group\" aria-label=\"{}\" ", text(&picture.title))?;
     writeln!(out, "width=\"{width}\" height=\"{height}\" viewBox=\"-1 -1 {width} {height}\">")?;
     drawing.draw(link, out)?;
@@ -74,14 +75,14 @@ enum Sign {
 
 struct Drawing<'p> {
     picture: &'p Picture,
-    size: Size,
-    layout: Layout,
+    size: PictureSize,
+    layout: PictureLayout,
     /// The signs that are in the picture, each with its meaning and its place.
     legend: Vec<(Sign, &'static str, (i32, i32))>,
 }
 
 impl<'p> Drawing<'p> {
-    fn new(picture: &'p Picture, size: Size) -> Drawing<'p> {
+    fn new(picture: &'p Picture, size: PictureSize) -> Drawing<'p> {
         let layout = layout(picture, size);
         let marks = || {
             picture
@@ -187,7 +188,7 @@ impl<'p> Drawing<'p> {
             write!(out, "<a href=\"{}\">", escape(link))?;
         }
         write!(out, "<g class=\"card {class}\"><title>{}", text(&card.title))?;
-        let mark = card.mark.as_ref().map(Mark::to_string);
+        let mark = card.mark.as_ref().map(FindingMark::to_string);
         card.lines.iter().chain(&mark).try_for_each(|line| write!(out, "\n{}", text(line)))?;
         writeln!(out, "</title><rect rx=\"6\" {}/>", place(rect))?;
         let (x, mut y, room) = (rect.x + PADDING, rect.y + 20, rect.width - 2 * PADDING);
@@ -243,7 +244,7 @@ fn place(rect: &Rect) -> String {
 }
 
 /// As many of the codes as fit: `KL101 +2`.
-fn codes(mark: &Mark, room: i32) -> String {
+fn codes(mark: &FindingMark, room: i32) -> String {
     let all = mark.codes();
     let first = |shown: usize| {
         let more = if shown < all.len() { format!(" +{}", all.len() - shown) } else { String::new() };

@@ -3,23 +3,23 @@
 use std::io;
 
 use super::{how_to_see_steps, shortened, verdict};
-use crate::members::Members;
-use crate::output::text::{Audience, tamed};
+use crate::members::ClusterMembers;
+use crate::output::text::{OutputAudience, tamed};
 use crate::output::{Options, Views, concise, plain};
-use crate::plan::{Plan, Verdict};
+use crate::plan::{ChangePlan, PlanVerdict};
 use kraftlint_model::mention::unmarked;
 
-pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(plan: &ChangePlan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
-    let has_more = plan.verdict() != Verdict::Nothing || !plan.is_certain();
+    let has_more = plan.verdict() != PlanVerdict::Nothing || !plan.is_certain();
     let more = match how_to_see_steps(plan) {
         Some(how) => format!(". {how}"),
         None if has_more => "; --format text shows the plan".to_owned(),
         None => String::new(),
     };
-    let (printed, named) = shortened(plan.all_findings(), &Members::new(plan.report), plan);
+    let (printed, named) = shortened(plan.all_findings(), &ClusterMembers::new(plan.report), plan);
 
-    tamed(Audience::People, out, |out| {
+    tamed(OutputAudience::People, out, |out| {
         printed.iter().try_for_each(|fault| concise::line(&fault.whole(), &views, options, out))?;
         named.iter().try_for_each(|named| writeln!(out, "{named}"))?;
         for warning in plan.clusters.iter().filter_map(|cluster| cluster.rollout.data_loss.as_ref()) {

@@ -4,11 +4,13 @@ use std::io;
 
 use serde::Serialize;
 
-use crate::output::json::{JsonDiagnostic, TOOL, Tool, diagnostic};
+use crate::output::json::{JsonDiagnostic, JsonProducer, TOOL, diagnostic};
 use crate::output::{Views, text};
-use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Step, Verdict};
+use crate::plan::{
+    ChangePlan, ClusterPlan, DifferenceKind, PlanDifference, PlanStep, PlanVerdict, PrintableValue,
+};
 use kraftlint_checks::diagnostic::Diagnostic;
-use kraftlint_checks::rollout::Action;
+use kraftlint_checks::rollout::RolloutAction;
 use kraftlint_model::Node;
 use kraftlint_model::mention::unmarked;
 use kraftlint_reading::text::HOLE;
@@ -16,7 +18,7 @@ use kraftlint_reading::text::HOLE;
 #[derive(Serialize)]
 struct JsonPlan<'a> {
     version: u32,
-    tool: Tool,
+    tool: JsonProducer,
     verdict: &'static str,
     certain: bool,
     notes: &'a [String],
@@ -78,7 +80,7 @@ struct JsonValue {
     value: Option<String>,
 }
 
-pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(plan: &ChangePlan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
     let json = JsonPlan {
         version: 1,
@@ -93,7 +95,7 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     text::json(&json, false, out)
 }
 
-fn cluster<'a>(cluster: &'a Cluster<'_>, plan: &'a Plan<'_>, views: &Views<'_>) -> JsonCluster<'a> {
+fn cluster<'a>(cluster: &'a ClusterPlan<'_>, plan: &'a ChangePlan<'_>, views: &Views<'_>) -> JsonCluster<'a> {
     let data_loss = &cluster.rollout.data_loss;
     JsonCluster {
         name: cluster.name,
@@ -121,7 +123,7 @@ fn cluster<'a>(cluster: &'a Cluster<'_>, plan: &'a Plan<'_>, views: &Views<'_>) 
     }
 }
 
-fn step(step: &Step) -> JsonStep<'_> {
+fn step(step: &PlanStep) -> JsonStep<'_> {
     let outages = [step.stops_quorum.then_some("quorum"), step.stops_clients.then_some("clients")];
     JsonStep {
         action: action(step.action),
@@ -132,23 +134,23 @@ fn step(step: &Step) -> JsonStep<'_> {
     }
 }
 
-fn action(action: Action) -> &'static str {
+fn action(action: RolloutAction) -> &'static str {
     match action {
-        Action::Stop => "stop",
-        Action::Restart => "restart",
-        Action::Start => "start",
-        Action::Scale => "scale",
+        RolloutAction::Stop => "stop",
+        RolloutAction::Restart => "restart",
+        RolloutAction::Start => "start",
+        RolloutAction::Scale => "scale",
     }
 }
 
-fn change<'a>(difference: &'a Difference, nodes: &'a [&'a str]) -> JsonChange<'a> {
+fn change<'a>(difference: &'a PlanDifference, nodes: &'a [&'a str]) -> JsonChange<'a> {
     let (before, after) = difference.values.as_ref().map(|values| (&values.old, &values.new)).unzip();
     let kind = match difference.kind {
-        Kind::Count => "count",
-        Kind::Runtime => "runtime",
-        Kind::Setting => "setting",
-        Kind::Variable => "variable",
-        Kind::Default => "default",
+        DifferenceKind::Count => "count",
+        DifferenceKind::Runtime => "runtime",
+        DifferenceKind::Setting => "setting",
+        DifferenceKind::Variable => "variable",
+        DifferenceKind::Default => "default",
     };
     JsonChange {
         kind,
@@ -166,28 +168,32 @@ fn change<'a>(difference: &'a Difference, nodes: &'a [&'a str]) -> JsonChange<'a
     }
 }
 
-fn value(value: Option<&Shown>) -> JsonValue {
+fn value(value: Option<&PrintableValue>) -> JsonValue {
     let (state, text) = match value {
-        Some(Shown::Set(text)) => ("set", Some(text.as_str())),
-        Some(Shown::Default(text)) => ("default", Some(*text)),
-        Some(Shown::Unset) => ("unset", None),
-        Some(Shown::Unknown) => ("unknown", None),
+        Some(PrintableValue::Set(text)) => ("set", Some(text.as_str())),
+        Some(PrintableValue::Default(text)) => ("default", Some(*text)),
+        Some(PrintableValue::Unset) => ("unset", None),
+        Some(PrintableValue::Unknown) => ("unknown", None),
         None => ("hidden", None),
     };
     JsonValue { state, value: text.map(with_holes) }
 }
 
-fn verdict(verdict: Verdict) -> &'static str {
+fn verdict(verdict: PlanVerdict) -> &'static str {
     match verdict {
-        Verdict::Nothing => "nothing",
-        Verdict::NoRestart => "no-restart",
-        Verdict::RollingRestart => "rolling-restart",
-        Verdict::StopAll => "stop-all",
-        Verdict::ManualSteps => "manual-steps",
+        PlanVerdict::Nothing => "nothing",
+        PlanVerdict::NoRestart => "no-restart",
+        PlanVerdict::RollingRestart => "rolling-restart",
+        PlanVerdict::StopAll => "stop-all",
+        PlanVerdict::ManualSteps => "manual-steps",
     }
 }
 
-fn findings<'a>(all: &[&'a Diagnostic], plan: &'a Plan<'_>, views: &Views<'_>) -> Vec<JsonDiagnostic<'a>> {
+fn findings<'a>(
+    all: &[&'a Diagnostic],
+    plan: &'a ChangePlan<'_>,
+    views: &Views<'_>,
+) -> Vec<JsonDiagnostic<'a>> {
     all.iter().map(|d| diagnostic(d, plan.report, views)).collect()
 }
 

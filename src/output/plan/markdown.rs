@@ -3,19 +3,19 @@
 use std::io;
 
 use super::{SECTIONS, Titles, heading, node_lists, on, quiet, remark, value, verdict};
-use crate::members::Members;
-use crate::output::commands::{Block, blocks};
+use crate::members::ClusterMembers;
+use crate::output::commands::{TextBlock, blocks};
 use crate::output::full::sections::alike_among;
 use crate::output::markdown::{LONGEST, code, inline, item};
 use crate::output::steps::how_to_accept;
-use crate::output::text::{Audience, tame};
+use crate::output::text::{OutputAudience, tame};
 use crate::output::{Views, plain};
-use crate::plan::{Cluster, Difference, Plan, SharedDifference, Values};
+use crate::plan::{BeforeAndAfter, ChangePlan, ClusterPlan, PlanDifference, SharedDifference};
 use kraftlint_checks::diagnostic::Diagnostic;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
-pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let (views, members) = (Views::new(&plan.report.sources), Members::new(plan.report));
+pub(crate) fn write(plan: &ChangePlan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let (views, members) = (Views::new(&plan.report.sources), ClusterMembers::new(plan.report));
     let items = |findings: &[&Diagnostic]| {
         let faults = alike_among(&members, plan.report, findings.iter().copied());
         Vec::from_iter(faults.iter().map(|fault| item(fault, &views)))
@@ -23,7 +23,8 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
 
     let mut text = format!("### kraftlint: {}\n", verdict(plan.verdict(), plan.is_certain()));
     list("Notes", plan.notes.iter().map(|note| bullet(note)), &mut text);
-    let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
+    let mut shown: Vec<&ClusterPlan<'_>> =
+        plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
     shown.order_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
     let titles = Titles::of(plan);
     shown.into_iter().for_each(|one| cluster(one, &titles, items(&one.findings.reported), &mut text));
@@ -36,10 +37,10 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     {
         text.push_str(&format!("\n{}\n", inline(&line)));
     }
-    let mut text = tame(&text, Audience::People).into_owned();
+    let mut text = tame(&text, OutputAudience::People).into_owned();
     if text.len() > LONGEST {
         let command = safe(&plan.invocation.command(&["changes"]).to_string());
-        let command = tame(&command, Audience::People);
+        let command = tame(&command, OutputAudience::People);
         let room = LONGEST.saturating_sub(command.len());
         text.truncate(text.bytes().take(room).rposition(|byte| byte == b'\n').unwrap_or(0));
         text += &format!("\n\n**The plan is too long for a comment.** To see the rest, run {command}.\n");
@@ -47,7 +48,7 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
     out.write_all(text.as_bytes())
 }
 
-fn cluster(cluster: &Cluster<'_>, titles: &Titles<'_>, findings: Vec<String>, out: &mut String) {
+fn cluster(cluster: &ClusterPlan<'_>, titles: &Titles<'_>, findings: Vec<String>, out: &mut String) {
     let (heading, rollout) = (safe(&heading(cluster, titles)), &cluster.rollout);
     out.push_str(&format!(
         "\n#### {heading}\n\n**Verdict: {}**\n",
@@ -82,8 +83,8 @@ fn advice(mut mark: String, text: &str) -> String {
     let (indent, mut out) = (mark.len(), String::new());
     for block in blocks(&plain(text)) {
         let lines = match block {
-            Block::Prose(prose) => vec![inline(&prose)],
-            Block::Command(command) => vec!["```sh".to_owned(), command.to_owned(), "```".to_owned()],
+            TextBlock::Prose(prose) => vec![inline(&prose)],
+            TextBlock::Command(command) => vec!["```sh".to_owned(), command.to_owned(), "```".to_owned()],
         };
         for line in lines {
             out += &format!("{:indent$}{line}\n", std::mem::take(&mut mark));
@@ -93,11 +94,11 @@ fn advice(mut mark: String, text: &str) -> String {
 }
 
 fn difference(shared: &SharedDifference<'_, '_>, on: &str) -> String {
-    let Difference { kind, key, values, why, .. } = shared.difference;
+    let PlanDifference { kind, key, values, why, .. } = shared.difference;
     let shown = |one| code(&value(key, one, *kind));
-    let values = values
-        .as_ref()
-        .map_or("changed".to_owned(), |Values { old, new }| format!("{} → {}", shown(old), shown(new)));
+    let values = values.as_ref().map_or("changed".to_owned(), |BeforeAndAfter { old, new }| {
+        format!("{} → {}", shown(old), shown(new))
+    });
     let why: String = why.iter().map(|why| format!("  {}", bullet(why))).collect();
     format!("- {}{}: {values}{}\n{why}", code(&plain(key)), safe(on), safe(&remark(shared)))
 }

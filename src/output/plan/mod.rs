@@ -5,12 +5,12 @@ mod json;
 mod markdown;
 mod text;
 
-use super::full::sections::{Fault, alike_among};
+use super::full::sections::{FindingGroup, alike_among};
 use super::key::shown;
 use super::{count, list};
-use crate::members::Members;
+use crate::members::ClusterMembers;
 use crate::names::ClusterNames;
-use crate::plan::{Cluster, Kind, Plan, SharedDifference, Shown, Verdict};
+use crate::plan::{ChangePlan, ClusterPlan, DifferenceKind, PlanVerdict, PrintableValue, SharedDifference};
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_checks::join_names;
 use kraftlint_model::Node;
@@ -24,11 +24,11 @@ pub(crate) use markdown::write as markdown;
 pub(crate) use text::write as text;
 
 /// The lists of differences, in their order.
-const SECTIONS: [(&str, &[Kind]); 4] = [
-    ("Deployment", &[Kind::Count, Kind::Runtime]),
-    ("Settings", &[Kind::Setting]),
-    ("Variables", &[Kind::Variable]),
-    ("New defaults", &[Kind::Default]),
+const SECTIONS: [(&str, &[DifferenceKind]); 4] = [
+    ("Deployment", &[DifferenceKind::Count, DifferenceKind::Runtime]),
+    ("Settings", &[DifferenceKind::Setting]),
+    ("Variables", &[DifferenceKind::Variable]),
+    ("New defaults", &[DifferenceKind::Default]),
 ];
 
 const MUST_RESTART: &str = "Must restart";
@@ -36,16 +36,16 @@ const MUST_RESTART: &str = "Must restart";
 /// Further places of one difference are only counted.
 const MOST_PLACES: usize = 1;
 
-fn verdict(verdict: Verdict, is_certain: bool) -> String {
+fn verdict(verdict: PlanVerdict, is_certain: bool) -> String {
     let words = match verdict {
-        Verdict::Nothing if !is_certain => {
+        PlanVerdict::Nothing if !is_certain => {
             return "needs review: kraftlint cannot evaluate this change".to_owned();
         }
-        Verdict::Nothing => "nothing to do",
-        Verdict::NoRestart => "no restart",
-        Verdict::RollingRestart => "rolling restart",
-        Verdict::StopAll => "stop all nodes",
-        Verdict::ManualSteps => "manual steps first",
+        PlanVerdict::Nothing => "nothing to do",
+        PlanVerdict::NoRestart => "no restart",
+        PlanVerdict::RollingRestart => "rolling restart",
+        PlanVerdict::StopAll => "stop all nodes",
+        PlanVerdict::ManualSteps => "manual steps first",
     };
     if is_certain { words.to_owned() } else { format!("{words}, but needs review") }
 }
@@ -57,7 +57,7 @@ struct Titles<'r> {
 }
 
 impl<'r> Titles<'r> {
-    fn of(plan: &Plan<'r>) -> Titles<'r> {
+    fn of(plan: &ChangePlan<'r>) -> Titles<'r> {
         let [earlier, later] =
             [plan.earlier, plan.report].map(|report| ClusterNames::inside(report, &plan.root).all());
         Titles { earlier, later }
@@ -65,7 +65,7 @@ impl<'r> Titles<'r> {
 }
 
 /// `Cluster shop: 1 node, 3 after the change`
-fn heading(cluster: &Cluster<'_>, titles: &Titles<'_>) -> String {
+fn heading(cluster: &ClusterPlan<'_>, titles: &Titles<'_>) -> String {
     let (before, after) = (
         cluster.nodes.kept.len() + cluster.nodes.removed.len(),
         cluster.nodes.kept.len() + cluster.nodes.added.len(),
@@ -81,7 +81,7 @@ fn heading(cluster: &Cluster<'_>, titles: &Titles<'_>) -> String {
 }
 
 /// The nodes that are added, are removed and must restart, each list with its title.
-fn node_lists(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, String)> {
+fn node_lists(cluster: &ClusterPlan<'_>) -> impl Iterator<Item = (&'static str, String)> {
     let all = [
         ("Added", &cluster.nodes.added),
         ("Removed", &cluster.nodes.removed),
@@ -96,7 +96,7 @@ fn titles(nodes: &[&Node]) -> String {
 }
 
 /// ` on kafka-1`; nothing for all nodes.
-fn on(nodes: &[&str], cluster: &Cluster<'_>) -> String {
+fn on(nodes: &[&str], cluster: &ClusterPlan<'_>) -> String {
     let _marking = marking();
     let names = Vec::from_iter(nodes.iter().copied().map(mention));
     if nodes.len() == cluster.nodes.kept.len() {
@@ -109,7 +109,7 @@ fn on(nodes: &[&str], cluster: &Cluster<'_>) -> String {
 /// ` (kafka.yaml:12, no restart)`
 fn remark(SharedDifference { difference, places, .. }: &SharedDifference<'_, '_>) -> String {
     let Some(place) = places.first() else {
-        let is_live = difference.kind == Kind::Setting && !difference.needs_restart;
+        let is_live = difference.kind == DifferenceKind::Setting && !difference.needs_restart;
         return if is_live { " (no restart)" } else { "" }.to_owned();
     };
     let start = if place.is_earlier { "was at " } else { "" };
@@ -117,22 +117,24 @@ fn remark(SharedDifference { difference, places, .. }: &SharedDifference<'_, '_>
     format!(" ({start}{}{end})", list(places.iter().map(ToString::to_string), MOST_PLACES))
 }
 
-fn value(key: &str, value: &Shown, kind: Kind) -> String {
+fn value(key: &str, value: &PrintableValue, kind: DifferenceKind) -> String {
     match value {
-        Shown::Default(text) if kind != Kind::Default => format!("the default {}", shown(key, text)),
-        Shown::Default(text) => shown(key, text),
-        Shown::Set(text) => shown(key, text),
-        Shown::Unset => "not set".to_owned(),
-        Shown::Unknown => "unknown".to_owned(),
+        PrintableValue::Default(text) if kind != DifferenceKind::Default => {
+            format!("the default {}", shown(key, text))
+        }
+        PrintableValue::Default(text) => shown(key, text),
+        PrintableValue::Set(text) => shown(key, text),
+        PrintableValue::Unset => "not set".to_owned(),
+        PrintableValue::Unknown => "unknown".to_owned(),
     }
 }
 
 /// The faults to print, and a sentence that names the others: a brief plan leaves those to the check.
 fn shortened<'r>(
     findings: impl Iterator<Item = &'r Diagnostic>,
-    members: &Members<'_>,
-    plan: &Plan<'_>,
-) -> (Vec<Fault<'r>>, Option<String>) {
+    members: &ClusterMembers<'_>,
+    plan: &ChangePlan<'_>,
+) -> (Vec<FindingGroup<'r>>, Option<String>) {
     let faults = alike_among(members, plan.report, findings).into_iter();
     let (printed, named): (Vec<_>, Vec<_>) =
         faults.partition(|fault| !plan.is_brief || fault.first.code.is_about_change());
@@ -149,12 +151,12 @@ fn shortened<'r>(
 }
 
 /// Says where the steps are that a brief plan leaves out.
-fn how_to_see_steps(plan: &Plan<'_>) -> Option<String> {
+fn how_to_see_steps(plan: &ChangePlan<'_>) -> Option<String> {
     Some(format!("To see the steps, run {}.", plan.command_for_steps.as_ref()?))
 }
 
 /// Says how to accept an edited command that no rule can judge.
-fn how_to_record_review(plan: &Plan<'_>) -> Option<String> {
+fn how_to_record_review(plan: &ChangePlan<'_>) -> Option<String> {
     Some(format!(
         "With `strict`, an edit that kraftlint cannot evaluate fails the run. After reviewing a changed command, \
          add `{}` above it. For a removed command, add the comment in its place.",
@@ -163,7 +165,7 @@ fn how_to_record_review(plan: &Plan<'_>) -> Option<String> {
 }
 
 /// What is said in place of the clusters that stay as they are.
-fn quiet(plan: &Plan<'_>) -> Option<String> {
+fn quiet(plan: &ChangePlan<'_>) -> Option<String> {
     match plan.clusters.iter().filter(|cluster| cluster.is_quiet()).count() {
         0 if plan.clusters.is_empty() => Some("No Kafka nodes were found in either revision.".to_owned()),
         0 => None,

@@ -6,23 +6,25 @@ use super::{
     MUST_RESTART, SECTIONS, Titles, heading, how_to_see_steps, node_lists, on, quiet, remark, shortened,
     value, verdict,
 };
-use crate::members::Members;
-use crate::names::Names;
-use crate::output::full::Page;
+use crate::members::ClusterMembers;
+use crate::names::ShortNames;
+use crate::output::full::FindingPrinter;
 use crate::output::screen::NARROWEST;
 use crate::output::steps::how_to_accept;
-use crate::output::text::{Audience, tamed};
+use crate::output::text::{OutputAudience, tamed};
 use crate::output::wrap::{numbered, width, with_commands, wrap};
 use crate::output::{BOLD, Options, RESET, Views, paint, plain};
-use crate::plan::{Cluster, Difference, Kind, Plan, SharedDifference, Values, Verdict};
+use crate::plan::{
+    BeforeAndAfter, ChangePlan, ClusterPlan, DifferenceKind, PlanDifference, PlanVerdict, SharedDifference,
+};
 use kraftlint_checks::diagnostic::{Diagnostic, Severity};
 use kraftlint_reading::hash::HashMap;
 
-pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+pub(crate) fn write(plan: &ChangePlan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
-    tamed(Audience::People, out, |out| {
-        let members = &Members::new(plan.report);
-        let page = Page::new(plan.report, &views, members, options);
+    tamed(OutputAudience::People, out, |out| {
+        let members = &ClusterMembers::new(plan.report);
+        let page = FindingPrinter::new(plan.report, &views, members, options);
         let (width, color) = (options.width.max(NARROWEST), options.color);
         Screen { out, page, members, plan, width, color, is_empty: true }.write()
     })
@@ -30,9 +32,9 @@ pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write)
 
 struct Screen<'s, 'r> {
     out: &'s mut dyn io::Write,
-    page: Page<'s, 'r>,
-    members: &'s Members<'r>,
-    plan: &'s Plan<'r>,
+    page: FindingPrinter<'s, 'r>,
+    members: &'s ClusterMembers<'r>,
+    plan: &'s ChangePlan<'r>,
     width: usize,
     color: bool,
     is_empty: bool,
@@ -41,14 +43,15 @@ struct Screen<'s, 'r> {
 impl<'r> Screen<'_, 'r> {
     fn write(&mut self) -> io::Result<()> {
         let plan = self.plan;
-        let shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
+        let shown: Vec<&ClusterPlan<'_>> =
+            plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
         let in_report = HashMap::from_iter(plan.report.clusters.iter().map(|one| (one.name.as_str(), one)));
         let titles = Titles::of(plan);
         for cluster in &shown {
             // Removed nodes are not in the report, so if there are any, all nodes keep their long names.
             let names = match in_report.get(cluster.name) {
-                Some(now) if cluster.nodes.removed.is_empty() => Names::of(now),
-                _ => Names::default(),
+                Some(now) if cluster.nodes.removed.is_empty() => ShortNames::of(now),
+                _ => ShortNames::default(),
             };
             self.title(BOLD, &heading(cluster, &titles))?;
             self.cluster(cluster, &names)?;
@@ -86,7 +89,7 @@ impl<'r> Screen<'_, 'r> {
         self.plan.command_for_steps.is_some()
     }
 
-    fn cluster(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
+    fn cluster(&mut self, cluster: &ClusterPlan<'r>, names: &ShortNames<'_>) -> io::Result<()> {
         self.changes(cluster, names)?;
         self.findings(&cluster.findings.reported)?;
         let accepted = cluster.findings.accepted.iter().map(|d| format!("{}: {}", d.code.id(), d.message));
@@ -103,7 +106,7 @@ impl<'r> Screen<'_, 'r> {
         self.steps(cluster, names)
     }
 
-    fn changes(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
+    fn changes(&mut self, cluster: &ClusterPlan<'r>, names: &ShortNames<'_>) -> io::Result<()> {
         for (title, nodes) in node_lists(cluster) {
             // Each difference names its nodes.
             if title != MUST_RESTART || !self.is_short() {
@@ -113,7 +116,7 @@ impl<'r> Screen<'_, 'r> {
         for (title, kinds) in SECTIONS {
             let all = cluster.nodes.shared_differences(kinds);
             // Without their title, new defaults would look like edits.
-            if !all.is_empty() && (!self.is_short() || kinds == [Kind::Default]) {
+            if !all.is_empty() && (!self.is_short() || kinds == [DifferenceKind::Default]) {
                 self.title("", title)?;
             }
             for one in &all {
@@ -123,7 +126,7 @@ impl<'r> Screen<'_, 'r> {
         Ok(())
     }
 
-    fn steps(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
+    fn steps(&mut self, cluster: &ClusterPlan<'r>, names: &ShortNames<'_>) -> io::Result<()> {
         for (one, number) in cluster.rollout.instructions.iter().zip(1..) {
             numbered(number, &plain(&names.shorten(one)), self.width - 2)
                 .try_for_each(|line| writeln!(self.out, "  {line}"))?;
@@ -134,9 +137,9 @@ impl<'r> Screen<'_, 'r> {
     }
 
     fn difference(&mut self, shared: &SharedDifference<'_, '_>, on: &str) -> io::Result<()> {
-        let Difference { kind, key, values, why, .. } = shared.difference;
+        let PlanDifference { kind, key, values, why, .. } = shared.difference;
         let remark = if self.is_short() && values.is_some() { String::new() } else { remark(shared) };
-        let Some(Values { old, new }) = values else {
+        let Some(BeforeAndAfter { old, new }) = values else {
             self.lines(2, &format!("{key}{on}: changed{remark}"))?;
             return why.iter().try_for_each(|why| self.lines(6, why));
         };
@@ -157,10 +160,10 @@ impl<'r> Screen<'_, 'r> {
         named.map_or(Ok(()), |named| self.gap().and_then(|()| self.advice(&named)))
     }
 
-    fn verdict(&mut self, title: &str, which: Verdict, is_certain: bool) -> io::Result<()> {
+    fn verdict(&mut self, title: &str, which: PlanVerdict, is_certain: bool) -> io::Result<()> {
         let color = match which {
-            Verdict::ManualSteps => paint(Severity::Error),
-            Verdict::StopAll => paint(Severity::Warning),
+            PlanVerdict::ManualSteps => paint(Severity::Error),
+            PlanVerdict::StopAll => paint(Severity::Warning),
             _ => BOLD,
         };
         self.title(color, &format!("{title}: {}", verdict(which, is_certain)))

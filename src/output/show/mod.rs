@@ -8,20 +8,20 @@ mod sheet;
 use std::collections::HashSet;
 use std::io;
 
-use super::marks::Marks;
+use super::marks::FindingMarks;
 use super::screen::{Screen, padded};
-use super::summary::{Checklist, Depth, Findings, Reader, Summary, terminal};
-use super::text::{Audience, tame};
+use super::summary::{Checklist, FindingsPosition, Summary, SummaryDepth, SummaryOptions, terminal};
+use super::text::{OutputAudience, tame};
 use super::wrap::width;
 use super::{BOLD, Options, Views, plain};
-use crate::names::{Names, OTHER_CLIENTS};
+use crate::names::{OTHER_CLIENTS, ShortNames};
 use kraftlint_checks::report::{Cluster, Connection, Evidence, Node, Report};
-use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_reading::sort::{Groups, StableSort as _};
 use sheet::Sheet;
 
 /// What the command line asks for.
 #[derive(Clone, Copy)]
-pub(crate) struct Wanted<'w> {
+pub(crate) struct ShowRequest<'w> {
     pub(crate) defaults: bool,
     /// `None` for all nodes, and the clients.
     pub(crate) nodes: Option<&'w HashSet<String>>,
@@ -34,18 +34,20 @@ pub(crate) struct Wanted<'w> {
 /// # Errors
 /// When `out` cannot be written.
 pub fn write(report: &Report, all: bool, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
-    write_part(report, Wanted { defaults: all, nodes: None, folds_rows: true }, options, out)
+    write_part(report, ShowRequest { defaults: all, nodes: None, folds_rows: true }, options, out)
 }
 
 pub(crate) fn write_part(
     report: &Report,
-    wanted: Wanted<'_>,
+    wanted: ShowRequest<'_>,
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    let summary = Summary::of(report, Reader::new(Depth::Everything, Findings::Elsewhere));
+    let summary =
+        Summary::of(report, SummaryOptions::new(SummaryDepth::Everything, FindingsPosition::Elsewhere));
     let sheet = Sheet { screen: Screen::new(options), folds_rows: wanted.folds_rows };
-    let mut page = Page { views: Views::new(&report.sources), marks: Marks::new(report), wanted, sheet };
+    let mut page =
+        Page { views: Views::new(&report.sources), marks: FindingMarks::new(report), wanted, sheet };
 
     for checklist in &summary.clusters {
         report.clusters.get(checklist.at).into_iter().for_each(|cluster| page.cluster(cluster, checklist));
@@ -55,7 +57,7 @@ pub(crate) fn write_part(
             let screen = &mut page.sheet.screen;
             screen.gap();
             screen.paragraph(&screen.painted(BOLD, OTHER_CLIENTS));
-            page.clients(cluster, &Names::of(cluster));
+            page.clients(cluster, &ShortNames::of(cluster));
         }
         if report.node_count() + report.client_count() > 0 {
             terminal::entries(&summary.entries, &mut page.sheet.screen);
@@ -63,20 +65,21 @@ pub(crate) fn write_part(
     }
 
     let text = page.sheet.screen.finish();
-    if text.is_empty() { Ok(()) } else { writeln!(out, "{}", tame(&text, Audience::People)) }
+    if text.is_empty() { Ok(()) } else { writeln!(out, "{}", tame(&text, OutputAudience::People)) }
 }
 
 struct Page<'p, 'r> {
     views: Views<'r>,
-    marks: Marks<'r>,
-    wanted: Wanted<'p>,
+    marks: FindingMarks<'r>,
+    wanted: ShowRequest<'p>,
     sheet: Sheet,
 }
 
 impl Page<'_, '_> {
     fn cluster(&mut self, cluster: &Cluster, checklist: &Checklist) {
         let is_wanted = |node: &&Node| self.wanted.nodes.is_none_or(|chosen| chosen.contains(&node.name));
-        let (mut nodes, names) = (Vec::from_iter(cluster.nodes.iter().filter(is_wanted)), Names::of(cluster));
+        let (mut nodes, names) =
+            (Vec::from_iter(cluster.nodes.iter().filter(is_wanted)), ShortNames::of(cluster));
         if nodes.is_empty() {
             return;
         }
@@ -117,7 +120,7 @@ impl Page<'_, '_> {
     }
 
     /// A row for each node, and then what shows their releases.
-    fn nodes(&mut self, nodes: &[&Node], names: &Names<'_>) {
+    fn nodes(&mut self, nodes: &[&Node], names: &ShortNames<'_>) {
         self.sheet.heading(if nodes.len() == 1 { "Node" } else { "Nodes" });
         let titles = Vec::from_iter(nodes.iter().map(|node| plain(&names.both(&node.name)).into_owned()));
         let column = titles.iter().map(|title| width(title)).max().unwrap_or(0);
@@ -133,7 +136,7 @@ impl Page<'_, '_> {
     }
 
     /// A connection that several nodes make in the same way is one row.
-    fn between_nodes(&mut self, nodes: &[&Node], names: &Names<'_>) {
+    fn between_nodes(&mut self, nodes: &[&Node], names: &ShortNames<'_>) {
         let mut routes = Groups::default();
         for node in nodes {
             for connection in &node.connections {
@@ -158,7 +161,7 @@ impl Page<'_, '_> {
         }
     }
 
-    fn clients(&mut self, cluster: &Cluster, names: &Names<'_>) {
+    fn clients(&mut self, cluster: &Cluster, names: &ShortNames<'_>) {
         for client in &cluster.clients {
             let versions = client.versions.describe();
             let versions = if versions.is_empty() { String::new() } else { format!("  Kafka {versions}") };
@@ -176,13 +179,13 @@ impl Page<'_, '_> {
         }
     }
 
-    fn connections(&mut self, connections: &[Connection], names: &Names<'_>) {
+    fn connections(&mut self, connections: &[Connection], names: &ShortNames<'_>) {
         for connection in connections {
             self.sheet.row(4, &self.route(connection, names), &self.views.line(connection.span));
         }
     }
 
-    fn route(&self, connection: &Connection, names: &Names<'_>) -> String {
+    fn route(&self, connection: &Connection, names: &ShortNames<'_>) -> String {
         let mark = self.marks.at([connection.span]);
         let see = mark.map(|mark| format!("; {}", self.sheet.screen.painted(BOLD, &format!("see {mark}"))));
         format!("{}{}", plain(&route(connection, names)), see.unwrap_or_default())
@@ -190,7 +193,7 @@ impl Page<'_, '_> {
 }
 
 /// `connects to kafka:9094 with SASL_SSL and PLAIN as ann, reaches listener EXTERNAL of kafka (PLAINTEXT), then to the advertised localhost:19094`.
-pub(super) fn route(connection: &Connection, names: &Names<'_>) -> String {
+pub(super) fn route(connection: &Connection, names: &ShortNames<'_>) -> String {
     let part = |before: &str, text: Option<&str>, after: &str| {
         text.map_or_else(String::new, |text| format!("{before}{text}{after}"))
     };

@@ -10,7 +10,7 @@ const MOST_NODES: usize = 3;
 const MOST_PLACES: usize = 5;
 
 #[derive(Clone, Copy)]
-pub(super) struct Origin<'r> {
+pub(super) struct ValueOrigin<'r> {
     /// `environment`, `file` and so on.
     pub(super) kind: &'static str,
     pub(super) place: Option<Span>,
@@ -20,7 +20,7 @@ pub(super) struct Origin<'r> {
 
 /// Each node with the origin of its value. The nodes are only named if their origins are not alike.
 pub(super) fn describe<'r>(
-    origins: impl Iterator<Item = (&'r str, Origin<'r>)>,
+    origins: impl Iterator<Item = (&'r str, ValueOrigin<'r>)>,
     views: &Views<'_>,
 ) -> String {
     let mut groups = Groups::default();

@@ -1,16 +1,16 @@
 //! Puts the nodes side by side: first the settings that differ, then once those that they share.
 
-use super::comparison::{Comparison, MANY_NODES, Value};
+use super::comparison::{ComparedValue, KeyComparison, MANY_NODES};
 use super::origins;
 use super::sheet::{GUTTER, Sheet};
 use crate::output::screen::padded;
 use crate::output::wrap::width;
 use crate::output::{Views, plain};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 const INDENT: usize = 4;
 
-pub(super) fn write(all: &[Comparison<'_>], node_count: usize, views: &Views<'_>, sheet: &mut Sheet) {
+pub(super) fn write(all: &[KeyComparison<'_>], node_count: usize, views: &Views<'_>, sheet: &mut Sheet) {
     let (mut differing, shared): (Vec<_>, Vec<_>) =
         all.iter().partition(|one| one.differs() || one.groups().len() > 1);
     differing.order_by_key(|one| one.mark().is_none());
@@ -39,10 +39,10 @@ pub(super) fn write(all: &[Comparison<'_>], node_count: usize, views: &Views<'_>
 
 /// A table with a column for each node. Returns the settings for which it has no room.
 fn side_by_side<'c, 'r>(
-    all: &[&'c Comparison<'r>],
+    all: &[&'c KeyComparison<'r>],
     views: &Views<'_>,
     sheet: &mut Sheet,
-) -> Vec<&'c Comparison<'r>> {
+) -> Vec<&'c KeyComparison<'r>> {
     let nodes = all.iter().take(1).flat_map(|one| &one.values).map(|value| plain(value.node).into_owned());
     let head = Vec::from_iter([String::new()].into_iter().chain(nodes));
     let mut columns = Vec::from_iter(head.iter().map(|cell| width(cell)));
@@ -76,7 +76,7 @@ fn side_by_side<'c, 'r>(
 }
 
 /// The key, and below it each value with its nodes.
-fn by_value(one: &Comparison<'_>, views: &Views<'_>, sheet: &mut Sheet) {
+fn by_value(one: &KeyComparison<'_>, views: &Views<'_>, sheet: &mut Sheet) {
     let groups = one.groups();
     let nodes =
         Vec::from_iter(groups.iter().map(|group| origins::nodes(group.iter().map(|value| value.node))));
@@ -100,6 +100,6 @@ fn by_value(one: &Comparison<'_>, views: &Views<'_>, sheet: &mut Sheet) {
     sheet.rows(INDENT + 2, &rows);
 }
 
-fn origin<'v>(values: impl Iterator<Item = &'v Value<'v>>, views: &Views<'_>) -> String {
+fn origin<'v>(values: impl Iterator<Item = &'v ComparedValue<'v>>, views: &Views<'_>) -> String {
     origins::describe(values.filter_map(|value| Some((value.node, value.origin?))), views)
 }

@@ -1,6 +1,6 @@
 //! The rows of `show`: cells in columns, and behind them where the values come from.
 
-use crate::output::marks::Mark;
+use crate::output::marks::FindingMark;
 use crate::output::screen::{Screen, padded};
 use crate::output::summary::{Grade, terminal};
 use crate::output::wrap::{fold_rows, width};
@@ -42,7 +42,7 @@ impl Sheet {
     }
 
     /// `2 ✗ KL101`
-    pub(super) fn marked(&self, text: &str, mark: Option<&Mark>) -> String {
+    pub(super) fn marked(&self, text: &str, mark: Option<&FindingMark>) -> String {
         let Some(mark) = mark else { return text.to_owned() };
         let sign = terminal::sign(Grade::of(mark.severity()), &self.screen);
         format!("{}  {sign} {mark}", self.screen.painted(BOLD, text))

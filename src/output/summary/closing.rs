@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 
 use super::overview::{MOST_CLUSTERS, Summary};
-use super::{Depth, Findings, Reader, terminal};
+use super::{FindingsPosition, SummaryDepth, SummaryOptions, terminal};
 use crate::invocation::Invocation;
-use crate::output::full::sections::Fault;
+use crate::output::full::sections::FindingGroup;
 use crate::output::screen::Screen;
 use crate::output::steps::how_to_accept;
 use crate::output::{BOLD, Options, count};
@@ -18,7 +18,7 @@ const SEE_BASELINE: &str = " Add --no-baseline to see what the baseline hides.";
 
 /// What the command line knows about a run, besides its report.
 #[derive(Default, Clone, Copy)]
-pub(crate) struct Run {
+pub(crate) struct RunFacts {
     /// How many findings it has fixed, if it was asked to.
     pub(crate) fixed: Option<usize>,
     /// The findings went to a file, so they are not above the summary.
@@ -31,14 +31,22 @@ pub(crate) struct Run {
 
 /// The end of [`crate::output::Format::Full`], without its line end; `fixed` findings were fixed just now.
 pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> String {
-    closing_after(Run { fixed, ..Run::default() }, &Invocation::default(), report, options)
+    closing_after(RunFacts { fixed, ..RunFacts::default() }, &Invocation::default(), report, options)
 }
 
 /// The same for the command line.
-pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, options: &Options) -> String {
+pub(crate) fn closing_after(
+    run: RunFacts,
+    invocation: &Invocation,
+    report: &Report,
+    options: &Options,
+) -> String {
     let printed = if options.hints { Severity::Info } else { Severity::Warning };
-    let findings = if run.has_output_file { Findings::Elsewhere } else { Findings::Above };
-    let summary = Summary::of(report, Reader { depth: Depth::Glance, findings, sees_hints: options.hints });
+    let findings = if run.has_output_file { FindingsPosition::Elsewhere } else { FindingsPosition::Above };
+    let summary = Summary::of(
+        report,
+        SummaryOptions { depth: SummaryDepth::Glance, findings, sees_hints: options.hints },
+    );
     let (shown, hints): (Vec<_>, Vec<_>) =
         summary.faults().partition(|fault| fault.first.severity >= printed);
 
@@ -81,8 +89,10 @@ pub(crate) fn closing_after(run: Run, invocation: &Invocation, report: &Report, 
 
 /// Only the entries, for a run that checked nothing else.
 pub(crate) fn not_checked(report: &Report, options: &Options) -> String {
-    let (summary, mut screen) =
-        (Summary::of(report, Reader::new(Depth::Glance, Findings::Elsewhere)), Screen::new(options));
+    let (summary, mut screen) = (
+        Summary::of(report, SummaryOptions::new(SummaryDepth::Glance, FindingsPosition::Elsewhere)),
+        Screen::new(options),
+    );
     terminal::entries(&summary.entries, &mut screen);
     screen.paragraph("Nothing was checked, so this run does not show whether the setup works (exit code 3).");
     screen.finish()
@@ -113,7 +123,7 @@ fn clusters(summary: &Summary<'_>, report: &Report, invocation: &Invocation, scr
 }
 
 /// Everybody expects an error to fail a run.
-fn why_it_fails(run: Run, summary: &Summary<'_>) -> Option<&'static str> {
+fn why_it_fails(run: RunFacts, summary: &Summary<'_>) -> Option<&'static str> {
     let counts = summary.totals.counts;
     match counts.warnings {
         _ if !run.fails || counts.errors > 0 => None,
@@ -131,7 +141,7 @@ pub(crate) fn is_about_harm(finding: &Diagnostic) -> bool {
 }
 
 /// How many of the printed findings have a fix with this `safety`, and the option that previews it.
-fn fixes(run: Run, safety: Safety, shown: &[&Fault<'_>]) -> Option<String> {
+fn fixes(run: RunFacts, safety: Safety, shown: &[&FindingGroup<'_>]) -> Option<String> {
     let number = shown.iter().filter(|fault| fault.has_fix(safety)).count();
     // The safe fixes that are left after `--fix` cannot be applied.
     if number == 0 || safety == Safety::Safe && run.fixed.is_some() {
@@ -152,7 +162,7 @@ fn rule_behind_verdict(summary: &Summary<'_>, report: &Report) -> Option<Code> {
 }
 
 /// Names the `cause` of the verdict if that was printed, and otherwise the worst finding.
-fn explain(shown: &[&Fault<'_>], cause: Option<Code>) -> Option<String> {
+fn explain(shown: &[&FindingGroup<'_>], cause: Option<Code>) -> Option<String> {
     let findings = shown.iter().map(|fault| fault.first);
     let chosen = findings.min_by_key(|finding| (Some(finding.code) != cause, Reverse(finding.severity)))?;
     Some(format!("For details, run `kraftlint explain {}`.", chosen.code.id()))

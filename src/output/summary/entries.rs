@@ -1,9 +1,9 @@
 //! Explains each kind of gap once: what is not known, where, and what to do.
 
-use super::gaps::{Gap, GapId, Gaps};
+use super::gaps::{GapId, SkippedCheck, SkippedChecks};
 use crate::output::{Views, all_of, capital, plain};
 use kraftlint_checks::diagnostic::gap::{GapKind, GapSites};
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::Span;
 
 /// The heading of the entries.
@@ -14,7 +14,7 @@ const LONGEST_PLACEHOLDER: usize = 60;
 const SAME_ACTION: &str = "The step above also covers this.";
 
 /// What a summary says about all gaps of one kind.
-pub(in crate::output) struct Entry {
+pub(in crate::output) struct GapEntry {
     /// `Unknown image`
     pub(in crate::output) title: String,
     /// `(compose.yml:3 and 2 more): kraftlint does not know how acme/kafka configures Kafka.`
@@ -24,7 +24,7 @@ pub(in crate::output) struct Entry {
     pub(in crate::output) line: Option<String>,
 }
 
-impl Entry {
+impl GapEntry {
     /// `help: `, the action, and its line as code.
     pub(in crate::output) fn help(&self) -> String {
         let line = self.line.as_ref().map(|line| format!(" `{line}`")).unwrap_or_default();
@@ -33,7 +33,12 @@ impl Entry {
 }
 
 /// Returns an entry for each kind among the gaps with these `ids`.
-pub(super) fn of(ids: &[GapId], gaps: &Gaps<'_>, views: &Views<'_>, lists_all_places: bool) -> Vec<Entry> {
+pub(super) fn of(
+    ids: &[GapId],
+    gaps: &SkippedChecks<'_>,
+    views: &Views<'_>,
+    lists_all_places: bool,
+) -> Vec<GapEntry> {
     let mut all = Vec::from_iter(ids.iter().filter_map(|id| gaps.get(*id)));
     // The actions that need no running cluster come first.
     all.order_by_key(|gap| gap.kind.needs_running_nodes());
@@ -76,12 +81,12 @@ fn grouped<T>(items: impl IntoIterator<Item = T>, are_alike: fn(&T, &T) -> bool)
 }
 
 fn entry(
-    mut alike: Vec<&Gap>,
-    gaps: &Gaps<'_>,
+    mut alike: Vec<&SkippedCheck>,
+    gaps: &SkippedChecks<'_>,
     shared: GapSites<'_>,
     views: &Views<'_>,
     lists_all_places: bool,
-) -> Option<Entry> {
+) -> Option<GapEntry> {
     alike.order_by_key(|gap| (views.sources.name(gap.place.file), gap.place.start));
     let first = alike.first()?;
     let files = distinct(alike.iter().map(|gap| views.name(gap.place).into_owned()));
@@ -99,7 +104,7 @@ fn entry(
     };
 
     let shown = |text: &str| plain(&views.said_of(text, Some(first.place))).into_owned();
-    Some(Entry {
+    Some(GapEntry {
         title: capital(wording.title),
         text: format!("({places}): {}", shown(&wording.sentence)),
         action: shown(&wording.action),
@@ -108,7 +113,7 @@ fn entry(
 }
 
 /// The variables, files or images that gaps of one kind name, without those that may show a secret.
-fn names_of(alike: &[&Gap], gaps: &Gaps<'_>, views: &Views<'_>) -> Vec<String> {
+fn names_of(alike: &[&SkippedCheck], gaps: &SkippedChecks<'_>, views: &Views<'_>) -> Vec<String> {
     let (mut names, mut files) = (Vec::new(), Vec::new());
     for gap in alike {
         let is_harmless = |name: &&String| views.said_of(name, Some(gap.place)) == **name;

@@ -1,21 +1,21 @@
 //! What the writers of a checklist know about its cluster.
 
-use super::gaps::{ClusterGaps, GapId, Gaps};
-use super::standing::Standing;
+use super::gaps::{ClusterGaps, GapId, SkippedChecks};
+use super::standing::ClusterStanding;
 use crate::output::Views;
 use kraftlint_checks::report::FoundingCheck;
 use kraftlint_reading::sort::Groups;
 
 /// All that is known about one cluster.
 #[derive(Clone, Copy)]
-pub(super) struct Facts<'f, 'r> {
-    pub(super) standing: &'f Standing<'f>,
+pub(super) struct ClusterFacts<'f, 'r> {
+    pub(super) standing: &'f ClusterStanding<'f>,
     pub(super) own_gaps: &'f ClusterGaps,
-    pub(super) gaps: &'f Gaps<'f>,
+    pub(super) gaps: &'f SkippedChecks<'f>,
     pub(super) views: &'f Views<'r>,
 }
 
-impl Facts<'_, '_> {
+impl ClusterFacts<'_, '_> {
     /// The checks that could not run, by the title of their cause.
     pub(super) fn unchecked(&self) -> Vec<(&'static str, Vec<String>)> {
         let mut by_title = Groups::default();

@@ -3,26 +3,26 @@
 use std::collections::BTreeSet;
 
 use super::Grade;
-use super::standing::Standing;
-use crate::members::Members;
+use super::standing::ClusterStanding;
+use crate::members::ClusterMembers;
 use crate::names::{UNNAMED_RELEASE, own_name};
 use kraftlint_checks::diagnostic::gap::GapKind;
-use kraftlint_checks::diagnostic::{Code, Diagnostic, VariableUse};
-use kraftlint_checks::report::{Cluster, Fate, FoundingCheck, Reason, Report, Status};
+use kraftlint_checks::diagnostic::{Code, Diagnostic, UnsetVariableUse};
+use kraftlint_checks::report::{Cluster, ClusterFate, FateReason, FoundingCheck, Report, Status};
 use kraftlint_model::ClusterRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::{FileId, Span, path};
 
 /// One thing that could not be checked.
-pub(super) struct Gap {
+pub(super) struct SkippedCheck {
     pub(super) kind: GapKind,
     pub(super) place: Span,
     /// The clusters in which it was found.
     pub(super) clusters: BTreeSet<ClusterRef>,
 }
 
-/// The position of a gap in [`Gaps`].
+/// The position of a gap in [`SkippedChecks`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct GapId(usize);
 
@@ -38,12 +38,12 @@ pub(super) struct ClusterGaps {
 }
 
 /// A cluster with what could not be checked in it.
-pub(super) type Ranked<'s> = (Standing<'s>, ClusterGaps);
+pub(super) type RankedCluster<'s> = (ClusterStanding<'s>, ClusterGaps);
 
 /// The gaps of a run.
-pub(super) struct Gaps<'r> {
+pub(super) struct SkippedChecks<'r> {
     report: &'r Report,
-    all: Vec<Gap>,
+    all: Vec<SkippedCheck>,
     /// The innermost folder that has all files of the run.
     top_folder: &'r str,
     /// The gap that a finding reports in each line.
@@ -61,10 +61,10 @@ pub(super) struct Gaps<'r> {
     variables_by_line: HashMap<(FileId, usize), Vec<String>>,
 }
 
-impl<'r> Gaps<'r> {
+impl<'r> SkippedChecks<'r> {
     /// Starts with the gaps that findings report.
-    pub(super) fn of(report: &'r Report) -> Gaps<'r> {
-        let mut gaps = Gaps {
+    pub(super) fn of(report: &'r Report) -> SkippedChecks<'r> {
+        let mut gaps = SkippedChecks {
             report,
             all: Vec::new(),
             top_folder: common_folder(report.files.iter().map(|file| file.path.as_str())),
@@ -90,7 +90,7 @@ impl<'r> Gaps<'r> {
         findings.order_by_key(|finding| {
             (finding.gap != Some(GapKind::UnrenderedChart), !finding.nodes.is_empty())
         });
-        let members = Members::new(report);
+        let members = ClusterMembers::new(report);
         for finding in findings {
             // A file that is missing for another service says nothing about the nodes next to it.
             let clusters =
@@ -102,7 +102,7 @@ impl<'r> Gaps<'r> {
 
     fn add_variable(&mut self, finding: &Diagnostic) {
         let Some((usage, name)) = finding.variable_use.zip(finding.keys.first()) else { return };
-        if usage == VariableUse::Setting {
+        if usage == UnsetVariableUse::Setting {
             self.variables_by_file.entry(finding.primary.span.file).or_default().push(name.clone());
         }
         for (label, _) in finding.labels() {
@@ -140,7 +140,7 @@ impl<'r> Gaps<'r> {
         (0..self.all.len()).map(GapId)
     }
 
-    pub(super) fn get(&self, id: GapId) -> Option<&Gap> {
+    pub(super) fn get(&self, id: GapId) -> Option<&SkippedCheck> {
         self.all.get(id.0)
     }
 
@@ -155,8 +155,8 @@ impl<'r> Gaps<'r> {
     }
 
     /// Finds the cause of each unknown answer of a cluster, and of its verdict.
-    pub(super) fn of_cluster(&mut self, standing: &Standing<'_>) -> ClusterGaps {
-        let does_not_run = matches!(standing.fate(), Some(Fate::Fails | Fate::NodesDoNotStart));
+    pub(super) fn of_cluster(&mut self, standing: &ClusterStanding<'_>) -> ClusterGaps {
+        let does_not_run = matches!(standing.fate(), Some(ClusterFate::Fails | ClusterFate::NodesDoNotStart));
         let mut of_checks = Vec::new();
         for answer in standing.checks().filter(|answer| answer.status == Status::Unknown) {
             let Some((place, kind)) = answer.span.zip(answer.gap.as_ref()) else { continue };
@@ -167,10 +167,10 @@ impl<'r> Gaps<'r> {
             }
         }
 
-        let forecast = standing.forecast().filter(|forecast| forecast.fate == Fate::Unknown);
+        let forecast = standing.forecast().filter(|forecast| forecast.fate == ClusterFate::Unknown);
         let of_verdict = match forecast.and_then(|forecast| forecast.reason.as_ref()) {
-            Some(Reason::Gap { kind, place, .. }) => Some(self.root_cause(standing.at, kind, *place)),
-            Some(Reason::Brief(_)) => {
+            Some(FateReason::Gap { kind, place, .. }) => Some(self.root_cause(standing.at, kind, *place)),
+            Some(FateReason::Brief(_)) => {
                 of_checks.iter().find(|(check, _)| is_about_quorum(*check)).map(|(_, id)| *id)
             }
             _ => None,
@@ -209,7 +209,7 @@ impl<'r> Gaps<'r> {
         } else if kind.lacks_chart_version() {
             self.unknown_chart_version.get_or_insert(id);
         }
-        self.all.push(Gap { kind, place, clusters });
+        self.all.push(SkippedCheck { kind, place, clusters });
         id
     }
 

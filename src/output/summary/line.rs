@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::overview::Summary;
 use super::totals::used_files;
-use super::{Depth, Findings, Grade, Reader, Row};
-use crate::names::{ClusterNames, Names};
+use super::{ChecklistRow, FindingsPosition, Grade, SummaryDepth, SummaryOptions};
+use crate::names::{ClusterNames, ShortNames};
 use crate::output::{count, list, noun, plain};
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::{Cluster, FoundingCheck, Report, Status};
@@ -20,14 +20,17 @@ pub fn summary(report: &Report) -> String {
     // The formats for programs have a result for each finding.
     line(
         found(&|severity| report.count(severity)),
-        &Summary::of(report, Reader::new(Depth::Glance, Findings::Above)),
+        &Summary::of(report, SummaryOptions::new(SummaryDepth::Glance, FindingsPosition::Above)),
         report,
     )
 }
 
 /// The same line for people, to whom a fault that several nodes share counts once.
 pub(crate) fn summary_of_faults(report: &Report) -> String {
-    line_with_faults(&Summary::of(report, Reader::new(Depth::Glance, Findings::Above)), report)
+    line_with_faults(
+        &Summary::of(report, SummaryOptions::new(SummaryDepth::Glance, FindingsPosition::Above)),
+        report,
+    )
 }
 
 fn line_with_faults(summary: &Summary<'_>, report: &Report) -> String {
@@ -37,7 +40,7 @@ fn line_with_faults(summary: &Summary<'_>, report: &Report) -> String {
 
 /// That line, and one for each cluster and each gap.
 pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
-    let summary = Summary::of(report, Reader::new(Depth::Glance, Findings::Above));
+    let summary = Summary::of(report, SummaryOptions::new(SummaryDepth::Glance, FindingsPosition::Above));
     let mut lines = vec![line_with_faults(&summary, report)];
     for list in &summary.clusters {
         lines.push(list.headline());
@@ -46,7 +49,7 @@ pub(crate) fn with_verdicts(report: &Report) -> Vec<String> {
             lines.push(format!("  {}{colon}{}", row.title, row.in_full()));
         }
     }
-    lines.extend(summary.rest.iter().map(Row::in_full));
+    lines.extend(summary.rest.iter().map(ChecklistRow::in_full));
     for entry in &summary.entries {
         lines.push(format!("{} {}", entry.title, entry.text));
         lines.push(format!("  {}", entry.help()));
@@ -109,7 +112,7 @@ fn checked(report: &Report, names: &ClusterNames<'_>) -> String {
 }
 
 fn nodes(cluster: &Cluster) -> String {
-    let names = Names::of(cluster);
+    let names = ShortNames::of(cluster);
     let titles = cluster.nodes.iter().map(|node| {
         let name = names.get(&node.name);
         node.id.map_or_else(|| name.to_owned(), |id| format!("{name} id {id}"))

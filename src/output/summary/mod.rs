@@ -19,11 +19,11 @@ use super::all_of;
 use kraftlint_checks::diagnostic::{Code, Severity};
 use kraftlint_model::ClusterRef;
 use kraftlint_reading::source::Span;
-use verdict::Verdict;
+use verdict::VerdictText;
 
 pub use closing::closing;
-pub(crate) use closing::{Run, closing_after, is_about_harm, not_checked};
-pub(super) use entries::{Entry, NOT_CHECKED};
+pub(crate) use closing::{RunFacts, closing_after, is_about_harm, not_checked};
+pub(super) use entries::{GapEntry, NOT_CHECKED};
 pub use line::summary;
 pub(crate) use line::{summary_of_faults, with_verdicts};
 pub(super) use overview::Summary;
@@ -31,7 +31,7 @@ pub(super) use totals::used_files;
 
 /// How much a reader wants to know.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Depth {
+pub(super) enum SummaryDepth {
     /// Only what needs attention, for the clusters that fare worst. A cluster that is alone also shows what was compared.
     Glance,
     /// Every cluster, with each check that applies.
@@ -42,7 +42,7 @@ pub(super) enum Depth {
 
 /// Where the reader sees the errors and warnings.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Findings {
+pub(super) enum FindingsPosition {
     Above,
     /// They follow the summary, or stand beside it.
     Nearby,
@@ -52,16 +52,16 @@ pub(super) enum Findings {
 
 /// What a reader wants to know, and what the reader sees beside the summary.
 #[derive(Clone, Copy)]
-pub(super) struct Reader {
-    pub(super) depth: Depth,
-    pub(super) findings: Findings,
+pub(super) struct SummaryOptions {
+    pub(super) depth: SummaryDepth,
+    pub(super) findings: FindingsPosition,
     /// The hints are printed too. An entry then has every place of its kind of gap, and not only the first.
     pub(super) sees_hints: bool,
 }
 
-impl Reader {
-    pub(super) fn new(depth: Depth, findings: Findings) -> Reader {
-        Reader { depth, findings, sees_hints: false }
+impl SummaryOptions {
+    pub(super) fn new(depth: SummaryDepth, findings: FindingsPosition) -> SummaryOptions {
+        SummaryOptions { depth, findings, sees_hints: false }
     }
 }
 
@@ -124,10 +124,10 @@ pub(super) struct Checklist {
     pub(super) size: String,
     /// `3.9.1`; empty if it is not known.
     pub(super) release: String,
-    verdict: Verdict,
-    pub(super) rows: Vec<Row>,
+    verdict: VerdictText,
+    pub(super) rows: Vec<ChecklistRow>,
     /// What could not be checked in it. At a glance, the summary has these for all clusters.
-    pub(super) entries: Vec<Entry>,
+    pub(super) entries: Vec<GapEntry>,
     /// What still works if nodes fail.
     pub(super) tolerance: Vec<String>,
 }
@@ -186,7 +186,7 @@ impl Checklist {
     }
 
     fn has_same_result(&self, other: &Checklist) -> bool {
-        let words = |row: &Row| (row.grade, row.title.clone(), row.in_full());
+        let words = |row: &ChecklistRow| (row.grade, row.title.clone(), row.in_full());
         self.grade == other.grade
             && self.verdict == other.verdict
             && self.rows.iter().map(words).eq(other.rows.iter().map(words))
@@ -204,14 +204,14 @@ impl Checklist {
 
 /// Why a problem has no error or warning.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Unprinted {
+pub(super) enum UnprintedReason {
     Hint,
     /// A comment, a baseline or the selection of rules hides its finding.
     Ignored,
 }
 
 /// One marked line.
-pub(super) struct Row {
+pub(super) struct ChecklistRow {
     pub(super) grade: Grade,
     /// One of the six checks; empty for anything else.
     pub(super) title: String,
@@ -221,12 +221,12 @@ pub(super) struct Row {
     pub(super) place: Option<Span>,
     /// `compose.yml:27`, if the text cannot be understood without it.
     location: Option<String>,
-    unprinted: Option<Unprinted>,
+    unprinted: Option<UnprintedReason>,
 }
 
-impl Row {
-    fn new(grade: Grade, text: String) -> Row {
-        Row {
+impl ChecklistRow {
+    fn new(grade: Grade, text: String) -> ChecklistRow {
+        ChecklistRow {
             grade,
             title: String::new(),
             text,
@@ -247,7 +247,8 @@ impl Row {
         let mut parts = Vec::from_iter(location.map(str::to_owned));
         parts.extend(self.rules.iter().copied().map(rule));
         parts.extend(
-            self.unprinted.map(|why| if why == Unprinted::Hint { "hint" } else { "ignored" }.to_owned()),
+            self.unprinted
+                .map(|why| if why == UnprintedReason::Hint { "hint" } else { "ignored" }.to_owned()),
         );
         if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }
     }

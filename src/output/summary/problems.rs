@@ -1,14 +1,14 @@
 //! What a checklist says about findings: it counts those that the reader has just read, and quotes the others.
 
-use super::standing::Standing;
-use super::totals::Counts;
-use super::{Depth, Findings, Grade, Reader, Row, Unprinted};
-use crate::names::Names;
-use crate::output::full::sections::Fault;
+use super::standing::ClusterStanding;
+use super::totals::FindingCounts;
+use super::{ChecklistRow, FindingsPosition, Grade, SummaryDepth, SummaryOptions, UnprintedReason};
+use crate::names::ShortNames;
+use crate::output::full::sections::FindingGroup;
 use crate::output::{Views, count, noun, plain};
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, Severity};
 use kraftlint_checks::join_names;
-use kraftlint_checks::report::{Fate, Obstacle};
+use kraftlint_checks::report::{ClusterFate, Obstacle};
 use kraftlint_model::mention::{Mention, names_in, renamed};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
@@ -16,21 +16,21 @@ use kraftlint_reading::source::Span;
 /// At a glance, the findings of further rules are only counted.
 const MOST_SENTENCES: usize = 4;
 
-pub(super) struct Problems<'p, 'r> {
-    pub(super) standing: &'p Standing<'p>,
-    pub(super) names: &'p Names<'p>,
+pub(super) struct ProblemRows<'p, 'r> {
+    pub(super) standing: &'p ClusterStanding<'p>,
+    pub(super) names: &'p ShortNames<'p>,
     pub(super) views: &'p Views<'r>,
-    pub(super) reader: Reader,
+    pub(super) reader: SummaryOptions,
     /// The rules that the verdict or a row covers.
     pub(super) said: HashSet<Code>,
 }
 
-impl<'p> Problems<'p, '_> {
+impl<'p> ProblemRows<'p, '_> {
     /// The rows for all problems that were not said yet.
-    pub(super) fn rest(&mut self) -> Vec<Row> {
+    pub(super) fn rest(&mut self) -> Vec<ChecklistRow> {
         let mut rows = self.unprinted_obstacles();
-        let most = if self.reader.depth == Depth::Glance { MOST_SENTENCES } else { usize::MAX };
-        if self.reader.findings == Findings::Elsewhere {
+        let most = if self.reader.depth == SummaryDepth::Glance { MOST_SENTENCES } else { usize::MAX };
+        if self.reader.findings == FindingsPosition::Elsewhere {
             let firsts =
                 self.standing.problems().filter(|fault| self.said.insert(fault.first.code)).take(most);
             let firsts = Vec::from_iter(firsts);
@@ -39,25 +39,27 @@ impl<'p> Problems<'p, '_> {
 
         let unsaid = self.unsaid();
         let is_all = unsaid.len() == self.standing.problems().count();
-        if let Some((worst, found)) = unsaid.first().zip(Counts::of(unsaid.iter().copied()).problems()) {
+        if let Some((worst, found)) = unsaid.first().zip(FindingCounts::of(unsaid.iter().copied()).problems())
+        {
             let lead = if is_all { "has" } else { "other findings:" };
             let text = format!("{lead} {found}{}", self.pointer());
-            rows.push(Row::new(Grade::of(worst.first.severity), text));
+            rows.push(ChecklistRow::new(Grade::of(worst.first.severity), text));
         }
         rows
     }
 
-    fn unsaid(&self) -> Vec<&'p Fault<'p>> {
-        let is_said = |fault: &&Fault<'_>| fault.first.with_notes().any(|one| self.said.contains(&one.code));
+    fn unsaid(&self) -> Vec<&'p FindingGroup<'p>> {
+        let is_said =
+            |fault: &&FindingGroup<'_>| fault.first.with_notes().any(|one| self.said.contains(&one.code));
         self.standing.problems().filter(|fault| !is_said(fault)).collect()
     }
 
     fn pointer(&self) -> &'static str {
-        if self.reader.findings == Findings::Above { ", see above" } else { "" }
+        if self.reader.findings == FindingsPosition::Above { ", see above" } else { "" }
     }
 
     /// The rows for what speaks against the cluster, but is only a hint or is ignored.
-    fn unprinted_obstacles(&mut self) -> Vec<Row> {
+    fn unprinted_obstacles(&mut self) -> Vec<ChecklistRow> {
         // Such an error may be reported in place of those that it causes.
         if self.standing.problems().any(|fault| stops_node(fault.first)) {
             return Vec::new();
@@ -71,8 +73,8 @@ impl<'p> Problems<'p, '_> {
                 continue;
             }
             rows.push(match finding {
-                Some(hint) if self.reader.sees_hints && self.reader.findings == Findings::Above => {
-                    Row { text: "see the finding above".to_owned(), ..self.sentence_row(hint) }
+                Some(hint) if self.reader.sees_hints && self.reader.findings == FindingsPosition::Above => {
+                    ChecklistRow { text: "see the finding above".to_owned(), ..self.sentence_row(hint) }
                 }
                 Some(hint) => self.sentence_row(hint),
                 None => self.ignored(&[obstacle.code], self.describe(obstacle), None),
@@ -93,7 +95,7 @@ impl<'p> Problems<'p, '_> {
     }
 
     /// The row for a finding of these `rules` that the user hides. `reason` and `place` stand in if it may show a secret.
-    pub(super) fn ignored(&self, rules: &[Code], reason: String, place: Option<Span>) -> Row {
+    pub(super) fn ignored(&self, rules: &[Code], reason: String, place: Option<Span>) -> ChecklistRow {
         let errors = self.standing.forecast().map_or(&[][..], |forecast| &forecast.errors);
         let error = errors.iter().find(|error| rules.contains(&error.code));
         let (text, place) = match error.and_then(|error| error.read(self.views.sources, &self.views.secrets))
@@ -101,35 +103,35 @@ impl<'p> Problems<'p, '_> {
             Some((message, place)) => (self.short(message), Some(place)),
             None => (reason, place),
         };
-        Row {
+        ChecklistRow {
             rules: rules.to_vec(),
             place,
             location: place.map(|place| self.views.line(place)),
-            unprinted: Some(Unprinted::Ignored),
-            ..Row::new(Grade::Note, text)
+            unprinted: Some(UnprintedReason::Ignored),
+            ..ChecklistRow::new(Grade::Note, text)
         }
     }
 
     /// The message of a finding that the reader has not read, with its place.
-    fn sentence_row(&self, finding: &Diagnostic) -> Row {
+    fn sentence_row(&self, finding: &Diagnostic) -> ChecklistRow {
         let mut text = self.short(finding.marked(&finding.message));
         let alike = self.standing.problems().filter(|fault| fault.first.code == finding.code);
         if let all @ 2.. = alike.map(|fault| fault.all().count()).sum() {
             text += &format!("; a similar problem occurs in {}", count(all - 1, "more place"));
         }
-        Row {
+        ChecklistRow {
             rules: vec![finding.code],
             place: Some(finding.primary.span),
             location: Some(self.views.line(finding.primary.span)),
-            unprinted: (finding.severity == Severity::Info).then_some(Unprinted::Hint),
-            ..Row::new(Grade::of(finding.severity), text)
+            unprinted: (finding.severity == Severity::Info).then_some(UnprintedReason::Hint),
+            ..ChecklistRow::new(Grade::of(finding.severity), text)
         }
     }
 
     /// The row of a check that `finding` breaks, with the other nodes that break its rule.
-    pub(super) fn row_of_check(&self, finding: &Diagnostic) -> Row {
+    pub(super) fn row_of_check(&self, finding: &Diagnostic) -> ChecklistRow {
         let row = self.sentence_row(finding);
-        if self.reader.findings == Findings::Elsewhere || finding.severity == Severity::Info {
+        if self.reader.findings == FindingsPosition::Elsewhere || finding.severity == Severity::Info {
             return row;
         }
 
@@ -144,11 +146,11 @@ impl<'p> Problems<'p, '_> {
             [only] => format!("{}; {only} has {which} problem", self.short(message)),
             several => format!("{}; {} have {which} problem", self.short(message), join_names(several)),
         };
-        Row { text, location, ..row }
+        ChecklistRow { text, location, ..row }
     }
 
     /// The nodes with one of these `faults` that `finding` does not name.
-    fn other_nodes(&self, finding: &Diagnostic, faults: &[&Fault<'_>]) -> Vec<String> {
+    fn other_nodes(&self, finding: &Diagnostic, faults: &[&FindingGroup<'_>]) -> Vec<String> {
         let mut named = HashSet::from_iter(names_in(finding.marked(&finding.message)));
         named.extend(finding.nodes.first().map(String::as_str));
 
@@ -163,8 +165,8 @@ impl<'p> Problems<'p, '_> {
 
     /// `2 warnings, see above`, for a verdict that counts all errors and warnings.
     pub(super) fn count_all(&mut self) -> Option<String> {
-        let found = Counts::of(self.standing.problems()).problems()?;
-        if self.reader.findings != Findings::Elsewhere {
+        let found = FindingCounts::of(self.standing.problems()).problems()?;
+        if self.reader.findings != FindingsPosition::Elsewhere {
             self.said.extend(self.standing.problems().map(|fault| fault.first.code));
         }
         Some(found + self.pointer())
@@ -181,7 +183,8 @@ impl<'p> Problems<'p, '_> {
 
     /// What the finding that has decided the verdict does, or else where it is. `None` if a row says that.
     pub(super) fn cause(&mut self) -> Option<String> {
-        let forecast = self.standing.forecast().filter(|_| self.reader.findings != Findings::Elsewhere)?;
+        let forecast =
+            self.standing.forecast().filter(|_| self.reader.findings != FindingsPosition::Elsewhere)?;
         let finding = self.printed(forecast.cause?).filter(|finding| self.said.insert(finding.code))?;
         let cause = match &forecast.cause_summary {
             Some(summary) => self.short(summary),
@@ -208,7 +211,7 @@ impl<'p> Problems<'p, '_> {
     /// What fails, if the cluster only has too few brokers and the reader has read which settings ask for more.
     pub(super) fn lack_of_brokers(&mut self) -> Option<String> {
         let forecast = self.standing.forecast()?;
-        if (forecast.fate, forecast.cause) == (Fate::Unusable, Some(Code::KL310)) {
+        if (forecast.fate, forecast.cause) == (ClusterFate::Unusable, Some(Code::KL310)) {
             self.cause()
         } else {
             None

@@ -1,30 +1,30 @@
 //! How a cluster fares, before any of it is put into words.
 
-use super::{Grade, Unprinted};
-use crate::output::full::sections::Fault;
+use super::{Grade, UnprintedReason};
+use crate::output::full::sections::FindingGroup;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
 use kraftlint_checks::report::{
-    Answer, Cluster, ClusterVerdict, Fate, Forecast, FoundingCheck, Obstacle, Status,
+    Answer, Cluster, ClusterFate, ClusterVerdict, Forecast, FoundingCheck, Obstacle, Status,
 };
 use kraftlint_model::ClusterRef;
 
-pub(super) struct Standing<'s> {
+pub(super) struct ClusterStanding<'s> {
     pub(super) at: ClusterRef,
     pub(super) cluster: &'s Cluster,
     /// Errors first, hints last.
-    pub(super) faults: &'s [Fault<'s>],
+    pub(super) faults: &'s [FindingGroup<'s>],
     pub(super) grade: Grade,
 }
 
-impl<'s> Standing<'s> {
+impl<'s> ClusterStanding<'s> {
     /// It `has_gap` if something in its files could not be read.
     pub(super) fn of(
         at: ClusterRef,
         cluster: &'s Cluster,
-        faults: &'s [Fault<'s>],
+        faults: &'s [FindingGroup<'s>],
         has_gap: bool,
-    ) -> Standing<'s> {
-        let mut standing = Standing { at, cluster, faults, grade: Grade::Unknown };
+    ) -> ClusterStanding<'s> {
+        let mut standing = ClusterStanding { at, cluster, faults, grade: Grade::Unknown };
         standing.grade = match standing.problems().next() {
             Some(worst) => Grade::of(worst.first.severity),
             None => {
@@ -45,7 +45,7 @@ impl<'s> Standing<'s> {
         self.cluster.forecast.as_ref()
     }
 
-    pub(super) fn fate(&self) -> Option<Fate> {
+    pub(super) fn fate(&self) -> Option<ClusterFate> {
         self.forecast().map(|forecast| forecast.fate)
     }
 
@@ -53,7 +53,7 @@ impl<'s> Standing<'s> {
     pub(super) fn conditions(&self) -> Vec<&'static str> {
         let Some(forecast) = self.forecast() else { return Vec::new() };
         let mut conditions = forecast.conditions.clone();
-        let is_good_news = matches!(forecast.fate, Fate::Forms | Fate::NeedsImage);
+        let is_good_news = matches!(forecast.fate, ClusterFate::Forms | ClusterFate::NeedsImage);
         if is_good_news && self.problems().any(|fault| fault.first.code == Code::KL642) {
             conditions.insert(0, "the Kafka download is fixed");
         }
@@ -68,7 +68,7 @@ impl<'s> Standing<'s> {
     /// The mark of the verdict if no error or warning is printed.
     fn grade_of_verdict(&self) -> Grade {
         match self.verdict() {
-            ClusterVerdict::Unknown if self.fate() == Some(Fate::ZooKeeper) => Grade::Skipped,
+            ClusterVerdict::Unknown if self.fate() == Some(ClusterFate::ZooKeeper) => Grade::Skipped,
             ClusterVerdict::Unknown => Grade::Unknown,
             ClusterVerdict::Forms => Grade::Good,
             _ => Grade::Note,
@@ -90,14 +90,14 @@ impl<'s> Standing<'s> {
     }
 
     /// Why a cluster with the mark [`Grade::Note`] has no error or warning.
-    pub(super) fn why_unprinted(&self) -> Unprinted {
+    pub(super) fn why_unprinted(&self) -> UnprintedReason {
         let broken =
             self.checks().filter(|answer| answer.status == Status::Broken).flat_map(|answer| &answer.rules);
         let mut rules = self.obstacles().iter().map(|obstacle| &obstacle.code).chain(broken);
         if rules.any(|rule| self.finding_of(&[*rule]).is_some()) {
-            Unprinted::Hint
+            UnprintedReason::Hint
         } else {
-            Unprinted::Ignored
+            UnprintedReason::Ignored
         }
     }
 
@@ -112,7 +112,7 @@ impl<'s> Standing<'s> {
 
     /// Does it lack so much that none of the six checks could run?
     pub(super) fn is_unchecked(&self) -> bool {
-        self.fate() == Some(Fate::Unknown) && !self.has_any_result()
+        self.fate() == Some(ClusterFate::Unknown) && !self.has_any_result()
     }
 
     /// Has one of the six checks passed or failed?
@@ -128,7 +128,7 @@ impl<'s> Standing<'s> {
     }
 
     /// Its errors and warnings.
-    pub(super) fn problems(&self) -> impl Iterator<Item = &'s Fault<'s>> + use<'s> {
+    pub(super) fn problems(&self) -> impl Iterator<Item = &'s FindingGroup<'s>> + use<'s> {
         self.faults.iter().take_while(|fault| fault.first.severity > Severity::Info)
     }
 

@@ -1,6 +1,6 @@
 //! Lays out checklists and entries for a terminal.
 
-use super::{Checklist, Entry, Grade, Row};
+use super::{Checklist, ChecklistRow, GapEntry, Grade};
 use crate::output::screen::{Screen, padded};
 use crate::output::wrap::width;
 use crate::output::{BOLD, DIM, GOOD, Views, paint};
@@ -75,7 +75,7 @@ fn names_below(list: &Checklist, screen: &mut Screen) {
     }
 }
 
-fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
+fn rows(rows: &[ChecklistRow], views: Option<&Views<'_>>, screen: &mut Screen) {
     let titles = rows.iter().map(|row| width(&row.title)).max().unwrap_or(0);
     let indent = if screen.is_unicode { "  " } else { "     " };
     for row in rows {
@@ -100,7 +100,7 @@ fn rows(rows: &[Row], views: Option<&Views<'_>>, screen: &mut Screen) {
 }
 
 /// Each entry with its action below it, in a block of their own.
-pub(in crate::output) fn entries(entries: &[Entry], screen: &mut Screen) {
+pub(in crate::output) fn entries(entries: &[GapEntry], screen: &mut Screen) {
     if entries.is_empty() {
         return;
     }

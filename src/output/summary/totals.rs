@@ -1,12 +1,12 @@
 //! How much a run has found, and in how many files.
 
-use super::gaps::Ranked;
-use super::standing::Standing;
-use super::{Grade, Unprinted};
-use crate::output::full::sections::Fault;
+use super::gaps::RankedCluster;
+use super::standing::ClusterStanding;
+use super::{Grade, UnprintedReason};
+use crate::output::full::sections::FindingGroup;
 use crate::output::{all_of, count, plain};
 use kraftlint_checks::diagnostic::Severity;
-use kraftlint_checks::report::{Fate, FoundingCheck, Report};
+use kraftlint_checks::report::{ClusterFate, FoundingCheck, Report};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 
@@ -15,15 +15,15 @@ const NO_NODES: &str =
 
 /// A fault that several nodes share counts once, as it is printed once.
 #[derive(Default, Clone, Copy)]
-pub(in crate::output) struct Counts {
+pub(in crate::output) struct FindingCounts {
     pub(super) errors: usize,
     pub(super) warnings: usize,
     pub(super) hints: usize,
 }
 
-impl Counts {
-    pub(super) fn of<'f>(faults: impl Iterator<Item = &'f Fault<'f>>) -> Counts {
-        let mut counts = Counts::default();
+impl FindingCounts {
+    pub(super) fn of<'f>(faults: impl Iterator<Item = &'f FindingGroup<'f>>) -> FindingCounts {
+        let mut counts = FindingCounts::default();
         for fault in faults {
             match fault.first.severity {
                 Severity::Error => counts.errors += 1,
@@ -36,7 +36,7 @@ impl Counts {
 
     /// `2 errors and 1 warning`; `None` if there are neither.
     pub(super) fn problems(self) -> Option<String> {
-        (self.errors + self.warnings > 0).then(|| Counts { hints: 0, ..self }.describe())
+        (self.errors + self.warnings > 0).then(|| FindingCounts { hints: 0, ..self }.describe())
     }
 
     /// The same with the hints.
@@ -48,7 +48,7 @@ impl Counts {
 
 /// What the closing lines of a summary are made of.
 pub(in crate::output) struct Totals {
-    pub(super) counts: Counts,
+    pub(super) counts: FindingCounts,
     /// `3 files`, or the name of the only text.
     files: String,
     /// `2 ignored by comments`
@@ -56,7 +56,7 @@ pub(in crate::output) struct Totals {
     pub(super) has_nodes: bool,
     clients: usize,
     /// For each cluster with the mark [`Grade::Note`], why its problem has no error or warning.
-    notes: Vec<Unprinted>,
+    notes: Vec<UnprintedReason>,
     /// `fully check 2 of 7 clusters and 1 file`, if something could not be checked.
     missed: Option<String>,
     /// A verdict has a condition, or a cluster in test data did not pass.
@@ -70,9 +70,9 @@ impl Totals {
     /// `other_files` is the number of files with a gap that belongs to no cluster.
     pub(super) fn of(
         report: &Report,
-        counts: Counts,
-        clusters: &[Ranked<'_>],
-        test_data: &[Ranked<'_>],
+        counts: FindingCounts,
+        clusters: &[RankedCluster<'_>],
+        test_data: &[RankedCluster<'_>],
         other_files: usize,
     ) -> Totals {
         let standings = || clusters.iter().map(|(standing, _)| standing);
@@ -83,7 +83,7 @@ impl Totals {
             hidden: hidden(report),
             has_nodes: report.node_count() > 0,
             clients: report.client_count(),
-            notes: with_note.map(Standing::why_unprinted).collect(),
+            notes: with_note.map(ClusterStanding::why_unprinted).collect(),
             has_nothing: report.nothing_found(),
             has_only_test_data: clusters.is_empty() && !test_data.is_empty(),
             missed: missed(clusters, other_files),
@@ -126,9 +126,9 @@ impl Totals {
             "have problems, but their findings are"
         };
         let why = match distinct(self.notes.iter().copied()).as_slice() {
-            [Unprinted::Ignored] => "ignored",
-            [Unprinted::Hint] if is_one => "only a hint",
-            [Unprinted::Hint] => "only hints",
+            [UnprintedReason::Ignored] => "ignored",
+            [UnprintedReason::Hint] if is_one => "only a hint",
+            [UnprintedReason::Hint] => "only hints",
             _ => "ignored or only hints",
         };
         let so = if passes { ", so the run passes" } else { "" };
@@ -156,8 +156,8 @@ impl Totals {
 }
 
 /// What could not be checked, to follow "could not". It names the checks if nothing else is unknown.
-fn missed(clusters: &[Ranked<'_>], other_files: usize) -> Option<String> {
-    let is_partly_checked = |(standing, gaps): &&Ranked<'_>| {
+fn missed(clusters: &[RankedCluster<'_>], other_files: usize) -> Option<String> {
+    let is_partly_checked = |(standing, gaps): &&RankedCluster<'_>| {
         !gaps.all.is_empty() || standing.grade == Grade::Unknown || standing.conditions().len() > 1
     };
     let partly = Vec::from_iter(clusters.iter().filter(is_partly_checked));
@@ -173,9 +173,9 @@ fn missed(clusters: &[Ranked<'_>], other_files: usize) -> Option<String> {
         return Some(format!("fully check {which} and {}", count(other_files, "other file")));
     }
 
-    let only_lacks_checks = |(standing, gaps): &&Ranked<'_>| {
+    let only_lacks_checks = |(standing, gaps): &&RankedCluster<'_>| {
         let is_of_check = |id| gaps.of_checks.iter().any(|(_, own)| own == id);
-        standing.fate() != Some(Fate::Unknown)
+        standing.fate() != Some(ClusterFate::Unknown)
             && standing.has_any_result()
             && !gaps.all.is_empty()
             && gaps.all.iter().all(is_of_check)

@@ -1,15 +1,15 @@
 //! The verdict on a cluster in words: its forecast, held to what its findings and checks allow.
 
-use super::facts::Facts;
-use super::problems::Problems;
-use super::standing::Standing;
-use super::{Depth, Grade, Row};
+use super::facts::ClusterFacts;
+use super::problems::ProblemRows;
+use super::standing::ClusterStanding;
+use super::{ChecklistRow, Grade, SummaryDepth};
 use crate::output::{all_of, plain};
 use kraftlint_checks::diagnostic::Code;
-use kraftlint_checks::report::{Fate, Forecast, Reason};
+use kraftlint_checks::report::{ClusterFate, FateReason, Forecast};
 
 #[derive(Default, PartialEq)]
-pub(super) struct Verdict {
+pub(super) struct VerdictText {
     /// `should form a cluster, but has 1 warning`
     pub(super) for_one: String,
     /// The same for clusters that share it.
@@ -22,7 +22,7 @@ pub(super) struct Verdict {
     pub(super) names_checks: bool,
 }
 
-impl Verdict {
+impl VerdictText {
     fn add(&mut self, text: &str) {
         self.add_either(text, text);
     }
@@ -43,7 +43,7 @@ impl Verdict {
     }
 
     /// Adds what speaks against a cluster that starts, after this `link`. Returns `false` if nothing does.
-    fn add_objection(&mut self, link: &str, forecast: &Forecast, problems: &mut Problems<'_, '_>) -> bool {
+    fn add_objection(&mut self, link: &str, forecast: &Forecast, problems: &mut ProblemRows<'_, '_>) -> bool {
         if let Some(limit) = problems.size_limit_if_worst() {
             self.add(link);
             self.add(&limit);
@@ -67,39 +67,45 @@ impl Verdict {
 }
 
 /// Words the verdict. The rules that it names count as said.
-pub(super) fn of(facts: Facts<'_, '_>, problems: &mut Problems<'_, '_>) -> Verdict {
-    let mut verdict = Verdict::default();
+pub(super) fn of(facts: ClusterFacts<'_, '_>, problems: &mut ProblemRows<'_, '_>) -> VerdictText {
+    let mut verdict = VerdictText::default();
     let Some(forecast) = facts.standing.forecast() else {
         verdict.add_either("has no verdict", "have no verdict");
         return verdict;
     };
 
     match forecast.fate {
-        Fate::Forms | Fate::NeedsImage => forms(forecast, facts, problems),
-        Fate::ZooKeeper => uses_zookeeper(forecast, facts, problems),
-        Fate::Unknown => unknown(forecast, facts, problems),
+        ClusterFate::Forms | ClusterFate::NeedsImage => forms(forecast, facts, problems),
+        ClusterFate::ZooKeeper => uses_zookeeper(forecast, facts, problems),
+        ClusterFate::Unknown => unknown(forecast, facts, problems),
         _ => with_cause(forecast, problems),
     }
 }
 
 /// The rows that qualify a verdict: further conditions, what no file can show, and releases that are newer than the catalog.
-pub(super) fn further_rows(standing: &Standing<'_>) -> Vec<Row> {
+pub(super) fn further_rows(standing: &ClusterStanding<'_>) -> Vec<ChecklistRow> {
     let Some(forecast) = standing.forecast() else { return Vec::new() };
     let mut rows = Vec::new();
     for condition in standing.conditions().iter().skip(1) {
-        rows.push(Row::new(Grade::Unknown, format!("assumes that {condition}")));
+        rows.push(ChecklistRow::new(Grade::Unknown, format!("assumes that {condition}")));
     }
     if let Some((_, place)) = forecast.unchecked.first() {
         let needs = all_of(forecast.unchecked.iter().map(|(what, _)| what));
-        let row = Row::new(Grade::Skipped, format!("kraftlint does not check {needs}"));
-        rows.push(Row { place: Some(*place), ..row });
+        let row = ChecklistRow::new(Grade::Skipped, format!("kraftlint does not check {needs}"));
+        rows.push(ChecklistRow { place: Some(*place), ..row });
     }
-    rows.extend(forecast.newer_releases.iter().map(|release| Row::new(Grade::Skipped, release.note())));
+    rows.extend(
+        forecast.newer_releases.iter().map(|release| ChecklistRow::new(Grade::Skipped, release.note())),
+    );
     rows
 }
 
-fn forms(forecast: &Forecast, facts: Facts<'_, '_>, problems: &mut Problems<'_, '_>) -> Verdict {
-    let (mut verdict, standing) = (Verdict::default(), facts.standing);
+fn forms(
+    forecast: &Forecast,
+    facts: ClusterFacts<'_, '_>,
+    problems: &mut ProblemRows<'_, '_>,
+) -> VerdictText {
+    let (mut verdict, standing) = (VerdictText::default(), facts.standing);
     verdict.add_either(&forecast.outlook(), &forecast.shared_outlook());
     if let Some(condition) = standing.conditions().first() {
         verdict.add(&format!(" if {condition}"));
@@ -118,14 +124,18 @@ fn forms(forecast: &Forecast, facts: Facts<'_, '_>, problems: &mut Problems<'_, 
         verdict.add_gap(facts.gaps.title(*gap));
     } else if let Some(operator) = forecast.operator {
         verdict.add(&format!(" ({operator} manages the quorum)"));
-    } else if problems.reader.depth == Depth::Glance && standing.rests_on_saved_files() {
+    } else if problems.reader.depth == SummaryDepth::Glance && standing.rests_on_saved_files() {
         verdict.add(", according to the saved files");
     }
     verdict
 }
 
-fn uses_zookeeper(forecast: &Forecast, facts: Facts<'_, '_>, problems: &mut Problems<'_, '_>) -> Verdict {
-    let mut verdict = Verdict::default();
+fn uses_zookeeper(
+    forecast: &Forecast,
+    facts: ClusterFacts<'_, '_>,
+    problems: &mut ProblemRows<'_, '_>,
+) -> VerdictText {
+    let mut verdict = VerdictText::default();
     verdict.add_either("uses ZooKeeper", "use ZooKeeper");
     if verdict.add_objection(", and ", forecast, problems) {
         return verdict;
@@ -140,13 +150,13 @@ fn uses_zookeeper(forecast: &Forecast, facts: Facts<'_, '_>, problems: &mut Prob
     verdict
 }
 
-fn unknown(forecast: &Forecast, facts: Facts<'_, '_>, problems: &Problems<'_, '_>) -> Verdict {
-    let mut verdict = Verdict { is_unknown: true, ..Verdict::default() };
+fn unknown(forecast: &Forecast, facts: ClusterFacts<'_, '_>, problems: &ProblemRows<'_, '_>) -> VerdictText {
+    let mut verdict = VerdictText { is_unknown: true, ..VerdictText::default() };
     verdict.add_either("cannot tell whether it ", "cannot tell whether they ");
     verdict.add_either(&forecast.outlook(), &forecast.shared_outlook());
     match (facts.own_gaps.of_verdict, &forecast.reason) {
         (Some(gap), _) => verdict.add_gap(facts.gaps.title(gap)),
-        (None, Some(Reason::Brief(why) | Reason::Outcome(why))) => {
+        (None, Some(FateReason::Brief(why) | FateReason::Outcome(why))) => {
             verdict.add(&format!("; {}", problems.short(why)))
         }
         _ => {}
@@ -154,8 +164,8 @@ fn unknown(forecast: &Forecast, facts: Facts<'_, '_>, problems: &Problems<'_, '_
     verdict
 }
 
-fn with_cause(forecast: &Forecast, problems: &mut Problems<'_, '_>) -> Verdict {
-    let mut verdict = Verdict::default();
+fn with_cause(forecast: &Forecast, problems: &mut ProblemRows<'_, '_>) -> VerdictText {
+    let mut verdict = VerdictText::default();
     if let Some(lack) = problems.lack_of_brokers() {
         verdict.add(&format!("should start, but {lack}"));
         return verdict;
@@ -165,7 +175,7 @@ fn with_cause(forecast: &Forecast, problems: &mut Problems<'_, '_>) -> Verdict {
     if let Some(condition) = forecast.conditions.first() {
         verdict.add(&format!(" if {condition}"));
     }
-    if let Some(Reason::Outcome(why)) = &forecast.reason {
+    if let Some(FateReason::Outcome(why)) = &forecast.reason {
         verdict.add_cause(&plain(&problems.names.shorten(why)));
     } else if let Some(cause) = problems.cause() {
         verdict.add_cause(&cause);

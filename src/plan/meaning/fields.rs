@@ -1,7 +1,7 @@
 //! What it means if a field of the platform differs, or a variable of the node itself.
 
 use super::{Meaning, is_in, knows_disks};
-use crate::plan::pair::Pair;
+use crate::plan::pair::NodeDifferences;
 use kraftlint_reading::words::ends_with_any;
 
 /// With one of these words in its name, a field runs code or decides about rights, whatever else it says.
@@ -51,10 +51,10 @@ const ABOVE_NAMES: [&str; 17] = [
 ];
 
 /// The words of a path that the platform defines, in lower case.
-pub(super) struct Keys(Vec<String>);
+pub(super) struct PlatformKeys(Vec<String>);
 
-impl Keys {
-    pub(super) fn in_path(path: &str) -> Keys {
+impl PlatformKeys {
+    pub(super) fn in_path(path: &str) -> PlatformKeys {
         // `--add-host NAME`
         let path = path.split_once(' ').filter(|_| path.starts_with("--")).map_or(path, |(option, _)| option);
         let without_items: String = path.split(']').filter_map(|piece| piece.split('[').next()).collect();
@@ -66,7 +66,7 @@ impl Keys {
                 break;
             }
         }
-        Keys(words)
+        PlatformKeys(words)
     }
 
     pub(super) fn has(&self, list: &str) -> bool {
@@ -93,8 +93,8 @@ impl Keys {
     }
 }
 
-pub(super) fn meaning(pair: &Pair<'_, '_>, path: &str) -> Meaning {
-    let keys = Keys::in_path(path);
+pub(super) fn meaning(pair: &NodeDifferences<'_, '_>, path: &str) -> Meaning {
+    let keys = PlatformKeys::in_path(path);
     // Helm deletes an object, or runs it as a hook, as these annotations say.
     if keys.are_dangerous() || path.to_lowercase().contains("annotations.helm.sh/") {
         return Meaning::NotUnderstood;
@@ -122,15 +122,15 @@ fn variable_in(path: &str) -> Option<&str> {
     Some(name)
 }
 
-pub(super) fn of_variable(pair: &Pair<'_, '_>, name: &str) -> Meaning {
+pub(super) fn of_variable(pair: &NodeDifferences<'_, '_>, name: &str) -> Meaning {
     if name == "LOG_DIR" || is_only_logged(pair, name) {
         return Meaning::Harmless;
     }
-    Keys::in_path(name).meaning()
+    PlatformKeys::in_path(name).meaning()
 }
 
 /// In each revision that sets the variable, the start does nothing with it but print it.
-pub(super) fn is_only_logged(pair: &Pair<'_, '_>, name: &str) -> bool {
+pub(super) fn is_only_logged(pair: &NodeDifferences<'_, '_>, name: &str) -> bool {
     let sides = [pair.old, pair.new].map(|side| (side.node.handling.logged_variables.contains(name), side));
     sides.iter().any(|(is_logged, _)| *is_logged)
         && sides.iter().all(|(is_logged, side)| *is_logged || !side.has_variable(name))

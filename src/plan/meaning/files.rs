@@ -1,14 +1,14 @@
 //! What it means if the content of a file differs.
 
-use super::pointers::Pointers;
+use super::pointers::FilePointers;
 use super::{Meaning, by_commands, fields, is_in, objects};
-use crate::plan::document::Document;
-use crate::plan::pair::Pair;
-use crate::plan::parts::Changed;
-use crate::plan::side::Side;
+use crate::plan::document::ComparedDocument;
+use crate::plan::pair::NodeDifferences;
+use crate::plan::parts::ChangedPart;
+use crate::plan::side::NodeInRevision;
 use kraftlint_knowledge::image::dockerfile;
-use kraftlint_model::diff::node_inputs::Content;
-use kraftlint_model::diff::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::InputContent;
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_reading::container::MountSource;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
@@ -19,10 +19,10 @@ const EXPORTER_KEYS: &str = "\
     lowercaseOutputName password rules ssl startDelaySeconds username whitelistObjectNames";
 
 pub(super) fn meaning(
-    pair: &Pair<'_, '_>,
-    pointers: &Pointers<'_, '_>,
+    pair: &NodeDifferences<'_, '_>,
+    pointers: &FilePointers<'_, '_>,
     path: &str,
-    part: &Changed<'_>,
+    part: &ChangedPart<'_>,
 ) -> Meaning {
     if is_start_script(pair, part) {
         // Another shell may read the same code in another way.
@@ -32,7 +32,7 @@ pub(super) fn meaning(
     if only_known_variables(pair, part) == Some(true) {
         return Meaning::Judged;
     }
-    let is_in_object = matches!(part.owner.map(|part| &part.subject), Some(Subject::Object { .. }));
+    let is_in_object = matches!(part.owner.map(|part| &part.subject), Some(InputSubject::Object { .. }));
     if is_in_object && (pair.old.has_variable(path) || pair.new.has_variable(path)) {
         return fields::of_variable(pair, path);
     }
@@ -49,12 +49,12 @@ pub(super) fn meaning(
 
 /// `None` if it is not known what the file is for.
 fn by_purpose(
-    side: Side<'_, '_>,
-    pointers: &Pointers<'_, '_>,
+    side: NodeInRevision<'_, '_>,
+    pointers: &FilePointers<'_, '_>,
     path: &str,
-    content: &Content,
+    content: &InputContent,
 ) -> Option<Meaning> {
-    if let Content::Object(folder, _) = content {
+    if let InputContent::Object(folder, _) = content {
         let files = folder.iter().map(|(name, file)| by_purpose(side, pointers, name, &file.content));
         return files.map(|meaning| meaning.unwrap_or(Meaning::NotUnderstood)).max();
     }
@@ -63,23 +63,23 @@ fn by_purpose(
     if let Some(meaning) = paths.filter_map(|path| pointers.meaning(path)).max() {
         return Some(meaning);
     }
-    is_for_exporter(Document::of(side.sources(), path, content)?).then_some(Meaning::Harmless)
+    is_for_exporter(ComparedDocument::of(side.sources(), path, content)?).then_some(Meaning::Harmless)
 }
 
 /// Where the container has this file. A mount or a `COPY` may give it another name.
-fn targets<'r>(side: Side<'_, 'r>, content: &Content) -> Vec<&'r str> {
+fn targets<'r>(side: NodeInRevision<'_, 'r>, content: &InputContent) -> Vec<&'r str> {
     let mounts = side.process().into_iter().flat_map(|process| &process.mounts);
     let all = mounts.chain(side.node.built.iter().flat_map(|built| &built.files));
     let providers = all.filter(|mount| match (&mount.source, content) {
-        (MountSource::Bind(_, Some(source)), Content::File(file)) => *source == file.name,
-        (MountSource::Content(source), Content::Text(text)) => source.span() == text.span(),
+        (MountSource::Bind(_, Some(source)), InputContent::File(file)) => *source == file.name,
+        (MountSource::Content(source), InputContent::Text(text)) => source.span() == text.span(),
         _ => false,
     });
     providers.map(|mount| mount.path()).collect()
 }
 
 /// The exporter often runs in a sidecar, so no option of the node points to its file.
-fn is_for_exporter(document: Document<'_>) -> bool {
+fn is_for_exporter(document: ComparedDocument<'_>) -> bool {
     let text = document.as_str();
     let mut top_lines = text.lines().filter(|line| line.starts_with(char::is_alphabetic));
     (text.contains("pattern") || text.contains("lowercaseOutput"))
@@ -88,9 +88,11 @@ fn is_for_exporter(document: Document<'_>) -> bool {
 }
 
 /// Were its commands followed, in each revision that has it?
-pub(in crate::plan) fn is_start_script(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
-    let is_followed = |side: Side<'_, '_>, content: &Content| {
-        let Some(whole) = Document::of(side.sources(), part.name, content).and_then(Document::whole) else {
+pub(in crate::plan) fn is_start_script(pair: &NodeDifferences<'_, '_>, part: &ChangedPart<'_>) -> bool {
+    let is_followed = |side: NodeInRevision<'_, '_>, content: &InputContent| {
+        let Some(whole) =
+            ComparedDocument::of(side.sources(), part.name, content).and_then(ComparedDocument::whole)
+        else {
             return false;
         };
         side.node.handling.scripts.iter().any(|script| overlap(*script, whole))
@@ -100,7 +102,7 @@ pub(in crate::plan) fn is_start_script(pair: &Pair<'_, '_>, part: &Changed<'_>) 
 }
 
 /// The program in its `#!` line.
-fn shell(script: Document<'_>) -> Option<&[u8]> {
+fn shell(script: ComparedDocument<'_>) -> Option<&[u8]> {
     let line = script.bytes().strip_prefix(b"#!")?.split(|byte| *byte == b'\n').next()?;
     line.rsplit(|byte| b"/ ".contains(byte)).find(|word| !word.is_empty() && !word.starts_with(b"-"))
 }
@@ -110,8 +112,8 @@ fn overlap(one: Span, other: Span) -> bool {
 }
 
 /// Is it a file on the node's machine in which each line that differs sets a variable that is understood?
-fn only_known_variables(pair: &Pair<'_, '_>, part: &Changed<'_>) -> Option<bool> {
-    let Subject::File(Route::Host, _) = part.difference.subject else { return None };
+fn only_known_variables(pair: &NodeDifferences<'_, '_>, part: &ChangedPart<'_>) -> Option<bool> {
+    let InputSubject::File(FileRoute::Host, _) = part.difference.subject else { return None };
     let [old, new] =
         documents(pair, part)?.map(|file| HashSet::from_iter(file.lines().into_iter().map(|line| line.code)));
 
@@ -127,7 +129,7 @@ fn only_known_variables(pair: &Pair<'_, '_>, part: &Changed<'_>) -> Option<bool>
 }
 
 /// Do the two revisions of a Dockerfile only differ in what is harmless, or is judged elsewhere, as Kafka's release is?
-pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
+pub(super) fn builds_the_same(pair: &NodeDifferences<'_, '_>, part: &ChangedPart<'_>) -> bool {
     let Some(files) = documents(pair, part) else { return false };
     // An agent runs its own code in Kafka's JVM, and no rule knows what that does.
     let [old_agents, new_agents] = files.map(java_agents);
@@ -144,7 +146,7 @@ pub(super) fn builds_the_same(pair: &Pair<'_, '_>, part: &Changed<'_>) -> bool {
 }
 
 /// Each `-javaagent:…` in a file.
-fn java_agents(file: Document<'_>) -> HashSet<String> {
+fn java_agents(file: ComparedDocument<'_>) -> HashSet<String> {
     let mut agents = HashSet::default();
     for line in file.lines() {
         for rest in String::from_utf8_lossy(&line.code).split("-javaagent:").skip(1) {
@@ -155,18 +157,21 @@ fn java_agents(file: Document<'_>) -> HashSet<String> {
 }
 
 /// Does the start only print this variable, or pass it to the JVM, where the rules see it?
-fn is_known_variable(pair: &Pair<'_, '_>, name: &str) -> bool {
+fn is_known_variable(pair: &NodeDifferences<'_, '_>, name: &str) -> bool {
     fields::is_only_logged(pair, name) || (name.starts_with("KAFKA_") && name.ends_with("_OPTS"))
 }
 
 /// The node's release of Kafka as its files write it: `3.9.1` in `kafka_2.13-3.9.1.tgz`.
-fn release_number<'r>(side: Side<'_, 'r>) -> Option<&'r str> {
+fn release_number<'r>(side: NodeInRevision<'_, 'r>) -> Option<&'r str> {
     let evidence = side.node.evidence.first().filter(|_| side.node.is_release_told())?;
     let numbers = evidence.words.split(|c: char| !c.is_ascii_digit() && c != '.');
     numbers.map(|number| number.trim_matches('.')).rfind(|number| number.split('.').count() == 3)
 }
 
-fn documents<'d>(pair: &'d Pair<'_, '_>, part: &'d Changed<'_>) -> Option<[Document<'d>; 2]> {
-    let old = Document::of(pair.old.sources(), part.name, part.old?)?;
-    Some([old, Document::of(pair.new.sources(), part.name, part.new?)?])
+fn documents<'d>(
+    pair: &'d NodeDifferences<'_, '_>,
+    part: &'d ChangedPart<'_>,
+) -> Option<[ComparedDocument<'d>; 2]> {
+    let old = ComparedDocument::of(pair.old.sources(), part.name, part.old?)?;
+    Some([old, ComparedDocument::of(pair.new.sources(), part.name, part.new?)?])
 }

@@ -8,14 +8,14 @@ mod objects;
 mod pointers;
 mod settings;
 
-use super::difference::{Difference, Kind, Shown};
-use super::pair::Pair;
-use super::side::Side;
-use kraftlint_model::diff::subject::{Subject, TaskEffect};
+use super::difference::{DifferenceKind, PlanDifference, PrintableValue};
+use super::pair::NodeDifferences;
+use super::side::NodeInRevision;
+use kraftlint_model::diff::subject::{InputSubject, TaskEffect};
 use kraftlint_model::storage::disks::Disk;
 use kraftlint_model::storage::partly_known::PartlyKnown;
 use kraftlint_reading::container::MountSource;
-use pointers::Pointers;
+use pointers::FilePointers;
 
 pub(super) use files::is_start_script;
 
@@ -45,8 +45,8 @@ impl Meaning {
 }
 
 /// The keys of the differences of a node that nothing has judged.
-pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
-    let pointers = Pointers::new(pair);
+pub(super) fn not_understood(pair: &NodeDifferences<'_, '_>) -> Vec<String> {
+    let pointers = FilePointers::new(pair);
     let mut open = Vec::from_iter(&pair.differences);
     open.retain(|difference| meaning(pair, &pointers, difference) == Meaning::NotUnderstood);
     let mut keys = Vec::from_iter(open.iter().map(|difference| difference.key.clone()));
@@ -61,7 +61,7 @@ pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
         open.iter().filter_map(|difference| pair.parts.get(difference)?.owner).map(|part| &part.subject),
     );
     for (service, commands) in &new.other_services {
-        let is_named = owners.contains(&&Subject::Service(service.clone()));
+        let is_named = owners.contains(&&InputSubject::Service(service.clone()));
         if !is_named && old.other_services.get(service) != Some(commands) {
             keys.push(format!("the service {service}"));
         }
@@ -73,18 +73,22 @@ pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
 }
 
 /// Another tag may have been built from other files than those that are here.
-fn has_other_own_image(pair: &Pair<'_, '_>) -> bool {
+fn has_other_own_image(pair: &NodeDifferences<'_, '_>) -> bool {
     let [old, new] = [pair.old, pair.new].map(|side| Some(side.process()?.image.as_ref()?.as_str()));
     pair.new.node.built.is_some() && old != new
 }
 
-fn has_other_variable(pair: &Pair<'_, '_>) -> bool {
+fn has_other_variable(pair: &NodeDifferences<'_, '_>) -> bool {
     pair.new.process().is_some()
-        && pair.differences.iter().any(|difference| difference.kind == Kind::Variable)
+        && pair.differences.iter().any(|difference| difference.kind == DifferenceKind::Variable)
 }
 
-fn meaning(pair: &Pair<'_, '_>, pointers: &Pointers<'_, '_>, difference: &Difference) -> Meaning {
-    if matches!(difference.kind, Kind::Count | Kind::Default) {
+fn meaning(
+    pair: &NodeDifferences<'_, '_>,
+    pointers: &FilePointers<'_, '_>,
+    difference: &PlanDifference,
+) -> Meaning {
+    if matches!(difference.kind, DifferenceKind::Count | DifferenceKind::Default) {
         return Meaning::Judged;
     }
     let part = pair.parts.get(difference);
@@ -94,45 +98,47 @@ fn meaning(pair: &Pair<'_, '_>, pointers: &Pointers<'_, '_>, difference: &Differ
     }
 
     match &difference.subject {
-        Subject::Setting(key) => settings::meaning(pair, key),
+        InputSubject::Setting(key) => settings::meaning(pair, key),
         // Nobody knows what another service does with it.
-        Subject::Variable(_) if owner.is_some() => Meaning::NotUnderstood,
+        InputSubject::Variable(_) if owner.is_some() => Meaning::NotUnderstood,
         // The model follows what the image's own entrypoint does with each variable.
-        Subject::Variable(_) if part.is_none() && pair.new.node.entry.is_some() => Meaning::Judged,
-        Subject::Variable(name) => fields::of_variable(pair, name),
-        Subject::Field(path) => fields::meaning(pair, path),
-        Subject::Command => by_commands(pair),
-        Subject::StartScript => of_start_on_host(pair, difference),
-        Subject::UnitKey(key) if key.starts_with("ExecStart") => of_start_on_host(pair, difference),
-        Subject::UnitKey(key) if !difference.needs_restart => Meaning::harmless_if(!key.starts_with("Exec")),
-        Subject::UnitKey(key) => fields::meaning(pair, key),
-        Subject::Mount(_) => Meaning::judged_if(knows_disks(pair)),
-        Subject::File(_, path) => {
+        InputSubject::Variable(_) if part.is_none() && pair.new.node.entry.is_some() => Meaning::Judged,
+        InputSubject::Variable(name) => fields::of_variable(pair, name),
+        InputSubject::Field(path) => fields::meaning(pair, path),
+        InputSubject::Command => by_commands(pair),
+        InputSubject::StartScript => of_start_on_host(pair, difference),
+        InputSubject::UnitKey(key) if key.starts_with("ExecStart") => of_start_on_host(pair, difference),
+        InputSubject::UnitKey(key) if !difference.needs_restart => {
+            Meaning::harmless_if(!key.starts_with("Exec"))
+        }
+        InputSubject::UnitKey(key) => fields::meaning(pair, key),
+        InputSubject::Mount(_) => Meaning::judged_if(knows_disks(pair)),
+        InputSubject::File(_, path) => {
             part.map_or(Meaning::NotUnderstood, |part| files::meaning(pair, pointers, path, part))
         }
-        Subject::Dockerfile => {
+        InputSubject::Dockerfile => {
             Meaning::harmless_if(part.is_some_and(|part| files::builds_the_same(pair, part)))
         }
-        Subject::Resource { kind, field, .. } => {
+        InputSubject::Resource { kind, field, .. } => {
             Meaning::judged_if(kind == "volume" && (field != "external" || is_added(difference)))
         }
-        Subject::Task(_, TaskEffect::Reads | TaskEffect::EditsSettings) => Meaning::Judged,
-        Subject::Task(module, TaskEffect::Usual) => Meaning::harmless_if(is_in(INSTALLING, module)),
-        Subject::TaskForFile(_) | Subject::Definition(_) => Meaning::Harmless,
-        Subject::ValueIn(subject) => match subject.as_ref() {
-            Subject::Field(path) => fields::meaning(pair, path),
-            Subject::File(_, path) => pointers.meaning(path).unwrap_or(Meaning::NotUnderstood),
+        InputSubject::Task(_, TaskEffect::Reads | TaskEffect::EditsSettings) => Meaning::Judged,
+        InputSubject::Task(module, TaskEffect::Usual) => Meaning::harmless_if(is_in(INSTALLING, module)),
+        InputSubject::TaskForFile(_) | InputSubject::Definition(_) => Meaning::Harmless,
+        InputSubject::ValueIn(subject) => match subject.as_ref() {
+            InputSubject::Field(path) => fields::meaning(pair, path),
+            InputSubject::File(_, path) => pointers.meaning(path).unwrap_or(Meaning::NotUnderstood),
             _ => Meaning::NotUnderstood,
         },
-        Subject::Task(_, TaskEffect::Removes)
-        | Subject::BaseImage(_)
-        | Subject::Service(_)
-        | Subject::Object { .. }
-        | Subject::Other(_) => Meaning::NotUnderstood,
+        InputSubject::Task(_, TaskEffect::Removes)
+        | InputSubject::BaseImage(_)
+        | InputSubject::Service(_)
+        | InputSubject::Object { .. }
+        | InputSubject::Other(_) => Meaning::NotUnderstood,
     }
 }
 
-fn of_start_on_host(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
+fn of_start_on_host(pair: &NodeDifferences<'_, '_>, difference: &PlanDifference) -> Meaning {
     let sources = pair.new.sources();
     let mut scripts = pair.new.node.starts.iter().map(|start| sources.name(sources.origin(start.span).file));
     match &difference.place {
@@ -142,12 +148,12 @@ fn of_start_on_host(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
 }
 
 /// An edit of the start is understood if it only touches commands that are.
-fn by_commands(pair: &Pair<'_, '_>) -> Meaning {
+fn by_commands(pair: &NodeDifferences<'_, '_>) -> Meaning {
     Meaning::judged_if(pair.old.node.handling.unknown_commands == pair.new.node.handling.unknown_commands)
 }
 
 /// The rules about directories need to know the disks behind them, and take it that Kafka may write there.
-fn knows_disks(pair: &Pair<'_, '_>) -> bool {
+fn knows_disks(pair: &NodeDifferences<'_, '_>) -> bool {
     if mounts_from_variables(pair.old) != mounts_from_variables(pair.new) {
         return false;
     }
@@ -161,7 +167,7 @@ fn knows_disks(pair: &Pair<'_, '_>) -> bool {
 }
 
 /// The mounts such as `${CONFIG}:/etc/kafka`, whose content is unknown, without those that lead to a data directory.
-fn mounts_from_variables<'r>(side: Side<'_, 'r>) -> Vec<(&'r str, PartlyKnown)> {
+fn mounts_from_variables<'r>(side: NodeInRevision<'_, 'r>) -> Vec<(&'r str, PartlyKnown)> {
     let dirs = side.model().data_dirs(side.node);
     let mut mounts = Vec::new();
     for mount in side.process().into_iter().flat_map(|process| &process.mounts) {
@@ -173,8 +179,8 @@ fn mounts_from_variables<'r>(side: Side<'_, 'r>) -> Vec<(&'r str, PartlyKnown)> 
     mounts
 }
 
-fn is_added(difference: &Difference) -> bool {
-    difference.values.as_ref().is_some_and(|values| values.old == Shown::Unset)
+fn is_added(difference: &PlanDifference) -> bool {
+    difference.values.as_ref().is_some_and(|values| values.old == PrintableValue::Unset)
 }
 
 /// Is it one of the words in `list`?

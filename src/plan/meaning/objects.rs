@@ -1,16 +1,16 @@
 //! What it means if an object of Kubernetes differs, as far as its kind tells.
 
-use super::fields::Keys;
+use super::fields::PlatformKeys;
 use super::{Meaning, is_added};
-use crate::plan::difference::{Difference, Shown, Values};
-use kraftlint_model::diff::node_inputs::Part;
-use kraftlint_model::diff::subject::Subject;
+use crate::plan::difference::{BeforeAndAfter, PlanDifference, PrintableValue};
+use kraftlint_model::diff::node_inputs::InputPart;
+use kraftlint_model::diff::subject::InputSubject;
 
 /// For an object that comes or goes, or for a field of the `owner`. `None` if the field or the file decides.
-pub(super) fn meaning(owner: Option<&Part>, difference: &Difference) -> Option<Meaning> {
+pub(super) fn meaning(owner: Option<&InputPart>, difference: &PlanDifference) -> Option<Meaning> {
     let (kind, field) = match (owner.map(|part| &part.subject), &difference.subject) {
-        (None, Subject::Object { kind, .. }) => (kind, ""),
-        (Some(Subject::Object { kind, .. }), Subject::Field(path)) => (kind, path.as_str()),
+        (None, InputSubject::Object { kind, .. }) => (kind, ""),
+        (Some(InputSubject::Object { kind, .. }), InputSubject::Field(path)) => (kind, path.as_str()),
         _ => return None,
     };
 
@@ -35,12 +35,12 @@ pub(super) fn meaning(owner: Option<&Part>, difference: &Difference) -> Option<M
 }
 
 /// What an entry of a ConfigMap or a Secret is for, by the fields that name this `object`.
-pub(super) fn by_referrers(object: &Part, entry: &str) -> Meaning {
-    let meanings = object.referrers.iter().map(|field| by_referrer(&Keys::in_path(field), entry));
+pub(super) fn by_referrers(object: &InputPart, entry: &str) -> Meaning {
+    let meanings = object.referrers.iter().map(|field| by_referrer(&PlatformKeys::in_path(field), entry));
     meanings.max().unwrap_or(Meaning::NotUnderstood)
 }
 
-fn by_referrer(field: &Keys, entry: &str) -> Meaning {
+fn by_referrer(field: &PlatformKeys, entry: &str) -> Meaning {
     if field.has("brokercertchainandkey") {
         return Meaning::harmless_if(!entry.ends_with("ca.crt"));
     }
@@ -58,12 +58,12 @@ fn by_referrer(field: &Keys, entry: &str) -> Meaning {
 }
 
 /// An operator may refuse other replicas, and Kafka refuses fewer partitions.
-fn of_topic(difference: &Difference, field: &str) -> Meaning {
+fn of_topic(difference: &PlanDifference, field: &str) -> Meaning {
     match (field, &difference.values) {
         ("spec.replicas", _) => Meaning::NotUnderstood,
         (
             "spec.partitionCount" | "spec.partitions",
-            Some(Values { old: Shown::Set(old), new: Shown::Set(new) }),
+            Some(BeforeAndAfter { old: PrintableValue::Set(old), new: PrintableValue::Set(new) }),
         ) => Meaning::harmless_if(new.parse::<u32>().ok() > old.parse().ok()),
         _ => Meaning::Judged,
     }

@@ -3,12 +3,12 @@
 use std::cell::OnceCell;
 
 use super::Meaning;
-use super::fields::Keys;
-use crate::plan::document::Document;
-use crate::plan::pair::Pair;
-use crate::plan::side::Side;
-use kraftlint_model::diff::node_inputs::{Content, Parts};
-use kraftlint_model::diff::subject::{Route, Subject};
+use super::fields::PlatformKeys;
+use crate::plan::document::ComparedDocument;
+use crate::plan::pair::NodeDifferences;
+use crate::plan::side::NodeInRevision;
+use kraftlint_model::diff::node_inputs::{InputContent, InputParts};
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::path;
 use kraftlint_reading::words::{contains_any, starts_with_any};
@@ -30,8 +30,8 @@ const AGENTS: [&str; 3] = ["jmx_prometheus_javaagent", "jolokia-agent", "jolokia
 const SYSTEM_FOLDERS: [&str; 2] = ["/etc/logrotate.d/", "/etc/security/limits."];
 
 /// The files that a node names in either revision. Few changes need them, so they are found on first use.
-pub(super) struct Pointers<'s, 'r> {
-    sides: [Side<'s, 'r>; 2],
+pub(super) struct FilePointers<'s, 'r> {
+    sides: [NodeInRevision<'s, 'r>; 2],
     named: OnceCell<NamedFiles>,
 }
 
@@ -39,9 +39,9 @@ pub(super) struct Pointers<'s, 'r> {
 #[derive(Default)]
 struct NamedFiles(HashMap<String, Meaning>);
 
-impl<'s, 'r> Pointers<'s, 'r> {
-    pub(super) fn new(pair: &Pair<'s, 'r>) -> Pointers<'s, 'r> {
-        Pointers { sides: [pair.old, pair.new], named: OnceCell::new() }
+impl<'s, 'r> FilePointers<'s, 'r> {
+    pub(super) fn new(pair: &NodeDifferences<'s, 'r>) -> FilePointers<'s, 'r> {
+        FilePointers { sides: [pair.old, pair.new], named: OnceCell::new() }
     }
 
     /// What it means if this file differs. `None` if nothing says what it is for.
@@ -56,7 +56,7 @@ impl<'s, 'r> Pointers<'s, 'r> {
 }
 
 impl NamedFiles {
-    fn add_node(&mut self, side: Side<'_, '_>) {
+    fn add_node(&mut self, side: NodeInRevision<'_, '_>) {
         for setting in side.node.settings.iter().chain(&side.node.provided) {
             // No rule knows who is let in or locked out with another trust store, or what a plugin does with its file.
             let is_own_key = contains_any(setting.key(), &["ssl.key.", "ssl.keystore."]);
@@ -83,21 +83,23 @@ impl NamedFiles {
     }
 
     /// Options are also in units, in the env files of a host, and in the fields of an operator.
-    fn add_parts(&mut self, side: Side<'_, '_>, parts: &Parts) {
+    fn add_parts(&mut self, side: NodeInRevision<'_, '_>, parts: &InputParts) {
         for (name, part) in parts {
             match (&part.content, &part.subject) {
-                (Content::Values(values), _) => {
+                (InputContent::Values(values), _) => {
                     values.iter().for_each(|value| self.add_options(value.as_str()))
                 }
-                (Content::Shared(inner), _) | (Content::Object(inner, _), Subject::Object { .. }) => {
+                (InputContent::Shared(inner), _)
+                | (InputContent::Object(inner, _), InputSubject::Object { .. }) => {
                     self.add_parts(side, inner)
                 }
-                (content, Subject::File(Route::Host, file)) => {
+                (content, InputSubject::File(FileRoute::Host, file)) => {
                     for variable in &part.referrers {
-                        self.add(file, by_variable(&Keys::in_path(variable)));
+                        self.add(file, by_variable(&PlatformKeys::in_path(variable)));
                     }
-                    for line in
-                        Document::of(side.sources(), name, content).into_iter().flat_map(Document::lines)
+                    for line in ComparedDocument::of(side.sources(), name, content)
+                        .into_iter()
+                        .flat_map(ComparedDocument::lines)
                     {
                         self.add_options(std::str::from_utf8(&line.code).unwrap_or_default());
                     }
@@ -130,7 +132,7 @@ impl NamedFiles {
 }
 
 /// For a file that a variable of cp-ansible names, such as `ssl_key_filepath`.
-fn by_variable(name: &Keys) -> Meaning {
+fn by_variable(name: &PlatformKeys) -> Meaning {
     if name.has("ssl") {
         return Meaning::judged_if(name.has("key keystore signed") && !name.has("ca"));
     }

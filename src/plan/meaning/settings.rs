@@ -1,9 +1,9 @@
 //! What it means if a setting of Kafka differs.
 
 use super::{Meaning, is_in, knows_disks};
-use crate::plan::pair::Pair;
+use crate::plan::pair::NodeDifferences;
 use crate::plan::side::without_listener;
-use kraftlint_knowledge::kafka::catalog::{self, Scope, Type};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope, ConfigType};
 use kraftlint_model::Node;
 
 /// The rules from KL950 on compare these, or other rules report a bad value.
@@ -31,7 +31,7 @@ const LIMITS: [&str; 8] = [
     "transaction.max.timeout",
 ];
 
-pub(super) fn meaning(pair: &Pair<'_, '_>, key: &str) -> Meaning {
+pub(super) fn meaning(pair: &NodeDifferences<'_, '_>, key: &str) -> Meaning {
     let (old, new) = (value(pair.old.node, key), value(pair.new.node, key));
     let plain = without_listener(key);
     match plain {
@@ -52,15 +52,15 @@ pub(super) fn meaning(pair: &Pair<'_, '_>, key: &str) -> Meaning {
 }
 
 fn by_type(node: &Node, key: &str) -> Meaning {
-    let definitions = catalog::defs(Scope::Server, key);
+    let definitions = catalog::defs(ConfigScope::Server, key);
     // KL501 and its neighbours report the keys that nothing reads.
     if !definitions.iter().any(|one| one.releases & node.versions.bits() != 0) {
         let may_be_read = catalog::is_extra(key) || node.newer_series().is_some();
         return Meaning::judged_if(!may_be_read || key.ends_with("replication.factor"));
     }
-    Meaning::judged_if(
-        definitions.iter().all(|one| matches!(one.ty, Type::Short | Type::Int | Type::Long | Type::Double)),
-    )
+    Meaning::judged_if(definitions.iter().all(|one| {
+        matches!(one.ty, ConfigType::Short | ConfigType::Int | ConfigType::Long | ConfigType::Double)
+    }))
 }
 
 /// Empty if it has none.

@@ -22,7 +22,7 @@ use crate::harness::support::generated_docs::{generated, is_update};
 use crate::harness::support::page::patched;
 use crate::harness::support::{Complaints, Test, case, child, needs, run, scratch, trial};
 use kraftlint_checks::diagnostic::code::META;
-use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionSet};
 use libtest_mimic::Trial;
 use tempfile::TempDir;
 
@@ -267,7 +267,7 @@ fn beside_example() -> TempDir {
 
 fn readme_figures(c: &mut Complaints) {
     let (rules, with_fix) = (META.len(), META.iter().filter(|meta| meta.fix.is_some()).count());
-    let releases: Vec<&str> = VersionSet::all().iter().map(Release::name).collect();
+    let releases: Vec<&str> = VersionSet::all().iter().map(KafkaRelease::name).collect();
     let (count, first, last) = (releases.len(), releases[0], releases[releases.len() - 1]);
     let figures = format!(
         "In all, kraftlint has {rules} rules, of which {with_fix} can offer a fix. \

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use kraftlint_checks::report::{Report, Status};
-use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_knowledge::kafka::setting::SettingOrigin;
 use kraftlint_model::Node;
 use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
@@ -38,7 +38,7 @@ fn hides_nothing(subject: &Subject, complaints: &mut Complaints) {
     }
 
     for (key, wrong) in SLIPS {
-        let setting = last.settings.get(key).filter(|setting| setting.origin != Origin::Image);
+        let setting = last.settings.get(key).filter(|setting| setting.origin != SettingOrigin::Image);
         let (Some(setting), Some(wrong)) = (setting, wrong(first)) else { continue };
         let place = healthy.sources.origin(setting.value.span());
         let mut twin = changed(subject, |name, bytes| {

@@ -48,9 +48,11 @@ fn replay(c: &mut Complaints, project: &Value) {
     );
     for (host, text) in texts("hosts") {
         let Some(node) = nodes.get(host) else { continue };
-        let real =
-            properties::parse_file(FileId(0), &kraftlint_reading::source::Content::decode(text.as_bytes()))
-                .properties;
+        let real = properties::parse_file(
+            FileId(0),
+            &kraftlint_reading::source::FileContent::decode(text.as_bytes()),
+        )
+        .properties;
         let real: BTreeMap<_, _> = real.iter().map(|line| (line.key.as_str(), line.value.as_str())).collect();
         for setting in node.settings.iter() {
             c.check(real.contains_key(setting.key()), || format!("{host} does not have {}", setting.key()));

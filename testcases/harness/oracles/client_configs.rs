@@ -5,7 +5,7 @@ use super::recorded;
 use crate::harness::support::view::text;
 use crate::harness::support::{Complaints, sample, trial};
 use kraftlint_checks::settings::Settings;
-use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionSet};
 use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
 
@@ -29,7 +29,7 @@ fn replay(complaints: &mut Complaints) {
         };
         complaints.check(client.kind == kind, || format!("{case}\n  is a {}", client.kind));
         let wrong = client.verdicts.iter().filter(|(version, starts)| {
-            let stops = Release::named(version).is_some_and(|r| VersionSet::from(r).within(refused));
+            let stops = KafkaRelease::named(version).is_some_and(|r| VersionSet::from(r).within(refused));
             *starts != Some(!stops)
         });
         let wrong: Vec<_> = wrong.collect();

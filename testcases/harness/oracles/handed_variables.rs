@@ -1,9 +1,9 @@
 //! The variables that reach Compose, as kraftlint reads them and as make and bash passed them on (`oracle/starts/`).
 
 use kraftlint_checks::settings::Settings;
-use kraftlint_model::uncertainty::doubts::Target;
+use kraftlint_model::uncertainty::doubts::DoubtTarget;
 use kraftlint_model::{Model, Node};
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
 use serde_json::Value;
@@ -42,8 +42,9 @@ fn recorded(c: &mut Complaints) {
     for line in text.lines() {
         let answer: Value = serde_json::from_str(line).unwrap();
         let model = model_with(&answer["files"]);
-        let is_assumed =
-            |node: &&Node| model.stage_of(node.process).is_some_and(|stage| stage.basis == Basis::Plain);
+        let is_assumed = |node: &&Node| {
+            model.stage_of(node.process).is_some_and(|stage| stage.basis == StartEvidence::Plain)
+        };
         let node = model.nodes.iter().find(|node| !is_assumed(node)).unwrap();
 
         let is_right =
@@ -70,7 +71,7 @@ fn model_with(recorded: &Value) -> Model {
 fn doubts_id(model: &Model, node: &Node) -> bool {
     let Some(id) = node.id_setting() else { return true };
     let doubts = &model.doubts;
-    let mut of_node = model.doubts_of(node).chain(doubts.about(Target::Node(node.at)));
+    let mut of_node = model.doubts_of(node).chain(doubts.about(DoubtTarget::Node(node.at)));
     doubts.at(id.value.span()).any(|doubt| doubt.may_replace_text())
         || of_node.any(|doubt| doubt.subject.as_deref() == Some("node.id"))
 }

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use kraftlint_knowledge::image::{
-    ConfigFile, Container, Environment, Family, IMAGES, LogDirs, Started, of_family, recognise,
+    ConfigFile, ContainerEnvironment, EntrypointInput, EntrypointResult, Family, IMAGES, LogDirs, of_family,
+    recognise,
 };
-use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_reading::container::Variable;
 use kraftlint_reading::properties::{self, Property};
@@ -90,7 +91,7 @@ fn replay(path: &std::path::Path, complaints: &mut Complaints) {
         let found = started.settings.iter().map(|s| (s.key(), s.value.as_str()));
         let found: BTreeMap<&str, &str> = found.filter(|(key, value)| !is_line(key, value)).collect();
         if real.contains_key("default") && real.len() == 1 {
-            let is_default = started.settings.iter().all(|s| s.origin == Origin::Image);
+            let is_default = started.settings.iter().all(|s| s.origin == SettingOrigin::Image);
             complaints.check(is_default, || format!("{line}\n  is not the default file: {found:?}"));
             continue;
         }
@@ -106,21 +107,21 @@ fn replay(path: &std::path::Path, complaints: &mut Complaints) {
 }
 
 /// What [`image::start`] makes of the container.
-fn start(case: &Value) -> Started {
+fn start(case: &Value) -> EntrypointResult {
     let anchor = Span { file: FileId(0), start: 0, end: 1 };
     let at_anchor = |string: &str| Text::decoded(string, anchor);
     let variable = |(name, value): (&String, &Value)| {
         let (name, value) = (at_anchor(name), Some(at_anchor(text(value))));
         Cow::Owned(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() })
     };
-    let mut environment = Environment::new(case["env"].as_object().unwrap().iter().map(variable));
+    let mut environment = ContainerEnvironment::new(case["env"].as_object().unwrap().iter().map(variable));
     for argument in case["args"].as_array().into_iter().flatten() {
         let (name, value) = text(argument).split_once('=').unwrap();
-        environment.set(at_anchor(name), Some(at_anchor(value)), Origin::Override);
+        environment.set(at_anchor(name), Some(at_anchor(value)), SettingOrigin::Override);
     }
     let image = recognise(&at_anchor(text(&case["image"])), &[]);
     let facts = image.facts;
-    facts.start(Container {
+    facts.start(EntrypointInput {
         versions: image.versions,
         anchor,
         environment: &environment,
@@ -135,7 +136,13 @@ fn config_file(text: &Text) -> ConfigFile {
     let is_blank = parsed.properties.is_empty() && parsed.comments.is_empty();
     let mut settings = KafkaSettings::default();
     for Property { key: name, value, .. } in parsed.properties {
-        settings.set(Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() });
+        settings.set(Setting {
+            name,
+            mapped: None,
+            value,
+            origin: SettingOrigin::File,
+            overrides: Vec::new(),
+        });
     }
     ConfigFile { settings, is_blank, incomplete: None }
 }

@@ -1,6 +1,6 @@
 //! What the real Kafka did, as recorded in `oracle/kafka`.
 
-use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionSet};
 use serde_json::Value;
 
 use crate::harness::support::case;
@@ -23,8 +23,8 @@ pub(super) fn releases(ranges: &str) -> VersionSet {
     let mut found = VersionSet::NONE;
     for range in ranges.split_terminator(',') {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
-        let to = if last.is_empty() { VersionSet::all().newest() } else { Release::named(last) };
-        let range = Release::named(first).unwrap()..=to.unwrap();
+        let to = if last.is_empty() { VersionSet::all().newest() } else { KafkaRelease::named(last) };
+        let range = KafkaRelease::named(first).unwrap()..=to.unwrap();
         found = found.or(VersionSet::all().iter().filter(|release| range.contains(release)).collect());
     }
     found

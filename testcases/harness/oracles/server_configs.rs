@@ -11,7 +11,7 @@ use crate::harness::support::{Complaints, generated_docs, sample, trial};
 use kraftlint_checks::diagnostic::Severity;
 use kraftlint_checks::report::{Config, Report};
 use kraftlint_checks::settings::Settings;
-use kraftlint_knowledge::kafka::version::{Release, VersionSet};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionSet};
 use kraftlint_reading::source::MemoryFiles;
 use libtest_mimic::Trial;
 use serde_json::Value;
@@ -59,7 +59,7 @@ fn replay(part: usize, complaints: &mut Complaints) {
             .verdicts
             .iter()
             .filter(|v| {
-                let stops = Release::named(v.version)
+                let stops = KafkaRelease::named(v.version)
                     .is_some_and(|r| VersionSet::from_bits(1 << r.index()).within(refused));
                 // A verdict that depends on a class that Kafka does not have remains undecided.
                 v.config != Config::Unknown && (v.config == Config::Refused) != stops
@@ -114,7 +114,7 @@ fn page(complaints: &mut Complaints) {
 fn count(case: &Value, report: &Report, counts: &mut BTreeMap<usize, Count>) {
     let refused = refused(case);
     for verdict in report.nodes().flat_map(|n| &n.verdicts) {
-        let Some(release) = Release::named(verdict.version) else { continue };
+        let Some(release) = KafkaRelease::named(verdict.version) else { continue };
         let count = counts.entry(release.index()).or_default();
         let stops = VersionSet::from_bits(1 << release.index()).within(refused);
         match (verdict.config, stops) {

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use kraftlint_knowledge::script::{Disk, Shell, text_of};
+use kraftlint_knowledge::script::{ShellOptions, SimulatedDisk, text_of};
 use kraftlint_reading::source::FileId;
 use libtest_mimic::Trial;
 
@@ -79,10 +79,10 @@ fn agree(c: &mut Complaints) {
 fn after_kraftlint(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
-    let shell = Shell { variables: &variables, has_no_others: true, repeats: true };
+    let shell = ShellOptions { variables: &variables, has_no_others: true, repeats: true };
     let commands = shell.words(text(script).slice()).commands;
     let mut original = |path: &str| (path == NAME).then(|| text(ORIGINAL));
-    let mut disk = Disk::new(&variables);
+    let mut disk = SimulatedDisk::new(&variables);
     (1..=commands.len()).for_each(|end| disk.run(&commands[..end], &mut original));
     Some(disk.read(NAME, &mut original)?.text.known()?.to_owned())
 }

@@ -10,24 +10,24 @@ use crate::base::diagnostic::code::Code;
 pub(crate) use crate::base::diagnostic::code::Code::*;
 use crate::base::finding::{Finding, Sink};
 use crate::base::lookups::brokers::Brokers;
-use crate::base::outcome::Founding;
+use crate::base::outcome::FoundingRule;
 
 /// A check, and the rules that it reports. Several rules share a check if they need the same parsed values.
 pub(crate) struct Check {
-    pub(crate) sees: Sees,
+    pub(crate) sees: CheckScope,
     pub(crate) rules: &'static [Code],
 }
 
 /// What a check sees.
 #[derive(Clone, Copy)]
-pub(crate) enum Sees {
+pub(crate) enum CheckScope {
     Run(fn(&WholeRun<'_>, &mut Sink)),
     Operator(fn(&WholeRun<'_>, &mut Sink)),
     Fallback(fn(&WholeRun<'_>, &mut Sink)),
     File(fn(&OneFile<'_>, &mut Sink)),
     Deployment(fn(&OneDeployment<'_>, &mut Sink)),
     Cluster(fn(&OneCluster<'_>, &mut Sink)),
-    Founding(&'static Founding),
+    Founding(&'static FoundingRule),
     Brokers(fn(&OneCluster<'_>, &Brokers<'_>, &mut Sink)),
     Clients(fn(&OneCluster<'_>, &mut Sink)),
     Node(fn(&OneNode<'_>, &mut Sink)),
@@ -40,37 +40,37 @@ pub(crate) enum Sees {
 
 /// Sees everything at once, for example to compare clusters.
 pub(crate) const fn run(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Run(check), rules }
+    Check { sees: CheckScope::Run(check), rules }
 }
 
 /// The same for the resources of an operator. Its findings replace those of the same rule that other checks have on their lines.
 pub(crate) const fn operator(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Operator(check), rules }
+    Check { sees: CheckScope::Operator(check), rules }
 }
 
 /// The same for a check that knows less than the others. Its findings only count on lines where they have none.
 pub(crate) const fn fallback(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Fallback(check), rules }
+    Check { sees: CheckScope::Fallback(check), rules }
 }
 
 /// Sees one properties file at a time.
 pub(crate) const fn file(check: fn(&OneFile<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::File(check), rules }
+    Check { sees: CheckScope::File(check), rules }
 }
 
 /// Sees one project at a time.
 pub(crate) const fn deployment(check: fn(&OneDeployment<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Deployment(check), rules }
+    Check { sees: CheckScope::Deployment(check), rules }
 }
 
 /// Sees one cluster at a time.
 pub(crate) const fn cluster(check: fn(&OneCluster<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Cluster(check), rules }
+    Check { sees: CheckScope::Cluster(check), rules }
 }
 
 /// Like [`cluster`], for one of the six checks that also give an answer.
-pub(crate) const fn founding(check: &'static Founding, rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Founding(check), rules }
+pub(crate) const fn founding(check: &'static FoundingRule, rules: &'static [Code]) -> Check {
+    Check { sees: CheckScope::Founding(check), rules }
 }
 
 /// Like [`cluster`], for a check that needs the number of brokers. It does not run if that is unknown.
@@ -78,7 +78,7 @@ pub(crate) const fn brokers(
     check: fn(&OneCluster<'_>, &Brokers<'_>, &mut Sink),
     rules: &'static [Code],
 ) -> Check {
-    Check { sees: Sees::Brokers(check), rules }
+    Check { sees: CheckScope::Brokers(check), rules }
 }
 
 /// Like [`cluster`], and also sees the clients that belong to no cluster, as a cluster without nodes.
@@ -86,37 +86,37 @@ pub(crate) const fn cluster_or_clients(
     check: fn(&OneCluster<'_>, &mut Sink),
     rules: &'static [Code],
 ) -> Check {
-    Check { sees: Sees::Clients(check), rules }
+    Check { sees: CheckScope::Clients(check), rules }
 }
 
 /// Sees one node at a time.
 pub(crate) const fn node(check: fn(&OneNode<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Node(check), rules }
+    Check { sees: CheckScope::Node(check), rules }
 }
 
 /// Sees one cluster in two revisions, if there are two.
 pub(crate) const fn change(check: fn(&OneChange<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Change(check), rules }
+    Check { sees: CheckScope::Change(check), rules }
 }
 
 /// Sees both revisions at once, also the clusters that only one of them has.
 pub(crate) const fn revisions(check: fn(&WholeChange<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Revisions(check), rules }
+    Check { sees: CheckScope::Revisions(check), rules }
 }
 
 /// Sees one cluster and its saved state, if it has one.
 pub(crate) const fn state(check: fn(&OneState<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::State(check), rules }
+    Check { sees: CheckScope::State(check), rules }
 }
 
 /// Sees the findings of all other checks, and may reword, raise or hide them. It adds none.
 pub(crate) const fn review(check: fn(&Context<'_>, &mut [Finding])) -> Check {
-    Check { sees: Sees::Findings(check), rules: &[] }
+    Check { sees: CheckScope::Findings(check), rules: &[] }
 }
 
 impl Check {
-    pub(crate) fn as_founding(&self) -> Option<&'static Founding> {
-        let Sees::Founding(founding) = self.sees else { return None };
+    pub(crate) fn as_founding(&self) -> Option<&'static FoundingRule> {
+        let CheckScope::Founding(founding) = self.sees else { return None };
         Some(founding)
     }
 

@@ -2,7 +2,7 @@
 
 use kraftlint_model::Node;
 use kraftlint_model::mention::{Mention, mention};
-use kraftlint_model::network::connections::Connection;
+use kraftlint_model::network::connections::ClientConnection;
 
 /// `1 node`, `3 nodes`.
 pub(crate) fn count(n: usize, what: &str) -> String {
@@ -74,7 +74,7 @@ pub(crate) fn these_lines(lines: &[String]) -> &'static str {
 }
 
 /// Who connects. Only a client has a name in the report; a tool is called after its service.
-pub(crate) fn caller_of(connection: &Connection<'_>) -> String {
+pub(crate) fn caller_of(connection: &ClientConnection<'_>) -> String {
     if connection.client.is_some() { mention(connection.caller) } else { connection.caller.to_owned() }
 }
 

@@ -14,15 +14,15 @@ use kraftlint_reading::source::{Sources, Span};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Forecast {
     /// What happens.
-    pub fate: Fate,
+    pub fate: ClusterFate,
     /// Why; `None` if nothing speaks against the cluster.
-    pub reason: Option<Reason>,
+    pub reason: Option<FateReason>,
     /// The rule of the fault that has decided the fate.
     pub cause: Option<Code>,
     /// What that fault does, if its rule says so in a few words: `consumer groups hang`.
     pub cause_summary: Option<String>,
     /// The first error of each rule that speaks against it, even if the user hides that.
-    pub errors: Vec<Quote>,
+    pub errors: Vec<QuotedFinding>,
     /// The rule and the place of each finding that speaks against it, but names neither a node nor a cluster.
     pub unnamed_faults: Vec<(Code, Span)>,
     /// What its nodes need from outside the files, such as `SASL credentials`, and the setting that shows it.
@@ -49,14 +49,14 @@ pub struct Forecast {
 
 /// What a finding says. It is only searched for secrets if somebody reads it, which is rare.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Quote {
+pub struct QuotedFinding {
     /// Its rule.
     pub code: Code,
     pub(crate) message: String,
     pub(crate) places: Vec<Span>,
 }
 
-impl Quote {
+impl QuotedFinding {
     /// The message with its mentions, and its place. `None` if it may show a secret.
     pub fn read(&self, sources: &Sources, secrets: &Secrets<'_>) -> Option<(&str, Span)> {
         let near = secrets.near(self.places.iter().flat_map(|place| [*place, sources.origin(*place)]));
@@ -67,7 +67,7 @@ impl Quote {
     }
 }
 
-impl fmt::Debug for Quote {
+impl fmt::Debug for QuotedFinding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Quote").field("code", &self.code).finish_non_exhaustive()
     }
@@ -78,7 +78,7 @@ const CANNOT_TELL: &str = "kraftlint cannot tell whether ";
 
 /// A [`ClusterVerdict`], in as much detail as its words have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fate {
+pub enum ClusterFate {
     /// It has no leader, no broker, or several quorums.
     Fails,
     /// Its only node runs, but was meant to be in one cluster with others.
@@ -113,7 +113,7 @@ pub enum Fate {
 
 /// Why a cluster has its fate. Each text is a whole clause.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Reason {
+pub enum FateReason {
     /// How the start ends, which no single finding says: `no broker can join it`.
     Outcome(String),
     /// The short form of what a finding or an answer says.
@@ -129,19 +129,21 @@ pub enum Reason {
     },
 }
 
-impl Fate {
+impl ClusterFate {
     pub(crate) fn verdict(self) -> ClusterVerdict {
         match self {
-            Fate::Fails | Fate::StaysAlone => ClusterVerdict::Fails,
-            Fate::NodesDoNotStart | Fate::NodesDoNotJoin | Fate::Partly | Fate::PartlyAtBest => {
-                ClusterVerdict::Partly
-            }
-            Fate::UnusableIfItForms | Fate::Unusable => ClusterVerdict::Unusable,
-            Fate::MayStayAlone | Fate::MayFail | Fate::MayBeUnusable | Fate::NeedsImage => {
-                ClusterVerdict::AtRisk
-            }
-            Fate::Unknown | Fate::ZooKeeper => ClusterVerdict::Unknown,
-            Fate::Forms => ClusterVerdict::Forms,
+            ClusterFate::Fails | ClusterFate::StaysAlone => ClusterVerdict::Fails,
+            ClusterFate::NodesDoNotStart
+            | ClusterFate::NodesDoNotJoin
+            | ClusterFate::Partly
+            | ClusterFate::PartlyAtBest => ClusterVerdict::Partly,
+            ClusterFate::UnusableIfItForms | ClusterFate::Unusable => ClusterVerdict::Unusable,
+            ClusterFate::MayStayAlone
+            | ClusterFate::MayFail
+            | ClusterFate::MayBeUnusable
+            | ClusterFate::NeedsImage => ClusterVerdict::AtRisk,
+            ClusterFate::Unknown | ClusterFate::ZooKeeper => ClusterVerdict::Unknown,
+            ClusterFate::Forms => ClusterVerdict::Forms,
         }
     }
 }
@@ -157,8 +159,10 @@ impl Forecast {
     /// The outlook for several clusters that share one sentence.
     pub fn shared_outlook(&self) -> String {
         match self.fate {
-            Fate::StaysAlone | Fate::MayStayAlone => "will form separate one-node clusters".to_owned(),
-            Fate::UnusableIfItForms => "will not be usable, even if they start".to_owned(),
+            ClusterFate::StaysAlone | ClusterFate::MayStayAlone => {
+                "will form separate one-node clusters".to_owned()
+            }
+            ClusterFate::UnusableIfItForms => "will not be usable, even if they start".to_owned(),
             _ => self.outlook_with("form their clusters", "forms"),
         }
     }
@@ -168,18 +172,20 @@ impl Forecast {
         let only_starts = self.is_single_node || self.uses_zookeeper;
         let (form, forms) = if only_starts { ("start", "starts") } else { (form, forms) };
         match self.fate {
-            Fate::Fails => format!("will not {form}"),
-            Fate::StaysAlone | Fate::MayStayAlone => "will form a separate one-node cluster".to_owned(),
-            Fate::NodesDoNotStart => "will not start".to_owned(),
-            Fate::NodesDoNotJoin => "will not join the rest of the cluster".to_owned(),
-            Fate::Partly => "will only partly start".to_owned(),
-            Fate::UnusableIfItForms => format!("will not be usable, even if it {forms}"),
-            Fate::Unusable => "should start, but will not be usable".to_owned(),
-            Fate::PartlyAtBest | Fate::MayFail => format!("may fail to {form}"),
-            Fate::MayBeUnusable => "should start, but may not be usable".to_owned(),
-            Fate::Unknown => format!("will {form}"),
-            Fate::ZooKeeper => "uses ZooKeeper, so only its broker settings were checked".to_owned(),
-            Fate::Forms | Fate::NeedsImage => format!("should {form}"),
+            ClusterFate::Fails => format!("will not {form}"),
+            ClusterFate::StaysAlone | ClusterFate::MayStayAlone => {
+                "will form a separate one-node cluster".to_owned()
+            }
+            ClusterFate::NodesDoNotStart => "will not start".to_owned(),
+            ClusterFate::NodesDoNotJoin => "will not join the rest of the cluster".to_owned(),
+            ClusterFate::Partly => "will only partly start".to_owned(),
+            ClusterFate::UnusableIfItForms => format!("will not be usable, even if it {forms}"),
+            ClusterFate::Unusable => "should start, but will not be usable".to_owned(),
+            ClusterFate::PartlyAtBest | ClusterFate::MayFail => format!("may fail to {form}"),
+            ClusterFate::MayBeUnusable => "should start, but may not be usable".to_owned(),
+            ClusterFate::Unknown => format!("will {form}"),
+            ClusterFate::ZooKeeper => "uses ZooKeeper, so only its broker settings were checked".to_owned(),
+            ClusterFate::Forms | ClusterFate::NeedsImage => format!("should {form}"),
         }
     }
 
@@ -195,14 +201,17 @@ impl Forecast {
     /// All of it, for a reader who sees nothing else.
     pub(crate) fn sentence(&self) -> String {
         let subject = match self.fate {
-            Fate::NodesDoNotStart | Fate::NodesDoNotJoin => "The nodes in these files".to_owned(),
-            Fate::Unknown => format!("{CANNOT_TELL}this cluster"),
+            ClusterFate::NodesDoNotStart | ClusterFate::NodesDoNotJoin => {
+                "The nodes in these files".to_owned()
+            }
+            ClusterFate::Unknown => format!("{CANNOT_TELL}this cluster"),
             _ => "This cluster".to_owned(),
         };
         let mut text = format!("{subject} {}{}", self.outlook_with("form", "forms"), self.proviso());
-        if let Some(Reason::Outcome(why) | Reason::Brief(why) | Reason::Gap { what: why, .. }) = &self.reason
+        if let Some(FateReason::Outcome(why) | FateReason::Brief(why) | FateReason::Gap { what: why, .. }) =
+            &self.reason
         {
-            text.extend([if self.fate == Fate::NeedsImage { ", but " } else { ": " }, why]);
+            text.extend([if self.fate == ClusterFate::NeedsImage { ", but " } else { ": " }, why]);
         }
         if !self.unchecked.is_empty() {
             let all = Vec::from_iter(self.unchecked.iter().map(|(what, _)| what));
@@ -215,7 +224,7 @@ impl Forecast {
     }
 
     pub(crate) fn move_places(&mut self, new: &dyn Fn(Span) -> Span) {
-        if let Some(Reason::Gap { place, .. }) = &mut self.reason {
+        if let Some(FateReason::Gap { place, .. }) = &mut self.reason {
             *place = new(*place);
         }
         for (_, place) in &mut self.unchecked {

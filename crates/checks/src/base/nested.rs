@@ -1,12 +1,12 @@
 //! Which settings count where, if folders further down have a `kraftlint.toml` of their own.
 
 use crate::base::diagnostic::{Diagnostic, Fingerprints, order};
-use crate::base::settings::{Folder, Settings, SettingsFile};
+use crate::base::settings::{Settings, SettingsFile, SettingsFolder};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::files::config_scope;
 use kraftlint_model::{Model, Node};
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Sources, path};
 
 #[doc(hidden)]
@@ -53,7 +53,7 @@ pub(crate) fn of_finding<'s, 'n>(
     sources: &Sources,
     file: FileId,
     mut nodes: impl Iterator<Item = &'n Node>,
-) -> Option<&'s Folder> {
+) -> Option<&'s SettingsFolder> {
     let folders = &top.run.folders;
     if folders.values().is_empty() {
         return None;
@@ -69,7 +69,7 @@ pub(crate) fn of_finding<'s, 'n>(
     folders.among(places.chain(config_scope::of_node(sources, first)))
 }
 
-impl Folder {
+impl SettingsFolder {
     /// The name that a node has if the folder is checked by itself.
     pub(crate) fn own_name<'n>(&self, name: &'n str) -> &'n str {
         if name == self.name_start {
@@ -80,20 +80,20 @@ impl Folder {
 }
 
 /// Finds the settings of printed findings, which only have the names of their nodes.
-pub struct Owners<'r> {
+pub struct SettingsByNode<'r> {
     top: &'r Settings,
     sources: &'r Sources,
     nodes: HashMap<&'r str, &'r Node>,
 }
 
-impl<'r> Owners<'r> {
+impl<'r> SettingsByNode<'r> {
     /// For the findings about `model` that point into `sources`.
-    pub fn new(top: &'r Settings, model: &'r Model, sources: &'r Sources) -> Owners<'r> {
+    pub fn new(top: &'r Settings, model: &'r Model, sources: &'r Sources) -> SettingsByNode<'r> {
         let mut nodes = HashMap::default();
         if !top.run.folders.values().is_empty() {
             nodes.extend(model.nodes.iter().map(|node| (node.name.as_str(), node)));
         }
-        Owners { top, sources, nodes }
+        SettingsByNode { top, sources, nodes }
     }
 
     /// The settings that count for a finding.
@@ -101,7 +101,7 @@ impl<'r> Owners<'r> {
         self.folder(finding).map_or(self.top, |folder| &folder.settings)
     }
 
-    pub(crate) fn folder(&self, finding: &Diagnostic) -> Option<&'r Folder> {
+    pub(crate) fn folder(&self, finding: &Diagnostic) -> Option<&'r SettingsFolder> {
         let nodes = finding.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied());
         of_finding(self.top, self.sources, finding.found_at().file, nodes)
     }

@@ -10,17 +10,17 @@ use kraftlint_model::mention::unmarked;
 use kraftlint_model::network::links::asked;
 
 /// One of the six checks that every cluster gets an answer to.
-pub(crate) struct Founding {
+pub(crate) struct FoundingRule {
     pub(crate) check: FoundingCheck,
     /// Compares the values, and reports those that contradict each other.
-    pub(crate) judge: fn(&Subject<'_>, &mut Sink) -> Judgement,
-    pub(crate) relies_on: Reliance,
+    pub(crate) judge: fn(&FoundingContext<'_>, &mut Sink) -> FoundingResult,
+    pub(crate) relies_on: FoundingPremise,
 }
 
 /// The outcome of a check, or why it is not known.
-pub(crate) type Judgement = Result<Outcome, Missing>;
+pub(crate) type FoundingResult = Result<FoundingOutcome, Inconclusive>;
 
-pub(crate) enum Outcome {
+pub(crate) enum FoundingOutcome {
     /// What was compared.
     Holds(String),
     /// It has reported an error or a warning.
@@ -29,33 +29,33 @@ pub(crate) enum Outcome {
     DoesNotApply(String),
 }
 
-pub(crate) fn does_not_apply(why: &str) -> Judgement {
-    Ok(Outcome::DoesNotApply(why.to_owned()))
+pub(crate) fn does_not_apply(why: &str) -> FoundingResult {
+    Ok(FoundingOutcome::DoesNotApply(why.to_owned()))
 }
 
 pub(crate) const USES_ZOOKEEPER: &str = "the brokers use ZooKeeper";
 pub(crate) const SINGLE_NODE: &str = "there is only one node";
 
 /// What a check relies on.
-pub(crate) struct Reliance {
+pub(crate) struct FoundingPremise {
     /// The keys whose values it compares.
     pub(crate) keys: &'static [&'static str],
-    pub(crate) members: Members,
+    pub(crate) members: FixedMembers,
     /// The port that must be open, if there is one.
-    pub(crate) port: Option<fn(&Subject<'_>) -> Option<u16>>,
+    pub(crate) port: Option<fn(&FoundingContext<'_>) -> Option<u16>>,
     /// What kind of gap it is if one of these is touched.
-    pub(crate) lack: Lack,
+    pub(crate) lack: InconclusiveReason,
 }
 
-impl Reliance {
-    pub(crate) const fn on(keys: &'static [&'static str], members: Members) -> Reliance {
-        Reliance { keys, members, port: None, lack: Lack::ToSupply }
+impl FoundingPremise {
+    pub(crate) const fn on(keys: &'static [&'static str], members: FixedMembers) -> FoundingPremise {
+        FoundingPremise { keys, members, port: None, lack: InconclusiveReason::ToSupply }
     }
 }
 
 /// The nodes of which no further copies may run.
 #[derive(Clone, Copy)]
-pub(crate) enum Members {
+pub(crate) enum FixedMembers {
     /// Their number does not matter.
     Any,
     Controllers,
@@ -63,15 +63,15 @@ pub(crate) enum Members {
 }
 
 /// What keeps a check from an answer.
-pub(crate) struct Missing {
+pub(crate) struct Inconclusive {
     pub(crate) what: String,
     pub(crate) place: Span,
     pub(crate) kind: GapKind,
-    pub(crate) lack: Lack,
+    pub(crate) lack: InconclusiveReason,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Lack {
+pub(crate) enum InconclusiveReason {
     /// The owner can put it into the files or accept the gap, so `--strict` asks for that.
     ToSupply,
     BeyondFiles,
@@ -79,29 +79,29 @@ pub(crate) enum Lack {
     Verdict,
 }
 
-impl Missing {
-    pub(crate) fn to_supply(what: String, place: Span, kind: GapKind) -> Missing {
-        Missing { what, place, kind, lack: Lack::ToSupply }
+impl Inconclusive {
+    pub(crate) fn to_supply(what: String, place: Span, kind: GapKind) -> Inconclusive {
+        Inconclusive { what, place, kind, lack: InconclusiveReason::ToSupply }
     }
 
-    pub(crate) fn beyond_files(what: String, place: Span, kind: GapKind) -> Missing {
-        Missing { what, place, kind, lack: Lack::BeyondFiles }
+    pub(crate) fn beyond_files(what: String, place: Span, kind: GapKind) -> Inconclusive {
+        Inconclusive { what, place, kind, lack: InconclusiveReason::BeyondFiles }
     }
 
-    pub(crate) fn undecided(what: String, place: Span) -> Missing {
+    pub(crate) fn undecided(what: String, place: Span) -> Inconclusive {
         let kind = GapKind::DoubtfulValue(unmarked(&what).into_owned());
-        Missing { what, place, kind, lack: Lack::Verdict }
+        Inconclusive { what, place, kind, lack: InconclusiveReason::Verdict }
     }
 }
 
 /// The cluster that a check answers for.
-pub(crate) struct Subject<'m> {
+pub(crate) struct FoundingContext<'m> {
     pub(crate) one: &'m OneCluster<'m>,
     pub(crate) members: Vec<&'m Node>,
     pub(crate) first: &'m Node,
 }
 
-impl<'m> Subject<'m> {
+impl<'m> FoundingContext<'m> {
     pub(crate) fn kraft_nodes(&self) -> impl Iterator<Item = &'m Node> {
         self.members.iter().copied().filter(|node| node.is_kraft())
     }
@@ -129,7 +129,7 @@ impl<'m> Subject<'m> {
     }
 
     /// Makes sure that no voter is missing from the files.
-    pub(crate) fn all_nodes(&self) -> Result<(), Missing> {
+    pub(crate) fn all_nodes(&self) -> Result<(), Inconclusive> {
         let Some(node) = self.kraft_nodes().next() else { return Ok(()) };
         if self.cluster.complete || self.cluster.declared {
             return Ok(());
@@ -149,7 +149,7 @@ impl<'m> Subject<'m> {
         if let Some(broker) =
             self.members.iter().find(|one| !one.is_controller() && is_listed_as_controller(self.model, one))
         {
-            return Err(Missing::undecided(
+            return Err(Inconclusive::undecided(
                 format!("{broker} is listed as a controller, but lacks that role"),
                 broker.anchor,
             ));
@@ -158,17 +158,17 @@ impl<'m> Subject<'m> {
             return Err(self.missing(node, quorum.key()));
         }
         let what = format!("{node} lists controllers that are not in these files");
-        Err(Missing::to_supply(what, quorum.value.span(), GapKind::MissingNodes))
+        Err(Inconclusive::to_supply(what, quorum.value.span(), GapKind::MissingNodes))
     }
 
     /// The voters of a node, or else its bootstrap servers.
-    pub(crate) fn quorum(&self, node: &'m Node) -> Result<&'m Setting, Missing> {
+    pub(crate) fn quorum(&self, node: &'m Node) -> Result<&'m Setting, Inconclusive> {
         let filled = |key| node.settings.get(key).filter(|setting| !setting.value.as_str().trim().is_empty());
         filled(VOTERS).or_else(|| filled(SERVERS)).ok_or_else(|| self.missing(node, VOTERS))
     }
 
     /// The value of a key, set or by default.
-    pub(crate) fn value(&self, node: &'m Node, key: &str) -> Result<&'m str, Missing> {
+    pub(crate) fn value(&self, node: &'m Node, key: &str) -> Result<&'m str, Inconclusive> {
         let lookup = node.lookup(key);
         match lookup.known() {
             Some(value) if lookup.set().is_some() || node.image_known => Ok(value),
@@ -177,18 +177,21 @@ impl<'m> Subject<'m> {
     }
 
     /// Says why a key has no value that can be compared.
-    pub(crate) fn missing(&self, node: &Node, key: &str) -> Missing {
+    pub(crate) fn missing(&self, node: &Node, key: &str) -> Inconclusive {
         if let Some(setting) = node.settings.get(key) {
             let Some(place) = first_hole(&setting.value) else {
-                return Missing::undecided(format!("{key} of {node} is not valid"), setting.value.span());
+                return Inconclusive::undecided(
+                    format!("{key} of {node} is not valid"),
+                    setting.value.span(),
+                );
             };
-            let mut missing = Missing::to_supply(
+            let mut missing = Inconclusive::to_supply(
                 format!("{key} of {node} is not known {}", supply::HAS_HOLE),
                 place,
                 supply::value(self, node, setting),
             );
             if supply::lacks_only_facts(node, setting) {
-                missing.lack = Lack::BeyondFiles;
+                missing.lack = InconclusiveReason::BeyondFiles;
             }
             return missing;
         }
@@ -196,15 +199,15 @@ impl<'m> Subject<'m> {
         let what = format!("{node} may get {key} from outside these files");
         match &node.incomplete {
             Some(gap) if supply::is_left_to_operator(node, key) => {
-                Missing::beyond_files(what, gap.span, GapKind::OperatorDefault)
+                Inconclusive::beyond_files(what, gap.span, GapKind::OperatorDefault)
             }
-            Some(gap) => Missing::to_supply(what, gap.span, supply::settings(self, node)),
-            None if !node.image_known => Missing::to_supply(
+            Some(gap) => Inconclusive::to_supply(what, gap.span, supply::settings(self, node)),
+            None if !node.image_known => Inconclusive::to_supply(
                 what,
                 node.unknown_image.unwrap_or(node.anchor),
                 supply::settings(self, node),
             ),
-            None => Missing::undecided(format!("{node} does not set {key}"), node.anchor),
+            None => Inconclusive::undecided(format!("{node} does not set {key}"), node.anchor),
         }
     }
 }
@@ -218,7 +221,7 @@ pub(crate) fn first_hole(value: &Text) -> Option<Span> {
     Some(value.slice().range(at..at + HOLE.len_utf8()).span())
 }
 
-impl<'m> Deref for Subject<'m> {
+impl<'m> Deref for FoundingContext<'m> {
     type Target = OneCluster<'m>;
 
     fn deref(&self) -> &OneCluster<'m> {

@@ -31,7 +31,7 @@ pub struct Policy {
 #[derive(Debug, Clone)]
 pub enum Demand {
     /// `>= 3`
-    Is(Comparison, String),
+    Is(PolicyComparison, String),
     /// Some part of it matches.
     Matches(Regex),
     /// No part of it matches.
@@ -40,7 +40,7 @@ pub enum Demand {
 
 /// How a value is compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Comparison {
+pub enum PolicyComparison {
     /// `=`
     Equal,
     /// `!=`
@@ -56,13 +56,13 @@ pub enum Comparison {
 }
 
 /// The longer ones first.
-const COMPARISONS: [(&str, Comparison); 6] = [
-    ("!=", Comparison::Different),
-    ("<=", Comparison::AtMost),
-    (">=", Comparison::AtLeast),
-    ("=", Comparison::Equal),
-    ("<", Comparison::Less),
-    (">", Comparison::Greater),
+const COMPARISONS: [(&str, PolicyComparison); 6] = [
+    ("!=", PolicyComparison::Different),
+    ("<=", PolicyComparison::AtMost),
+    (">=", PolicyComparison::AtLeast),
+    ("=", PolicyComparison::Equal),
+    ("<", PolicyComparison::Less),
+    (">", PolicyComparison::Greater),
 ];
 
 impl Demand {
@@ -72,13 +72,13 @@ impl Demand {
     /// Why it is not valid, in one line.
     pub fn is(text: &str) -> Result<Demand, String> {
         let text = text.trim();
-        let split = |(sign, how): &(&str, Comparison)| Some((*how, text.strip_prefix(sign)?.trim()));
-        let (how, value) = COMPARISONS.iter().find_map(split).unwrap_or((Comparison::Equal, text));
+        let split = |(sign, how): &(&str, PolicyComparison)| Some((*how, text.strip_prefix(sign)?.trim()));
+        let (how, value) = COMPARISONS.iter().find_map(split).unwrap_or((PolicyComparison::Equal, text));
         // `=> 3` would otherwise be compared as text.
         if value.starts_with(['=', '<', '>', '!']) {
             return Err(format!("`{text}` must start with one of =, !=, <, <=, > and >="));
         }
-        let is_order = !matches!(how, Comparison::Equal | Comparison::Different);
+        let is_order = !matches!(how, PolicyComparison::Equal | PolicyComparison::Different);
         if is_order && value.parse::<f64>().is_err() {
             return Err(format!("`{text}` needs a number"));
         }
@@ -117,12 +117,12 @@ impl Demand {
         };
         let ordered = |is_right: fn(&f64, &f64) -> bool| numbers.is_some_and(|(a, b)| is_right(&a, &b));
         match how {
-            Comparison::Equal => is_same,
-            Comparison::Different => !is_same,
-            Comparison::Less => ordered(f64::lt),
-            Comparison::AtMost => ordered(f64::le),
-            Comparison::Greater => ordered(f64::gt),
-            Comparison::AtLeast => ordered(f64::ge),
+            PolicyComparison::Equal => is_same,
+            PolicyComparison::Different => !is_same,
+            PolicyComparison::Less => ordered(f64::lt),
+            PolicyComparison::AtMost => ordered(f64::le),
+            PolicyComparison::Greater => ordered(f64::gt),
+            PolicyComparison::AtLeast => ordered(f64::ge),
         }
     }
 }
@@ -144,12 +144,12 @@ impl fmt::Display for Demand {
             Demand::Is(how, value) => (how, value),
         };
         let words = match how {
-            Comparison::Equal => "must be",
-            Comparison::Different => "must not be",
-            Comparison::Less => "must be less than",
-            Comparison::AtMost => "must be at most",
-            Comparison::Greater => "must be more than",
-            Comparison::AtLeast => "must be at least",
+            PolicyComparison::Equal => "must be",
+            PolicyComparison::Different => "must not be",
+            PolicyComparison::Less => "must be less than",
+            PolicyComparison::AtMost => "must be at most",
+            PolicyComparison::Greater => "must be more than",
+            PolicyComparison::AtLeast => "must be at least",
         };
         write!(f, "{words} {}", if value.is_empty() { "empty" } else { value })
     }

@@ -3,7 +3,7 @@
 pub use crate::base::answer::{Answer, FoundingCheck, Status};
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
-pub use crate::base::forecast::{Fate, Forecast, Reason};
+pub use crate::base::forecast::{ClusterFate, FateReason, Forecast};
 pub use crate::base::verdict::{ClusterVerdict, Formation, Forms, Obstacle};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::files::note::FileNote;

@@ -10,14 +10,14 @@ use crate::base::diagnostic::code::META;
 use crate::base::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use crate::base::path_base::PathBase;
 use crate::base::policy::Policy;
-pub use crate::base::survey::{EditedFiles, Outside, Survey, Surveyor};
+pub use crate::base::survey::{EditedFiles, OutsideFacts, Survey, Surveyor};
 use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::kafka::version::VersionSet;
 pub use kraftlint_model::ClusterGroup;
-use kraftlint_model::uncertainty::partial_input::Caveats;
+use kraftlint_model::uncertainty::partial_input::PartialInput;
 use kraftlint_reading::compose;
 pub use kraftlint_reading::source::render::{Call, Job, Release, Renderer};
-use kraftlint_reading::source::{Glob, Nearest, StateFolder, Unchanged};
+use kraftlint_reading::source::{Glob, NearestByFolder, StateFolder, UnchangedFiles};
 
 /// Everything that changes which findings are made or reported.
 #[derive(Debug, Clone, Default)]
@@ -119,13 +119,13 @@ impl Settings {
 #[derive(Debug, Clone, Default)]
 pub struct RunState {
     /// The other folders that have a settings file of their own.
-    pub folders: Arc<Nearest<Folder>>,
+    pub folders: Arc<NearestByFolder<SettingsFolder>>,
     /// What it takes to apply the patterns of the settings file.
-    pub surroundings: Arc<Surroundings>,
+    pub surroundings: Arc<PatternContext>,
     /// The saved output of Kafka's tools, one folder for each `--state`.
     pub states: Vec<StateFolder>,
     /// What is known about the files that are not on a disk, such as a pasted text.
-    pub caveats: Arc<Caveats>,
+    pub caveats: Arc<PartialInput>,
     /// Finds the clusters outside the checked paths, so that an edit can avoid their lines.
     pub surveyor: Option<Arc<dyn Surveyor>>,
     /// Whether a project also gets a stage with the values that each of its known starts replaces.
@@ -135,23 +135,23 @@ pub struct RunState {
     /// Whether the model also gets all that reaches a node and that no rule reads, as `kraftlint changes` needs.
     pub is_for_plan: bool,
     /// The source files that git knows to be the same in both revisions.
-    pub unchanged: Arc<Unchanged>,
+    pub unchanged: Arc<UnchangedFiles>,
     /// What is known from another revision.
-    pub history: Arc<History>,
+    pub history: Arc<RevisionHistory>,
     /// The names of the nodes that the change restarts. Only known if a rule needs them.
     pub restarts: BTreeSet<String>,
 }
 
 impl RunState {
     /// [`RunState::folders`], to change them.
-    pub fn folders_mut(&mut self) -> &mut Nearest<Folder> {
+    pub fn folders_mut(&mut self) -> &mut NearestByFolder<SettingsFolder> {
         Arc::make_mut(&mut self.folders)
     }
 }
 
 /// What the caller has learnt from another revision before the run.
 #[derive(Debug, Clone, Default)]
-pub struct History {
+pub struct RevisionHistory {
     /// The [homes](kraftlint_model::files::config_scope) in the earlier revision for which the release in the files counts, and not `kafka-version`.
     pub earlier_releases: BTreeSet<String>,
     /// The same for the later revision.
@@ -162,16 +162,16 @@ pub struct History {
 
 /// What it takes to apply the patterns of a settings file, beside the [`Settings`].
 #[derive(Debug, Default)]
-pub struct Surroundings {
+pub struct PatternContext {
     /// The absolute folder from which the names of nodes start in this run.
     pub name_root: Option<String>,
     /// The files that it extends, the nearest first.
-    pub extended: Vec<Extended>,
+    pub extended: Vec<ExtendedPatterns>,
 }
 
 /// The patterns of a settings file that another one extends.
 #[derive(Debug)]
-pub struct Extended {
+pub struct ExtendedPatterns {
     /// That file.
     pub file: SettingsFile,
     /// What its patterns are relative to.
@@ -184,7 +184,7 @@ pub struct Extended {
 
 /// Another folder with a settings file of its own.
 #[derive(Debug, Clone)]
-pub struct Folder {
+pub struct SettingsFolder {
     /// Those that it has when it is checked by itself. What no settings file can set is only read from those of the top.
     pub settings: Settings,
     /// What the names of its nodes begin with in this run.

@@ -2,7 +2,7 @@
 
 use std::fmt::Debug;
 
-use kraftlint_model::{ClusterRef, Loaded};
+use kraftlint_model::{ClusterRef, LoadedModel};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span};
 
@@ -17,7 +17,7 @@ pub trait Surveyor: Debug + Send + Sync {
     fn has_more_files(&self) -> bool;
 
     /// Looks for the other users of the `edited` files, which are among the `sources` of the run.
-    fn survey(&self, sources: &Sources, edited: &EditedFiles) -> Outside;
+    fn survey(&self, sources: &Sources, edited: &EditedFiles) -> OutsideFacts;
 }
 
 /// The files that the fixes and helps of a run may change, and those through which their clusters get them.
@@ -31,7 +31,7 @@ pub struct EditedFiles {
 
 /// What a run cannot see in its own files. It only decides where advice and fixes go, never a finding.
 #[derive(Debug, Default)]
-pub struct Outside {
+pub struct OutsideFacts {
     /// The clusters around the PATH.
     pub survey: Option<Survey>,
     /// A key for each file name of the run and of the survey. Names that lead to one file have the same key.
@@ -40,7 +40,7 @@ pub struct Outside {
     pub unsearched: HashSet<FileId>,
 }
 
-impl Outside {
+impl OutsideFacts {
     /// The same for all names of one file.
     pub(crate) fn identity<'n>(&'n self, name: &'n str) -> &'n str {
         self.identities.get(name).map_or(name, String::as_str)
@@ -50,8 +50,8 @@ impl Outside {
 /// The clusters in some files, with the changes that they need.
 #[derive(Debug)]
 pub struct Survey {
-    pub(crate) loaded: Loaded,
-    pub(crate) needs: Needs,
+    pub(crate) loaded: LoadedModel,
+    pub(crate) needs: NeededChanges,
 }
 
 impl Survey {
@@ -63,7 +63,7 @@ impl Survey {
 
 /// What two findings have in common if one edit cures both, even if their files are rendered.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Slip {
+pub(crate) struct SharedMistake {
     pub(crate) code: Code,
     /// The line to correct, in the user's own files.
     pub(crate) place: Span,
@@ -72,14 +72,14 @@ pub(crate) struct Slip {
 
 /// A change to one place in the files.
 #[derive(Debug, Clone)]
-pub(crate) struct Need {
+pub(crate) struct NeededChange {
     pub(crate) place: Span,
-    pub(crate) action: Action,
+    pub(crate) action: NeededAction,
 }
 
-/// What a [`Need`] does to its place.
+/// What a [`NeededChange`] does to its place.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) enum Action {
+pub(crate) enum NeededAction {
     /// Writes this text there.
     Write(String),
     /// Adds these names and values to the block that the place covers.
@@ -90,26 +90,28 @@ pub(crate) enum Action {
 
 /// The changes that the findings of each cluster ask for.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Needs {
-    at_places: HashSet<(ClusterRef, Span, Action)>,
+pub(crate) struct NeededChanges {
+    at_places: HashSet<(ClusterRef, Span, NeededAction)>,
     /// A cluster that lacks a setting may get it in any of its blocks.
     added: HashSet<(ClusterRef, (String, String))>,
-    pub(crate) of_clusters: HashSet<(ClusterRef, Slip)>,
+    pub(crate) of_clusters: HashSet<(ClusterRef, SharedMistake)>,
     /// By the name of the variant.
-    pub(crate) of_variants: HashSet<(String, Slip)>,
+    pub(crate) of_variants: HashSet<(String, SharedMistake)>,
 }
 
-impl Needs {
-    pub(crate) fn insert(&mut self, cluster: ClusterRef, need: &Need) {
+impl NeededChanges {
+    pub(crate) fn insert(&mut self, cluster: ClusterRef, need: &NeededChange) {
         match &need.action {
-            Action::Add(entries) => self.added.extend(entries.iter().map(|entry| (cluster, entry.clone()))),
+            NeededAction::Add(entries) => {
+                self.added.extend(entries.iter().map(|entry| (cluster, entry.clone())))
+            }
             action => _ = self.at_places.insert((cluster, need.place, action.clone())),
         }
     }
 
-    pub(crate) fn contains(&self, cluster: ClusterRef, need: &Need) -> bool {
+    pub(crate) fn contains(&self, cluster: ClusterRef, need: &NeededChange) -> bool {
         match &need.action {
-            Action::Add(entries) => {
+            NeededAction::Add(entries) => {
                 !entries.is_empty()
                     && entries.iter().all(|entry| self.added.contains(&(cluster, entry.clone())))
             }

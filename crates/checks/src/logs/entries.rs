@@ -9,7 +9,7 @@ const HEAD: usize = 200;
 
 /// How serious a program takes an entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Level {
+pub(super) enum LogLevel {
     Info,
     Warning,
     /// The entry does not say, like the message of a script.
@@ -18,8 +18,8 @@ pub(super) enum Level {
 }
 
 #[derive(Debug)]
-pub(super) struct Entry {
-    pub(super) level: Level,
+pub(super) struct LogEntry {
+    pub(super) level: LogLevel,
     /// In seconds since midnight.
     pub(super) time: Option<u32>,
     /// The number of its first line in the log, from 0.
@@ -30,15 +30,15 @@ pub(super) struct Entry {
 
 /// What one container has logged.
 #[derive(Debug, Default)]
-pub(super) struct Container {
+pub(super) struct ContainerLog {
     /// All of its letters, in lower case.
     pub(super) letters: String,
-    pub(super) entries: Vec<Entry>,
+    pub(super) entries: Vec<LogEntry>,
     /// For each of its lines, the letters before it and its number in the log.
     lines: Vec<(usize, usize)>,
 }
 
-impl Container {
+impl ContainerLog {
     /// The index of the entry that has this letter.
     pub(super) fn entry_at(&self, letter: usize) -> usize {
         self.entries.partition_point(|entry| entry.start <= letter).saturating_sub(1)
@@ -64,14 +64,14 @@ impl Container {
     }
 
     /// Does an entry with this time come from another file, as in `cat *.log`? Then the time goes back.
-    fn is_left_by(&self, entry: &Entry) -> bool {
+    fn is_left_by(&self, entry: &LogEntry) -> bool {
         let times = entry.time.zip(self.entries.last().and_then(|last| last.time));
         times.is_some_and(|(now, before)| (3..3600).contains(&seconds(now, before)))
     }
 }
 
-pub(super) fn containers(log: &str) -> Vec<Container> {
-    let (mut all, mut open) = (Vec::new(), BTreeMap::<String, Container>::new());
+pub(super) fn containers(log: &str) -> Vec<ContainerLog> {
+    let (mut all, mut open) = (Vec::new(), BTreeMap::<String, ContainerLog>::new());
     for (number, line) in log.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         let line = without_colours(line);
         let (name, text) = split_name(&line).unwrap_or(("", &line));
@@ -79,18 +79,18 @@ pub(super) fn containers(log: &str) -> Vec<Container> {
 
         let (head, is_first) = (text.get(..HEAD).unwrap_or(text), container.entries.is_empty());
         let level = if is_first {
-            Some(level(head).unwrap_or(Level::Unstated))
+            Some(level(head).unwrap_or(LogLevel::Unstated))
         } else if text.starts_with('\t') {
             None
         } else {
             level(head)
         };
         if let Some(level) = level {
-            let entry = Entry { level, time: time(head), line: number, start: 0 };
+            let entry = LogEntry { level, time: time(head), line: number, start: 0 };
             if container.is_left_by(&entry) {
                 all.push(std::mem::take(container));
             }
-            container.entries.push(Entry { start: container.letters.len(), ..entry });
+            container.entries.push(LogEntry { start: container.letters.len(), ..entry });
         }
 
         container.lines.push((container.letters.len(), number));
@@ -122,14 +122,14 @@ pub(super) fn split_name(line: &str) -> Option<(&str, &str)> {
     is_name.then(|| (name, rest.strip_prefix(' ').unwrap_or(rest)))
 }
 
-fn level(line: &str) -> Option<Level> {
+fn level(line: &str) -> Option<LogLevel> {
     // librdkafka starts with the number of a syslog level.
     match line.as_bytes() {
-        [b'%', b'0'..=b'3', b'|', ..] => return Some(Level::Error),
-        [b'%', b'4', b'|', ..] => return Some(Level::Warning),
-        [b'%', b'5'..=b'7', b'|', ..] => return Some(Level::Info),
+        [b'%', b'0'..=b'3', b'|', ..] => return Some(LogLevel::Error),
+        [b'%', b'4', b'|', ..] => return Some(LogLevel::Warning),
+        [b'%', b'5'..=b'7', b'|', ..] => return Some(LogLevel::Info),
         _ if starts_with_any(line, &["Exception in thread", "Error:", "Error response"]) => {
-            return Some(Level::Error);
+            return Some(LogLevel::Error);
         }
         _ => {}
     }
@@ -140,9 +140,9 @@ fn level(line: &str) -> Option<Level> {
         let is_value = matches!(std::mem::replace(&mut before, word), "=");
         match word {
             _ if is_value => None,
-            "FATAL" | "SEVERE" | "ERROR" | "level=error" | "level=fatal" => Some(Level::Error),
-            "WARN" | "WARNING" | "level=warn" | "level=warning" => Some(Level::Warning),
-            "INFO" | "DEBUG" | "TRACE" | "level=info" | "level=debug" => Some(Level::Info),
+            "FATAL" | "SEVERE" | "ERROR" | "level=error" | "level=fatal" => Some(LogLevel::Error),
+            "WARN" | "WARNING" | "level=warn" | "level=warning" => Some(LogLevel::Warning),
+            "INFO" | "DEBUG" | "TRACE" | "level=info" | "level=debug" => Some(LogLevel::Info),
             _ => None,
         }
     })
@@ -170,11 +170,11 @@ mod tests {
     #[test]
     fn levels_are_read_in_the_usual_layouts() {
         for (line, wanted) in [
-            ("[2026-01-02 03:04:05,678] WARN [RaftManager id=1] An ERROR came", Some(Level::Warning)),
-            ("2026-01-02T03:04:05Z ERROR 1 --- [main] o.a.k.c.NetworkClient : x", Some(Level::Error)),
-            ("%3|1767323045.678|FAIL|rdkafka#producer-1| x", Some(Level::Error)),
-            (r#"{"level":"INFO","message":"x"}"#, Some(Level::Info)),
-            ("time=03:04:05 level=error msg=x", Some(Level::Error)),
+            ("[2026-01-02 03:04:05,678] WARN [RaftManager id=1] An ERROR came", Some(LogLevel::Warning)),
+            ("2026-01-02T03:04:05Z ERROR 1 --- [main] o.a.k.c.NetworkClient : x", Some(LogLevel::Error)),
+            ("%3|1767323045.678|FAIL|rdkafka#producer-1| x", Some(LogLevel::Error)),
+            (r#"{"level":"INFO","message":"x"}"#, Some(LogLevel::Info)),
+            ("time=03:04:05 level=error msg=x", Some(LogLevel::Error)),
             ("KAFKA_LOG4J_ROOT_LOGLEVEL=ERROR", None),
             ("Jan 02 03:04:05 a kafka[1]: metrics.recording.level = INFO", None),
             ("errorCode=UNKNOWN_SERVER_ERROR", None),

@@ -3,19 +3,19 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::signs::Kind;
-use super::terms::{self, Term};
-use crate::base::diagnostic::code::Near;
+use super::signs::LogSignKind;
+use super::terms::{self, LogTerm};
+use crate::base::diagnostic::code::HidingCondition;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::base::report::Report;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Sources;
 
 /// A line of a log, and what is known about it without the files.
-pub(super) struct Clue<'c> {
+pub(super) struct LogClue<'c> {
     pub(super) text: &'c str,
-    pub(super) kind: Kind,
+    pub(super) kind: LogSignKind,
     /// The rules that quote it.
     pub(super) rules: &'c BTreeSet<Code>,
     /// Those that quote a part of it.
@@ -26,7 +26,7 @@ pub(super) struct Clue<'c> {
 
 /// A rule with a finding that fits a line.
 #[derive(Clone, Copy)]
-pub(super) struct Suspect {
+pub(super) struct SuspectRule {
     pub(super) rule: Code,
     pub(super) severity: Severity,
     tie: Tie,
@@ -57,13 +57,13 @@ enum Shared {
 }
 
 impl Shared {
-    fn of(term: &Term) -> Shared {
+    fn of(term: &LogTerm) -> Shared {
         match term {
-            Term::Setting(_) => Shared::Setting,
-            Term::Path(_) => Shared::Path,
-            Term::Address(..) => Shared::Address,
-            Term::Host(_) => Shared::Host,
-            Term::Port(_) => Shared::Port,
+            LogTerm::Setting(_) => Shared::Setting,
+            LogTerm::Path(_) => Shared::Path,
+            LogTerm::Address(..) => Shared::Address,
+            LogTerm::Host(_) => Shared::Host,
+            LogTerm::Port(_) => Shared::Port,
         }
     }
 }
@@ -72,16 +72,16 @@ impl Shared {
 type Worst<'f> = HashMap<(Code, &'static str), &'f Diagnostic>;
 
 #[derive(Default)]
-pub(super) struct Findings<'f> {
+pub(super) struct FindingIndex<'f> {
     all: Worst<'f>,
-    by_term: HashMap<Term, Worst<'f>>,
+    by_term: HashMap<LogTerm, Worst<'f>>,
     /// The rules that stop a cluster, or may.
     obstacles: BTreeSet<Code>,
 }
 
-impl<'f> Findings<'f> {
-    pub(super) fn new(findings: &'f [Diagnostic], sources: Option<&Sources>) -> Findings<'f> {
-        let mut index = Findings::default();
+impl<'f> FindingIndex<'f> {
+    pub(super) fn new(findings: &'f [Diagnostic], sources: Option<&Sources>) -> FindingIndex<'f> {
+        let mut index = FindingIndex::default();
         for finding in findings.iter().flat_map(Diagnostic::with_notes) {
             keep_worst(&mut index.all, finding);
             if matches!(finding.effect, Effect::CannotJoin | Effect::RefusesStart) && finding.client.is_none()
@@ -96,14 +96,14 @@ impl<'f> Findings<'f> {
     }
 
     /// The verdicts know better what stops a cluster than the effects of the findings do.
-    pub(super) fn with_verdicts(self, report: &Report) -> Findings<'f> {
+    pub(super) fn with_verdicts(self, report: &Report) -> FindingIndex<'f> {
         let formations = report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref());
         let obstacles = formations.flat_map(|formation| &formation.obstacles).map(|obstacle| obstacle.code);
-        Findings { obstacles: obstacles.filter(|code| !code.lets_nodes_run()).collect(), ..self }
+        FindingIndex { obstacles: obstacles.filter(|code| !code.lets_nodes_run()).collect(), ..self }
     }
 
     /// Each rule once, the most likely first.
-    pub(super) fn suspects(&self, clue: &Clue<'_>) -> Vec<Suspect> {
+    pub(super) fn suspects(&self, clue: &LogClue<'_>) -> Vec<SuspectRule> {
         let terms = terms::of_line(clue.text);
         let mut candidates = Vec::from_iter(self.all.values().map(|finding| (*finding, Shared::Nothing)));
         for term in &terms {
@@ -111,7 +111,7 @@ impl<'f> Findings<'f> {
             candidates.extend(named.map(|finding| (*finding, Shared::of(term))));
         }
 
-        let names_host = terms.iter().any(|term| matches!(term, Term::Host(_)));
+        let names_host = terms.iter().any(|term| matches!(term, LogTerm::Host(_)));
         let mut suspects = Vec::new();
         for (finding, shared) in candidates {
             let is_obstacle = clue.misses_node
@@ -120,7 +120,7 @@ impl<'f> Findings<'f> {
             let tie = clue.tie(finding).max(if is_obstacle { Tie::Related } else { Tie::Terms });
             let stops_cluster = is_obstacle && finding.severity == Severity::Error;
             let suspect =
-                Suspect { rule: finding.code, severity: finding.severity, tie, shared, stops_cluster };
+                SuspectRule { rule: finding.code, severity: finding.severity, tie, shared, stops_cluster };
             // Most findings of this rule are about a port, and those do not make a name unknown.
             let is_about_other_host =
                 finding.code == Code::KL226 && shared < Shared::Host && terms::names_unknown_host(clue.text);
@@ -130,7 +130,7 @@ impl<'f> Findings<'f> {
         }
 
         // A line that names its cause needs no further guess.
-        if clue.kind == Kind::Cause && suspects.iter().any(|one| one.tie == Tie::Quoted) {
+        if clue.kind == LogSignKind::Cause && suspects.iter().any(|one| one.tie == Tie::Quoted) {
             suspects.retain(|one| one.tie > Tie::Terms);
         }
         suspects.order_by_key(|one| (Reverse(one.rank(clue.kind)), one.rule));
@@ -147,7 +147,7 @@ fn keep_worst<'f>(worst: &mut Worst<'f>, finding: &'f Diagnostic) {
     }
 }
 
-impl Clue<'_> {
+impl LogClue<'_> {
     fn tie(&self, finding: &Diagnostic) -> Tie {
         if self.rules.contains(&finding.code) {
             return Tie::Quoted;
@@ -159,16 +159,16 @@ impl Clue<'_> {
     }
 
     fn is_hidden_by(&self, finding: &Diagnostic) -> bool {
-        if self.kind != Kind::Cause || finding.severity < Severity::Error || finding.nodes.is_empty() {
+        if self.kind != LogSignKind::Cause || finding.severity < Severity::Error || finding.nodes.is_empty() {
             return false;
         }
         let mut causes = self.rules.iter().flat_map(|rule| rule.meta().hidden_by);
-        causes.any(|cause| cause.code == finding.code && matches!(cause.near, Near::Node))
+        causes.any(|cause| cause.code == finding.code && matches!(cause.near, HidingCondition::Node))
     }
 }
 
-impl Suspect {
-    fn fits(self, kind: Kind, line_names_host: bool) -> bool {
+impl SuspectRule {
+    fn fits(self, kind: LogSignKind, line_names_host: bool) -> bool {
         if self.tie == Tie::Terms {
             return self.fits_by_terms(kind);
         }
@@ -177,14 +177,14 @@ impl Suspect {
         }
 
         // A hint about one host does not explain trouble with another.
-        let may_be_meant = kind == Kind::Cause || (kind != Kind::Vague && !line_names_host);
+        let may_be_meant = kind == LogSignKind::Cause || (kind != LogSignKind::Vague && !line_names_host);
         self.tie == Tie::Quoted && may_be_meant
     }
 
-    fn fits_by_terms(self, kind: Kind) -> bool {
+    fn fits_by_terms(self, kind: LogSignKind) -> bool {
         let is_hint = self.severity == Severity::Info;
         // A key in the wrong place is only a hint, until a log shows that its value was needed.
-        let was_needed = self.rule == Code::KL506 && kind == Kind::Cause;
+        let was_needed = self.rule == Code::KL506 && kind == LogSignKind::Cause;
         if self.shared == Shared::Setting && (!is_hint || was_needed) {
             return true;
         }
@@ -192,13 +192,13 @@ impl Suspect {
         // Much advice is about an address or a folder, but never leads to an error.
         let shows_in_logs = self.severity == Severity::Error || !self.rule.meta().log.is_empty();
         // A client that fails to authenticate has reached that address.
-        let least = if kind == Kind::Cause { Shared::Path } else { Shared::Address };
-        shows_in_logs && self.shared >= least && (!is_hint || kind == Kind::Vague)
+        let least = if kind == LogSignKind::Cause { Shared::Path } else { Shared::Address };
+        shows_in_logs && self.shared >= least && (!is_hint || kind == LogSignKind::Vague)
     }
 
     /// Higher is more likely.
-    fn rank(self, kind: Kind) -> impl Ord {
-        let is_named_cause = kind == Kind::Cause && self.tie == Tie::Quoted;
+    fn rank(self, kind: LogSignKind) -> impl Ord {
+        let is_named_cause = kind == LogSignKind::Cause && self.tie == Tie::Quoted;
         let is_named =
             self.shared >= Shared::Address || (self.shared == Shared::Host && self.tie > Tie::Terms);
         (

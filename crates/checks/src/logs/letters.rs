@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use super::entries::{Container, push_letters};
-use super::signs::{ERROR_CODES, Kind, SIGNS};
+use super::entries::{ContainerLog, push_letters};
+use super::signs::{ERROR_CODES, LogSignKind, SIGNS};
 use crate::base::diagnostic::code::{Code, META};
 use aho_corasick::AhoCorasick;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// The longest text, in letters, that `…` stands for.
 const LONGEST_GAP: usize = 200;
@@ -17,36 +17,36 @@ const LONGEST_GAP: usize = 200;
 const FEWEST: usize = 12;
 
 /// A line from the page of a rule, or from [`SIGNS`].
-pub(super) struct Pattern {
+pub(super) struct LogPattern {
     /// The letters before, between and after each `…`.
     parts: Vec<String>,
     /// How many of them a log must have: releases word the end differently, and people copy only a part.
     enough: usize,
     pub(super) rules: Vec<Code>,
-    pub(super) kind: Kind,
+    pub(super) kind: LogSignKind,
     pub(super) meaning: &'static str,
     pub(super) misses_node: bool,
 }
 
 /// A known line in a log.
-pub(super) struct Match<'p> {
+pub(super) struct LogMatch<'p> {
     pub(super) range: Range<usize>,
     /// How many of these letters are those of the pattern.
     pub(super) same: usize,
-    pub(super) pattern: &'p Pattern,
+    pub(super) pattern: &'p LogPattern,
 }
 
 /// All known lines.
-pub(super) static PATTERNS: LazyLock<Patterns> = LazyLock::new(Patterns::new);
+pub(super) static PATTERNS: LazyLock<LogPatterns> = LazyLock::new(LogPatterns::new);
 
-pub(super) struct Patterns {
-    all: Vec<Pattern>,
+pub(super) struct LogPatterns {
+    all: Vec<LogPattern>,
     /// Finds the first letters of each.
     starts: Option<AhoCorasick>,
 }
 
-impl Patterns {
-    fn new() -> Patterns {
+impl LogPatterns {
+    fn new() -> LogPatterns {
         let mut lines = BTreeMap::new();
         for sign in SIGNS {
             let causes = sign.causes();
@@ -67,19 +67,19 @@ impl Patterns {
                 let name = line.split(':').next();
                 let name = name.filter(|name| name.ends_with("Exception") && !name.contains(' '));
                 if let Some(name) =
-                    name.filter(|name| lines.get(&parts(name)).is_none_or(|p| p.kind != Kind::Vague))
+                    name.filter(|name| lines.get(&parts(name)).is_none_or(|p| p.kind != LogSignKind::Vague))
                 {
                     add(&mut lines, name, &[meta.code]);
                 }
             }
         }
-        let all: Vec<Pattern> = lines.into_values().collect();
+        let all: Vec<LogPattern> = lines.into_values().collect();
         let starts = all.iter().map(|pattern| pattern.parts.first().map_or("-", |first| start(first)));
-        Patterns { starts: AhoCorasick::new(starts).ok(), all }
+        LogPatterns { starts: AhoCorasick::new(starts).ok(), all }
     }
 
     /// Each place in the letters of `container` that has a known line, in order; of those that start together, the best first.
-    pub(super) fn find(&self, container: &Container) -> Vec<Match<'_>> {
+    pub(super) fn find(&self, container: &ContainerLog) -> Vec<LogMatch<'_>> {
         let text = container.letters.as_str();
         let starts = self.starts.iter().flat_map(|starts| starts.find_overlapping_iter(text));
         let whole = starts.filter_map(|found| {
@@ -92,22 +92,22 @@ impl Patterns {
         if text.len() >= FEWEST && found.iter().all(|found| found.range.len() < text.len()) {
             let around =
                 self.all.iter().filter(|pattern| pattern.parts.iter().any(|part| part.contains(text)));
-            found.extend(around.map(|pattern| Match { range: 0..text.len(), same: text.len(), pattern }));
+            found.extend(around.map(|pattern| LogMatch { range: 0..text.len(), same: text.len(), pattern }));
         }
         found.order_by_key(|found| (found.range.start, std::cmp::Reverse((found.range.end, found.same))));
         found
     }
 }
 
-fn add(lines: &mut BTreeMap<Vec<String>, Pattern>, line: &str, rules: &[Code]) {
+fn add(lines: &mut BTreeMap<Vec<String>, LogPattern>, line: &str, rules: &[Code]) {
     let pattern = lines.entry(parts(line)).or_insert_with_key(|parts| {
         let all: usize = parts.iter().map(String::len).sum();
         let enough = (all * 3).div_ceil(5).max(all.min(2 * FEWEST));
-        Pattern {
+        LogPattern {
             parts: parts.clone(),
             enough,
             rules: Vec::new(),
-            kind: Kind::Cause,
+            kind: LogSignKind::Cause,
             meaning: "",
             misses_node: false,
         }
@@ -115,9 +115,9 @@ fn add(lines: &mut BTreeMap<Vec<String>, Pattern>, line: &str, rules: &[Code]) {
     pattern.rules.extend(rules);
 }
 
-impl Pattern {
+impl LogPattern {
     /// This line in `text`, if most of it is at `from`.
-    fn at(&self, text: &str, from: usize) -> Option<Match<'_>> {
+    fn at(&self, text: &str, from: usize) -> Option<LogMatch<'_>> {
         let (mut end, mut same) = (from, 0);
         for (i, part) in self.parts.iter().enumerate() {
             let gap = if i == 0 { 0 } else { LONGEST_GAP };
@@ -129,7 +129,7 @@ impl Pattern {
                 break;
             }
         }
-        (same >= self.enough).then_some(Match { range: from..end, same, pattern: self })
+        (same >= self.enough).then_some(LogMatch { range: from..end, same, pattern: self })
     }
 }
 

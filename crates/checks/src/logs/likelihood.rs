@@ -16,17 +16,17 @@ const LIKELIEST: [(&str, Code); 6] = [
 
 /// The connection that a line is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Side {
+pub(super) enum LoggedConnection {
     /// From a client to a broker.
     Client,
     /// From a node to a controller.
     Quorum,
 }
 
-impl Side {
-    pub(super) fn of(line: &str) -> Option<Side> {
+impl LoggedConnection {
+    pub(super) fn of(line: &str) -> Option<LoggedConnection> {
         if contains_any(line, &["[RaftManager ", "[NodeToControllerChannelManager "]) {
-            return Some(Side::Quorum);
+            return Some(LoggedConnection::Quorum);
         }
         let clients = [
             "[Producer clientId",
@@ -35,22 +35,22 @@ impl Side {
             "rdkafka#",
             "from bootstrap.servers",
         ];
-        contains_any(line, &clients).then_some(Side::Client)
+        contains_any(line, &clients).then_some(LoggedConnection::Client)
     }
 
     /// Whether a rule is only about the addresses of the other side.
     fn excludes(self, rule: Code) -> bool {
         use Code::{KL116, KL117, KL119, KL120, KL221, KL226, KL227, KL228, KL240, KL241, KL249, KL801};
         match self {
-            Side::Client => matches!(rule, KL116 | KL117 | KL119 | KL120 | KL240 | KL249),
-            Side::Quorum => matches!(rule, KL221 | KL226 | KL227 | KL228 | KL241 | KL801),
+            LoggedConnection::Client => matches!(rule, KL116 | KL117 | KL119 | KL120 | KL240 | KL249),
+            LoggedConnection::Quorum => matches!(rule, KL221 | KL226 | KL227 | KL228 | KL241 | KL801),
         }
     }
 }
 
 /// The `rules` that may explain `line`, the likeliest first.
 pub(super) fn rank(mut rules: Vec<Code>, line: &str) -> Vec<Code> {
-    if let Some(side) = Side::of(line) {
+    if let Some(side) = LoggedConnection::of(line) {
         rules.retain(|rule| !side.excludes(*rule));
     }
     // The files may agree while a disk still has an earlier id.

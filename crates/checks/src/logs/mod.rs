@@ -23,14 +23,14 @@ pub use crate::base::diagnostic::mask::message::LogMask;
 use crate::base::diagnostic::{Code, Diagnostic, Severity};
 use crate::base::report::Report;
 pub use entries::without_colours;
-use entries::{Container, Level, seconds};
-use findings::{Clue, Findings};
-use kraftlint_reading::sort::{Groups, Order as _, distinct};
-use letters::{Match, PATTERNS};
+use entries::{ContainerLog, LogLevel, seconds};
+use findings::{FindingIndex, LogClue};
+use kraftlint_reading::sort::{Groups, StableSort as _, distinct};
+use letters::{LogMatch, PATTERNS};
 pub use ruled_out::{OpenCauses, open_causes};
-use signs::Kind;
-use too_large::Rejection;
-pub use too_large::{SizeAdvice, SizeLimits, TooLarge};
+use signs::LogSignKind;
+use too_large::LoggedRejection;
+pub use too_large::{ConfiguredLimits, SizeAdvice, TooLarge};
 
 /// What a healthy cluster logs too is a fault if it goes on for this many seconds.
 const LASTING: u32 = 5;
@@ -57,12 +57,12 @@ pub struct KnownLine {
 /// The lines of `log` that show a fault, each kind once. First come those that the `findings` confirm, then causes before symptoms,
 /// errors before warnings, and earlier ones before later ones. `None` if nothing is known about the text, not even that it is a log.
 pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
-    faults_among(log, Findings::new(findings, None))
+    faults_among(log, FindingIndex::new(findings, None))
 }
 
 /// The same with the files of the findings, so that hosts, ports and paths are compared too.
 pub fn faults_in(log: &str, report: &Report) -> Option<Vec<KnownLine>> {
-    faults_among(log, Findings::new(&report.diagnostics, Some(&report.sources)).with_verdicts(report))
+    faults_among(log, FindingIndex::new(&report.diagnostics, Some(&report.sources)).with_verdicts(report))
 }
 
 /// The findings that confirm a `line` of `log`, the most likely first.
@@ -71,10 +71,11 @@ pub fn findings_behind<'r>(log: &str, line: &KnownLine, report: &'r Report) -> V
     findings::of_rules(&line.confirmed, text, &report.diagnostics, &report.sources)
 }
 
-fn faults_among(log: &str, findings: Findings<'_>) -> Option<Vec<KnownLine>> {
+fn faults_among(log: &str, findings: FindingIndex<'_>) -> Option<Vec<KnownLine>> {
     let containers = entries::containers(log);
     let levels = distinct(containers.iter().flat_map(|c| &c.entries).map(|entry| entry.level));
-    let judge = Judge { findings, lines: log.lines().collect(), is_excerpt: !levels.contains(&Level::Info) };
+    let judge =
+        Judge { findings, lines: log.lines().collect(), is_excerpt: !levels.contains(&LogLevel::Info) };
     let mut faults: Vec<Fault> = containers.iter().flat_map(|one| judge.faults(one)).collect();
 
     judge.drop_consequences(&mut faults);
@@ -99,14 +100,14 @@ fn faults_among(log: &str, findings: Findings<'_>) -> Option<Vec<KnownLine>> {
 }
 
 struct Judge<'j> {
-    findings: Findings<'j>,
+    findings: FindingIndex<'j>,
     lines: Vec<&'j str>,
     /// True if the log has no ordinary lines: somebody has picked these, because they worry about them.
     is_excerpt: bool,
 }
 
 struct Fault {
-    level: Level,
+    level: LogLevel,
     line: KnownLine,
     /// The files confirm it. A hint is only enough for a line that names its cause.
     is_sure: bool,
@@ -116,7 +117,7 @@ struct Fault {
 struct Hit {
     entry: usize,
     line: usize,
-    kind: Kind,
+    kind: LogSignKind,
     meaning: &'static str,
     misses_node: bool,
     /// The rules of the longest known line there.
@@ -126,22 +127,22 @@ struct Hit {
 }
 
 impl Judge<'_> {
-    fn faults(&self, log: &Container) -> Vec<Fault> {
+    fn faults(&self, log: &ContainerLog) -> Vec<Fault> {
         let mut hits = hits(log);
         self.name_other_protocols(&mut hits);
         self.name_container_ids(&mut hits);
         self.drop_rules_of_other_side(&mut hits);
 
         let last = |kind| hits.iter().rfind(|hit| hit.kind == kind).map(|hit| hit.entry);
-        let started = last(Kind::Started);
+        let started = last(LogSignKind::Started);
         let stopping =
-            last(Kind::Stopping).filter(|stopping| Some(*stopping) > started).unwrap_or(usize::MAX);
-        let level = |entry: usize| log.entries.get(entry).map_or(Level::Info, |entry| entry.level);
+            last(LogSignKind::Stopping).filter(|stopping| Some(*stopping) > started).unwrap_or(usize::MAX);
+        let level = |entry: usize| log.entries.get(entry).map_or(LogLevel::Info, |entry| entry.level);
         let is_over = |entry: usize| Some(entry) < started;
 
         let mut kinds = Groups::default();
         for hit in hits.iter().filter(|hit| !hit.rules.is_empty()) {
-            if hit.kind == Kind::Cause || !is_over(hit.entry) && hit.entry < stopping {
+            if hit.kind == LogSignKind::Cause || !is_over(hit.entry) && hit.entry < stopping {
                 kinds.add((hit.kind, &hit.rules, is_over(hit.entry)), hit);
             }
         }
@@ -150,7 +151,7 @@ impl Judge<'_> {
         for ((kind, _, is_over), all) in kinds {
             let Some(hit) = all.iter().min_by_key(|hit| Reverse(level(hit.entry))) else { continue };
             let level = level(hit.entry);
-            let clue = Clue {
+            let clue = LogClue {
                 text: self.line(hit.line),
                 kind,
                 rules: &hit.rules,
@@ -158,25 +159,26 @@ impl Judge<'_> {
                 misses_node: hit.misses_node,
             };
             let suspects = self.findings.suspects(&clue);
-            let is_sure = suspects.iter().any(|one| one.severity > Severity::Info || kind == Kind::Cause);
+            let is_sure =
+                suspects.iter().any(|one| one.severity > Severity::Info || kind == LogSignKind::Cause);
             let confirmed = Vec::from_iter(suspects.iter().map(|one| one.rule));
 
             let is_fault = match kind {
-                Kind::Cause | Kind::Symptom => true,
-                Kind::Passing => {
+                LogSignKind::Cause | LogSignKind::Symptom => true,
+                LogSignKind::Passing => {
                     self.is_excerpt
-                        || level == Level::Error
-                        || is_sure && (level > Level::Info || log.entries.len() == 1)
-                        || level > Level::Info && lasts(log, &all)
+                        || level == LogLevel::Error
+                        || is_sure && (level > LogLevel::Info || log.entries.len() == 1)
+                        || level > LogLevel::Info && lasts(log, &all)
                 }
-                Kind::Vague if is_sure => level > Level::Info,
-                Kind::Vague => !confirmed.is_empty() && (self.is_excerpt || level == Level::Error),
-                Kind::Started | Kind::Stopping => false,
+                LogSignKind::Vague if is_sure => level > LogLevel::Info,
+                LogSignKind::Vague => !confirmed.is_empty() && (self.is_excerpt || level == LogLevel::Error),
+                LogSignKind::Started | LogSignKind::Stopping => false,
             };
             if is_fault {
                 explained.extend(all.iter().map(|hit| hit.entry));
                 let rules = hit.rules.iter().chain(&confirmed).copied().collect::<BTreeSet<_>>();
-                let (number, meaning, is_symptom) = (hit.line, hit.meaning, kind != Kind::Cause);
+                let (number, meaning, is_symptom) = (hit.line, hit.meaning, kind != LogSignKind::Cause);
                 let rules = rules.into_iter().collect();
                 let line = KnownLine { number, rules, confirmed, meaning, is_symptom, is_over };
                 faults.push(Fault { level, line, is_sure });
@@ -184,10 +186,10 @@ impl Judge<'_> {
         }
 
         let mut entries = log.entries.iter().enumerate().take(stopping);
-        let unknown =
-            entries.find(|(i, entry)| entry.level == Level::Error && !is_over(*i) && !explained.contains(i));
+        let unknown = entries
+            .find(|(i, entry)| entry.level == LogLevel::Error && !is_over(*i) && !explained.contains(i));
         if let Some((entry, _)) = unknown {
-            faults.push(self.by_terms(log, entry, Level::Error));
+            faults.push(self.by_terms(log, entry, LogLevel::Error));
         } else if faults.is_empty() && self.is_excerpt && self.lines.len() == 1 {
             // People often copy a message without its level.
             let fault = self.by_terms(log, 0, level(0));
@@ -203,7 +205,7 @@ impl Judge<'_> {
     }
 
     /// An error that no rule knows may still name a setting, an address or a path that has a finding.
-    fn by_terms(&self, log: &Container, entry: usize, level: Level) -> Fault {
+    fn by_terms(&self, log: &ContainerLog, entry: usize, level: LogLevel) -> Fault {
         let first = log.entries.get(entry).map_or(0, |entry| entry.line);
         let none = &BTreeSet::new();
         for number in log.lines_of(entry) {
@@ -212,9 +214,9 @@ impl Judge<'_> {
             if number != first && !text.contains("Exception: ") {
                 continue;
             }
-            let suspects = self.findings.suspects(&Clue {
+            let suspects = self.findings.suspects(&LogClue {
                 text,
-                kind: Kind::Vague,
+                kind: LogSignKind::Vague,
                 rules: none,
                 others: none,
                 misses_node: false,
@@ -239,9 +241,10 @@ impl Judge<'_> {
     /// A cause explains the symptoms that the files do not, and a known error the unknown ones after it.
     fn drop_consequences(&self, faults: &mut Vec<Fault>) {
         let known = || faults.iter().filter(|fault| !fault.line.rules.is_empty() && !fault.line.is_over);
-        let is_cause = |fault: &Fault| fault.is_sure || (!fault.line.is_symptom && fault.level > Level::Info);
+        let is_cause =
+            |fault: &Fault| fault.is_sure || (!fault.line.is_symptom && fault.level > LogLevel::Info);
         let has_cause = !self.is_excerpt && known().any(is_cause);
-        let errors = known().filter(|fault| fault.is_sure || fault.level == Level::Error);
+        let errors = known().filter(|fault| fault.is_sure || fault.level == LogLevel::Error);
         let first = errors.map(|fault| fault.line.number).min().unwrap_or(usize::MAX);
 
         faults.retain(|Fault { line, is_sure, .. }| match line.rules.is_empty() {
@@ -252,7 +255,7 @@ impl Judge<'_> {
 
     /// If an unknown host is the id of a container, only the rules about advertised hosts remain likely.
     fn name_container_ids(&self, hits: &mut [Hit]) {
-        for hit in hits.iter_mut().filter(|hit| hit.kind == Kind::Passing) {
+        for hit in hits.iter_mut().filter(|hit| hit.kind == LogSignKind::Passing) {
             if container_ids::names_container_id(self.line(hit.line)) {
                 hit.others.append(&mut hit.rules);
                 hit.rules = BTreeSet::from([Code::KL227, Code::KL228]);
@@ -264,7 +267,7 @@ impl Judge<'_> {
     /// An error about a large message often shows whether the producer or a broker rejected it.
     fn drop_rules_of_other_side(&self, hits: &mut [Hit]) {
         for hit in hits.iter_mut().filter(|hit| hit.rules.contains(&Code::KL401)) {
-            let Some(rejection) = Rejection::at(&self.lines, hit.line) else { continue };
+            let Some(rejection) = LoggedRejection::at(&self.lines, hit.line) else { continue };
             hit.rules.retain(|rule| !rejection.rules_out(*rule));
             hit.others.retain(|rule| !rejection.rules_out(*rule));
         }
@@ -287,9 +290,9 @@ impl Judge<'_> {
     }
 }
 
-fn hits(log: &Container) -> Vec<Hit> {
+fn hits(log: &ContainerLog) -> Vec<Hit> {
     let (mut hits, mut longest): (Vec<Hit>, _) = (Vec::new(), (0..0, 0));
-    for Match { range, same, pattern } in PATTERNS.find(log) {
+    for LogMatch { range, same, pattern } in PATTERNS.find(log) {
         let enclosing = if range.end <= longest.0.end { hits.last_mut() } else { None };
         match enclosing {
             Some(hit) if (&range, same) == (&longest.0, longest.1) => {
@@ -331,7 +334,7 @@ impl KnownLine {
 }
 
 /// Do these lines go on for a while, and does the log not go on for longer without them?
-fn lasts(log: &Container, hits: &[&Hit]) -> bool {
+fn lasts(log: &ContainerLog, hits: &[&Hit]) -> bool {
     let mut times: Vec<u32> = hits.iter().filter_map(|hit| log.entries.get(hit.entry)?.time).collect();
     times.dedup();
     let burst = times.chunk_by(|a, b| seconds(*a, *b) < PAUSE).next_back();

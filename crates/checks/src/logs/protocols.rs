@@ -1,13 +1,13 @@
 //! Kafka takes the first four bytes of a connection for the size of a request, so that size gives away another protocol.
 
-use super::signs::{Kind, Sign};
+use super::signs::{LogSign, LogSignKind};
 
 /// How requests and answers begin.
 const HTTP_STARTS: [&[u8; 4]; 11] =
     [b"GET ", b"POST", b"PUT ", b"HEAD", b"DELE", b"OPTI", b"PATC", b"CONN", b"TRAC", b"PRI ", b"HTTP"];
 
-const HTTP: Sign = Sign {
-    kind: Kind::Cause,
+const HTTP: LogSign = LogSign {
+    kind: LogSignKind::Cause,
     lines: &[],
     meaning: "This number is not a real size: Kafka has read the first bytes of HTTP, such as GET or POST, as a size. A health \
               check, metrics scraper or browser is connecting to Kafka's port, or a Kafka client is connecting to a web server. \
@@ -15,8 +15,8 @@ const HTTP: Sign = Sign {
     name: "http-as-size",
 };
 
-const TLS: Sign = Sign {
-    kind: Kind::Cause,
+const TLS: LogSign = LogSign {
+    kind: LogSignKind::Cause,
     lines: &[],
     meaning: "This number is not a real size: Kafka has read the first bytes of TLS as a size. One side of the connection uses \
               TLS, and the other does not. Raising the limit does not help.",
@@ -24,7 +24,7 @@ const TLS: Sign = Sign {
 };
 
 /// What `Invalid receive (size = …` in this line means, unless a request is really that large.
-pub(super) fn behind_size(line: &str) -> Option<&'static Sign> {
+pub(super) fn behind_size(line: &str) -> Option<&'static LogSign> {
     let (_, rest) = line.split_once("Invalid receive (size")?;
     let digits = rest.trim_start_matches([' ', '=']).split(|sign: char| !sign.is_ascii_digit()).next()?;
     match digits.parse::<u32>().ok()?.to_be_bytes() {

@@ -4,7 +4,7 @@
 
 use super::KnownLine;
 use super::entries::{split_name, without_colours};
-use super::likelihood::{self, Side};
+use super::likelihood::{self, LoggedConnection};
 use crate::base::diagnostic::Code;
 use crate::base::report::{Cluster, FoundingCheck, Report, Status};
 use kraftlint_reading::source::path;
@@ -57,7 +57,8 @@ pub fn open_causes(log: &str, line: &KnownLine, report: &Report) -> OpenCauses {
 fn unreachable_controller(text: &str, report: &Report) -> Option<String> {
     let (id, rest) = text.split_once("Connection to node ")?.1.split_once(" (")?;
     let (host, port) = rest.split_once(") could not be established")?.0.rsplit_once(':')?;
-    let cluster = only_cluster(report).filter(|_| Side::of(text) == Some(Side::Quorum))?;
+    let cluster =
+        only_cluster(report).filter(|_| LoggedConnection::of(text) == Some(LoggedConnection::Quorum))?;
     let node = cluster.nodes.iter().find(|node| node.id.is_some() && node.id == id.parse().ok())?;
 
     // Java prints an address as `name/ip`. If the files do not have it, the node runs with other settings.

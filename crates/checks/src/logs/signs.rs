@@ -1,10 +1,10 @@
-//! The lines of a log that belong to no single rule. A line on the page of a rule names a [`Kind::Cause`], unless it is listed here too.
+//! The lines of a log that belong to no single rule. A line on the page of a rule names a [`LogSignKind::Cause`], unless it is listed here too.
 
 use crate::base::diagnostic::code::{Code, META};
 
 /// How much a line says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum LogSignKind {
     /// It names what is wrong.
     Cause,
     /// Something is wrong, for one of many reasons.
@@ -19,17 +19,17 @@ pub(super) enum Kind {
     Stopping,
 }
 
-pub(super) struct Sign {
+pub(super) struct LogSign {
     /// What pages call it under `signs`; empty if none does.
     pub(super) name: &'static str,
-    pub(super) kind: Kind,
+    pub(super) kind: LogSignKind,
     /// As on the pages: `…` is any text.
     pub(super) lines: &'static [&'static str],
     /// What happens, in a sentence; empty if the line says it.
     pub(super) meaning: &'static str,
 }
 
-impl Sign {
+impl LogSign {
     /// Its usual causes, besides the rules whose pages have the line.
     pub(super) fn causes(&self) -> Vec<Code> {
         META.iter().filter(|meta| meta.signs.contains(&self.name)).map(|meta| meta.code).collect()
@@ -56,12 +56,17 @@ pub(super) const ERROR_CODES: &[&str] = &[
     "UNKNOWN_TOPIC_OR_PARTITION",
 ];
 
-pub(super) const SIGNS: &[Sign] = &[
-    Sign { name: "", kind: Kind::Started, lines: &["Kafka Server started"], meaning: "" },
-    Sign { name: "", kind: Kind::Stopping, lines: &["Terminating process due to signal"], meaning: "" },
-    Sign {
+pub(super) const SIGNS: &[LogSign] = &[
+    LogSign { name: "", kind: LogSignKind::Started, lines: &["Kafka Server started"], meaning: "" },
+    LogSign {
+        name: "",
+        kind: LogSignKind::Stopping,
+        lines: &["Terminating process due to signal"],
+        meaning: "",
+    },
+    LogSign {
         name: "untrusted-certificate",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &[
             "PKIX path building failed",
             "unable to find valid certification path",
@@ -69,65 +74,65 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The peer's certificate is not signed by any certificate in the local trust store.",
     },
-    Sign {
+    LogSign {
         name: "wrong-certificate-name",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["No subject alternative", "No name matching … found"],
         meaning: "The server's certificate does not include the host name that the client connected to.",
     },
-    Sign {
+    LogSign {
         name: "wrong-password",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &[
             "Authentication failed: Invalid username or password",
             "Authentication failed during authentication due to invalid credentials with SASL mechanism",
         ],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "mechanism-not-enabled",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["Client SASL mechanism … not enabled in the server, enabled mechanisms are"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "wrong-scram-password",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &[
             "Authentication failed during authentication due to invalid credentials with SASL mechanism \
              SCRAM-SHA-256",
         ],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "empty-cluster-id",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["argument --cluster-id/-t: expected one argument"],
         meaning: "The cluster id is empty, or begins with a dash.",
     },
-    Sign {
+    LogSign {
         name: "empty-directory-name",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         // The name of the folder is empty.
         lines: &["No meta.properties found in (have you run kafka-storage.sh to format the directory?)"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "unsupported-feature",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["Controller 5 only supports versions", "Broker 5 only supports versions"],
         meaning: "The node with this id runs an older release, or it was removed and is still registered.",
     },
-    Sign {
+    LogSign {
         name: "killed-for-memory",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         // The word alone is also in `"OOMKilled": false`.
         lines: &["Reason: OOMKilled"],
         meaning: "The container was killed because it ran out of memory.",
     },
-    Sign {
+    LogSign {
         name: "image-not-pulled",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &[
             "Back-off pulling image",
             "Failed to pull image",
@@ -137,45 +142,60 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The image does not exist, or its registry is unreachable or requires authentication.",
     },
-    Sign {
+    LogSign {
         name: "missing-node-pool",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &[
             "At least one KafkaNodePool with the controller role and at least one replica is required",
             "At least one KafkaNodePool with the broker role and at least one replica is required",
         ],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "class-not-found",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["Invalid value … for configuration …: Class … could not be found"],
         meaning: "The class name is wrong, or its jar is not on the class path.",
     },
-    Sign {
+    LogSign {
         name: "no-main-class",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["Could not find or load main class"],
         meaning: "Java treats the first argument that is not an option as the name of the main class.",
     },
-    Sign { name: "request-too-large", kind: Kind::Cause, lines: &["Invalid receive (size = 1"], meaning: "" },
-    Sign {
+    LogSign {
+        name: "request-too-large",
+        kind: LogSignKind::Cause,
+        lines: &["Invalid receive (size = 1"],
+        meaning: "",
+    },
+    LogSign {
         name: "unknown-leader-endpoint",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["Unknown endpoint for leader … and listener"],
         meaning: "",
     },
-    Sign { name: "access-denied", kind: Kind::Cause, lines: &["AccessDeniedException"], meaning: "" },
-    Sign {
+    LogSign {
+        name: "access-denied",
+        kind: LogSignKind::Cause,
+        lines: &["AccessDeniedException"],
+        meaning: "",
+    },
+    LogSign {
         name: "inconsistent-group-protocol",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["InconsistentGroupProtocolException"],
         meaning: "",
     },
-    Sign { name: "record-too-large", kind: Kind::Cause, lines: &["RecordTooLargeException"], meaning: "" },
-    Sign {
+    LogSign {
         name: "record-too-large",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
+        lines: &["RecordTooLargeException"],
+        meaning: "",
+    },
+    LogSign {
+        name: "record-too-large",
+        kind: LogSignKind::Cause,
         // librdkafka (`rdkafka.c`), kafka-python (`producer/kafka.py`) and kafka-go (`error.go`) have one error for both limits.
         lines: &[
             "Broker: Message size too large",
@@ -185,9 +205,9 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The message exceeds the size limit of the producer, the topic or the broker.",
     },
-    Sign {
+    LogSign {
         name: "record-too-large",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         // The broker's log (`UnifiedLog`), Sarama (`errors.go`) and KafkaJS (`protocol/error.js`).
         lines: &[
             "RecordTooLargeException: The record batch size in the append to … is 5 bytes which exceeds the maximum configured",
@@ -198,9 +218,9 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The message exceeds the size limit of the topic or the broker.",
     },
-    Sign {
+    LogSign {
         name: "above-producer-limit",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         // Java (`KafkaProducer`), kafka-python, and Sarama (`async_producer.go`).
         lines: &[
             "RecordTooLargeException: The message is 5 bytes when serialized which is larger than",
@@ -210,101 +230,111 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The message exceeds the producer's own size limit, so it never reached a broker.",
     },
-    Sign { name: "connection-error", kind: Kind::Symptom, lines: &["KafkaConnectionError"], meaning: "" },
-    Sign {
+    LogSign {
+        name: "connection-error",
+        kind: LogSignKind::Symptom,
+        lines: &["KafkaConnectionError"],
+        meaning: "",
+    },
+    LogSign {
         name: "variable-not-ensured",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["Command [/usr/local/bin/dub ensure …] FAILED"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "variable-not-ensured",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         // `ensure` in the script `configure` of apache/kafka reads `${!1}` under `set -u`.
         lines: &["configure: line 18: !1: unbound variable"],
         meaning: "The image's start script needs a variable that is not set, but does not say which one.",
     },
-    Sign {
+    LogSign {
         name: "listeners-refused",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["Error creating broker listeners from"],
         meaning: "Kafka rejects one of these listeners. The end of the line says why.",
     },
-    Sign {
+    LogSign {
         name: "directory-not-created",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["cannot create directory … Permission denied"],
         meaning: "The process runs as a user that has no write permission for this directory.",
     },
-    Sign {
+    LogSign {
         name: "no-authorizer",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["No Authorizer is configured"],
         meaning: "authorizer.class.name is not set on this node. If you did set it, check the spelling of the key.",
     },
-    Sign {
+    LogSign {
         name: "controller-as-broker",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["does not support METADATA"],
         meaning: "The client connected to a controller listener. It must connect to a broker listener.",
     },
-    Sign { name: "no-leader", kind: Kind::Passing, lines: &["LEADER_NOT_AVAILABLE"], meaning: "" },
+    LogSign { name: "no-leader", kind: LogSignKind::Passing, lines: &["LEADER_NOT_AVAILABLE"], meaning: "" },
     // People also describe what they see.
-    Sign {
+    LogSign {
         name: "no-controller",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["endless elections", "never registers", "no cluster at all"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "no-start",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["node does not start", "node that does not start"],
         meaning: "",
     },
-    Sign { name: "operation-denied", kind: Kind::Cause, lines: &["is Denied operation"], meaning: "" },
-    Sign {
+    LogSign {
+        name: "operation-denied",
+        kind: LogSignKind::Cause,
+        lines: &["is Denied operation"],
+        meaning: "",
+    },
+    LogSign {
         name: "missing-node-id",
-        kind: Kind::Cause,
+        kind: LogSignKind::Cause,
         lines: &["Missing required configuration \"node.id\" which has no default value"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "heap-exhausted",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["OutOfMemoryError: Java heap space"],
         meaning: "The heap is too small, or a plaintext connection received TLS data and read it as a huge message.",
     },
-    Sign {
+    LogSign {
         name: "handshake-failed",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["SSL handshake failed", "Failed to process post-handshake messages"],
         meaning: "The TLS handshake failed. A `Caused by` line in the log of the client or the server may say why.",
     },
-    Sign {
+    LogSign {
         name: "login-refused",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["Failed authentication with", "SaslAuthenticationException"],
         meaning: "Authentication failed.",
     },
-    Sign {
+    LogSign {
         name: "no-controller",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &[
             "Shutting down because we were unable to register with the controller quorum",
             "Unable to register the broker because the RPC got timed out before it could be sent",
         ],
         meaning: "The broker got no answer from an active controller.",
     },
-    Sign {
+    LogSign {
         name: "no-controller",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         lines: &["the loader is still catching up because we still don't know the high water mark yet"],
         meaning: "The node has not reached an active controller yet.",
     },
-    Sign {
+    LogSign {
         name: "no-broker",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &[
             "Timed out waiting for a node assignment",
             "Topic … not present in metadata",
@@ -315,15 +345,15 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The client cannot reach its bootstrap server, or the addresses that the brokers advertise.",
     },
-    Sign {
+    LogSign {
         name: "records-expired",
-        kind: Kind::Symptom,
+        kind: LogSignKind::Symptom,
         lines: &["Expiring … record(s)", "Expiring … record(s) for"],
         meaning: "The leader of the partition did not accept the messages in time.",
     },
-    Sign {
+    LogSign {
         name: "no-connection",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         lines: &[
             "Connection to node 2 (…) could not be established. Node may not be available.",
             "Connection to node 2 (…) could not be established. Broker may not be available.",
@@ -332,9 +362,9 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "Nothing answers at this address: the node is down, or the address is wrong.",
     },
-    Sign {
+    LogSign {
         name: "unknown-host",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         lines: &[
             "UnknownHostException",
             "Failed to resolve",
@@ -347,9 +377,9 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The host name cannot be resolved from the machine or container that logged this line.",
     },
-    Sign {
+    LogSign {
         name: "no-coordinator",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         lines: &[
             "COORDINATOR_NOT_AVAILABLE",
             "coordinator is not available",
@@ -357,9 +387,9 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The internal topic for consumer groups or transactions does not exist, or is not writable.",
     },
-    Sign {
+    LogSign {
         name: "wrong-leader",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         // Java, librdkafka and KafkaJS.
         lines: &[
             "NOT_LEADER_OR_FOLLOWER",
@@ -369,15 +399,15 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "The broker that answered is not the leader of the partition. If this persists, the leader advertises an address that points to another broker.",
     },
-    Sign {
+    LogSign {
         name: "bootstrap-disconnected",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         lines: &["Bootstrap broker … disconnected"],
         meaning: "The connection to the bootstrap server was closed before the client got an answer.",
     },
-    Sign {
+    LogSign {
         name: "",
-        kind: Kind::Passing,
+        kind: LogSignKind::Passing,
         lines: &[
             "Node 1 disconnected",
             // The exception below it has the cause, unless the host is the id of a container.
@@ -400,21 +430,21 @@ pub(super) const SIGNS: &[Sign] = &[
         ],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "variable-not-set",
-        kind: Kind::Vague,
+        kind: LogSignKind::Vague,
         lines: &["environment variable … is not set", "environment variable not set"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "missing-configuration",
-        kind: Kind::Vague,
+        kind: LogSignKind::Vague,
         lines: &["Missing required configuration … which has no default value"],
         meaning: "",
     },
-    Sign {
+    LogSign {
         name: "",
-        kind: Kind::Vague,
+        kind: LogSignKind::Vague,
         lines: &[
             "ClassCastException",
             "ClassNotFoundException",

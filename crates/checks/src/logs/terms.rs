@@ -13,7 +13,7 @@ const BEFORE_HOST: [&str; 5] = ["UnknownHostException", "ENOTFOUND", "EAI_AGAIN"
 const FIRST_PORT: u16 = 1024;
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Term {
+pub(super) enum LogTerm {
     /// A key, also if it was written as a variable.
     Setting(String),
     Address(String, u16),
@@ -22,7 +22,7 @@ pub(super) enum Term {
     Port(u16),
 }
 
-pub(super) fn of_line(line: &str) -> Vec<Term> {
+pub(super) fn of_line(line: &str) -> Vec<LogTerm> {
     let line = without_colours(line);
     let text = split_name(&line).map_or(&*line, |(_, text)| text);
 
@@ -39,7 +39,7 @@ pub(super) fn of_line(line: &str) -> Vec<Term> {
         terms.extend(word.split(':').filter(|part| part.contains(['.', '_'])).map(setting));
         // What is wrong with a folder shows in the files below it.
         let folders = paths(word).flat_map(path::upwards).filter(|folder| folder.len() > 1);
-        terms.extend(folders.map(|folder| Term::Path(folder.to_owned())));
+        terms.extend(folders.map(|folder| LogTerm::Path(folder.to_owned())));
     }
     distinct(terms)
 }
@@ -50,7 +50,7 @@ pub(super) fn names_unknown_host(line: &str) -> bool {
 }
 
 /// Its key, and what the `sources` have at its places.
-pub(super) fn of_finding(finding: &Diagnostic, sources: Option<&Sources>) -> Vec<Term> {
+pub(super) fn of_finding(finding: &Diagnostic, sources: Option<&Sources>) -> Vec<LogTerm> {
     let mut terms = Vec::from_iter(finding.keys.first().map(|key| setting(key)));
     terms.extend(finding.nodes.iter().map(|node| host(path::file_name(node))));
     let Some(sources) = sources else { return terms };
@@ -60,7 +60,7 @@ pub(super) fn of_finding(finding: &Diagnostic, sources: Option<&Sources>) -> Vec
         for word in words(&text) {
             add_addresses(word, &mut terms);
             terms.push(host(word));
-            terms.extend(paths(word).map(|path| Term::Path(path.to_owned())));
+            terms.extend(paths(word).map(|path| LogTerm::Path(path.to_owned())));
             if label.span == finding.primary.span && without_prefix(word).is_some() {
                 terms.extend(word.split(':').next().map(setting));
             }
@@ -90,16 +90,16 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Reads `bus:9092`, `SSL://bus:9092/1`, Java's `bus/10.0.0.1:9092`, and a port alone.
-fn add_addresses(word: &str, terms: &mut Vec<Term>) {
+fn add_addresses(word: &str, terms: &mut Vec<LogTerm>) {
     let mut before = "";
     for part in word.split(':') {
         let hosts = std::mem::replace(&mut before, part).split('/');
         let digits = part.split('/').next().unwrap_or(part);
         let Ok(port @ FIRST_PORT..) = digits.parse::<u16>() else { continue };
 
-        terms.push(Term::Port(port));
+        terms.push(LogTerm::Port(port));
         for name in hosts.filter(|name| name.contains(|sign: char| !sign.is_ascii_digit())) {
-            terms.extend([host(name), Term::Address(plain_host(name), port)]);
+            terms.extend([host(name), LogTerm::Address(plain_host(name), port)]);
         }
     }
 }
@@ -109,12 +109,12 @@ fn paths(word: &str) -> impl Iterator<Item = &str> {
     absolute.map(|path| path.trim_end_matches('/'))
 }
 
-fn setting(name: &str) -> Term {
-    Term::Setting(without_prefix(name).unwrap_or(name).to_ascii_lowercase().replace('_', "."))
+fn setting(name: &str) -> LogTerm {
+    LogTerm::Setting(without_prefix(name).unwrap_or(name).to_ascii_lowercase().replace('_', "."))
 }
 
-fn host(name: &str) -> Term {
-    Term::Host(plain_host(name))
+fn host(name: &str) -> LogTerm {
+    LogTerm::Host(plain_host(name))
 }
 
 /// Many clients only log what `localhost` resolves to.

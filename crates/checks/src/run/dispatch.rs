@@ -3,22 +3,22 @@
 use super::passes::changes::{safeguard, unproven};
 use super::passes::confidence::catching_up;
 use super::passes::consequences;
-use super::passes::unparsed::Comparable;
+use super::passes::unparsed::ComparableClusters;
 use crate::base::changes::view::OneChange;
 use crate::base::changes::whole::WholeChange;
-use crate::base::check::{Check, Sees};
-use crate::base::context::health::Health;
+use crate::base::check::{Check, CheckScope};
+use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::context::state::OneState;
 use crate::base::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::base::finding::{Finding, Sink};
 use crate::base::lookups::brokers::Brokers;
 use crate::base::settings::Settings;
-use crate::run::checklist::judgements::Judgements;
-use crate::run::verdict::wiring::Wiring;
-use kraftlint_model::diff::change::{Side, compare};
+use crate::run::checklist::judgements::FoundingResults;
+use crate::run::verdict::wiring::LinkSummary;
+use kraftlint_model::diff::change::{RevisionModel, compare};
 use kraftlint_model::mention::marking;
-use kraftlint_model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded, Node};
+use kraftlint_model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, LoadedModel, Node};
 use kraftlint_reading::parallel;
 
 /// Runs the checks of states. An earlier revision gets none of their findings, so these are never old.
@@ -34,13 +34,13 @@ pub(crate) fn search_states(
         return found;
     }
 
-    let now = Side { model: cx.model, clusters };
+    let now = RevisionModel { model: cx.model, clusters };
     let changes = before.map(|before| compare(before.side(), now)).unwrap_or_default();
     for (at, cluster) in clusters.entries().filter(|(_, cluster)| cluster.state.is_some()) {
         let change = changes.iter().find(|change| change.after == Some(at) && change.before.is_some());
         let Some(one) = OneState::new(cx, cluster, change) else { continue };
         for check in checks.iter().copied().flatten() {
-            let Sees::State(look) = check.sees else { continue };
+            let CheckScope::State(look) = check.sees else { continue };
             check.run(&mut found, |out| look(&one, out), |finding| finding.cluster = Some(at));
         }
     }
@@ -51,13 +51,13 @@ pub(crate) fn search_states(
 pub(crate) fn search_changes(
     checks: &[&[Check]],
     before: &Revision,
-    loaded: &Loaded,
-    health: &Health,
+    loaded: &LoadedModel,
+    health: &ProblemCounts,
     settings: &Settings,
 ) -> Sink {
     let cx = Context::new(loaded, settings);
-    let now = Side { model: &loaded.model, clusters: &loaded.clusters };
-    let changes = Comparable::new(before, now, &loaded.sources, &health.unparsed).clusters;
+    let now = RevisionModel { model: &loaded.model, clusters: &loaded.clusters };
+    let changes = ComparableClusters::new(before, now, &loaded.sources, &health.unparsed).clusters;
     let mut found = in_parts(&changes, |part| {
         let mut found = Sink::new();
         for change in part {
@@ -69,7 +69,7 @@ pub(crate) fn search_changes(
 
     let whole = WholeChange::new(&cx, before, &changes, health);
     for check in checks.iter().copied().flatten() {
-        let Sees::Revisions(look) = check.sees else { continue };
+        let CheckScope::Revisions(look) = check.sees else { continue };
         check.run(&mut found, |out| look(&whole, out), |_| {});
     }
     found
@@ -78,7 +78,7 @@ pub(crate) fn search_changes(
 fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRef>) -> Sink {
     let mut found = Sink::new();
     for check in checks.iter().copied().flatten() {
-        let Sees::Change(look) = check.sees else { continue };
+        let CheckScope::Change(look) = check.sees else { continue };
         check.run(&mut found, |out| look(one, out), |finding| finding.cluster = cluster);
     }
     unproven::weigh(one, &mut found);
@@ -92,50 +92,52 @@ pub(super) fn search_node(checks: &[&[Check]], cx: &Context<'_>, node: &Node) ->
     let _marking = marking();
     let (one, mut found) = (OneNode::new(cx, node), Sink::new());
     for check in checks.iter().copied().flatten() {
-        let Sees::Node(look) = check.sees else { continue };
+        let CheckScope::Node(look) = check.sees else { continue };
         check.run(&mut found, |out| look(&one, out), |finding| cx.blame(node, finding));
     }
     found
 }
 
 /// What the checks of one revision give.
-pub(crate) struct Searched {
+pub(crate) struct CheckResults {
     pub(crate) found: Sink,
     /// One for each cluster.
-    pub(crate) judgements: Vec<Judgements>,
+    pub(crate) judgements: Vec<FoundingResults>,
     /// Also one for each cluster.
-    pub(crate) wirings: Vec<Wiring>,
+    pub(crate) wirings: Vec<LinkSummary>,
 }
 
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
-pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Searched {
+pub(crate) fn search(checks: &[&[Check]], loaded: &LoadedModel, settings: &Settings) -> CheckResults {
     let _marking = marking();
     let cx = Context::new(loaded, settings);
     let (mut found, mut of_operators, mut fallbacks) = (Sink::new(), Sink::new(), Sink::new());
     for check in checks.iter().copied().flatten() {
         match check.sees {
-            Sees::Operator(look) => {
+            CheckScope::Operator(look) => {
                 check.run(&mut of_operators, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
             }
-            Sees::Fallback(look) => {
+            CheckScope::Fallback(look) => {
                 check.run(&mut fallbacks, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
             }
-            Sees::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {}),
-            Sees::File(look) => {
+            CheckScope::Run(look) => {
+                check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+            }
+            CheckScope::File(look) => {
                 for file in loaded.model.documents.iter().map(|document| OneFile::new(&cx, document)) {
                     check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
                 }
             }
-            Sees::Deployment(_)
-            | Sees::Cluster(_)
-            | Sees::Founding(_)
-            | Sees::Brokers(_)
-            | Sees::Clients(_)
-            | Sees::Node(_)
-            | Sees::Change(_)
-            | Sees::Revisions(_)
-            | Sees::State(_)
-            | Sees::Findings(_) => {}
+            CheckScope::Deployment(_)
+            | CheckScope::Cluster(_)
+            | CheckScope::Founding(_)
+            | CheckScope::Brokers(_)
+            | CheckScope::Clients(_)
+            | CheckScope::Node(_)
+            | CheckScope::Change(_)
+            | CheckScope::Revisions(_)
+            | CheckScope::State(_)
+            | CheckScope::Findings(_) => {}
         }
     }
     let deployments: Vec<_> = loaded.model.deployments.entries().collect();
@@ -155,13 +157,13 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
 
     consequences::fall_back(fallbacks, &mut found, &loaded.sources);
     consequences::prefer(of_operators, &mut found, &loaded.sources);
-    Searched { found, judgements, wirings }
+    CheckResults { found, judgements, wirings }
 }
 
 /// Lets rules look at their findings beside those of the others.
 pub(crate) fn review(checks: &[&[Check]], cx: &Context<'_>, found: &mut [Finding]) {
     for check in checks.iter().copied().flatten() {
-        if let Sees::Findings(look) = check.sees {
+        if let CheckScope::Findings(look) = check.sees {
             look(cx, found);
         }
     }
@@ -185,7 +187,7 @@ fn in_deployments(
 ) -> Sink {
     let mut found = Sink::new();
     for check in checks.iter().copied().flatten() {
-        let Sees::Deployment(look) = check.sees else { continue };
+        let CheckScope::Deployment(look) = check.sees else { continue };
         for (at, deployment) in deployments {
             check.run(&mut found, |out| look(&OneDeployment::new(cx, *at, deployment), out), |_| {});
         }
@@ -197,45 +199,45 @@ fn in_clusters(
     checks: &[&[Check]],
     cx: &Context<'_>,
     clusters: &[(ClusterRef, &Cluster)],
-) -> Vec<(Sink, Judgements, Wiring)> {
+) -> Vec<(Sink, FoundingResults, LinkSummary)> {
     let mut all: Vec<_> = clusters
         .iter()
-        .map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new(), Judgements::default()))
+        .map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new(), FoundingResults::default()))
         .collect();
     for check in checks.iter().copied().flatten() {
         for (one, found, judgements) in &mut all {
             match check.sees {
-                Sees::Cluster(_) if one.cluster.nodes.is_empty() => {}
-                Sees::Cluster(look) | Sees::Clients(look) => {
+                CheckScope::Cluster(_) if one.cluster.nodes.is_empty() => {}
+                CheckScope::Cluster(look) | CheckScope::Clients(look) => {
                     check.run(found, |out| look(one, out), |finding| finding.cluster = Some(one.at));
                 }
-                Sees::Founding(founding) => {
+                CheckScope::Founding(founding) => {
                     let look = |out: &mut Sink| judgements.add(founding, one, out);
                     check.run(found, look, |finding| finding.cluster = Some(one.at));
                 }
-                Sees::Brokers(look) => {
+                CheckScope::Brokers(look) => {
                     let Some(brokers) = Brokers::of(one) else { continue };
                     let whose = |finding: &mut Finding| {
                         (finding.cluster, finding.assessment.counts_brokers) = (Some(one.at), true)
                     };
                     check.run(found, |out| look(one, &brokers, out), whose);
                 }
-                Sees::Node(look) => {
+                CheckScope::Node(look) => {
                     for node in one.each() {
                         check.run(found, |out| look(&node, out), |finding| cx.blame(node.node, finding));
                     }
                 }
-                Sees::Run(_)
-                | Sees::Operator(_)
-                | Sees::Fallback(_)
-                | Sees::File(_)
-                | Sees::Deployment(_)
-                | Sees::Change(_)
-                | Sees::Revisions(_)
-                | Sees::State(_)
-                | Sees::Findings(_) => {}
+                CheckScope::Run(_)
+                | CheckScope::Operator(_)
+                | CheckScope::Fallback(_)
+                | CheckScope::File(_)
+                | CheckScope::Deployment(_)
+                | CheckScope::Change(_)
+                | CheckScope::Revisions(_)
+                | CheckScope::State(_)
+                | CheckScope::Findings(_) => {}
             }
         }
     }
-    all.into_iter().map(|(one, found, judgements)| (found, judgements, Wiring::of(&one.links))).collect()
+    all.into_iter().map(|(one, found, judgements)| (found, judgements, LinkSummary::of(&one.links))).collect()
 }

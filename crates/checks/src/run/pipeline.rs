@@ -1,21 +1,22 @@
 //! One run of all rules: from what was loaded to the report.
 
 use super::checklist::answers;
-use super::checklist::judgements::Judgements;
-use super::dispatch::{self, Searched};
-use super::passes::assess::{Assessed, assess};
+use super::checklist::judgements::FoundingResults;
+use super::dispatch::{self, CheckResults};
+use super::passes::assess::{AssessmentResults, assess};
 use super::passes::consequences::{self, garbled};
 use super::passes::{confidence, deletions, dotenv_placeholders, harmless, skipped_dotenv, worsened};
 use super::report::passed_secrets::hide_passed_secrets;
 use super::report::variants::other_clusters::needs::needs_of_all;
 use super::report::{clusters, odd_ones};
-use super::suppress::choose::{Chosen, choose, drop_accepted};
+use super::suppress::choose::{ChosenFindings, choose, drop_accepted};
 use super::table::CHECKS;
-use super::verdict::{self, wiring::Wiring};
+use super::verdict;
+use super::verdict::wiring::LinkSummary;
 use super::what_if::dotenv_examples::{self, OtherRun};
 use super::what_if::{assumed_images, files_in_doubt, guessed_joins, saved_files};
 use crate::base::context::Context;
-use crate::base::context::health::Health;
+use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Code;
 use crate::base::finding::{Finding, Sink};
@@ -26,16 +27,16 @@ use crate::rules::changes;
 use crate::rules::keys::mixed_versions;
 use crate::rules::platform::kubernetes::changes::leave_to_strimzi;
 use kraftlint_model::mention::marking;
-use kraftlint_model::{ClusterRef, Loaded, Model, Table};
+use kraftlint_model::{ClusterRef, LoadedModel, Model, Table};
 
 /// Runs every rule on what was loaded. The fixes are as the rules propose them: only `lint` has the files to try them on.
-pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
+pub fn examine(loaded: LoadedModel, settings: &Settings) -> (Report, Model, ProblemCounts) {
     let Revision { report, model, health, .. } = examine_since(None, loaded, settings);
     (report, model, health)
 }
 
 /// The same, also with what the step from an earlier revision does to the clusters.
-pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &Settings) -> Revision {
+pub fn examine_since(before: Option<&Revision>, mut loaded: LoadedModel, settings: &Settings) -> Revision {
     let counterpart = loaded.counterpart.take().map(|other| Run::find(before, *other, settings));
     let mut run = Run::find(before, loaded, settings);
     let _marking = marking();
@@ -56,8 +57,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 }
 
 /// Only finds out which changes the clusters need, for a run that shares files with them.
-pub fn survey(mut loaded: Loaded, settings: &Settings) -> Survey {
-    let Searched { mut found, .. } = dispatch::search(&CHECKS, &loaded, settings);
+pub fn survey(mut loaded: LoadedModel, settings: &Settings) -> Survey {
+    let CheckResults { mut found, .. } = dispatch::search(&CHECKS, &loaded, settings);
     let _marking = marking();
     files_in_doubt::mark_faults_among_containers(&mut found, &mut loaded, settings);
     guessed_joins::mark_faults_of_parts(&mut found, &mut loaded, settings);
@@ -74,18 +75,18 @@ fn is_refused_by_disk(finding: &Finding) -> bool {
 struct Run<'r> {
     before: Option<&'r Revision>,
     settings: &'r Settings,
-    loaded: Loaded,
+    loaded: LoadedModel,
     found: Sink,
     clusters: Table<ClusterRef, report::Cluster>,
     /// For each cluster, what the checks have left for its answers and its verdict.
-    judgements: Vec<Judgements>,
-    wirings: Vec<Wiring>,
+    judgements: Vec<FoundingResults>,
+    wirings: Vec<LinkSummary>,
 }
 
 impl<'r> Run<'r> {
     /// Runs the checks.
-    fn find(before: Option<&'r Revision>, mut loaded: Loaded, settings: &'r Settings) -> Run<'r> {
-        let Searched { mut found, judgements, wirings } = dispatch::search(&CHECKS, &loaded, settings);
+    fn find(before: Option<&'r Revision>, mut loaded: LoadedModel, settings: &'r Settings) -> Run<'r> {
+        let CheckResults { mut found, judgements, wirings } = dispatch::search(&CHECKS, &loaded, settings);
         assumed_images::add_refusals(&mut found, &mut loaded, settings);
         let clusters = clusters::clusters(&loaded, &found, settings.detail);
         let is_compared = before.is_some() || !settings.run.states.is_empty();
@@ -96,7 +97,7 @@ impl<'r> Run<'r> {
     }
 
     /// Decides how certain each finding is, and whether it only follows from another one.
-    fn assess(&mut self) -> Assessed {
+    fn assess(&mut self) -> AssessmentResults {
         let Run { before, settings, loaded, found, .. } = self;
         if let Some(earlier) =
             before.map(|before| &before.model).or(settings.run.history.committed.as_deref())
@@ -112,14 +113,14 @@ impl<'r> Run<'r> {
     }
 
     /// Adds what saved nodes and states show, and gives each cluster its six answers and its verdict.
-    fn judge(&mut self, assessed: &mut Assessed, of_change: &[Finding]) {
+    fn judge(&mut self, assessed: &mut AssessmentResults, of_change: &[Finding]) {
         let Run { before, settings, loaded, found, clusters, judgements, wirings } = self;
         let by_source = saved_files::judge(loaded, settings, found);
         let cx = Context::new(loaded, settings);
         // A state may be old, so its findings hide no others.
         found.extend(dispatch::search_states(&CHECKS, *before, &cx, &loaded.clusters));
 
-        let Assessed { suspected, unparsed, health, .. } = assessed;
+        let AssessmentResults { suspected, unparsed, health, .. } = assessed;
         let judgements = std::mem::take(judgements);
         let answers = answers::of(&cx, &loaded.clusters, judgements, found, suspected, &by_source, unparsed);
         for (cluster, answers) in clusters.iter_mut().zip(answers) {
@@ -148,7 +149,7 @@ impl<'r> Run<'r> {
     }
 
     /// Finds what the step from the earlier revision does.
-    fn compare(&self, health: &mut Health) -> Sink {
+    fn compare(&self, health: &mut ProblemCounts) -> Sink {
         let Run { before: Some(before), settings, loaded, .. } = self else { return Sink::new() };
         let mut of_change = dispatch::search_changes(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
@@ -173,7 +174,7 @@ impl<'r> Run<'r> {
     }
 
     /// Chooses what the user sees, and prints it.
-    fn report(mut self, mut health: Health) -> Revision {
+    fn report(mut self, mut health: ProblemCounts) -> Revision {
         let cx = Context::new(&self.loaded, self.settings);
         health.faults_of_plain_starts = confidence::plain_starts::keep_own_faults(&mut self.found, &cx);
         if self.settings.run.is_compared {
@@ -182,10 +183,10 @@ impl<'r> Run<'r> {
         if let Some(before) = self.before {
             worsened::mark(&mut self.found, before, &cx, &self.clusters);
         }
-        let Chosen { mut shown, suppressed, switched_off } =
+        let ChosenFindings { mut shown, suppressed, switched_off } =
             choose(self.found, self.before, &mut self.loaded, self.settings);
         dotenv_examples::drop_fixes(&mut shown, &self.loaded.model);
-        let Loaded { sources, notes, comments, model, clusters, .. } = self.loaded;
+        let LoadedModel { sources, notes, comments, model, clusters, .. } = self.loaded;
         let report = Report {
             sources,
             clusters: self.clusters,

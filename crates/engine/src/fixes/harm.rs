@@ -2,16 +2,16 @@
 
 use std::fmt;
 
-use kraftlint_checks::Health;
+use kraftlint_checks::ProblemCounts;
 use kraftlint_checks::diagnostic::{Code, Severity};
 use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue};
-use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_knowledge::kafka::setting::SettingOrigin;
 use kraftlint_model::{Model, Node};
 use kraftlint_reading::hash::{HashMap, HashSet};
 
 /// How fixes make things worse. It is displayed as a phrase that follows "it would".
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Harm {
+pub enum FixRegression {
     /// They bring a finding of this rule.
     Finding(Code),
     /// They add or remove a voter on this controller.
@@ -26,29 +26,35 @@ pub enum Harm {
     NoCure,
 }
 
-impl fmt::Display for Harm {
+impl fmt::Display for FixRegression {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Harm::Finding(code) => write!(f, "bring a new finding, {} ({})", code.id(), code.name()),
-            Harm::Mode(node) => write!(f, "switch {node} from ZooKeeper to KRaft without a migration"),
-            Harm::ClusterId(node) => write!(f, "change the cluster id of {node}"),
-            Harm::DiskId(node) => write!(f, "give {node} another id than its disk has"),
-            Harm::NoCure => write!(f, "not remove the finding"),
-            Harm::Voters(node) => write!(f, "change the voters of {node}"),
+            FixRegression::Finding(code) => write!(f, "bring a new finding, {} ({})", code.id(), code.name()),
+            FixRegression::Mode(node) => {
+                write!(f, "switch {node} from ZooKeeper to KRaft without a migration")
+            }
+            FixRegression::ClusterId(node) => write!(f, "change the cluster id of {node}"),
+            FixRegression::DiskId(node) => write!(f, "give {node} another id than its disk has"),
+            FixRegression::NoCure => write!(f, "not remove the finding"),
+            FixRegression::Voters(node) => write!(f, "change the voters of {node}"),
         }
     }
 }
 
 /// Compares the runs before and after the fixes of findings with the severity `fixed`. Only the fix of an error may uncover a warning.
-pub fn harm(before: (&Model, &Health), after: (&Model, &Health), fixed: Severity) -> Option<Harm> {
+pub fn harm(
+    before: (&Model, &ProblemCounts),
+    after: (&Model, &ProblemCounts),
+    fixed: Severity,
+) -> Option<FixRegression> {
     if let Some(node) = after.1.lost_ids(before.1).next() {
-        return Some(Harm::DiskId(node.to_owned()));
+        return Some(FixRegression::DiskId(node.to_owned()));
     }
 
     let old: HashMap<&str, &Node> = before.0.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
     let ids: HashSet<&str> = before.0.nodes.iter().flat_map(binding_ids).collect();
     let to_nodes = after.0.nodes.iter().find_map(|new| to_node(old.get(new.name.as_str())?, new, &ids));
-    to_nodes.or_else(|| after.1.new_since(before.1, fixed).map(Harm::Finding))
+    to_nodes.or_else(|| after.1.new_since(before.1, fixed).map(FixRegression::Finding))
 }
 
 /// The cluster ids on the disks of a node, and those that it is given if it is a controller.
@@ -60,16 +66,17 @@ fn binding_ids(node: &Node) -> impl Iterator<Item = &str> {
     })
 }
 
-fn to_node(old: &Node, new: &Node, ids: &HashSet<&str>) -> Option<Harm> {
+fn to_node(old: &Node, new: &Node, ids: &HashSet<&str>) -> Option<FixRegression> {
     // An id that the release refuses is on no disk.
     let may_be_formatted = binding_ids(old)
         .any(|id| cluster_id::canonical(id).is_ok() || !old.versions.within(cluster_id::checking_releases()));
     if may_be_formatted && binding_ids(new).any(|id| !ids.contains(id)) {
-        return Some(Harm::ClusterId(new.name.clone()));
+        return Some(FixRegression::ClusterId(new.name.clone()));
     }
     if old.is_controller() && old.voter_ids().is_some_and(|ids| new.voter_ids() != Some(ids)) {
-        return Some(Harm::Voters(new.name.clone()));
+        return Some(FixRegression::Voters(new.name.clone()));
     }
-    let has_zookeeper = old.settings.get("zookeeper.connect").is_some_and(|s| s.origin != Origin::Image);
-    (has_zookeeper && !old.is_kraft() && new.is_kraft()).then(|| Harm::Mode(new.name.clone()))
+    let has_zookeeper =
+        old.settings.get("zookeeper.connect").is_some_and(|s| s.origin != SettingOrigin::Image);
+    (has_zookeeper && !old.is_kraft() && new.is_kraft()).then(|| FixRegression::Mode(new.name.clone()))
 }

@@ -8,11 +8,11 @@ mod safety;
 
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Settings;
-use kraftlint_checks::{Health, Revision};
+use kraftlint_checks::{ProblemCounts, Revision};
 use kraftlint_model::Model;
 use kraftlint_reading::source::Files;
 
-pub use harm::{Harm, harm};
+pub use harm::{FixRegression, harm};
 pub use plan::{Plan, apply, plan, plan_for, with_line_ends_of};
 
 /// What a report was made from.
@@ -24,7 +24,7 @@ pub(crate) struct ReportInput<'r> {
 }
 
 /// Withdraws the fixes that are incomplete or go against a disk, and leaves only those safe that prove to be.
-pub(crate) fn review(report: &mut Report, model: &Model, health: &Health, run: &ReportInput<'_>) {
+pub(crate) fn review(report: &mut Report, model: &Model, health: &ProblemCounts, run: &ReportInput<'_>) {
     if report.diagnostics.iter().any(|d| !d.fixes.is_empty()) {
         references::withdraw(report, model);
         disk_ids::withdraw(report, health, run);

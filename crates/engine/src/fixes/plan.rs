@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kraftlint_checks::diagnostic::{Diagnostic, Edit, Fix, Safety};
 use kraftlint_checks::report::Report;
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{File, FileId, Sources};
 
 /// The fixes to apply.

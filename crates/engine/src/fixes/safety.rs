@@ -5,15 +5,15 @@
 
 use super::{ReportInput, plan};
 use crate::loading;
-use kraftlint_checks::Health;
+use kraftlint_checks::ProblemCounts;
 use kraftlint_checks::diagnostic::{Edit, Safety};
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::{Detail, Settings};
 use kraftlint_knowledge::kafka::data_keys;
 use kraftlint_model::Model;
-use kraftlint_model::diff::effective::{self, Entry, Program};
+use kraftlint_model::diff::effective::{self, ConfiguredProgram, EffectiveEntry};
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::source::{FileId, Filtered, Overlay, Sources, Span, path};
+use kraftlint_reading::source::{FileId, FilteredFiles, OverlayFiles, Sources, Span, path};
 
 /// Which fixes lose their status if a trial fails. All are tried together, and the rest again, so there are at most three trials.
 #[derive(Clone, Copy)]
@@ -33,7 +33,7 @@ struct Changed {
 }
 
 /// Makes every fix unsafe that is not shown to be safe. Costs nothing unless a rule proposes a safe one.
-pub(super) fn prove(report: &mut Report, model: &Model, health: &Health, run: &ReportInput<'_>) {
+pub(super) fn prove(report: &mut Report, model: &Model, health: &ProblemCounts, run: &ReportInput<'_>) {
     for blame in [Blame::Lines, Blame::Files, Blame::All] {
         let plan = plan(report, false);
         let sources = &report.sources;
@@ -61,25 +61,25 @@ pub(super) fn prove(report: &mut Report, model: &Model, health: &Health, run: &R
 fn trial(
     plan: &plan::Plan,
     (model, sources): (&Model, &Sources),
-    health: &Health,
+    health: &ProblemCounts,
     run: &ReportInput<'_>,
 ) -> Changed {
     let edited: HashSet<FileId> = plan.files.iter().map(|(file, _)| *file).collect();
-    let is_edited = |program: &Program<'_>| program.files.iter().any(|file| edited.contains(file));
+    let is_edited = |program: &ConfiguredProgram<'_>| program.files.iter().any(|file| edited.contains(file));
     let before = effective::programs(model, sources);
     let needed: HashSet<&FileId> = before.iter().filter(|p| is_edited(p)).flat_map(|p| &p.files).collect();
     let folders: HashSet<&str> =
         needed.into_iter().flat_map(|file| path::folders_above(sources.name(*file))).collect();
-    let nearby = Filtered::new(run.files, |name| folders.contains(path::parent(name)));
+    let nearby = FilteredFiles::new(run.files, |name| folders.contains(path::parent(name)));
     let settings = Settings { detail: Detail::Names, renderer: None, ..run.settings.clone() };
-    let loaded = loading::load(&Overlay::new(&nearby, plan.texts(sources)), run.roots, &settings);
+    let loaded = loading::load(&OverlayFiles::new(&nearby, plan.texts(sources)), run.roots, &settings);
     let (new_report, new_model, new_health) = kraftlint_checks::examine(loaded, &settings);
     let after = effective::programs(&new_model, &new_report.sources);
     let mut changed = Changed::default();
     for (old, new) in effective::pairs(&before, &after).filter(|(old, _)| is_edited(old)) {
         // Even a key with its default value can stop a node: some must not be set together.
         let mut is_harmed = new.is_none() || new_health.may_fail(&old.name) && !health.may_fail(&old.name);
-        let mut entries: HashMap<String, Vec<&Entry<'_>>> = HashMap::default();
+        let mut entries: HashMap<String, Vec<&EffectiveEntry<'_>>> = HashMap::default();
         for entry in &old.entries {
             entries.entry(entry.key.to_ascii_lowercase()).or_default().push(entry);
         }

@@ -1,6 +1,6 @@
 //! The values that count if the user sets none.
 
-use super::version::Version;
+use super::version::ChartVersion;
 
 const SMALL_HEAP: &str = "-Xmx1024m -Xms1024m";
 const SHARED_HEAP: &str = "-XX:InitialRAMPercentage=75 -XX:MaxRAMPercentage=75";
@@ -68,24 +68,24 @@ const DEFAULTS: &[(&str, &str)] = &[
 ];
 
 /// The defaults that came or changed later, the oldest first.
-const CHANGES: &[(Version, &str, &str)] = &[
-    (Version(22, 1, 5), "image.tag", "3.4.1"),
-    (Version(23, 0, 0), "image.tag", "3.5.0"),
-    (Version(23, 0, 6), "image.tag", "3.5.1"),
-    (Version(24, 0, 0), "kraft.clusterId", ""),
-    (Version(24, 0, 0), "service.ports.client", "19092"),
-    (Version(24, 0, 6), "service.ports.client", "9092"),
-    (Version(26, 0, 0), "image.tag", "3.6.0"),
-    (Version(26, 4, 4), "image.tag", "3.6.1"),
-    (Version(27, 0, 0), "image.tag", "3.7.0"),
-    (Version(28, 0, 0), "networkPolicy.enabled", "true"),
-    (Version(28, 0, 0), "resourcesPreset", "small"),
-    (Version(29, 3, 5), "image.tag", "3.7.1"),
-    (Version(30, 0, 0), "image.tag", "3.8.0"),
-    (Version(30, 1, 8), "image.tag", "3.8.1"),
-    (Version(31, 0, 0), "image.tag", "3.9.0"),
-    (Version(32, 0, 0), "image.tag", "4.0.0"),
-    (Version(32, 3, 6), "heapOpts", SHARED_HEAP),
+const CHANGES: &[(ChartVersion, &str, &str)] = &[
+    (ChartVersion(22, 1, 5), "image.tag", "3.4.1"),
+    (ChartVersion(23, 0, 0), "image.tag", "3.5.0"),
+    (ChartVersion(23, 0, 6), "image.tag", "3.5.1"),
+    (ChartVersion(24, 0, 0), "kraft.clusterId", ""),
+    (ChartVersion(24, 0, 0), "service.ports.client", "19092"),
+    (ChartVersion(24, 0, 6), "service.ports.client", "9092"),
+    (ChartVersion(26, 0, 0), "image.tag", "3.6.0"),
+    (ChartVersion(26, 4, 4), "image.tag", "3.6.1"),
+    (ChartVersion(27, 0, 0), "image.tag", "3.7.0"),
+    (ChartVersion(28, 0, 0), "networkPolicy.enabled", "true"),
+    (ChartVersion(28, 0, 0), "resourcesPreset", "small"),
+    (ChartVersion(29, 3, 5), "image.tag", "3.7.1"),
+    (ChartVersion(30, 0, 0), "image.tag", "3.8.0"),
+    (ChartVersion(30, 1, 8), "image.tag", "3.8.1"),
+    (ChartVersion(31, 0, 0), "image.tag", "3.9.0"),
+    (ChartVersion(32, 0, 0), "image.tag", "4.0.0"),
+    (ChartVersion(32, 3, 6), "heapOpts", SHARED_HEAP),
 ];
 
 /// The values that versions 22 and 23 pass on as a setting of Kafka, with that setting and their default.
@@ -117,7 +117,7 @@ pub const SETTINGS_OF_22: &[(&str, &str, &str)] = &[
 ];
 
 /// The default of a key such as `controller.replicaCount`; empty if it has none.
-pub fn default(key: &str, version: Version) -> &'static str {
+pub fn default(key: &str, version: ChartVersion) -> &'static str {
     let exact = |key: &str| {
         let changed = CHANGES.iter().rfind(|(since, own, _)| *since <= version && *own == key);
         let first = || DEFAULTS.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);

@@ -1,13 +1,13 @@
 //! Which keys of the values each version reads, and which settings of Kafka it makes of them.
 
 use super::defaults::SETTINGS_OF_22;
-use super::version::Version;
+use super::version::ChartVersion;
 
-const V24: Version = Version::WITH_ROLES;
-const V32: Version = Version::WITH_KAFKA_4;
+const V24: ChartVersion = ChartVersion::WITH_ROLES;
+const V32: ChartVersion = ChartVersion::WITH_KAFKA_4;
 
 /// A key, the version that replaced it, and the new key. Either key is empty if there is none.
-const REPLACED: &[(&str, Version, &str)] = &[
+const REPLACED: &[(&str, ChartVersion, &str)] = &[
     ("advertisedListeners", V24, "listeners.advertisedListeners"),
     ("auth.clientProtocol", V24, "listeners.client.protocol"),
     ("auth.controllerProtocol", V24, "listeners.controller.protocol"),
@@ -35,14 +35,14 @@ const REPLACED: &[(&str, Version, &str)] = &[
     ("", V24, "broker"),
     ("", V24, "extraConfig"),
     ("", V24, "controller.extraConfig"),
-    ("", Version(25, 1, 6), "secretConfig"),
-    ("", Version(25, 1, 6), "existingSecretConfig"),
-    ("", Version(25, 2, 0), "kraft.existingClusterIdSecret"),
-    ("", Version(26, 10, 0), "controller.resourcesPreset"),
-    ("", Version(26, 10, 0), "broker.resourcesPreset"),
-    ("", Version(29, 2, 0), "extraConfigYaml"),
-    ("", Version(29, 2, 0), "controller.extraConfigYaml"),
-    ("", Version(29, 2, 0), "broker.extraConfigYaml"),
+    ("", ChartVersion(25, 1, 6), "secretConfig"),
+    ("", ChartVersion(25, 1, 6), "existingSecretConfig"),
+    ("", ChartVersion(25, 2, 0), "kraft.existingClusterIdSecret"),
+    ("", ChartVersion(26, 10, 0), "controller.resourcesPreset"),
+    ("", ChartVersion(26, 10, 0), "broker.resourcesPreset"),
+    ("", ChartVersion(29, 2, 0), "extraConfigYaml"),
+    ("", ChartVersion(29, 2, 0), "controller.extraConfigYaml"),
+    ("", ChartVersion(29, 2, 0), "broker.extraConfigYaml"),
     ("extraConfig", V32, "overrideConfiguration"),
     ("extraConfigYaml", V32, "overrideConfiguration"),
     ("controller.extraConfig", V32, "controller.overrideConfiguration"),
@@ -62,21 +62,21 @@ const REPLACED: &[(&str, Version, &str)] = &[
     ("externalZookeeper.servers", V32, ""),
     ("kraft.enabled", V32, ""),
     ("zookeeper.enabled", V32, ""),
-    ("", Version(32, 3, 0), "kraftVersion"),
+    ("", ChartVersion(32, 3, 0), "kraftVersion"),
 ];
 
 /// Why a version does not read a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Unknown {
+pub struct UnreadKeyReason {
     /// The version that added or removed it.
-    pub changed_in: Version,
+    pub changed_in: ChartVersion,
     /// What this version has in its place.
-    pub instead: Instead,
+    pub instead: KeyReplacement,
 }
 
 /// What takes the place of a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Instead {
+pub enum KeyReplacement {
     /// Another key of the values.
     Key(&'static str),
     /// This setting of Kafka, below [`settings_key`].
@@ -86,24 +86,24 @@ pub enum Instead {
 }
 
 /// `Some` if other versions read this key, and this one does not.
-pub fn unknown(key: &str, version: Version) -> Option<Unknown> {
+pub fn unknown(key: &str, version: ChartVersion) -> Option<UnreadKeyReason> {
     if let Some((_, setting, _)) = SETTINGS_OF_22.iter().find(|(own, ..)| *own == key && version >= V24) {
-        return Some(Unknown { changed_in: V24, instead: Instead::Setting(setting) });
+        return Some(UnreadKeyReason { changed_in: V24, instead: KeyReplacement::Setting(setting) });
     }
     REPLACED.iter().find_map(|&(old, changed_in, new)| {
         let (unread, read) = if version >= changed_in { (old, new) } else { (new, old) };
         let instead = || match unknown(read, version) {
-            _ if read.is_empty() => Instead::Nothing,
+            _ if read.is_empty() => KeyReplacement::Nothing,
             Some(further) => further.instead,
-            None => Instead::Key(read),
+            None => KeyReplacement::Key(read),
         };
-        (!key.is_empty() && unread == key).then(|| Unknown { changed_in, instead: instead() })
+        (!key.is_empty() && unread == key).then(|| UnreadKeyReason { changed_in, instead: instead() })
     })
 }
 
 /// The first version that reads a key.
-pub fn first_with(key: &str) -> Version {
-    REPLACED.iter().find(|(.., new)| *new == key).map_or(Version::FIRST, |(_, since, _)| *since)
+pub fn first_with(key: &str) -> ChartVersion {
+    REPLACED.iter().find(|(.., new)| *new == key).map_or(ChartVersion::FIRST, |(_, since, _)| *since)
 }
 
 /// Do values with these keys show that they are for this chart? Other charts have some of them, so one is not enough.
@@ -125,7 +125,7 @@ pub fn has_own_keys(has: impl Fn(&str) -> bool) -> bool {
 }
 
 /// The key below which settings of Kafka are added.
-pub fn settings_key(version: Version) -> &'static str {
+pub fn settings_key(version: ChartVersion) -> &'static str {
     match version {
         _ if version >= V32 => "overrideConfiguration",
         _ if version >= V24 => "extraConfig",
@@ -134,7 +134,7 @@ pub fn settings_key(version: Version) -> &'static str {
 }
 
 /// The keys from which the chart computes a setting of Kafka, in words.
-pub fn source_of(setting: &str, version: Version) -> Option<&'static str> {
+pub fn source_of(setting: &str, version: ChartVersion) -> Option<&'static str> {
     const MIN_IDS: &str = "controller.minId and broker.minId; choose them so that the ids do not overlap";
     let [of_22, of_24, of_32] = match setting {
         "node.id" | "broker.id" => ["minId", MIN_IDS, MIN_IDS],

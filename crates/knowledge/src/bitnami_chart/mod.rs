@@ -8,9 +8,9 @@ mod sections;
 mod version;
 
 pub use defaults::{SETTINGS_OF_22, default, memory_of_preset};
-pub use keys::{Instead, Unknown, first_with, has_own_keys, settings_key, source_of, unknown};
+pub use keys::{KeyReplacement, UnreadKeyReason, first_with, has_own_keys, settings_key, source_of, unknown};
 pub use sections::{is_path_as_key, keys_below, meant_key};
-pub use version::Version;
+pub use version::ChartVersion;
 
 /// Is this the address or the alias of Bitnami's repository, or of a mirror of it?
 pub fn is_repository(address: &str) -> bool {

@@ -1,6 +1,6 @@
 //! The keys that any version has, in the sections of the values that matter for Kafka.
 
-use crate::kafka::catalog::{self, Scope};
+use crate::kafka::catalog::{self, ConfigScope};
 
 /// The paths of some sections, and the keys in each of them.
 const SECTIONS: &[(&[&str], &str)] = &[
@@ -134,7 +134,7 @@ pub fn meant_key(path: &str) -> Option<&'static str> {
 pub fn is_path_as_key(section: &str, key: &str) -> bool {
     if !key.contains('.')
         || keys_below(section).next().is_none()
-        || !catalog::defs(Scope::Server, key).is_empty()
+        || !catalog::defs(ConfigScope::Server, key).is_empty()
     {
         return false;
     }

@@ -2,53 +2,54 @@
 
 /// Major, minor and patch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Version(pub u16, pub u16, pub u16);
+pub struct ChartVersion(pub u16, pub u16, pub u16);
 
 /// Stands for the newest minor or patch version.
 const NEWEST: u16 = u16::MAX;
 
-impl Version {
+impl ChartVersion {
     /// The oldest that is known.
-    pub const FIRST: Version = Version(22, 0, 0);
+    pub const FIRST: ChartVersion = ChartVersion(22, 0, 0);
     /// From here on, controllers and brokers are two StatefulSets, and settings are a file.
-    pub const WITH_ROLES: Version = Version(24, 0, 0);
+    pub const WITH_ROLES: ChartVersion = ChartVersion(24, 0, 0);
     /// From here on, there is Kafka 4, no ZooKeeper, and a dynamic quorum.
-    pub const WITH_KAFKA_4: Version = Version(32, 0, 0);
+    pub const WITH_KAFKA_4: ChartVersion = ChartVersion(32, 0, 0);
 
     /// The newest version of each known major that a constraint allows, such as `31.4.0`, `~31.1.1`, `30.x` or `>=29 <31`. A constraint
     /// that is not understood allows all.
-    pub fn allowed_by(constraint: &str) -> Vec<Version> {
+    pub fn allowed_by(constraint: &str) -> Vec<ChartVersion> {
         let (lowest, highest) = bounds(constraint).unwrap_or(ANY);
-        let majors = Version::FIRST.0..=Version::WITH_KAFKA_4.0;
-        let newest = majors.filter(|major| *major <= highest.0).map(|major| Version(major, NEWEST, NEWEST));
+        let majors = ChartVersion::FIRST.0..=ChartVersion::WITH_KAFKA_4.0;
+        let newest =
+            majors.filter(|major| *major <= highest.0).map(|major| ChartVersion(major, NEWEST, NEWEST));
         newest.map(|version| version.min(highest)).filter(|version| *version >= lowest).collect()
     }
 
     /// The version before it.
-    fn previous(self) -> Option<Version> {
+    fn previous(self) -> Option<ChartVersion> {
         Some(match self {
-            Version(major, 0, 0) => Version(major.checked_sub(1)?, NEWEST, NEWEST),
-            Version(major, minor, 0) => Version(major, minor - 1, NEWEST),
-            Version(major, minor, patch) => Version(major, minor, patch - 1),
+            ChartVersion(major, 0, 0) => ChartVersion(major.checked_sub(1)?, NEWEST, NEWEST),
+            ChartVersion(major, minor, 0) => ChartVersion(major, minor - 1, NEWEST),
+            ChartVersion(major, minor, patch) => ChartVersion(major, minor, patch - 1),
         })
     }
 }
 
 /// `32`, `29.2` or `25.1.6`.
-impl std::fmt::Display for Version {
+impl std::fmt::Display for ChartVersion {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match *self {
-            Version(major, 0, 0) | Version(major, NEWEST, _) => write!(f, "{major}"),
-            Version(major, minor, 0 | NEWEST) => write!(f, "{major}.{minor}"),
-            Version(major, minor, patch) => write!(f, "{major}.{minor}.{patch}"),
+            ChartVersion(major, 0, 0) | ChartVersion(major, NEWEST, _) => write!(f, "{major}"),
+            ChartVersion(major, minor, 0 | NEWEST) => write!(f, "{major}.{minor}"),
+            ChartVersion(major, minor, patch) => write!(f, "{major}.{minor}.{patch}"),
         }
     }
 }
 
-const ANY: (Version, Version) = (Version(0, 0, 0), Version(NEWEST, NEWEST, NEWEST));
+const ANY: (ChartVersion, ChartVersion) = (ChartVersion(0, 0, 0), ChartVersion(NEWEST, NEWEST, NEWEST));
 
 /// The lowest and the highest version, as Helm reads a constraint (Masterminds/semver).
-fn bounds(constraint: &str) -> Option<(Version, Version)> {
+fn bounds(constraint: &str) -> Option<(ChartVersion, ChartVersion)> {
     let (mut lowest, mut highest) = ANY;
     let mut sign = "";
     for term in constraint.split([' ', ',']).filter(|term| !term.is_empty()) {
@@ -66,7 +67,7 @@ fn bounds(constraint: &str) -> Option<(Version, Version)> {
                 Some(part) if at < kept => *part,
                 _ => rest,
             };
-            Version(part(0), part(1), part(2))
+            ChartVersion(part(0), part(1), part(2))
         };
 
         let (from, to) = match std::mem::take(&mut sign) {
@@ -85,7 +86,7 @@ fn bounds(constraint: &str) -> Option<(Version, Version)> {
 
 #[cfg(test)]
 mod tests {
-    use super::Version;
+    use super::ChartVersion;
 
     #[test]
     fn reads_constraints() {
@@ -100,7 +101,8 @@ mod tests {
             ("33.0.0", ""),
             ("latest", "22 23 24 25 26 27 28 29 30 31 32"),
         ] {
-            let found: Vec<String> = Version::allowed_by(constraint).iter().map(Version::to_string).collect();
+            let found: Vec<String> =
+                ChartVersion::allowed_by(constraint).iter().map(ChartVersion::to_string).collect();
             assert_eq!(found.join(" "), versions, "{constraint}");
         }
     }

@@ -4,19 +4,19 @@
 //! `KafkaDockerWrapper`.
 
 use super::Family;
-use super::contents::{Config, Contents, USUAL};
+use super::contents::{ConfigFolder, ImageContents, USUAL};
 use super::demand::{FIRST, SECRETS};
-use super::facts::{Facts, WrittenFolders};
-use super::java::Java;
-use super::start::{Start, Writer};
-use super::storage::{Data, DataKind, Formatting, LogDirs};
+use super::facts::{ImageFacts, WrittenFolders};
+use super::java::ImageJvm;
+use super::start::{EntrypointRun, PropertyWriter};
+use super::storage::{DataFolder, DataKind, EntrypointFormatting, LogDirs};
 use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::VersionSet;
 use kraftlint_reading::by_name;
 use kraftlint_reading::text::Text;
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Apache,
     name: "apache",
     title: "apache/kafka",
@@ -44,48 +44,49 @@ pub(super) const KAFKA: Facts = Facts {
     written_folders: Some(WrittenFolders { config: "/opt/kafka/config", logs: "/opt/kafka/logs" }),
     data: Some(DATA),
     log_dirs: LogDirs::KafkasDefault,
-    formatting: Formatting::Plain,
+    formatting: EntrypointFormatting::Plain,
     tools: ToolPaths {
         is_wrong: |program| {
             !program.contains('/') || program.starts_with("/opt/kafka/") && !by_name::is_sh(program)
         },
         ..ToolPaths::in_folder("/opt/kafka/bin/")
     },
-    java: Java {
+    java: ImageJvm {
         oldest: 17,
         has_usual_heap: true,
         chooses_collector: true,
         reads_jmx_variables: true,
         log_folder: Some("/opt/kafka/logs"),
-        ..Java::UNKNOWN
+        ..ImageJvm::UNKNOWN
     },
     has_only_kafkas_classes: true,
     has_only_kafkas_connectors: true,
     user_name: Some("appuser"),
     package_managers: &["apk"],
     contents: |image, _| (image.space == "apache").then_some(&CONTENTS),
-    ..Facts::NONE
+    ..ImageFacts::NONE
 };
 
-pub(super) const NATIVE: Facts = Facts {
+pub(super) const NATIVE: ImageFacts = ImageFacts {
     family: Family::ApacheNative,
     name: "apache-native",
     title: "apache/kafka-native",
     // Other vendors have images of that name with different defaults.
     official: &[("apache", "kafka-native")],
     others: &[],
-    data: Some(Data { kind: DataKind::Absent, ..DATA }),
-    java: Java::UNKNOWN,
+    data: Some(DataFolder { kind: DataKind::Absent, ..DATA }),
+    java: ImageJvm::UNKNOWN,
     is_native: true,
     has_only_kafkas_connectors: false,
     contents: |_, _| Some(&CONTENTS_OF_NATIVE),
     ..KAFKA
 };
 
-const DATA: Data = Data { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume };
+const DATA: DataFolder =
+    DataFolder { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume };
 
 /// apache/kafka `docker/jvm/Dockerfile`, 3.7 to 4.1. The tools are those of Alpine's busybox.
-const CONTENTS: Contents = Contents {
+const CONTENTS: ImageContents = ImageContents {
     user: 1000,
     folders: &[
         "/var/lib/kafka",
@@ -99,13 +100,13 @@ const CONTENTS: Contents = Contents {
         "/tmp",
     ],
     data: Some("/var/lib/kafka/data"),
-    config: Some(Config { folder: "/opt/kafka/config", owner: 1000, group: 1000 }),
+    config: Some(ConfigFolder { folder: "/opt/kafka/config", owner: 1000, group: 1000 }),
     missing: &[(FIRST, &["curl", "ss", "jps"])],
     ..USUAL
 };
 
 /// apache/kafka `docker/native/Dockerfile`, 3.8 to 4.1.
-const CONTENTS_OF_NATIVE: Contents = Contents {
+const CONTENTS_OF_NATIVE: ImageContents = ImageContents {
     user: 1000,
     folders: &[
         "/etc/kafka",
@@ -116,7 +117,7 @@ const CONTENTS_OF_NATIVE: Contents = Contents {
         "/home/appuser",
         "/tmp",
     ],
-    config: Some(Config { folder: "/opt/kafka/config", owner: 1000, group: 0 }),
+    config: Some(ConfigFolder { folder: "/opt/kafka/config", owner: 1000, group: 0 }),
     missing: &[(FIRST, &["curl", "ss", "jps", "java"])],
     ..USUAL
 };
@@ -124,12 +125,12 @@ const CONTENTS_OF_NATIVE: Contents = Contents {
 /// The cluster id that `configureDefaults` gives to every container without one.
 pub const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     // A blank file is treated as missing.
     s.out.is_server &= !s.has_blank_file;
     s.cluster_id_or(CLUSTER_ID);
     configure(s);
-    s.write(Writer::Lines, property);
+    s.write(PropertyWriter::Lines, property);
     s.note_more_variables();
     if !s.out.is_server && s.out.incomplete.is_none() {
         s.out.is_server = true;
@@ -137,7 +138,7 @@ fn start(s: &mut Start<'_>) {
     }
 }
 
-fn configure(s: &mut Start<'_>) {
+fn configure(s: &mut EntrypointRun<'_>) {
     let advertised = s.filled("KAFKA_ADVERTISED_LISTENERS");
     let is_controller = s.filled("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller");
     match advertised {
@@ -267,7 +268,7 @@ pub(super) const SAMPLE_OF_4: [(&str, &str); 2] = [
 ];
 
 /// Sets the location of the key store, and its passwords, which are only in files.
-pub(super) fn key_stores(s: &mut Start<'_>) {
+pub(super) fn key_stores(s: &mut EntrypointRun<'_>) {
     /// The variable, the variable that it is derived from, and whether that one names a file with the value.
     type Row = (&'static str, &'static str, bool);
     const KEYS: [Row; 3] = [

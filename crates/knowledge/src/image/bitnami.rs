@@ -4,25 +4,25 @@
 
 use super::Family;
 use super::apache::{SAMPLE, SAMPLE_OF_4};
-use super::contents::{Config, Contents, USUAL};
-use super::demand::{Demand, EVER, FIRST, When};
-use super::facts::{Facts, WrittenFolders};
-use super::java::Java;
-use super::start::{MissingId, Start, Writer};
-use super::storage::{Data, DataKind, Formatting};
+use super::contents::{ConfigFolder, ImageContents, USUAL};
+use super::demand::{EVER, FIRST, RequiredVariable, RequiredWhen};
+use super::facts::{ImageFacts, WrittenFolders};
+use super::java::ImageJvm;
+use super::start::{EntrypointRun, MissingId, PropertyWriter};
+use super::storage::{DataFolder, DataKind, EntrypointFormatting};
 use super::tools::ToolPaths;
 use super::variable::{dotted, plain};
-use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use crate::kafka::jaas::Entry;
+use crate::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
+use crate::kafka::jaas::JaasEntry;
 use crate::kafka::version::VersionSet;
-use crate::script::Shell;
+use crate::script::ShellOptions;
 use crate::secret::is_secret_key;
 use kraftlint_reading::by_name;
 use kraftlint_reading::gap::GapCause;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Bitnami,
     name: "bitnami",
     title: "the Bitnami image",
@@ -65,10 +65,10 @@ pub(super) const KAFKA: Facts = Facts {
         config: "/opt/bitnami/kafka/config",
         logs: "/opt/bitnami/kafka/logs",
     }),
-    data: Some(Data { folder: "/bitnami/kafka/data", user: CONTENTS.user, kind: DataKind::Folder }),
-    formatting: Formatting::SkipsFormatted,
+    data: Some(DataFolder { folder: "/bitnami/kafka/data", user: CONTENTS.user, kind: DataKind::Folder }),
+    formatting: EntrypointFormatting::SkipsFormatted,
     tools: ToolPaths { is_wrong: |program| !by_name::is_sh(program), ..ToolPaths::UNKNOWN },
-    java: Java { oldest_since_kafka_3: 11, has_usual_heap: true, ..Java::UNKNOWN },
+    java: ImageJvm { oldest_since_kafka_3: 11, has_usual_heap: true, ..ImageJvm::UNKNOWN },
     has_only_kafkas_classes: true,
     user_name: Some("1001"),
     is_in_root_group: true,
@@ -76,12 +76,12 @@ pub(super) const KAFKA: Facts = Facts {
     contents: |image, _| {
         matches!(image.space, "bitnami" | "bitnamilegacy" | "soldevelo").then_some(&CONTENTS)
     },
-    ..Facts::NONE
+    ..ImageFacts::NONE
 };
 
 /// bitnami/containers `bitnami/kafka/*/debian-*/{Dockerfile,rootfs/opt/bitnami/scripts/kafka/postunpack.sh}`, 3.1 to 4.1; SolDevelo's fork.
 /// The user is in group 0, which can write to these folders.
-const CONTENTS: Contents = Contents {
+const CONTENTS: ImageContents = ImageContents {
     user: 1001,
     folders: &[
         "/bitnami",
@@ -97,7 +97,7 @@ const CONTENTS: Contents = Contents {
     ],
     data: Some("/bitnami/kafka/data"),
     programs: &["/opt/bitnami", "/opt/bitnami/kafka"],
-    config: Some(Config { folder: "/opt/bitnami/kafka/config", owner: 0, group: 0 }),
+    config: Some(ConfigFolder { folder: "/opt/bitnami/kafka/config", owner: 0, group: 0 }),
     missing: &[(FIRST, &["nc", "wget", "netstat", "ss"])],
     ..USUAL
 };
@@ -105,7 +105,7 @@ const CONTENTS: Contents = Contents {
 /// The mechanisms that `kafka-env.sh` enables.
 pub(super) const MECHANISMS: &str = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512";
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     cluster_id(s);
     // With a mounted file, it ignores the variables.
     if !s.has_file {
@@ -114,7 +114,7 @@ fn start(s: &mut Start<'_>) {
     s.add_overrides();
 }
 
-fn cluster_id(s: &mut Start<'_>) {
+fn cluster_id(s: &mut EntrypointRun<'_>) {
     let is_late = s.versions.meets(VersionSet::since((4, 0, 0)));
     let names: &[&str] =
         if is_late { &["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"] } else { &["KAFKA_KRAFT_CLUSTER_ID"] };
@@ -127,13 +127,13 @@ fn cluster_id(s: &mut Start<'_>) {
         && s.out.cluster_id.is_none()
     {
         let (value, source) = (IdValue::Unknown, IdSource::Variable);
-        s.out.cluster_id = Some(ClusterId { value, source, span: name.span() });
+        s.out.cluster_id = Some(NodeClusterId { value, source, span: name.span() });
     } else if !may_have_one {
         s.out.missing_id = MissingId::Random;
     }
 }
 
-fn configure(s: &mut Start<'_>) {
+fn configure(s: &mut EntrypointRun<'_>) {
     let versions = s.versions;
     s.add_file(&kept_file(versions));
     for (key, value) in listener_properties(s) {
@@ -144,13 +144,10 @@ fn configure(s: &mut Start<'_>) {
     bootstrap(s);
 
     // A plain alias is copied to its KAFKA_CFG_ counterpart, and overrides it.
-    s.write(
-        Writer::Sed,
-        |name, versions| {
-            if name.starts_with("KAFKA_CFG_") { property(name, versions) } else { None }
-        },
-    );
-    s.write(Writer::Sed, property);
+    s.write(PropertyWriter::Sed, |name, versions| {
+        if name.starts_with("KAFKA_CFG_") { property(name, versions) } else { None }
+    });
+    s.write(PropertyWriter::Sed, property);
     s.note_more_variables();
 
     let lacks = |key: &str| s.out.settings.get(key).is_none();
@@ -166,7 +163,7 @@ fn configure(s: &mut Start<'_>) {
 }
 
 /// Variables whose value is a command or a file (`kafka_dynamic_environment_variables`, `kafka-env.sh`).
-fn run_commands(s: &mut Start<'_>) {
+fn run_commands(s: &mut EntrypointRun<'_>) {
     const COMMANDS: [(&str, &str); 5] = [
         // The contents of a file. The other variables with such a counterpart do not become properties by name.
         ("KAFKA_CFG_SASL_ENABLED_MECHANISMS", "KAFKA_CFG_SASL_ENABLED_MECHANISMS_FILE"),
@@ -184,14 +181,14 @@ fn run_commands(s: &mut Start<'_>) {
 }
 
 /// What a command prints, if that is known without any secret.
-fn output(s: &Start<'_>, command: &Text) -> Option<Text> {
+fn output(s: &EntrypointRun<'_>, command: &Text) -> Option<Text> {
     let open = s.received().filter(|variable| !is_secret_key(variable.name.as_str()));
     let variables = Vec::from_iter(open.filter_map(|one| Some((one.name.clone(), one.value.clone()?))));
-    Shell { variables: &variables, ..Shell::default() }.output(command)
+    ShellOptions { variables: &variables, ..ShellOptions::default() }.output(command)
 }
 
 /// Images of 4.1 and later set every node's bootstrap server to the node itself (`kafka-env.sh`); in 4.1, only since a certain revision.
-fn bootstrap(s: &mut Start<'_>) {
+fn bootstrap(s: &mut EntrypointRun<'_>) {
     const NAME: &str = "KAFKA_CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS";
     if s.filled(NAME).is_some() || !s.versions.within(VersionSet::since((4, 1, 0))) {
         return;
@@ -293,7 +290,7 @@ const ALIASES: [(&str, &str); 37] = [
 
 /// The properties that the scripts add for listeners with TLS and SASL, and that no variable is named after. Variables that become
 /// properties by their names override these (`kafka_initialize`, `kafka_configure_ssl`, `kafka_configure_server_jaas`).
-fn listener_properties(s: &Start<'_>) -> Vec<(String, Text)> {
+fn listener_properties(s: &EntrypointRun<'_>) -> Vec<(String, Text)> {
     // By the name without `KAFKA_`. An alias comes first.
     let get = |name: &str| {
         let plain = name.strip_prefix("CFG_").map(|name| format!("KAFKA_{name}"));
@@ -389,51 +386,51 @@ fn stores<'t>(
     }
 }
 
-pub(super) const DEMANDS: [Demand; 6] = [
-    Demand {
+pub(super) const DEMANDS: [RequiredVariable; 6] = [
+    RequiredVariable {
         from: (3, 5, 1),
         until: (4, 0, 0),
-        when: When::Always,
+        when: RequiredWhen::Always,
         variable: "KAFKA_CFG_PROCESS_ROLES",
         others: &["KAFKA_PROCESS_ROLES", "KAFKA_CFG_ZOOKEEPER_CONNECT", "KAFKA_ZOOKEEPER_CONNECT"],
         key: "process.roles",
     },
-    Demand {
+    RequiredVariable {
         from: (4, 0, 0),
         until: EVER,
-        when: When::Always,
+        when: RequiredWhen::Always,
         variable: "KAFKA_CFG_PROCESS_ROLES",
         others: &["KAFKA_PROCESS_ROLES"],
         key: "process.roles",
     },
-    Demand {
+    RequiredVariable {
         from: (3, 5, 1),
         until: EVER,
-        when: When::Roles,
+        when: RequiredWhen::Roles,
         variable: "KAFKA_CFG_NODE_ID",
         others: &["KAFKA_NODE_ID", "KAFKA_NODE_ID_COMMAND"],
         key: "node.id",
     },
-    Demand {
+    RequiredVariable {
         from: (3, 5, 1),
         until: EVER,
-        when: When::Controller,
+        when: RequiredWhen::Controller,
         variable: "KAFKA_CFG_CONTROLLER_LISTENER_NAMES",
         others: &[],
         key: "controller.listener.names",
     },
-    Demand {
+    RequiredVariable {
         from: (3, 5, 1),
         until: (4, 0, 0),
-        when: When::Roles,
+        when: RequiredWhen::Roles,
         variable: "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS",
         others: &["KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND"],
         key: "controller.quorum.voters",
     },
-    Demand {
+    RequiredVariable {
         from: (4, 0, 0),
         until: (4, 1, 0),
-        when: When::Controller,
+        when: RequiredWhen::Controller,
         variable: "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS",
         others: &["KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND"],
         key: "controller.quorum.voters",
@@ -442,7 +439,7 @@ pub(super) const DEMANDS: [Demand; 6] = [
 
 /// What a listener with SASL is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Purpose {
+pub enum SaslListenerPurpose {
     /// For the controllers.
     Controllers,
     /// Between brokers.
@@ -453,14 +450,17 @@ pub enum Purpose {
 
 /// The login module for PLAIN that `kafka_configure_server_jaas` writes for a listener. `get` looks up a whole variable. `None` if a
 /// variable is read from a file.
-pub fn login_module<'t>(purpose: Purpose, get: impl Fn(&str) -> Option<&'t str>) -> Option<Entry> {
+pub fn login_module<'t>(
+    purpose: SaslListenerPurpose,
+    get: impl Fn(&str) -> Option<&'t str>,
+) -> Option<JaasEntry> {
     let or = |name: &str, default: &'t str| match get(&format!("{name}_FILE")) {
         Some(_) => None,
         None => Some(get(name).filter(|v| !v.is_empty()).unwrap_or(default)),
     };
     let mut users: Vec<(String, String)> = Vec::new();
     let mut own = None;
-    if purpose != Purpose::Controllers {
+    if purpose != SaslListenerPurpose::Controllers {
         let words = |text: &str| -> Vec<String> {
             let words = text.split([',', ';', ' ']).filter(|w| !w.is_empty());
             words.map(str::to_owned).collect()
@@ -470,9 +470,9 @@ pub fn login_module<'t>(purpose: Purpose, get: impl Fn(&str) -> Option<&'t str>)
         let passwords = passwords.into_iter().chain(std::iter::repeat(String::new()));
         users.extend(names.into_iter().zip(passwords));
     }
-    if purpose != Purpose::Clients {
+    if purpose != SaslListenerPurpose::Clients {
         let (who, default) = match purpose {
-            Purpose::Controllers => ("CONTROLLER", "controller_user"),
+            SaslListenerPurpose::Controllers => ("CONTROLLER", "controller_user"),
             _ => ("INTER_BROKER", "user"),
         };
         let user = or(&format!("KAFKA_{who}_USER"), default)?.to_owned();
@@ -483,7 +483,7 @@ pub fn login_module<'t>(purpose: Purpose, get: impl Fn(&str) -> Option<&'t str>)
     let own = own.into_iter().flat_map(|(user, password)| [("username", user), ("password", password)]);
     let own = own.map(|(key, value)| (Some(key.to_owned()), value));
     let users = users.into_iter().map(|(user, password)| (Some(format!("user_{user}")), password));
-    Some(Entry {
+    Some(JaasEntry {
         module: "org.apache.kafka.common.security.plain.PlainLoginModule".to_owned(),
         options: own.chain(users).collect(),
     })

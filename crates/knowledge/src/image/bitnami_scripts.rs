@@ -2,11 +2,11 @@
 //!
 //! Source: "Notable changes" in the README of bitnami/containers, `bitnami/kafka`.
 
-use super::reference::Reference;
+use super::reference::ImageReference;
 
 /// How the scripts choose between KRaft and ZooKeeper.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Scripts {
+pub enum BitnamiModeSelection {
     /// From April 2023 on: KRaft, unless `KAFKA_ENABLE_KRAFT` says no. Roles, id and voters have defaults.
     KraftByDefault,
     /// From August 2023 on: KRaft if roles are set. Nothing has a default.
@@ -22,9 +22,9 @@ const REVISIONS: [(&str, u32, Option<u32>); 5] = [
     ("3.5.0", 0, None),
 ];
 
-impl Scripts {
+impl BitnamiModeSelection {
     /// `None` for earlier and later images, and if the tag does not say.
-    pub fn of(image: &Reference<'_>) -> Option<Scripts> {
+    pub fn of(image: &ImageReference<'_>) -> Option<BitnamiModeSelection> {
         if image.digest {
             return None;
         }
@@ -51,16 +51,16 @@ impl Scripts {
             None => return None,
         };
         match without_defaults {
-            Some(first) if revision >= first => Some(Scripts::WithoutDefaults),
-            _ => (revision >= by_default).then_some(Scripts::KraftByDefault),
+            Some(first) if revision >= first => Some(BitnamiModeSelection::WithoutDefaults),
+            _ => (revision >= by_default).then_some(BitnamiModeSelection::KraftByDefault),
         }
     }
 }
 
 /// Do its scripts surely edit a server.properties that is mounted over their own? Those of August 2023 leave it alone (`kafka/setup.sh`).
-pub fn edits_mounted_file(image: &Reference<'_>) -> bool {
-    if let Some(scripts) = Scripts::of(image) {
-        return scripts == Scripts::KraftByDefault;
+pub fn edits_mounted_file(image: &ImageReference<'_>) -> bool {
+    if let Some(scripts) = BitnamiModeSelection::of(image) {
+        return scripts == BitnamiModeSelection::KraftByDefault;
     }
     match *image.numbers() {
         // Without a revision, these tags moved on to the later scripts.
@@ -78,7 +78,7 @@ mod tests {
 
     #[test]
     fn only_early_tags_edit_a_mounted_file() {
-        let edits = |tag| edits_mounted_file(&Reference::parse(&format!("bitnami/kafka:{tag}")));
+        let edits = |tag| edits_mounted_file(&ImageReference::parse(&format!("bitnami/kafka:{tag}")));
         for tag in ["2.8.1", "3.1", "3.3.1", "3.3.2-debian-11-r5", "3.4.0", "3.4.1-debian-11-r49", "3.5.0"] {
             assert!(edits(tag), "{tag}");
         }
@@ -91,18 +91,18 @@ mod tests {
     fn tells_scripts_by_tag() {
         for (image, scripts) in [
             ("bitnami/kafka:3.4.0-debian-11-r22", None),
-            ("bitnami/kafka:3.4.0-debian-11-r23", Some(Scripts::KraftByDefault)),
-            ("bitnami/kafka:3.4.1-debian-11-r49", Some(Scripts::KraftByDefault)),
-            ("bitnami/kafka:3.4.1-debian-11-r50", Some(Scripts::WithoutDefaults)),
-            ("bitnami/kafka:3.4.1-debian-12-r2", Some(Scripts::WithoutDefaults)),
+            ("bitnami/kafka:3.4.0-debian-11-r23", Some(BitnamiModeSelection::KraftByDefault)),
+            ("bitnami/kafka:3.4.1-debian-11-r49", Some(BitnamiModeSelection::KraftByDefault)),
+            ("bitnami/kafka:3.4.1-debian-11-r50", Some(BitnamiModeSelection::WithoutDefaults)),
+            ("bitnami/kafka:3.4.1-debian-12-r2", Some(BitnamiModeSelection::WithoutDefaults)),
             ("bitnami/kafka:3.4", None),
-            ("bitnami/kafka:3.5.0", Some(Scripts::KraftByDefault)),
-            ("bitnamilegacy/kafka:3.4", Some(Scripts::WithoutDefaults)),
-            ("bitnamilegacy/kafka:3.4.0", Some(Scripts::KraftByDefault)),
+            ("bitnami/kafka:3.5.0", Some(BitnamiModeSelection::KraftByDefault)),
+            ("bitnamilegacy/kafka:3.4", Some(BitnamiModeSelection::WithoutDefaults)),
+            ("bitnamilegacy/kafka:3.4.0", Some(BitnamiModeSelection::KraftByDefault)),
             ("bitnamilegacy/kafka:3.3.1", None),
             ("bitnamilegacy/kafka:3.5", None),
         ] {
-            assert_eq!(Scripts::of(&Reference::parse(image)), scripts, "{image}");
+            assert_eq!(BitnamiModeSelection::of(&ImageReference::parse(image)), scripts, "{image}");
         }
     }
 }

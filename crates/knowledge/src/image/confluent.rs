@@ -5,25 +5,25 @@
 
 use super::Family;
 use super::apache::{everywhere, key_stores};
-use super::contents::{Config, Contents, USUAL};
-use super::demand::{CONTROLLER_SECRETS, Demand, EVER, FIRST, SECRETS, When};
-use super::facts::{Facts, WrittenFolders};
-use super::java::Java;
-use super::start::{MissingId, Start, Writer};
-use super::storage::{Data, DataKind, Formatting};
+use super::contents::{ConfigFolder, ImageContents, USUAL};
+use super::demand::{CONTROLLER_SECRETS, EVER, FIRST, RequiredVariable, RequiredWhen, SECRETS};
+use super::facts::{ImageFacts, WrittenFolders};
+use super::java::ImageJvm;
+use super::start::{EntrypointRun, MissingId, PropertyWriter};
+use super::storage::{DataFolder, DataKind, EntrypointFormatting};
 use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
-use crate::kafka::version::{Named, VersionSet};
+use crate::kafka::version::{NamedReleases, VersionSet};
 use kraftlint_reading::by_name;
 use kraftlint_reading::text::Text;
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Confluent,
     name: "confluent",
     title: "cp-kafka",
     official: &[("confluentinc", "cp-kafka"), ("confluentinc", "cp-enterprise-kafka")],
     others: &[("*", "cp-kafka"), ("*", "cp-enterprise-kafka")],
-    release: |image| Named::parse_confluent(image.version()),
+    release: |image| NamedReleases::parse_confluent(image.version()),
     unnamed: |image| match image.name {
         // Without a tag, it is the last one that was released, long before cp-server replaced it in 4.0.
         "cp-enterprise-kafka" => VersionSet::all(),
@@ -45,30 +45,30 @@ pub(super) const KAFKA: Facts = Facts {
     writes_no_jaas_file: true,
     ignores_other_files: true,
     written_folders: Some(WrittenFolders { config: "/etc/kafka", logs: "/var/log/kafka" }),
-    data: Some(Data { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
-    formatting: Formatting::Plain,
+    data: Some(DataFolder { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
+    formatting: EntrypointFormatting::Plain,
     tools: ToolPaths {
         folder: None,
         suffix: "",
         is_wrong: |program| by_name::is_sh(program),
         shared_title: Some("Confluent's images"),
     },
-    java: Java {
+    java: ImageJvm {
         oldest_since_kafka_3: 11,
         has_usual_heap: true,
         reads_jmx_variables: true,
         log_folder: Some("/var/log/kafka"),
-        ..Java::UNKNOWN
+        ..ImageJvm::UNKNOWN
     },
     has_only_kafkas_classes: true,
     has_only_kafkas_connectors: true,
     user_name: Some("appuser"),
     package_managers: &["microdnf", "yum", "dnf"],
     contents: |_, _| Some(&CONTENTS),
-    ..Facts::NONE
+    ..ImageFacts::NONE
 };
 
-pub(super) const SERVER: Facts = Facts {
+pub(super) const SERVER: ImageFacts = ImageFacts {
     family: Family::ConfluentServer,
     name: "confluent-server",
     title: "cp-server",
@@ -83,7 +83,7 @@ pub(super) const SERVER: Facts = Facts {
     ..KAFKA
 };
 
-pub(super) const LOCAL: Facts = Facts {
+pub(super) const LOCAL: ImageFacts = ImageFacts {
     family: Family::ConfluentLocal,
     name: "confluent-local",
     title: "confluent-local",
@@ -99,7 +99,7 @@ pub(super) const LOCAL: Facts = Facts {
     opens_only_kafkas_ports: false,
     writes_no_jaas_file: false,
     tools: ToolPaths { suffix: "", ..ToolPaths::UNKNOWN },
-    java: Java { reads_jmx_variables: false, log_folder: None, ..KAFKA.java },
+    java: ImageJvm { reads_jmx_variables: false, log_folder: None, ..KAFKA.java },
     has_own_keys: true,
     has_only_kafkas_classes: false,
     has_only_kafkas_connectors: false,
@@ -110,7 +110,7 @@ pub(super) const LOCAL: Facts = Facts {
 
 /// confluentinc/kafka-images `kafka/Dockerfile.ubi*`, `server/Dockerfile.ubi*`; confluentinc/common-docker `base*/Dockerfile.ubi*`; 7.0
 /// to 8.3. 8.1 is based on a smaller image, 8.3 on an even smaller one.
-const CONTENTS: Contents = Contents {
+const CONTENTS: ImageContents = ImageContents {
     user: 1000,
     folders: &[
         "/var/lib/kafka",
@@ -124,7 +124,7 @@ const CONTENTS: Contents = Contents {
     data: Some("/var/lib/kafka/data"),
     programs: &[],
     sh_is_bash: true,
-    config: Some(Config { folder: "/etc/kafka", owner: 1000, group: 0 }),
+    config: Some(ConfigFolder { folder: "/etc/kafka", owner: 1000, group: 0 }),
     missing: &[
         (FIRST, &["netstat", "ss"]),
         ((4, 1, 0), &["nc", "wget", "jps", "cub", "dub"]),
@@ -134,7 +134,7 @@ const CONTENTS: Contents = Contents {
 };
 
 /// confluentinc/kafka-images `local/Dockerfile.ubi*`, 7.4 to 8.3.
-const CONTENTS_OF_LOCAL: Contents = Contents {
+const CONTENTS_OF_LOCAL: ImageContents = ImageContents {
     missing: &[(FIRST, &["nc", "wget", "netstat", "ss", "jps", "cub", "dub"]), ((4, 3, 0), &["curl"])],
     ..CONTENTS
 };
@@ -175,7 +175,7 @@ pub(super) const REFUSED: [(&str, &str); 4] = [
     ("KAFKA_PORT", "port"),
 ];
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     cluster_id(s);
     s.defaults(&[DATA]);
     // Since 8.0, it keeps the empty variable.
@@ -189,7 +189,7 @@ fn start(s: &mut Start<'_>) {
     write(s, property);
 }
 
-fn start_server(s: &mut Start<'_>) {
+fn start_server(s: &mut EntrypointRun<'_>) {
     cluster_id(s);
     s.defaults(&[DATA, ("KAFKA_CONFLUENT_BALANCER_ENABLE", "true")]);
     unset_advertised(s);
@@ -204,7 +204,7 @@ fn start_server(s: &mut Start<'_>) {
     write(s, property_of_server);
 }
 
-fn start_local(s: &mut Start<'_>) {
+fn start_local(s: &mut EntrypointRun<'_>) {
     s.out.is_server = true;
     s.cluster_id_or(CLUSTER_ID_OF_LOCAL);
     for (name, value) in DEFAULTS_OF_LOCAL {
@@ -217,11 +217,11 @@ fn start_local(s: &mut Start<'_>) {
     if advertises_tls(s) {
         key_stores(s);
     }
-    s.write(Writer::Lines, property_of_local);
+    s.write(PropertyWriter::Lines, property_of_local);
     s.note_more_variables();
 }
 
-fn cluster_id(s: &mut Start<'_>) {
+fn cluster_id(s: &mut EntrypointRun<'_>) {
     // Up to 7.3, the images did not format at all.
     if !s.cluster_id() && s.versions.within(VersionSet::since((3, 4, 0))) {
         // From 8.1 on, the scripts only look whether the variable exists, and the image sets it to nothing.
@@ -231,18 +231,18 @@ fn cluster_id(s: &mut Start<'_>) {
 }
 
 /// True for a node that is only a controller. The images do not support roles before 7.4.
-fn is_controller(s: &Start<'_>) -> bool {
+fn is_controller(s: &EntrypointRun<'_>) -> bool {
     s.filled("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller")
         && !s.versions.within(VersionSet::before((3, 4, 0)))
 }
 
-fn unset_advertised(s: &mut Start<'_>) {
+fn unset_advertised(s: &mut EntrypointRun<'_>) {
     if is_controller(s) && s.filled("KAFKA_ADVERTISED_LISTENERS").is_none() {
         s.unset("KAFKA_ADVERTISED_LISTENERS");
     }
 }
 
-fn derive_listeners(s: &mut Start<'_>) {
+fn derive_listeners(s: &mut EntrypointRun<'_>) {
     if is_controller(s) || s.filled("KAFKA_LISTENERS").is_some() {
         return;
     }
@@ -253,12 +253,15 @@ fn derive_listeners(s: &mut Start<'_>) {
     s.set("KAFKA_LISTENERS", s.fallback(listeners));
 }
 
-fn advertises_tls(s: &Start<'_>) -> bool {
+fn advertises_tls(s: &EntrypointRun<'_>) -> bool {
     s.filled("KAFKA_ADVERTISED_LISTENERS").is_some_and(|a| a.as_str().contains("SSL://"))
 }
 
-fn write(s: &mut Start<'_>, property: fn(&str, VersionSet) -> Option<String>) {
-    s.write(if has_spaced_lines(s.versions) { Writer::SpacedLines } else { Writer::Lines }, property);
+fn write(s: &mut EntrypointRun<'_>, property: fn(&str, VersionSet) -> Option<String>) {
+    s.write(
+        if has_spaced_lines(s.versions) { PropertyWriter::SpacedLines } else { PropertyWriter::Lines },
+        property,
+    );
     s.note_more_variables();
 }
 
@@ -335,38 +338,38 @@ fn unescaped(rest: &str, go: bool) -> String {
     dotted.replace("___", "-").replace("__", "_")
 }
 
-pub(super) const DEMANDS: [Demand; 4] = [
-    Demand {
+pub(super) const DEMANDS: [RequiredVariable; 4] = [
+    RequiredVariable {
         from: (4, 0, 0),
         until: EVER,
-        when: When::Always,
+        when: RequiredWhen::Always,
         variable: "KAFKA_PROCESS_ROLES",
         others: &[],
         key: "process.roles",
     },
-    Demand {
+    RequiredVariable {
         from: (3, 4, 0),
         until: (4, 0, 0),
-        when: When::Always,
+        when: RequiredWhen::Always,
         variable: "KAFKA_PROCESS_ROLES",
         others: &["KAFKA_ZOOKEEPER_CONNECT"],
         key: "process.roles",
     },
-    Demand {
+    RequiredVariable {
         from: (3, 4, 0),
         // Since 8.1, the image sets it to an empty string, and the new tool only checks that it exists.
         until: (4, 1, 0),
-        when: When::NotController,
+        when: RequiredWhen::NotController,
         variable: "KAFKA_ADVERTISED_LISTENERS",
         others: &[],
         key: "advertised.listeners",
     },
-    Demand {
+    RequiredVariable {
         // `ub listeners` derives it from the advertised listeners without their protocols, and Kafka rejects
         // `kafka:9092`.
         from: (4, 1, 0),
         until: EVER,
-        when: When::NotController,
+        when: RequiredWhen::NotController,
         variable: "KAFKA_LISTENERS",
         others: &[],
         key: "listeners",

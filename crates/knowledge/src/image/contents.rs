@@ -4,13 +4,13 @@
 //! Each image's file has its table, from the build files that it names. A tool is missing if the build does not install it.
 
 use super::demand::FIRST;
-use super::reference::Reference;
-use crate::kafka::version::{Parts, VersionSet};
+use super::reference::ImageReference;
+use crate::kafka::version::{VersionNumbers, VersionSet};
 use kraftlint_reading::source::path::is_below;
 
 /// The inside of an image.
 #[derive(Debug)]
-pub struct Contents {
+pub struct ImageContents {
     /// The uid that Kafka runs as.
     pub user: u32,
     /// The folders that this user can write to, with everything below them. Docker gives a new volume the owner of the image's folder at
@@ -25,14 +25,14 @@ pub struct Contents {
     /// `/bin/sh` is bash, the only shell here that has `/dev/tcp/…`.
     pub sh_is_bash: bool,
     /// Where its start script writes Kafka's configuration.
-    pub config: Option<Config>,
+    pub config: Option<ConfigFolder>,
     /// Tools that it lacks from this Kafka release on.
-    pub(super) missing: &'static [(Parts, &'static [&'static str])],
+    pub(super) missing: &'static [(VersionNumbers, &'static [&'static str])],
 }
 
 /// A folder for Kafka's configuration.
 #[derive(Debug, Clone, Copy)]
-pub struct Config {
+pub struct ConfigFolder {
     /// The folder.
     pub folder: &'static str,
     /// The user that it belongs to.
@@ -41,7 +41,7 @@ pub struct Config {
     pub(super) group: u32,
 }
 
-impl Config {
+impl ConfigFolder {
     /// Is a container with this `user` unable to write to the folder? Without a `group`, Docker takes group 0 for a user that the image does
     /// not have (moby `daemon/oci_linux.go`).
     pub fn denies(&self, user: u32, group: Option<u32>) -> bool {
@@ -50,7 +50,7 @@ impl Config {
 }
 
 /// What holds for an image unless its table says otherwise.
-pub(super) const USUAL: Contents = Contents {
+pub(super) const USUAL: ImageContents = ImageContents {
     user: 1000,
     folders: &["/tmp"],
     has_more_folders: false,
@@ -62,17 +62,17 @@ pub(super) const USUAL: Contents = Contents {
 };
 
 /// ozangunalp/kafka-native `Dockerfile.native-micro`, 0.6 to 0.13. Its own folders are not listed here.
-const KAFKA_NATIVE: Contents =
-    Contents { user: 1001, has_more_folders: true, programs: &[], sh_is_bash: true, ..USUAL };
+const KAFKA_NATIVE: ImageContents =
+    ImageContents { user: 1001, has_more_folders: true, programs: &[], sh_is_bash: true, ..USUAL };
 
 /// The inside of an image whose entrypoint is unknown.
-pub(super) fn of_other(image: &Reference<'_>) -> Option<&'static Contents> {
+pub(super) fn of_other(image: &ImageReference<'_>) -> Option<&'static ImageContents> {
     ((image.space, image.name) == ("ogunalp", "kafka-native")).then_some(&KAFKA_NATIVE)
 }
 
 /// A tool with which a health check can ask a port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Probe {
+pub enum ProbeTool {
     /// `wget`
     Wget,
     /// `/dev/tcp/…` in `bash`
@@ -80,24 +80,24 @@ pub enum Probe {
 }
 
 /// What the image of a program beside Kafka has instead of `tool`, if it certainly lacks that.
-pub fn instead_of(tool: &str, image: &Reference<'_>) -> Option<Probe> {
+pub fn instead_of(tool: &str, image: &ImageReference<'_>) -> Option<ProbeTool> {
     let is_since =
         |minor: u32| matches!(image.numbers().as_slice(), [major, own, ..] if (*major, *own) >= (8, minor));
     match (image.space, image.name) {
         // Alpine (kafbat/kafka-ui `api/Dockerfile`, with the history of its predecessor) and busybox (danielqsj/kafka_exporter `Dockerfile`).
         ("kafbat" | "provectuslabs", "kafka-ui") | ("danielqsj", "kafka-exporter") => {
-            matches!(tool, "curl" | "bash").then_some(Probe::Wget)
+            matches!(tool, "curl" | "bash").then_some(ProbeTool::Wget)
         }
         // The same base as cp-kafka (confluentinc/schema-registry-images, confluentinc/kafka-images).
         ("confluentinc", "cp-schema-registry" | "cp-kafka-connect" | "cp-kafka-connect-base") => {
             (matches!(tool, "nc" | "wget") && is_since(1) || tool == "curl" && is_since(3))
-                .then_some(Probe::Bash)
+                .then_some(ProbeTool::Bash)
         }
         _ => None,
     }
 }
 
-impl Contents {
+impl ImageContents {
     /// Can Kafka write to a new volume at `path`? `None` if that is unknown.
     pub fn gives_volume(&self, path: &str) -> Option<bool> {
         let is_listed = self.folders.contains(&path);
@@ -111,7 +111,7 @@ impl Contents {
 
     /// Does the image lack `tool` in all of these Kafka releases?
     pub fn lacks(&self, tool: &str, versions: VersionSet) -> bool {
-        let is_lacking = |(from, tools): &(Parts, &[&str])| {
+        let is_lacking = |(from, tools): &(VersionNumbers, &[&str])| {
             tools.contains(&tool) && (*from == FIRST || versions.within(VersionSet::since(*from)))
         };
         self.missing.iter().any(is_lacking)

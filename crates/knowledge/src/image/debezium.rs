@@ -4,22 +4,22 @@
 
 use super::Family;
 use super::apache::default_file;
-use super::contents::{Contents, USUAL};
+use super::contents::{ImageContents, USUAL};
 use super::demand::FIRST;
-use super::facts::Facts;
-use super::java::Java;
-use super::reference::Reference;
-use super::start::{Start, Writer};
-use super::storage::{Data, DataKind, LogDirs};
+use super::facts::ImageFacts;
+use super::java::ImageJvm;
+use super::reference::ImageReference;
+use super::start::{EntrypointRun, PropertyWriter};
+use super::storage::{DataFolder, DataKind, LogDirs};
 use super::tools::ToolPaths;
 use super::variable::plain;
 use super::wurstmeister::property;
-use crate::kafka::version::{Named, VersionSet};
+use crate::kafka::version::{NamedReleases, VersionSet};
 use crate::version_number;
 use kraftlint_reading::gap::GapCause;
 use kraftlint_reading::text::Text;
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Debezium,
     name: "debezium",
     title: "debezium/kafka",
@@ -38,17 +38,17 @@ pub(super) const KAFKA: Facts = Facts {
     entrypoint: &["docker-entrypoint.sh"],
     starts_from_sample: true,
     binds_own_address_without: Some(&["KAFKA_LISTENERS", "HOST_NAME", "KAFKA_HOST_NAME"]),
-    data: Some(Data { folder: "/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
+    data: Some(DataFolder { folder: "/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
     log_dirs: LogDirs::Overwritten,
     tools: ToolPaths::in_folder("/kafka/bin/"),
     // The heap is not the usual one, because HEAP_OPTS sets it.
-    java: Java { oldest_since_kafka_3: 11, ..Java::UNKNOWN },
+    java: ImageJvm { oldest_since_kafka_3: 11, ..ImageJvm::UNKNOWN },
     contents: |_, _| Some(&CONTENTS),
-    ..Facts::NONE
+    ..ImageFacts::NONE
 };
 
 /// debezium/container-images `kafka/*/Dockerfile`, 2.7 to 3.7.
-const CONTENTS: Contents = Contents {
+const CONTENTS: ImageContents = ImageContents {
     user: 1001,
     folders: &["/kafka", "/kafka/data", "/kafka/logs", "/kafka/config", "/tmp"],
     data: Some("/kafka/data"),
@@ -61,7 +61,7 @@ const CONTENTS: Contents = Contents {
 /// The cluster id that images of 3.2 and later give to every container without one.
 const CLUSTER_ID: &str = "ldlg5yhkQeWtnUrZrC6edg";
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     if s.versions.within(VersionSet::since((4, 0, 0))) {
         s.cluster_id_or(CLUSTER_ID);
     } else {
@@ -70,7 +70,7 @@ fn start(s: &mut Start<'_>) {
     let runs_kraft = runs_kraft(s);
     configure(s, runs_kraft);
     let has_known_sample = runs_kraft == Some(true) && is_alone(s) && s.more_variables.is_none();
-    s.write(Writer::Lines, property);
+    s.write(PropertyWriter::Lines, property);
     if has_known_sample {
         let mut sample = default_file(s.versions);
         sample.retain(|(key, _)| s.out.settings.get(key).is_none());
@@ -88,7 +88,7 @@ fn start(s: &mut Start<'_>) {
 }
 
 /// Is it a combined node with known listeners, and the only voter? The samples of the releases differ in how a node finds others.
-fn is_alone(s: &Start<'_>) -> bool {
+fn is_alone(s: &EntrypointRun<'_>) -> bool {
     let voters = s.filled("KAFKA_CONTROLLER_QUORUM_VOTERS").and_then(Text::known);
     voters.is_some_and(|list| !list.contains(','))
         && s.filled("KAFKA_LISTENERS").and_then(Text::known).is_some()
@@ -97,7 +97,7 @@ fn is_alone(s: &Start<'_>) -> bool {
 
 /// Whether it starts in KRaft mode: always since Debezium 3.2, which has Kafka 4.0, and before that only with a CLUSTER_ID. `None`
 /// if that depends on the release.
-fn runs_kraft(s: &Start<'_>) -> Option<bool> {
+fn runs_kraft(s: &EntrypointRun<'_>) -> Option<bool> {
     let four = VersionSet::since((4, 0, 0));
     match s.filled("CLUSTER_ID").is_some() {
         true => Some(true),
@@ -108,7 +108,7 @@ fn runs_kraft(s: &Start<'_>) -> Option<bool> {
 }
 
 /// The script takes ids and directories from its own variables and ignores the `KAFKA_` ones.
-fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
+fn configure(s: &mut EntrypointRun<'_>, runs_kraft: Option<bool>) {
     let written = s.filled("NODE_ID").or_else(|| s.filled("BROKER_ID"));
     let id = written.cloned().unwrap_or_else(|| Text::decoded("1", s.anchor));
     let mut data = Text::at(id.span());
@@ -160,9 +160,9 @@ fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
 }
 
 /// The tag has Debezium's version.
-fn release(image: &Reference<'_>) -> Option<Named> {
+fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let kafka = match version_number::major_minor(image.version())? {
-        (0, _) | (1, 0..=7) => return Some(Named::early()),
+        (0, _) | (1, 0..=7) => return Some(NamedReleases::early()),
         (1, _) | (2, 0..=6) => "3.0..3.7",
         (2, _) => "3.7",
         (3, 0..=1) => "3.9",
@@ -171,7 +171,7 @@ fn release(image: &Reference<'_>) -> Option<Named> {
         (3, 5) => "4.2",
         (3, 6..=7) => "4.3",
         // Later images have later releases.
-        _ => return Some(Named::of(VersionSet::since((4, 3, 0)))),
+        _ => return Some(NamedReleases::of(VersionSet::since((4, 3, 0)))),
     };
-    Some(Named::of(VersionSet::parse_range(kafka)))
+    Some(NamedReleases::of(VersionSet::parse_range(kafka)))
 }

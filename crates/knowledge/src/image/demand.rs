@@ -1,10 +1,10 @@
 //! Variables that an image's entrypoint requires.
 
-use crate::kafka::version::{Parts, VersionSet};
+use crate::kafka::version::{VersionNumbers, VersionSet};
 
 /// When a variable is required.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum When {
+pub enum RequiredWhen {
     /// Always.
     Always,
     /// `process.roles` is not exactly `controller`.
@@ -25,13 +25,13 @@ pub enum When {
 
 /// A variable without which the entrypoint stops.
 #[derive(Debug, Clone, Copy)]
-pub struct Demand {
+pub struct RequiredVariable {
     /// The first release.
-    pub from: Parts,
+    pub from: VersionNumbers,
     /// The first release that no longer requires it.
-    pub until: Parts,
+    pub until: VersionNumbers,
     /// The condition.
-    pub when: When,
+    pub when: RequiredWhen,
     /// The variable.
     pub variable: &'static str,
     /// Other variables that are accepted instead.
@@ -40,7 +40,7 @@ pub struct Demand {
     pub key: &'static str,
 }
 
-impl Demand {
+impl RequiredVariable {
     /// The releases whose image requires it.
     pub fn versions(&self) -> VersionSet {
         VersionSet::between(self.from, self.until)
@@ -48,28 +48,28 @@ impl Demand {
 }
 
 /// No release is older.
-pub(super) const FIRST: Parts = (0, 0, 0);
+pub(super) const FIRST: VersionNumbers = (0, 0, 0);
 
 /// No release is newer.
-pub(super) const EVER: Parts = (99, 0, 0);
+pub(super) const EVER: VersionNumbers = (99, 0, 0);
 
 /// What `configure` of apache/kafka and of Confluent's images requires for TLS and SASL.
-pub(super) const SECRETS: [Demand; 6] = [
-    secret(When::Ssl, "KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.location"),
-    secret(When::Ssl, "KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.password"),
-    secret(When::Ssl, "KAFKA_SSL_KEYSTORE_CREDENTIALS", "ssl.keystore.password"),
-    secret(When::SslClients, "KAFKA_SSL_TRUSTSTORE_FILENAME", "ssl.truststore.location"),
-    secret(When::SslClients, "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", "ssl.truststore.password"),
-    secret(When::Sasl, "KAFKA_OPTS", "sasl.jaas.config"),
+pub(super) const SECRETS: [RequiredVariable; 6] = [
+    secret(RequiredWhen::Ssl, "KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.location"),
+    secret(RequiredWhen::Ssl, "KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.password"),
+    secret(RequiredWhen::Ssl, "KAFKA_SSL_KEYSTORE_CREDENTIALS", "ssl.keystore.password"),
+    secret(RequiredWhen::SslClients, "KAFKA_SSL_TRUSTSTORE_FILENAME", "ssl.truststore.location"),
+    secret(RequiredWhen::SslClients, "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", "ssl.truststore.password"),
+    secret(RequiredWhen::Sasl, "KAFKA_OPTS", "sasl.jaas.config"),
 ];
 
 /// What cp-server requires from 8.0 on, also without TLS for clients.
-pub(super) const CONTROLLER_SECRETS: [Demand; 3] = [
-    Demand { from: (4, 0, 0), when: When::ControllerSsl, ..SECRETS[0] },
-    Demand { from: (4, 0, 0), when: When::ControllerSsl, ..SECRETS[1] },
-    Demand { from: (4, 0, 0), when: When::ControllerSsl, ..SECRETS[2] },
+pub(super) const CONTROLLER_SECRETS: [RequiredVariable; 3] = [
+    RequiredVariable { from: (4, 0, 0), when: RequiredWhen::ControllerSsl, ..SECRETS[0] },
+    RequiredVariable { from: (4, 0, 0), when: RequiredWhen::ControllerSsl, ..SECRETS[1] },
+    RequiredVariable { from: (4, 0, 0), when: RequiredWhen::ControllerSsl, ..SECRETS[2] },
 ];
 
-const fn secret(when: When, variable: &'static str, key: &'static str) -> Demand {
-    Demand { from: FIRST, until: EVER, when, variable, others: &[], key }
+const fn secret(when: RequiredWhen, variable: &'static str, key: &'static str) -> RequiredVariable {
+    RequiredVariable { from: FIRST, until: EVER, when, variable, others: &[], key }
 }

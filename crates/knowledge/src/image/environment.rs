@@ -2,38 +2,41 @@
 
 use std::borrow::Cow;
 
-use crate::kafka::setting::Origin;
+use crate::kafka::setting::SettingOrigin;
 use kraftlint_reading::container::Variable;
 use kraftlint_reading::text::Text;
 
 /// The variables of a container, in order.
 #[derive(Debug, Clone, Default)]
-pub struct Environment<'v>(pub(super) Vec<Set<'v>>);
+pub struct ContainerEnvironment<'v>(pub(super) Vec<AssignedVariable<'v>>);
 
 /// A variable, and where it was set.
 #[derive(Debug, Clone)]
-pub(super) struct Set<'v> {
+pub(super) struct AssignedVariable<'v> {
     pub(super) variable: Cow<'v, Variable>,
-    pub(super) origin: Origin,
+    pub(super) origin: SettingOrigin,
 }
 
-impl<'v> Environment<'v> {
+impl<'v> ContainerEnvironment<'v> {
     /// The variables of a service; each name once.
-    pub fn new(variables: impl Iterator<Item = Cow<'v, Variable>>) -> Environment<'v> {
-        let origin = |v: &Variable| if v.from_file { Origin::EnvFile } else { Origin::Environment };
-        Environment(variables.map(|variable| Set { origin: origin(&variable), variable }).collect())
+    pub fn new(variables: impl Iterator<Item = Cow<'v, Variable>>) -> ContainerEnvironment<'v> {
+        let origin =
+            |v: &Variable| if v.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
+        ContainerEnvironment(
+            variables.map(|variable| AssignedVariable { origin: origin(&variable), variable }).collect(),
+        )
     }
 
     /// Sets a variable, or unsets it with `None`.
-    pub fn set(&mut self, name: Text, value: Option<Text>, origin: Origin) {
+    pub fn set(&mut self, name: Text, value: Option<Text>, origin: SettingOrigin) {
         let mut variable = Variable::new(name, value);
         match self.0.iter_mut().find(|s| s.variable.name.as_str() == variable.name.as_str()) {
             Some(old) => {
                 variable.overrides.extend(old.variable.value.as_ref().map(Text::span));
                 variable.overrides.extend(&old.variable.overrides);
-                *old = Set { variable: Cow::Owned(variable), origin };
+                *old = AssignedVariable { variable: Cow::Owned(variable), origin };
             }
-            None => self.0.push(Set { variable: Cow::Owned(variable), origin }),
+            None => self.0.push(AssignedVariable { variable: Cow::Owned(variable), origin }),
         }
     }
 

@@ -1,18 +1,18 @@
 //! What there is to know about an image. Loading, rules and advice ask for these facts, not for its name.
 
 use super::Family;
-use super::contents::{self, Contents};
-use super::demand::Demand;
-use super::java::Java;
-use super::reference::Reference;
-use super::start::{self, Container, Start, Started};
-use super::storage::{Data, Formatting, LogDirs};
+use super::contents::{self, ImageContents};
+use super::demand::RequiredVariable;
+use super::java::ImageJvm;
+use super::reference::ImageReference;
+use super::start::{self, EntrypointInput, EntrypointResult, EntrypointRun};
+use super::storage::{DataFolder, EntrypointFormatting, LogDirs};
 use super::tools::ToolPaths;
-use crate::kafka::version::{Named, VersionSet};
+use crate::kafka::version::{NamedReleases, VersionSet};
 
-/// The facts about an image. Those that its file leaves out are as in `Facts::NONE`.
+/// The facts about an image. Those that its file leaves out are as in `ImageFacts::NONE`.
 #[derive(Debug)]
-pub struct Facts {
+pub struct ImageFacts {
     // Names and tags
     /// The family whose scripts the image runs, or else `Unknown`. Rules about that family's
     /// own scripts apply to the image.
@@ -26,11 +26,11 @@ pub struct Facts {
     /// Other repositories with this entrypoint. The namespace `*` stands for any: the name alone is enough.
     pub(super) others: &'static [(&'static str, &'static str)],
     /// Recognises its tags in a repository that another image lists.
-    pub(super) claims: Option<fn(&Reference<'_>) -> bool>,
+    pub(super) claims: Option<fn(&ImageReference<'_>) -> bool>,
     /// The Kafka release that the tag names.
-    pub(super) release: fn(&Reference<'_>) -> Option<Named>,
+    pub(super) release: fn(&ImageReference<'_>) -> Option<NamedReleases>,
     /// The releases that the image may contain if the tag names none.
-    pub(super) unnamed: fn(&Reference<'_>) -> VersionSet,
+    pub(super) unnamed: fn(&ImageReference<'_>) -> VersionSet,
 
     // Variables
     /// The start of the variables that become settings. `None` if no variable does.
@@ -44,7 +44,7 @@ pub struct Facts {
     /// The variable that moves the data.
     pub log_dirs_variable: &'static str,
     /// The variables that it requires. KL131 handles the cluster id.
-    pub(super) demands: &'static [&'static [Demand]],
+    pub(super) demands: &'static [&'static [RequiredVariable]],
     /// Variables that must be empty, or the entrypoint stops; this is true for every release. With the names that it uses for them.
     pub refused_variables: &'static [(&'static str, &'static str)],
     /// The releases whose entrypoint rejects KAFKA_ADVERTISED_LISTENERS if KAFKA_PROCESS_ROLES is `controller`.
@@ -52,7 +52,7 @@ pub struct Facts {
 
     // The entrypoint
     /// What it makes of a container.
-    pub(super) start: fn(&mut Start<'_>),
+    pub(super) start: fn(&mut EntrypointRun<'_>),
     /// Whether it starts a server if this is the first word of the command. `None` if it runs the command instead.
     pub(super) command: fn(&str) -> Option<bool>,
     /// The scripts that a command may mention to run it.
@@ -92,17 +92,17 @@ pub struct Facts {
 
     // Data
     /// Where advice puts the data.
-    pub data: Option<Data>,
+    pub data: Option<DataFolder>,
     /// What the entrypoint does about `log.dirs`.
     pub log_dirs: LogDirs,
     /// How it formats the directories.
-    pub formatting: Formatting,
+    pub formatting: EntrypointFormatting,
 
     // Programs and users
     /// Where Kafka's tools are.
     pub tools: ToolPaths,
     /// How it runs Java.
-    pub java: Java,
+    pub java: ImageJvm,
     /// It only has a compiled server, without Java. `tools` then describes a container beside it.
     pub is_native: bool,
     /// Its server knows keys that Apache Kafka does not have, or gets later.
@@ -118,7 +118,7 @@ pub struct Facts {
     /// The programs that install packages, the preferred one first. Empty if they are unknown.
     pub package_managers: &'static [&'static str],
     /// The permissions and the other programs in the image with this reference.
-    pub(super) contents: fn(&Reference<'_>, VersionSet) -> Option<&'static Contents>,
+    pub(super) contents: fn(&ImageReference<'_>, VersionSet) -> Option<&'static ImageContents>,
 }
 
 /// The folders that an image writes to at each start.
@@ -130,15 +130,15 @@ pub struct WrittenFolders {
     pub logs: &'static str,
 }
 
-impl PartialEq for Facts {
-    fn eq(&self, other: &Facts) -> bool {
+impl PartialEq for ImageFacts {
+    fn eq(&self, other: &ImageFacts) -> bool {
         self.family == other.family && self.name == other.name
     }
 }
 
-impl Facts {
+impl ImageFacts {
     /// An image of which nothing is known.
-    pub(super) const NONE: Facts = Facts {
+    pub(super) const NONE: ImageFacts = ImageFacts {
         family: Family::Unknown,
         name: "",
         title: "this image",
@@ -175,9 +175,9 @@ impl Facts {
         written_folders: None,
         data: None,
         log_dirs: LogDirs::AsSet,
-        formatting: Formatting::Unknown,
+        formatting: EntrypointFormatting::Unknown,
         tools: ToolPaths::UNKNOWN,
-        java: Java::UNKNOWN,
+        java: ImageJvm::UNKNOWN,
         is_native: false,
         has_own_keys: false,
         has_only_kafkas_classes: false,
@@ -230,7 +230,7 @@ impl Facts {
     }
 
     /// The variables without which the entrypoint stops, apart from the cluster id.
-    pub fn demands(&self) -> impl Iterator<Item = &'static Demand> + use<> {
+    pub fn demands(&self) -> impl Iterator<Item = &'static RequiredVariable> + use<> {
         self.demands.iter().copied().flatten()
     }
 
@@ -240,13 +240,13 @@ impl Facts {
     }
 
     /// What the entrypoint makes of `container`.
-    pub fn start(&self, container: Container<'_>) -> Started {
+    pub fn start(&self, container: EntrypointInput<'_>) -> EntrypointResult {
         start::run(self.start, self.cluster_id_variable(container.versions), container)
     }
 
     /// The inside of the image `reference`; `None` if it is unknown.
-    pub fn contents(&self, reference: &str, versions: VersionSet) -> Option<&'static Contents> {
-        let image = Reference::parse(reference);
+    pub fn contents(&self, reference: &str, versions: VersionSet) -> Option<&'static ImageContents> {
+        let image = ImageReference::parse(reference);
         (self.contents)(&image, versions).or_else(|| contents::of_other(&image))
     }
 }

@@ -1,16 +1,16 @@
 //! Kafka images that do not read settings from the environment: the earlier ones of Ubuntu, those of Strimzi, and Docker Hardened Images.
 
 use super::Family;
-use super::contents::{Contents, USUAL};
+use super::contents::{ImageContents, USUAL};
 use super::demand::FIRST;
-use super::facts::Facts;
-use super::reference::Reference;
-use super::start::Start;
-use super::storage::Formatting;
+use super::facts::ImageFacts;
+use super::reference::ImageReference;
+use super::start::EntrypointRun;
+use super::storage::EntrypointFormatting;
 use super::tools::ToolPaths;
-use crate::kafka::version::{Named, VersionSet};
+use crate::kafka::version::{NamedReleases, VersionSet};
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::FileOnly,
     name: "file-only",
     official: &[("ubuntu", "kafka"), ("strimzi", "kafka")],
@@ -21,14 +21,14 @@ pub(super) const KAFKA: Facts = Facts {
     command: |word| word.ends_with(".properties").then_some(true),
     config_files: &["/etc/kafka/server.properties"],
     file_replaces_variables: true,
-    formatting: Formatting::AllOrNone,
+    formatting: EntrypointFormatting::AllOrNone,
     tools: ToolPaths { folder: Some("/opt/kafka/bin/"), ..ToolPaths::UNKNOWN },
     contents,
-    ..Facts::NONE
+    ..ImageFacts::NONE
 };
 
 /// strimzi/strimzi-kafka-operator `docker-images/{base,kafka-based/kafka}/Dockerfile`, 0.28 to 1.2.
-const STRIMZI: Contents = Contents {
+const STRIMZI: ImageContents = ImageContents {
     user: 1001,
     folders: &["/home/kafka", "/tmp"],
     sh_is_bash: true,
@@ -37,24 +37,25 @@ const STRIMZI: Contents = Contents {
 };
 
 /// The same from 1.0 on.
-const STRIMZI_1: Contents = Contents { missing: &[(FIRST, &["nc", "wget", "ss", "jps"])], ..STRIMZI };
+const STRIMZI_1: ImageContents =
+    ImageContents { missing: &[(FIRST, &["nc", "wget", "ss", "jps"])], ..STRIMZI };
 
 /// canonical/kafka-rock `rockcraft.yaml`, 3.9.
-const UBUNTU_3: Contents =
-    Contents { user: 1000, folders: &["/var/lib/kafka", "/tmp"], data: Some("/var/lib/kafka"), ..USUAL };
+const UBUNTU_3: ImageContents =
+    ImageContents { user: 1000, folders: &["/var/lib/kafka", "/tmp"], data: Some("/var/lib/kafka"), ..USUAL };
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     s.cluster_id();
     s.add_overrides();
 }
 
 /// Strimzi's tags start with the operator's version.
-fn release(image: &Reference<'_>) -> Option<Named> {
+fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let names_kafka = image.tag.is_some_and(|tag| tag.contains("-kafka-"));
     image.kafka_release().filter(|named| names_kafka || !named.early)
 }
 
-fn contents(image: &Reference<'_>, versions: VersionSet) -> Option<&'static Contents> {
+fn contents(image: &ImageReference<'_>, versions: VersionSet) -> Option<&'static ImageContents> {
     match image.space {
         "strimzi" if image.numbers().first().is_some_and(|major| *major >= 1) => Some(&STRIMZI_1),
         "strimzi" => Some(&STRIMZI),

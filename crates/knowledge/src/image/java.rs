@@ -2,7 +2,7 @@
 
 /// The JVM of an image, and the options that its entrypoint gives it.
 #[derive(Debug, Clone, Copy)]
-pub struct Java {
+pub struct ImageJvm {
     /// The oldest Java release under any tag; 0 if it is unknown.
     pub oldest: u32,
     /// The same for the tags with Kafka 3.0 or later, if that is higher.
@@ -17,8 +17,8 @@ pub struct Java {
     pub log_folder: Option<&'static str>,
 }
 
-impl Java {
-    pub(super) const UNKNOWN: Java = Java {
+impl ImageJvm {
+    pub(super) const UNKNOWN: ImageJvm = ImageJvm {
         oldest: 0,
         oldest_since_kafka_3: 0,
         has_usual_heap: false,

@@ -1,7 +1,7 @@
 //! Kafka's container images: which image a container runs, which Kafka release it contains, and which settings its entrypoint
 //! generates.
 //!
-//! Each image has a file with its [`Facts`], taken from the image's own scripts, and a row in `IMAGES`.
+//! Each image has a file with its [`ImageFacts`], taken from the image's own scripts, and a row in `IMAGES`.
 
 mod apache;
 mod bitnami;
@@ -30,18 +30,18 @@ mod wurstmeister;
 
 pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
 pub use apache::sample_file;
-pub use bitnami::{Purpose, login_module};
-pub use environment::Environment;
-pub use facts::{Facts, WrittenFolders};
-pub use java::Java;
-pub use recognise::{Image, identify, recognise};
-pub use start::{ConfigFile, Container, MissingId, Started};
-pub use storage::{Data, DataKind, Formatting, LogDirs};
+pub use bitnami::{SaslListenerPurpose, login_module};
+pub use environment::ContainerEnvironment;
+pub use facts::{ImageFacts, WrittenFolders};
+pub use java::ImageJvm;
+pub use recognise::{RecognisedImage, identify, recognise};
+pub use start::{ConfigFile, EntrypointInput, EntrypointResult, MissingId};
+pub use storage::{DataFolder, DataKind, EntrypointFormatting, LogDirs};
 pub use tools::ToolPaths;
 pub use unknown::guess;
 
 /// Every known image of Kafka. If several list a repository, the first one gets it.
-pub const IMAGES: &[&Facts] = &[
+pub const IMAGES: &[&ImageFacts] = &[
     &apache::KAFKA,
     &apache::NATIVE,
     &confluent::KAFKA,
@@ -107,7 +107,7 @@ impl Family {
 }
 
 /// The facts about the image that `family` is named after. Other images of that family have their own.
-pub fn of_family(family: Family) -> &'static Facts {
+pub fn of_family(family: Family) -> &'static ImageFacts {
     match family {
         Family::Apache => &apache::KAFKA,
         Family::ApacheNative => &apache::NATIVE,
@@ -119,8 +119,8 @@ pub fn of_family(family: Family) -> &'static Facts {
         Family::Debezium => &debezium::KAFKA,
         Family::Ubuntu => &ubuntu::KAFKA,
         Family::FileOnly => &file_only::KAFKA,
-        Family::NotKafka => &Facts { family: Family::NotKafka, ..Facts::NONE },
-        Family::Tool => &Facts { family: Family::Tool, ..Facts::NONE },
+        Family::NotKafka => &ImageFacts { family: Family::NotKafka, ..ImageFacts::NONE },
+        Family::Tool => &ImageFacts { family: Family::Tool, ..ImageFacts::NONE },
         Family::Unknown => &unknown::UNKNOWN,
     }
 }

@@ -1,27 +1,32 @@
 //! Which image a reference means: its facts, and the Kafka releases that it may contain.
 
-use super::reference::{Reference, has_repository};
-use super::{Facts, Family, IMAGES, of_family};
-use crate::kafka::version::{Named, VersionSet};
+use super::reference::{ImageReference, has_repository};
+use super::{Family, IMAGES, ImageFacts, of_family};
+use crate::kafka::version::{NamedReleases, VersionSet};
 use kraftlint_reading::text::Text;
 
 /// What an image reference shows.
 #[derive(Debug, Clone, Copy)]
-pub struct Image {
+pub struct RecognisedImage {
     /// What is known about the image.
-    pub facts: &'static Facts,
+    pub facts: &'static ImageFacts,
     /// The Kafka releases that it may contain.
     pub versions: VersionSet,
     /// True if the tag gives the version.
     pub tagged: bool,
-    /// True for a Kafka before 3.0; `versions` then follows the rule in [`Named`].
+    /// True for a Kafka before 3.0; `versions` then follows the rule in [`NamedReleases`].
     pub early: bool,
 }
 
-impl Image {
+impl RecognisedImage {
     /// An unknown image.
-    pub fn unknown() -> Image {
-        Image { facts: of_family(Family::Unknown), versions: VersionSet::all(), tagged: false, early: false }
+    pub fn unknown() -> RecognisedImage {
+        RecognisedImage {
+            facts: of_family(Family::Unknown),
+            versions: VersionSet::all(),
+            tagged: false,
+            early: false,
+        }
     }
 
     /// The family whose scripts the image runs.
@@ -32,21 +37,21 @@ impl Image {
 
 /// Parses an image reference. Only the last segments count, because private mirrors change registry hosts and
 /// namespaces. `aliases` are repositories whose family the user gave, with or without the registry host.
-pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> Image {
-    let reference = Reference::parse(reference.as_str());
+pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> RecognisedImage {
+    let reference = ImageReference::parse(reference.as_str());
     let facts = find(&reference, aliases);
     match (facts.release)(&reference) {
-        Some(Named { versions, early }) => Image { facts, versions, tagged: true, early },
-        None => Image { facts, versions: (facts.unnamed)(&reference), tagged: false, early: false },
+        Some(NamedReleases { versions, early }) => RecognisedImage { facts, versions, tagged: true, early },
+        None => RecognisedImage { facts, versions: (facts.unnamed)(&reference), tagged: false, early: false },
     }
 }
 
 /// The facts about the image that [`recognise`] finds, for callers that do not need its Kafka release.
-pub fn identify(reference: &Text, aliases: &[(String, Family)]) -> &'static Facts {
-    find(&Reference::parse(reference.as_str()), aliases)
+pub fn identify(reference: &Text, aliases: &[(String, Family)]) -> &'static ImageFacts {
+    find(&ImageReference::parse(reference.as_str()), aliases)
 }
 
-fn find(image: &Reference<'_>, aliases: &[(String, Family)]) -> &'static Facts {
+fn find(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static ImageFacts {
     for (alias, family) in aliases {
         if has_repository(image, alias) {
             return of_family(*family);

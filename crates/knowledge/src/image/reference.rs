@@ -2,14 +2,14 @@
 
 use super::IMAGES;
 use crate::kafka::newer::NewerRelease;
-use crate::kafka::version::{Named, VersionSet};
+use crate::kafka::version::{NamedReleases, VersionSet};
 use crate::version_number;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The parts of `host/space/name:tag@digest`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Reference<'r> {
+pub struct ImageReference<'r> {
     /// Everything before the tag.
     pub repository: &'r str,
     /// The segment before the name; empty if there is none.
@@ -22,9 +22,9 @@ pub struct Reference<'r> {
     pub digest: bool,
 }
 
-impl<'r> Reference<'r> {
+impl<'r> ImageReference<'r> {
     /// Parses `reference`. Unknown parts remain as [`HOLE`].
-    pub fn parse(reference: &'r str) -> Reference<'r> {
+    pub fn parse(reference: &'r str) -> ImageReference<'r> {
         let whole = reference.trim();
         let at_sign = memchr::memchr(b'@', whole.as_bytes());
         let (whole, digest) = (at_sign.and_then(|at| whole.get(..at)).unwrap_or(whole), at_sign.is_some());
@@ -37,7 +37,7 @@ impl<'r> Reference<'r> {
         let name = path::file_name(repository);
         let above = repository.get(..repository.len().saturating_sub(name.len() + 1)).unwrap_or("");
         let space = path::file_name(above);
-        Reference { repository, space, name, tag, digest }
+        ImageReference { repository, space, name, tag, digest }
     }
 
     /// True for a repository of the image's vendor, or a mirror with the same name. Its entrypoint is then
@@ -69,11 +69,11 @@ impl<'r> Reference<'r> {
     }
 
     /// The Kafka release in the tag of an image that uses Kafka's numbers, and for which `3` and `4` alone are tags too.
-    pub(super) fn kafka_release(&self) -> Option<Named> {
+    pub(super) fn kafka_release(&self) -> Option<NamedReleases> {
         match self.version() {
-            major @ ("3" | "4") => Some(Named::of(VersionSet::parse(major))),
-            number => Named::parse(number)
-                .or_else(|| Some(Named::of(NewerRelease::parse(number)?.judged_as.into()))),
+            major @ ("3" | "4") => Some(NamedReleases::of(VersionSet::parse(major))),
+            number => NamedReleases::parse(number)
+                .or_else(|| Some(NamedReleases::of(NewerRelease::parse(number)?.judged_as.into()))),
         }
     }
 
@@ -91,7 +91,7 @@ impl<'r> Reference<'r> {
 }
 
 /// Is the `image` from this `repository`, which may lack its registry host?
-pub fn has_repository(image: &Reference<'_>, repository: &str) -> bool {
+pub fn has_repository(image: &ImageReference<'_>, repository: &str) -> bool {
     image.repository.strip_suffix(repository).is_some_and(|before| before.is_empty() || before.ends_with('/'))
 }
 
@@ -108,10 +108,10 @@ mod tests {
             ("confluentinc/cp-kafka@sha256:00", "confluentinc", "cp-kafka", None, true),
             ("kafka", "", "kafka", None, false),
         ] {
-            let r = Reference::parse(reference);
+            let r = ImageReference::parse(reference);
             assert_eq!((r.space, r.name, r.tag, r.digest), (space, name, tag, digest), "{reference}");
         }
-        assert_eq!(Reference::parse("a/b:3.6-x").numbers(), [3, 6]);
-        assert!(Reference::parse("a/b:3.6\u{fdd0}").numbers().is_empty());
+        assert_eq!(ImageReference::parse("a/b:3.6-x").numbers(), [3, 6]);
+        assert!(ImageReference::parse("a/b:3.6\u{fdd0}").numbers().is_empty());
     }
 }

@@ -1,6 +1,6 @@
 //! The images' own scripts, by their paths.
 
-use super::{Facts, Family, IMAGES, variable};
+use super::{Family, IMAGES, ImageFacts, variable};
 use crate::script::{self, Command, Script};
 use kraftlint_reading::by_name;
 use kraftlint_reading::container::Mount;
@@ -189,7 +189,7 @@ pub fn replaces_scripts(target: &str) -> bool {
 }
 
 /// May the image's own start find settings or scripts in a mount at `target`?
-pub fn may_read_from(image: &Facts, target: &str) -> bool {
+pub fn may_read_from(image: &ImageFacts, target: &str) -> bool {
     let target = target.trim_end_matches('/');
     let written = image.written_folders.map(|folders| folders.config);
     let mut read = image.config_files.iter().chain(image.script_folders).chain(&written);
@@ -201,7 +201,7 @@ pub fn may_read_from(image: &Facts, target: &str) -> bool {
 }
 
 /// Is this a script that the image's own start leaves alone? Bitnami's has links to its scripts in `/`.
-pub fn never_runs(image: &Facts, file: &str) -> bool {
+pub fn never_runs(image: &ImageFacts, file: &str) -> bool {
     let mut own = image.script_folders.iter().chain(image.entrypoint).chain(&["/opt/kafka/bin"]);
     let are_all_known = image.whole_entrypoint.is_some() && image.family != Family::Bitnami;
     are_all_known && by_name::is_sh(file) && !own.any(|path| file.starts_with(path))

@@ -1,27 +1,27 @@
 //! What an image's own entrypoint makes of a container, and the steps from which each image builds its part of it.
 
-use super::environment::{Environment, Set};
-use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use super::environment::{AssignedVariable, ContainerEnvironment};
+use crate::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use crate::kafka::placeholder;
-use crate::kafka::setting::{KafkaSettings, Origin, Setting};
+use crate::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use crate::kafka::version::VersionSet;
 use kraftlint_reading::container::Variable;
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::properties;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// A container that runs the entrypoint of its image.
 #[derive(Debug)]
-pub struct Container<'c> {
+pub struct EntrypointInput<'c> {
     /// The Kafka releases that the image may contain.
     pub versions: VersionSet,
     /// The place of values that are in no file.
     pub anchor: Span,
     /// The variables that the entrypoint receives.
-    pub environment: &'c Environment<'c>,
+    pub environment: &'c ContainerEnvironment<'c>,
     /// Why it may receive more of them.
-    pub more_variables: Option<&'c Gap>,
+    pub more_variables: Option<&'c InputGap>,
     /// The configuration file that is mounted where the entrypoint looks for one.
     pub file: Option<ConfigFile>,
     /// `--override key=value` after the entrypoint.
@@ -36,12 +36,12 @@ pub struct ConfigFile {
     /// True if it certainly has nothing except white space.
     pub is_blank: bool,
     /// Why it may have more settings.
-    pub incomplete: Option<Gap>,
+    pub incomplete: Option<InputGap>,
 }
 
 /// What the entrypoint makes of a container.
 #[derive(Debug, Default)]
-pub struct Started {
+pub struct EntrypointResult {
     /// False if nothing shows that a Kafka server runs in it.
     pub is_server: bool,
     /// The settings of the server.
@@ -49,11 +49,11 @@ pub struct Started {
     /// The variables that did not become settings, in order, if it is a server.
     pub unused: Vec<Variable>,
     /// The cluster id with which it formats the server's directories.
-    pub cluster_id: Option<ClusterId>,
+    pub cluster_id: Option<NodeClusterId>,
     /// What it does if there is no cluster id.
     pub missing_id: MissingId,
     /// Why there may be more settings.
-    pub incomplete: Option<Gap>,
+    pub incomplete: Option<InputGap>,
 }
 
 /// What happens to a container without a cluster id.
@@ -72,13 +72,13 @@ pub enum MissingId {
 
 /// What `entrypoint` makes of `container`.
 pub(super) fn run(
-    entrypoint: fn(&mut Start<'_>),
+    entrypoint: fn(&mut EntrypointRun<'_>),
     id_variable: &'static str,
-    container: Container<'_>,
-) -> Started {
+    container: EntrypointInput<'_>,
+) -> EntrypointResult {
     let has_file = container.file.is_some();
     let file = container.file.unwrap_or_default();
-    let mut start = Start {
+    let mut start = EntrypointRun {
         versions: container.versions,
         anchor: container.anchor,
         has_file,
@@ -88,11 +88,11 @@ pub(super) fn run(
         more_variables: container.more_variables,
         overrides: container.overrides,
         environment: container.environment.clone(),
-        out: Started {
+        out: EntrypointResult {
             is_server: has_file,
             settings: file.settings,
             incomplete: file.incomplete,
-            ..Started::default()
+            ..EntrypointResult::default()
         },
     };
     entrypoint(&mut start);
@@ -104,25 +104,25 @@ pub(super) fn run(
 }
 
 /// An entrypoint at work.
-pub(super) struct Start<'c> {
+pub(super) struct EntrypointRun<'c> {
     pub(super) versions: VersionSet,
     pub(super) anchor: Span,
     pub(super) has_file: bool,
     pub(super) has_blank_file: bool,
-    pub(super) out: Started,
+    pub(super) out: EntrypointResult,
     /// The image's variable for the cluster id.
     id_variable: &'static str,
     /// The variables as the container has them.
-    received: &'c Environment<'c>,
+    received: &'c ContainerEnvironment<'c>,
     /// The variables with the entrypoint's changes, without those that have become settings.
-    environment: Environment<'c>,
-    pub(super) more_variables: Option<&'c Gap>,
+    environment: ContainerEnvironment<'c>,
+    pub(super) more_variables: Option<&'c InputGap>,
     overrides: &'c [(Text, Text)],
 }
 
 /// How an entrypoint writes properties to Kafka's file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Writer {
+pub(super) enum PropertyWriter {
     /// One on each line, in any order.
     Lines,
     /// The same, with blank lines in between.
@@ -131,7 +131,7 @@ pub(super) enum Writer {
     Sed,
 }
 
-impl<'c> Start<'c> {
+impl<'c> EntrypointRun<'c> {
     /// A variable as the container has it, if it is set.
     pub(super) fn get(&self, name: &str) -> Option<&'c Text> {
         self.received.get(name)
@@ -149,12 +149,12 @@ impl<'c> Start<'c> {
 
     /// Sets a variable.
     pub(super) fn set(&mut self, name: &str, value: Text) {
-        self.environment.set(Text::decoded(name, value.span()), Some(value), Origin::Image);
+        self.environment.set(Text::decoded(name, value.span()), Some(value), SettingOrigin::Image);
     }
 
     /// Unsets a variable.
     pub(super) fn unset(&mut self, name: &str) {
-        self.environment.set(Text::decoded(name, self.anchor), None, Origin::Image);
+        self.environment.set(Text::decoded(name, self.anchor), None, SettingOrigin::Image);
     }
 
     /// What it uses in place of a variable that is not set. That is unknown if it may receive more variables.
@@ -175,7 +175,7 @@ impl<'c> Start<'c> {
 
     /// Adds a property that is in no variable.
     pub(super) fn add(&mut self, key: &str, value: Text) {
-        self.out.settings.set(Setting::new(Text::decoded(key, self.anchor), value, Origin::Image));
+        self.out.settings.set(Setting::new(Text::decoded(key, self.anchor), value, SettingOrigin::Image));
     }
 
     /// Adds the properties of a file in the image.
@@ -188,13 +188,13 @@ impl<'c> Start<'c> {
     /// Adds the settings of `--override`.
     pub(super) fn add_overrides(&mut self) {
         for (key, value) in self.overrides {
-            self.out.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
+            self.out.settings.set(Setting::new(key.clone(), value.clone(), SettingOrigin::Override));
         }
     }
 
     /// Records why there may be more settings, unless there is a reason already.
     pub(super) fn note_gap(&mut self, span: Span, cause: GapCause, why: &str) {
-        self.out.incomplete.get_or_insert_with(|| Gap::new(span, cause, why));
+        self.out.incomplete.get_or_insert_with(|| InputGap::new(span, cause, why));
     }
 
     /// Records that there may be more variables, and therefore more settings.
@@ -209,7 +209,7 @@ impl<'c> Start<'c> {
         let set = names.iter().filter_map(|name| self.get(name)).find(|v| !v.as_str().trim().is_empty());
         let Some(id) = set else { return self.more_variables.is_some() };
         let value = if id.slice().has_hole() { IdValue::Unknown } else { IdValue::Known(id.clone()) };
-        self.out.cluster_id = Some(ClusterId { value, source: IdSource::Variable, span: id.span() });
+        self.out.cluster_id = Some(NodeClusterId { value, source: IdSource::Variable, span: id.span() });
         true
     }
 
@@ -222,33 +222,33 @@ impl<'c> Start<'c> {
     pub(super) fn cluster_id_or(&mut self, own: &str) {
         if !self.cluster_id() {
             let value = IdValue::Known(Text::decoded(own, self.anchor));
-            self.out.cluster_id = Some(ClusterId { value, source: IdSource::Image, span: self.anchor });
+            self.out.cluster_id = Some(NodeClusterId { value, source: IdSource::Image, span: self.anchor });
         }
     }
 
     /// Writes each variable that becomes a `property` to Kafka's file.
-    pub(super) fn write(&mut self, writer: Writer, property: fn(&str, VersionSet) -> Option<String>) {
+    pub(super) fn write(&mut self, writer: PropertyWriter, property: fn(&str, VersionSet) -> Option<String>) {
         self.out.settings.reserve(self.environment.0.len());
-        for Set { variable, origin } in std::mem::take(&mut self.environment.0) {
+        for AssignedVariable { variable, origin } in std::mem::take(&mut self.environment.0) {
             if variable.value.is_some()
                 && let Some(key) = property(variable.name.as_str(), self.versions)
             {
                 self.write_one(writer, key, variable.into_owned(), origin);
             } else {
-                self.environment.0.push(Set { variable, origin });
+                self.environment.0.push(AssignedVariable { variable, origin });
             }
         }
     }
 
-    fn write_one(&mut self, writer: Writer, key: String, variable: Variable, origin: Origin) {
+    fn write_one(&mut self, writer: PropertyWriter, key: String, variable: Variable, origin: SettingOrigin) {
         let Variable { name, value: Some(value), overrides, .. } = variable else { return };
-        self.out.is_server |= origin != Origin::Image;
+        self.out.is_server |= origin != SettingOrigin::Image;
         // `{HOST_IP}`, which a person or the image's script (wurstmeister's `_{HOSTNAME_COMMAND}`) replaces.
         let value = match memchr::memchr2(b'{', b'<', value.as_str().as_bytes()).is_some() {
             true => placeholder::unknown(&value),
             false => value,
         };
-        let value = match writer == Writer::Sed && value.as_str().contains(['&', '\\']) {
+        let value = match writer == PropertyWriter::Sed && value.as_str().contains(['&', '\\']) {
             true => {
                 if value.as_str().contains('\\') {
                     let why = "this value has a backslash, which may corrupt the server.properties that the image writes";
@@ -260,7 +260,7 @@ impl<'c> Start<'c> {
         };
         let named = |name: Text, key: String, value: Text, overrides: Vec<Span>| match origin {
             // It is not on any line that the user wrote.
-            Origin::Image => {
+            SettingOrigin::Image => {
                 Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) }
             }
             _ => Setting { name, mapped: Some(key.into_boxed_str()), value, origin, overrides },
@@ -283,7 +283,7 @@ impl<'c> Start<'c> {
             properties::parse_text(line.slice())
         };
         let open_end = parsed.problems.iter().find_map(|p| match p {
-            properties::Problem::OpenEnd { span, .. } => Some(*span),
+            properties::PropertiesProblem::OpenEnd { span, .. } => Some(*span),
             _ => None,
         });
         let mut rest = parsed.properties.into_iter();
@@ -292,7 +292,7 @@ impl<'c> Start<'c> {
         let mut lines = vec![named(name, key, first.value, overrides)];
         lines.extend(rest.map(|p| Setting::new(p.key, p.value, origin)));
         if let (Some(last), Some(span)) = (lines.last_mut(), open_end)
-            && writer != Writer::SpacedLines
+            && writer != PropertyWriter::SpacedLines
         {
             last.value.push_hole(span);
             self.note_gap(
@@ -310,11 +310,11 @@ impl<'c> Start<'c> {
         }
     }
 
-    fn put(&mut self, writer: Writer, mut setting: Setting) {
+    fn put(&mut self, writer: PropertyWriter, mut setting: Setting) {
         // The order of a hash map decides which of two variables is written last.
-        if writer != Writer::Sed
+        if writer != PropertyWriter::Sed
             && let Some(old) = self.out.settings.get(setting.key())
-            && old.origin != Origin::File
+            && old.origin != SettingOrigin::File
             && old.value.as_str() != setting.value.as_str()
         {
             setting.value = Text::hole(setting.value.span());

@@ -2,7 +2,7 @@
 
 /// The folder in which an image expects data that outlives the container.
 #[derive(Debug, Clone, Copy)]
-pub struct Data {
+pub struct DataFolder {
     /// Its path.
     pub folder: &'static str,
     /// The uid that must be able to write to it.
@@ -37,7 +37,7 @@ pub enum LogDirs {
 
 /// How an entrypoint formats the data directories.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Formatting {
+pub enum EntrypointFormatting {
     /// Nothing is known.
     Unknown,
     /// It never formats a new directory beside a formatted one.

@@ -1,14 +1,14 @@
 //! Decides which image's naming convention turns environment variables into Kafka settings, such as `KAFKA_NODE_ID` into `node.id`.
 
 use super::variable::{MARKS, prefixes};
-use super::{Facts, IMAGES, apache, bitnami};
+use super::{IMAGES, ImageFacts, apache, bitnami};
 
 /// The image whose naming convention a container's variables follow. For an unknown image, it is guessed from the variable `names`.
 /// `None` if the variables do not become Kafka settings.
 pub fn of_container<'a>(
-    image: &'static Facts,
+    image: &'static ImageFacts,
     names: impl Iterator<Item = &'a str>,
-) -> Option<&'static Facts> {
+) -> Option<&'static ImageFacts> {
     if !image.is_unknown() {
         return image.prefix.and(Some(image));
     }
@@ -26,7 +26,7 @@ pub fn of_container<'a>(
 }
 
 /// The first image whose prefix matches the variable `name`, or else the [`usual`] image.
-pub fn of_variable(name: &str) -> &'static Facts {
+pub fn of_variable(name: &str) -> &'static ImageFacts {
     let Some(prefix) = prefixes().iter().copied().find(|prefix| name.starts_with(prefix)) else {
         return usual();
     };
@@ -34,6 +34,6 @@ pub fn of_variable(name: &str) -> &'static Facts {
 }
 
 /// The image whose naming convention applies by default: `apache/kafka`.
-pub fn usual() -> &'static Facts {
+pub fn usual() -> &'static ImageFacts {
     &apache::KAFKA
 }

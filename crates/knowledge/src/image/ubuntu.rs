@@ -4,35 +4,35 @@
 
 use super::Family;
 use super::apache::property;
-use super::contents::{Contents, USUAL};
+use super::contents::{ImageContents, USUAL};
 use super::demand::FIRST;
-use super::facts::Facts;
-use super::reference::Reference;
-use super::start::{MissingId, Start, Writer};
-use super::storage::Formatting;
+use super::facts::ImageFacts;
+use super::reference::ImageReference;
+use super::start::{EntrypointRun, MissingId, PropertyWriter};
+use super::storage::EntrypointFormatting;
 use super::tools::ToolPaths;
 use super::variable::escaped;
-use crate::kafka::version::Named;
+use crate::kafka::version::NamedReleases;
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Ubuntu,
     name: "ubuntu",
     title: "ubuntu/kafka",
     claims: Some(is_it),
-    release: |image| Named::parse(image.version()),
+    release: |image| NamedReleases::parse(image.version()),
     prefix: Some("KAFKA_"),
     property,
     variable: escaped,
     start,
     config_files: &["/etc/kafka/server.properties"],
-    formatting: Formatting::AllOrNone,
+    formatting: EntrypointFormatting::AllOrNone,
     tools: ToolPaths { folder: Some("/opt/kafka/bin/"), ..ToolPaths::UNKNOWN },
     contents: |_, _| Some(&CONTENTS),
-    ..Facts::NONE
+    ..ImageFacts::NONE
 };
 
 /// canonical/kafka-artifacts `rock/`, 4.3.
-const CONTENTS: Contents = Contents {
+const CONTENTS: ImageContents = ImageContents {
     user: 584_792,
     folders: &["/var/lib/kafka/data", "/tmp"],
     data: Some("/var/lib/kafka/data"),
@@ -40,13 +40,13 @@ const CONTENTS: Contents = Contents {
     ..USUAL
 };
 
-fn is_it(image: &Reference<'_>) -> bool {
+fn is_it(image: &ImageReference<'_>) -> bool {
     (image.space, image.name) == ("ubuntu", "kafka") && image.numbers().as_slice() >= [4, 3].as_slice()
 }
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     s.cluster_id();
     s.out.missing_id = MissingId::Random;
-    s.write(Writer::Lines, property);
+    s.write(PropertyWriter::Lines, property);
     s.note_more_variables();
 }

@@ -1,22 +1,22 @@
 //! An image that is not known. If its variables have the style of a known one, they are read like that.
 
-use super::facts::Facts;
-use super::reference::Reference;
-use super::start::{Start, Writer};
+use super::facts::ImageFacts;
+use super::reference::ImageReference;
+use super::start::{EntrypointRun, PropertyWriter};
 use super::{Family, apache, bitnami, style};
 use crate::kafka::newer::NewerRelease;
-use crate::kafka::version::Named;
+use crate::kafka::version::NamedReleases;
 
-pub(super) const UNKNOWN: Facts = Facts { release, start, ..Facts::NONE };
+pub(super) const UNKNOWN: ImageFacts = ImageFacts { release, start, ..ImageFacts::NONE };
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     s.cluster_id();
     let names = s.received().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
-    if s.has_file || style::of_container(&Facts::NONE, names).is_none() {
+    if s.has_file || style::of_container(&ImageFacts::NONE, names).is_none() {
         return;
     }
     // The meaning of the prefixes is unclear, so each name is converted on its own.
-    s.write(Writer::Lines, |name, versions| match name.starts_with("KAFKA_CFG_") {
+    s.write(PropertyWriter::Lines, |name, versions| match name.starts_with("KAFKA_CFG_") {
         true => bitnami::property(name, versions),
         false => apache::property(name, versions),
     });
@@ -24,7 +24,7 @@ fn start(s: &mut Start<'_>) {
 }
 
 /// A private Kafka image nearly always uses Kafka's version numbers; Confluent's start at 5.
-fn release(image: &Reference<'_>) -> Option<Named> {
+fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     if !image.name.contains("kafka") {
         return None;
     }
@@ -35,8 +35,8 @@ fn release(image: &Reference<'_>) -> Option<Named> {
     if newer.is_some_and(|newer| !newer.is_next()) && !number.starts_with('5') {
         return None;
     }
-    match Named::guess(number) {
-        None if number.starts_with(['5', '6', '7', '8']) => Named::parse_confluent(number),
+    match NamedReleases::guess(number) {
+        None if number.starts_with(['5', '6', '7', '8']) => NamedReleases::parse_confluent(number),
         guessed => guessed,
     }
 }

@@ -3,31 +3,31 @@
 //! From its `start-kafka.sh`.
 
 use super::Family;
-use super::facts::Facts;
-use super::start::{Start, Writer};
-use super::storage::{Formatting, LogDirs};
+use super::facts::ImageFacts;
+use super::start::{EntrypointRun, PropertyWriter};
+use super::storage::{EntrypointFormatting, LogDirs};
 use super::variable::{dotted, plain};
-use crate::kafka::version::{Named, VersionSet};
+use crate::kafka::version::{NamedReleases, VersionSet};
 
-pub(super) const KAFKA: Facts = Facts {
+pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Wurstmeister,
     name: "wurstmeister",
     title: "wurstmeister/kafka",
     official: &[("wurstmeister", "kafka")],
     // The newest of these images contains 2.8.1.
-    release: |_| Some(Named::early()),
+    release: |_| Some(NamedReleases::early()),
     prefix: Some("KAFKA_"),
     property,
     variable: |key| plain("KAFKA_", key),
     start,
     log_dirs: LogDirs::ChosenAtStart,
-    formatting: Formatting::AllOrNone,
-    ..Facts::NONE
+    formatting: EntrypointFormatting::AllOrNone,
+    ..ImageFacts::NONE
 };
 
-fn start(s: &mut Start<'_>) {
+fn start(s: &mut EntrypointRun<'_>) {
     s.cluster_id();
-    s.write(Writer::Lines, property);
+    s.write(PropertyWriter::Lines, property);
     s.note_more_variables();
 }
 

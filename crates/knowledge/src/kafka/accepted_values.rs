@@ -1,14 +1,14 @@
 //! Which values Kafka accepts for a key: `ConfigDef.parseType`, then the validator. The results were compared with
 //! those of real releases.
 
-use super::catalog::{self, Def, RELEASES, Scope, Type};
+use super::catalog::{self, ConfigDef, ConfigScope, ConfigType, RELEASES};
 use super::version::VersionSet;
 use super::{class, duration, java};
 use crate::version_number::major_minor;
 
 /// How the releases judge a value.
 #[derive(Debug, Default)]
-pub struct Judgement {
+pub struct ValueAcceptance {
     /// The releases that know the key.
     pub known: VersionSet,
     /// Those that refuse the value.
@@ -16,12 +16,12 @@ pub struct Judgement {
     /// Those that refuse it whatever classes they have.
     malformed: VersionSet,
     /// The reason, from the latest definition that refuses it.
-    pub why: Option<(&'static Def, String)>,
+    pub why: Option<(&'static ConfigDef, String)>,
     /// Those for which the answer is unknown.
     pub open: VersionSet,
 }
 
-impl Judgement {
+impl ValueAcceptance {
     /// Do all releases that know the key refuse the value? Names of classes do not count.
     pub fn is_malformed(&self) -> bool {
         !self.known.is_empty() && self.known == self.malformed
@@ -29,8 +29,8 @@ impl Judgement {
 }
 
 /// Which of these releases accept `value` for this key.
-pub fn judge(scope: Scope, key: &str, value: &str, versions: VersionSet) -> Judgement {
-    let mut judgement = Judgement::default();
+pub fn judge(scope: ConfigScope, key: &str, value: &str, versions: VersionSet) -> ValueAcceptance {
+    let mut judgement = ValueAcceptance::default();
     for def in catalog::defs(scope, key) {
         let releases = VersionSet::from_bits(def.releases).and(versions);
         if releases.is_empty() {
@@ -39,13 +39,13 @@ pub fn judge(scope: Scope, key: &str, value: &str, versions: VersionSet) -> Judg
 
         judgement.known = judgement.known.or(releases);
         let (refusing, reason) = match accepts(def, value) {
-            Verdict::Yes => continue,
-            Verdict::No(reason) => {
+            ValueVerdict::Yes => continue,
+            ValueVerdict::No(reason) => {
                 judgement.malformed = judgement.malformed.or(releases);
                 (releases, reason)
             }
-            Verdict::Unknown => {
-                let is_class = def.ty == Type::Class;
+            ValueVerdict::Unknown => {
+                let is_class = def.ty == ConfigType::Class;
                 if is_class && let Some(class) = catalog::class(value.trim()) {
                     let lacking = releases.without(VersionSet::from_bits(class.releases));
                     (lacking, "is a class that this release does not have".to_owned())
@@ -68,7 +68,7 @@ pub fn judge(scope: Scope, key: &str, value: &str, versions: VersionSet) -> Judg
 
 /// Whether Kafka's parser and the key's validator accept a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum ValueVerdict {
     /// They do.
     Yes,
     /// Why not, as a phrase that follows "the value".
@@ -78,26 +78,30 @@ pub enum Verdict {
 }
 
 /// Whether Kafka accepts `value` for this key: `ConfigDef.parseType`, then the validator.
-pub fn accepts(def: &Def, value: &str) -> Verdict {
+pub fn accepts(def: &ConfigDef, value: &str) -> ValueVerdict {
     // Java's trim removes everything up to and including the space.
     let value = java::trim(value);
     let number = match def.ty {
-        Type::Boolean => {
+        ConfigType::Boolean => {
             return if value.eq_ignore_ascii_case("true") || value.eq_ignore_ascii_case("false") {
-                Verdict::Yes
+                ValueVerdict::Yes
             } else {
-                Verdict::No("is not true or false".to_owned())
+                ValueVerdict::No("is not true or false".to_owned())
             };
         }
-        Type::Int => whole_number(value, i64::from(i32::MIN), i64::from(i32::MAX), def.ty),
-        Type::Short => whole_number(value, i64::from(i16::MIN), i64::from(i16::MAX), def.ty),
-        Type::Long => whole_number(value, i64::MIN, i64::MAX, def.ty),
-        Type::Double => double(value),
-        Type::Class => {
-            return if value.is_empty() { no("is empty, but must be a class") } else { Verdict::Unknown };
+        ConfigType::Int => whole_number(value, i64::from(i32::MIN), i64::from(i32::MAX), def.ty),
+        ConfigType::Short => whole_number(value, i64::from(i16::MIN), i64::from(i16::MAX), def.ty),
+        ConfigType::Long => whole_number(value, i64::MIN, i64::MAX, def.ty),
+        ConfigType::Double => double(value),
+        ConfigType::Class => {
+            return if value.is_empty() {
+                no("is empty, but must be a class")
+            } else {
+                ValueVerdict::Unknown
+            };
         }
-        Type::String | Type::Password => return accepts_text(def, value),
-        Type::List => return accepts_list(def, value),
+        ConfigType::String | ConfigType::Password => return accepts_text(def, value),
+        ConfigType::List => return accepts_list(def, value),
     };
     match number {
         Ok(number) => accepts_number(def.validator.get(), number),
@@ -105,17 +109,17 @@ pub fn accepts(def: &Def, value: &str) -> Verdict {
     }
 }
 
-fn no(reason: &str) -> Verdict {
-    Verdict::No(reason.to_owned())
+fn no(reason: &str) -> ValueVerdict {
+    ValueVerdict::No(reason.to_owned())
 }
 
 /// `Integer.parseInt` and similar: a sign and decimal digits. Returned as a double, which is how Kafka compares
 /// it.
-fn whole_number(text: &str, least: i64, most: i64, ty: Type) -> Result<f64, Verdict> {
+fn whole_number(text: &str, least: i64, most: i64, ty: ConfigType) -> Result<f64, ValueVerdict> {
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     if !digits.is_ascii() && digits.chars().all(char::is_numeric) {
         // Java also accepts digits of other scripts, if the file's encoding preserves them.
-        return Err(Verdict::Unknown);
+        return Err(ValueVerdict::Unknown);
     }
     if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(no(if text.is_empty() {
@@ -126,12 +130,12 @@ fn whole_number(text: &str, least: i64, most: i64, ty: Type) -> Result<f64, Verd
     }
     match text.parse::<i64>() {
         Ok(number) if (least..=most).contains(&number) => Ok(number as f64),
-        _ => Err(Verdict::No(format!("is outside the range of type {} ({least} to {most})", ty.name()))),
+        _ => Err(ValueVerdict::No(format!("is outside the range of type {} ({least} to {most})", ty.name()))),
     }
 }
 
 /// `Double.parseDouble`.
-fn double(text: &str) -> Result<f64, Verdict> {
+fn double(text: &str) -> Result<f64, ValueVerdict> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     if unsigned == "NaN" {
         return Ok(f64::NAN);
@@ -185,57 +189,61 @@ fn hexadecimal(text: &str) -> Option<f64> {
 }
 
 /// `[1,...]`, `[0,...,100]`, `[1,...,9] or -1`.
-fn accepts_number(validator: &str, number: f64) -> Verdict {
+fn accepts_number(validator: &str, number: f64) -> ValueVerdict {
     if validator.is_empty() {
-        return Verdict::Yes;
+        return ValueVerdict::Yes;
     }
     // RemoteLogManagerConfig 3.9 describes it in a sentence.
     if validator.starts_with("The default value of -1 means") {
-        return if number == -1.0 || number >= 1.0 { Verdict::Yes } else { no("must be -1 or at least 1") };
+        return if number == -1.0 || number >= 1.0 {
+            ValueVerdict::Yes
+        } else {
+            no("must be -1 or at least 1")
+        };
     }
     let Some((range, behind)) = validator.strip_prefix('[').and_then(|text| text.split_once(']')) else {
-        return Verdict::Unknown;
+        return ValueVerdict::Unknown;
     };
     let (least, most) = match range.as_bytes().windows(3).position(|part| part == b"...") {
         Some(at) => {
             let (least, most) = range.split_at(at);
             (least.trim_end_matches(','), most.get(3..).unwrap_or_default().trim_start_matches(','))
         }
-        None => return Verdict::Unknown,
+        None => return ValueVerdict::Unknown,
     };
     let bound = |text: &str| if text.is_empty() { Some(None) } else { text.parse::<f64>().ok().map(Some) };
-    let (Some(lower), Some(upper)) = (bound(least), bound(most)) else { return Verdict::Unknown };
+    let (Some(lower), Some(upper)) = (bound(least), bound(most)) else { return ValueVerdict::Unknown };
     let also = match behind.strip_prefix(" or ").map(str::parse::<f64>) {
         Some(Ok(also)) => Some(also),
         None if behind.is_empty() => None,
-        _ => return Verdict::Unknown,
+        _ => return ValueVerdict::Unknown,
     };
     if also == Some(number) {
-        return Verdict::Yes;
+        return ValueVerdict::Yes;
     }
     let or = if also.is_some() { format!(",{behind}") } else { String::new() };
     // Both comparisons are false for NaN, so Kafka accepts it.
     if lower.is_some_and(|lower| number < lower) {
-        return Verdict::No(format!("must be at least {least}{or}"));
+        return ValueVerdict::No(format!("must be at least {least}{or}"));
     }
     if upper.is_some_and(|upper| number > upper) {
-        return Verdict::No(format!("must be at most {most}{or}"));
+        return ValueVerdict::No(format!("must be at most {most}{or}"));
     }
-    Verdict::Yes
+    ValueVerdict::Yes
 }
 
 const NO_EMPTY_ELEMENTS: &str = "(no empty elements)";
 const NOT_EMPTY: &str = "(not empty, no empty elements)";
 const ANY_CASE: &str = "(case insensitive) ";
 
-fn accepts_text(def: &Def, value: &str) -> Verdict {
+fn accepts_text(def: &ConfigDef, value: &str) -> ValueVerdict {
     match def.validator.get() {
-        "" | "non-null string" => Verdict::Yes,
+        "" | "non-null string" => ValueVerdict::Yes,
         "non-empty string" => {
             if value.is_empty() {
                 no("is empty")
             } else {
-                Verdict::Yes
+                ValueVerdict::Yes
             }
         }
         validator if validator.starts_with("[0.8.0, ") => accepts_version(def, value),
@@ -246,10 +254,10 @@ fn accepts_text(def: &Def, value: &str) -> Verdict {
     }
 }
 
-fn accepts_list(def: &Def, value: &str) -> Verdict {
+fn accepts_list(def: &ConfigDef, value: &str) -> ValueVerdict {
     let (allowed, strict) = match def.validator.get() {
         // The name is the same in all releases, but these two also accept an empty list and check each element.
-        "non-empty list" => return Verdict::Unknown,
+        "non-empty list" => return ValueVerdict::Unknown,
         "non-null string" => ("", false),
         validator => match validator.strip_suffix(NOT_EMPTY) {
             Some(_) if value.is_empty() => return no("is an empty list"),
@@ -261,7 +269,7 @@ fn accepts_list(def: &Def, value: &str) -> Verdict {
         },
     };
     if value.is_empty() {
-        return Verdict::Yes;
+        return ValueVerdict::Yes;
     }
     // Java's split at \s*,\s*, which keeps all empty elements.
     for element in
@@ -272,16 +280,16 @@ fn accepts_list(def: &Def, value: &str) -> Verdict {
         }
         if !allowed.is_empty() {
             match one_of(allowed, element, str::eq) {
-                Verdict::Yes => {}
+                ValueVerdict::Yes => {}
                 other => return other,
             }
         }
     }
-    Verdict::Yes
+    ValueVerdict::Yes
 }
 
 /// The words that a key takes, or none if it takes any text or a number.
-pub fn allowed_words(def: &Def) -> Vec<&'static str> {
+pub fn allowed_words(def: &ConfigDef) -> Vec<&'static str> {
     let validator = def.validator.get();
     let list = validator.trim_start_matches(ANY_CASE).strip_prefix('[').and_then(|rest| rest.split_once(']'));
     match list {
@@ -291,15 +299,15 @@ pub fn allowed_words(def: &Def) -> Vec<&'static str> {
 }
 
 /// `[a, b, c]`. An element with a colon (`by_duration:PnDTnHnMn.nS`) is a pattern.
-fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> Verdict {
+fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> ValueVerdict {
     let Some(elements) = allowed.strip_prefix('[').and_then(|text| text.strip_suffix(']')) else {
-        return Verdict::Unknown;
+        return ValueVerdict::Unknown;
     };
     if elements.contains("...") {
-        return Verdict::Unknown;
+        return ValueVerdict::Unknown;
     }
     if elements.split(", ").any(|element| !element.contains(':') && same(element, value)) {
-        return Verdict::Yes;
+        return ValueVerdict::Yes;
     }
     let patterns = elements.split(", ").filter_map(|element| element.split_once(':'));
     for (start, _) in patterns {
@@ -307,19 +315,19 @@ fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> Verdict {
         // The only existing pattern: `AutoOffsetResetStrategy`.
         if start == "by_duration" {
             return if duration::is_not_negative(rest) {
-                Verdict::Yes
+                ValueVerdict::Yes
             } else {
                 no("is not a duration such as PT1H or P1D")
             };
         }
-        return Verdict::Unknown;
+        return ValueVerdict::Unknown;
     }
-    Verdict::No(format!("must be one of {elements}"))
+    ValueVerdict::No(format!("must be one of {elements}"))
 }
 
-fn accepts_version(def: &Def, value: &str) -> Verdict {
+fn accepts_version(def: &ConfigDef, value: &str) -> ValueVerdict {
     match version_rank(def, value) {
-        Some(_) => Verdict::Yes,
+        Some(_) => ValueVerdict::Yes,
         None => no("is not a version that this release supports"),
     }
 }
@@ -328,7 +336,7 @@ fn accepts_version(def: &Def, value: &str) -> Verdict {
 /// `0.10.2.1`, only `0.10.2`. A version may be named in full or without its `-IVn`, but the short form requires
 /// that it was released by then: 3.8 lists 3.9-IV0, which is still in development there, and does not know
 /// `3.9`. Returns the index among the versions of that release, oldest first.
-pub fn version_rank(def: &Def, value: &str) -> Option<usize> {
+pub fn version_rank(def: &ConfigDef, value: &str) -> Option<usize> {
     let value = java::trim(value);
     let significant = if value.starts_with("0.") { 3 } else { 2 };
     // Java's split drops empty parts at the end; MetadataVersion only shortens versions that are longer than
@@ -460,9 +468,9 @@ mod tests {
         ] {
             let verdict = accepts(server(key, release), value);
             let is = match verdict {
-                Verdict::Yes => Yes,
-                Verdict::No(_) => No,
-                Verdict::Unknown => Unknown,
+                ValueVerdict::Yes => Yes,
+                ValueVerdict::No(_) => No,
+                ValueVerdict::Unknown => Unknown,
             };
             assert_eq!(is, expected, "{release} {key}={value}: {verdict:?}");
         }
@@ -470,18 +478,19 @@ mod tests {
 
     #[test]
     fn patterns() {
-        let def = def_at(Scope::Consumer, "auto.offset.reset", release_index("4.0.0").unwrap()).unwrap();
-        assert_eq!(accepts(def, "earliest"), Verdict::Yes);
-        assert_eq!(accepts(def, "by_duration:PT1H"), Verdict::Yes);
-        assert!(matches!(accepts(def, "by_duration:1h"), Verdict::No(_)));
-        assert!(matches!(accepts(def, "by_duration"), Verdict::No(_)));
-        assert!(matches!(accepts(def, "EARLIEST"), Verdict::No(_)));
+        let def =
+            def_at(ConfigScope::Consumer, "auto.offset.reset", release_index("4.0.0").unwrap()).unwrap();
+        assert_eq!(accepts(def, "earliest"), ValueVerdict::Yes);
+        assert_eq!(accepts(def, "by_duration:PT1H"), ValueVerdict::Yes);
+        assert!(matches!(accepts(def, "by_duration:1h"), ValueVerdict::No(_)));
+        assert!(matches!(accepts(def, "by_duration"), ValueVerdict::No(_)));
+        assert!(matches!(accepts(def, "EARLIEST"), ValueVerdict::No(_)));
     }
 
     #[test]
     fn reasons_say_what_would_do() {
         let reason = |release, key, value| match accepts(server(key, release), value) {
-            Verdict::No(reason) => reason,
+            ValueVerdict::No(reason) => reason,
             other => panic!("{key}={value}: {other:?}"),
         };
         assert_eq!(reason("4.0.0", "num.partitions", "0"), "must be at least 1");
@@ -498,15 +507,15 @@ mod tests {
     /// Kafka also runs each validator on the default, so every default must pass, in every scope.
     #[test]
     fn defaults_are_accepted() {
-        for scope in Scope::ALL {
+        for scope in ConfigScope::ALL {
             for def in keys(scope).flat_map(|key| defs(scope, key)) {
                 let Some(value) = def.default.value() else { continue };
                 // The clients' default for LIST and CLASS may be empty, because it is not parsed.
-                if def.ty == Type::Class && value.is_empty() {
+                if def.ty == ConfigType::Class && value.is_empty() {
                     continue;
                 }
                 assert!(
-                    !matches!(accepts(def, value), Verdict::No(_)),
+                    !matches!(accepts(def, value), ValueVerdict::No(_)),
                     "{}={value}: {:?}",
                     def.name.get(),
                     accepts(def, value)

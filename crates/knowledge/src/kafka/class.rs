@@ -4,7 +4,7 @@
 //! are unknown.
 
 use super::catalog;
-use super::version::Release;
+use super::version::KafkaRelease;
 use crate::spelling;
 
 /// Classes that cannot be instantiated from outside.
@@ -26,7 +26,7 @@ const FILLERS: [&str; 6] = [
 
 /// What is known of a class.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Found {
+pub enum ClassLookup {
     /// It exists and has the requested kind.
     Fits,
     /// It exists but has another kind.
@@ -43,22 +43,22 @@ pub enum Found {
 
 /// What `release` finds when it loads the class `name` for use as `kind`: `serializer`, `login`, as in the
 /// catalog.
-pub fn find(name: &str, kind: &str, release: Release) -> Found {
+pub fn find(name: &str, kind: &str, release: KafkaRelease) -> ClassLookup {
     let own = catalog::class(name);
     if let Some(class) = own.filter(|class| class.releases >> release.index() & 1 == 1) {
         let made = name.rsplit('.').next().is_none_or(|simple| !UNMADE.contains(&simple));
-        return if class.is(kind) && made { Found::Fits } else { Found::Other };
+        return if class.is(kind) && made { ClassLookup::Fits } else { ClassLookup::Other };
     }
     if own.is_some() {
-        Found::Not
+        ClassLookup::Not
     } else if FILLERS.contains(&name) {
-        Found::Other
+        ClassLookup::Other
     } else if !is_name(name) {
-        Found::NoName
+        ClassLookup::NoName
     } else if KAFKA.iter().chain(&JAVA).any(|package| name.starts_with(package)) || meant(name).is_some() {
-        Found::NoPlugin
+        ClassLookup::NoPlugin
     } else {
-        Found::Unknown
+        ClassLookup::Unknown
     }
 }
 

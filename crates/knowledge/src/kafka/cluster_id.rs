@@ -14,7 +14,7 @@ pub const OTHER_VARIABLES: [&str; 3] = ["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER
 
 /// A cluster id for a node.
 #[derive(Debug, Clone)]
-pub struct ClusterId {
+pub struct NodeClusterId {
     /// The id.
     pub value: IdValue,
     /// Where it comes from.

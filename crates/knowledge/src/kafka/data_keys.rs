@@ -2,7 +2,7 @@
 
 /// What a key decides.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stake {
+pub enum DataAtStake {
     /// Where the data is.
     Directory,
     /// When it is deleted.
@@ -16,14 +16,14 @@ pub enum Stake {
 }
 
 /// What `key` decides, if it is one of them.
-pub fn stake(key: &str) -> Option<Stake> {
+pub fn stake(key: &str) -> Option<DataAtStake> {
     let is_limit = key.rsplit('.').nth(1) == Some("retention");
     match key {
-        "log.dir" | "log.dirs" | "metadata.log.dir" => Some(Stake::Directory),
-        "node.id" | "broker.id" | "cluster.id" => Some(Stake::Identity),
-        "controller.quorum.voters" => Some(Stake::Voters),
-        "unclean.leader.election.enable" => Some(Stake::Election),
-        _ if is_limit || key.ends_with("cleanup.policy") => Some(Stake::Retention),
+        "log.dir" | "log.dirs" | "metadata.log.dir" => Some(DataAtStake::Directory),
+        "node.id" | "broker.id" | "cluster.id" => Some(DataAtStake::Identity),
+        "controller.quorum.voters" => Some(DataAtStake::Voters),
+        "unclean.leader.election.enable" => Some(DataAtStake::Election),
+        _ if is_limit || key.ends_with("cleanup.policy") => Some(DataAtStake::Retention),
         _ => None,
     }
 }

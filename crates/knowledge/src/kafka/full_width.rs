@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// Each sign, the one that it stands for, and its name.
 const SIGNS: [(&str, &str, &str); 7] = [
@@ -30,7 +30,7 @@ const LISTS: [&str; 9] = [
 
 /// Such a sign in a value.
 #[derive(Debug)]
-pub struct Sign {
+pub struct FullWidthCharacter {
     /// Where it is.
     pub at: Range<usize>,
     /// The sign itself.
@@ -42,7 +42,7 @@ pub struct Sign {
 }
 
 /// The signs in the value of `key`, in order. There are none among other letters beyond ASCII, as in a comment.
-pub fn signs(key: &str, value: &str) -> Vec<Sign> {
+pub fn signs(key: &str, value: &str) -> Vec<FullWidthCharacter> {
     if value.is_ascii() || !LISTS.iter().any(|end| key.ends_with(end)) {
         return Vec::new();
     }
@@ -52,7 +52,7 @@ pub fn signs(key: &str, value: &str) -> Vec<Sign> {
         // In a properties file, Java reads each byte as a character.
         let from_file: String = written.bytes().map(char::from).collect();
         for (start, text) in value.match_indices(written).chain(value.match_indices(from_file.as_str())) {
-            found.push(Sign { at: start..start + text.len(), written, meant, name });
+            found.push(FullWidthCharacter { at: start..start + text.len(), written, meant, name });
         }
     }
     found.order_by_key(|sign| sign.at.start);
@@ -62,7 +62,7 @@ pub fn signs(key: &str, value: &str) -> Vec<Sign> {
 }
 
 /// The value as it was meant.
-fn replace(value: &str, signs: &[Sign]) -> String {
+fn replace(value: &str, signs: &[FullWidthCharacter]) -> String {
     let (mut meant, mut end) = (String::new(), 0);
     for sign in signs {
         meant.extend([value.get(end..sign.at.start).unwrap_or_default(), sign.meant]);

@@ -2,28 +2,28 @@
 //!
 //! What a change means for a node is up to the rules and `kraftlint upgrade`.
 
-use super::catalog::{self, Def, Scope};
-use super::version::{Release, VersionSet};
+use super::catalog::{self, ConfigDef, ConfigScope};
+use super::version::{KafkaRelease, VersionSet};
 
 /// The state of a key since a certain release.
 #[derive(Debug, Clone, Copy)]
-pub struct Step {
+pub struct KeyHistoryStep {
     /// The first release.
-    pub from: Release,
+    pub from: KafkaRelease,
     /// Its definition; `None` if the key is unknown.
-    pub def: Option<&'static Def>,
+    pub def: Option<&'static ConfigDef>,
     /// It is deprecated on a node in KRaft mode.
     pub deprecated: bool,
 }
 
 /// The changes of a key, oldest first. Empty if no release knows the key.
-pub fn steps(scope: Scope, key: &str) -> Vec<Step> {
+pub fn steps(scope: ConfigScope, key: &str) -> Vec<KeyHistoryStep> {
     let deprecated = VersionSet::from_bits(catalog::deprecated_in(scope, key, true));
-    let mut steps: Vec<Step> = Vec::new();
+    let mut steps: Vec<KeyHistoryStep> = Vec::new();
     for from in VersionSet::all().iter() {
         let def = catalog::def_at(scope, key, from.index());
         let deprecated = def.is_some() && deprecated.iter().any(|release| release == from);
-        let step = Step { from, def, deprecated };
+        let step = KeyHistoryStep { from, def, deprecated };
         if steps.last().map_or(def.is_some(), |last| !same(last, &step)) {
             steps.push(step);
         }
@@ -31,13 +31,13 @@ pub fn steps(scope: Scope, key: &str) -> Vec<Step> {
     steps
 }
 
-fn same(a: &Step, b: &Step) -> bool {
-    let shown = |def: &'static Def| (def.ty, def.default, words(def), def.internal);
+fn same(a: &KeyHistoryStep, b: &KeyHistoryStep) -> bool {
+    let shown = |def: &'static ConfigDef| (def.ty, def.default, words(def), def.internal);
     a.deprecated == b.deprecated && a.def.map(shown) == b.def.map(shown)
 }
 
 /// The values that a key's validator accepts, in words; empty if it accepts all values of the type.
-pub fn words(def: &Def) -> String {
+pub fn words(def: &ConfigDef) -> String {
     let text = def.validator.get();
     // The list of all levels, which differs between releases.
     if text.starts_with("[0.8.0, ") {
@@ -71,7 +71,7 @@ pub fn words(def: &Def) -> String {
 }
 
 /// The values that a key's validator names; empty if there is no such list.
-pub fn accepted(def: &Def) -> Vec<String> {
+pub fn accepted(def: &ConfigDef) -> Vec<String> {
     let words = words(def);
     let list =
         words.strip_prefix("of ").map(|list| list.split_once(" in any case").map_or(list, |(list, _)| list));
@@ -82,16 +82,16 @@ pub fn accepted(def: &Def) -> Vec<String> {
 /// The link to a key in Kafka's documentation, for the newest of `releases` that documents it. The anchors are
 /// those of `ConfigDef.toHtml`, with prefixes from its callers (`KafkaConfig.main`, `AdminClientConfig.main`
 /// and so on).
-pub fn documentation(scope: Scope, key: &str, releases: VersionSet) -> Option<String> {
+pub fn documentation(scope: ConfigScope, key: &str, releases: VersionSet) -> Option<String> {
     let public = catalog::defs(scope, key).iter().filter(|def| !def.internal);
     let releases = VersionSet::from_bits(public.fold(0, |all, def| all | def.releases)).and(releases);
     let (major, minor, _) = releases.newest()?.parts();
     let (page, anchor) = match scope {
-        Scope::Server => ("broker", "broker"),
-        Scope::Topic => ("topic", "topic"),
-        Scope::Producer => ("producer", "producer"),
-        Scope::Consumer => ("consumer", "consumer"),
-        Scope::Admin => ("admin", "adminclient"),
+        ConfigScope::Server => ("broker", "broker"),
+        ConfigScope::Topic => ("topic", "topic"),
+        ConfigScope::Producer => ("producer", "producer"),
+        ConfigScope::Consumer => ("consumer", "consumer"),
+        ConfigScope::Admin => ("admin", "adminclient"),
     };
     Some(format!(
         "https://kafka.apache.org/{major}{minor}/configuration/{page}-configs/#{anchor}configs_{key}"
@@ -102,7 +102,7 @@ pub fn documentation(scope: Scope, key: &str, releases: VersionSet) -> Option<St
 mod tests {
     use super::*;
 
-    fn told(scope: Scope, key: &str) -> Vec<String> {
+    fn told(scope: ConfigScope, key: &str) -> Vec<String> {
         steps(scope, key)
             .iter()
             .map(|s| {
@@ -115,13 +115,13 @@ mod tests {
     #[test]
     fn a_key_has_a_step_for_each_change() {
         let none: [&str; 0] = [];
-        assert_eq!(told(Scope::Server, "log.dirs.x"), none);
-        assert_eq!(told(Scope::Server, "num.recovery.threads.per.data.dir"), ["3.0.0 1", "4.0.0 2"]);
+        assert_eq!(told(ConfigScope::Server, "log.dirs.x"), none);
+        assert_eq!(told(ConfigScope::Server, "num.recovery.threads.per.data.dir"), ["3.0.0 1", "4.0.0 2"]);
         assert_eq!(
-            told(Scope::Server, "delegation.token.master.key"),
+            told(ConfigScope::Server, "delegation.token.master.key"),
             ["3.0.0 null deprecated", "4.0.0 gone"]
         );
-        assert_eq!(told(Scope::Producer, "linger.ms"), ["3.0.0 0", "4.0.0 5"]);
+        assert_eq!(told(ConfigScope::Producer, "linger.ms"), ["3.0.0 0", "4.0.0 5"]);
     }
 
     #[test]
@@ -129,23 +129,26 @@ mod tests {
         let at = |scope, key, release| {
             words(catalog::def_at(scope, key, catalog::release_index(release).unwrap()).unwrap())
         };
-        assert_eq!(at(Scope::Server, "num.partitions", "4.0.0"), "1 or more");
-        assert_eq!(at(Scope::Server, "compression.gzip.level", "4.0.0"), "1 to 9 or -1");
-        assert_eq!(at(Scope::Server, "ssl.client.auth", "4.0.0"), "of required, requested, none");
-        assert_eq!(at(Scope::Server, "log.dirs", "4.2.0"), "not empty");
-        assert_eq!(at(Scope::Server, "log.dirs", "4.0.0"), "");
-        assert_eq!(at(Scope::Server, "inter.broker.protocol.version", "3.8.0"), "a version such as 3.9");
+        assert_eq!(at(ConfigScope::Server, "num.partitions", "4.0.0"), "1 or more");
+        assert_eq!(at(ConfigScope::Server, "compression.gzip.level", "4.0.0"), "1 to 9 or -1");
+        assert_eq!(at(ConfigScope::Server, "ssl.client.auth", "4.0.0"), "of required, requested, none");
+        assert_eq!(at(ConfigScope::Server, "log.dirs", "4.2.0"), "not empty");
+        assert_eq!(at(ConfigScope::Server, "log.dirs", "4.0.0"), "");
+        assert_eq!(
+            at(ConfigScope::Server, "inter.broker.protocol.version", "3.8.0"),
+            "a version such as 3.9"
+        );
     }
 
     #[test]
     fn documentation_is_that_of_the_newest_release() {
         let link = |scope, key| documentation(scope, key, VersionSet::all());
         assert_eq!(
-            link(Scope::Server, "log.message.format.version").as_deref(),
+            link(ConfigScope::Server, "log.message.format.version").as_deref(),
             Some(
                 "https://kafka.apache.org/39/configuration/broker-configs/#brokerconfigs_log.message.format.version"
             )
         );
-        assert_eq!(link(Scope::Server, "group.coordinator.new.enable"), None);
+        assert_eq!(link(ConfigScope::Server, "group.coordinator.new.enable"), None);
     }
 }

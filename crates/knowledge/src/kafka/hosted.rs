@@ -4,7 +4,7 @@
 
 /// The ports of a service that have TLS and the same kind of login.
 #[derive(Debug)]
-pub struct Service {
+pub struct HostedServicePorts {
     /// What the service is called.
     pub name: &'static str,
     /// How the names of its brokers end.
@@ -18,7 +18,7 @@ pub struct Service {
     pub replicas: Option<u32>,
 }
 
-const MSK: Service = Service {
+const MSK: HostedServicePorts = HostedServicePorts {
     name: "Amazon MSK",
     domain: ".amazonaws.com",
     ports: &[9094, 9194],
@@ -27,8 +27,8 @@ const MSK: Service = Service {
     replicas: None,
 };
 
-static SERVICES: [Service; 5] = [
-    Service {
+static SERVICES: [HostedServicePorts; 5] = [
+    HostedServicePorts {
         name: "Confluent Cloud",
         domain: ".confluent.cloud",
         ports: &[9092],
@@ -36,7 +36,7 @@ static SERVICES: [Service; 5] = [
         takes_certificates: true,
         replicas: Some(3),
     },
-    Service {
+    HostedServicePorts {
         name: "Azure Event Hubs",
         domain: ".servicebus.windows.net",
         ports: &[9093],
@@ -45,8 +45,13 @@ static SERVICES: [Service; 5] = [
         replicas: None,
     },
     MSK,
-    Service { ports: &[9096, 9196], mechanisms: &["SCRAM-SHA-512"], takes_certificates: false, ..MSK },
-    Service {
+    HostedServicePorts {
+        ports: &[9096, 9196],
+        mechanisms: &["SCRAM-SHA-512"],
+        takes_certificates: false,
+        ..MSK
+    },
+    HostedServicePorts {
         ports: &[9098, 9198],
         mechanisms: &["AWS_MSK_IAM", "OAUTHBEARER"],
         takes_certificates: false,
@@ -54,9 +59,9 @@ static SERVICES: [Service; 5] = [
     },
 ];
 
-impl Service {
+impl HostedServicePorts {
     /// Other ports of the same service that fit, in words.
-    pub fn sibling(&self, fits: impl Fn(&Service) -> bool) -> Option<String> {
+    pub fn sibling(&self, fits: impl Fn(&HostedServicePorts) -> bool) -> Option<String> {
         let other = SERVICES.iter().find(|s| s.name == self.name && s.ports != self.ports && fits(s))?;
         let [private, public] = other.ports else { return None };
         Some(format!("port {private}, or {public} for public access"))
@@ -64,7 +69,7 @@ impl Service {
 }
 
 /// The service that has this address, `host:port`, and only accepts TLS there.
-pub fn service(address: &str) -> Option<&'static Service> {
+pub fn service(address: &str) -> Option<&'static HostedServicePorts> {
     let (host, port) = address.trim().rsplit_once(':')?;
     let port = port.parse().ok()?;
     // Amazon's other machines may run a Kafka of their own.

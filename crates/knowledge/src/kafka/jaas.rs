@@ -7,14 +7,14 @@ use std::ops::Range;
 
 /// The contents of `sasl.jaas.config`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Entry {
+pub struct JaasEntry {
     /// The class of the login module.
     pub module: String,
     /// Its options. A key is `None` if it is a number, which Kafka accepts.
     pub options: Vec<(Option<String>, String)>,
 }
 
-impl Entry {
+impl JaasEntry {
     /// The option without which nobody can log in at others with this module.
     pub fn lacks(&self) -> Option<&'static str> {
         let is_kafkas = matches!(
@@ -34,16 +34,16 @@ impl Entry {
 ///
 /// # Errors
 /// Why Kafka rejects it, as a phrase that follows "sasl.jaas.config".
-pub fn parse(text: &str) -> Result<Entry, &'static str> {
-    let mut tokens = Tokens::new(text);
+pub fn parse(text: &str) -> Result<JaasEntry, &'static str> {
+    let mut tokens = JaasTokenizer::new(text);
     let mut found = None;
     loop {
         let module = match tokens.next() {
-            Token::End => return found.ok_or("does not name a login module"),
+            JaasToken::End => return found.ok_or("does not name a login module"),
             token => token.word(),
         };
         let flag = match tokens.next() {
-            Token::End => return Err("has no control flag after the login module"),
+            JaasToken::End => return Err("has no control flag after the login module"),
             token => token.word(),
         };
         let flags = ["required", "requisite", "sufficient", "optional"];
@@ -55,11 +55,11 @@ pub fn parse(text: &str) -> Result<Entry, &'static str> {
         let mut options = Vec::new();
         loop {
             let key = match tokens.next() {
-                Token::End => return Err("does not end with a semicolon"),
-                Token::Other(';') => break,
+                JaasToken::End => return Err("does not end with a semicolon"),
+                JaasToken::Other(';') => break,
                 token => token.word(),
             };
-            if tokens.next() != Token::Other('=') {
+            if tokens.next() != JaasToken::Other('=') {
                 return Err("has an option without a value");
             }
             let no_value = "has an option without a value, or with a number that is not in quotes";
@@ -69,18 +69,18 @@ pub fn parse(text: &str) -> Result<Entry, &'static str> {
         if found.is_some() {
             return Err("names more than one login module");
         }
-        found = Some(Entry { module, options });
+        found = Some(JaasEntry { module, options });
     }
 }
 
 /// The position of an option's value in `text`, without its quotes. The search ends with the current section of a JAAS file.
 pub fn place_of_option(text: &str, key: &str) -> Option<Range<usize>> {
-    let mut tokens = Tokens::new(text);
+    let mut tokens = JaasTokenizer::new(text);
     let mut found = None;
     loop {
         match tokens.next() {
-            Token::End | Token::Other('}') => return found,
-            Token::Word(word) if word == key && tokens.next() == Token::Other('=') => {
+            JaasToken::End | JaasToken::Other('}') => return found,
+            JaasToken::Word(word) if word == key && tokens.next() == JaasToken::Other('=') => {
                 tokens.next();
                 let (before, left) = tokens.last();
                 let (start, end) = (text.len() - before, text.len() - left);
@@ -94,13 +94,13 @@ pub fn place_of_option(text: &str, key: &str) -> Option<Range<usize>> {
 
 /// A section of a JAAS file: `KafkaServer { … };`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Section {
+pub struct JaasSection {
     /// Its name.
     pub name: String,
     /// The position of the name in the text.
     pub at: usize,
     /// Its login modules.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<JaasEntry>,
 }
 
 /// May an unknown part, or one that another program fills in, change what the text means? Inside quotes it is only a value.
@@ -112,47 +112,47 @@ pub fn is_open(text: &str) -> bool {
 }
 
 /// Parses a JAAS file. `None` if the JVM cannot read it.
-pub fn sections(text: &str) -> Option<Vec<Section>> {
-    let mut tokens = Tokens::new(text);
+pub fn sections(text: &str) -> Option<Vec<JaasSection>> {
+    let mut tokens = JaasTokenizer::new(text);
     let mut found = Vec::new();
     loop {
         let name = match tokens.next() {
-            Token::End => return Some(found),
+            JaasToken::End => return Some(found),
             token => token.word()?,
         };
         let at = (text.len() - tokens.left()).checked_sub(name.len())?;
-        if tokens.next() != Token::Other('{') {
+        if tokens.next() != JaasToken::Other('{') {
             return None;
         }
         let mut entries = Vec::new();
         loop {
             let module = match tokens.next() {
-                Token::Other('}') => break,
+                JaasToken::Other('}') => break,
                 token => token.word()?,
             };
             tokens.next().word()?;
             let mut options = Vec::new();
             loop {
                 let key = match tokens.next() {
-                    Token::Other(';') => break,
+                    JaasToken::Other(';') => break,
                     token => token.word()?,
                 };
-                if tokens.next() != Token::Other('=') {
+                if tokens.next() != JaasToken::Other('=') {
                     return None;
                 }
                 options.push((Some(key), tokens.next().word()?));
             }
-            entries.push(Entry { module, options });
+            entries.push(JaasEntry { module, options });
         }
-        if tokens.next() != Token::Other(';') {
+        if tokens.next() != JaasToken::Other(';') {
             return None;
         }
-        found.push(Section { name, at, entries });
+        found.push(JaasSection { name, at, entries });
     }
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Token {
+pub(super) enum JaasToken {
     End,
     /// A word or a quoted string.
     Word(String),
@@ -160,17 +160,17 @@ pub(super) enum Token {
     Other(char),
 }
 
-impl Token {
+impl JaasToken {
     fn word(self) -> Option<String> {
         match self {
-            Token::Word(text) => Some(text),
+            JaasToken::Word(text) => Some(text),
             _ => None,
         }
     }
 }
 
 /// `StreamTokenizer` with the settings of `JaasConfig`.
-pub(super) struct Tokens<'t> {
+pub(super) struct JaasTokenizer<'t> {
     text: std::str::Chars<'t>,
     peeked: Option<char>,
     /// How many bytes were left before the last token.
@@ -185,9 +185,9 @@ fn is_digit(c: char) -> bool {
     c.is_ascii_digit() || matches!(c, '.' | '-')
 }
 
-impl Tokens<'_> {
-    pub(super) fn new(text: &str) -> Tokens<'_> {
-        Tokens { text: text.chars(), peeked: None, before: text.len() }
+impl JaasTokenizer<'_> {
+    pub(super) fn new(text: &str) -> JaasTokenizer<'_> {
+        JaasTokenizer { text: text.chars(), peeked: None, before: text.len() }
     }
 
     /// How many bytes were left before the last token, and how many are now.
@@ -213,21 +213,21 @@ impl Tokens<'_> {
         }
     }
 
-    pub(super) fn next(&mut self) -> Token {
+    pub(super) fn next(&mut self) -> JaasToken {
         loop {
             self.before = self.left();
-            let Some(c) = self.read() else { return Token::End };
+            let Some(c) = self.read() else { return JaasToken::End };
             match c {
                 '\0'..=' ' => {}
                 _ if is_digit(c) => return self.number(c),
-                _ if is_word(c) => return Token::Word(self.word(c)),
-                '"' | '\'' => return Token::Word(self.quoted(c)),
+                _ if is_word(c) => return JaasToken::Word(self.word(c)),
+                '"' | '\'' => return JaasToken::Word(self.quoted(c)),
                 '/' => match self.read() {
                     Some('*') => {
                         let mut before = '\0';
                         loop {
                             match self.read() {
-                                None => return Token::End,
+                                None => return JaasToken::End,
                                 Some('/') if before == '*' => break,
                                 Some(c) => before = c,
                             }
@@ -237,18 +237,18 @@ impl Tokens<'_> {
                     // the next character, even if that is a line end.
                     _ => self.rest_of_line(),
                 },
-                _ => return Token::Other(c),
+                _ => return JaasToken::Other(c),
             }
         }
     }
 
-    fn number(&mut self, first: char) -> Token {
+    fn number(&mut self, first: char) -> JaasToken {
         let mut c = Some(first);
         if first == '-' {
             c = self.read();
             if !c.is_some_and(|c| c == '.' || c.is_ascii_digit()) {
                 self.peeked = c;
-                return Token::Other('-');
+                return JaasToken::Other('-');
             }
         }
         let mut dot = false;
@@ -261,7 +261,7 @@ impl Tokens<'_> {
             c = self.read();
         }
         self.peeked = c;
-        Token::Number
+        JaasToken::Number
     }
 
     fn word(&mut self, first: char) -> String {

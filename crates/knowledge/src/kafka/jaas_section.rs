@@ -3,12 +3,12 @@
 //! [`super::jaas`] has the grammar. `sun.security.provider.ConfigFile` stops at the first mistake and reads nothing of the file.
 
 use super::class;
-use super::jaas::{Token, Tokens};
+use super::jaas::{JaasToken, JaasTokenizer};
 use std::ops::Range;
 
 /// A mistake.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Mistake {
+pub struct JaasMistake {
     /// Where it is in the text.
     pub at: Range<usize>,
     /// What is wrong, as a phrase that follows "in the section …,".
@@ -18,14 +18,17 @@ pub struct Mistake {
 }
 
 /// The first mistake of each section in `text`.
-pub fn mistakes(text: &str) -> Vec<Mistake> {
+pub fn mistakes(text: &str) -> Vec<JaasMistake> {
     let mut found = Vec::new();
     for (brace, _) in text.match_indices('{') {
         let Some(section) = header(text, brace) else {
             continue;
         };
-        let mut reader =
-            Section { text, start: brace + 1, tokens: Tokens::new(text.get(brace + 1..).unwrap_or("")) };
+        let mut reader = Section {
+            text,
+            start: brace + 1,
+            tokens: JaasTokenizer::new(text.get(brace + 1..).unwrap_or("")),
+        };
         let Err((at, what)) = reader.read() else { continue };
         let rest = text.get(at.end..).and_then(|rest| rest.lines().next()).unwrap_or("");
         let before = text.get(brace..at.end + rest.len()).unwrap_or("");
@@ -35,7 +38,7 @@ pub fn mistakes(text: &str) -> Vec<Mistake> {
         let is_open =
             line.contains(['$', '<', '%']) || text.get(at.clone()).is_some_and(super::jaas::is_open);
         if !is_template && !is_open && !is_in_block_comment(text, brace) {
-            found.push(Mistake { at, what, section: section.to_owned() });
+            found.push(JaasMistake { at, what, section: section.to_owned() });
         }
     }
     found
@@ -70,12 +73,12 @@ pub fn hash_comment(text: &str) -> Option<Range<usize>> {
         return None;
     }
 
-    let (mut tokens, mut is_inside) = (Tokens::new(text), false);
+    let (mut tokens, mut is_inside) = (JaasTokenizer::new(text), false);
     loop {
         match tokens.next() {
-            Token::End => return None,
-            Token::Other(brace @ ('{' | '}')) => is_inside = brace == '{',
-            Token::Other('#') if !is_inside => {
+            JaasToken::End => return None,
+            JaasToken::Other(brace @ ('{' | '}')) => is_inside = brace == '{',
+            JaasToken::Other('#') if !is_inside => {
                 let (before, left) = tokens.last();
                 return Some(text.len() - before..text.len() - left);
             }
@@ -123,12 +126,12 @@ type Fault = (Range<usize>, String);
 struct Section<'t> {
     text: &'t str,
     start: usize,
-    tokens: Tokens<'t>,
+    tokens: JaasTokenizer<'t>,
 }
 
 impl Section<'_> {
     /// The next token, and its place.
-    fn next(&mut self) -> (Token, Range<usize>) {
+    fn next(&mut self) -> (JaasToken, Range<usize>) {
         let token = self.tokens.next();
         let (before, left) = self.tokens.last();
         (token, self.text.len() - before..self.text.len() - left)
@@ -143,13 +146,13 @@ impl Section<'_> {
         let mut last = self.start.saturating_sub(1)..self.start;
         loop {
             match self.next() {
-                (Token::Other('}'), brace) => {
+                (JaasToken::Other('}'), brace) => {
                     return match self.next() {
-                        (Token::Other(';'), _) => Ok(()),
+                        (JaasToken::Other(';'), _) => Ok(()),
                         _ => Err((brace, "the closing brace needs a semicolon".to_owned())),
                     };
                 }
-                (Token::Word(_), at)
+                (JaasToken::Word(_), at)
                     if self.word(&last) == ";"
                         && self.text.get(at.end..).is_some_and(|rest| rest.starts_with('=')) =>
                 {
@@ -158,8 +161,8 @@ impl Section<'_> {
                         "this semicolon ends the login module before its last option".to_owned(),
                     ));
                 }
-                (Token::Word(module), at) => last = self.module(&module, at)?,
-                (Token::End, _) => return Err((last, "the closing brace is missing".to_owned())),
+                (JaasToken::Word(module), at) => last = self.module(&module, at)?,
+                (JaasToken::End, _) => return Err((last, "the closing brace is missing".to_owned())),
                 (_, at) => {
                     return Err((
                         at.clone(),
@@ -177,14 +180,14 @@ impl Section<'_> {
         }
         let flags = ["required", "requisite", "sufficient", "optional"];
         let mut last = match self.next() {
-            (Token::Word(flag), at) if flags.contains(&flag.to_lowercase().as_str()) => at,
+            (JaasToken::Word(flag), at) if flags.contains(&flag.to_lowercase().as_str()) => at,
             _ => return Err((at, "the word `required` is missing after the login module".to_owned())),
         };
         loop {
             let (key, at) = match self.next() {
-                (Token::Other(';'), at) => return Ok(at),
-                (Token::Word(key), at) => (key, at),
-                (Token::End | Token::Other('}'), _) => {
+                (JaasToken::Other(';'), at) => return Ok(at),
+                (JaasToken::Word(key), at) => (key, at),
+                (JaasToken::End | JaasToken::Other('}'), _) => {
                     return Err((last, "the login module does not end with a semicolon".to_owned()));
                 }
                 (_, at) => {
@@ -192,7 +195,7 @@ impl Section<'_> {
                     return Err((at, format!("`{sign}` must not be between the options")));
                 }
             };
-            if self.next().0 != Token::Other('=') {
+            if self.next().0 != JaasToken::Other('=') {
                 let is_module = key.contains("LoginModule");
                 return Err(match is_module {
                     true => {
@@ -202,8 +205,8 @@ impl Section<'_> {
                 });
             }
             last = match self.next() {
-                (Token::Word(_), at) => self.value(at)?,
-                (Token::Number, at) => {
+                (JaasToken::Word(_), at) => self.value(at)?,
+                (JaasToken::Number, at) => {
                     return Err((
                         at,
                         format!("the value of {key} needs quotes, because it begins with a digit"),

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use super::address::is_host_char;
 use super::list;
-use kraftlint_reading::text::{Extent, HOLE, Holes as _, Slice, Slices, Text};
+use kraftlint_reading::text::{HOLE, Holes as _, Slice, SliceBounds, Slices, Text};
 
 /// One entry that Kafka can parse.
 #[derive(Debug, Clone, Copy)]
@@ -45,23 +45,23 @@ impl<'t> Listener<'t> {
 #[derive(Debug)]
 pub struct ReadListeners {
     listeners: Vec<ReadListener>,
-    faults: Vec<Extent>,
+    faults: Vec<SliceBounds>,
     incomplete: bool,
 }
 
 #[derive(Debug)]
 struct ReadListener {
-    entry: Extent,
+    entry: SliceBounds,
     name: ReadName,
-    host: Extent,
-    port_text: Extent,
+    host: SliceBounds,
+    port_text: SliceBounds,
     port: Option<u16>,
 }
 
 /// A name in upper case, which is how most are written.
 #[derive(Debug)]
 enum ReadName {
-    Written(Extent),
+    Written(SliceBounds),
     Raised(Box<str>),
 }
 
@@ -98,15 +98,15 @@ impl ReadListeners {
     }
 
     /// The list; `text` is what it was parsed from.
-    pub fn over<'t>(&'t self, text: &'t Text) -> Listeners<'t> {
+    pub fn over<'t>(&'t self, text: &'t Text) -> ListenerList<'t> {
         let faults = Slices::new(text, &self.faults);
-        Listeners { text: Some(text), listeners: &self.listeners, faults, incomplete: self.incomplete }
+        ListenerList { text: Some(text), listeners: &self.listeners, faults, incomplete: self.incomplete }
     }
 }
 
 /// A list of listeners.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Listeners<'t> {
+pub struct ListenerList<'t> {
     text: Option<&'t Text>,
     listeners: &'t [ReadListener],
     /// Entries that no release can parse.
@@ -115,7 +115,7 @@ pub struct Listeners<'t> {
     pub incomplete: bool,
 }
 
-impl<'t> Listeners<'t> {
+impl<'t> ListenerList<'t> {
     /// The entries that can be parsed, in order.
     pub fn iter(&self) -> impl Iterator<Item = Listener<'t>> + use<'t> {
         let text = self.text;
@@ -187,7 +187,7 @@ pub const PROTOCOLS: [&str; 4] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SS
 
 /// One entry of the protocol map.
 #[derive(Debug, Clone, Copy)]
-pub struct Mapping<'t> {
+pub struct ProtocolMapping<'t> {
     /// The whole entry.
     pub entry: Slice<'t>,
     /// The listener name, upper-cased.
@@ -200,15 +200,15 @@ pub struct Mapping<'t> {
 #[derive(Debug)]
 pub struct ReadProtocolMap {
     mappings: Vec<ReadMapping>,
-    faults: Vec<Extent>,
+    faults: Vec<SliceBounds>,
     incomplete: bool,
 }
 
 #[derive(Debug)]
 struct ReadMapping {
-    entry: Extent,
+    entry: SliceBounds,
     name: ReadName,
-    protocol: Extent,
+    protocol: SliceBounds,
 }
 
 impl ReadProtocolMap {
@@ -265,9 +265,9 @@ pub struct ProtocolMap<'t> {
 
 impl<'t> ProtocolMap<'t> {
     /// The entries with a separator, in order.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = Mapping<'t>> + use<'t> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = ProtocolMapping<'t>> + use<'t> {
         let text = self.text;
-        self.mappings.iter().map(move |m| Mapping {
+        self.mappings.iter().map(move |m| ProtocolMapping {
             entry: text.part(m.entry),
             name: m.name.over(text),
             protocol: text.part(m.protocol),
@@ -275,7 +275,7 @@ impl<'t> ProtocolMap<'t> {
     }
 
     /// The protocol of `name` (upper case); the last entry wins.
-    pub fn get(&self, name: &str) -> Option<Mapping<'t>> {
+    pub fn get(&self, name: &str) -> Option<ProtocolMapping<'t>> {
         self.iter().rev().find(|m| m.name == name)
     }
 }
@@ -284,10 +284,10 @@ impl<'t> ProtocolMap<'t> {
 mod tests {
     use super::*;
     use kraftlint_reading::source::{FileId, Span};
-    use kraftlint_reading::text::{Encoding, Text};
+    use kraftlint_reading::text::{Text, ValueEncoding};
 
     fn text(s: &str) -> Text {
-        Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, Encoding::default())
+        Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, ValueEncoding::default())
     }
 
     #[test]

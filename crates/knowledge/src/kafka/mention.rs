@@ -6,23 +6,23 @@
 use std::ops::Range;
 
 use super::newer::NewerRelease;
-use super::version::Named;
-use kraftlint_reading::sort::Order as _;
+use super::version::NamedReleases;
+use kraftlint_reading::sort::StableSort as _;
 
 /// A release named in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Mention {
+pub struct ReleaseMention {
     /// The text that names it.
     pub range: Range<usize>,
     /// The releases that it stands for.
-    pub named: Named,
+    pub named: NamedReleases,
 }
 
 /// The variables that contain a release.
 const VARIABLES: [&str; 4] = ["kafka_version", "kafka_release", "confluent_version", "cp_version"];
 
 /// Every release that `text` names.
-pub fn releases(text: &str) -> Vec<Mention> {
+pub fn releases(text: &str) -> Vec<ReleaseMention> {
     // Most texts have no number with a dot.
     let has_number = |w: &[u8]| matches!(w, [a, b'.', c] if a.is_ascii_digit() && c.is_ascii_digit());
     if !text.as_bytes().windows(3).any(has_number) {
@@ -44,9 +44,13 @@ pub fn releases(text: &str) -> Vec<Mention> {
                 };
             let Some(number) = found else { continue };
             let words = lower.get(number.clone()).unwrap_or("");
-            let named = if product == "kafka" { Named::guess(words) } else { Named::parse_confluent(words) };
+            let named = if product == "kafka" {
+                NamedReleases::guess(words)
+            } else {
+                NamedReleases::parse_confluent(words)
+            };
             let named = named.or_else(|| next_major(&lower, &number));
-            out.extend(named.map(|named| Mention { range: at..number.end, named }));
+            out.extend(named.map(|named| ReleaseMention { range: at..number.end, named }));
         }
     }
     out.order_by_key(|m| m.range.start);
@@ -54,12 +58,12 @@ pub fn releases(text: &str) -> Vec<Mention> {
 }
 
 /// The stand-in for `kafka_2.13-5.0.0`. Confluent's 5.x had such numbers, too, but its jars end in `-ccs` or `-ce`.
-fn next_major(text: &str, number: &Range<usize>) -> Option<Named> {
+fn next_major(text: &str, number: &Range<usize>) -> Option<NamedReleases> {
     let (before, after) = (text.get(..number.start)?, text.get(number.end..)?);
     if !before.ends_with("kafka_2.13-") || after.starts_with("-c") {
         return None;
     }
-    Some(Named::of(NewerRelease::parse(text.get(number.clone())?)?.judged_as.into()))
+    Some(NamedReleases::of(NewerRelease::parse(text.get(number.clone())?)?.judged_as.into()))
 }
 
 /// Is the name at `at` a complete folder or file name, and not the end of another (`spring-kafka-2.8.0.jar`)?

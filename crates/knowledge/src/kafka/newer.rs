@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::version::{CONFLUENT_AHEAD, Release, VersionSet, stand_in_for};
+use super::version::{CONFLUENT_AHEAD, KafkaRelease, VersionSet, stand_in_for};
 use crate::version_number;
 
 /// A release that the catalog does not have yet.
@@ -14,7 +14,7 @@ pub struct NewerRelease {
     pub minor: u32,
     patch: Option<u32>,
     /// The release of the catalog that stands in for it.
-    pub judged_as: Release,
+    pub judged_as: KafkaRelease,
 }
 
 impl NewerRelease {
@@ -50,7 +50,7 @@ impl NewerRelease {
         let numbers = tag.unwrap_or(words).split(|sign: char| !sign.is_ascii_digit() && sign != '.');
 
         for number in numbers.filter(|number| number.contains('.') || Some(*number) == tag) {
-            if Release::named(number).is_some() {
+            if KafkaRelease::named(number).is_some() {
                 return None;
             }
             let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));

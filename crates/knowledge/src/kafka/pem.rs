@@ -4,14 +4,14 @@
 //! certificate.
 
 use super::base64;
-use crate::certificate::Names;
+use crate::certificate::CertificateNames;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use std::net::IpAddr;
 
 /// Whether Kafka accepts a PEM text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Pem {
+pub enum PemValidity {
     /// It has the required form.
     Good,
     /// Kafka rejects it, for this reason, as a phrase that follows the key.
@@ -21,23 +21,23 @@ pub enum Pem {
 }
 
 /// The certificates of `text`.
-pub fn certificates(text: &str) -> Pem {
+pub fn certificates(text: &str) -> PemValidity {
     let Some(entries) = entries(text, "CERTIFICATE") else {
-        return Pem::Bad("has no base64 between BEGIN and END");
+        return PemValidity::Bad("has no base64 between BEGIN and END");
     };
     if entries.is_empty() {
-        return Pem::Bad("has no -----BEGIN CERTIFICATE-----");
+        return PemValidity::Bad("has no -----BEGIN CERTIFICATE-----");
     }
     // Certificate ::= SEQUENCE { SEQUENCE, SEQUENCE, BIT STRING }
     if entries.iter().all(|der| is_sequence_of(der, &[0x30, 0x30, 0x03])) {
-        Pem::Good
+        PemValidity::Good
     } else {
-        Pem::Bad("has a certificate that cannot be read")
+        PemValidity::Bad("has a certificate that cannot be read")
     }
 }
 
 /// The names in the first certificate of `text`, which is at `place`.
-pub fn names(text: &str, place: Span) -> Option<Names> {
+pub fn names(text: &str, place: Span) -> Option<CertificateNames> {
     // Certificate ::= SEQUENCE { SEQUENCE { version, …, subject, key, extensions }, … }
     let entries = entries(text, "CERTIFICATE")?;
     let (_, certificate, _) = element(entries.first()?)?;
@@ -50,7 +50,7 @@ pub fn names(text: &str, place: Span) -> Option<Names> {
             if is_subject_alt_name { elements(extension).last() } else { None }
         });
 
-    let mut names = Names::default();
+    let mut names = CertificateNames::default();
     let decoded = |name: &[u8]| Some(Text::decoded(String::from_utf8(name.to_vec()).ok()?, place));
     if let Some((_, all)) = alternative {
         for (tag, name) in elements(element(all)?.1) {
@@ -79,12 +79,12 @@ fn address(bytes: &[u8]) -> Option<IpAddr> {
 }
 
 /// The private key in `text`; `password` says whether there is a password to decrypt it.
-pub fn private_key(text: &str, password: bool) -> Pem {
+pub fn private_key(text: &str, password: bool) -> PemValidity {
     let Some(entries) = entries(text, "PRIVATE KEY") else {
-        return Pem::Bad("has no base64 between BEGIN and END");
+        return PemValidity::Bad("has no base64 between BEGIN and END");
     };
     let [der] = entries.as_slice() else {
-        return Pem::Bad(if entries.is_empty() {
+        return PemValidity::Bad(if entries.is_empty() {
             "has no -----BEGIN PRIVATE KEY-----"
         } else {
             "has more than one private key"
@@ -94,12 +94,12 @@ pub fn private_key(text: &str, password: bool) -> Pem {
     let plain = is_sequence_of(der, &[0x02, 0x30, 0x04]);
     let encrypted = is_sequence_of(der, &[0x30, 0x04]);
     match (plain, encrypted, password) {
-        (true, _, false) => Pem::Good,
+        (true, _, false) => PemValidity::Good,
         // It depends on whether the password is correct and the JVM supports the algorithm.
-        (_, true, true) => Pem::Unknown,
-        (_, true, false) => Pem::Bad("is encrypted, and ssl.key.password is not set"),
-        (true, _, true) => Pem::Bad("is not encrypted, but ssl.key.password is set"),
-        _ => Pem::Bad("has a private key that is not in PKCS #8 format"),
+        (_, true, true) => PemValidity::Unknown,
+        (_, true, false) => PemValidity::Bad("is encrypted, and ssl.key.password is not set"),
+        (true, _, true) => PemValidity::Bad("is not encrypted, but ssl.key.password is set"),
+        _ => PemValidity::Bad("has a private key that is not in PKCS #8 format"),
     }
 }
 

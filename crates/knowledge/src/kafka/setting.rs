@@ -6,7 +6,7 @@ use kraftlint_reading::text::{Slice, Text};
 
 /// Where a setting came from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Origin {
+pub enum SettingOrigin {
     /// `environment` of a service.
     Environment,
     /// An `env_file` of a service.
@@ -19,15 +19,15 @@ pub enum Origin {
     Image,
 }
 
-impl Origin {
+impl SettingOrigin {
     /// The name used in JSON.
     pub fn name(self) -> &'static str {
         match self {
-            Origin::Environment => "environment",
-            Origin::EnvFile => "env_file",
-            Origin::File => "file",
-            Origin::Override => "override",
-            Origin::Image => "image",
+            SettingOrigin::Environment => "environment",
+            SettingOrigin::EnvFile => "env_file",
+            SettingOrigin::File => "file",
+            SettingOrigin::Override => "override",
+            SettingOrigin::Image => "image",
         }
     }
 }
@@ -42,14 +42,14 @@ pub struct Setting {
     /// The value that Kafka receives.
     pub value: Text,
     /// Where it came from.
-    pub origin: Origin,
+    pub origin: SettingOrigin,
     /// The values that it overrides, the first one first.
     pub overrides: Vec<Span>,
 }
 
 impl Setting {
     /// A setting whose name is its key, and that overrides nothing.
-    pub fn new(name: Text, value: Text, origin: Origin) -> Setting {
+    pub fn new(name: Text, value: Text, origin: SettingOrigin) -> Setting {
         Setting { name, mapped: None, value, origin, overrides: Vec::new() }
     }
 
@@ -212,7 +212,13 @@ mod tests {
         let mut settings = KafkaSettings::default();
         for (n, value) in (0..300).map(|n| (n, "old")).chain((0..300).map(|n| (n, "new"))) {
             let (name, value) = (text(&key(n)), text(value));
-            settings.set(Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() });
+            settings.set(Setting {
+                name,
+                mapped: None,
+                value,
+                origin: SettingOrigin::File,
+                overrides: Vec::new(),
+            });
             assert!(settings.get(&key(300)).is_none());
         }
         assert_eq!(settings.iter().count(), 300);

@@ -2,9 +2,9 @@
 
 use std::str::FromStr;
 
-use super::catalog::{self, Scope, Type};
-use super::data_keys::{Stake, stake};
-use kraftlint_reading::sort::Order as _;
+use super::catalog::{self, ConfigScope, ConfigType};
+use super::data_keys::{DataAtStake, stake};
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::path;
 
 /// The lists in which the order does not count.
@@ -24,7 +24,7 @@ pub fn normalise(key: &str, text: &str) -> String {
     let key = catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
     let mut elements: Vec<&str> = text.split(',').map(str::trim).collect();
 
-    if stake(key) == Some(Stake::Directory) {
+    if stake(key) == Some(DataAtStake::Directory) {
         return Vec::from_iter(elements.into_iter().map(path::normalise)).join(",");
     }
     if UNORDERED_LISTS.contains(&key) {
@@ -32,11 +32,11 @@ pub fn normalise(key: &str, text: &str) -> String {
         return elements.join(",");
     }
 
-    match catalog::defs(Scope::Server, key).last().map(|definition| definition.ty) {
-        Some(Type::List) => elements.join(","),
-        Some(Type::Boolean) => text.to_ascii_lowercase(),
-        Some(Type::Int | Type::Short | Type::Long) => normalise_number::<i64>(text),
-        Some(Type::Double) => normalise_number::<f64>(text),
+    match catalog::defs(ConfigScope::Server, key).last().map(|definition| definition.ty) {
+        Some(ConfigType::List) => elements.join(","),
+        Some(ConfigType::Boolean) => text.to_ascii_lowercase(),
+        Some(ConfigType::Int | ConfigType::Short | ConfigType::Long) => normalise_number::<i64>(text),
+        Some(ConfigType::Double) => normalise_number::<f64>(text),
         _ => text.to_owned(),
     }
 }

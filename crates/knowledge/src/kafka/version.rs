@@ -1,6 +1,6 @@
 //! Kafka releases and sets of them.
 //!
-//! A [`Release`] is one published Kafka version; a [`VersionSet`] is the set of releases that a node may run. A
+//! A [`KafkaRelease`] is one published Kafka version; a [`VersionSet`] is the set of releases that a node may run. A
 //! properties file does not contain the version, and a tag such as `7.6` lacks the patch number, so nearly
 //! every node has several candidates. Each image family parses its own tags.
 
@@ -8,16 +8,16 @@ use super::catalog::{NUMBERS, RELEASES};
 use crate::version_number;
 
 /// The numbers of a version: major, minor and patch. Such a release need not exist.
-pub type Parts = (u32, u32, u32);
+pub type VersionNumbers = (u32, u32, u32);
 
 /// A released Kafka version, by its index in [`RELEASES`] (oldest first).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Release(u8);
+pub struct KafkaRelease(u8);
 
-impl Release {
+impl KafkaRelease {
     /// The release called exactly `name` (`3.9.1`), if Kafka published it.
-    pub fn named(name: &str) -> Option<Release> {
-        RELEASES.iter().position(|r| *r == name).and_then(|i| u8::try_from(i).ok()).map(Release)
+    pub fn named(name: &str) -> Option<KafkaRelease> {
+        RELEASES.iter().position(|r| *r == name).and_then(|i| u8::try_from(i).ok()).map(KafkaRelease)
     }
 
     /// Its index in [`RELEASES`].
@@ -31,7 +31,7 @@ impl Release {
     }
 
     /// Major, minor and patch number.
-    pub fn parts(self) -> Parts {
+    pub fn parts(self) -> VersionNumbers {
         NUMBERS.get(self.index()).copied().unwrap_or_default()
     }
 }
@@ -98,15 +98,15 @@ impl VersionSet {
 
     /// `from` and every later release. `from` is major, minor, patch.
     #[inline]
-    pub fn since(from: Parts) -> VersionSet {
+    pub fn since(from: VersionNumbers) -> VersionSet {
         VersionSet(Self::all().0 & !Self::before(from).0)
     }
 
     /// Every release before `end`.
     #[inline]
-    pub fn before(end: Parts) -> VersionSet {
+    pub fn before(end: VersionNumbers) -> VersionSet {
         // In this form, the compiler knows the answer for a release in the code.
-        let rank = |(major, minor, patch): Parts| {
+        let rank = |(major, minor, patch): VersionNumbers| {
             u128::from(major) << 64 | u128::from(minor) << 32 | u128::from(patch)
         };
         VersionSet(low_bits(NUMBERS.partition_point(|known| rank(*known) < rank(end))))
@@ -114,11 +114,11 @@ impl VersionSet {
 
     /// The releases from `from` up to, but not including, `end`.
     #[inline]
-    pub fn between(from: Parts, end: Parts) -> VersionSet {
+    pub fn between(from: VersionNumbers, end: VersionNumbers) -> VersionSet {
         Self::before(end).without(Self::before(from))
     }
 
-    fn matching(wanted: impl Fn(Parts) -> bool) -> VersionSet {
+    fn matching(wanted: impl Fn(VersionNumbers) -> bool) -> VersionSet {
         Self::all().iter().filter(|release| wanted(release.parts())).collect()
     }
 
@@ -158,22 +158,22 @@ impl VersionSet {
     }
 
     /// The releases, oldest first.
-    pub fn iter(self) -> impl Iterator<Item = Release> {
+    pub fn iter(self) -> impl Iterator<Item = KafkaRelease> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
             let lowest = rest.trailing_zeros() as u8;
             rest &= rest.checked_sub(1)?;
-            Some(Release(lowest))
+            Some(KafkaRelease(lowest))
         })
     }
 
     /// The newest release.
-    pub fn newest(self) -> Option<Release> {
+    pub fn newest(self) -> Option<KafkaRelease> {
         self.iter().last()
     }
 
     /// The oldest release.
-    pub fn oldest(self) -> Option<Release> {
+    pub fn oldest(self) -> Option<KafkaRelease> {
         self.iter().next()
     }
 
@@ -211,21 +211,21 @@ impl VersionSet {
     }
 }
 
-impl From<Release> for VersionSet {
-    fn from(release: Release) -> VersionSet {
+impl From<KafkaRelease> for VersionSet {
+    fn from(release: KafkaRelease) -> VersionSet {
         VersionSet(1 << release.0)
     }
 }
 
-impl FromIterator<Release> for VersionSet {
-    fn from_iter<I: IntoIterator<Item = Release>>(releases: I) -> VersionSet {
+impl FromIterator<KafkaRelease> for VersionSet {
+    fn from_iter<I: IntoIterator<Item = KafkaRelease>>(releases: I) -> VersionSet {
         releases.into_iter().fold(VersionSet::NONE, |all, release| all.or(release.into()))
     }
 }
 
 /// The releases that a version stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Named {
+pub struct NamedReleases {
     /// The matching releases in the catalog.
     pub versions: VersionSet,
     /// It is older than the catalog. In that case, `versions` has the first release, which reads settings like
@@ -233,35 +233,35 @@ pub struct Named {
     pub early: bool,
 }
 
-impl Named {
+impl NamedReleases {
     /// A release before 3.0.
-    pub fn early() -> Named {
-        Named { versions: Release(0).into(), early: true }
+    pub fn early() -> NamedReleases {
+        NamedReleases { versions: KafkaRelease(0).into(), early: true }
     }
 
     /// Releases of the catalog.
-    pub fn of(versions: VersionSet) -> Named {
-        Named { versions, early: false }
+    pub fn of(versions: VersionSet) -> NamedReleases {
+        NamedReleases { versions, early: false }
     }
 
     /// Parses `3.9.1`, `3.9` or `2.8.1`. A later series of the newest major version counts as the newest release. `None` for a
     /// major version alone, and for any other series that is not in the catalog: Confluent Platform has such numbers, too.
-    pub fn parse(number: &str) -> Option<Named> {
+    pub fn parse(number: &str) -> Option<NamedReleases> {
         match version_number::major_minor(number)? {
-            (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(Named::early()),
+            (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(NamedReleases::early()),
             (major, _) if VersionSet::all().newest()?.parts().0 < major => None,
             (major, minor) => {
                 let known = Some(VersionSet::parse(number)).filter(|v| !v.is_empty());
-                known.or_else(|| stand_in_for(major, minor).map(VersionSet::from)).map(Named::of)
+                known.or_else(|| stand_in_for(major, minor).map(VersionSet::from)).map(NamedReleases::of)
             }
         }
     }
 
-    /// Like [`Named::parse`], for a number that may be the version of something else, such as Spring Kafka 3.3.8.
+    /// Like [`NamedReleases::parse`], for a number that may be the version of something else, such as Spring Kafka 3.3.8.
     /// The series before 3.9 get no more patches, so an unknown patch of these is not a Kafka release.
-    pub(crate) fn guess(number: &str) -> Option<Named> {
-        let named = Named::parse(number)?;
-        let is_unknown_patch = number.split('.').count() == 3 && Release::named(number).is_none();
+    pub(crate) fn guess(number: &str) -> Option<NamedReleases> {
+        let named = NamedReleases::parse(number)?;
+        let is_unknown_patch = number.split('.').count() == 3 && KafkaRelease::named(number).is_none();
         if is_unknown_patch && !named.early && named.versions.within(VersionSet::before((3, 9, 0))) {
             return None;
         }
@@ -271,11 +271,11 @@ impl Named {
     /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
     /// numbers are independent. Only 7.9.0 is known to have the faults of 3.9.0
     /// (confluentinc/kafka-images#373); those from 7.9.2 on are newer than 3.9.1.
-    pub fn parse_confluent(number: &str) -> Option<Named> {
+    pub fn parse_confluent(number: &str) -> Option<NamedReleases> {
         let mut numbers = version_number::parts(number);
         let (major, minor) = (numbers.next()??, numbers.next()??);
         let kafka = match (major, minor) {
-            (3..=6, _) => return Some(Named::early()),
+            (3..=6, _) => return Some(NamedReleases::early()),
             (7, 9) => match numbers.next().flatten() {
                 Some(0) => VersionSet::parse("3.9.0"),
                 Some(2..) => VersionSet::minor(3, 9).and(VersionSet::since((3, 9, 1))),
@@ -286,7 +286,7 @@ impl Named {
             _ => VersionSet::NONE,
         };
         let newer = || stand_in_for(major.checked_sub(CONFLUENT_AHEAD)?, minor).map(VersionSet::from);
-        Some(kafka).filter(|v| !v.is_empty()).or_else(newer).map(Named::of)
+        Some(kafka).filter(|v| !v.is_empty()).or_else(newer).map(NamedReleases::of)
     }
 }
 
@@ -294,7 +294,7 @@ impl Named {
 pub(super) const CONFLUENT_AHEAD: u32 = 4;
 
 /// The newest release of the catalog, for a series that may have come after it.
-pub(super) fn stand_in_for(major: u32, minor: u32) -> Option<Release> {
+pub(super) fn stand_in_for(major: u32, minor: u32) -> Option<KafkaRelease> {
     // A higher number is the version of something else.
     const MOST_MINORS: u32 = 20;
     let newest = VersionSet::all().newest()?;
@@ -351,18 +351,18 @@ mod tests {
 
     #[test]
     fn releases_before_the_catalog_are_known_as_such() {
-        let named = |n: Option<Named>| n.map(|n| (n.versions.describe(), n.early));
+        let named = |n: Option<NamedReleases>| n.map(|n| (n.versions.describe(), n.early));
         let first = Some(("3.0.0".to_owned(), true));
         for number in ["2.8.1", "0.10.2.1", "1.1"] {
-            assert_eq!(named(Named::parse(number)), first, "{number}");
+            assert_eq!(named(NamedReleases::parse(number)), first, "{number}");
         }
-        assert_eq!(named(Named::parse_confluent("6.2.0")), first);
-        assert_eq!(named(Named::parse_confluent("7.6.9")), Some(("3.6".to_owned(), false)));
-        assert_eq!(named(Named::parse_confluent("7.9.0")), Some(("3.9.0".to_owned(), false)));
-        assert_eq!(named(Named::parse_confluent("7.9.1")), Some(("3.9".to_owned(), false)));
-        assert_eq!(named(Named::parse("3.9.1")), Some(("3.9.1".to_owned(), false)));
+        assert_eq!(named(NamedReleases::parse_confluent("6.2.0")), first);
+        assert_eq!(named(NamedReleases::parse_confluent("7.6.9")), Some(("3.6".to_owned(), false)));
+        assert_eq!(named(NamedReleases::parse_confluent("7.9.0")), Some(("3.9.0".to_owned(), false)));
+        assert_eq!(named(NamedReleases::parse_confluent("7.9.1")), Some(("3.9".to_owned(), false)));
+        assert_eq!(named(NamedReleases::parse("3.9.1")), Some(("3.9.1".to_owned(), false)));
         for number in ["3", "0.45.0", "2.13", "10.0.0.1", "latest"] {
-            assert_eq!(Named::parse(number), None, "{number}");
+            assert_eq!(NamedReleases::parse(number), None, "{number}");
         }
     }
 }

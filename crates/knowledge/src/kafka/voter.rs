@@ -4,7 +4,7 @@
 
 use super::address::{self, HostPort};
 use super::list;
-use kraftlint_reading::text::{Extent, Slice, Text};
+use kraftlint_reading::text::{Slice, SliceBounds, Text};
 
 /// One entry of the voter list that every release can parse (possibly by skipping part of the host).
 #[derive(Debug, Clone, Copy)]
@@ -36,7 +36,7 @@ const MOST_ENTRIES: usize = 500;
 
 /// Why an entry is not a valid voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fault {
+pub enum VoterError {
     /// There is nothing between two commas, or after the last one.
     Empty,
     /// It does not have exactly one `@`.
@@ -53,18 +53,18 @@ pub enum Fault {
 #[derive(Debug)]
 pub struct ReadVoters {
     voters: Vec<ReadVoter>,
-    faults: Vec<(Extent, Fault)>,
+    faults: Vec<(SliceBounds, VoterError)>,
     incomplete: bool,
 }
 
 #[derive(Debug)]
 struct ReadVoter {
-    entry: Extent,
-    id_text: Extent,
+    entry: SliceBounds,
+    id_text: SliceBounds,
     id: Option<i32>,
-    host: Extent,
-    port: Extent,
-    skipped: Option<Extent>,
+    host: SliceBounds,
+    port: SliceBounds,
+    skipped: Option<SliceBounds>,
 }
 
 impl ReadVoters {
@@ -92,22 +92,22 @@ impl ReadVoters {
     }
 
     /// The list; `text` is what it was parsed from.
-    pub fn over<'t>(&'t self, text: &'t Text) -> Voters<'t> {
-        Voters { text, voters: &self.voters, faults: &self.faults, incomplete: self.incomplete }
+    pub fn over<'t>(&'t self, text: &'t Text) -> VoterList<'t> {
+        VoterList { text, voters: &self.voters, faults: &self.faults, incomplete: self.incomplete }
     }
 }
 
 /// A voter list.
 #[derive(Debug, Clone, Copy)]
-pub struct Voters<'t> {
+pub struct VoterList<'t> {
     text: &'t Text,
     voters: &'t [ReadVoter],
-    faults: &'t [(Extent, Fault)],
+    faults: &'t [(SliceBounds, VoterError)],
     /// True if an unknown part may contain more entries.
     pub incomplete: bool,
 }
 
-impl<'t> Voters<'t> {
+impl<'t> VoterList<'t> {
     /// The entries that can be parsed, in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = Voter<'t>> + ExactSizeIterator + Clone + use<'t> {
         let text = self.text;
@@ -134,7 +134,7 @@ impl<'t> Voters<'t> {
     }
 
     /// The entries that no release accepts.
-    pub fn faults(&self) -> impl ExactSizeIterator<Item = (Slice<'t>, Fault)> + use<'t> {
+    pub fn faults(&self) -> impl ExactSizeIterator<Item = (Slice<'t>, VoterError)> + use<'t> {
         let text = self.text;
         self.faults.iter().map(move |(entry, fault)| (text.part(*entry), *fault))
     }
@@ -145,21 +145,21 @@ impl<'t> Voters<'t> {
     }
 }
 
-fn voter(entry: Slice<'_>) -> Result<ReadVoter, Fault> {
+fn voter(entry: Slice<'_>) -> Result<ReadVoter, VoterError> {
     if entry.is_empty() {
-        return Err(Fault::Empty);
+        return Err(VoterError::Empty);
     }
-    let (id_text, rest) = entry.split_once(b'@').ok_or(Fault::NoAt)?;
+    let (id_text, rest) = entry.split_once(b'@').ok_or(VoterError::NoAt)?;
     if rest.as_str().contains('@') {
-        return Err(Fault::NoAt);
+        return Err(VoterError::NoAt);
     }
     let id = match id_text.known() {
-        Some(text) => Some(text.parse::<i32>().map_err(|_| Fault::Id)?),
+        Some(text) => Some(text.parse::<i32>().map_err(|_| VoterError::Id)?),
         None => None,
     };
-    let address = address::host_port(rest).ok_or(Fault::Address)?;
+    let address = address::host_port(rest).ok_or(VoterError::Address)?;
     if address.port.known().is_some_and(|p| p.parse::<u16>().is_err()) {
-        return Err(Fault::Port);
+        return Err(VoterError::Port);
     }
     Ok(ReadVoter {
         entry: entry.extent(),
@@ -173,7 +173,7 @@ fn voter(entry: Slice<'_>) -> Result<ReadVoter, Fault> {
 
 /// One bootstrap server.
 #[derive(Debug, Clone, Copy)]
-pub struct Server<'t> {
+pub struct BootstrapServer<'t> {
     /// The whole entry.
     pub entry: Slice<'t>,
     /// Host and port; `None` if they cannot be parsed.
@@ -181,18 +181,18 @@ pub struct Server<'t> {
 }
 
 /// Parses a list of `host:port`, for the quorum or for a client.
-pub fn bootstrap_servers(value: Slice<'_>) -> Vec<Server<'_>> {
-    list::filled(value).map(|entry| Server { entry, address: address::host_port(entry) }).collect()
+pub fn bootstrap_servers(value: Slice<'_>) -> Vec<BootstrapServer<'_>> {
+    list::filled(value).map(|entry| BootstrapServer { entry, address: address::host_port(entry) }).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use kraftlint_reading::source::{FileId, Span};
-    use kraftlint_reading::text::{Encoding, Text};
+    use kraftlint_reading::text::{Text, ValueEncoding};
 
     fn text(s: &str) -> Text {
-        Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, Encoding::default())
+        Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, ValueEncoding::default())
     }
 
     #[test]
@@ -229,6 +229,16 @@ mod tests {
     fn names_the_fault() {
         let t = text("a:1,x@h:1,1@h,1@h:99999,1@2@h:1,");
         let faults: Vec<_> = ReadVoters::of(&t).faults.iter().map(|f| f.1).collect();
-        assert_eq!(faults, [Fault::NoAt, Fault::Id, Fault::Address, Fault::Port, Fault::NoAt, Fault::Empty]);
+        assert_eq!(
+            faults,
+            [
+                VoterError::NoAt,
+                VoterError::Id,
+                VoterError::Address,
+                VoterError::Port,
+                VoterError::NoAt,
+                VoterError::Empty
+            ]
+        );
     }
 }

@@ -1,15 +1,15 @@
 //! AKHQ, earlier KafkaHQ (tchiotludo/akhq).
 
-use super::{Connection, Demand, Program, UNKNOWN, Without, demand};
+use super::{KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, WithoutVariable, demand};
 
-const fn connection(servers: &'static str) -> Connection {
-    Connection::kafka(servers, &["properties."])
+const fn connection(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::kafka(servers, &["properties."])
 }
 
 const NOT_INDENTED: &str = "The Kafka client only gets the settings that are indented below `properties`.";
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "AKHQ",
     images: &["akhq", "kafkahq"],
     variables: &[
@@ -24,9 +24,9 @@ pub(crate) const PROGRAM: Program = Program {
         connection("akhq.connections.*.properties.bootstrap.servers"),
         connection("kafkahq.connections.*.properties.bootstrap.servers"),
     ],
-    demands: &[Demand {
+    demands: &[RequiredVariables {
         or_file: "akhq.configuration",
-        without: Without::Ignores(
+        without: WithoutVariable::Ignores(
             "It shows no cluster: AKHQ takes its connections from a file, or from this variable.",
         ),
         ..demand(&["AKHQ_CONFIGURATION", "MICRONAUT_CONFIG_FILES"])

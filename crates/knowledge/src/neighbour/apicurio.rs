@@ -1,14 +1,16 @@
 //! Apicurio Registry (Apicurio/apicurio-registry). It needs Kafka only for the storage `kafkasql`.
 
-use super::release::Releases;
-use super::{Connection, Demand, Program, Renamed, UNKNOWN, Without, demand};
+use super::release::ReleaseRange;
+use super::{
+    KnownProgram, ProgramConnection, RenamedVariables, RequiredVariables, UNKNOWN, WithoutVariable, demand,
+};
 
-const SINCE_3: Releases = Releases::since(&[3]);
+const SINCE_3: ReleaseRange = ReleaseRange::since(&[3]);
 
 const SERVERS: &str = "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS";
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Apicurio Registry",
     images: &["apicurio-registry", "apicurio-registry-kafkasql"],
     variables: &[
@@ -19,31 +21,35 @@ pub(crate) const PROGRAM: Program = Program {
         ("REGISTRY_KAFKA_", "kafka.registry."),
     ],
     connections: &[
-        Connection::elsewhere("apicurio.kafkasql.bootstrap.servers", &["apicurio.kafkasql.security."]),
-        Connection::elsewhere(
+        ProgramConnection::elsewhere("apicurio.kafkasql.bootstrap.servers", &["apicurio.kafkasql.security."]),
+        ProgramConnection::elsewhere(
             "kafka.bootstrap.servers",
             &["kafka.security.protocol", "kafka.sasl.enabled", "kafka.registry."],
         ),
     ],
     demands: &[
-        Demand {
+        RequiredVariables {
             if_set: Some((SERVERS, "")),
             releases: SINCE_3,
-            without: Without::Ignores(
+            without: WithoutVariable::Ignores(
                 "Unless this variable is `kafkasql`, the registry keeps its data in a database (`sql`).",
             ),
             ..demand(&["APICURIO_STORAGE_KIND"])
         },
-        Demand {
+        RequiredVariables {
             if_set: Some(("APICURIO_STORAGE_KIND", "kafkasql")),
             releases: SINCE_3,
-            without: Without::Asks("localhost:9092"),
+            without: WithoutVariable::Asks("localhost:9092"),
             ..demand(&[SERVERS])
         },
     ],
     renamed: &[
-        Renamed { from: "KAFKA_BOOTSTRAP_SERVERS", to: SERVERS, releases: SINCE_3 },
-        Renamed { from: SERVERS, to: "KAFKA_BOOTSTRAP_SERVERS", releases: Releases::before(&[3]) },
+        RenamedVariables { from: "KAFKA_BOOTSTRAP_SERVERS", to: SERVERS, releases: SINCE_3 },
+        RenamedVariables {
+            from: SERVERS,
+            to: "KAFKA_BOOTSTRAP_SERVERS",
+            releases: ReleaseRange::before(&[3]),
+        },
     ],
     ..UNKNOWN
 };

@@ -1,16 +1,16 @@
 //! Applications that people write themselves, by what parses their settings. For Spring, see [`super::spring`].
 
 use super::clients::all;
-use super::{Connection, Parser, Program, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
 
 /// Quarkus. In SmallRye, `kafka.x` sets `x` for all clients.
-pub const QUARKUS: Program = Program {
+pub const QUARKUS: KnownProgram = KnownProgram {
     name: "a Quarkus application",
     carries_data: true,
     marks: &["quarkus.", "mp.messaging.", "%dev.", "%test.", "%prod."],
     clients: &[all("kafka.")],
-    parser: Parser::Framework,
-    connections: &[Connection::kafka("kafka.bootstrap.servers", &["kafka."])],
+    parser: PropertiesParser::Framework,
+    connections: &[ProgramConnection::kafka("kafka.bootstrap.servers", &["kafka."])],
     unread: &[
         (
             "quarkus.kafka.bootstrap-servers",
@@ -28,17 +28,17 @@ pub const QUARKUS: Program = Program {
 };
 
 /// Micronaut.
-pub(crate) const MICRONAUT: Program = Program {
+pub(crate) const MICRONAUT: KnownProgram = KnownProgram {
     name: "a Micronaut application",
     carries_data: true,
     marks: &["micronaut."],
     clients: &[all("kafka.")],
-    parser: Parser::Framework,
+    parser: PropertiesParser::Framework,
     ..UNKNOWN
 };
 
 /// Clients in C, C++, Go, Python, .NET, Node, PHP, Ruby and Rust.
-pub const LIBRDKAFKA: Program = Program {
+pub const LIBRDKAFKA: KnownProgram = KnownProgram {
     name: "a librdkafka client",
     marks: &[
         "sasl.mechanisms",
@@ -78,7 +78,7 @@ pub const LIBRDKAFKA: Program = Program {
 };
 
 /// Files with `[section]` lines: Python's `configparser` and similar.
-pub static INI: Program = Program { name: "a client configured with INI files", ..UNKNOWN };
+pub static INI: KnownProgram = KnownProgram { name: "a client configured with INI files", ..UNKNOWN };
 
 /// Only the addresses of its brokers are known.
-pub static OTHER: Program = Program { name: "an application", ..UNKNOWN };
+pub static OTHER: KnownProgram = KnownProgram { name: "an application", ..UNKNOWN };

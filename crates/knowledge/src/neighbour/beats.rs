@@ -1,11 +1,11 @@
 //! Filebeat and its siblings (elastic/beats `libbeat/outputs/kafka`).
 
-use super::login::Own;
-use super::release::Releases;
-use super::{Connection, Program, Protocol, Refusal, Scheme, UNKNOWN};
+use super::login::OwnLoginKeys;
+use super::release::ReleaseRange;
+use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, SchemeHandling, UNKNOWN};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Beats",
     images: &["filebeat", "metricbeat", "packetbeat", "heartbeat", "auditbeat"],
     formats: &[".yml", ".yaml"],
@@ -17,11 +17,11 @@ pub(crate) const PROGRAM: Program = Program {
         "/usr/share/auditbeat/auditbeat.yml",
     ],
     // sarama
-    scheme: Scheme::Invalid,
+    scheme: SchemeHandling::Invalid,
     connections: &[
-        Connection::own(
+        ProgramConnection::own(
             "output.kafka.hosts",
-            Own {
+            OwnLoginKeys {
                 switch: "",
                 user: "output.kafka.username",
                 password: "output.kafka.password",
@@ -31,9 +31,9 @@ pub(crate) const PROGRAM: Program = Program {
             },
         ),
         // `filebeat/input/kafka`
-        Connection::own(
+        ProgramConnection::own(
             "filebeat.inputs.*.hosts",
-            Own {
+            OwnLoginKeys {
                 switch: "",
                 user: "username",
                 password: "password",
@@ -44,10 +44,10 @@ pub(crate) const PROGRAM: Program = Program {
         ),
     ],
     // `libbeat/common/kafka/version.go`. Later releases have a newer sarama (elastic/beats#41654).
-    refusals: &[Refusal {
+    refusals: &[RefusedSetting {
         key: "output.kafka.version",
         values: &["2.7", "2.7.", "2.8", "2.8.", "3.", "4."],
-        releases: Releases::before(&[8, 18]),
+        releases: ReleaseRange::before(&[8, 18]),
         says: "unknown/unsupported kafka version",
         instead: "Remove the setting: newer brokers also understand the default version.",
     }],
@@ -55,7 +55,7 @@ pub(crate) const PROGRAM: Program = Program {
         ("output.kafka.sasl.username", "output.kafka.username"),
         ("output.kafka.sasl.password", "output.kafka.password"),
     ],
-    protocol: Some(Protocol {
+    protocol: Some(ProtocolVersionKey {
         keys: &["output.kafka.version"],
         lowest: &[0, 11],
         default: None,

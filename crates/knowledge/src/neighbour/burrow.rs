@@ -1,12 +1,12 @@
 //! Burrow (linkedin/Burrow).
 
-use super::login::Own;
-use super::release::Releases;
-use super::{Connection, Program, Protocol, Scheme, UNKNOWN, ZooKeeper};
+use super::login::OwnLoginKeys;
+use super::release::ReleaseRange;
+use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, UNKNOWN, ZooKeeper};
 use crate::kafka::setting::{KafkaSettings, Setting};
 
-const fn module(servers: &'static str) -> Connection {
-    let login = Own {
+const fn module(servers: &'static str) -> ProgramConnection {
+    let login = OwnLoginKeys {
         switch: "",
         user: "login.username",
         password: "login.password",
@@ -14,7 +14,7 @@ const fn module(servers: &'static str) -> Connection {
         tls_switch: "",
         tls: &["login.tls"],
     };
-    Connection::own(servers, login)
+    ProgramConnection::own(servers, login)
 }
 
 /// Copies the login to each module that names it: `cluster.local.client-profile` names a profile, and that names a `[sasl.…]` and a `[tls.…]`.
@@ -36,19 +36,19 @@ pub fn follow_profiles(settings: &mut KafkaSettings) {
 }
 
 /// The facts.
-pub const PROGRAM: Program = Program {
+pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Burrow",
     images: &["burrow"],
     formats: &[".toml"],
     files: &["/etc/burrow/burrow.toml"],
     // sarama
-    scheme: Scheme::Invalid,
+    scheme: SchemeHandling::Invalid,
     connections: &[module("cluster.*.servers"), module("consumer.*.servers")],
     zookeeper: &[
         ZooKeeper {
             key: None,
             unless_secured: None,
-            releases: Releases::before(&[1, 9, 2]),
+            releases: ReleaseRange::before(&[1, 9, 2]),
             is_content_with_any: true,
             effect: "It does not start without ZooKeeper: `No Zookeeper servers specified`.",
             instead: "Use Burrow 1.9.2 or later, which needs ZooKeeper only for notifications.",
@@ -57,16 +57,16 @@ pub const PROGRAM: Program = Program {
             key: Some("notifier.*.class-name"),
             // With servers, it has a ZooKeeper of its own.
             unless_secured: Some("zookeeper.servers"),
-            releases: Releases::since(&[1, 9, 2]),
+            releases: ReleaseRange::since(&[1, 9, 2]),
             is_content_with_any: false,
             effect: "Burrow uses a ZooKeeper lock for its notifiers, and does not start without it.",
             instead: "Remove the notifiers, or run a ZooKeeper for Burrow alone and name it under [zookeeper].",
         },
     ],
-    protocol: Some(Protocol {
+    protocol: Some(ProtocolVersionKey {
         keys: &["client-profile.*.kafka-version"],
         lowest: &[0, 11],
-        default: Some(("0.8", Releases::before(&[1, 3, 7]))),
+        default: Some(("0.8", ReleaseRange::before(&[1, 3, 7]))),
         example: "kafka-version=\"2.8.0\"",
     }),
     // Earlier ones ask for offsets with version 0 of the request (linkedin/Burrow#843).

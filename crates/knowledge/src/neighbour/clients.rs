@@ -1,47 +1,47 @@
 //! Where a program has the settings of the Kafka clients inside it.
 
 use super::PROGRAMS;
-use crate::kafka::catalog::{self, Scope};
+use crate::kafka::catalog::{self, ConfigScope};
 
 /// Settings of certain clients in a program.
 #[derive(Debug)]
-pub struct Clients {
+pub struct EmbeddedClients {
     /// The start of their keys; the rest is Kafka's key. `*` stands for one part.
     below: &'static str,
     /// The clients that have these settings.
-    pub kinds: &'static [Scope],
+    pub kinds: &'static [ConfigScope],
     /// The program has its own names for some of Kafka's keys, in any spelling: `batch-size`, `batchSize`, `batch_size`.
     renamed: bool,
 }
 
-const ALL: &[Scope] = &[Scope::Producer, Scope::Consumer, Scope::Admin];
+const ALL: &[ConfigScope] = &[ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin];
 
 /// Settings that all clients have.
-pub(super) const fn all(below: &'static str) -> Clients {
-    Clients { below, kinds: ALL, renamed: false }
+pub(super) const fn all(below: &'static str) -> EmbeddedClients {
+    EmbeddedClients { below, kinds: ALL, renamed: false }
 }
 
 /// Settings of the producers.
-pub(super) const fn producer(below: &'static str) -> Clients {
-    Clients { below, kinds: &[Scope::Producer], renamed: false }
+pub(super) const fn producer(below: &'static str) -> EmbeddedClients {
+    EmbeddedClients { below, kinds: &[ConfigScope::Producer], renamed: false }
 }
 
 /// Settings of the consumers.
-pub(super) const fn consumer(below: &'static str) -> Clients {
-    Clients { below, kinds: &[Scope::Consumer], renamed: false }
+pub(super) const fn consumer(below: &'static str) -> EmbeddedClients {
+    EmbeddedClients { below, kinds: &[ConfigScope::Consumer], renamed: false }
 }
 
 /// Settings of the admin clients.
-pub(super) const fn admin(below: &'static str) -> Clients {
-    Clients { below, kinds: &[Scope::Admin], renamed: false }
+pub(super) const fn admin(below: &'static str) -> EmbeddedClients {
+    EmbeddedClients { below, kinds: &[ConfigScope::Admin], renamed: false }
 }
 
 /// The same, with names of the program's own.
-pub(super) const fn renamed(clients: Clients) -> Clients {
-    Clients { renamed: true, ..clients }
+pub(super) const fn renamed(clients: EmbeddedClients) -> EmbeddedClients {
+    EmbeddedClients { renamed: true, ..clients }
 }
 
-impl Clients {
+impl EmbeddedClients {
     /// Does the program have its own names for these settings?
     pub fn is_renamed(&self) -> bool {
         self.renamed
@@ -63,7 +63,7 @@ impl Clients {
     }
 
     /// Does one of these clients know `key`? Programs have settings of their own with similar names.
-    pub fn knows(kind: Scope, key: &str) -> bool {
+    pub fn knows(kind: ConfigScope, key: &str) -> bool {
         !catalog::defs(kind, key).is_empty()
     }
 }
@@ -74,7 +74,7 @@ pub struct ClientSetting {
     /// Kafka's key.
     pub key: String,
     /// The clients that it is for.
-    pub kinds: &'static [Scope],
+    pub kinds: &'static [ConfigScope],
     /// Settings with a higher rank override others.
     pub rank: usize,
 }

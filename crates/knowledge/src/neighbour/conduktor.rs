@@ -1,15 +1,15 @@
 //! Conduktor Console (conduktor/conduktor-docs).
 
-use super::{Connection, Program, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, UNKNOWN};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Conduktor Console",
     images: &["conduktor-console", "conduktor-platform"],
     variables: &[("CDK_", "")],
     packed: &["clusters.*.properties"],
     formats: &[".yaml", ".yml"],
     ignored: &[("clusters.*.security.protocol", "properties"), ("clusters.*.sasl.", "properties")],
-    connections: &[Connection::kafka("clusters.*.bootstrapservers", &["properties."])],
+    connections: &[ProgramConnection::kafka("clusters.*.bootstrapservers", &["properties."])],
     ..UNKNOWN
 };

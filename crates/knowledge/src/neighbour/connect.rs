@@ -2,29 +2,32 @@
 //! `connect-base`), and its own property files.
 
 use super::clients::{admin, consumer, producer};
-use super::release::Releases;
-use super::{Connection, Created, Demand, Group, Parser, Program, Topic, UNKNOWN, Without, demand};
+use super::release::ReleaseRange;
+use super::{
+    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RequiredVariables, TopicCreationTime,
+    UNKNOWN, WithoutVariable, WorkerGroup, demand,
+};
 
-const WORKER: Connection = Connection::kafka("bootstrap.servers", &[""]);
+const WORKER: ProgramConnection = ProgramConnection::kafka("bootstrap.servers", &[""]);
 
 /// `Worker.java`: the clients of connectors get only the settings with their own prefix.
-const CONNECTIONS: &[Connection] = &[
+const CONNECTIONS: &[ProgramConnection] = &[
     WORKER,
-    Connection::kafka("bootstrap.servers", &["producer."]).of("its connectors"),
-    Connection::kafka("bootstrap.servers", &["consumer."]).of("its connectors"),
+    ProgramConnection::kafka("bootstrap.servers", &["producer."]).of("its connectors"),
+    ProgramConnection::kafka("bootstrap.servers", &["consumer."]).of("its connectors"),
 ];
 
 /// A standalone worker has none of these topics.
-const fn topic(of: &'static str, key: &'static str, default: u32) -> Topic {
-    Topic { created: Created::With(of), key, default: Some(default) }
+const fn topic(of: &'static str, key: &'static str, default: u32) -> ProgramTopic {
+    ProgramTopic { created: TopicCreationTime::With(of), key, default: Some(default) }
 }
 
 /// A variable that its embedded and separate workers demand only with the converter that needs it.
-const fn with_avro(variable: &'static [&'static str], converter: &'static str) -> Demand {
-    Demand { if_set: Some((converter, "AvroConverter")), ..demand(variable) }
+const fn with_avro(variable: &'static [&'static str], converter: &'static str) -> RequiredVariables {
+    RequiredVariables { if_set: Some((converter, "AvroConverter")), ..demand(variable) }
 }
 
-const KAFKAS_OWN: (&str, Releases) = ("org.apache.kafka.connect.", Releases::ALL);
+const KAFKAS_OWN: (&str, ReleaseRange) = ("org.apache.kafka.connect.", ReleaseRange::ALL);
 
 /// The converters of Kafka and Confluent that people use most.
 pub const CONVERTERS: [&str; 6] = [
@@ -39,7 +42,7 @@ pub const CONVERTERS: [&str; 6] = [
 /// What workers of one group are together.
 pub const CLUSTER: &str = "one Connect cluster";
 
-const GROUP: Group = Group {
+const GROUP: WorkerGroup = WorkerGroup {
     what: CLUSTER,
     id: ("group.id", None),
     topics: &[("config.storage.topic", None), ("offset.storage.topic", None), ("status.storage.topic", None)],
@@ -56,7 +59,7 @@ const GROUP: Group = Group {
 };
 
 /// Confluent's images, and property files.
-pub const CONNECT: Program = Program {
+pub const CONNECT: KnownProgram = KnownProgram {
     name: "Kafka Connect",
     carries_data: true,
     images: &["cp-kafka-connect", "cp-kafka-connect-base"],
@@ -68,7 +71,7 @@ pub const CONNECT: Program = Program {
         "config.storage.topic",
         "offset.storage.file.filename",
     ],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[producer("producer."), consumer("consumer."), admin("admin.")],
     variables: &[("CONNECT_", "")],
     java_options: "KAFKA_OPTS",
@@ -96,10 +99,10 @@ pub const CONNECT: Program = Program {
     // Up to 5.5, there were several connectors.
     plugins: &[
         KAFKAS_OWN,
-        ("io.confluent.", Releases::before(&[6])),
-        ("io.confluent.connect.avro.", Releases::ALL),
-        ("io.confluent.connect.json.", Releases::ALL),
-        ("io.confluent.connect.protobuf.", Releases::ALL),
+        ("io.confluent.", ReleaseRange::before(&[6])),
+        ("io.confluent.connect.avro.", ReleaseRange::ALL),
+        ("io.confluent.connect.json.", ReleaseRange::ALL),
+        ("io.confluent.connect.protobuf.", ReleaseRange::ALL),
     ],
     // 5.1 is the first with the clients of Kafka 2.1.
     for_kafka_4: &[5, 1],
@@ -107,7 +110,7 @@ pub const CONNECT: Program = Program {
 };
 
 /// Confluent's images with its commercial connectors.
-pub(crate) const SERVER_CONNECT: Program = Program {
+pub(crate) const SERVER_CONNECT: KnownProgram = KnownProgram {
     images: &["cp-server-connect", "cp-server-connect-base", "cp-server-connect-datagen"],
     told_by: &[],
     marks: &[],
@@ -116,15 +119,15 @@ pub(crate) const SERVER_CONNECT: Program = Program {
 };
 
 /// Does this program run connectors?
-pub fn is_worker(program: &Program) -> bool {
+pub fn is_worker(program: &KnownProgram) -> bool {
     [CONNECT.name, DEBEZIUM.name].contains(&program.name)
 }
 
 /// The file of a connector, which the worker runs.
-pub const CONNECTOR: Program = Program {
+pub const CONNECTOR: KnownProgram = KnownProgram {
     name: "a connector",
     marks: &["connector.class"],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[producer("producer.override."), consumer("consumer.override."), admin("admin.override.")],
     ..UNKNOWN
 };
@@ -141,7 +144,7 @@ pub const RENAMED_IN_DEBEZIUM_2: [(&str, &str); 7] = [
 ];
 
 /// Debezium's image. Its start script writes some settings from variables without a prefix, over those with the prefix.
-pub const DEBEZIUM: Program = Program {
+pub const DEBEZIUM: KnownProgram = KnownProgram {
     name: "Debezium's Kafka Connect",
     images: &["debezium/connect", "debezium/connect-base"],
     told_by: &[],
@@ -160,18 +163,18 @@ pub const DEBEZIUM: Program = Program {
     java_options: "KAFKA_OPTS",
     plugins: &[
         KAFKAS_OWN,
-        ("io.debezium.", Releases::ALL),
-        ("io.confluent.connect.avro.", Releases::before(&[2])),
+        ("io.debezium.", ReleaseRange::ALL),
+        ("io.confluent.connect.avro.", ReleaseRange::before(&[2])),
         // With ENABLE_APICURIO_CONVERTERS=true.
-        ("io.apicurio.", Releases::ALL),
+        ("io.apicurio.", ReleaseRange::ALL),
     ],
     demands: &[
         demand(&["CONFIG_STORAGE_TOPIC"]),
         demand(&["OFFSET_STORAGE_TOPIC"]),
-        Demand { releases: Releases::before(&[1, 4]), ..demand(&["BOOTSTRAP_SERVERS"]) },
-        Demand {
-            releases: Releases::since(&[1, 4]),
-            without: Without::Asks("0.0.0.0:9092"),
+        RequiredVariables { releases: ReleaseRange::before(&[1, 4]), ..demand(&["BOOTSTRAP_SERVERS"]) },
+        RequiredVariables {
+            releases: ReleaseRange::since(&[1, 4]),
+            without: WithoutVariable::Asks("0.0.0.0:9092"),
             ..demand(&["BOOTSTRAP_SERVERS"])
         },
     ],
@@ -180,7 +183,7 @@ pub const DEBEZIUM: Program = Program {
         topic("offset.storage.topic", "offset.storage.replication.factor", 1),
         topic("config.storage.topic", "status.storage.replication.factor", 1),
     ],
-    group: Some(Group {
+    group: Some(WorkerGroup {
         id: ("group.id", Some("1")),
         topics: &[
             ("config.storage.topic", None),

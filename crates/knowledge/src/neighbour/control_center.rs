@@ -1,26 +1,28 @@
 //! Confluent's Control Center up to 7.9 (confluentinc/control-center-images). The start script of the next generation is not public.
 
 use super::clients::all;
-use super::{Connection, Created, Parser, Program, Topic, UNKNOWN, demand};
+use super::{
+    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN, demand,
+};
 
-const fn topic(key: &'static str) -> Topic {
-    Topic { created: Created::Always, key, default: None }
+const fn topic(key: &'static str) -> ProgramTopic {
+    ProgramTopic { created: TopicCreationTime::Always, key, default: None }
 }
 
 /// The facts.
-pub const PROGRAM: Program = Program {
+pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Control Center",
     images: &["cp-enterprise-control-center"],
     told_by: &["CONTROL_CENTER_BOOTSTRAP_SERVERS"],
     marks: &["confluent.controlcenter."],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[all("confluent.controlcenter.streams.")],
     variables: &[
         ("CONTROL_CENTER_BOOTSTRAP_SERVERS", "bootstrap.servers"),
         ("CONTROL_CENTER_", "confluent.controlcenter."),
     ],
     java_options: "CONTROL_CENTER_OPTS",
-    connections: &[Connection::kafka("bootstrap.servers", &["confluent.controlcenter.streams."])],
+    connections: &[ProgramConnection::kafka("bootstrap.servers", &["confluent.controlcenter.streams."])],
     ignored: &[
         ("confluent.controlcenter.security.protocol", "confluent.controlcenter.streams.security.protocol"),
         ("confluent.controlcenter.sasl.", "confluent.controlcenter.streams.sasl."),

@@ -1,12 +1,12 @@
 //! Cruise Control (linkedin/cruise-control).
 
-use super::{Connection, Parser, Program, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Cruise Control",
     marks: &["capacity.config.file", "metric.sampler.class", "partition.metric.sample.store.topic"],
-    parser: Parser::Java,
-    connections: &[Connection::kafka("bootstrap.servers", &[""])],
+    parser: PropertiesParser::Java,
+    connections: &[ProgramConnection::kafka("bootstrap.servers", &[""])],
     ..UNKNOWN
 };

@@ -1,17 +1,17 @@
 //! Debezium Server (debezium/debezium-server), which runs connectors without a Connect worker.
 
 use super::clients::producer;
-use super::{Connection, Parser, Program, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "a Debezium server",
     marks: &["debezium.sink.", "debezium.source."],
     clients: &[producer("debezium.sink.kafka.producer.")],
-    connections: &[Connection::kafka(
+    connections: &[ProgramConnection::kafka(
         "debezium.sink.kafka.producer.bootstrap.servers",
         &["debezium.sink.kafka.producer."],
     )],
-    parser: Parser::Framework,
+    parser: PropertiesParser::Framework,
     ..UNKNOWN
 };

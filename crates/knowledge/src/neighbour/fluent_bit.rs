@@ -1,19 +1,19 @@
 //! Fluent Bit's plugins for Kafka (fluent/fluent-bit `src/flb_kafka.c`). The keys are those of its YAML format.
 
-use super::{Connection, Program, Scheme, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, SchemeHandling, UNKNOWN};
 
-const fn plugin(servers: &'static str) -> Connection {
-    Connection::kafka(servers, &["rdkafka."])
+const fn plugin(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::kafka(servers, &["rdkafka."])
 }
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Fluent Bit",
     images: &["fluent-bit"],
     formats: &[".yaml", ".yml", ".conf"],
     files: &["/fluent-bit/etc/fluent-bit.yaml", "/fluent-bit/etc/fluent-bit.conf"],
     // librdkafka
-    scheme: Scheme::MustMatch,
+    scheme: SchemeHandling::MustMatch,
     connections: &[plugin("pipeline.inputs.*.brokers"), plugin("pipeline.outputs.*.brokers")],
     for_kafka_4: &[2],
     ..UNKNOWN

@@ -1,23 +1,23 @@
 //! Jaeger's collector and ingester, version 1 (jaegertracing/jaeger `cmd/collector`, `cmd/ingester`, `plugin/storage/kafka`).
 
-use super::release::Releases;
-use super::{Connection, Program, Renamed, Scheme, UNKNOWN};
+use super::release::ReleaseRange;
+use super::{KnownProgram, ProgramConnection, RenamedVariables, SchemeHandling, UNKNOWN};
 
-const fn moved(from: &'static str, to: &'static str) -> Renamed {
-    Renamed { from, to, releases: Releases::ALL }
+const fn moved(from: &'static str, to: &'static str) -> RenamedVariables {
+    RenamedVariables { from, to, releases: ReleaseRange::ALL }
 }
 
-const fn asks(servers: &'static str, authentication: &'static [&'static str]) -> Connection {
-    Connection::elsewhere(servers, authentication)
+const fn asks(servers: &'static str, authentication: &'static [&'static str]) -> ProgramConnection {
+    ProgramConnection::elsewhere(servers, authentication)
 }
 
 /// The collector, which writes spans to Kafka.
-pub(crate) const COLLECTOR: Program = Program {
+pub(crate) const COLLECTOR: KnownProgram = KnownProgram {
     name: "Jaeger's collector",
     images: &["jaeger-collector"],
     variables: &[("KAFKA_PRODUCER_", "kafka.producer.")],
     // sarama
-    scheme: Scheme::Invalid,
+    scheme: SchemeHandling::Invalid,
     connections: &[asks("kafka.producer.brokers", &["kafka.producer.authentication"])],
     renamed: &[
         moved("KAFKA_TOPIC", "KAFKA_PRODUCER_TOPIC"),
@@ -28,7 +28,7 @@ pub(crate) const COLLECTOR: Program = Program {
 };
 
 /// The ingester, which reads them.
-pub(crate) const INGESTER: Program = Program {
+pub(crate) const INGESTER: KnownProgram = KnownProgram {
     name: "Jaeger's ingester",
     images: &["jaeger-ingester"],
     variables: &[("KAFKA_CONSUMER_", "kafka.consumer.")],

@@ -1,6 +1,8 @@
 //! Kafdrop (obsidiandynamics/kafdrop).
 
-use super::{Change, Connection, Demand, Program, UNKNOWN, Without, demand};
+use super::{
+    KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, ValueRewrite, WithoutVariable, demand,
+};
 
 /// The variable with the brokers' addresses.
 pub(super) const SERVERS: &str = "KAFKA_BROKERCONNECT";
@@ -9,7 +11,7 @@ pub(super) const SERVERS: &str = "KAFKA_BROKERCONNECT";
 pub(super) const SERVERS_IN_WORDS: &str = "KAFKA_BROKER_CONNECT";
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafdrop",
     images: &["kafdrop"],
     variables: &[
@@ -23,19 +25,19 @@ pub(crate) const PROGRAM: Program = Program {
     packed: &["kafka.properties"],
     takes_options: true,
     web_port: Some(9000),
-    connections: &[Connection::kafka("kafka.brokerconnect", &["kafka.properties."])],
-    demands: &[Demand {
+    connections: &[ProgramConnection::kafka("kafka.brokerconnect", &["kafka.properties."])],
+    demands: &[RequiredVariables {
         or_file: "kafka.brokerconnect",
-        without: Without::Asks("localhost:9092"),
+        without: WithoutVariable::Asks("localhost:9092"),
         ..demand(&[SERVERS])
     }],
     for_kafka_4: &[3, 2],
     // `KafkaConfiguration` reads neither; only `SSL` counts as a protocol.
     ignored: &[("kafka.saslmechanism", "kafka.properties"), ("kafka.sasl.mechanism", "kafka.properties")],
     changes: &[
-        Change::Base64("kafka.properties"),
-        Change::Base64("kafka.truststore"),
-        Change::Base64("kafka.keystore"),
+        ValueRewrite::Base64("kafka.properties"),
+        ValueRewrite::Base64("kafka.truststore"),
+        ValueRewrite::Base64("kafka.keystore"),
     ],
     ..UNKNOWN
 };

@@ -1,11 +1,14 @@
 //! kafka_exporter (danielqsj/kafka_exporter), which has only options.
 
-use super::login::Own;
-use super::release::Releases;
-use super::{Connection, Demand, Program, Protocol, Refusal, Scheme, UNKNOWN, Without, ZooKeeper, demand};
+use super::login::OwnLoginKeys;
+use super::release::ReleaseRange;
+use super::{
+    KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, RequiredVariables, SchemeHandling,
+    UNKNOWN, WithoutVariable, ZooKeeper, demand,
+};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "kafka_exporter",
     images: &["kafka-exporter", "kafka_exporter"],
     variables: &[("SASL_USER_PASSWORD", "sasl.password")],
@@ -14,10 +17,10 @@ pub(crate) const PROGRAM: Program = Program {
     switches: &["sasl.enabled", "sasl.handshake", "tls.enabled", "tls.insecure-skip-tls-verify"],
     web_port: Some(9308),
     // sarama
-    scheme: Scheme::Invalid,
-    connections: &[Connection::own(
+    scheme: SchemeHandling::Invalid,
+    connections: &[ProgramConnection::own(
         "kafka.server",
-        Own {
+        OwnLoginKeys {
             switch: "sasl.enabled",
             user: "sasl.username",
             password: "sasl.password",
@@ -27,32 +30,32 @@ pub(crate) const PROGRAM: Program = Program {
         },
     )],
     demands: &[
-        Demand { without: Without::Asks("kafka:9092"), ..demand(&["--kafka.server"]) },
-        Demand {
+        RequiredVariables { without: WithoutVariable::Asks("kafka:9092"), ..demand(&["--kafka.server"]) },
+        RequiredVariables {
             if_set: Some(("--sasl.enabled", "")),
-            releases: Releases::since(&[1, 3]),
-            without: Without::Says("invalid sasl mechanism \"\""),
+            releases: ReleaseRange::since(&[1, 3]),
+            without: WithoutVariable::Says("invalid sasl mechanism \"\""),
             ..demand(&["--sasl.mechanism"])
         },
     ],
     takes_one_address: true,
     gives_up: "kafka: client has run out of available brokers to talk to",
-    refusals: &[Refusal {
+    refusals: &[RefusedSetting {
         key: "sasl.mechanism",
         values: &["scram-sha-256", "scram-sha-512"],
-        releases: Releases::ALL,
+        releases: ReleaseRange::ALL,
         says: "invalid sasl mechanism",
         instead: "Write scram-sha256 or scram-sha512.",
     }],
     zookeeper: &[ZooKeeper {
         key: Some("use.consumelag.zookeeper"),
         unless_secured: None,
-        releases: Releases::ALL,
+        releases: ReleaseRange::ALL,
         is_content_with_any: false,
         effect: "It reads the offsets of consumer groups from ZooKeeper, and a KRaft cluster has none.",
         instead: "Remove this option: the exporter gets the offsets from the brokers.",
     }],
-    protocol: Some(Protocol {
+    protocol: Some(ProtocolVersionKey {
         keys: &["kafka.version"],
         lowest: &[0, 10, 1],
         default: None,

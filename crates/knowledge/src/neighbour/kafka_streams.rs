@@ -1,10 +1,10 @@
 //! Applications with Kafka Streams that pass a property file to it (Kafka's `StreamsConfig`).
 
 use super::clients::{admin, all, consumer, producer};
-use super::{Connection, Created, Parser, Program, Topic, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafka Streams",
     marks: &[
         "application.id",
@@ -21,7 +21,7 @@ pub(crate) const PROGRAM: Program = Program {
         "restore.consumer.",
         "global.consumer.",
     ],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[
         all(""),
         consumer("consumer."),
@@ -29,8 +29,8 @@ pub(crate) const PROGRAM: Program = Program {
         producer("producer."),
         admin("admin."),
     ],
-    connections: &[Connection::kafka("bootstrap.servers", &[""])],
+    connections: &[ProgramConnection::kafka("bootstrap.servers", &[""])],
     // Up to 2.8 the default is 1, then that of the brokers.
-    topics: &[Topic { created: Created::Always, key: "replication.factor", default: None }],
+    topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
     ..UNKNOWN
 };

@@ -1,18 +1,20 @@
 //! kafka-ui: kafbat/kafka-ui and its predecessor provectus/kafka-ui.
 
 use super::clients::all;
-use super::{Change, Connection, Demand, Program, UNKNOWN, Without, demand};
+use super::{
+    KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, ValueRewrite, WithoutVariable, demand,
+};
 
-const fn cluster(servers: &'static str) -> Connection {
-    Connection::kafka(servers, &["properties."])
+const fn cluster(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::kafka(servers, &["properties."])
 }
 
 /// Other programs read the address from `other`.
-const fn instead_of(other: &'static str) -> Demand {
-    Demand {
+const fn instead_of(other: &'static str) -> RequiredVariables {
+    RequiredVariables {
         if_set: Some((other, "")),
         or_file: "kafka.clusters.0.bootstrapservers",
-        without: Without::Ignores("It starts without a cluster."),
+        without: WithoutVariable::Ignores("It starts without a cluster."),
         ..demand(&["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"])
     }
 }
@@ -21,7 +23,7 @@ const NO_SCHEMAS: &str = "It shows no schemas.";
 const NO_KSQLDB: &str = "It does not show ksqlDB.";
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "kafka-ui",
     images: &["kafka-ui"],
     told_by: &["KAFKA_CLUSTERS_0", "KAFKA_CLUSTERS_1", "KAFKA_CLUSTERS_BOOTSTRAP"],
@@ -62,10 +64,10 @@ pub(crate) const PROGRAM: Program = Program {
 };
 
 /// The predecessor, which is no longer maintained.
-pub(crate) const PROVECTUS: Program = Program {
+pub(crate) const PROVECTUS: KnownProgram = KnownProgram {
     images: &["provectuslabs/kafka-ui"],
     told_by: &[],
     // provectus/kafka-ui#2116, #1928
-    changes: &[Change::CommaInPassword("kafka.clusters.*.properties.sasl.jaas.config")],
+    changes: &[ValueRewrite::CommaInPassword("kafka.clusters.*.properties.sasl.jaas.config")],
     ..PROGRAM
 };

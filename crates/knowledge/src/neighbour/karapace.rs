@@ -1,7 +1,10 @@
 //! Karapace, Aiven's schema registry and REST proxy (Aiven-Open/karapace `config.py`, `start.sh`).
 
-use super::release::Releases;
-use super::{Connection, Created, Demand, Group, Program, Renamed, Scheme, Topic, UNKNOWN, Without, demand};
+use super::release::ReleaseRange;
+use super::{
+    KnownProgram, ProgramConnection, ProgramTopic, RenamedVariables, RequiredVariables, SchemeHandling,
+    TopicCreationTime, UNKNOWN, WithoutVariable, WorkerGroup, demand,
+};
 
 /// The variable with the brokers' addresses.
 pub(super) const SERVERS: &str = "KARAPACE_BOOTSTRAP_URI";
@@ -9,11 +12,11 @@ pub(super) const SERVERS: &str = "KARAPACE_BOOTSTRAP_URI";
 const OF_REGISTRY: &str = "KARAPACE_REGISTRY_BOOTSTRAP_URI";
 const OF_REST: &str = "KARAPACE_REST_BOOTSTRAP_URI";
 
-const BEFORE_5: Releases = Releases::before(&[5]);
-const SINCE_5: Releases = Releases::since(&[5]);
+const BEFORE_5: ReleaseRange = ReleaseRange::before(&[5]);
+const SINCE_5: ReleaseRange = ReleaseRange::since(&[5]);
 
 /// The facts.
-pub const PROGRAM: Program = Program {
+pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Karapace",
     images: &["karapace"],
     variables: &[
@@ -31,27 +34,31 @@ pub const PROGRAM: Program = Program {
     ],
     web_port: Some(8081),
     own_host: Some(("KARAPACE_HOST", "127.0.0.1")),
-    scheme: Scheme::Unknown,
-    connections: &[Connection::kafka("bootstrap.uri", &[""])],
+    scheme: SchemeHandling::Unknown,
+    connections: &[ProgramConnection::kafka("bootstrap.uri", &[""])],
     demands: &[
-        Demand {
+        RequiredVariables {
             releases: BEFORE_5,
-            without: Without::Asks("127.0.0.1:9092"),
+            without: WithoutVariable::Asks("127.0.0.1:9092"),
             ..demand(&[SERVERS, OF_REGISTRY, OF_REST])
         },
-        Demand { releases: SINCE_5, without: Without::Asks("kafka:29092"), ..demand(&[SERVERS]) },
+        RequiredVariables {
+            releases: SINCE_5,
+            without: WithoutVariable::Asks("kafka:29092"),
+            ..demand(&[SERVERS])
+        },
     ],
     renamed: &[
-        Renamed { from: OF_REGISTRY, to: SERVERS, releases: SINCE_5 },
-        Renamed { from: OF_REST, to: SERVERS, releases: SINCE_5 },
+        RenamedVariables { from: OF_REGISTRY, to: SERVERS, releases: SINCE_5 },
+        RenamedVariables { from: OF_REST, to: SERVERS, releases: SINCE_5 },
     ],
-    topics: &[Topic { created: Created::Always, key: "replication.factor", default: None }],
+    topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
     port_variables: &[
-        ("KARAPACE_PORT", Releases::ALL),
-        ("KARAPACE_REGISTRY_PORT", Releases::ALL),
+        ("KARAPACE_PORT", ReleaseRange::ALL),
+        ("KARAPACE_REGISTRY_PORT", ReleaseRange::ALL),
         ("KARAPACE_REST_PORT", BEFORE_5),
     ],
-    group: Some(Group {
+    group: Some(WorkerGroup {
         what: "one schema registry",
         id: ("group.id", Some("schema-registry")),
         topics: &[("topic.name", Some("_schemas"))],

@@ -1,22 +1,25 @@
 //! ksqlDB's server (confluentinc/ksql, confluentinc/ksql-images).
 
 use super::clients::{all, consumer, producer};
-use super::{Connection, Created, Demand, Group, Parser, Program, Topic, UNKNOWN, demand};
+use super::{
+    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RequiredVariables, TopicCreationTime,
+    UNKNOWN, WorkerGroup, demand,
+};
 
 /// With a group id, the server starts a Connect worker, which has the same demands as a separate one.
-const fn of_connect(variable: &'static [&'static str]) -> Demand {
-    Demand { if_set: Some(("KSQL_CONNECT_GROUP_ID", "")), ..demand(variable) }
+const fn of_connect(variable: &'static [&'static str]) -> RequiredVariables {
+    RequiredVariables { if_set: Some(("KSQL_CONNECT_GROUP_ID", "")), ..demand(variable) }
 }
 
 const TWICE: &str = "The image removes KSQL_ from each name, and the key itself begins with ksql.";
 
 /// Confluent Platform's image.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "ksqlDB",
     images: &["cp-ksqldb-server"],
     told_by: &["KSQL_BOOTSTRAP_SERVERS"],
     marks: &["ksql."],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[all("ksql.streams."), producer("ksql.streams.producer."), consumer("ksql.streams.consumer.")],
     variables: &[("KSQL_", "")],
     java_options: "KSQL_OPTS",
@@ -30,8 +33,8 @@ pub(crate) const PROGRAM: Program = Program {
     ],
     web_port: Some(8088),
     connections: &[
-        Connection::kafka("bootstrap.servers", &["", "ksql.streams."]),
-        Connection::kafka("bootstrap.servers", &[""]).of("its startup check"),
+        ProgramConnection::kafka("bootstrap.servers", &["", "ksql.streams."]),
+        ProgramConnection::kafka("bootstrap.servers", &[""]).of("its startup check"),
     ],
     demands: &[
         demand(&["KSQL_BOOTSTRAP_SERVERS", "KSQL_KSQL_STREAMS_BOOTSTRAP_SERVERS"]),
@@ -43,15 +46,23 @@ pub(crate) const PROGRAM: Program = Program {
         of_connect(&["KSQL_CONNECT_VALUE_CONVERTER"]),
     ],
     topics: &[
-        Topic { created: Created::Always, key: "ksql.internal.topic.replicas", default: Some(1) },
-        Topic {
-            created: Created::With("ksql.logging.processing.topic.auto.create"),
+        ProgramTopic {
+            created: TopicCreationTime::Always,
+            key: "ksql.internal.topic.replicas",
+            default: Some(1),
+        },
+        ProgramTopic {
+            created: TopicCreationTime::With("ksql.logging.processing.topic.auto.create"),
             key: "ksql.logging.processing.topic.replication.factor",
             default: None,
         },
-        Topic { created: Created::Always, key: "ksql.streams.replication.factor", default: None },
+        ProgramTopic {
+            created: TopicCreationTime::Always,
+            key: "ksql.streams.replication.factor",
+            default: None,
+        },
     ],
-    group: Some(Group {
+    group: Some(WorkerGroup {
         what: "one ksqlDB cluster",
         id: ("ksql.service.id", Some("default_")),
         topics: &[],
@@ -64,7 +75,7 @@ pub(crate) const PROGRAM: Program = Program {
 };
 
 /// Images with other start scripts.
-pub(crate) const OTHER_IMAGES: Program = Program {
+pub(crate) const OTHER_IMAGES: KnownProgram = KnownProgram {
     images: &["ksqldb-server", "cp-ksql-server"],
     told_by: &[],
     marks: &[],

@@ -1,12 +1,12 @@
 //! Client libraries that applications use, by the files that name them.
 
-use super::Scheme;
+use super::SchemeHandling;
 use kraftlint_reading::by_name;
 use kraftlint_reading::words::starts_with_any;
 
 /// A library.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Library {
+pub struct ClientLibrary {
     /// Its name, for messages.
     pub name: &'static str,
     /// The files that name it.
@@ -25,15 +25,15 @@ pub struct Library {
     /// What a program says when it ends because Kafka does not answer yet; empty if the library keeps trying.
     pub gives_up: &'static str,
     /// What it does with a scheme before a broker's address.
-    pub scheme: Scheme,
+    pub scheme: SchemeHandling,
 }
 
 const fn known(
     name: &'static str,
     (file, mark, between): (&'static str, &'static str, &'static [&'static str]),
     for_kafka_4: &'static [u32],
-) -> Library {
-    Library {
+) -> ClientLibrary {
+    ClientLibrary {
         name,
         file,
         mark,
@@ -42,25 +42,25 @@ const fn known(
         for_groups_of_4_0_0: &[],
         is_librdkafka: false,
         gives_up: "",
-        scheme: Scheme::Unknown,
+        scheme: SchemeHandling::Unknown,
     }
 }
 
-const fn kafka_python(file: &'static str) -> Library {
+const fn kafka_python(file: &'static str) -> ClientLibrary {
     let plain = known("kafka-python", (file, "kafka-python", &["=="]), &[2, 0, 2]);
-    Library { gives_up: "NoBrokersAvailable", ..plain }
+    ClientLibrary { gives_up: "NoBrokersAvailable", ..plain }
 }
 
 const fn on_librdkafka(
     name: &'static str,
     named: (&'static str, &'static str, &'static [&'static str]),
-) -> Library {
-    Library { is_librdkafka: true, ..known(name, named, &[1, 8, 2]) }
+) -> ClientLibrary {
+    ClientLibrary { is_librdkafka: true, ..known(name, named, &[1, 8, 2]) }
 }
 
-const fn aiokafka(file: &'static str) -> Library {
+const fn aiokafka(file: &'static str) -> ClientLibrary {
     let plain = known("aiokafka", (file, "aiokafka", &["=="]), &[]);
-    Library { gives_up: "KafkaConnectionError: Unable to bootstrap", ..plain }
+    ClientLibrary { gives_up: "KafkaConnectionError: Unable to bootstrap", ..plain }
 }
 
 /// The name of Spring Boot in [`LIBRARIES`].
@@ -69,7 +69,7 @@ pub const SPRING_BOOT: &str = "Spring Boot";
 const IN_POM: &[&str] = &["</artifactId>", "<version>"];
 
 /// The table of libraries.
-pub static LIBRARIES: [Library; 21] = [
+pub static LIBRARIES: [ClientLibrary; 21] = [
     known("kafka-python", ("pyproject.toml", "kafka-python", &["=="]), &[2, 0, 2]),
     // Spark 2.4 has the client of Kafka 2.0.
     known("PySpark", ("requirements.txt", "pyspark", &["=="]), &[3]),
@@ -79,23 +79,23 @@ pub static LIBRARIES: [Library; 21] = [
     aiokafka(by_name::DOCKERFILE),
     on_librdkafka("confluent-kafka", ("requirements.txt", "confluent-kafka", &["=="])),
     // Up to 1.40 it commits with a request that Kafka 4 no longer answers. Its old name ended before.
-    Library {
-        scheme: Scheme::Invalid,
+    ClientLibrary {
+        scheme: SchemeHandling::Invalid,
         ..known("sarama", ("go.mod", "github.com/Shopify/sarama", &["v"]), &[1, 41])
     },
-    Library {
-        scheme: Scheme::Invalid,
+    ClientLibrary {
+        scheme: SchemeHandling::Invalid,
         ..known("sarama", ("go.mod", "github.com/IBM/sarama", &["v"]), &[1, 41])
     },
-    Library {
+    ClientLibrary {
         for_groups_of_4_0_0: &[0, 4, 48],
-        scheme: Scheme::Invalid,
+        scheme: SchemeHandling::Invalid,
         ..known("kafka-go", ("go.mod", "github.com/segmentio/kafka-go", &["v"]), &[])
     },
     on_librdkafka("confluent-kafka-go", ("go.mod", "github.com/confluentinc/confluent-kafka-go", &["v"])),
     on_librdkafka("confluent-kafka-go", ("go.mod", "github.com/confluentinc/confluent-kafka-go/v2", &["v"])),
-    Library {
-        scheme: Scheme::Invalid,
+    ClientLibrary {
+        scheme: SchemeHandling::Invalid,
         ..known("kafkajs", ("package.json", "\"kafkajs\"", &[":", "\""]), &[1, 15])
     },
     known("kafka-clients", ("pom.xml", "<artifactId>kafka-clients", IN_POM), &[2, 1]),
@@ -117,7 +117,7 @@ pub static LIBRARIES: [Library; 21] = [
 pub fn find<'t>(
     file: &'t str,
     text: &'t str,
-) -> impl Iterator<Item = (&'static Library, std::ops::Range<usize>, bool)> + 't {
+) -> impl Iterator<Item = (&'static ClientLibrary, std::ops::Range<usize>, bool)> + 't {
     LIBRARIES.iter().filter(move |row| row.file == file).filter_map(move |library| {
         let start = text.find(library.mark)?;
         let end = start + library.mark.len();
@@ -163,7 +163,7 @@ fn release(text: &str, mut at: usize, between: &[&str]) -> Option<std::ops::Rang
 
 /// A setting that a client in the code does not know, because it belongs to another one.
 #[derive(Debug)]
-pub struct Misplaced {
+pub struct MisplacedClientSetting {
     /// The client.
     pub client: &'static str,
     /// Texts of which a file with this client has one.
@@ -181,8 +181,8 @@ pub struct Misplaced {
 const LIBRDKAFKA: &[&str] =
     &["confluent_kafka", "confluent-kafka", "node-rdkafka", "RdKafka", "Confluent.Kafka"];
 
-const fn unknown_to_librdkafka(key: &'static str, instead: &'static str) -> Misplaced {
-    Misplaced {
+const fn unknown_to_librdkafka(key: &'static str, instead: &'static str) -> MisplacedClientSetting {
+    MisplacedClientSetting {
         client: "librdkafka",
         signs: LIBRDKAFKA,
         unless: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient("],
@@ -198,20 +198,20 @@ const UNDERSCORED: &str = "bootstrap_servers";
 const NO_JAAS: &str = "Java JAAS configuration is not supported";
 
 /// What librdkafka says is from kcat 1.7.1 with librdkafka 2.0.2.
-static MISPLACED: [Misplaced; 8] = [
+static MISPLACED: [MisplacedClientSetting; 8] = [
     unknown_to_librdkafka(UNDERSCORED, "Write bootstrap.servers: in librdkafka, all names have dots."),
-    Misplaced {
+    MisplacedClientSetting {
         says: NO_JAAS,
         ..unknown_to_librdkafka("sasl.jaas.config", "Use sasl.username and sasl.password.")
     },
-    Misplaced {
+    MisplacedClientSetting {
         says: "Java TrustStores are not supported",
         ..unknown_to_librdkafka("ssl.truststore.location", "Use ssl.ca.location, with a file in PEM format.")
     },
     // Seen with librdkafka 2.16.0.
     unknown_to_librdkafka("max.request.size", "Write message.max.bytes."),
     // confluent-kafka 2.14.0 for Python refuses it, and 2.15.0 accepts it.
-    Misplaced {
+    MisplacedClientSetting {
         client: "librdkafka before 2.15",
         unless: &["KafkaProducer(", "KafkaConsumer(", "KafkaAdminClient(", "ShareConsumer"],
         ..unknown_to_librdkafka(
@@ -219,7 +219,7 @@ static MISPLACED: [Misplaced; 8] = [
             "Pass the number of messages to the call that reads them.",
         )
     },
-    Misplaced {
+    MisplacedClientSetting {
         client: "ClickHouse",
         signs: &["<kafka>"],
         unless: &[],
@@ -227,7 +227,7 @@ static MISPLACED: [Misplaced; 8] = [
         instead: "Remove it: sasl_username and sasl_password are enough.",
         says: NO_JAAS,
     },
-    Misplaced {
+    MisplacedClientSetting {
         client: "Spark",
         signs: &["format(\"kafka\")", "format('kafka')"],
         unless: &["kafka.bootstrap.servers", "confluent_kafka"],
@@ -235,7 +235,7 @@ static MISPLACED: [Misplaced; 8] = [
         instead: "Write kafka.bootstrap.servers: Kafka client options need this prefix.",
         says: "Option 'kafka.bootstrap.servers' must be specified",
     },
-    Misplaced {
+    MisplacedClientSetting {
         client: "Flink SQL",
         signs: &["'connector' = 'kafka'", "'connector'='kafka'"],
         unless: &["properties.bootstrap.servers", "confluent_kafka"],
@@ -246,7 +246,9 @@ static MISPLACED: [Misplaced; 8] = [
 ];
 
 /// The settings in code (without comments) that its client does not know, each with its place between quotes.
-pub fn misplaced(text: &str) -> impl Iterator<Item = (&'static Misplaced, std::ops::Range<usize>)> + '_ {
+pub fn misplaced(
+    text: &str,
+) -> impl Iterator<Item = (&'static MisplacedClientSetting, std::ops::Range<usize>)> + '_ {
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
     let used = MISPLACED.iter().filter(move |row| has(row.signs) && !has(row.unless));
     used.filter_map(|row| {
@@ -297,7 +299,7 @@ pub fn uses_librdkafka(code: &str) -> bool {
 }
 
 /// The facts about a key that librdkafka does not know.
-pub fn foreign_to_librdkafka(key: &str) -> Option<&'static Misplaced> {
+pub fn foreign_to_librdkafka(key: &str) -> Option<&'static MisplacedClientSetting> {
     MISPLACED.iter().find(|row| row.signs == LIBRDKAFKA && row.key == key)
 }
 

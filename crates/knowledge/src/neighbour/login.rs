@@ -4,14 +4,14 @@ use crate::kafka::jaas;
 use crate::kafka::setting::{KafkaSettings, Setting};
 use std::borrow::Cow;
 
-/// How a program is configured to log in. All keys are relative to the part of [`Connection::servers`](super::Connection::servers)
+/// How a program is configured to log in. All keys are relative to the part of [`Connection::servers`](super::ProgramConnection::servers)
 /// up to its last `*`.
 #[derive(Debug)]
-pub enum Login {
+pub enum LoginKeys {
     /// With Kafka's own keys below each of these, or at the [`TOP`]; a later one wins.
     Kafka(&'static [&'static str]),
     /// With its own keys.
-    Own(Own),
+    Own(OwnLoginKeys),
     /// In another place, if a key that starts like one of these is set; otherwise not at all.
     Elsewhere(&'static [&'static str]),
 }
@@ -26,7 +26,7 @@ const OTHER_WAYS: [[&str; 2]; 3] =
 
 /// A program's own keys for the login.
 #[derive(Debug)]
-pub struct Own {
+pub struct OwnLoginKeys {
     /// The key without which it does not log in; empty if a user or a mechanism is enough.
     pub switch: &'static str,
     /// The user.
@@ -43,7 +43,7 @@ pub struct Own {
 
 /// One part of what a program uses for a connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Used<V> {
+pub enum LoginPart<V> {
     /// A setting says so.
     Set(V),
     /// No setting does, so it is the program's default.
@@ -56,7 +56,7 @@ pub enum Used<V> {
 
 /// A value, and the setting that decides it.
 #[derive(Debug, Clone)]
-pub struct By<'s> {
+pub struct DecidedBy<'s> {
     /// The value, as Kafka names it: `SASL_SSL`, `SCRAM-SHA-512`.
     pub value: Cow<'s, str>,
     /// The setting.
@@ -65,69 +65,69 @@ pub struct By<'s> {
 
 /// What a program uses for a connection.
 #[derive(Debug, Clone)]
-pub struct Credentials<'s> {
+pub struct ConnectionCredentials<'s> {
     /// `PLAINTEXT`, `SSL`, `SASL_PLAINTEXT` or `SASL_SSL`.
-    pub protocol: Used<By<'s>>,
+    pub protocol: LoginPart<DecidedBy<'s>>,
     /// `PLAIN`, `SCRAM-SHA-256` …
-    pub mechanism: Used<By<'s>>,
+    pub mechanism: LoginPart<DecidedBy<'s>>,
     /// The user's name.
-    pub user: Used<By<'s>>,
+    pub user: LoginPart<DecidedBy<'s>>,
     /// The user's password.
-    pub password: Used<By<'s>>,
+    pub password: LoginPart<DecidedBy<'s>>,
     /// The names of settings suggest it, or that there are none.
     pub is_guessed: bool,
 }
 
-impl Credentials<'_> {
+impl ConnectionCredentials<'_> {
     /// Nothing is known.
-    pub const UNKNOWN: Credentials<'static> = Credentials {
-        protocol: Used::Unknown,
-        mechanism: Used::Unknown,
-        user: Used::Unknown,
-        password: Used::Unknown,
+    pub const UNKNOWN: ConnectionCredentials<'static> = ConnectionCredentials {
+        protocol: LoginPart::Unknown,
+        mechanism: LoginPart::Unknown,
+        user: LoginPart::Unknown,
+        password: LoginPart::Unknown,
         is_guessed: false,
     };
     /// No login and no encryption.
-    pub const NONE: Credentials<'static> = Credentials {
-        protocol: Used::Default("PLAINTEXT"),
-        mechanism: Used::Nothing,
-        user: Used::Nothing,
-        password: Used::Nothing,
+    pub const NONE: ConnectionCredentials<'static> = ConnectionCredentials {
+        protocol: LoginPart::Default("PLAINTEXT"),
+        mechanism: LoginPart::Nothing,
+        user: LoginPart::Nothing,
+        password: LoginPart::Nothing,
         is_guessed: false,
     };
 }
 
-impl<'s> Used<By<'s>> {
+impl<'s> LoginPart<DecidedBy<'s>> {
     /// The value, set or default, if it is known.
     pub fn known(&self) -> Option<&str> {
         match self {
-            Used::Set(by) => Some(&by.value),
-            Used::Default(value) => Some(value),
-            Used::Nothing | Used::Unknown => None,
+            LoginPart::Set(by) => Some(&by.value),
+            LoginPart::Default(value) => Some(value),
+            LoginPart::Nothing | LoginPart::Unknown => None,
         }
     }
 
     /// The setting that decides it.
     pub fn setting(&self) -> Option<&'s Setting> {
-        if let Used::Set(by) = self { Some(by.setting) } else { None }
+        if let LoginPart::Set(by) = self { Some(by.setting) } else { None }
     }
 
     /// Programs replace some signs before they use a password.
-    fn of_password(setting: &'s Setting) -> Used<By<'s>> {
+    fn of_password(setting: &'s Setting) -> LoginPart<DecidedBy<'s>> {
         let is_open = setting.value.as_str().contains(['$', '{', '%', '\\', '<']);
-        if is_open { Used::Unknown } else { Used::of(setting) }
+        if is_open { LoginPart::Unknown } else { LoginPart::of(setting) }
     }
 
     /// Frameworks and configuration providers replace `${…}`.
-    fn of(setting: &'s Setting) -> Used<By<'s>> {
+    fn of(setting: &'s Setting) -> LoginPart<DecidedBy<'s>> {
         match setting.value.known().map(str::trim).filter(|value| !value.contains("${")) {
-            Some(value) => Used::Set(By { value: value.into(), setting }),
-            None => Used::Unknown,
+            Some(value) => LoginPart::Set(DecidedBy { value: value.into(), setting }),
+            None => LoginPart::Unknown,
         }
     }
 }
 
-impl Login {
+impl LoginKeys {
     /// What a program with these `settings` uses. `base` is the part before each key. If it may have other settings
     /// (`is_complete` is false), whatever is not set is unknown.
     pub fn credentials<'s>(
@@ -135,24 +135,30 @@ impl Login {
         base: &str,
         settings: &'s KafkaSettings,
         is_complete: bool,
-    ) -> Credentials<'s> {
+    ) -> ConnectionCredentials<'s> {
         let found = match self {
-            Login::Kafka(prefixes) => kafkas(prefixes, base, settings),
-            Login::Own(own) => own.credentials(base, settings),
-            Login::Elsewhere(keys) => {
+            LoginKeys::Kafka(prefixes) => kafkas(prefixes, base, settings),
+            LoginKeys::Own(own) => own.credentials(base, settings),
+            LoginKeys::Elsewhere(keys) => {
                 let is_set = |key: &&str| {
                     settings.iter().any(|s| {
                         !is_blank(s) && s.key().strip_prefix(base).is_some_and(|rest| rest.starts_with(*key))
                     })
                 };
-                if keys.iter().any(is_set) { Credentials::UNKNOWN } else { Credentials::NONE }
+                if keys.iter().any(is_set) {
+                    ConnectionCredentials::UNKNOWN
+                } else {
+                    ConnectionCredentials::NONE
+                }
             }
         };
         if is_complete {
             return found;
         }
-        let certain = |used: Used<By<'s>>| if matches!(used, Used::Set(_)) { used } else { Used::Unknown };
-        Credentials {
+        let certain = |used: LoginPart<DecidedBy<'s>>| {
+            if matches!(used, LoginPart::Set(_)) { used } else { LoginPart::Unknown }
+        };
+        ConnectionCredentials {
             protocol: certain(found.protocol),
             mechanism: certain(found.mechanism),
             user: certain(found.user),
@@ -163,40 +169,43 @@ impl Login {
 }
 
 /// The settings of a Kafka client, or of librdkafka, which has its own key for the user.
-fn kafkas<'s>(prefixes: &[&str], base: &str, settings: &'s KafkaSettings) -> Credentials<'s> {
+fn kafkas<'s>(prefixes: &[&str], base: &str, settings: &'s KafkaSettings) -> ConnectionCredentials<'s> {
     let below = |prefix: &str, key: &str| {
         if prefix == TOP { settings.get(key) } else { settings.get(&[base, prefix, key].concat()) }
     };
     let get = |key: &str| prefixes.iter().rev().find_map(|prefix| below(prefix, key));
     let protocol = match get("security.protocol") {
-        None => return Credentials::NONE,
-        Some(setting) => Used::of(setting),
+        None => return ConnectionCredentials::NONE,
+        Some(setting) => LoginPart::of(setting),
     };
     if protocol.known().is_some_and(|p| !p.to_ascii_uppercase().starts_with("SASL")) {
-        return Credentials { protocol, ..Credentials::NONE };
+        return ConnectionCredentials { protocol, ..ConnectionCredentials::NONE };
     }
     let mechanism = get("sasl.mechanism").or_else(|| get("sasl.mechanisms"));
-    let user = get("sasl.username").or_else(|| get("sasl.plain.username")).map(Used::of);
-    let password = get("sasl.password").or_else(|| get("sasl.plain.password")).map(Used::of_password);
-    let from_jaas = |option: &str| {
-        let setting = get("sasl.jaas.config")?;
-        let name = setting
-            .value
-            .known()
-            .and_then(|text| jaas::parse(text).ok())
-            .and_then(|entry| entry.option(option).map(str::to_owned));
-        Some(name.map_or(Used::Unknown, |value| Used::Set(By { value: value.into(), setting })))
-    };
-    Credentials {
+    let user = get("sasl.username").or_else(|| get("sasl.plain.username")).map(LoginPart::of);
+    let password = get("sasl.password").or_else(|| get("sasl.plain.password")).map(LoginPart::of_password);
+    let from_jaas =
+        |option: &str| {
+            let setting = get("sasl.jaas.config")?;
+            let name = setting
+                .value
+                .known()
+                .and_then(|text| jaas::parse(text).ok())
+                .and_then(|entry| entry.option(option).map(str::to_owned));
+            Some(name.map_or(LoginPart::Unknown, |value| {
+                LoginPart::Set(DecidedBy { value: value.into(), setting })
+            }))
+        };
+    ConnectionCredentials {
         protocol,
-        mechanism: mechanism.map_or(Used::Default("GSSAPI"), Used::of),
-        user: user.or_else(|| from_jaas("username")).unwrap_or(Used::Unknown),
-        password: password.or_else(|| from_jaas("password")).unwrap_or(Used::Unknown),
+        mechanism: mechanism.map_or(LoginPart::Default("GSSAPI"), LoginPart::of),
+        user: user.or_else(|| from_jaas("username")).unwrap_or(LoginPart::Unknown),
+        password: password.or_else(|| from_jaas("password")).unwrap_or(LoginPart::Unknown),
         is_guessed: false,
     }
 }
 
-impl Own {
+impl OwnLoginKeys {
     /// The settings for a login that are set; these have no effect without the switch.
     pub fn set_for_login<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
         let keys = [self.user, self.password, self.mechanism.0];
@@ -241,11 +250,11 @@ impl Own {
         filled(settings, &format!("{base}{}", self.user)).or_else(mechanism)
     }
 
-    fn credentials<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Credentials<'s> {
+    fn credentials<'s>(&self, base: &str, settings: &'s KafkaSettings) -> ConnectionCredentials<'s> {
         let mut keys = settings.iter().filter_map(|s| s.key().strip_prefix(base));
         if keys.any(|key| OTHER_WAYS.iter().any(|[start, part]| key.starts_with(start) && key.contains(part)))
         {
-            return Credentials::UNKNOWN;
+            return ConnectionCredentials::UNKNOWN;
         }
 
         let get = |key: &str| filled(settings, &format!("{base}{key}"));
@@ -261,9 +270,9 @@ impl Own {
         };
         let login = by_switch(self.switch, self.logs_in(base, settings));
         let tls = by_switch(self.tls_switch, self.set_for_tls(base, settings).first().copied());
-        let (Ok(login), Ok(tls)) = (login, tls) else { return Credentials::UNKNOWN };
+        let (Ok(login), Ok(tls)) = (login, tls) else { return ConnectionCredentials::UNKNOWN };
 
-        let Some(setting) = tls.or(login) else { return Credentials::NONE };
+        let Some(setting) = tls.or(login) else { return ConnectionCredentials::NONE };
         let setting =
             if tls.is_some() { setting } else { self.without_tls(base, settings).unwrap_or(setting) };
         let value = match (login, tls) {
@@ -271,9 +280,9 @@ impl Own {
             (Some(_), None) => "SASL_PLAINTEXT",
             _ => "SSL",
         };
-        let protocol = Used::Set(By { value: value.into(), setting });
+        let protocol = LoginPart::Set(DecidedBy { value: value.into(), setting });
         if login.is_none() {
-            return Credentials { protocol, ..Credentials::NONE };
+            return ConnectionCredentials { protocol, ..ConnectionCredentials::NONE };
         }
 
         // Vector passes `librdkafka_options."sasl.mechanism"` on to its library.
@@ -283,17 +292,17 @@ impl Own {
                 .is_some_and(|key| key.starts_with("librdkafka_options.") && key.contains("sasl.mechanism"))
         };
         let mechanism = match (get(self.mechanism.0), self.mechanism.1) {
-            _ if settings.iter().any(is_passed_on) => Used::Unknown,
-            (Some(setting), _) => match Used::of(setting) {
-                Used::Set(by) => Used::Set(By { value: kafkas_name(by.value), ..by }),
+            _ if settings.iter().any(is_passed_on) => LoginPart::Unknown,
+            (Some(setting), _) => match LoginPart::of(setting) {
+                LoginPart::Set(by) => LoginPart::Set(DecidedBy { value: kafkas_name(by.value), ..by }),
                 other => other,
             },
-            (None, "") => Used::Unknown,
-            (None, default) => Used::Default(default),
+            (None, "") => LoginPart::Unknown,
+            (None, default) => LoginPart::Default(default),
         };
-        let user = get(self.user).map_or(Used::Unknown, Used::of);
-        let password = get(self.password).map_or(Used::Unknown, Used::of_password);
-        Credentials { protocol, mechanism, user, password, is_guessed: false }
+        let user = get(self.user).map_or(LoginPart::Unknown, LoginPart::of);
+        let password = get(self.password).map_or(LoginPart::Unknown, LoginPart::of_password);
+        ConnectionCredentials { protocol, mechanism, user, password, is_guessed: false }
     }
 }
 
@@ -330,21 +339,27 @@ fn kafkas_name(mechanism: Cow<'_, str>) -> Cow<'_, str> {
 mod tests {
     use super::super::{kafka_exporter, kafka_ui, redpanda_console};
     use super::*;
-    use crate::kafka::setting::Origin;
+    use crate::kafka::setting::SettingOrigin;
     use kraftlint_reading::source::{FileId, Span};
     use kraftlint_reading::text::Text;
 
     /// The protocol, mechanism and user of the first connection, with `?` for what is unknown.
-    fn uses(login: &Login, base: &str, pairs: &[(&str, &str)]) -> String {
+    fn uses(login: &LoginKeys, base: &str, pairs: &[(&str, &str)]) -> String {
         let mut settings = KafkaSettings::default();
         for (key, value) in pairs {
             let text = |s: &str| Text::decoded(s, Span { file: FileId(0), start: 0, end: 1 });
             let (name, value) = (text(key), text(value));
-            settings.set(Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() });
+            settings.set(Setting {
+                name,
+                mapped: None,
+                value,
+                origin: SettingOrigin::File,
+                overrides: Vec::new(),
+            });
         }
         let found = login.credentials(base, &settings, true);
-        let show = |used: &Used<By<'_>>| match used {
-            Used::Nothing => "-".to_owned(),
+        let show = |used: &LoginPart<DecidedBy<'_>>| match used {
+            LoginPart::Nothing => "-".to_owned(),
             other => other.known().unwrap_or("?").to_owned(),
         };
         format!("{} {} {}", show(&found.protocol), show(&found.mechanism), show(&found.user))

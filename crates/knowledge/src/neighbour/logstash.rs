@@ -1,13 +1,13 @@
 //! Logstash's plugins for Kafka (logstash-plugins/logstash-integration-kafka). They pass their settings to Kafka's own client.
 
-use super::{Connection, Program, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, UNKNOWN};
 
-const fn plugin(servers: &'static str) -> Connection {
-    Connection::kafka(servers, &[""])
+const fn plugin(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::kafka(servers, &[""])
 }
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Logstash",
     images: &["logstash"],
     formats: &[".conf"],

@@ -1,21 +1,21 @@
 //! MirrorMaker 2 in dedicated mode, which has one property file for all clusters (Kafka's `connect/mirror`).
 
-use super::Created::{self, AtSource, AtTarget};
+use super::TopicCreationTime::{self, AtSource, AtTarget};
 use super::login::TOP;
-use super::{Connection, Parser, Program, Topic, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, UNKNOWN};
 
-const fn topic(created: Created, key: &'static str, default: u32) -> Topic {
-    Topic { created, key, default: Some(default) }
+const fn topic(created: TopicCreationTime, key: &'static str, default: u32) -> ProgramTopic {
+    ProgramTopic { created, key, default: Some(default) }
 }
 
 /// The facts.
-pub const PROGRAM: Program = Program {
+pub const PROGRAM: KnownProgram = KnownProgram {
     name: "MirrorMaker",
     carries_data: true,
     marks: &["clusters", "->"],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     // `MirrorMakerConfig.clusterProps`
-    connections: &[Connection::kafka("*.bootstrap.servers", &[TOP, ""])],
+    connections: &[ProgramConnection::kafka("*.bootstrap.servers", &[TOP, ""])],
     // `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig`, `DistributedConfig`.
     topics: &[
         topic(AtTarget, "replication.factor", 2),

@@ -43,17 +43,17 @@ pub mod topic_keys;
 pub mod variables;
 mod vector;
 
-use crate::image::reference::Reference;
-use clients::Clients;
+use crate::image::reference::ImageReference;
+use clients::EmbeddedClients;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::path;
-use login::Login;
-use release::Releases;
+use login::LoginKeys;
+use release::ReleaseRange;
 use std::sync::LazyLock;
 
 /// The table of programs. The first match counts, so frameworks come before programs that may run inside them, and specific programs
 /// before general ones.
-const PROGRAMS: [&Program; 40] = [
+const PROGRAMS: [&KnownProgram; 40] = [
     &debezium_server::PROGRAM,
     &application::QUARKUS,
     &application::MICRONAUT,
@@ -98,7 +98,7 @@ const PROGRAMS: [&Program; 40] = [
 
 /// What is known about a program.
 #[derive(Debug)]
-pub struct Program {
+pub struct KnownProgram {
     /// Its name, for messages.
     pub name: &'static str,
     /// The last parts of its images' names. A namespace before it must match too: `debezium/connect`.
@@ -111,9 +111,9 @@ pub struct Program {
     /// If the file has one of these keys, it is for another program.
     unless: &'static [&'static str],
     /// What parses its property files.
-    pub parser: Parser,
+    pub parser: PropertiesParser,
     /// Where it has the settings of the Kafka clients inside it; later entries override earlier ones.
-    pub clients: &'static [Clients],
+    pub clients: &'static [EmbeddedClients],
     /// Which keys its variables set: the start of a variable's name, and what replaces it. A whole name has no `_` at the end.
     variables: &'static [(&'static str, &'static str)],
     /// Keys whose value is a whole property file for its Kafka client.
@@ -143,37 +143,37 @@ pub struct Program {
     /// The variable with the host on which it listens, and its default, if that is its own container only.
     pub own_host: Option<(&'static str, &'static str)>,
     /// What it does with a scheme before an address.
-    pub scheme: Scheme,
+    pub scheme: SchemeHandling,
     /// How it connects to Kafka.
-    pub connections: &'static [Connection],
+    pub connections: &'static [ProgramConnection],
     /// What its start script demands.
-    pub demands: &'static [Demand],
+    pub demands: &'static [RequiredVariables],
     /// Variables with its own port. In Kubernetes, a Service of that name sets them to something else.
-    pub port_variables: &'static [(&'static str, Releases)],
+    pub port_variables: &'static [(&'static str, ReleaseRange)],
     /// The classes that its image has for connectors and converters, by the start of their names; empty if that is unknown.
-    pub plugins: &'static [(&'static str, Releases)],
+    pub plugins: &'static [(&'static str, ReleaseRange)],
     /// What it says when it ends because Kafka does not answer yet; empty if it keeps trying.
     pub gives_up: &'static str,
     /// What its start script refuses.
-    pub refusals: &'static [Refusal],
+    pub refusals: &'static [RefusedSetting],
     /// What it needs ZooKeeper for.
     pub zookeeper: &'static [ZooKeeper],
     /// If it knows several clusters, each needs this key, with a value of its own; empty if it does not matter.
     pub names_each: &'static str,
     /// The topics that it creates, if their replication factor matters.
-    pub topics: &'static [Topic],
+    pub topics: &'static [ProgramTopic],
     /// How several of them become one group.
-    pub group: Option<Group>,
+    pub group: Option<WorkerGroup>,
     /// The release of the protocol that it speaks.
-    pub protocol: Option<Protocol>,
+    pub protocol: Option<ProtocolVersionKey>,
     /// The first release that can talk to Kafka 4 over the first of its connections; empty if all of them can, or if that is unknown.
     pub for_kafka_4: &'static [u32],
     /// Settings that look as if they were for the login, but that it does not read, and what to use instead. `*` stands for one part.
     pub ignored: &'static [(&'static str, &'static str)],
     /// Its variables that some releases call by another name.
-    pub renamed: &'static [Renamed],
+    pub renamed: &'static [RenamedVariables],
     /// What changes a value before the program uses it.
-    pub changes: &'static [Change],
+    pub changes: &'static [ValueRewrite],
     /// Its most important keys, for finding those that are misspelt.
     pub main_keys: &'static [&'static str],
     /// Keys that look right, but have no effect: their start, what replaces it, and why. Of a whole key with `*`, what follows that part is
@@ -182,13 +182,13 @@ pub struct Program {
 }
 
 /// A program about which nothing is known; each table starts from it.
-const UNKNOWN: Program = Program {
+const UNKNOWN: KnownProgram = KnownProgram {
     name: "",
     images: &[],
     told_by: &[],
     marks: &[],
     unless: &[],
-    parser: Parser::Own,
+    parser: PropertiesParser::Own,
     clients: &[],
     variables: &[],
     packed: &[],
@@ -204,7 +204,7 @@ const UNKNOWN: Program = Program {
     takes_one_address: false,
     web_port: None,
     own_host: None,
-    scheme: Scheme::Skipped,
+    scheme: SchemeHandling::Skipped,
     connections: &[],
     demands: &[],
     port_variables: &[],
@@ -237,7 +237,7 @@ pub const KAFKA_EXPORTER: &str = kafka_exporter::PROGRAM.name;
 pub const KSQLDB: &str = ksqldb::PROGRAM.name;
 
 /// Confluent's REST proxy.
-pub const REST_PROXY: &Program = &rest_proxy::PROGRAM;
+pub const REST_PROXY: &KnownProgram = &rest_proxy::PROGRAM;
 
 /// The name of Apicurio Registry.
 pub const APICURIO: &str = apicurio::PROGRAM.name;
@@ -253,7 +253,7 @@ pub const COLLECTOR: &str = open_telemetry::PROGRAM.name;
 
 /// What parses the property files of a program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Parser {
+pub enum PropertiesParser {
     /// `java.util.Properties`, as in Kafka.
     Java,
     /// The framework of an application: properties or YAML, with profiles.
@@ -264,7 +264,7 @@ pub enum Parser {
 
 /// What a program does with a scheme before a broker's address: `PLAINTEXT://kafka:9092`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Scheme {
+pub enum SchemeHandling {
     /// It skips the scheme, as Kafka's own clients do.
     Skipped,
     /// It drops an address whose scheme is not its security protocol (librdkafka, Schema Registry).
@@ -277,51 +277,51 @@ pub enum Scheme {
 
 /// One way in which a program connects to Kafka.
 #[derive(Debug)]
-pub struct Connection {
+pub struct ProgramConnection {
     /// Who connects, if it is not simply the program: `its connectors`.
     pub who: Option<&'static str>,
     /// The key with the brokers' addresses.
     pub servers: &'static str,
     /// How it logs in.
-    pub login: Login,
+    pub login: LoginKeys,
 }
 
-impl Connection {
-    const fn kafka(servers: &'static str, prefixes: &'static [&'static str]) -> Connection {
-        Connection { who: None, servers, login: Login::Kafka(prefixes) }
+impl ProgramConnection {
+    const fn kafka(servers: &'static str, prefixes: &'static [&'static str]) -> ProgramConnection {
+        ProgramConnection { who: None, servers, login: LoginKeys::Kafka(prefixes) }
     }
 
-    const fn own(servers: &'static str, keys: login::Own) -> Connection {
-        Connection { who: None, servers, login: Login::Own(keys) }
+    const fn own(servers: &'static str, keys: login::OwnLoginKeys) -> ProgramConnection {
+        ProgramConnection { who: None, servers, login: LoginKeys::Own(keys) }
     }
 
-    const fn elsewhere(servers: &'static str, keys: &'static [&'static str]) -> Connection {
-        Connection { who: None, servers, login: Login::Elsewhere(keys) }
+    const fn elsewhere(servers: &'static str, keys: &'static [&'static str]) -> ProgramConnection {
+        ProgramConnection { who: None, servers, login: LoginKeys::Elsewhere(keys) }
     }
 
-    const fn of(self, who: &'static str) -> Connection {
-        Connection { who: Some(who), ..self }
+    const fn of(self, who: &'static str) -> ProgramConnection {
+        ProgramConnection { who: Some(who), ..self }
     }
 }
 
 /// Variables of which a start script demands one.
 #[derive(Debug)]
-pub struct Demand {
+pub struct RequiredVariables {
     /// One of these is enough; the first one is the recommended one.
     pub variables: &'static [&'static str],
     /// It is only needed if this variable is set to something that contains this text.
     pub if_set: Option<(&'static str, &'static str)>,
     /// The releases whose script demands it.
-    pub releases: Releases,
+    pub releases: ReleaseRange,
     /// Its settings can also be in a configuration file, which this key may name; empty if they cannot.
     pub or_file: &'static str,
     /// What happens without it.
-    pub without: Without,
+    pub without: WithoutVariable,
 }
 
 /// What a program does without a variable that it needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Without {
+pub enum WithoutVariable {
     /// Its start script ends the container.
     Ends,
     /// The program itself ends, with this message.
@@ -332,19 +332,25 @@ pub enum Without {
     Ignores(&'static str),
 }
 
-const fn demand(variables: &'static [&'static str]) -> Demand {
-    Demand { variables, if_set: None, releases: Releases::ALL, or_file: "", without: Without::Ends }
+const fn demand(variables: &'static [&'static str]) -> RequiredVariables {
+    RequiredVariables {
+        variables,
+        if_set: None,
+        releases: ReleaseRange::ALL,
+        or_file: "",
+        without: WithoutVariable::Ends,
+    }
 }
 
 /// A setting with which the program does not start.
 #[derive(Debug)]
-pub struct Refusal {
+pub struct RefusedSetting {
     /// The key.
     pub key: &'static str,
     /// The values that it refuses, or their start if it ends with a dot; any value if there are none.
     pub values: &'static [&'static str],
     /// The releases that refuse it.
-    pub releases: Releases,
+    pub releases: ReleaseRange,
     /// The text of its error message.
     pub says: &'static str,
     /// What to do instead.
@@ -359,7 +365,7 @@ pub struct ZooKeeper {
     /// It has no effect if this key has another value than `PLAINTEXT`.
     pub unless_secured: Option<&'static str>,
     /// The releases that do.
-    pub releases: Releases,
+    pub releases: ReleaseRange,
     /// A ZooKeeper that is there is all that it needs.
     pub is_content_with_any: bool,
     /// What happens without ZooKeeper, as a sentence.
@@ -370,9 +376,9 @@ pub struct ZooKeeper {
 
 /// Topics that a program creates.
 #[derive(Debug)]
-pub struct Topic {
+pub struct ProgramTopic {
     /// When and where they are created.
-    pub created: Created,
+    pub created: TopicCreationTime,
     /// The key with their replication factor.
     pub key: &'static str,
     /// The factor if the key is not set; `None` if that is unknown or never too high.
@@ -381,7 +387,7 @@ pub struct Topic {
 
 /// When a program creates topics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Created {
+pub enum TopicCreationTime {
     /// Always.
     Always,
     /// Always, but with no more replicas than there are brokers.
@@ -396,7 +402,7 @@ pub enum Created {
 
 /// How several workers or servers become one group.
 #[derive(Debug)]
-pub struct Group {
+pub struct WorkerGroup {
     /// What they are together: `one Connect cluster`.
     pub what: &'static str,
     /// The key with the name of the group, and its default.
@@ -415,31 +421,31 @@ pub struct Group {
 
 /// The setting that decides which release of Kafka's protocol a program speaks.
 #[derive(Debug)]
-pub struct Protocol {
+pub struct ProtocolVersionKey {
     /// The keys; the first one that is set counts.
     pub keys: &'static [&'static str],
     /// Below this release, Kafka 4 no longer answers.
     pub lowest: &'static [u32],
     /// The default, for releases of the program where it is too low.
-    pub default: Option<(&'static str, Releases)>,
+    pub default: Option<(&'static str, ReleaseRange)>,
     /// What to write.
     pub example: &'static str,
 }
 
 /// Variables that a program no longer reads.
 #[derive(Debug)]
-pub struct Renamed {
+pub struct RenamedVariables {
     /// The old name, or its start, which ends with `_`.
     pub from: &'static str,
     /// What replaces it.
     pub to: &'static str,
     /// The first releases that do not read the old name.
-    pub releases: Releases,
+    pub releases: ReleaseRange,
 }
 
 /// Something that changes a value before the program uses it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Change {
+pub enum ValueRewrite {
     /// A comma in a variable makes the value a list, which the program refuses.
     CommaMakesList,
     /// A comma in a password of this key makes the login fail.
@@ -451,8 +457,8 @@ pub enum Change {
 }
 
 /// The program in an image.
-pub fn of_image(reference: &str) -> Option<&'static Program> {
-    static BY_NAME: LazyLock<HashMap<&str, Vec<(&str, &Program)>>> = LazyLock::new(|| {
+pub fn of_image(reference: &str) -> Option<&'static KnownProgram> {
+    static BY_NAME: LazyLock<HashMap<&str, Vec<(&str, &KnownProgram)>>> = LazyLock::new(|| {
         let mut by_name: HashMap<_, Vec<_>> = HashMap::default();
         for program in PROGRAMS {
             for image in program.images {
@@ -461,7 +467,7 @@ pub fn of_image(reference: &str) -> Option<&'static Program> {
         }
         by_name
     });
-    let image = Reference::parse(reference);
+    let image = ImageReference::parse(reference);
     // `cmak-3.0.0.5`
     let numbered = image
         .name
@@ -472,7 +478,7 @@ pub fn of_image(reference: &str) -> Option<&'static Program> {
 }
 
 /// The program that a property file with these keys is for.
-pub fn of_keys(keys: &[&str]) -> Option<&'static Program> {
+pub fn of_keys(keys: &[&str]) -> Option<&'static KnownProgram> {
     // Most marks start with other letters than all keys.
     let starts = HashSet::from_iter(keys.iter().map(|key| key.as_bytes().first_chunk::<2>()));
     let has = |mark: &&str| {
@@ -484,14 +490,14 @@ pub fn of_keys(keys: &[&str]) -> Option<&'static Program> {
 
 /// May this key at the top of a YAML file show that the file is for a framework?
 pub fn may_be_for_framework(top: &str) -> bool {
-    let frameworks = PROGRAMS.into_iter().filter(|program| program.parser == Parser::Framework);
+    let frameworks = PROGRAMS.into_iter().filter(|program| program.parser == PropertiesParser::Framework);
     frameworks.flat_map(|program| program.marks).any(|mark| mark.starts_with(top) || top.starts_with(mark))
 }
 
 /// May a file with this name and text configure a known program?
 pub fn may_read(file: &str, text: &str) -> bool {
     // In YAML, the first part of a key is in the text. Other formats may write it differently.
-    let first = |connection: &Connection| {
+    let first = |connection: &ProgramConnection| {
         file.ends_with(".conf")
             || connection.servers.split('.').next().is_some_and(|part| text.contains(part))
     };
@@ -499,20 +505,20 @@ pub fn may_read(file: &str, text: &str) -> bool {
 }
 
 /// The program whose configuration file this is, because the keys have the brokers' addresses of one of its connections.
-pub fn of_servers(file: &str, keys: &[&str]) -> Option<&'static Program> {
-    let has = |connection: &Connection| keys.iter().any(|key| base(connection.servers, key).is_some());
+pub fn of_servers(file: &str, keys: &[&str]) -> Option<&'static KnownProgram> {
+    let has = |connection: &ProgramConnection| keys.iter().any(|key| base(connection.servers, key).is_some());
     PROGRAMS.into_iter().find(|program| program.has_file(file) && program.connections.iter().any(has))
 }
 
 /// The program that has these variables.
-pub fn of_variables<'v>(mut names: impl Iterator<Item = &'v str>) -> Option<&'static Program> {
-    let is_of = |program: &&Program, name: &str| {
+pub fn of_variables<'v>(mut names: impl Iterator<Item = &'v str>) -> Option<&'static KnownProgram> {
+    let is_of = |program: &&KnownProgram, name: &str| {
         program.told_by.iter().any(|told| *told == name || told.ends_with('_') && name.starts_with(told))
     };
     names.find_map(|name| PROGRAMS.into_iter().find(|program| is_of(program, name)))
 }
 
-/// Is `key` one that `mark` describes? See [`Program::marks`].
+/// Is `key` one that `mark` describes? See [`KnownProgram::marks`].
 pub fn fits(key: &str, mark: &str) -> bool {
     match mark {
         "->" => key.contains("->"),
@@ -521,7 +527,7 @@ pub fn fits(key: &str, mark: &str) -> bool {
     }
 }
 
-impl Program {
+impl KnownProgram {
     /// Is this the last part of the name of one of its images?
     pub fn has_image(&self, name: &str) -> bool {
         self.images.contains(&name)

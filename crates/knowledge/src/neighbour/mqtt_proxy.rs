@@ -1,19 +1,19 @@
 //! Confluent's MQTT proxy (confluentinc/kafka-mqtt-images, confluentinc/cp-docker-images#710).
 
 use super::clients::producer;
-use super::{Connection, Created, Parser, Program, Topic, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafka's MQTT proxy",
     images: &["cp-kafka-mqtt"],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[producer("producer.")],
     variables: &[("KAFKA_MQTT_", "")],
-    connections: &[Connection::elsewhere("bootstrap.servers", &["producer.s"])],
+    connections: &[ProgramConnection::elsewhere("bootstrap.servers", &["producer.s"])],
     // For its licence.
-    topics: &[Topic {
-        created: Created::Always,
+    topics: &[ProgramTopic {
+        created: TopicCreationTime::Always,
         key: "confluent.topic.replication.factor",
         default: Some(3),
     }],

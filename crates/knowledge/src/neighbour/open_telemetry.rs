@@ -1,12 +1,12 @@
 //! The OpenTelemetry Collector (open-telemetry/opentelemetry-collector-contrib `internal/kafka`).
 
-use super::login::Own;
-use super::{Connection, Program, Protocol, Scheme, UNKNOWN};
+use super::login::OwnLoginKeys;
+use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, UNKNOWN};
 
-const fn component(servers: &'static str) -> Connection {
-    Connection::own(
+const fn component(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::own(
         servers,
-        Own {
+        OwnLoginKeys {
             switch: "",
             user: "auth.sasl.username",
             password: "auth.sasl.password",
@@ -18,24 +18,24 @@ const fn component(servers: &'static str) -> Connection {
 }
 
 /// The image with the components of all contributors.
-pub(crate) const CONTRIB: Program = Program {
+pub(crate) const CONTRIB: KnownProgram = KnownProgram {
     images: &["opentelemetry-collector-contrib"],
     files: &["/etc/otelcol-contrib/config.yaml"],
     ..PROGRAM
 };
 
 /// The image with a few components.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "OpenTelemetry Collector",
     images: &["opentelemetry-collector"],
     formats: &[".yaml", ".yml"],
     files: &["/etc/otelcol/config.yaml"],
     // franz-go, earlier sarama
-    scheme: Scheme::Invalid,
+    scheme: SchemeHandling::Invalid,
     // franz-go, `pkg/kgo/client.go`.
     adds_port: true,
     connections: &[component("receivers.*.brokers"), component("exporters.*.brokers")],
-    protocol: Some(Protocol {
+    protocol: Some(ProtocolVersionKey {
         keys: &["protocol_version"],
         lowest: &[0, 11],
         default: None,

@@ -1,7 +1,7 @@
 //! Property files inside the value of a setting: as they are (Conduktor), or in base64 (Kafdrop).
 
 use crate::kafka::pem;
-use crate::kafka::setting::{Origin, Setting};
+use crate::kafka::setting::{Setting, SettingOrigin};
 use kraftlint_reading::properties;
 use kraftlint_reading::text::Text;
 
@@ -19,7 +19,7 @@ pub fn settings(packed: &Setting, is_base64: bool) -> Vec<Setting> {
     let parsed = properties::parse_text(text.slice());
     let setting = |p: properties::Property| {
         let name = Text::decoded(format!("{}.{}", packed.key(), p.key), p.key.place());
-        Setting::new(name, p.value, Origin::File)
+        Setting::new(name, p.value, SettingOrigin::File)
     };
     parsed.properties.into_iter().map(setting).collect()
 }

@@ -2,23 +2,23 @@
 
 /// A range of releases.
 #[derive(Debug, Clone, Copy)]
-pub struct Releases {
+pub struct ReleaseRange {
     from: &'static [u32],
     before: &'static [u32],
 }
 
-impl Releases {
+impl ReleaseRange {
     /// Every release.
-    pub const ALL: Releases = Releases { from: &[], before: &[] };
+    pub const ALL: ReleaseRange = ReleaseRange { from: &[], before: &[] };
 
     /// That release and later ones.
-    pub const fn since(from: &'static [u32]) -> Releases {
-        Releases { from, before: &[] }
+    pub const fn since(from: &'static [u32]) -> ReleaseRange {
+        ReleaseRange { from, before: &[] }
     }
 
     /// The releases before that one.
-    pub const fn before(before: &'static [u32]) -> Releases {
-        Releases { from: &[], before }
+    pub const fn before(before: &'static [u32]) -> ReleaseRange {
+        ReleaseRange { from: &[], before }
     }
 
     /// Is the release with these numbers one of them? `None` if the numbers do not decide that: `7` may be before 7.4 or not.
@@ -51,12 +51,12 @@ mod tests {
 
     #[test]
     fn compares_releases() {
-        let before_8 = Releases::before(&[8]);
+        let before_8 = ReleaseRange::before(&[8]);
         assert_eq!(before_8.has(&[7, 9, 1]), Some(true));
         assert_eq!(before_8.has(&[8, 0, 0]), Some(false));
         assert_eq!(before_8.has(&[]), None);
-        assert_eq!(Releases::ALL.has(&[]), Some(true));
-        assert_eq!(Releases::since(&[7, 4]).has(&[7]), None);
+        assert_eq!(ReleaseRange::ALL.has(&[]), Some(true));
+        assert_eq!(ReleaseRange::since(&[7, 4]).has(&[7]), None);
         assert_eq!(is_since(&[0, 11], &[0, 11, 0, 0]), Some(true));
         assert_eq!(is_since(&[0, 10, 2, 0], &[0, 11]), Some(false));
     }

@@ -1,34 +1,34 @@
 //! Confluent's Schema Registry (confluentinc/schema-registry, confluentinc/schema-registry-images).
 
 use super::clients::all;
-use super::release::Releases;
+use super::release::ReleaseRange;
 use super::{
-    Connection, Created, Demand, Group, Parser, Program, Refusal, Scheme, Topic, UNKNOWN, Without, ZooKeeper,
-    demand,
+    KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, RefusedSetting, RequiredVariables,
+    SchemeHandling, TopicCreationTime, UNKNOWN, WithoutVariable, WorkerGroup, ZooKeeper, demand,
 };
 
 const LOOKS_FOR_ZOOKEEPER: ZooKeeper = ZooKeeper {
     key: Some("kafkastore.connection.url"),
     unless_secured: None,
-    releases: Releases::before(&[8]),
+    releases: ReleaseRange::before(&[8]),
     is_content_with_any: true,
     effect: "The container waits 40 seconds for ZooKeeper, then exits.",
     instead: "Remove it, and set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the brokers' address.",
 };
 
 /// Confluent's image, and property files.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Schema Registry",
     images: &["cp-schema-registry"],
     told_by: &["SCHEMA_REGISTRY_KAFKASTORE_"],
     marks: &["kafkastore.", "schema.registry.group.id"],
-    parser: Parser::Java,
+    parser: PropertiesParser::Java,
     clients: &[all("kafkastore.")],
     variables: &[("SCHEMA_REGISTRY_", "")],
     java_options: "SCHEMA_REGISTRY_OPTS",
     web_port: Some(8081),
-    scheme: Scheme::MustMatch,
-    connections: &[Connection::kafka("kafkastore.bootstrap.servers", &["kafkastore."])],
+    scheme: SchemeHandling::MustMatch,
+    connections: &[ProgramConnection::kafka("kafkastore.bootstrap.servers", &["kafkastore."])],
     demands: &[
         demand(&["SCHEMA_REGISTRY_HOST_NAME"]),
         demand(&[
@@ -36,16 +36,16 @@ pub(crate) const PROGRAM: Program = Program {
             "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL",
         ]),
     ],
-    refusals: &[Refusal {
+    refusals: &[RefusedSetting {
         key: "port",
         values: &[],
-        releases: Releases::ALL,
+        releases: ReleaseRange::ALL,
         says: "PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead",
         instead: "Remove it, and set SCHEMA_REGISTRY_LISTENERS to http://0.0.0.0:8081.",
     }],
     // `KafkaStore.createSchemaTopic`
-    topics: &[Topic {
-        created: Created::Capped,
+    topics: &[ProgramTopic {
+        created: TopicCreationTime::Capped,
         key: "kafkastore.topic.replication.factor",
         default: Some(3),
     }],
@@ -55,13 +55,13 @@ pub(crate) const PROGRAM: Program = Program {
         ZooKeeper {
             // The check at its start then ignores the bootstrap servers.
             unless_secured: Some("kafkastore.security.protocol"),
-            releases: Releases::since(&[8]),
+            releases: ReleaseRange::since(&[8]),
             is_content_with_any: false,
             effect: "The container exits immediately with `Bootstrap servers should be provided`.",
             ..LOOKS_FOR_ZOOKEEPER
         },
     ],
-    group: Some(Group {
+    group: Some(WorkerGroup {
         what: "one Schema Registry",
         id: ("schema.registry.group.id", Some("schema-registry")),
         topics: &[("kafkastore.topic", Some("_schemas"))],
@@ -75,7 +75,7 @@ pub(crate) const PROGRAM: Program = Program {
 };
 
 /// Bitnami's image (bitnami/containers `libschemaregistry.sh`), which reads a few variables of its own and no others.
-pub(crate) const BITNAMI: Program = Program {
+pub(crate) const BITNAMI: KnownProgram = KnownProgram {
     name: "Bitnami's Schema Registry",
     images: &["bitnami/schema-registry", "bitnamilegacy/schema-registry"],
     variables: &[
@@ -86,11 +86,11 @@ pub(crate) const BITNAMI: Program = Program {
     files: &["/bitnami/schema-registry/etc/schema-registry/schema-registry.properties"],
     web_port: Some(8081),
     // The scheme chooses the protocol.
-    scheme: Scheme::Unknown,
-    connections: &[Connection::elsewhere("kafkastore.bootstrap.servers", &["kafkastore."])],
-    demands: &[Demand {
+    scheme: SchemeHandling::Unknown,
+    connections: &[ProgramConnection::elsewhere("kafkastore.bootstrap.servers", &["kafkastore."])],
+    demands: &[RequiredVariables {
         or_file: "kafkastore.bootstrap.servers",
-        without: Without::Asks("localhost:9092"),
+        without: WithoutVariable::Asks("localhost:9092"),
         ..demand(&["SCHEMA_REGISTRY_KAFKA_BROKERS"])
     }],
     ..UNKNOWN

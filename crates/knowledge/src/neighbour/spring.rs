@@ -1,39 +1,39 @@
 //! Applications with Spring Boot, which people build themselves (spring-projects/spring-boot `KafkaProperties`).
 
 use super::clients::{admin, all, consumer, producer, renamed};
-use super::{Connection, Created, Parser, Program, Topic, UNKNOWN};
+use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
 
-const fn common(servers: &'static str) -> Connection {
-    Connection::kafka(servers, &["spring.kafka.", "spring.kafka.properties."])
+const fn common(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::kafka(servers, &["spring.kafka.", "spring.kafka.properties."])
 }
 
-const fn of_consumer(servers: &'static str) -> Connection {
+const fn of_consumer(servers: &'static str) -> ProgramConnection {
     const BELOW: &[&str] = &[
         "spring.kafka.",
         "spring.kafka.properties.",
         "spring.kafka.consumer.",
         "spring.kafka.consumer.properties.",
     ];
-    Connection::kafka(servers, BELOW)
+    ProgramConnection::kafka(servers, BELOW)
 }
 
-const fn of_producer(servers: &'static str) -> Connection {
+const fn of_producer(servers: &'static str) -> ProgramConnection {
     const BELOW: &[&str] = &[
         "spring.kafka.",
         "spring.kafka.properties.",
         "spring.kafka.producer.",
         "spring.kafka.producer.properties.",
     ];
-    Connection::kafka(servers, BELOW)
+    ProgramConnection::kafka(servers, BELOW)
 }
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "a Spring application",
     carries_data: true,
     told_by: &["SPRING_KAFKA_"],
     marks: &["spring.", "server.port", "server.servlet.", "management.", "logging.level."],
-    parser: Parser::Framework,
+    parser: PropertiesParser::Framework,
     // In the order in which `KafkaProperties` merges them.
     clients: &[
         renamed(all("spring.kafka.")),
@@ -58,15 +58,19 @@ pub(crate) const PROGRAM: Program = Program {
         of_consumer("spring.kafka.consumer.bootstrap.servers"),
         of_producer("spring.kafka.producer.bootstrap-servers"),
         of_producer("spring.kafka.producer.bootstrap.servers"),
-        Connection::kafka(
+        ProgramConnection::kafka(
             "spring.cloud.stream.kafka.binder.brokers",
             &["spring.kafka.", "spring.kafka.properties.", "spring.cloud.stream.kafka.binder.configuration."],
         ),
     ],
     topics: &[
-        Topic { created: Created::Always, key: "spring.kafka.streams.replication-factor", default: None },
-        Topic {
-            created: Created::Always,
+        ProgramTopic {
+            created: TopicCreationTime::Always,
+            key: "spring.kafka.streams.replication-factor",
+            default: None,
+        },
+        ProgramTopic {
+            created: TopicCreationTime::Always,
             key: "spring.kafka.streams.properties.replication.factor",
             default: None,
         },

@@ -1,13 +1,13 @@
 //! Telegraf's plugins for Kafka (influxdata/telegraf `plugins/common/kafka`).
 
-use super::login::Own;
-use super::release::Releases;
-use super::{Connection, Program, Protocol, Scheme, UNKNOWN};
+use super::login::OwnLoginKeys;
+use super::release::ReleaseRange;
+use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, UNKNOWN};
 
-const fn plugin(servers: &'static str) -> Connection {
-    Connection::own(
+const fn plugin(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::own(
         servers,
-        Own {
+        OwnLoginKeys {
             switch: "",
             user: "sasl_username",
             password: "sasl_password",
@@ -19,18 +19,18 @@ const fn plugin(servers: &'static str) -> Connection {
 }
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Telegraf",
     images: &["telegraf"],
     formats: &[".conf"],
     files: &["/etc/telegraf/telegraf.conf"],
     // sarama
-    scheme: Scheme::Invalid,
+    scheme: SchemeHandling::Invalid,
     connections: &[plugin("inputs.kafka_consumer.*.brokers"), plugin("outputs.kafka.*.brokers")],
-    protocol: Some(Protocol {
+    protocol: Some(ProtocolVersionKey {
         keys: &["version", "kafka_version"],
         lowest: &[0, 11],
-        default: Some(("0.10.2.0", Releases::ALL)),
+        default: Some(("0.10.2.0", ReleaseRange::ALL)),
         example: "version = \"2.8.0\"",
     }),
     // Older ones join consumer groups with requests that Kafka 4 no longer knows, whatever the version.

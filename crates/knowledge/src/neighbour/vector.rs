@@ -1,12 +1,12 @@
 //! Vector's source and sink for Kafka (vectordotdev/vector `src/kafka.rs`).
 
-use super::login::Own;
-use super::{Change, Connection, Program, Scheme, UNKNOWN};
+use super::login::OwnLoginKeys;
+use super::{KnownProgram, ProgramConnection, SchemeHandling, UNKNOWN, ValueRewrite};
 
-const fn component(servers: &'static str) -> Connection {
-    Connection::own(
+const fn component(servers: &'static str) -> ProgramConnection {
+    ProgramConnection::own(
         servers,
-        Own {
+        OwnLoginKeys {
             switch: "sasl.enabled",
             user: "sasl.username",
             password: "sasl.password",
@@ -18,14 +18,14 @@ const fn component(servers: &'static str) -> Connection {
 }
 
 /// The facts.
-pub(crate) const PROGRAM: Program = Program {
+pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Vector",
     images: &["timberio/vector"],
     formats: &[".toml", ".yaml", ".yml"],
     files: &["/etc/vector/vector.toml", "/etc/vector/vector.yaml", "/etc/vector/vector.yml"],
     // librdkafka
-    scheme: Scheme::MustMatch,
+    scheme: SchemeHandling::MustMatch,
     connections: &[component("sources.*.bootstrap_servers"), component("sinks.*.bootstrap_servers")],
-    changes: &[Change::DollarInFile],
+    changes: &[ValueRewrite::DollarInFile],
     ..UNKNOWN
 };

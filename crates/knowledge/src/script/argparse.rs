@@ -3,13 +3,13 @@
 //! Source: `ArgumentParserImpl`. Long options may be abbreviated if that is unambiguous, letters may be
 //! combined, and a value may follow `=`, directly or as the next word.
 
-use super::Word;
+use super::ShellWord;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Holes as _, Slice, Text};
 
 /// An option.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Opt {
+pub struct ToolOption {
     /// Its long name, without dashes.
     pub long: &'static str,
     /// Its letter.
@@ -22,16 +22,16 @@ pub struct Opt {
 
 /// The options of a tool.
 #[derive(Debug, Clone, Copy)]
-pub struct Grammar {
+pub struct ToolGrammar {
     /// Its options; `help` ends the parsing.
-    pub options: &'static [&'static Opt],
+    pub options: &'static [&'static ToolOption],
     /// `@FILE` is replaced with the lines of that file.
     pub files: bool,
 }
 
 /// An option on the command line.
 #[derive(Debug, Clone)]
-pub struct Given {
+pub struct GivenOption {
     /// Its long name.
     pub option: &'static str,
     /// The word that contains it.
@@ -46,9 +46,9 @@ pub struct Given {
 
 /// The result.
 #[derive(Debug, Clone)]
-pub enum Arguments {
+pub enum ParsedArguments {
     /// These options, in order.
-    Given(Vec<Given>),
+    Given(Vec<GivenOption>),
     /// `--help`, before any error.
     Help,
     /// There is an unknown word where an option could be.
@@ -57,7 +57,7 @@ pub enum Arguments {
 
 /// Why the tool stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Misuse {
+pub enum UsageError {
     /// There is no such option.
     Unknown,
     /// Several options start like this.
@@ -74,14 +74,14 @@ pub enum Misuse {
     NoFile,
 }
 
-impl Grammar {
+impl ToolGrammar {
     /// Parses `words`.
     ///
     /// # Errors
     /// The word that the tool stops at, and why.
-    pub fn read(&self, words: &[Word]) -> Result<Arguments, (Text, Misuse)> {
-        let mut given: Vec<Given> = Vec::new();
-        let mut exclusive: Option<&Opt> = None;
+    pub fn read(&self, words: &[ShellWord]) -> Result<ParsedArguments, (Text, UsageError)> {
+        let mut given: Vec<GivenOption> = Vec::new();
+        let mut exclusive: Option<&ToolOption> = None;
         let mut only_words = false;
         let mut rest = words.iter().peekable();
         while let Some(word) = rest.next() {
@@ -89,35 +89,43 @@ impl Grammar {
             let wrong = |why| Err((word.text.clone(), why));
             // A word with several lines is an unclosed quote: the shell stops before it starts the tool.
             if text.starts_with(HOLE) || text.contains('\n') {
-                return Ok(Arguments::Open);
+                return Ok(ParsedArguments::Open);
             }
             if let Some(file) = self.file(text) {
-                return if may_exist(file) { Ok(Arguments::Open) } else { wrong(Misuse::NoFile) };
+                return if may_exist(file) { Ok(ParsedArguments::Open) } else { wrong(UsageError::NoFile) };
             }
             if text == "--" && !only_words {
                 only_words = true;
                 continue;
             }
             if only_words || !is_flag(text) {
-                return wrong(Misuse::Stray);
+                return wrong(UsageError::Stray);
             }
 
             let (flag, mut value) = match word.text.slice().split_once(b'=') {
                 Some((flag, value)) => (flag.as_str(), Some(value)),
                 None => (text, None),
             };
-            let mut letters: Vec<&'static Opt> = Vec::new();
+            let mut letters: Vec<&'static ToolOption> = Vec::new();
             match self.resolve(flag) {
-                Err(()) => return wrong(Misuse::Ambiguous),
+                Err(()) => return wrong(UsageError::Ambiguous),
                 Ok(Some(option)) => letters.push(option),
                 Ok(None) if text.starts_with("--") => {
-                    return if flag.has_hole() { Ok(Arguments::Open) } else { wrong(Misuse::Unknown) };
+                    return if flag.has_hole() {
+                        Ok(ParsedArguments::Open)
+                    } else {
+                        wrong(UsageError::Unknown)
+                    };
                 }
                 Ok(None) => {
                     value = None;
                     for (at, letter) in text.char_indices().skip(1) {
                         let Some(option) = self.options.iter().find(|o| o.letter == letter) else {
-                            return if letter == HOLE { Ok(Arguments::Open) } else { wrong(Misuse::Unknown) };
+                            return if letter == HOLE {
+                                Ok(ParsedArguments::Open)
+                            } else {
+                                wrong(UsageError::Unknown)
+                            };
                         };
                         letters.push(option);
                         if option.takes_value {
@@ -126,7 +134,7 @@ impl Grammar {
                             break;
                         }
                         if option.long == "help" {
-                            return Ok(Arguments::Help);
+                            return Ok(ParsedArguments::Help);
                         }
                     }
                 }
@@ -137,16 +145,16 @@ impl Grammar {
                 // In a group of short options, only the last one gets the value.
                 let value = if n == last { value } else { None };
                 if option.excludes && **exclusive.get_or_insert(option) != *option {
-                    return wrong(Misuse::Excluded);
+                    return wrong(UsageError::Excluded);
                 }
                 if !option.takes_value && value.is_some() {
-                    return wrong(Misuse::UnwantedValue);
+                    return wrong(UsageError::UnwantedValue);
                 }
                 if option.long == "help" {
-                    return Ok(Arguments::Help);
+                    return Ok(ParsedArguments::Help);
                 }
 
-                let mut found = Given {
+                let mut found = GivenOption {
                     option: option.long,
                     word: word.text.clone(),
                     value: value.map(Slice::to_text),
@@ -155,13 +163,13 @@ impl Grammar {
                 };
                 if option.takes_value && found.value.is_none() {
                     let next = rest.next_if(|w| !is_flag(w.text.as_str()) && w.text.as_str() != "--");
-                    let Some(next) = next else { return wrong(Misuse::NoValue) };
+                    let Some(next) = next else { return wrong(UsageError::NoValue) };
                     if let Some(file) = self.file(next.text.as_str()) {
-                        let absent = Err((next.text.clone(), Misuse::NoFile));
-                        return if may_exist(file) { Ok(Arguments::Open) } else { absent };
+                        let absent = Err((next.text.clone(), UsageError::NoFile));
+                        return if may_exist(file) { Ok(ParsedArguments::Open) } else { absent };
                     }
                     if next.text.as_str().contains('\n') {
-                        return Ok(Arguments::Open);
+                        return Ok(ParsedArguments::Open);
                     }
                     found.value = Some(next.text.clone());
                     (found.random, found.span) = (next.random_uuid, word.span.cover(next.span));
@@ -169,7 +177,7 @@ impl Grammar {
                 given.push(found);
             }
         }
-        Ok(Arguments::Given(given))
+        Ok(ParsedArguments::Given(given))
     }
 
     /// The file whose lines replace `text`.
@@ -179,12 +187,12 @@ impl Grammar {
     }
 
     /// The option called `flag`, which may be abbreviated; an error if it is ambiguous.
-    fn resolve(&self, flag: &str) -> Result<Option<&'static Opt>, ()> {
-        let names = |o: &Opt| flag == format!("--{}", o.long) || flag == format!("-{}", o.letter);
+    fn resolve(&self, flag: &str) -> Result<Option<&'static ToolOption>, ()> {
+        let names = |o: &ToolOption| flag == format!("--{}", o.long) || flag == format!("-{}", o.letter);
         if let Some(exact) = self.options.iter().find(|o| names(o)) {
             return Ok(Some(exact));
         }
-        let begins = |o: &Opt| {
+        let begins = |o: &ToolOption| {
             usize::from(format!("--{}", o.long).starts_with(flag))
                 + usize::from(format!("-{}", o.letter).starts_with(flag))
         };

@@ -1,7 +1,7 @@
 //! Calls of the tools that connect to a broker: Kafka's own, Confluent's `cub kafka-ready`, and kcat.
 
 use super::kafka_tools::behind_any;
-use super::{Command, Script, Word};
+use super::{Command, Script, ShellWord};
 
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};
@@ -9,7 +9,7 @@ use kraftlint_reading::text::{Slice, Text};
 
 /// A tool that is given the address of a broker.
 #[derive(Debug, Clone)]
-pub struct Call {
+pub struct BrokerToolCall {
     /// The tool, without its folder.
     pub tool: String,
     /// The option with the addresses.
@@ -40,7 +40,7 @@ pub struct Call {
     pub span: Span,
 }
 
-impl Call {
+impl BrokerToolCall {
     /// Is it there to change something, and not only to look?
     fn changes(&self) -> bool {
         ["--create", "--alter", "--add", "--delete"].iter().any(|verb| self.task.contains(verb))
@@ -76,12 +76,12 @@ impl Script {
     }
 
     /// The calls of such tools in the containers of services, each with the name of its container. Their files are unknown.
-    pub fn calls_in_containers(&self) -> Vec<(Text, Call)> {
+    pub fn calls_in_containers(&self) -> Vec<(Text, BrokerToolCall)> {
         let found = self.docker_calls().filter_map(|(command, container, docker)| {
             let call = call(command)?;
             // kcat also finds a file with settings by itself.
             let is_plain = call.is_plain && call.file_option != "-F";
-            docker.docker_verb().map(|_| (container.clone(), Call { file: None, is_plain, ..call }))
+            docker.docker_verb().map(|_| (container.clone(), BrokerToolCall { file: None, is_plain, ..call }))
         });
         let mut found: Vec<_> = found.collect();
         self.doubt_logins(found.iter_mut().map(|(_, call)| call));
@@ -89,7 +89,7 @@ impl Script {
     }
 
     /// The calls of such tools in the place where the script itself runs.
-    pub fn calls(&self) -> Vec<Call> {
+    pub fn calls(&self) -> Vec<BrokerToolCall> {
         // `$EXEC kafka-topics …` and `in_kafka kafka-topics …` may run anywhere.
         let leaves = self.commands.iter().any(|command| !command.hosts.is_empty());
         let is_wrapped = |command: &Command| {
@@ -98,17 +98,19 @@ impl Script {
             })
         };
         let here = self.commands.iter().filter(|command| command.hosts.is_empty() && !is_wrapped(command));
-        let mut calls: Vec<Call> = here.filter_map(call).collect();
+        let mut calls: Vec<BrokerToolCall> = here.filter_map(call).collect();
 
         // A script with several logins may choose one, or test that some are refused.
-        let file = |call: &Call| call.file.as_ref().map(|file| file.as_str().to_owned());
+        let file = |call: &BrokerToolCall| call.file.as_ref().map(|file| file.as_str().to_owned());
         if calls.iter().any(|call| Some(file(call)) != calls.first().map(file)) {
             calls
                 .iter_mut()
                 .filter(|call| call.is_conditional || !call.changes())
                 .for_each(|call| call.file = None);
         }
-        let login = |call: &Call| call.properties.iter().map(|(_, value)| value.as_str()).collect::<String>();
+        let login = |call: &BrokerToolCall| {
+            call.properties.iter().map(|(_, value)| value.as_str()).collect::<String>()
+        };
         if calls.iter().any(|call| Some(login(call)) != calls.first().map(login)) {
             calls.iter_mut().for_each(|call| call.properties.clear());
         }
@@ -128,7 +130,7 @@ impl Script {
     }
 
     /// Whoever has settings may add them in a function, or test that nothing works without them.
-    fn doubt_logins<'c>(&self, calls: impl Iterator<Item = &'c mut Call>) {
+    fn doubt_logins<'c>(&self, calls: impl Iterator<Item = &'c mut BrokerToolCall>) {
         let has_settings = |command: &Command| {
             let mut texts = command.words.iter().map(|word| &word.text).chain(&command.writes);
             texts.any(|text| text.as_str().starts_with("--command-c") || text.as_str().ends_with("cat.conf"))
@@ -186,7 +188,7 @@ fn options(tool: &str) -> Option<(&'static [&'static str], &'static str)> {
     })
 }
 
-fn call(command: &Command) -> Option<Call> {
+fn call(command: &Command) -> Option<BrokerToolCall> {
     const SETTINGS: [&str; 6] = ["--command-", "--producer", "--consumer", "-X", "-c", "-s"];
     // Any other unknown word may be an option with settings.
     const WITH_VALUE: [&str; 3] = ["--topic", "--partitions", "--replication-factor"];
@@ -218,7 +220,7 @@ fn call(command: &Command) -> Option<Call> {
     let is_console_tool = tool.text.as_str().contains("-console-");
     let topic = if is_console_tool { command.value("--topic") } else { None };
 
-    Some(Call {
+    Some(BrokerToolCall {
         tool: path::file_name(tool.text.as_str()).to_owned(),
         option,
         servers: servers.to_text(),
@@ -237,9 +239,9 @@ fn call(command: &Command) -> Option<Call> {
 }
 
 /// The properties that are set on the command line; `None` if the tool may get others too.
-fn properties(words: &[Word], file_option: &str) -> Option<Vec<(Text, Text)>> {
+fn properties(words: &[ShellWord], file_option: &str) -> Option<Vec<(Text, Text)>> {
     const OPTIONS: [&str; 4] = ["-X", "--producer-property", "--consumer-property", "--command-property"];
-    let may_have_more = |word: &Word| {
+    let may_have_more = |word: &ShellWord| {
         [file_option, "--command-config"].iter().any(|option| word.text.as_str().starts_with(option))
             || word.text.slice().is_all_hole()
             // `-Xkey=value`
@@ -260,7 +262,7 @@ fn properties(words: &[Word], file_option: &str) -> Option<Vec<(Text, Text)>> {
 }
 
 /// The scripts of Confluent's console tools add a default, unless an argument has `schema.registry.url`.
-fn registry(tool: &Text, words: &[Word]) -> Option<Text> {
+fn registry(tool: &Text, words: &[ShellWord]) -> Option<Text> {
     ["avro-console-", "protobuf-console-", "schema-console-"]
         .iter()
         .find(|kind| tool.as_str().contains(**kind))?;

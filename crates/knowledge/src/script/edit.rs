@@ -1,16 +1,16 @@
 //! The commands that may write or change a file, for when its exact content cannot be worked out.
 
-use super::effect::{Effect, effects};
-use super::sed::{self, Sed};
+use super::effect::{FileEffect, effects};
+use super::sed::{self, SedCall};
 use super::wrapper::program;
-use super::{Command, Disk, Input, Script, before_pipe, programs, starts_server};
+use super::{Command, CommandInput, Script, SimulatedDisk, before_pipe, programs, starts_server};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{HOLE, Text};
 use kraftlint_reading::words::ends_with_any;
 
 /// A file that a command writes or changes.
 #[derive(Debug, Clone)]
-pub struct Edit {
+pub struct ScriptEdit {
     /// The file.
     pub file: Text,
     /// The file that it is created from, if it is a different one.
@@ -22,7 +22,7 @@ pub struct Edit {
     /// The regular expressions for what it replaces.
     pub patterns: Vec<String>,
     /// Which settings it may change.
-    pub reach: Reach,
+    pub reach: AffectedSettings,
     /// It adds to the end of the file.
     pub appends: bool,
     /// `sed … FILE > FILE`: the file is emptied before it is read.
@@ -35,7 +35,7 @@ pub struct Edit {
 
 /// Which settings an edit may change.
 #[derive(Debug, Clone)]
-pub enum Reach {
+pub enum AffectedSettings {
     /// Those that its words mention.
     Mentioned,
     /// It writes these lines.
@@ -48,18 +48,18 @@ pub enum Reach {
     Unseen,
 }
 
-impl Edit {
+impl ScriptEdit {
     /// A change of `file` that concerns the settings which `words` mention.
-    pub fn new(file: Text, words: Vec<Text>) -> Edit {
+    pub fn new(file: Text, words: Vec<Text>) -> ScriptEdit {
         // `perl -pe` takes the same commands.
         let patterns = words.iter().flat_map(sed::replaced).collect();
-        Edit {
+        ScriptEdit {
             file,
             source: None,
             changes: true,
             words,
             patterns,
-            reach: Reach::Mentioned,
+            reach: AffectedSettings::Mentioned,
             appends: false,
             empties_its_source: false,
             is_evident: true,
@@ -80,7 +80,7 @@ impl Edit {
     /// The lines with which it replaces all that was in the file.
     pub fn content(&self) -> Option<&Text> {
         match &self.reach {
-            Reach::Lines(text) if !self.appends => Some(text),
+            AffectedSettings::Lines(text) if !self.appends => Some(text),
             _ => None,
         }
     }
@@ -117,16 +117,16 @@ impl Edit {
 
 impl Script {
     /// The property files that it writes or changes.
-    pub fn edits(&self) -> Vec<Edit> {
+    pub fn edits(&self) -> Vec<ScriptEdit> {
         let mut found = Vec::new();
         // `sed … FILE > next && mv next FILE`
-        let mut passing: Option<Edit> = None;
+        let mut passing: Option<ScriptEdit> = None;
         for mut edit in all(&self.commands, |effect| effect.is_evident()) {
             if let Some(before) = passing.take_if(|before| {
                 !edit.changes
                     && edit.source.as_ref().is_some_and(|source| source.as_str() == before.file.as_str())
             }) {
-                edit = Edit { file: edit.file, ..before };
+                edit = ScriptEdit { file: edit.file, ..before };
             }
             if edit.file.as_str().trim_end().ends_with(".properties") {
                 found.push(edit);
@@ -141,7 +141,7 @@ impl Script {
     pub fn replacements(&self) -> Vec<(&Text, String)> {
         let mut found = Vec::new();
         for command in self.commands.iter().filter(|command| command.program() == "sed") {
-            let sed = Sed::new(&command.arguments());
+            let sed = SedCall::new(&command.arguments());
             // A manifest goes on to kubectl through a pipe.
             let counts = |file: &&&Text| sed.in_place || ends_with_any(file.as_str(), &[".yaml", ".yml"]);
             let Some(file) = sed.files.last().filter(counts) else { continue };
@@ -153,7 +153,7 @@ impl Script {
     }
 
     /// All that it may do to any file. Once Kafka has started for the last time, only what it certainly writes counts.
-    pub fn possible_edits(&self) -> Vec<Edit> {
+    pub fn possible_edits(&self) -> Vec<ScriptEdit> {
         let starts = |command: &Command| programs::is_kafka_tool(command.program()) && starts_server(command);
         let end = self.commands.iter().rposition(starts).unwrap_or(self.commands.len());
         let (before, after) = self.commands.split_at(end);
@@ -166,7 +166,7 @@ impl Script {
     }
 }
 
-fn all(commands: &[Command], wanted: fn(&Effect<'_>) -> bool) -> impl Iterator<Item = Edit> {
+fn all(commands: &[Command], wanted: fn(&FileEffect<'_>) -> bool) -> impl Iterator<Item = ScriptEdit> {
     (1..=commands.len()).filter_map(|end| commands.get(..end)).flat_map(move |commands| {
         commands
             .last()
@@ -178,45 +178,47 @@ fn all(commands: &[Command], wanted: fn(&Effect<'_>) -> bool) -> impl Iterator<I
 }
 
 /// An effect of the last of `commands`.
-fn edit(commands: &[Command], effect: Effect<'_>) -> Option<Edit> {
+fn edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
     /// A command has an edit for each file that it names, so they cannot all have all of its words.
     const MOST_WORDS: usize = 200;
     let command = commands.last()?;
     let is_evident = effect.is_evident();
     let words =
         command.words.iter().take(if is_evident { MOST_WORDS } else { 2 }).map(|word| word.text.clone());
-    let new = |file: Text, reach: Reach| Edit {
+    let new = |file: Text, reach: AffectedSettings| ScriptEdit {
         reach,
         is_evident,
         is_conditional: command.is_conditional,
-        ..Edit::new(file, words.clone().collect())
+        ..ScriptEdit::new(file, words.clone().collect())
     };
 
     Some(match effect {
-        Effect::Print { file, appends } => {
+        FileEffect::Print { file, appends } => {
             let (source, filters) = source(commands).unzip();
             let reach = match filters {
-                Some(Some(filters)) if !appends => Reach::Filters(filters),
-                Some(_) => Reach::All,
-                None => Disk::new(&[])
+                Some(Some(filters)) if !appends => AffectedSettings::Filters(filters),
+                Some(_) => AffectedSettings::All,
+                None => SimulatedDisk::new(&[])
                     .output(commands, &mut |_| None)
-                    .map_or(Reach::All, |file| Reach::Lines(file.text)),
+                    .map_or(AffectedSettings::All, |file| AffectedSettings::Lines(file.text)),
             };
             let changes = appends || command.program() != "cat" || command.words.len() > 2;
             let is_it = |source: &str| path::normalise(source) == path::normalise(file.as_str());
             let empties_its_source = !appends && source.and_then(Text::known).is_some_and(is_it);
-            Edit { empties_its_source, source: source.cloned(), changes, appends, ..new(file, reach) }
+            ScriptEdit { empties_its_source, source: source.cloned(), changes, appends, ..new(file, reach) }
         }
-        Effect::Sed(file) if command.words.len() > MOST_WORDS => new(file.clone(), Reach::All),
-        Effect::Sed(file) => new(file.clone(), Reach::Filters(vec![words.clone().collect()])),
-        Effect::Copy { source, file } => {
-            Edit { source: Some(source.clone()), changes: false, ..new(file, Reach::Filters(Vec::new())) }
+        FileEffect::Sed(file) if command.words.len() > MOST_WORDS => new(file.clone(), AffectedSettings::All),
+        FileEffect::Sed(file) => new(file.clone(), AffectedSettings::Filters(vec![words.clone().collect()])),
+        FileEffect::Copy { source, file } => ScriptEdit {
+            source: Some(source.clone()),
+            changes: false,
+            ..new(file, AffectedSettings::Filters(Vec::new()))
+        },
+        FileEffect::Spoil(file) => new(file, AffectedSettings::All),
+        FileEffect::Unseen if command.hosts.is_empty() => {
+            new(Text::hole(command.words.first()?.span), AffectedSettings::Unseen)
         }
-        Effect::Spoil(file) => new(file, Reach::All),
-        Effect::Unseen if command.hosts.is_empty() => {
-            new(Text::hole(command.words.first()?.span), Reach::Unseen)
-        }
-        Effect::Unseen => return None,
+        FileEffect::Unseen => return None,
     })
 }
 
@@ -225,7 +227,7 @@ fn source(commands: &[Command]) -> Option<(&Text, Option<Vec<Vec<Text>>>)> {
     let command = commands.last()?;
     let (name, words) = (command.program(), command.arguments());
     let files = match name {
-        "sed" => Sed::new(&words).files,
+        "sed" => SedCall::new(&words).files,
         "tee" | "tr" | "envsubst" => Vec::new(),
         "curl" | "wget" => {
             words.iter().copied().filter(|word| word.as_str().ends_with(".properties")).collect()
@@ -236,8 +238,8 @@ fn source(commands: &[Command]) -> Option<(&Text, Option<Vec<Vec<Text>>>)> {
     };
     let (file, filters) = match (files.last(), &command.input) {
         (Some(file), _) => (*file, (files.len() == 1).then(Vec::new)),
-        (None, Some(Input::File(file))) => (file, Some(Vec::new())),
-        (None, Some(Input::Pipe)) => source(before_pipe(commands)?)?,
+        (None, Some(CommandInput::File(file))) => (file, Some(Vec::new())),
+        (None, Some(CommandInput::Pipe)) => source(before_pipe(commands)?)?,
         _ => return None,
     };
     let own = match name {

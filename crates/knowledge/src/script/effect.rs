@@ -1,7 +1,7 @@
 //! What a command does to files. Whatever is not known to be understood or harmless spoils the files that it names, and may change others.
 
 use super::paths::{copy_of, holds_settings, is_backup, is_pattern};
-use super::sed::Sed;
+use super::sed::SedCall;
 use super::wrapper::{is_name, program};
 use super::{Command, Output, programs, starts_server};
 use kraftlint_reading::by_name;
@@ -9,7 +9,7 @@ use kraftlint_reading::source::path;
 use kraftlint_reading::text::{HOLE, Text};
 use kraftlint_reading::words::{ends_with_any, starts_with_any};
 
-pub(super) enum Effect<'c> {
+pub(super) enum FileEffect<'c> {
     /// What the command prints goes to a file: `>`, `>>`, `tee`.
     Print { file: Text, appends: bool },
     /// `sed -i`
@@ -22,19 +22,21 @@ pub(super) enum Effect<'c> {
     Unseen,
 }
 
-impl Effect<'_> {
+impl FileEffect<'_> {
     /// The file that it changes; `None` if that may be any.
     pub(super) fn file(&self) -> Option<&Text> {
         match self {
-            Effect::Print { file, .. } | Effect::Copy { file, .. } | Effect::Spoil(file) => Some(file),
-            Effect::Sed(file) => Some(file),
-            Effect::Unseen => None,
+            FileEffect::Print { file, .. } | FileEffect::Copy { file, .. } | FileEffect::Spoil(file) => {
+                Some(file)
+            }
+            FileEffect::Sed(file) => Some(file),
+            FileEffect::Unseen => None,
         }
     }
 
     /// Does the command certainly write?
     pub(super) fn is_evident(&self) -> bool {
-        !matches!(self, Effect::Spoil(_) | Effect::Unseen)
+        !matches!(self, FileEffect::Spoil(_) | FileEffect::Unseen)
     }
 }
 
@@ -43,14 +45,14 @@ pub fn written_by(command: &Command) -> Option<Vec<Text>> {
     effects(command).iter().map(|effect| effect.file().cloned()).collect()
 }
 
-pub(super) fn effects(command: &Command) -> Vec<Effect<'_>> {
+pub(super) fn effects(command: &Command) -> Vec<FileEffect<'_>> {
     let mut found = Vec::new();
     for (i, file) in command.writes.iter().enumerate().filter(|(_, file)| is_file(file)) {
         found.push(match file.as_str().parse::<u8>() {
-            _ if command.output != Output::File(i) => Effect::Spoil(file.clone()),
+            _ if command.output != Output::File(i) => FileEffect::Spoil(file.clone()),
             // `>&3`
-            Ok(_) => Effect::Print { file: Text::hole(file.place()), appends: true },
-            Err(_) => Effect::Print { file: file.clone(), appends: command.appends },
+            Ok(_) => FileEffect::Print { file: Text::hole(file.place()), appends: true },
+            Err(_) => FileEffect::Print { file: file.clone(), appends: command.appends },
         });
     }
     if !command.delegates && !command.words.is_empty() {
@@ -59,21 +61,21 @@ pub(super) fn effects(command: &Command) -> Vec<Effect<'_>> {
     found
 }
 
-fn of_program(command: &Command) -> Vec<Effect<'_>> {
+fn of_program(command: &Command) -> Vec<FileEffect<'_>> {
     let (name, words) = (command.program(), command.arguments());
     let (options, names) = options(name, &words);
     let has = |wanted: &[&str]| words.iter().any(|word| wanted.contains(&program(word)));
     let only_has =
         |letters: &str| options.iter().all(|option| option.chars().skip(1).all(|c| letters.contains(c)));
-    let spoil = |file: &&Text| Effect::Spoil((*file).clone());
+    let spoil = |file: &&Text| FileEffect::Spoil((*file).clone());
     let is_harmless = |name: &str| command.unread.is_none() && programs::is_harmless(name);
 
     match (name, names.as_slice()) {
         ("sed", _) => {
-            let sed = Sed::new(&words);
+            let sed = SedCall::new(&words);
             let mut effects = Vec::new();
             if sed.in_place && !only_converts_scripts(&sed) {
-                effects.extend(sed.files.iter().copied().map(Effect::Sed));
+                effects.extend(sed.files.iter().copied().map(FileEffect::Sed));
             }
             for script in &sed.scripts {
                 // The command `w FILE` writes to a file.
@@ -84,21 +86,22 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
             effects
         }
         ("tee", _) if only_has("a") || options == ["--append"] => {
-            let print = |file: &&Text| Effect::Print { file: (*file).clone(), appends: !options.is_empty() };
+            let print =
+                |file: &&Text| FileEffect::Print { file: (*file).clone(), appends: !options.is_empty() };
             names.iter().filter(|file| is_file(file)).map(print).collect()
         }
         // The target may be a folder, but a link may have any name.
         ("ln", [source, target])
             if !target.as_str().contains(['/', '.']) && !holds_settings(target.as_str()) =>
         {
-            vec![Effect::Copy { source, file: (*target).clone() }]
+            vec![FileEffect::Copy { source, file: (*target).clone() }]
         }
         ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target]) if !has(&["-t"]) => {
             let is_plain = only_has("DRafprsvz");
             let copies = sources.iter().map(|source| match copy_of(source, target, sources.len() > 1) {
-                file if holds_settings(file.as_str()) && !is_backup(file.as_str()) => Effect::Unseen,
-                file if is_plain && !is_pattern(source.as_str()) => Effect::Copy { source, file },
-                file => Effect::Spoil(file),
+                file if holds_settings(file.as_str()) && !is_backup(file.as_str()) => FileEffect::Unseen,
+                file if is_plain && !is_pattern(source.as_str()) => FileEffect::Copy { source, file },
+                file => FileEffect::Spoil(file),
             });
             copies.collect()
         }
@@ -112,13 +115,13 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
             Vec::new()
         }
         ("find" | "xargs", _) if has(&["sed", "perl"]) => {
-            vec![Effect::Spoil(Text::decoded("*.properties", command.span))]
+            vec![FileEffect::Spoil(Text::decoded("*.properties", command.span))]
         }
         ("find", _) if !has(&["-exec", "-execdir", "-fprint", "-fprintf"]) => Vec::new(),
         ("find" | "xargs", _) if names.is_empty() || has(&["chmod", "chown", "kill", "rm"]) => Vec::new(),
         // It waits while somebody edits the file.
         ("read", _) if !command.is_conditional && names.last().is_none_or(|name| !is_name(name.as_str())) => {
-            vec![Effect::Unseen]
+            vec![FileEffect::Unseen]
         }
         ("." | "source", [file]) if command.unread.is_none() && only_has_variables(file.as_str()) => {
             Vec::new()
@@ -156,13 +159,13 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
                 .filter(|word| !is_message(word.as_str()))
                 .flat_map(|word| named_in(word))
                 .chain(others.map(spoil));
-            named.chain((!is_bounded).then_some(Effect::Unseen)).collect()
+            named.chain((!is_bounded).then_some(FileEffect::Unseen)).collect()
         }
     }
 }
 
 /// `sed -i 's/\r$//' start.sh`. The parser takes both kinds of line ends.
-fn only_converts_scripts(sed: &Sed<'_>) -> bool {
+fn only_converts_scripts(sed: &SedCall<'_>) -> bool {
     let converts = |script: &Text| matches!(script.as_str().trim_end_matches('g'), r"s/\r$//" | r"s/\r//");
     matches!(*sed.scripts, [script] if converts(script))
         && sed.files.iter().all(|file| !file.as_str().contains(".prop"))
@@ -190,7 +193,7 @@ pub(super) fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, V
 }
 
 /// `curl -o FILE ADDRESS` for a property file, which may be one of the user's.
-fn download(command: &Command) -> Option<Effect<'_>> {
+fn download(command: &Command) -> Option<FileEffect<'_>> {
     let words = command.arguments();
     let letter = if command.program() == "curl" { 'o' } else { 'O' };
     let is_output = |word: &str| {
@@ -199,15 +202,15 @@ fn download(command: &Command) -> Option<Effect<'_>> {
     let at = words.iter().position(|word| is_output(word.as_str()))? + 1;
     let (_, source) =
         words.iter().enumerate().find(|(i, word)| *i != at && word.as_str().ends_with(".properties"))?;
-    Some(Effect::Copy { source, file: (*words.get(at)?).clone() })
+    Some(FileEffect::Copy { source, file: (*words.get(at)?).clone() })
 }
 
 /// Spoils the property files in a word such as `of=FILE` or `open("FILE")`.
-fn named_in<'c>(word: &Text) -> impl Iterator<Item = Effect<'c>> {
+fn named_in<'c>(word: &Text) -> impl Iterator<Item = FileEffect<'c>> {
     let parts = word.as_str().split(|c: char| c.is_whitespace() || "=\"'()<>;".contains(c));
     let names = parts.filter(|part| part.ends_with(".properties"));
     names.map(|name| {
-        Effect::Spoil(Text::decoded(
+        FileEffect::Spoil(Text::decoded(
             if name.contains("://") { path::file_name(name) } else { name },
             word.place(),
         ))

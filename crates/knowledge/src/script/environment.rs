@@ -6,14 +6,14 @@ use kraftlint_reading::text::Text;
 use kraftlint_reading::words::ends_with_any;
 
 #[derive(Debug, Clone)]
-pub(super) struct Environment {
+pub(super) struct InheritedVariables {
     /// `None` is an unknown value.
     pub(super) values: HashMap<String, Option<Text>>,
     /// There are no others, apart from those that [may be given](may_be_given).
     pub(super) is_whole: bool,
 }
 
-impl Environment {
+impl InheritedVariables {
     /// The values that `envsubst` fills into a template. A variable that is not set is empty.
     pub(super) fn for_template(&self, template: &Text) -> HashMap<String, Option<Text>> {
         let mut values = self.values.clone();

@@ -1,8 +1,8 @@
 //! What `cut`, `awk` and the like print, for the usual ways to take a number from the name of a pod, or a key from that of a variable.
 
 use super::arithmetic;
-use super::pattern::Class;
-use super::sed::{self, Sed};
+use super::pattern::CharacterClass;
+use super::sed::{self, SedCall};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use kraftlint_reading::text::Text;
@@ -32,7 +32,7 @@ pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
         "head" => Some(input.chars().take(byte_count(&words)?).collect()),
         "tail" => Some(input.get(input.len().saturating_sub(byte_count(&words)?)..)?.to_owned()),
         "sed" => {
-            let sed = Sed::new(&Vec::from_iter(arguments));
+            let sed = SedCall::new(&Vec::from_iter(arguments));
             let mut work = WORK_OF_SED;
             let output = sed.apply(&Text::decoded(input, program.span()), &mut work)?;
             (sed.files.is_empty() && !sed.in_place).then(|| output.as_str().to_owned())
@@ -118,7 +118,7 @@ fn translate(words: &[&str], input: &str) -> Option<String> {
     if from.len() > 1 && from.starts_with('-') {
         return None;
     }
-    let (from, to) = (Class::parse(from)?.bytes(), Class::parse(to)?.bytes());
+    let (from, to) = (CharacterClass::parse(from)?.bytes(), CharacterClass::parse(to)?.bytes());
     let new = |byte: u8| match from.iter().rposition(|own| *own == byte) {
         Some(at) => to.get(at).or(to.last()).copied(),
         None => Some(byte),
@@ -134,6 +134,6 @@ fn delete(words: &[&str], input: &str) -> Option<String> {
         ["-dc" | "-cd"] | ["-d", "-c"] | ["-c", "-d"] => true,
         _ => return None,
     };
-    let class = Class::parse(&set.replace("\\n", "\n"))?;
+    let class = CharacterClass::parse(&set.replace("\\n", "\n"))?;
     Some(input.bytes().filter(|byte| class.has(*byte) == keeps_set).map(char::from).collect())
 }

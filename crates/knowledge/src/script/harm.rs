@@ -1,6 +1,6 @@
 //! What a command can do to the data of a node.
 
-use super::pattern::Pattern;
+use super::pattern::ShellPattern;
 use super::{Command, kafka_tools, programs};
 use kraftlint_reading::text::{Holes as _, Text};
 use kraftlint_reading::words::is_listed;
@@ -49,7 +49,7 @@ fn leads_to(pattern: &str, folder: &str) -> bool {
     let mut names = folder.split('/');
     pattern.split('/').all(|part| {
         let Some(name) = names.next() else { return false };
-        part == name || Pattern::parse(part).is_some_and(|part| part.matches(name))
+        part == name || ShellPattern::parse(part).is_some_and(|part| part.matches(name))
     })
 }
 

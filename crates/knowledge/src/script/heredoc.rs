@@ -3,7 +3,7 @@
 use super::{parse, text_of};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::FileId;
-use kraftlint_reading::text::{Slice, Text, Use};
+use kraftlint_reading::text::{Slice, Text, VariableReference};
 
 /// A text that a script writes.
 #[derive(Debug)]
@@ -114,7 +114,7 @@ pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out
             Expansion::Text(skipped) => out.push(line.range(sign + skipped..sign + length)),
             Expansion::Variable(name) => match known.get(name) {
                 Some(Some(value)) if out.as_str().len() <= super::sed::LONGEST => {
-                    out.push_use(value.slice(), Use { span: part.span(), name: name.into() })
+                    out.push_use(value.slice(), VariableReference { span: part.span(), name: name.into() })
                 }
                 _ => out.push_hole(part.span()),
             },

@@ -1,13 +1,13 @@
 //! Calls of Kafka's own tools: `kafka-storage format`, `kafka-topics --create` and `kafka-server-start`.
 
 use super::wrapper::program;
-use super::{Command, Word};
+use super::{Command, ShellWord};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Slice, Text};
 
 /// The cluster id that `kafka-storage format` is called with.
 #[derive(Debug, Clone)]
-pub enum ClusterId {
+pub enum FormatClusterId {
     /// This id.
     Known(Text),
     /// The output of `kafka-storage random-uuid`, which is different each time.
@@ -18,11 +18,11 @@ pub enum ClusterId {
 
 /// A call of `kafka-storage format`.
 #[derive(Debug, Clone)]
-pub struct Format {
+pub struct FormatCall {
     /// The program's name.
     pub tool: Span,
     /// `-t`, `--cluster-id`.
-    pub cluster_id: Option<ClusterId>,
+    pub cluster_id: Option<FormatClusterId>,
     /// `-c`, `--config`: the properties file.
     pub config: Option<Text>,
     /// `-s`, `--standalone`.
@@ -50,7 +50,7 @@ pub struct Format {
     /// It runs several times, each time with a new random cluster id.
     pub draws_again: bool,
     /// Every word after `format`.
-    pub words: Vec<Word>,
+    pub words: Vec<ShellWord>,
     /// The outermost host or container in which it runs; `None` for the script's own.
     pub host: Option<Text>,
     /// An argument is completely unknown and may be any option.
@@ -59,7 +59,7 @@ pub struct Format {
     pub span: Span,
 }
 
-impl Format {
+impl FormatCall {
     /// Does it name the first voters of a dynamic quorum?
     pub fn makes_voters(&self) -> bool {
         self.standalone.is_some() || self.initial_controllers.is_some()
@@ -98,7 +98,7 @@ pub struct DeleteTopic {
     /// `--bootstrap-server`.
     pub bootstrap: Text,
     /// The word `--delete`.
-    pub option: Word,
+    pub option: ShellWord,
 }
 
 /// A call of `kafka-server-start`.
@@ -186,7 +186,7 @@ struct Argument {
 
 /// Parses the arguments. Long options may be abbreviated if that is unambiguous, as in the tools' parsers
 /// (argparse4j, jopt-simple).
-fn arguments(words: &[Word], known: &[Known]) -> Vec<Argument> {
+fn arguments(words: &[ShellWord], known: &[Known]) -> Vec<Argument> {
     let mut found = Vec::new();
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
@@ -227,7 +227,7 @@ fn arguments(words: &[Word], known: &[Known]) -> Vec<Argument> {
 }
 
 /// The first word whose program is `tool`, and the words after it.
-pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c Word, &'c [Word])> {
+pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c ShellWord, &'c [ShellWord])> {
     // This is a shortcut: most commands have no word that is long enough.
     if command.words.iter().all(|word| word.text.as_str().len() < tool.len()) {
         return None;
@@ -241,7 +241,7 @@ pub(super) fn behind<'c>(command: &'c Command, tool: &str) -> Option<(&'c Word, 
 pub(super) fn behind_any<T>(
     command: &Command,
     facts: impl Fn(&str) -> Option<T>,
-) -> Option<(T, &Word, &[Word])> {
+) -> Option<(T, &ShellWord, &[ShellWord])> {
     let first = command.words.first()?;
     let others = &[
         "echo", "printf", "cat", "ls", "grep", "egrep", "sed", "awk", "which", "type", "find", "test", "[",
@@ -268,8 +268,8 @@ fn starts_comment(word: &str) -> bool {
     word.starts_with('#') || word.starts_with("::") || word == "//" || word.eq_ignore_ascii_case("rem")
 }
 
-fn is_open(words: &[Word]) -> bool {
-    let unknown = |w: &Word| {
+fn is_open(words: &[ShellWord]) -> bool {
+    let unknown = |w: &ShellWord| {
         w.text.as_str().chars().all(|c| c == HOLE) && !w.random_uuid && !w.text.as_str().is_empty()
     };
     // The value of an option is one word; an unknown word where an option could be may be several.
@@ -295,13 +295,13 @@ fn host(command: &Command) -> Option<Text> {
     command.hosts.first().cloned()
 }
 
-pub(super) fn format(command: &Command) -> Option<Format> {
+pub(super) fn format(command: &Command) -> Option<FormatCall> {
     let (tool, rest) = behind(command, "kafka-storage")?;
     let (verb, rest) = rest.split_first()?;
     if verb.text.as_str() != "format" {
         return None;
     }
-    let mut found = Format {
+    let mut found = FormatCall {
         tool: tool.span,
         cluster_id: None,
         config: None,
@@ -326,9 +326,9 @@ pub(super) fn format(command: &Command) -> Option<Format> {
         match (name, value) {
             (Some("cluster-id"), Some(value)) => {
                 found.cluster_id = Some(match (random, value.known()) {
-                    (true, _) => ClusterId::Random(value.span()),
-                    (false, None) => ClusterId::Unknown(value.span()),
-                    (false, Some(_)) => ClusterId::Known(value),
+                    (true, _) => FormatClusterId::Random(value.span()),
+                    (false, None) => FormatClusterId::Unknown(value.span()),
+                    (false, Some(_)) => FormatClusterId::Known(value),
                 });
             }
             (Some("config"), value) => found.config = value,
@@ -397,7 +397,7 @@ pub fn produced_topic(command: &Command) -> Option<Slice<'_>> {
 }
 
 /// `kafka-run-class kafka.Kafka`, which the start script calls in the end.
-fn by_class(command: &Command) -> Option<(&Word, &[Word])> {
+fn by_class(command: &Command) -> Option<(&ShellWord, &[ShellWord])> {
     let (tool, rest) = behind(command, "kafka-run-class")?;
     let class = rest.iter().position(|w| w.text.as_str() == "kafka.Kafka")?;
     Some((tool, rest.get(class + 1..)?))

@@ -2,25 +2,25 @@
 
 use super::wrapper::program;
 use super::{Command, Script};
-use crate::certificate::Names;
+use crate::certificate::CertificateNames;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 
 /// A certificate, and the key store that gets it.
 #[derive(Debug, Clone)]
-pub struct Certificate {
+pub struct KeytoolCertificate {
     /// The key store's file.
     pub store: Text,
     /// The names and addresses in it.
-    pub names: Names,
+    pub names: CertificateNames,
     /// The command that signs it and keeps only its common name.
     pub signed_at: Option<Span>,
 }
 
 impl Script {
     /// The certificates whose names are all known.
-    pub fn certificates(&self) -> Vec<Certificate> {
+    pub fn certificates(&self) -> Vec<KeytoolCertificate> {
         let made =
             self.commands.iter().filter(|c| is(c, "keytool") && (has(c, "-genkeypair") || has(c, "-genkey")));
         if !self.commands.iter().any(|c| is(c, "openssl") || has(c, "-certreq") || has(c, "-gencert")) {
@@ -64,7 +64,7 @@ fn drops_names(command: &Command) -> bool {
         && !words().zip(words().skip(1)).any(may_be_option)
 }
 
-fn certificate(command: &Command, signed_at: Option<Span>) -> Option<Certificate> {
+fn certificate(command: &Command, signed_at: Option<Span>) -> Option<KeytoolCertificate> {
     let store = values(command, "-keystore").next()?;
     let mut entries: Vec<Slice<'_>> = Vec::new();
     if signed_at.is_none() {
@@ -78,7 +78,7 @@ fn certificate(command: &Command, signed_at: Option<Span>) -> Option<Certificate
     }
 
     let subject = values(command, "-dname").flat_map(|name| name.slice().split(b','));
-    let names = Names {
+    let names = CertificateNames {
         common: of_kind(subject, b'=', "cn"),
         hosts: of_kind(entries.iter().copied(), b':', "dns"),
         addresses: of_kind(entries.iter().copied(), b':', "ip"),
@@ -90,7 +90,7 @@ fn certificate(command: &Command, signed_at: Option<Span>) -> Option<Certificate
         && has_hosts
         && entries.iter().all(|entry| entry.known().is_some())
         && names.counted().all(|name| name.known().is_some());
-    is_known.then(|| Certificate { store: store.clone(), names, signed_at })
+    is_known.then(|| KeytoolCertificate { store: store.clone(), names, signed_at })
 }
 
 /// The values of entries such as `DNS:kafka` or `CN=kafka`.

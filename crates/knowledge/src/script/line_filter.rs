@@ -1,6 +1,6 @@
 //! What `grep`, `cut` and the like leave of each line that `env` prints. The results keep their places.
 
-use super::sed::{self, Sed, Steps};
+use super::sed::{self, SedCall, SedCommands};
 use kraftlint_reading::text::Text;
 use regex::Regex;
 
@@ -14,15 +14,15 @@ pub(super) enum LineFilter<'w> {
     Names,
     Grep {
         pattern: Regex,
-        keeps: Kept,
+        keeps: FilteredLines,
     },
-    Sed(Steps<'w>),
+    Sed(SedCommands<'w>),
     /// `sed -n 's/PATTERN//p'`
     Without(Regex),
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Kept {
+pub(super) enum FilteredLines {
     Matching,
     Others,
     /// `-o`
@@ -46,7 +46,7 @@ impl<'w> LineFilter<'w> {
                 sed::plain_regex(last.slice().range(2..2 + pattern.len()), false).map(LineFilter::Without)
             }
             ["sed", ..] => {
-                let (sed, mut work) = (Sed::new(command.get(1..)?), WORK_OF_SED);
+                let (sed, mut work) = (SedCall::new(command.get(1..)?), WORK_OF_SED);
                 sed.steps(&mut work).filter(|_| sed.files.is_empty() && !sed.in_place).map(LineFilter::Sed)
             }
             _ => None,
@@ -75,8 +75,8 @@ impl<'w> LineFilter<'w> {
                 return None;
             }
             LineFilter::Grep { pattern, keeps } => match (*keeps, pattern.is_match(text)) {
-                (Kept::Matching, true) | (Kept::Others, false) => out.push(line.clone()),
-                (Kept::Match, true) => {
+                (FilteredLines::Matching, true) | (FilteredLines::Others, false) => out.push(line.clone()),
+                (FilteredLines::Match, true) => {
                     let found = pattern.find_iter(text).filter(|found| !found.is_empty());
                     out.extend(found.map(|found| whole.range(found.range()).to_text()));
                 }
@@ -104,14 +104,14 @@ fn grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option<LineF
     let letters: String = options.iter().map(|word| word.strip_prefix('-')).collect::<Option<_>>()?;
     let is_extended = is_extended || letters.contains('E');
     let keeps = match letters.replace(['E', 'e'], "").as_str() {
-        "" => Kept::Matching,
-        "v" => Kept::Others,
-        "o" => Kept::Match,
+        "" => FilteredLines::Matching,
+        "v" => FilteredLines::Others,
+        "o" => FilteredLines::Match,
         _ => return None,
     };
     let pattern = match keeps {
-        Kept::Match => sed::plain_regex(pattern.slice(), is_extended)?,
-        Kept::Matching | Kept::Others => sed::regex(pattern.slice(), '\n', is_extended)?,
+        FilteredLines::Match => sed::plain_regex(pattern.slice(), is_extended)?,
+        FilteredLines::Matching | FilteredLines::Others => sed::regex(pattern.slice(), '\n', is_extended)?,
     };
     Some(LineFilter::Grep { pattern, keeps })
 }

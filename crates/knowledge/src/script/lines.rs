@@ -1,8 +1,8 @@
 //! The lines of a property file that a command changes.
 
-use super::sed::Sed;
+use super::sed::SedCall;
 use super::wrapper::program;
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::text::Text;
 use std::collections::BTreeSet;
 
@@ -10,14 +10,14 @@ use std::collections::BTreeSet;
 pub(super) const WORK: usize = 2_000_000;
 
 /// Says that a command changes `file`. `is_evident`: it certainly writes, if it runs.
-pub(super) fn changed(file: &Text, is_evident: bool) -> Gap {
+pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
     let why = match file.as_str() {
         name if is_evident && name.ends_with(".properties") => {
             format!("{name} is changed before Kafka starts")
         }
         _ => "this command may edit the configuration before Kafka starts".to_owned(),
     };
-    Gap::new(file.place(), GapCause::StartScript, why)
+    InputGap::new(file.place(), GapCause::StartScript, why)
 }
 
 /// Those of `lines` that a call of `sed` or `envsubst` removes, and the lines that it adds.
@@ -26,7 +26,7 @@ pub(super) fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut us
     if program(first) == "envsubst" {
         return Some(lines.iter().filter(|line| line.contains('$')).cloned().collect());
     }
-    let mut steps = Sed::new(&Vec::from_iter(rest)).steps(work)?;
+    let mut steps = SedCall::new(&Vec::from_iter(rest)).steps(work)?;
     let mut changed = Vec::new();
     for line in lines {
         let mut out = Text::at(first.span());

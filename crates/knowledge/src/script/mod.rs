@@ -46,47 +46,49 @@ mod unit;
 mod wrapper;
 mod writes;
 
-pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
-pub use calls::Call;
-pub use disk::{Disk, File, Original, Uncertainty, begin_shell, is_template, last_known, overgrown, place};
+pub use argparse::{GivenOption, ParsedArguments, ToolGrammar, ToolOption, UsageError};
+pub use calls::BrokerToolCall;
+pub use disk::{
+    FileUncertainty, OriginalFiles, SimulatedDisk, SimulatedFile, begin_shell, is_template, last_known,
+    overgrown, place,
+};
 pub use docker_run::{docker_run, late_option};
 pub use dynamic::{DynamicSetting, dynamic_settings};
-pub use edit::Edit;
-pub use edit::Reach;
+pub use edit::{AffectedSettings, ScriptEdit};
 pub use effect::written_by;
 pub use folder_copies::{FolderCopy, folder_copies};
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
 pub use kafka_tools::{
-    ClusterId, CreateTopic, DeleteTopic, Format, ServerStart, create_topic, delete_topic, produced_topic,
-    server_start,
+    CreateTopic, DeleteTopic, FormatCall, FormatClusterId, ServerStart, create_topic, delete_topic,
+    produced_topic, server_start,
 };
-pub use keytool::Certificate;
+pub use keytool::KeytoolCertificate;
 pub(crate) use paths::has_extension;
 pub use paths::{fits, may_be_same, may_hold_settings};
 pub use possible_edits::PossibleEdits;
 pub use programs::{installs, is_kafka_tool, is_utility, only_waits, unread_wrapper};
 pub use prose::{effective_code, without_preamble, without_prose};
-pub use requests::{Envelope, Request};
+pub use requests::{ConnectRequest, ConnectorJsonShape};
 pub use run_options::DockerRun;
 pub use scram::{ScramUser, formatted_users};
-pub use syntax::{SyntaxError, SyntaxErrorKind, syntax_error};
+pub use syntax::{ShellSyntaxError, SyntaxErrorKind, syntax_error};
 pub use unit::{script as unit_script, settings as unit_lines};
 pub use wrapper::{bare as without_wrappers, called_script, entered_container, inline_script, is_shell};
-pub use writes::Created;
+pub use writes::CreatedFiles;
 
 use std::ops::Range;
 use std::sync::Arc;
 
-use kraftlint_reading::budget::{Limit, beyond};
-use kraftlint_reading::gap::Gap;
+use kraftlint_reading::budget::{BudgetLimit, beyond};
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Sources, Span, is_makefile, path};
-use kraftlint_reading::text::{Base, Encoding, Slice, Text};
+use kraftlint_reading::text::{FileGrammar, Slice, Text, ValueEncoding};
 
 /// A word of a command, with quotes and variables resolved.
 #[derive(Debug, Clone)]
-pub struct Word {
+pub struct ShellWord {
     /// Its text.
     pub text: Text,
     /// Its place in the command, including quotes.
@@ -99,7 +101,7 @@ pub struct Word {
 #[derive(Debug, Clone)]
 pub struct Command {
     /// The command and its arguments, without redirections. Empty if there are only assignments.
-    pub words: Vec<Word>,
+    pub words: Vec<ShellWord>,
     /// `NAME=value` before the command, on its own, or after `export`.
     pub assignments: Vec<(Text, Text)>,
     /// `export` or similar: the assignments apply to everything that is started later.
@@ -113,8 +115,8 @@ pub struct Command {
     pub writes: Vec<Text>,
     /// Its output is added to the end of its file.
     pub appends: bool,
-    /// What it reads. A text is only known if the [`Shell`] repeats commands.
-    pub input: Option<Input>,
+    /// What it reads. A text is only known if the [`ShellOptions`] repeats commands.
+    pub input: Option<CommandInput>,
     /// It only starts other commands (`ssh`, `docker exec`, `bash -c`), which are also in the list.
     pub delegates: bool,
     /// If it fails, the commands after it do not run: `&&` follows, or `set -e` applies.
@@ -131,7 +133,7 @@ pub struct Command {
     /// See [`subshells_of`].
     subshells: Vec<u32>,
     /// See [`branches_of`].
-    branches: Vec<Branch>,
+    branches: Vec<ScriptBranch>,
     /// It only shows text to a person.
     is_message: bool,
     /// Those of its words that make up the commands which it starts.
@@ -147,7 +149,7 @@ pub struct Command {
     /// In a substitution: what it prints, if that is known.
     printed: Option<Box<Text>>,
     /// For `envsubst` in a container: the variables that it gets.
-    environment: Option<Box<environment::Environment>>,
+    environment: Option<Box<environment::InheritedVariables>>,
     /// It is in a script that ends before Kafka starts, so what it exports is lost.
     pub(crate) has_own_shell: bool,
     /// It runs a file that the user copies or mounts, and that was not followed. Its name then says nothing.
@@ -162,7 +164,7 @@ pub struct Command {
 
 /// A part of a script that may or may not run.
 #[derive(Debug, Clone)]
-pub struct Branch {
+pub struct ScriptBranch {
     /// Tells it from the other branches of its script.
     pub number: u32,
     /// The name of a function, or the patterns of a `case`.
@@ -173,7 +175,7 @@ pub struct Branch {
 #[derive(Debug, Clone, Copy)]
 enum Unread {
     NotShell,
-    Beyond(Limit),
+    Beyond(BudgetLimit),
 }
 
 /// The result of a command with which a loop goes on.
@@ -221,7 +223,7 @@ fn before_pipe(commands: &[Command]) -> Option<&[Command]> {
 
 /// The standard input of a command.
 #[derive(Debug, Clone)]
-pub enum Input {
+pub enum CommandInput {
     /// The output of the command before it.
     Pipe,
     /// `< FILE`
@@ -282,7 +284,7 @@ pub struct Script {
 
 /// What is known about the shell that runs a script, and how closely it is followed.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Shell<'v> {
+pub struct ShellOptions<'v> {
     /// The variables in its environment. A name with a `/` in front is a file, with what `$(cat FILE)` gives.
     pub variables: &'v [(Text, Text)],
     /// Nobody sets others, so `${NAME:-default}` has its default.
@@ -291,7 +293,7 @@ pub struct Shell<'v> {
     pub repeats: bool,
 }
 
-impl Shell<'_> {
+impl ShellOptions<'_> {
     /// See [`parse_words`].
     pub fn words(self, text: Slice<'_>) -> Script {
         topics::one_by_one(parse::run(text, self), text, self)
@@ -299,8 +301,8 @@ impl Shell<'_> {
 
     /// The commands of `text`, repeated unless that takes too long.
     pub fn unrolled(self, text: Slice<'_>) -> Script {
-        let script = Shell { repeats: true, ..self }.words(text);
-        if script.commands.is_empty() { Shell { repeats: false, ..self }.words(text) } else { script }
+        let script = ShellOptions { repeats: true, ..self }.words(text);
+        if script.commands.is_empty() { ShellOptions { repeats: false, ..self }.words(text) } else { script }
     }
 
     /// What `$(command)` gives, if that is known.
@@ -320,7 +322,7 @@ impl Shell<'_> {
 
 /// How a command runs a script.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Launch {
+pub enum ScriptLaunch {
     /// By its name alone, so it must be executable.
     Direct,
     /// `bash FILE`
@@ -341,7 +343,7 @@ pub enum OwnProgram {
 /// The files of a container, as its shell finds them. A path is relative if the working directory is unknown.
 pub trait ScriptFiles {
     /// The user's program at `path`, which a command names with this `word`.
-    fn program(&mut self, path: &str, word: &Text, launch: Launch) -> Option<OwnProgram>;
+    fn program(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<OwnProgram>;
     /// May the user copy or mount a file to `path`?
     fn may_have_file(&self, path: &str) -> bool;
     /// May its `sh` lack `[[`, `==` and `source`?
@@ -355,17 +357,17 @@ pub trait ScriptFiles {
 }
 
 /// The commands that run for these `words`, with those of the scripts that they call. Loops and functions are repeated unless that takes too long.
-pub fn walk(words: &[Text], shell: Shell<'_>, files: &mut dyn ScriptFiles) -> Script {
-    let script = parse::walk(words, Shell { repeats: true, ..shell }, files);
+pub fn walk(words: &[Text], shell: ShellOptions<'_>, files: &mut dyn ScriptFiles) -> Script {
+    let script = parse::walk(words, ShellOptions { repeats: true, ..shell }, files);
     if script.commands.is_empty() {
-        parse::walk(words, Shell { repeats: false, ..shell }, files)
+        parse::walk(words, ShellOptions { repeats: false, ..shell }, files)
     } else {
         script
     }
 }
 
 /// Names the limit, if one of these commands calls a script that [`walk`] has left out.
-pub fn left_out_script(commands: &[Command]) -> Option<Gap> {
+pub fn left_out_script(commands: &[Command]) -> Option<InputGap> {
     commands.iter().find_map(|command| match command.unread? {
         Unread::Beyond(limit) => {
             Some(beyond(limit, command.span, "the script that this command calls was not read"))
@@ -385,8 +387,10 @@ pub fn parse_makefile(makefile: &Text, read: &dyn Fn(&str) -> Option<String>) ->
 pub fn parse_with_defaults(file: FileId, name: &str, source: &str) -> Script {
     let text = text_of(file, source);
     let run = if is_makefile(name) { makefile::script_with_defaults } else { parse::run_with_defaults };
-    let mut script = run(text.slice(), Shell::default());
-    script.commands.extend(run(text.slice(), Shell { repeats: true, ..Shell::default() }).commands);
+    let mut script = run(text.slice(), ShellOptions::default());
+    script
+        .commands
+        .extend(run(text.slice(), ShellOptions { repeats: true, ..ShellOptions::default() }).commands);
     script
 }
 
@@ -398,7 +402,7 @@ pub fn parse_file(file: FileId, name: &str, source: &str) -> Script {
         let words = quadlet::command(name, text_of(file, source).slice());
         Script {
             comments: comment_lines(file, source),
-            ..parse::run_argv(&words.unwrap_or_default(), Shell::default())
+            ..parse::run_argv(&words.unwrap_or_default(), ShellOptions::default())
         }
     } else if is_makefile(name) {
         let mut script = parse_makefile(&text_of(file, source), &|_| None);
@@ -478,17 +482,17 @@ pub fn text_with_mark(file: FileId, source: &str) -> Text {
     Text::literal(source, Span::new(file, 0..source.len()), SHELL)
 }
 
-const SHELL: Encoding = Encoding { base: Base::Shell, dollar: false, properties: None };
+const SHELL: ValueEncoding = ValueEncoding { base: FileGrammar::Shell, dollar: false, properties: None };
 
 /// Parses a script that is inside another file, after that file's own layers.
 pub fn parse_words(text: Slice<'_>) -> Script {
-    Shell::default().words(text)
+    ShellOptions::default().words(text)
 }
 
 /// Parses a command that is already split into words: `["bash", "-c", "…"]`, or a `command:` string that
 /// Compose split.
 pub fn parse_argv(words: &[Text]) -> Script {
-    Shell::default().argv(words)
+    ShellOptions::default().argv(words)
 }
 
 /// Does it end its script without a failure, or hand over to Kafka?
@@ -512,7 +516,7 @@ pub fn subshells_of(command: &Command) -> &[u32] {
 ///
 /// These are the parts of `if` and `case`, what follows a test or `||`, the rest of a function that may have returned, and the
 /// definition of a function. Unlike [`Command::is_conditional`], this leaves out loops and `git pull && …`, which normally do run.
-pub fn branches_of(command: &Command) -> &[Branch] {
+pub fn branches_of(command: &Command) -> &[ScriptBranch] {
     &command.branches
 }
 
@@ -560,7 +564,7 @@ impl Script {
             .iter()
             .filter(|c| c.is_export && !c.is_conditional && !c.has_own_shell)
             .flat_map(|c| &c.words);
-        let is_it = |word: &&Word| {
+        let is_it = |word: &&ShellWord| {
             word.text.as_str().split_once('=').is_some_and(|(name, _)| name.ends_with("CLUSTER_ID"))
         };
         words.rfind(is_it).filter(|word| word.random_uuid).map(|word| word.span)
@@ -583,7 +587,7 @@ impl Script {
     }
 
     /// The calls of `kafka-storage format`.
-    pub fn formats(&self) -> Vec<Format> {
+    pub fn formats(&self) -> Vec<FormatCall> {
         let looks_for_meta = self.mentions("meta.properties");
         let draws = |c: &&Command| c.has_word("random-uuid");
         let mut draws: Vec<&Command> = self.commands.iter().filter(draws).collect();
@@ -604,8 +608,8 @@ impl Script {
             let is_final = command.is_needed && always_runs && removed.is_empty();
             let is_optional = !always_runs || (!command.is_needed && last != Some(command.span));
             let draws_again =
-                matches!(format.cluster_id, Some(ClusterId::Random(id)) if is_drawn_again(id, &draws));
-            Some(Format {
+                matches!(format.cluster_id, Some(FormatClusterId::Random(id)) if is_drawn_again(id, &draws));
+            Some(FormatCall {
                 looks_for_meta,
                 removed: removed.clone(),
                 is_final,
@@ -614,7 +618,7 @@ impl Script {
                 ..format
             })
         });
-        let mut found: Vec<Format> = found.collect();
+        let mut found: Vec<FormatCall> = found.collect();
         // One id for several commands is that of a whole cluster.
         if found.iter().any(|format| found.first().is_some_and(|first| first.span != format.span)) {
             found.iter_mut().for_each(|format| format.draws_again = false);

@@ -3,10 +3,10 @@
 use std::ops::RangeInclusive;
 
 /// A set of characters: `0-9a-f`, `[:digit:]`.
-pub(super) struct Class(Vec<RangeInclusive<u8>>);
+pub(super) struct CharacterClass(Vec<RangeInclusive<u8>>);
 
-impl Class {
-    pub(super) fn parse(written: &str) -> Option<Class> {
+impl CharacterClass {
+    pub(super) fn parse(written: &str) -> Option<CharacterClass> {
         let written = written.replace("[:digit:]", "0-9").replace("[:alpha:]", "a-zA-Z");
         let written = written.replace("[:upper:]", "A-Z").replace("[:lower:]", "a-z");
         if written.is_empty() || !written.is_ascii() || written.contains(['[', '\\']) {
@@ -17,7 +17,7 @@ impl Class {
             let (range, behind) = match rest {
                 [first, b'-', last, behind @ ..] => (*first..=*last, behind),
                 [only, behind @ ..] => (*only..=*only, behind),
-                [] => return Some(Class(ranges)),
+                [] => return Some(CharacterClass(ranges)),
             };
             ranges.push(range);
             rest = behind;
@@ -40,14 +40,14 @@ enum Part {
     /// `?`
     AnyByte,
     Byte(u8),
-    In(Class),
-    NotIn(Class),
+    In(CharacterClass),
+    NotIn(CharacterClass),
 }
 
-pub(super) struct Pattern(Vec<Part>);
+pub(super) struct ShellPattern(Vec<Part>);
 
-impl Pattern {
-    pub(super) fn parse(written: &str) -> Option<Pattern> {
+impl ShellPattern {
+    pub(super) fn parse(written: &str) -> Option<ShellPattern> {
         let written = written.replace("[:digit:]]", "0-9]");
         let (mut parts, mut rest) = (Vec::new(), written.as_str());
         while let Some(byte) = rest.bytes().next() {
@@ -59,8 +59,8 @@ impl Pattern {
                     let (inside, behind) = rest.split_once(']')?;
                     rest = behind;
                     match inside.strip_prefix(['!', '^']) {
-                        Some(excluded) => Part::NotIn(Class::parse(excluded)?),
-                        None => Part::In(Class::parse(inside)?),
+                        Some(excluded) => Part::NotIn(CharacterClass::parse(excluded)?),
+                        None => Part::In(CharacterClass::parse(inside)?),
                     }
                 }
                 // The option `extglob` decides what a parenthesis means.
@@ -68,7 +68,7 @@ impl Pattern {
                 _ => Part::Byte(byte),
             });
         }
-        Some(Pattern(parts))
+        Some(ShellPattern(parts))
     }
 
     pub(super) fn matches(&self, text: &str) -> bool {

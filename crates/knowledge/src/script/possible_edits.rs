@@ -1,6 +1,6 @@
 //! Which settings of a property file are in doubt after edits that may or may not have run.
 
-use super::edit::{Edit, Reach};
+use super::edit::{AffectedSettings, ScriptEdit};
 use super::lines::{WORK, changed, changed_by, is_setting, key_of};
 use super::paths::{fits, is_vague, may_be_same};
 use kraftlint_reading::hash::HashSet;
@@ -12,13 +12,13 @@ use std::collections::BTreeSet;
 const MOST_COPIES: usize = 64;
 
 /// The edits that may have changed a file.
-pub struct PossibleEdits<'e>(Vec<(&'e Edit, &'e Reach)>);
+pub struct PossibleEdits<'e>(Vec<(&'e ScriptEdit, &'e AffectedSettings)>);
 
 impl<'e> PossibleEdits<'e> {
     /// Follows the file whose path `is_it` through `edits`, and into its copies.
     pub fn about(
         is_it: impl Fn(&Text) -> bool,
-        edits: impl IntoIterator<Item = &'e Edit>,
+        edits: impl IntoIterator<Item = &'e ScriptEdit>,
     ) -> PossibleEdits<'e> {
         let (mut found, mut copies) = (Vec::new(), Vec::new());
         // What happens to a temporary file only counts if it becomes a property file again.
@@ -33,9 +33,10 @@ impl<'e> PossibleEdits<'e> {
             let mut sources = edit.source.iter().chain(edit.parts());
             let returns = sources.clone().any(|source| temporary.contains(source.as_str()));
             let is_derived = returns || sources.any(is_own);
-            let replaces = !edit.appends && (edit.source.is_some() || matches!(edit.reach, Reach::Lines(_)));
+            let replaces =
+                !edit.appends && (edit.source.is_some() || matches!(edit.reach, AffectedSettings::Lines(_)));
             let reach = match &edit.reach {
-                _ if replaces && !is_derived || edit.empties_its_source => &Reach::All,
+                _ if replaces && !is_derived || edit.empties_its_source => &AffectedSettings::All,
                 // Its own lines come last, so they count.
                 _ if is_derived
                     && edit.program() == "cat"
@@ -43,13 +44,13 @@ impl<'e> PossibleEdits<'e> {
                     && !is_own(&edit.file)
                     && edit.source.as_ref().is_some_and(is_own) =>
                 {
-                    &Reach::Unseen
+                    &AffectedSettings::Unseen
                 }
                 reach => reach,
             };
             if is_own(&edit.file) || is_derived && (name.ends_with(".properties") || edit.program() == "ln") {
                 if copies.len() > MOST_COPIES {
-                    return PossibleEdits(vec![(edit, &Reach::All)]);
+                    return PossibleEdits(vec![(edit, &AffectedSettings::All)]);
                 }
                 if !is_own(&edit.file) {
                     copies.push(name);
@@ -67,23 +68,27 @@ impl<'e> PossibleEdits<'e> {
             // It is far more likely to be a log, unless it gets settings.
             if is_vague(name) {
                 match &edit.reach {
-                    Reach::Lines(text) if text.as_str().lines().any(is_setting) => {
+                    AffectedSettings::Lines(text) if text.as_str().lines().any(is_setting) => {
                         found.push((edit, &edit.reach))
                     }
-                    Reach::Filters(_) | Reach::Unseen => found.push((edit, &edit.reach)),
-                    Reach::All if is_derived || edit.program() == "{" => found.push((edit, &Reach::Unseen)),
+                    AffectedSettings::Filters(_) | AffectedSettings::Unseen => {
+                        found.push((edit, &edit.reach))
+                    }
+                    AffectedSettings::All if is_derived || edit.program() == "{" => {
+                        found.push((edit, &AffectedSettings::Unseen))
+                    }
                     _ => {}
                 }
             }
         }
-        found.retain(|(_, reach)| !matches!(reach, Reach::Filters(filters) if filters.is_empty()));
+        found.retain(|(_, reach)| !matches!(reach, AffectedSettings::Filters(filters) if filters.is_empty()));
         // Only if the file is made again does it matter that it was removed.
         while found.pop_if(|(edit, _)| edit.program() == "rm").is_some() {}
         PossibleEdits(found)
     }
 
     /// The same for the file at `path`.
-    pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e Edit>) -> PossibleEdits<'e> {
+    pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e ScriptEdit>) -> PossibleEdits<'e> {
         PossibleEdits::about(
             |file| {
                 !is_vague(file.as_str())
@@ -95,11 +100,15 @@ impl<'e> PossibleEdits<'e> {
     }
 
     /// The same for the file that edit number `at` writes. Where a condition or a function has an edit says little about when it runs.
-    pub fn after(edits: &'e [Edit], at: usize, is_other_file: impl Fn(&Edit) -> bool) -> PossibleEdits<'e> {
+    pub fn after(
+        edits: &'e [ScriptEdit],
+        at: usize,
+        is_other_file: impl Fn(&ScriptEdit) -> bool,
+    ) -> PossibleEdits<'e> {
         let Some((before, [origin, after @ ..])) = edits.split_at_checked(at) else {
             return PossibleEdits(Vec::new());
         };
-        let is_change = |edit: &&Edit| edit.appends || edit.is_sed() && edit.source.is_none();
+        let is_change = |edit: &&ScriptEdit| edit.appends || edit.is_sed() && edit.source.is_none();
         let all = before.iter().filter(|edit| edit.is_conditional).filter(is_change).chain(after);
         PossibleEdits::about_path(
             origin.file.as_str(),
@@ -109,9 +118,9 @@ impl<'e> PossibleEdits<'e> {
 
     /// The edit that leaves the most in doubt: its place, and what to say about it.
     pub fn reason(&self) -> Option<(Span, String)> {
-        let rank = |reach: &Reach| match reach {
-            Reach::All => 0,
-            Reach::Unseen => 2,
+        let rank = |reach: &AffectedSettings| match reach {
+            AffectedSettings::All => 0,
+            AffectedSettings::Unseen => 2,
             _ => 1,
         };
         let (edit, _) = self.0.iter().min_by_key(|(_, reach)| rank(reach))?;
@@ -137,23 +146,23 @@ impl<'e> PossibleEdits<'e> {
         let (mut keys, mut work) = (BTreeSet::new(), WORK);
         for (edit, reach) in &self.0 {
             match reach {
-                Reach::All => return None,
-                Reach::Unseen => continue,
-                Reach::Lines(text) => {
+                AffectedSettings::All => return None,
+                AffectedSettings::Unseen => continue,
+                AffectedSettings::Lines(text) => {
                     // The next write may complete a key.
                     text.as_str().rsplit('\n').next().filter(|rest| rest.is_empty() || rest.contains('='))?;
                     keys.extend(text.as_str().lines().map(key_of));
                     lines.extend(text.as_str().lines().map(str::to_owned));
                     continue;
                 }
-                Reach::Filters(filters) => {
+                AffectedSettings::Filters(filters) => {
                     for words in filters {
                         let changed = changed_by(words, &lines, &mut work)?;
                         keys.extend(changed.iter().map(|line| key_of(line)));
                         lines.extend(changed);
                     }
                 }
-                Reach::Mentioned => {}
+                AffectedSettings::Mentioned => {}
             }
             // A pattern may also match a comment, or a line with other spaces.
             work = work.checked_sub(settings.len())?;

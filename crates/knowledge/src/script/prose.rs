@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::{Script, harm, parse_script};
-use kraftlint_reading::container::Words;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::container::CommandWords;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
@@ -34,7 +34,7 @@ fn idle_messages(script: &Script, _: &str) -> Vec<Range<usize>> {
 }
 
 /// For a health check, in which only the messages before the first command have no say in the result.
-pub fn without_preamble(mut test: Words) -> Words {
+pub fn without_preamble(mut test: CommandWords) -> CommandWords {
     test.words.iter_mut().for_each(|word| *word = without(word, first_messages));
     test
 }

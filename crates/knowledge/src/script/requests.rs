@@ -8,7 +8,7 @@ use kraftlint_reading::text::Text;
 
 /// A request with a body, for `/connectors` or `/connectors/NAME/config`.
 #[derive(Debug, Clone)]
-pub struct Request {
+pub struct ConnectRequest {
     /// Its address.
     pub url: Text,
     /// It is for the settings of one connector, not for the list of all.
@@ -18,38 +18,41 @@ pub struct Request {
     /// The value of `-d`: a text, or `@FILE`. Unknown if the script writes that file.
     pub body: Text,
     /// Its envelope, if that text is a connector.
-    pub envelope: Option<Envelope>,
+    pub envelope: Option<ConnectorJsonShape>,
     /// It certainly has no header `Content-Type`.
     pub lacks_type: bool,
 }
 
 /// How the JSON text of a connector is arranged.
 #[derive(Debug, Clone, Copy)]
-pub struct Envelope {
+pub struct ConnectorJsonShape {
     /// The settings are under `config`.
     pub is_wrapped: bool,
     /// It has a `name` at the top.
     pub has_name: bool,
 }
 
-impl Envelope {
+impl ConnectorJsonShape {
     /// `None` if this is not a connector.
-    pub fn of(json: &str) -> Option<Envelope> {
+    pub fn of(json: &str) -> Option<ConnectorJsonShape> {
         let body: serde_json::Value = serde_json::from_str(json).ok()?;
         body.get("config").unwrap_or(&body).get("connector.class")?;
-        Some(Envelope { is_wrapped: body.get("config").is_some(), has_name: body.get("name").is_some() })
+        Some(ConnectorJsonShape {
+            is_wrapped: body.get("config").is_some(),
+            has_name: body.get("name").is_some(),
+        })
     }
 }
 
 impl Script {
     /// Its requests that create or change a connector.
-    pub fn requests(&self) -> Vec<Request> {
+    pub fn requests(&self) -> Vec<ConnectRequest> {
         // A function called `curl` may add any arguments.
         if self.functions.contains("curl") {
             return Vec::new();
         }
 
-        let mut all: Vec<Request> = self.commands.iter().filter_map(request).collect();
+        let mut all: Vec<ConnectRequest> = self.commands.iter().filter_map(request).collect();
         let written: HashSet<&str> = self
             .commands
             .iter()
@@ -68,7 +71,7 @@ impl Script {
     }
 }
 
-fn request(command: &Command) -> Option<Request> {
+fn request(command: &Command) -> Option<ConnectRequest> {
     const BODY: [&str; 4] = ["-d", "--data", "--data-raw", "--data-binary"];
     let (_, rest) = command.words.split_first().filter(|(first, _)| program(&first.text) == "curl")?;
     let words = || rest.iter().map(|word| word.text.as_str());
@@ -99,12 +102,12 @@ fn request(command: &Command) -> Option<Request> {
     let method =
         if is_other_form { Some(Text::hole(command.span)) } else { method.map(|method| method.to_text()) };
     let only_asks = words().any(|word| matches!(word, "-G" | "--get" | "GET" | "-XGET"));
-    (!only_asks).then(|| Request {
+    (!only_asks).then(|| ConnectRequest {
         url,
         is_for_config,
         method,
         body: body.to_text(),
-        envelope: Envelope::of(body.as_str()),
+        envelope: ConnectorJsonShape::of(body.as_str()),
         lacks_type,
     })
 }

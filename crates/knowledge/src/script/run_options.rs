@@ -1,7 +1,7 @@
 //! Splits the words after `docker run` into options, image and command.
 
-use super::Word;
-use kraftlint_reading::container::{OtherOption, Switches};
+use super::ShellWord;
+use kraftlint_reading::container::{ContainerSwitches, OtherOption};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -39,7 +39,7 @@ pub struct DockerRun {
     /// `--entrypoint`.
     pub entrypoint: Option<Text>,
     /// `--rm` and `--group-add`.
-    pub switches: Switches,
+    pub switches: ContainerSwitches,
     /// The options that rules do not read, or only in part.
     pub other_options: Vec<OtherOption>,
     /// The words after the image.
@@ -81,7 +81,7 @@ const FLAGS: &[&str] = &[
 ];
 
 /// Parses the words after `run`, and returns those after the image as well. `None` if there is no image.
-pub(super) fn run_options(words: &[Word]) -> Option<(DockerRun, &[Word])> {
+pub(super) fn run_options(words: &[ShellWord]) -> Option<(DockerRun, &[ShellWord])> {
     let mut found = DockerRun {
         name: None,
         image: None,
@@ -100,7 +100,7 @@ pub(super) fn run_options(words: &[Word]) -> Option<(DockerRun, &[Word])> {
         mounts: Vec::new(),
         command: Vec::new(),
         host: None,
-        switches: Switches::default(),
+        switches: ContainerSwitches::default(),
         other_options: Vec::new(),
         open: false,
         span: words.first()?.span,
@@ -202,7 +202,7 @@ pub(super) fn run_options(words: &[Word]) -> Option<(DockerRun, &[Word])> {
     None
 }
 
-fn other(name: &str, value: Option<Text>, word: &Word) -> OtherOption {
+fn other(name: &str, value: Option<Text>, word: &ShellWord) -> OtherOption {
     OtherOption::new(format!("--{name}"), value.unwrap_or_else(|| Text::decoded("true", word.span)))
 }
 

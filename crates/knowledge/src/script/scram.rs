@@ -1,7 +1,7 @@
 //! The users for SCRAM that `kafka-storage format --add-scram` and `kafka-configs --add-config` create.
 
 use super::kafka_tools::{self, behind};
-use super::{Command, Format, Script};
+use super::{Command, FormatCall, Script};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Slice};
 
@@ -26,7 +26,7 @@ impl Script {
 }
 
 /// The users that a format command creates.
-pub fn formatted_users(format: &Format) -> Vec<ScramUser> {
+pub fn formatted_users(format: &FormatCall) -> Vec<ScramUser> {
     format.add_scram.iter().flat_map(|value| users(value.slice(), None)).collect()
 }
 

@@ -2,12 +2,12 @@
 //! match a pattern.
 
 use kraftlint_reading::source::Span;
-use kraftlint_reading::text::{Base, Encoding, Holes as _, Slice, Text};
+use kraftlint_reading::text::{FileGrammar, Holes as _, Slice, Text, ValueEncoding};
 use regex::{Captures, Regex, RegexBuilder};
 
 /// A call of `sed`.
 #[derive(Default)]
-pub(super) struct Sed<'w> {
+pub(super) struct SedCall<'w> {
     /// `-i`
     pub(super) in_place: bool,
     pub(super) files: Vec<&'w Text>,
@@ -17,9 +17,9 @@ pub(super) struct Sed<'w> {
     is_special: bool,
 }
 
-impl<'w> Sed<'w> {
-    pub(super) fn new(words: &[&'w Text]) -> Sed<'w> {
-        let mut sed = Sed::default();
+impl<'w> SedCall<'w> {
+    pub(super) fn new(words: &[&'w Text]) -> SedCall<'w> {
+        let mut sed = SedCall::default();
         let mut words = words.iter().copied();
         while let Some(word) = words.next() {
             match word.as_str() {
@@ -53,7 +53,7 @@ impl<'w> Sed<'w> {
     }
 
     /// Its commands; `None` if one is not understood, or if it takes more than the `work` that is left.
-    pub(super) fn steps(&self, work: &mut usize) -> Option<Steps<'w>> {
+    pub(super) fn steps(&self, work: &mut usize) -> Option<SedCommands<'w>> {
         if self.is_special {
             return None;
         }
@@ -69,7 +69,7 @@ impl<'w> Sed<'w> {
                 }
             }
         }
-        Some(Steps(steps))
+        Some(SedCommands(steps))
     }
 
     /// Its output, if that is known.
@@ -101,9 +101,9 @@ impl<'w> Sed<'w> {
 }
 
 /// The commands of one call.
-pub(super) struct Steps<'s>(Vec<Step<'s, Regex>>);
+pub(super) struct SedCommands<'s>(Vec<Step<'s, Regex>>);
 
-impl Steps<'_> {
+impl SedCommands<'_> {
     /// Runs all commands on one line. They do not see the text of `a` and `c`.
     pub(super) fn cycle(
         &mut self,
@@ -283,7 +283,10 @@ fn substitute<'l>(
         let mut rest = replacement;
         while !rest.is_empty() && out.as_str().len() <= LONGEST {
             let length = rest.as_str().find(['\\', '&']).unwrap_or(rest.as_str().len());
-            out.push_slice(take(&mut rest, length), |encoding| Encoding { base: Base::Sed, ..encoding });
+            out.push_slice(take(&mut rest, length), |encoding| ValueEncoding {
+                base: FileGrammar::Sed,
+                ..encoding
+            });
             let sign = rest.range(0..2).span();
             match next(&mut rest) {
                 Some('&') => keep(line.range(whole.range()), out),

@@ -129,9 +129,9 @@ fn finds_format() {
         assert_eq!(found.len(), 1, "{s:?}");
         let id = match &found[0].cluster_id {
             None => "none".to_owned(),
-            Some(ClusterId::Known(id)) => id.as_str().to_owned(),
-            Some(ClusterId::Random(_)) => "random".to_owned(),
-            Some(ClusterId::Unknown(_)) => "unknown".to_owned(),
+            Some(FormatClusterId::Known(id)) => id.as_str().to_owned(),
+            Some(FormatClusterId::Random(_)) => "random".to_owned(),
+            Some(FormatClusterId::Unknown(_)) => "unknown".to_owned(),
         };
         format!("{id} {}", text(found[0].config.as_ref()))
     };
@@ -227,7 +227,7 @@ fn a_compose_command() {
         Text::literal(
             &s[range.clone()],
             Span::new(FileId(0), 50 + range.start..50 + range.end),
-            Encoding::default(),
+            ValueEncoding::default(),
         )
     };
     let words = [word(0..4), word(5..7), word(9..s.len() - 1)];
@@ -306,7 +306,7 @@ fn a_shell_takes_its_script_behind_all_options() {
 #[test]
 fn knows_what_is_written_where() {
     let edits = |s: &str| -> Vec<String> {
-        let show = |e: Edit| format!("{}<{}", e.file, e.source.as_ref().map_or("", |s| s.as_str()));
+        let show = |e: ScriptEdit| format!("{}<{}", e.file, e.source.as_ref().map_or("", |s| s.as_str()));
         script(s).edits().into_iter().map(show).collect()
     };
     assert_eq!(edits("f=b.properties\nsed 's/x/y/' a.properties > $f"), ["b.properties<a.properties"]);

@@ -7,11 +7,11 @@
 //! done
 //! ```
 
-use super::{Command, Script, Shell, kafka_tools, parse};
+use super::{Command, Script, ShellOptions, kafka_tools, parse};
 use kraftlint_reading::text::{Slice, Text};
 
 /// Replaces the commands that create topics with an unknown name or number of replicas by one for each topic, as far as the text shows them.
-pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: Shell<'_>) -> Script {
+pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
     let topic = kafka_tools::create_topic;
     let has_hole = |text: Option<Text>| text.is_some_and(|text| text.slice().has_hole());
     let is_open = |c: &Command| {
@@ -23,7 +23,7 @@ pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: Shell<'_>) 
     if shell.repeats || !is_passed && !script.commands.iter().any(is_open) {
         return script;
     }
-    let repeated = parse::run(text, Shell { repeats: true, ..shell }).commands;
+    let repeated = parse::run(text, ShellOptions { repeats: true, ..shell }).commands;
     let found: Vec<Command> = repeated.into_iter().filter(|c| topic(c).is_some()).collect();
     if !found.is_empty() {
         script.commands.retain(|c| topic(c).is_none());

@@ -5,9 +5,9 @@
 //! the unit is loaded. Units that do not start a service are not supported.
 
 use super::wrapper::{is_name, program};
-use super::{Script, Shell, parse};
+use super::{Script, ShellOptions, parse};
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::text::{Slice, Text, Use};
+use kraftlint_reading::text::{Slice, Text, VariableReference};
 
 /// How much text variables may add in total.
 const MAX_EXPANSION: usize = 1 << 20;
@@ -48,7 +48,8 @@ pub fn script(files: &[Text]) -> Script {
             commands.push(words);
         }
     }
-    let mut script = parse::run_each(&Vec::from_iter(commands.iter().map(Vec::as_slice)), Shell::default());
+    let mut script =
+        parse::run_each(&Vec::from_iter(commands.iter().map(Vec::as_slice)), ShellOptions::default());
     for command in &mut script.commands {
         command.shell_sign = command.words.first().and_then(|first| signs.remove(&first.span));
         // Such a file runs nothing.
@@ -181,7 +182,7 @@ impl<'v> Variables<'v> {
         let Some(value) = self.get(name) else { return vec![Text::hole(word.place())] };
         let used = |(part, _): (Text, bool)| {
             let mut text = Text::at(word.place());
-            text.push_use(part.slice(), Use { span: word.span(), name: name.into() });
+            text.push_use(part.slice(), VariableReference { span: word.span(), name: name.into() });
             text
         };
         words(value).into_iter().map(used).collect()
@@ -199,7 +200,7 @@ impl<'v> Variables<'v> {
             if let Some(name) = name {
                 let span = rest.range(at..end).span();
                 match self.get(name) {
-                    Some(value) => out.push_use(value, Use { span, name: name.into() }),
+                    Some(value) => out.push_use(value, VariableReference { span, name: name.into() }),
                     None => out.push_hole(span),
                 }
             }

@@ -1,7 +1,7 @@
 //! Commands that start other commands: `sudo`, `ssh host "…"`, `docker exec`, `bash -c "…"`.
 
 use super::run_options::run_options;
-use super::{Command, Input, Word};
+use super::{Command, CommandInput, ShellWord};
 use kraftlint_reading::compose::CommandLine;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
@@ -11,7 +11,7 @@ use std::ops::Range;
 const MAX_JOINED: usize = 500;
 
 /// What a command starts.
-pub(super) enum Inner {
+pub(super) enum WrappedCommand {
     Nothing,
     /// A script in a word, on another host or the same one.
     Script {
@@ -19,18 +19,18 @@ pub(super) enum Inner {
         host: Option<Text>,
     },
     Words {
-        words: Vec<Word>,
+        words: Vec<ShellWord>,
         host: Option<Text>,
     },
 }
 
-impl Inner {
+impl WrappedCommand {
     /// Where it is among the words of the command that starts it.
-    pub(super) fn among(&self, all: &[Word]) -> Range<usize> {
+    pub(super) fn among(&self, all: &[ShellWord]) -> Range<usize> {
         match self {
-            Inner::Nothing => 0..0,
-            Inner::Words { words, .. } => all.len().saturating_sub(words.len())..all.len(),
-            Inner::Script { text, .. } => match all
+            WrappedCommand::Nothing => 0..0,
+            WrappedCommand::Words { words, .. } => all.len().saturating_sub(words.len())..all.len(),
+            WrappedCommand::Script { text, .. } => match all
                 .iter()
                 .rposition(|word| word.text.as_str() == text.as_str())
             {
@@ -69,14 +69,14 @@ pub fn called_script(command: &Command) -> Option<&Text> {
 /// The container, service or pod in which `exec` or `run` runs another command. For `docker run` without a name, it is the image.
 pub fn entered_container(command: &Command) -> Option<Text> {
     match inner(&command.words) {
-        Inner::Words { host, .. } => host,
-        Inner::Nothing | Inner::Script { .. } => None,
+        WrappedCommand::Words { host, .. } => host,
+        WrappedCommand::Nothing | WrappedCommand::Script { .. } => None,
     }
 }
 
 /// The script in `sh -c SCRIPT` or `bash -c SCRIPT`, if `words` are such a command.
 pub fn inline_script(words: &[Text]) -> Option<Text> {
-    let word = |text: &Text| Word { text: text.clone(), span: text.place(), random_uuid: false };
+    let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), random_uuid: false };
     let words = Vec::from_iter(words.iter().map(word));
     let (shell, arguments) = bare(&words).split_first()?;
     let call = ShellCall::new(arguments);
@@ -90,11 +90,11 @@ struct ShellCall<'w> {
     /// The options of one letter that it turns on.
     flags: String,
     /// The first word that is not an option, nor the value of one.
-    operand: Option<&'w Word>,
+    operand: Option<&'w ShellWord>,
 }
 
 impl<'w> ShellCall<'w> {
-    fn new(arguments: &'w [Word]) -> ShellCall<'w> {
+    fn new(arguments: &'w [ShellWord]) -> ShellCall<'w> {
         let (mut flags, mut words) = (String::new(), arguments.iter());
         while let Some(word) = words.next() {
             match word.text.as_str() {
@@ -113,21 +113,21 @@ impl<'w> ShellCall<'w> {
         ShellCall { flags, operand: None }
     }
 
-    fn script(&self, input: Option<&'w Input>) -> Option<&'w Text> {
+    fn script(&self, input: Option<&'w CommandInput>) -> Option<&'w Text> {
         // With `-n`, it only checks the syntax.
         if self.flags.contains(['c', 'n']) {
             return None;
         }
         match (self.operand, input) {
             (Some(file), _) if !self.flags.contains('s') => Some(&file.text),
-            (_, Some(Input::File(file))) => Some(file),
+            (_, Some(CommandInput::File(file))) => Some(file),
             _ => None,
         }
     }
 }
 
 /// `words` without commands that only start another one in the same place: `sudo`, `exec`, `env A=b` …
-pub fn bare(mut words: &[Word]) -> &[Word] {
+pub fn bare(mut words: &[ShellWord]) -> &[ShellWord] {
     while let Some((first, rest)) = words.split_first() {
         let takes_value: &[&str] = match program(&first.text) {
             "sudo" => &["-u", "--user", "-g", "--group", "-h", "-p", "-C", "-D", "-R", "-T", "-U"],
@@ -163,7 +163,7 @@ pub fn bare(mut words: &[Word]) -> &[Word] {
 }
 
 /// `words` after the options at their start. The options in `takes_value` have their value in the next word.
-fn options<'w>(mut words: &'w [Word], takes_value: &[&str]) -> &'w [Word] {
+fn options<'w>(mut words: &'w [ShellWord], takes_value: &[&str]) -> &'w [ShellWord] {
     while let Some((word, rest)) = words.split_first() {
         let option = word.text.as_str();
         if option == "--" {
@@ -179,7 +179,7 @@ fn options<'w>(mut words: &'w [Word], takes_value: &[&str]) -> &'w [Word] {
 }
 
 /// `runuser -u kafka -- command`. Without `-u`, it starts a shell, as `su` does.
-fn names_user(rest: &[Word]) -> bool {
+fn names_user(rest: &[ShellWord]) -> bool {
     let mut options = rest.iter().map(|w| w.text.as_str()).take_while(|word| *word != "--");
     options.any(|word| word == "-u" || word.starts_with("--user"))
 }
@@ -194,10 +194,10 @@ pub(super) fn is_name(name: &str) -> bool {
         && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_')
 }
 
-pub(super) fn inner(words: &[Word]) -> Inner {
+pub(super) fn inner(words: &[ShellWord]) -> WrappedCommand {
     let all = words;
     let words = bare(words);
-    let Some((first, rest)) = words.split_first() else { return Inner::Nothing };
+    let Some((first, rest)) = words.split_first() else { return WrappedCommand::Nothing };
     match program(&first.text) {
         "ssh" => {
             let with_value = [
@@ -209,25 +209,25 @@ pub(super) fn inner(words: &[Word]) -> Inner {
                     // A user name before the host is not part of it.
                     let name = host.text.slice();
                     let name = name.rsplit_once(b'@').map_or(name, |(_, host)| host);
-                    Inner::Script { text: joined(options(command, &[])), host: Some(name.to_text()) }
+                    WrappedCommand::Script { text: joined(options(command, &[])), host: Some(name.to_text()) }
                 }
-                _ => Inner::Nothing,
+                _ => WrappedCommand::Nothing,
             }
         }
         name if is_shell(name) => {
             let call = ShellCall::new(rest);
-            if call.flags.contains('c') { script(call.operand) } else { Inner::Nothing }
+            if call.flags.contains('c') { script(call.operand) } else { WrappedCommand::Nothing }
         }
         "su" | "runuser" => match rest.iter().position(|w| matches!(w.text.as_str(), "-c" | "--command")) {
             Some(at) => script(rest.get(at + 1)),
-            None => Inner::Nothing,
+            None => WrappedCommand::Nothing,
         },
         "eval" if !rest.is_empty() && rest.len() <= MAX_JOINED => {
-            Inner::Script { text: joined(rest), host: None }
+            WrappedCommand::Script { text: joined(rest), host: None }
         }
         // Unlike that of Docker, this `create` only has a command behind `--`.
         "kubectl" | "oc" if !rest.iter().any(|word| matches!(word.text.as_str(), "exec" | "run" | "--")) => {
-            Inner::Nothing
+            WrappedCommand::Nothing
         }
         "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
             let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
@@ -239,15 +239,15 @@ pub(super) fn inner(words: &[Word]) -> Inner {
         {
             container(rest)
         }
-        _ if words.len() < all.len() => Inner::Words { words: words.to_vec(), host: None },
-        _ => Inner::Nothing,
+        _ if words.len() < all.len() => WrappedCommand::Words { words: words.to_vec(), host: None },
+        _ => WrappedCommand::Nothing,
     }
 }
 
 /// Does this command run what it reads as a script? With the host, if it names one.
-pub(super) fn reads_script(words: &[Word]) -> Option<Option<Text>> {
+pub(super) fn reads_script(words: &[ShellWord]) -> Option<Option<Text>> {
     let (first, rest) = bare(words).split_first()?;
-    let is_option = |word: &Word| word.text.as_str().starts_with('-');
+    let is_option = |word: &ShellWord| word.text.as_str().starts_with('-');
     match program(&first.text) {
         name if is_shell(name) => rest.iter().all(is_option).then_some(None),
         // Without a command, the last word is the host.
@@ -260,20 +260,22 @@ pub(super) fn reads_script(words: &[Word]) -> Option<Option<Text>> {
     }
 }
 
-fn script(word: Option<&Word>) -> Inner {
-    word.map_or(Inner::Nothing, |w| Inner::Script { text: w.text.clone(), host: None })
+fn script(word: Option<&ShellWord>) -> WrappedCommand {
+    word.map_or(WrappedCommand::Nothing, |w| WrappedCommand::Script { text: w.text.clone(), host: None })
 }
 
 /// `docker exec NAME command`, `docker run IMAGE command` and similar.
-fn container(rest: &[Word]) -> Inner {
+fn container(rest: &[ShellWord]) -> WrappedCommand {
     let verb = rest.iter().position(|w| matches!(w.text.as_str(), "exec" | "run" | "create"));
-    let Some((verb, rest)) = verb.and_then(|at| rest.get(at..)?.split_first()) else { return Inner::Nothing };
+    let Some((verb, rest)) = verb.and_then(|at| rest.get(at..)?.split_first()) else {
+        return WrappedCommand::Nothing;
+    };
     if verb.text.as_str() != "exec" {
         return match run_options(rest) {
             Some((run, words)) if !words.is_empty() => {
-                Inner::Words { words: words.to_vec(), host: run.name.or(run.image) }
+                WrappedCommand::Words { words: words.to_vec(), host: run.name.or(run.image) }
             }
-            _ => Inner::Nothing,
+            _ => WrappedCommand::Nothing,
         };
     }
     let with_value = [
@@ -295,14 +297,14 @@ fn container(rest: &[Word]) -> Inner {
         Some((host, command)) if !command.is_empty() => {
             // kubectl also takes its options behind the name of the pod.
             let command = options(command, &with_value);
-            Inner::Words { words: command.to_vec(), host: Some(host.text.clone()) }
+            WrappedCommand::Words { words: command.to_vec(), host: Some(host.text.clone()) }
         }
-        _ => Inner::Nothing,
+        _ => WrappedCommand::Nothing,
     }
 }
 
 /// `words` joined by spaces, as ssh passes them on.
-fn joined(words: &[Word]) -> Text {
+fn joined(words: &[ShellWord]) -> Text {
     let place = words.iter().map(|w| w.span).reduce(Span::cover);
     let mut text = match (words, place) {
         ([word], _) => return word.text.clone(),

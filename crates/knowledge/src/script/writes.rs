@@ -8,7 +8,7 @@ use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The files that scripts create. The folder in which a script is started is unknown, so the end of a path decides.
 #[derive(Debug, Default)]
-pub struct Created {
+pub struct CreatedFiles {
     /// Whole paths, for files of which only the name is known.
     files: HashSet<String>,
     /// Ends of paths, from two parts on. Those with holes are in `patterns`.
@@ -27,7 +27,7 @@ struct Writes {
     folders: Vec<String>,
 }
 
-impl Created {
+impl CreatedFiles {
     /// Adds what a script in `folder` creates.
     pub fn add(&mut self, folder: &str, script: &Script) {
         let mut writes = Writes::default();
@@ -180,7 +180,7 @@ fn path_in(folder: &str, name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::Created;
+    use super::CreatedFiles;
     use crate::script::parse_script;
     use kraftlint_reading::source::FileId;
 
@@ -201,7 +201,7 @@ mod tests {
             ("cat conf/a.yml", "", "conf/a.yml", false),
             ("echo x > /conf/a.yml", "", "conf/a.yml", false),
         ] {
-            let mut created = Created::default();
+            let mut created = CreatedFiles::default();
             created.add(folder, &parse_script(FileId(0), script));
             assert_eq!(created.has(file), creates, "{script} {created:?}");
         }

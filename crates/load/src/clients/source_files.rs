@@ -1,7 +1,7 @@
 //! Lists the source files from which the checks take a value. Many more are searched, and those stay unlisted.
 
 use crate::shared::prelude::*;
-use kraftlint_model::clients::size_limits::SizeLimits;
+use kraftlint_model::clients::size_limits::NamedSizeLimits;
 use kraftlint_model::files::note::FileNote;
 
 const WHAT: &str = "source code with settings for Kafka";
@@ -22,7 +22,7 @@ pub(crate) fn note(sources: &Sources, model: &Model, notes: &mut Vec<FileNote>) 
     notes.order_by(|one, other| one.path.cmp(&other.path));
 }
 
-fn with_limits(limits: &SizeLimits) -> Vec<FileId> {
+fn with_limits(limits: &NamedSizeLimits) -> Vec<FileId> {
     let mut files = Vec::from_iter(limits.producers.values().flatten().map(|one| one.value.file()));
     files.extend(limits.with_default.values().map(|producer| producer.place.file));
     files.extend(limits.topics.values().flatten().map(|topic| topic.limit.place.file));

@@ -5,7 +5,7 @@
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::project_name::WorkingDirectory;
-use kraftlint_model::scripts::deploy_routines::Deploy;
+use kraftlint_model::scripts::deploy_routines::DeployRoutine;
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let projects = model.compose.project_names.keys();
@@ -45,7 +45,7 @@ fn earlier<'r>(
     reader: &Reader<'r>,
     model: &Model,
     at: DeploymentRef,
-) -> Option<(WorkingDirectory, &'r [Deploy])> {
+) -> Option<(WorkingDirectory, &'r [DeployRoutine])> {
     let (old_model, key) = (reader.options.earlier?.model, &model.compose.launches.get(&at)?.key);
     let (launches, project_names) = (&old_model.compose.launches, &old_model.compose.project_names);
     let (old, _) = launches.iter().find(|(_, launch)| launch.key == *key)?;
@@ -53,7 +53,7 @@ fn earlier<'r>(
     (directory != WorkingDirectory::Unused).then(|| (directory, deploys(old_model, *old)))
 }
 
-fn deploys(model: &Model, project: DeploymentRef) -> &[Deploy] {
+fn deploys(model: &Model, project: DeploymentRef) -> &[DeployRoutine] {
     model.nodes_of(project).next().map_or(&[], |node| &node.handling.deploys)
 }
 

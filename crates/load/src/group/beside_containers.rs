@@ -4,11 +4,11 @@
 
 use std::borrow::Cow;
 
-use crate::select::server_files::Selected;
+use crate::select::server_files::ServerFileSelection;
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_model::kafka::quorum;
-use kraftlint_model::{Cluster, Resolved};
+use kraftlint_model::{Cluster, ResolvedHost};
 
 /// The position of the cluster that has a container with this name and controller port, below a folder. `None` if there are several.
 type ByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
@@ -18,7 +18,7 @@ pub(super) fn add_to_containers(
     clusters: &mut [Cluster],
     model: &Model,
     files: Vec<NodeRef>,
-    selected: &Selected,
+    selected: &ServerFileSelection,
 ) -> Vec<NodeRef> {
     let mut positions = HashMap::default();
     for (position, cluster) in clusters.iter().enumerate() {
@@ -91,8 +91,9 @@ fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> 
 }
 
 /// The entry in the list of a container that has its own name.
-fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::Address<'m>> {
-    let is_own = |host: &str| !address::is_loopback(host) && model.resolve(container, host) == Resolved::Own;
+fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::ControllerAddress<'m>> {
+    let is_own =
+        |host: &str| !address::is_loopback(host) && model.resolve(container, host) == ResolvedHost::Own;
     container.quorum_addresses()?.into_iter().find(|voter| is_own(&voter.host))
 }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use kraftlint_model::kafka::quorum::Address;
-use kraftlint_model::{Cluster, Resolved};
+use kraftlint_model::kafka::quorum::ControllerAddress;
+use kraftlint_model::{Cluster, ResolvedHost};
 
 /// Each list is compared with each controller, and one slip joins only two.
 const MOST_LISTS: usize = 4;
@@ -57,11 +57,11 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     (unseated.is_empty() && has_copy).then(|| parts.into_values().collect())
 }
 
-fn is_at(model: &Model, node: &Node, entry: &Address<'_>) -> bool {
+fn is_at(model: &Model, node: &Node, entry: &ControllerAddress<'_>) -> bool {
     let has_host = match model.resolve(node, &entry.host) {
-        Resolved::Own => !address::is_loopback(&entry.host),
-        Resolved::Outside(host) => model.claims(node, &host),
-        Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
+        ResolvedHost::Own => !address::is_loopback(&entry.host),
+        ResolvedHost::Outside(host) => model.claims(node, &host),
+        ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };
     has_host && (entry.id.is_none() || entry.id == node.id())
 }

@@ -2,18 +2,18 @@
 //! lists help to find those.
 
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::ScriptFile;
-use kraftlint_knowledge::script::Format;
+use crate::shared::shell::command_kinds::LocatedScript;
+use kraftlint_knowledge::script::FormatCall;
 
-pub(super) type ByNode<'s> = HashMap<NodeRef, Vec<&'s Format>>;
+pub(super) type ByNode<'s> = HashMap<NodeRef, Vec<&'s FormatCall>>;
 
 /// Those that name the file of a node, or that stand beside a file with the same name.
-pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [ScriptFile]) -> ByNode<'s> {
+pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedScript]) -> ByNode<'s> {
     let on_hosts = model.nodes.iter().filter(|node| node.process.is_none());
     let by_file = HashMap::from_iter(on_hosts.map(|node| (sources.name(node.anchor.file), node.at)));
 
     let mut found = ByNode::default();
-    for ScriptFile { folder, script } in scripts {
+    for LocatedScript { folder, script } in scripts {
         for format in &script.formats {
             let (Some(config), Some(_), None) = (&format.config, &format.initial_controllers, &format.host)
             else {

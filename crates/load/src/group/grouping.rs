@@ -16,23 +16,25 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
-use super::scopes::{Scope, Scopes};
-use super::view::{self, Entry, QuorumView, Token};
+use super::members::{
+    CompleteClusterIndex, CopiedNodes, DuplicateIndex, GivenTokens, PartialCluster, QuorumViews,
+};
+use super::scopes::{GroupingScope, GroupingScopes};
+use super::view::{self, MatchToken, QuorumEntry, QuorumView};
 use super::{beside_containers, copied_list, founding_formats, side_by_side, strays};
-use crate::options::Options;
-use crate::select::server_files::Selected;
+use crate::options::LoadOptions;
+use crate::select::server_files::ServerFileSelection;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::ScriptFile;
+use crate::shared::shell::command_kinds::LocatedScript;
 use kraftlint_knowledge::kafka::list;
 use kraftlint_model::{Cluster, Clusters, Table};
-use kraftlint_reading::sort::Union;
+use kraftlint_reading::sort::DisjointSets;
 
 const ALONE: &str = "no other node uses the same controllers";
 
 /// The nodes that are only in their clusters by a guess.
 #[derive(Default)]
-pub(crate) struct Guesses {
+pub(crate) struct GuessedMembers {
     /// Nodes that name no quorum, or only containers, and were grouped because their files are next to each other.
     pub(crate) side_by_side: Vec<NodeRef>,
     /// Groups of nodes that joined a cluster because they list the same voter. Each group would otherwise be a cluster of its own.
@@ -43,11 +45,11 @@ pub(crate) struct Guesses {
 pub(crate) fn group(
     model: &Model,
     sources: &Sources,
-    options: &Options<'_>,
-    scripts: &[ScriptFile],
-    selected: &Selected,
+    options: &LoadOptions<'_>,
+    scripts: &[LocatedScript],
+    selected: &ServerFileSelection,
     root_name: &str,
-) -> (Clusters, Guesses) {
+) -> (Clusters, GuessedMembers) {
     let mut clusters = Vec::new();
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();
     let is_among = |at: &NodeRef, is_wanted: &dyn Fn(&FileId) -> bool| {
@@ -88,7 +90,7 @@ pub(crate) fn group(
     free.order();
     let views = view::views(model, &founding_formats::find(model, sources, scripts));
     let mut grouper = Grouper::new(&model.nodes, &views, sources);
-    let mut guesses = Guesses::default();
+    let mut guesses = GuessedMembers::default();
     for stage in setups(model, free, sources, options).flat_map(|nodes| stages(model, nodes, selected)) {
         grouper.run(&stage);
         let mut found = grouper.finish(&stage);
@@ -150,7 +152,7 @@ fn compose_stage(model: &Model, node: NodeRef) -> &str {
 }
 
 /// Records why a node is in the cluster even though its file looks unused.
-fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &Selected) {
+fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &ServerFileSelection) {
     if cluster.declared {
         return;
     }
@@ -167,7 +169,7 @@ fn setups(
     model: &Model,
     free: Vec<NodeRef>,
     sources: &Sources,
-    options: &Options<'_>,
+    options: &LoadOptions<'_>,
 ) -> impl Iterator<Item = Vec<NodeRef>> {
     let mut setups = Groups::default();
     for node in free.into_iter().filter_map(|at| model.node(at)) {
@@ -181,7 +183,11 @@ fn setups(
 ///
 /// Each step of a migration is also a set, if several hosts have a folder for it: `host1/step-2` and `host2/step-2`.
 /// The nodes that belong to none of these come first.
-fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterator<Item = Vec<NodeRef>> {
+fn stages(
+    model: &Model,
+    free: Vec<NodeRef>,
+    selected: &ServerFileSelection,
+) -> impl Iterator<Item = Vec<NodeRef>> {
     let nodes = &model.nodes;
     let folder =
         |n: NodeRef| path::upwards(&nodes.get(n)?.folder).find(|f| by_name::is_step(path::file_name(f)));
@@ -270,7 +276,7 @@ fn name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
 
 /// Merges nodes into groups, which become the clusters. Each node starts as a group of its own.
 struct Grouper<'m> {
-    all: Nodes<'m>,
+    all: QuorumViews<'m>,
     /// The group of each node, identified by the group's first node, its *root*.
     group: Table<NodeRef, NodeRef>,
     /// The nodes of each group, by its root. Only merged groups are stored.
@@ -293,7 +299,7 @@ impl<'m> Grouper<'m> {
     ) -> Grouper<'m> {
         let serving = nodes.iter().filter(|n| n.is_broker()).map(|n| n.at);
         Grouper {
-            all: Nodes { nodes, views, sources },
+            all: QuorumViews { nodes, views, sources },
             group: nodes.refs().collect(),
             members: HashMap::default(),
             closed: HashSet::default(),
@@ -305,7 +311,7 @@ impl<'m> Grouper<'m> {
 
     /// Runs both passes over the `free` nodes, each from the smallest scope to the largest.
     fn run(&mut self, free: &[NodeRef]) {
-        let scopes = Scopes::of(self.all, free);
+        let scopes = GroupingScopes::of(self.all, free);
         for pass in [Grouper::close, Grouper::join] {
             scopes.walk(|scope| {
                 let before = self.changes;
@@ -373,7 +379,7 @@ impl<'m> Grouper<'m> {
         if views().any(|c| c.incomplete) || views().all(|c| c.entries.is_empty()) {
             return false;
         }
-        let given = Given::by(self.all, members);
+        let given = GivenTokens::by(self.all, members);
         views().flat_map(|c| &c.entries).all(|e| given.answers(e))
     }
 
@@ -383,16 +389,16 @@ impl<'m> Grouper<'m> {
             return vec![BTreeSet::from([*only])];
         }
         let views = || nodes.iter().enumerate().filter_map(|(i, n)| Some((i, self.all.views.get(*n)?)));
-        let mut parts = Union::new(nodes.len());
+        let mut parts = DisjointSets::new(nodes.len());
         let mut keys: HashMap<u32, usize> = HashMap::default();
         // Each address that nodes refer to, and the first node that has it.
-        let mut asked: HashMap<Token, Option<usize>> = HashMap::default();
+        let mut asked: HashMap<MatchToken, Option<usize>> = HashMap::default();
         for (i, view) in views() {
             let more = if weak { view.weak.as_slice() } else { &[] };
             for key in view.keys.iter().chain(more) {
                 parts.join(i, *keys.entry(*key).or_insert(i));
             }
-            asked.extend(view.entries.iter().flat_map(Entry::joining).map(|t| (t, None)));
+            asked.extend(view.entries.iter().flat_map(QuorumEntry::joining).map(|t| (t, None)));
         }
         for (i, view) in views() {
             for token in &view.gives {
@@ -402,7 +408,7 @@ impl<'m> Grouper<'m> {
             }
         }
         for (i, view) in views() {
-            for token in view.entries.iter().flat_map(Entry::joining) {
+            for token in view.entries.iter().flat_map(QuorumEntry::joining) {
                 if let Some(Some(first)) = asked.get(&token) {
                     parts.join(i, *first);
                 }
@@ -413,15 +419,15 @@ impl<'m> Grouper<'m> {
     }
 
     /// First pass: finds the clusters that are complete in this scope.
-    fn close(&mut self, scope: &Scope<'_>) {
+    fn close(&mut self, scope: &GroupingScope<'_>) {
         let (shut, open): (Vec<NodeRef>, Vec<NodeRef>) =
             scope.members.iter().partition(|n| self.is_closed(**n));
         if open.is_empty() {
             return;
         }
-        let mut closed: Option<Closed> = None;
+        let mut closed: Option<CompleteClusterIndex> = None;
         for part in self.components(&open, false) {
-            let given = Given::by(self.all, &part);
+            let given = GivenTokens::by(self.all, &part);
             let mut lacks = false;
             let mut whole = Whole::new(part.clone());
             // A node in an incomplete cluster may belong to a group that seemed complete on its own, because that group was a majority.
@@ -431,7 +437,7 @@ impl<'m> Grouper<'m> {
                 if shut.is_empty() {
                     break;
                 }
-                let closed = closed.get_or_insert_with(|| Closed::new(self.all, &shut));
+                let closed = closed.get_or_insert_with(|| CompleteClusterIndex::new(self.all, &shut));
                 let has_broker = |n: NodeRef| self.serving.contains(&self.root(n));
                 let alone = closed.at_address(entry).or_else(|| closed.on_machine(entry, has_broker));
                 alone.into_iter().for_each(|alone| whole.take_in(self, alone));
@@ -454,14 +460,14 @@ impl<'m> Grouper<'m> {
 
     /// Second pass: joins nodes that share an entry, if that gives more voters a node or does not cause an id
     /// conflict.
-    fn join(&mut self, scope: &Scope<'_>) {
+    fn join(&mut self, scope: &GroupingScope<'_>) {
         let (shut, open): (Vec<NodeRef>, Vec<NodeRef>) =
             scope.members.iter().partition(|n| self.is_closed(**n));
         if open.is_empty() {
             return;
         }
         if !shut.is_empty() {
-            let closed = Closed::new(self.all, &shut);
+            let closed = CompleteClusterIndex::new(self.all, &shut);
             for part in self.components(&open, false) {
                 // Not every entry has a node, but one of them may be in a cluster that was complete without
                 // these.
@@ -491,10 +497,10 @@ impl<'m> Grouper<'m> {
             let all = self.all;
             let all_single = groups.iter().all(|g| g.len() == 1);
             let mut whole = first.clone();
-            let mut crowd = Crowd::of(all, first);
-            let mut doubles = Doubles::default();
+            let mut crowd = PartialCluster::of(all, first);
+            let mut doubles = DuplicateIndex::default();
             doubles.add(all, first);
-            let mut copies: Option<Copies> = None;
+            let mut copies: Option<CopiedNodes> = None;
             let mut behind = Vec::new();
             for group in rest {
                 let clash = group.iter().any(|n| all.id(*n).is_some_and(|id| crowd.has_id(id)));
@@ -502,12 +508,12 @@ impl<'m> Grouper<'m> {
                 let mut is_double = |n: NodeRef| {
                     says_where(&n)
                         && doubles.of(all, n).filter(says_where).any(|other| {
-                            let copies = copies.get_or_insert_with(|| Copies::among(all, &part));
+                            let copies = copies.get_or_insert_with(|| CopiedNodes::among(all, &part));
                             !copies.has(all, n, other)
                         })
                 };
                 let may_clash = clash && all_single && !group.iter().any(|n| is_double(*n));
-                if !clash || may_clash || crowd.gains(&Crowd::of(all, group)) {
+                if !clash || may_clash || crowd.gains(&PartialCluster::of(all, group)) {
                     crowd.add(all, group);
                     doubles.add(all, group);
                     whole.extend(group);
@@ -532,7 +538,7 @@ impl<'m> Grouper<'m> {
 /// The nodes of incomplete clusters, and the complete groups that they absorb.
 struct Whole {
     members: BTreeSet<NodeRef>,
-    doubles: Option<Doubles>,
+    doubles: Option<DuplicateIndex>,
     /// Groups that do not fit, and will not fit with more members either.
     refused: HashSet<NodeRef>,
 }
@@ -551,7 +557,7 @@ impl Whole {
         }
         let all = grouper.all;
         let doubles = self.doubles.get_or_insert_with(|| {
-            let mut doubles = Doubles::default();
+            let mut doubles = DuplicateIndex::default();
             doubles.add(all, &self.members);
             doubles
         });

@@ -4,25 +4,25 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 use super::side_by_side;
-use super::view::{Entry, Id, QuorumView, Token, Words};
+use super::view::{HostNodeId, MatchToken, QuorumEntry, QuorumEntryText, QuorumView};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_model::Table;
 
 /// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]
-pub(crate) struct Nodes<'m> {
+pub(crate) struct QuorumViews<'m> {
     pub(crate) nodes: &'m Table<NodeRef, Node>,
     pub(crate) views: &'m Table<NodeRef, QuorumView>,
     pub(crate) sources: &'m Sources,
 }
 
-impl<'m> Nodes<'m> {
-    pub(crate) fn entries(self, n: NodeRef) -> &'m [Entry] {
+impl<'m> QuorumViews<'m> {
+    pub(crate) fn entries(self, n: NodeRef) -> &'m [QuorumEntry] {
         self.views.get(n).map_or(&[], |c| &c.entries)
     }
 
-    pub(crate) fn gives(self, n: NodeRef) -> &'m [Token] {
+    pub(crate) fn gives(self, n: NodeRef) -> &'m [MatchToken] {
         self.views.get(n).map_or(&[], |c| &c.gives)
     }
 
@@ -32,39 +32,45 @@ impl<'m> Nodes<'m> {
 }
 
 /// The tokens that some nodes give, sorted.
-pub(crate) struct Given(Vec<Token>);
+pub(crate) struct GivenTokens(Vec<MatchToken>);
 
-impl Given {
-    pub(crate) fn by<'n>(all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) -> Given {
+impl GivenTokens {
+    pub(crate) fn by<'n>(
+        all: QuorumViews<'_>,
+        members: impl IntoIterator<Item = &'n NodeRef>,
+    ) -> GivenTokens {
         let mut tokens = Vec::new();
         members.into_iter().for_each(|n| tokens.extend_from_slice(all.gives(*n)));
         tokens.order();
-        Given(tokens)
+        GivenTokens(tokens)
     }
 
     /// Does an entry of one of them match a node among them?
-    pub(crate) fn answers(&self, entry: &Entry) -> bool {
+    pub(crate) fn answers(&self, entry: &QuorumEntry) -> bool {
         entry.own || entry.accepts.iter().any(|t| self.0.binary_search(t).is_ok())
     }
 }
 
 /// Some nodes, the entries that they match, and the entries that still need a node.
 #[derive(Default)]
-pub(crate) struct Crowd {
-    given: HashSet<Token>,
-    answered: HashSet<Words>,
-    waiting: HashMap<Token, HashSet<Words>>,
+pub(crate) struct PartialCluster {
+    given: HashSet<MatchToken>,
+    answered: HashSet<QuorumEntryText>,
+    waiting: HashMap<MatchToken, HashSet<QuorumEntryText>>,
     ids: HashSet<i32>,
 }
 
-impl Crowd {
-    pub(crate) fn of<'n>(all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) -> Crowd {
-        let mut crowd = Crowd::default();
+impl PartialCluster {
+    pub(crate) fn of<'n>(
+        all: QuorumViews<'_>,
+        members: impl IntoIterator<Item = &'n NodeRef>,
+    ) -> PartialCluster {
+        let mut crowd = PartialCluster::default();
         crowd.add(all, members);
         crowd
     }
 
-    pub(crate) fn add<'n>(&mut self, all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
+    pub(crate) fn add<'n>(&mut self, all: QuorumViews<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
         for n in members {
             self.ids.extend(all.id(*n));
             for token in all.gives(*n) {
@@ -90,9 +96,9 @@ impl Crowd {
     }
 
     /// Do the two together match more entries than each on its own?
-    pub(crate) fn gains(&mut self, other: &Crowd) -> bool {
+    pub(crate) fn gains(&mut self, other: &PartialCluster) -> bool {
         let answered = &self.answered;
-        let is_new = |words: &Words| !answered.contains(words) && !other.answered.contains(words);
+        let is_new = |words: &QuorumEntryText| !answered.contains(words) && !other.answered.contains(words);
         for token in &other.given {
             if let Some(waiting) = self.waiting.get_mut(token) {
                 // Entries that another token has matched in the meantime can be skipped.
@@ -114,7 +120,7 @@ impl Crowd {
 /// The nodes of a set, indexed by what makes two of them the same node in different configurations: they have
 /// the same id and roles, and nothing shows that they have different addresses.
 #[derive(Default)]
-pub(crate) struct Doubles {
+pub(crate) struct DuplicateIndex {
     /// Also by a host of the node; `None` for a node without a known host, and [`ALL`] for all nodes.
     by: HashMap<(Person, Option<u32>), Vec<NodeRef>>,
 }
@@ -124,8 +130,8 @@ type Person = (i32, Option<(bool, bool)>);
 
 const ALL: u32 = u32::MAX;
 
-impl Doubles {
-    pub(crate) fn add<'n>(&mut self, all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
+impl DuplicateIndex {
+    pub(crate) fn add<'n>(&mut self, all: QuorumViews<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
         // If there are many duplicates, a few are enough.
         const MAX_DUPLICATES: usize = 4;
         for n in members {
@@ -141,7 +147,7 @@ impl Doubles {
     }
 
     /// Nodes that may be the same as `n`; if there are many, only some of them.
-    pub(crate) fn of(&self, all: Nodes<'_>, n: NodeRef) -> impl Iterator<Item = NodeRef> {
+    pub(crate) fn of(&self, all: QuorumViews<'_>, n: NodeRef) -> impl Iterator<Item = NodeRef> {
         let found = person(all, n);
         let hosts = found.map_or(&[][..], |(_, hosts)| hosts).iter().copied().map(Some);
         let rest = if hosts.len() == 0 { Some(ALL) } else { None };
@@ -150,22 +156,22 @@ impl Doubles {
 }
 
 /// The identity of a node, and the hosts that it claims.
-fn person(all: Nodes<'_>, n: NodeRef) -> Option<(Person, &[u32])> {
+fn person(all: QuorumViews<'_>, n: NodeRef) -> Option<(Person, &[u32])> {
     let roles = all.nodes.get(n)?.roles().map(|r| (r.broker, r.controller));
     Some(((all.id(n)?, roles), &all.views.get(n)?.hosts))
 }
 
 /// Which of some nodes use copies of another node's files, made for a voter that has no other.
-pub(crate) struct Copies {
+pub(crate) struct CopiedNodes {
     /// The ids of neighbouring nodes: if they differ, each node has its own host.
     near: HashMap<String, HashSet<i32>>,
     ids: HashSet<i32>,
     controllers: usize,
 }
 
-impl Copies {
-    pub(crate) fn among(all: Nodes<'_>, members: &BTreeSet<NodeRef>) -> Copies {
-        let mut found = Copies { near: HashMap::default(), ids: HashSet::default(), controllers: 0 };
+impl CopiedNodes {
+    pub(crate) fn among(all: QuorumViews<'_>, members: &BTreeSet<NodeRef>) -> CopiedNodes {
+        let mut found = CopiedNodes { near: HashMap::default(), ids: HashSet::default(), controllers: 0 };
         for node in members.iter().filter_map(|n| all.nodes.get(*n)) {
             let Some(id) = node.id() else { continue };
             found.ids.insert(id);
@@ -180,7 +186,7 @@ impl Copies {
         found
     }
 
-    pub(crate) fn has(&self, all: Nodes<'_>, a: NodeRef, b: NodeRef) -> bool {
+    pub(crate) fn has(&self, all: QuorumViews<'_>, a: NodeRef, b: NodeRef) -> bool {
         let voters = all.entries(a).len();
         let (Some(a), Some(b)) = (all.nodes.get(a), all.nodes.get(b)) else { return false };
 
@@ -205,29 +211,30 @@ impl Copies {
 }
 
 /// Nodes of complete clusters, indexed by how nodes of incomplete clusters find them.
-pub(crate) struct Closed {
+pub(crate) struct CompleteClusterIndex {
     /// The first node that refers to an address or has it.
-    addresses: HashMap<Token, NodeRef>,
+    addresses: HashMap<MatchToken, NodeRef>,
     /// Controllers by host. Those before the number have a broker in their cluster.
-    controllers: HashMap<Token, (Vec<NodeRef>, usize)>,
+    controllers: HashMap<MatchToken, (Vec<NodeRef>, usize)>,
 }
 
-impl Closed {
+impl CompleteClusterIndex {
     /// `nodes` in ascending order.
-    pub(crate) fn new(all: Nodes<'_>, nodes: &[NodeRef]) -> Closed {
-        let mut closed = Closed { addresses: HashMap::default(), controllers: HashMap::default() };
+    pub(crate) fn new(all: QuorumViews<'_>, nodes: &[NodeRef]) -> CompleteClusterIndex {
+        let mut closed =
+            CompleteClusterIndex { addresses: HashMap::default(), controllers: HashMap::default() };
         for n in nodes {
-            let asked = all.entries(*n).iter().filter_map(|e| e.outside).map(Token::Address);
+            let asked = all.entries(*n).iter().filter_map(|e| e.outside).map(MatchToken::Address);
             let is_controller = all.nodes.get(*n).is_some_and(Node::is_controller);
             for token in asked.chain(all.gives(*n).iter().copied()) {
                 match token {
-                    Token::Address(_) | Token::Node(_) => {
+                    MatchToken::Address(_) | MatchToken::Node(_) => {
                         closed.addresses.entry(token).or_insert(*n);
                     }
-                    Token::Local(..) if is_controller => {
+                    MatchToken::Local(..) if is_controller => {
                         closed.controllers.entry(token).or_default().0.push(*n);
                     }
-                    Token::Local(..) | Token::Id(_) => {}
+                    MatchToken::Local(..) | MatchToken::Id(_) => {}
                 }
             }
         }
@@ -235,21 +242,23 @@ impl Closed {
     }
 
     /// The node that the entry's name leads to, that claims its outside address, or that also refers to that.
-    pub(crate) fn at_address(&self, entry: &Entry) -> Option<NodeRef> {
-        let is_exact = |token: &&Token| entry.outside.is_some() || matches!(token, Token::Node(_));
+    pub(crate) fn at_address(&self, entry: &QuorumEntry) -> Option<NodeRef> {
+        let is_exact = |token: &&MatchToken| entry.outside.is_some() || matches!(token, MatchToken::Node(_));
         entry.accepts.iter().filter(is_exact).filter_map(|t| self.addresses.get(t)).min().copied()
     }
 
     /// A controller on the host of the entry's node; preferably one whose cluster has no broker yet.
     pub(crate) fn on_machine(
         &mut self,
-        entry: &Entry,
+        entry: &QuorumEntry,
         has_broker: impl Fn(NodeRef) -> bool,
     ) -> Option<NodeRef> {
         let (mut first, mut free) = (None::<NodeRef>, None::<NodeRef>);
         let least = |a: Option<NodeRef>, b: Option<NodeRef>| a.into_iter().chain(b).min();
         // Here, the id must be known to match.
-        for token in entry.accepts.iter().filter(|t| !matches!(t, Token::Local(_, _, Id::Unknown))) {
+        for token in
+            entry.accepts.iter().filter(|t| !matches!(t, MatchToken::Local(_, _, HostNodeId::Unknown)))
+        {
             let Some((nodes, next)) = self.controllers.get_mut(token) else { continue };
             first = least(first, nodes.first().copied());
             // Clusters gain brokers but never lose them.

@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::spelling::is_near;
-use kraftlint_model::Resolved;
+use kraftlint_model::ResolvedHost;
 
 /// The service that `host` is meant for: a controller with nearly that name, which a list of containers leaves out.
 pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
@@ -11,8 +11,8 @@ pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Opti
     let mut listed = Vec::new();
     for other in node.quorum_addresses()?.iter().filter(|other| other.host != host) {
         match model.resolve(node, &other.host) {
-            Resolved::Own => listed.push(node.at),
-            Resolved::Node(controller) => listed.push(controller.at),
+            ResolvedHost::Own => listed.push(node.at),
+            ResolvedHost::Node(controller) => listed.push(controller.at),
             _ => return None,
         }
     }

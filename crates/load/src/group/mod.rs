@@ -17,10 +17,10 @@ mod side_by_side;
 mod strays;
 mod view;
 
-use crate::select::server_files::Selected;
+use crate::select::server_files::ServerFileSelection;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::ScriptFile;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
+use crate::shared::shell::command_kinds::LocatedScript;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget};
 use kraftlint_model::{Cluster, Clusters};
 
 const SIDE_BY_SIDE: &str = "kraftlint assumes that the nodes are one cluster, because they are defined next to each other. If they are not, \
@@ -33,14 +33,14 @@ const SAME_VOTER: &str = "kraftlint assumes that the nodes are one cluster, beca
 pub(crate) fn clusters(
     reader: &Reader<'_>,
     model: &mut Model,
-    scripts: &[ScriptFile],
-    selected: &Selected,
+    scripts: &[LocatedScript],
+    selected: &ServerFileSelection,
 ) -> Clusters {
     let (clusters, guesses) =
         grouping::group(model, &reader.sources, &reader.options, scripts, selected, reader.names.of_root());
     assume_copies_run(&reader.sources, model, selected);
-    let guess = Doubt::assumed(About::OneCluster, SIDE_BY_SIDE);
-    model.doubts.add(guess, guesses.side_by_side.into_iter().map(Target::Node));
+    let guess = Doubt::assumed(DoubtAbout::OneCluster, SIDE_BY_SIDE);
+    model.doubts.add(guess, guesses.side_by_side.into_iter().map(DoubtTarget::Node));
     record_guessed_joins(model, &clusters, guesses.by_voter, selected);
 
     // Clients and commands could not tell a second cluster from the containers that it repeats.
@@ -63,7 +63,7 @@ fn record_guessed_joins(
     model: &mut Model,
     clusters: &Clusters,
     parts: Vec<Vec<NodeRef>>,
-    selected: &Selected,
+    selected: &ServerFileSelection,
 ) {
     let mut joined = HashMap::default();
     for part in &parts {
@@ -77,23 +77,23 @@ fn record_guessed_joins(
         let twins = nodes.filter(|node| selected.for_missing_voters.contains(&node.anchor.file));
         joined.extend(twins.map(|node| (node.at, node.at)));
         if cluster.nodes.iter().any(|node| joined.contains_key(node)) {
-            in_doubt.extend(cluster.nodes.iter().copied().map(Target::Node));
+            in_doubt.extend(cluster.nodes.iter().copied().map(DoubtTarget::Node));
         }
     }
 
-    model.doubts.add(Doubt::assumed(About::JoinedByVoter, SAME_VOTER), in_doubt);
+    model.doubts.add(Doubt::assumed(DoubtAbout::JoinedByVoter, SAME_VOTER), in_doubt);
     for node in &mut model.nodes {
         node.joined_by_guess = joined.get(&node.at).copied();
     }
 }
 
-fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &Selected) {
+fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &ServerFileSelection) {
     for node in model.nodes.iter_mut().filter(|node| selected.assumed.contains(&node.anchor.file)) {
         let text = format!(
             "kraftlint assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
             path::file_name(sources.name(node.anchor.file))
         );
-        model.doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
+        model.doubts.add(Doubt::assumed(DoubtAbout::OneCluster, text), [DoubtTarget::Node(node.at)]);
         node.is_assumed_copy = true;
     }
 }

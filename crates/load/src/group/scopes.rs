@@ -4,20 +4,20 @@ use std::cmp::Reverse;
 use std::fmt;
 use std::ops::Range;
 
-use super::members::Nodes;
-use super::series::{self, Series};
-use super::view::Token;
+use super::members::QuorumViews;
+use super::series::{self, NumberedNodes};
+use super::view::MatchToken;
 use crate::shared::prelude::*;
 
 /// Nodes that are looked at together.
-pub(crate) struct Scope<'m> {
+pub(crate) struct GroupingScope<'m> {
     /// A folder, or a single project or file.
     folder: Option<&'m str>,
     /// In ascending order.
     pub(crate) members: Vec<NodeRef>,
 }
 
-impl fmt::Display for Scope<'_> {
+impl fmt::Display for GroupingScope<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.folder {
             None => f.write_str("the same project or file"),
@@ -28,9 +28,9 @@ impl fmt::Display for Scope<'_> {
 }
 
 /// All scopes.
-pub(crate) struct Scopes<'m> {
+pub(crate) struct GroupingScopes<'m> {
     /// Projects, files and series, each with its folder.
-    units: Vec<(&'m str, Scope<'m>)>,
+    units: Vec<(&'m str, GroupingScope<'m>)>,
     /// The nodes, folder by folder, so that what is below a folder is one range.
     nodes: Vec<NodeRef>,
     /// The deepest first.
@@ -39,8 +39,8 @@ pub(crate) struct Scopes<'m> {
     meeting: HashSet<&'m str>,
 }
 
-impl<'m> Scopes<'m> {
-    pub(crate) fn of(all: Nodes<'m>, free: &[NodeRef]) -> Scopes<'m> {
+impl<'m> GroupingScopes<'m> {
+    pub(crate) fn of(all: QuorumViews<'m>, free: &[NodeRef]) -> GroupingScopes<'m> {
         let folder = |n: NodeRef| all.nodes.get(n).map_or("", |n| n.folder.as_str());
         let mut units = Groups::default();
         for n in free {
@@ -58,10 +58,13 @@ impl<'m> Scopes<'m> {
         }
         let units = units.into_values().filter_map(|members| {
             let folder = folder(*members.first()?);
-            Some((folder, Scope { folder: None, members }))
+            Some((folder, GroupingScope { folder: None, members }))
         });
-        let series = series::side_by_side(all, free).into_iter().map(|Series { folder, nodes }| {
-            (folder, Scope { folder: Some(folder), members: nodes.iter().map(|node| node.at).collect() })
+        let series = series::side_by_side(all, free).into_iter().map(|NumberedNodes { folder, nodes }| {
+            (
+                folder,
+                GroupingScope { folder: Some(folder), members: nodes.iter().map(|node| node.at).collect() },
+            )
         });
 
         let mut nodes = free.to_vec();
@@ -79,12 +82,12 @@ impl<'m> Scopes<'m> {
         let depth = |folder: &str| folder.split('/').filter(|p| !p.is_empty()).count();
         folders.sort_by_cached_key(|(folder, _)| (Reverse(depth(folder)), *folder));
         let meeting = meeting(all, &nodes);
-        Scopes { units: units.chain(series).collect(), nodes, folders, meeting }
+        GroupingScopes { units: units.chain(series).collect(), nodes, folders, meeting }
     }
 
     /// Shows `visit` each scope in which there may be something to do: it says whether it changed anything. A folder whose nodes have
     /// nothing more in common than those of each folder in it was dealt with there, unless something has changed since.
-    pub(crate) fn walk(&self, mut visit: impl FnMut(&Scope<'m>) -> bool) {
+    pub(crate) fn walk(&self, mut visit: impl FnMut(&GroupingScope<'m>) -> bool) {
         let mut changed: HashSet<&str> = HashSet::default();
         for (folder, scope) in &self.units {
             if visit(scope) {
@@ -97,7 +100,7 @@ impl<'m> Scopes<'m> {
             }
             let mut members = self.nodes.get(range.clone()).unwrap_or_default().to_vec();
             members.order();
-            if visit(&Scope { folder: Some(folder), members }) {
+            if visit(&GroupingScope { folder: Some(folder), members }) {
                 changed.extend(path::upwards(folder).nth(1));
             }
         }
@@ -109,13 +112,13 @@ fn has_id_of_each_voter(node: &Node) -> bool {
 }
 
 /// The folders in which nodes meet that share a text, or of which one may ask for the other. `nodes` are ordered by folder.
-fn meeting<'m>(all: Nodes<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
+fn meeting<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
     /// An id fits nodes anywhere, so it brings none together.
-    fn links(tokens: &[Token]) -> impl Iterator<Item = Token> {
-        tokens.iter().copied().filter(|t| !matches!(t, Token::Id(_)))
+    fn links(tokens: &[MatchToken]) -> impl Iterator<Item = MatchToken> {
+        tokens.iter().copied().filter(|t| !matches!(t, MatchToken::Id(_)))
     }
     let asked = nodes.iter().flat_map(|n| all.entries(*n)).flat_map(|e| links(&e.accepts));
-    let asked: HashSet<Token> = asked.collect();
+    let asked: HashSet<MatchToken> = asked.collect();
     let (mut texts, mut tokens) = (HashMap::default(), HashMap::default());
     let mut found = HashSet::default();
     for n in nodes {

@@ -2,18 +2,18 @@
 //!
 //! Each such *series* is a scope of its own. Otherwise, one voter list from the wrong series would join the two.
 
-use super::members::Nodes;
+use super::members::QuorumViews;
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 
 /// Nodes whose names only differ in numbers, with one controller for each voter.
-pub(super) struct Series<'m> {
+pub(super) struct NumberedNodes<'m> {
     pub(super) folder: &'m str,
     pub(super) nodes: Vec<&'m Node>,
 }
 
 /// The series that share their folder with another one.
-pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'m>> {
+pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<NumberedNodes<'m>> {
     let mut by_name = Groups::default();
     for node in free.iter().filter_map(|at| all.nodes.get(*at)) {
         if all.entries(node.at).iter().any(|entry| entry.outside.is_some()) {
@@ -30,7 +30,7 @@ pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'
     let mut by_folder = Groups::default();
     for nodes in by_name.into_values().filter(|nodes| fill_one_quorum(all, nodes)) {
         let folder = nodes.iter().map(|node| node.folder.as_str()).reduce(path::common).unwrap_or_default();
-        by_folder.add(folder, Series { folder, nodes });
+        by_folder.add(folder, NumberedNodes { folder, nodes });
     }
     by_folder
         .into_values()
@@ -39,13 +39,13 @@ pub(super) fn side_by_side<'m>(all: Nodes<'m>, free: &[NodeRef]) -> Vec<Series<'
         .collect()
 }
 
-fn fill_one_quorum(all: Nodes<'_>, nodes: &[&Node]) -> bool {
+fn fill_one_quorum(all: QuorumViews<'_>, nodes: &[&Node]) -> bool {
     let controllers = Vec::from_iter(nodes.iter().filter(|node| node.is_meant_as_controller()));
     let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();
     ids > 1 && ids == controllers.len() && controllers.iter().any(|node| all.entries(node.at).len() == ids)
 }
 
-fn have_several_lists(series: &[Series<'_>]) -> bool {
+fn have_several_lists(series: &[NumberedNodes<'_>]) -> bool {
     let nodes = series.iter().flat_map(|one| &one.nodes);
     distinct(nodes.filter_map(|node| same_node::coordinator(node))).len() > 1
 }

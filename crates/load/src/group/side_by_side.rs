@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
-use kraftlint_model::{Cluster, Naming};
+use kraftlint_model::{Cluster, NodeNameParts};
 
 /// Nodes with the same place are side by side.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -180,5 +180,5 @@ fn is_one_host(node: &Node, distance: Distance) -> bool {
 
 pub(super) fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
     by_name::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
-        || Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
+        || NodeNameParts::of(&a.name).is_sibling_of(&NodeNameParts::of(&b.name))
 }

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node::{self, have_own_data, have_own_ports, have_same_tuning};
-use kraftlint_model::kafka::quorum::Address;
-use kraftlint_model::{Cluster, Naming, Stack};
+use kraftlint_model::kafka::quorum::ControllerAddress;
+use kraftlint_model::{Cluster, NetworkStack, NodeNameParts};
 
 /// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
 const MAX_COMPARED: usize = 16;
@@ -28,7 +28,7 @@ pub(crate) fn join_strays(
         return Vec::new();
     }
     if clusters.iter().any(|cluster| may_be_stray(model, cluster)) {
-        let by_name = |node: &Node| Some(Naming::of_file(node, sources).stem);
+        let by_name = |node: &Node| Some(NodeNameParts::of_file(node, sources).stem);
         let by_folder = |node: &Node| node.process.is_none().then(|| node.folder.clone());
         for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder, &series] {
             move_to_like_quorum(clusters, model, place);
@@ -175,7 +175,9 @@ fn names_its_host(node: &Node) -> bool {
 /// Whether the names of two nodes are numbered like `broker1` and `broker2`.
 fn have_own_numbers(a: &Node, b: &Node) -> bool {
     let (ours, theirs) = (path::file_name(&a.name), path::file_name(&b.name));
-    if Naming::of(ours).is_numbered() && Naming::of(ours).is_sibling_of(&Naming::of(theirs)) {
+    if NodeNameParts::of(ours).is_numbered()
+        && NodeNameParts::of(ours).is_sibling_of(&NodeNameParts::of(theirs))
+    {
         return true;
     }
 
@@ -279,17 +281,17 @@ fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
 
     let is_one_project = node.process.zip(peer.process).is_some_and(|(a, b)| a.deployment == b.deployment);
     let is_one_series = series(node).is_some_and(|own| Some(own) == series(peer));
-    if !is_one_project && !is_one_series && !Naming::of(&node.name).is_numbered() {
+    if !is_one_project && !is_one_series && !NodeNameParts::of(&node.name).is_numbered() {
         return false;
     }
     if node.is_controller() {
         return !home.complete && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
     }
-    home.complete && (node.stack == Stack::Container || node.says_where_it_is())
+    home.complete && (node.stack == NetworkStack::Container || node.says_where_it_is())
 }
 
 fn are_siblings(a: &Node, b: &Node) -> bool {
-    Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
+    NodeNameParts::of(&a.name).is_sibling_of(&NodeNameParts::of(&b.name))
 }
 
 /// Are two nodes with one id meant to run side by side? Otherwise they are one node in two configurations.
@@ -325,15 +327,16 @@ fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
     if own.iter().any(|entry| theirs.binary_search(entry).is_ok()) {
         return Some(Likeness::Overlapping);
     }
-    let all = |same: fn(&Address<'_>, &Address<'_>) -> bool| {
+    let all = |same: fn(&ControllerAddress<'_>, &ControllerAddress<'_>) -> bool| {
         own.len() == theirs.len() && own.iter().zip(&theirs).all(|(a, b)| same(a, b))
     };
     let is_near = match (own.as_slice(), theirs.as_slice()) {
         ([a], [b]) if a.host != b.host => {
-            let (name, other) = (Naming::of(&stray.name), Naming::of(&peer.name));
+            let (name, other) = (NodeNameParts::of(&stray.name), NodeNameParts::of(&peer.name));
             // Kafka's own sample files have localhost, and often stay beside the one that was edited.
-            let is_sample =
-                |entry: &Address<'_>, name: &Naming| entry.host == "localhost" && !name.is_numbered();
+            let is_sample = |entry: &ControllerAddress<'_>, name: &NodeNameParts| {
+                entry.host == "localhost" && !name.is_numbered()
+            };
             (a.id, a.port) == (b.id, b.port)
                 && name.is_sibling_of(&other)
                 && !is_sample(a, &name)

@@ -1,7 +1,7 @@
 //! What a node says about its quorum, and how others find it.
 //!
 //! A voter list refers to its nodes by id, by address or by a port on the same host. Each of these is a
-//! [`Token`]: an entry accepts some tokens, a node gives some, and if they have one in common, the entry
+//! [`MatchToken`]: an entry accepts some tokens, a node gives some, and if they have one in common, the entry
 //! matches the node. Nodes are therefore matched by lookups instead of comparing each with each.
 
 use std::borrow::Cow;
@@ -14,11 +14,11 @@ use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter;
 use kraftlint_model::network::links::initial;
-use kraftlint_model::{DeploymentRef, Resolved, Stack, Table};
+use kraftlint_model::{DeploymentRef, NetworkStack, ResolvedHost, Table};
 
 /// Something by which an entry finds a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Token {
+pub(crate) enum MatchToken {
     /// The id of a controller.
     Id(i32),
     /// An outside address, by its number.
@@ -26,12 +26,12 @@ pub(crate) enum Token {
     /// This node.
     Node(NodeRef),
     /// A port of a host, by its number, and the id of the node that opens it.
-    Local(u32, Port, Id),
+    Local(u32, HostNodePort, HostNodeId),
 }
 
 /// The port of a node that uses the ports of its host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Port {
+pub(crate) enum HostNodePort {
     /// This port.
     Of(u16),
     /// It is unknown.
@@ -42,7 +42,7 @@ pub(crate) enum Port {
 
 /// The id of such a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Id {
+pub(crate) enum HostNodeId {
     /// This id.
     Of(i32),
     /// It is unknown.
@@ -51,31 +51,34 @@ pub(crate) enum Id {
     Every,
 }
 
-impl Token {
+impl MatchToken {
     /// Does it show that nodes belong together? An id or an unknown port matches nodes anywhere.
     pub(crate) fn joins(self) -> bool {
-        matches!(self, Token::Address(_) | Token::Node(_) | Token::Local(_, Port::Of(_), _))
+        matches!(
+            self,
+            MatchToken::Address(_) | MatchToken::Node(_) | MatchToken::Local(_, HostNodePort::Of(_), _)
+        )
     }
 }
 
 /// The contents of an entry, independent of its node.
-pub(crate) type Words = (Option<i32>, Option<u16>, Option<u32>);
+pub(crate) type QuorumEntryText = (Option<i32>, Option<u16>, Option<u32>);
 
 /// One voter or bootstrap server, from the point of view of one node.
 #[derive(Debug)]
-pub(crate) struct Entry {
-    pub(crate) words: Words,
+pub(crate) struct QuorumEntry {
+    pub(crate) words: QuorumEntryText,
     /// It refers to the node itself.
     pub(crate) own: bool,
     /// It refers to any node that gives one of these.
-    pub(crate) accepts: Vec<Token>,
+    pub(crate) accepts: Vec<MatchToken>,
     /// The number of its address, if that is outside and its port is known.
     pub(crate) outside: Option<u32>,
 }
 
-impl Entry {
+impl QuorumEntry {
     /// The tokens that show that the nodes with them belong together with this one.
-    pub(crate) fn joining(&self) -> impl Iterator<Item = Token> {
+    pub(crate) fn joining(&self) -> impl Iterator<Item = MatchToken> {
         self.accepts.iter().copied().filter(|t| t.joins())
     }
 }
@@ -84,7 +87,7 @@ impl Entry {
 #[derive(Debug, Default)]
 pub(crate) struct QuorumView {
     /// The entries of the voter list or the bootstrap servers.
-    pub(crate) entries: Vec<Entry>,
+    pub(crate) entries: Vec<QuorumEntry>,
     /// The numbers of what nodes of the same cluster share: outside addresses, whole lists.
     pub(crate) keys: Vec<u32>,
     /// Weaker evidence, for nodes that do not form a complete cluster anywhere.
@@ -92,7 +95,7 @@ pub(crate) struct QuorumView {
     /// True if part of the list is unknown.
     pub(crate) incomplete: bool,
     /// How others find it.
-    pub(crate) gives: Vec<Token>,
+    pub(crate) gives: Vec<MatchToken>,
     /// The numbers of the hosts that it claims.
     pub(crate) hosts: Vec<u32>,
 }
@@ -119,7 +122,7 @@ enum Common<'m> {
     /// These ids in folders that only differ in one name, within a stage.
     IdsNear(u32, String, Option<&'m str>),
     /// The host whose ports they use.
-    Machine(&'m Stack),
+    Machine(&'m NetworkStack),
 }
 
 /// Assigns a number to each of them.
@@ -176,17 +179,17 @@ impl<'m> Viewer<'m> {
             view.keys.push(self.numbers.of(Common::ZooKeeper(scope + &text.to_lowercase())));
         }
 
-        view.gives.push(Token::Node(node.at));
+        view.gives.push(MatchToken::Node(node.at));
         if !in_quorum {
             return view;
         }
         if node.may_be_controller() {
-            view.gives.extend(node.id().map(Token::Id));
+            view.gives.extend(node.id().map(MatchToken::Id));
         }
         if let Some(machine) = self.machine(node) {
-            let ids = [node.id().map_or(Id::Unknown, Id::Of), Id::Every];
-            let ports = opened(node).into_iter().chain([Port::Every]);
-            view.gives.extend(ports.flat_map(|p| ids.map(|id| Token::Local(machine, p, id))));
+            let ids = [node.id().map_or(HostNodeId::Unknown, HostNodeId::Of), HostNodeId::Every];
+            let ports = opened(node).into_iter().chain([HostNodePort::Every]);
+            view.gives.extend(ports.flat_map(|p| ids.map(|id| MatchToken::Local(machine, p, id))));
         }
 
         if let Some((setting, voters)) = node.voters() {
@@ -250,18 +253,29 @@ impl<'m> Viewer<'m> {
 
     /// The number of the host whose ports the node uses, if other nodes may use them too.
     fn machine(&mut self, node: &'m Node) -> Option<u32> {
-        let is_on_host = matches!(node.stack, Stack::SomeHost | Stack::HostOfProject(_) | Stack::Host(_));
+        let is_on_host = matches!(
+            node.stack,
+            NetworkStack::SomeHost | NetworkStack::HostOfProject(_) | NetworkStack::Host(_)
+        );
         is_on_host.then(|| self.numbers.of(Common::Machine(&node.stack)))
     }
 
-    fn entry(&mut self, node: &'m Node, id: Option<i32>, host: Option<&'m str>, port: Option<u16>) -> Entry {
-        let mut entry = Entry { words: (id, port, None), own: false, accepts: Vec::new(), outside: None };
-        entry.accepts.extend(id.map(Token::Id));
+    fn entry(
+        &mut self,
+        node: &'m Node,
+        id: Option<i32>,
+        host: Option<&'m str>,
+        port: Option<u16>,
+    ) -> QuorumEntry {
+        let mut entry =
+            QuorumEntry { words: (id, port, None), own: false, accepts: Vec::new(), outside: None };
+        entry.accepts.extend(id.map(MatchToken::Id));
         let Some(host) = host else { return entry };
         // A connection to 0.0.0.0 stays in the container.
-        let host = if host == "0.0.0.0" && node.stack == Stack::Container { "localhost" } else { host };
+        let host =
+            if host == "0.0.0.0" && node.stack == NetworkStack::Container { "localhost" } else { host };
         match self.model.resolve(node, host) {
-            Resolved::Own => {
+            ResolvedHost::Own => {
                 // Its own name or loopback: the node itself, if it opens that port for the quorum.
                 let loopback = address::is_loopback(host);
                 entry.own = may_be(node, id) && (listens(node, port) || id.is_none() && !loopback);
@@ -269,31 +283,33 @@ impl<'m> Viewer<'m> {
                 if let Some(machine) = self.machine(node)
                     && loopback
                 {
-                    let ports = port.map_or([Port::Every; 2], |p| [Port::Of(p), Port::Unknown]);
-                    let ids = id.map_or([Id::Every; 2], |id| [Id::Of(id), Id::Unknown]);
-                    let all = ports.iter().flat_map(|p| ids.map(|id| Token::Local(machine, *p, id)));
+                    let ports = port
+                        .map_or([HostNodePort::Every; 2], |p| [HostNodePort::Of(p), HostNodePort::Unknown]);
+                    let ids =
+                        id.map_or([HostNodeId::Every; 2], |id| [HostNodeId::Of(id), HostNodeId::Unknown]);
+                    let all = ports.iter().flat_map(|p| ids.map(|id| MatchToken::Local(machine, *p, id)));
                     entry.accepts.extend(all);
                 }
             }
-            Resolved::Node(other) => entry.accepts.push(Token::Node(other.at)),
-            Resolved::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
-            Resolved::Outside(host) => {
+            ResolvedHost::Node(other) => entry.accepts.push(MatchToken::Node(other.at)),
+            ResolvedHost::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
+            ResolvedHost::Outside(host) => {
                 let is_claimed = !self.model.claimed(&host).is_empty();
                 if !is_claimed
                     && let Some(at) = node.process
                     && let Some(other) = self.model.out_of_reach(at, &host)
                 {
-                    entry.accepts.push(Token::Node(other.at));
+                    entry.accepts.push(MatchToken::Node(other.at));
                 }
 
                 let ports = self.asked.entry(host.clone()).or_default();
                 let address =
                     *ports.entry(port).or_insert_with(|| self.numbers.of(Common::Address(host, port)));
-                entry.accepts.push(Token::Address(address));
+                entry.accepts.push(MatchToken::Address(address));
                 entry.outside = port.map(|_| address);
                 entry.words.2 = entry.outside;
             }
-            Resolved::OtherService | Resolved::Unknown => {}
+            ResolvedHost::OtherService | ResolvedHost::Unknown => {}
         }
         entry
     }
@@ -307,14 +323,14 @@ impl<'m> Viewer<'m> {
             let opened = opened(node);
             // If only one node claims the host, it matches even if its port is wrong; otherwise the port
             // decides.
-            if claimed.len() == 1 || opened.contains(&Port::Unknown) {
-                view.gives.extend(asked.values().copied().map(Token::Address));
+            if claimed.len() == 1 || opened.contains(&HostNodePort::Unknown) {
+                view.gives.extend(asked.values().copied().map(MatchToken::Address));
                 continue;
             }
             let mut found: Vec<u32> = asked.get(&None).copied().into_iter().collect();
             let mut add = |port: u16| found.extend(asked.get(&Some(port)));
             for port in opened {
-                if let Port::Of(port) = port {
+                if let HostNodePort::Of(port) = port {
                     add(port);
                 }
             }
@@ -328,15 +344,15 @@ impl<'m> Viewer<'m> {
             }
             found.order();
             found.dedup();
-            view.gives.extend(found.into_iter().map(Token::Address));
+            view.gives.extend(found.into_iter().map(MatchToken::Address));
         }
     }
 }
 
 /// The ports that a node opens, or may open, for its quorum.
-fn opened(node: &Node) -> Vec<Port> {
-    let Some(listeners) = quorum_listeners(node) else { return vec![Port::Unknown] };
-    listeners.iter().map(|l| l.port().map_or(Port::Unknown, Port::Of)).collect()
+fn opened(node: &Node) -> Vec<HostNodePort> {
+    let Some(listeners) = quorum_listeners(node) else { return vec![HostNodePort::Unknown] };
+    listeners.iter().map(|l| l.port().map_or(HostNodePort::Unknown, HostNodePort::Of)).collect()
 }
 
 /// Does `node` open `port` for the quorum (or for anything, if its controller listeners are unknown)?

@@ -1,10 +1,10 @@
 //! The images that a node's own image is built from, as far as their Dockerfiles are here.
 
-use super::builds::{Builds, ByFolder, own_images};
+use super::builds::{ByFolder, ImageBuilds, own_images};
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::dockerfile;
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 
 pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let mut found = Vec::new();
@@ -19,7 +19,7 @@ pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[
 
     while !open.is_empty() {
         let wanted = own_images(open.iter().map(|(_, image)| image.as_str()));
-        let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::Yes);
+        let builds = ImageBuilds::find(reader, model, candidates, &wanted, ByFolder::Yes);
         for (node, image) in std::mem::take(&mut open) {
             let folder = path::parent(reader.sources.name(image.file()));
             let Some(build) = builds.of_base(image.as_str(), folder, reader.options.at(Some(folder))) else {
@@ -34,7 +34,7 @@ pub(crate) fn collect(reader: &mut Reader<'_>, model: &mut Model, candidates: &[
     model.update_nodes(found, |node, base| node.base_images.push(base));
 }
 
-fn used_by(reader: &mut Reader<'_>, build: &Build) -> Vec<Text> {
+fn used_by(reader: &mut Reader<'_>, build: &ServiceBuild) -> Vec<Text> {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return Vec::new() };
     let mut images = vec![built.base];
     if let Some(file) = file {

@@ -1,7 +1,7 @@
 //! What it costs to read one description many times: for each pod of a set, or for each host.
 
 use crate::shared::prelude::*;
-use kraftlint_reading::budget::{Budget, Limit};
+use kraftlint_reading::budget::{Budget, BudgetLimit};
 
 /// So few copies are always read. Their cost grows with the input, and no large project beside them can use
 /// up their budget.
@@ -14,7 +14,11 @@ pub(super) const BYTES_OF_NODE: usize = 8 * 1024;
 const BYTES_OF_ENTRY: usize = 400;
 
 /// Pays for `count` copies of which each takes `bytes`.
-pub(super) fn afford(budget: &Budget, count: usize, bytes: impl FnOnce() -> usize) -> Result<(), Limit> {
+pub(super) fn afford(
+    budget: &Budget,
+    count: usize,
+    bytes: impl FnOnce() -> usize,
+) -> Result<(), BudgetLimit> {
     if count <= FEW {
         return Ok(());
     }

@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use crate::shared::prelude::*;
 use kraftlint_model::{
-    BuildSource, Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Workload,
+    BuildSource, Endpoint, EndpointKind, Instance, Networking, ParsedCommands, Platform, ProcessPhase,
+    Workload,
 };
-use kraftlint_reading::compose::{Attachment, Project, Service};
+use kraftlint_reading::compose::{ComposeProject, ComposeService, NetworkAttachment};
 
-pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
-    let Project {
+pub(crate) fn deployment(platform: Platform, project: ComposeProject) -> Deployment {
+    let ComposeProject {
         name,
         unknown_name,
         folder,
@@ -46,7 +47,7 @@ pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
     }
 }
 
-fn process(service: Service) -> Process {
+fn process(service: ComposeService) -> Process {
     let workload = Workload {
         name: service.name.clone(),
         count: service.replicas,
@@ -55,7 +56,7 @@ fn process(service: Service) -> Process {
         is_template: service.template,
     };
     let (mut networks, mut endpoints) = (Vec::with_capacity(service.networks.len()), Vec::new());
-    for Attachment { name, aliases, address } in service.networks {
+    for NetworkAttachment { name, aliases, address } in service.networks {
         let on_it = |kind, host| Endpoint { host, kind, network: Some(name.clone()) };
         endpoints.extend(aliases.into_iter().map(|alias| on_it(EndpointKind::Alias, alias)));
         endpoints.extend(address.map(|address| on_it(EndpointKind::Address, address)));
@@ -83,7 +84,7 @@ fn process(service: Service) -> Process {
     };
     Process {
         instance: Arc::new(instance),
-        phase: Phase::Main,
+        phase: ProcessPhase::Main,
         name: service.name,
         file: service.file,
         image: service.image,
@@ -116,7 +117,7 @@ fn process(service: Service) -> Process {
         needs: service.needs,
         outgoing: Default::default(),
         started: None,
-        parsed: Parsed::default(),
+        parsed: ParsedCommands::default(),
     }
 }
 

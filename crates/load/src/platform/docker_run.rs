@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use super::builds::{Builds, ByFolder, own_images};
+use super::builds::{ByFolder, ImageBuilds, own_images};
 use super::docker;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
@@ -11,11 +11,13 @@ use crate::shared::shell::resolved::stays_in_folder;
 use crate::shared::shell::routines::Routine;
 use crate::shared::shell::{cloud_init, pipelines};
 use kraftlint_knowledge::neighbour::variables::{is_servers_option, names_servers};
-use kraftlint_knowledge::script::{DockerRun, Shell};
+use kraftlint_knowledge::script::{DockerRun, ShellOptions};
 use kraftlint_knowledge::{image, neighbour};
 use kraftlint_model::Platform;
-use kraftlint_reading::compose::{self, Attachment, Network, Project, Service, Volume};
-use kraftlint_reading::container::{OtherOption, Words, env_file_option};
+use kraftlint_reading::compose::{
+    self, ComposeNetwork, ComposeProject, ComposeService, ComposeVolume, NetworkAttachment,
+};
+use kraftlint_reading::container::{CommandWords, OtherOption, env_file_option};
 use kraftlint_reading::source::without_mark;
 use kraftlint_reading::text::HOLE;
 use memchr::memmem;
@@ -35,7 +37,7 @@ pub(crate) fn deployments(
         }
     }
     let wanted = own_images(found.iter().flat_map(|(_, _, runs, _)| images(runs)));
-    let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::No);
+    let builds = ImageBuilds::find(reader, model, candidates, &wanted, ByFolder::No);
 
     let mut deployments = Vec::new();
     for (candidate, file, runs, script) in found {
@@ -93,7 +95,11 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         };
         let is_remote = || reader.says(file, &["DOCKER_HOST"]) || script.commands.iter().any(chooses_machine);
         (script.docker_runs().iter().any(is_open) && !is_remote())
-            .then(|| Shell { repeats: true, ..Shell::default() }.words(text.slice()).without_messages())
+            .then(|| {
+                ShellOptions { repeats: true, ..ShellOptions::default() }
+                    .words(text.slice())
+                    .without_messages()
+            })
             .filter(|repeated| !repeated.commands.is_empty())
     };
     let texts: Vec<Vec<Text>> = match candidate.role {
@@ -187,31 +193,31 @@ fn pass_on(script: &Script, run: &mut DockerRun) {
 }
 
 /// Who owns a volume depends on how Podman maps users. Drop-in files are not read, and may add anything.
-fn of_quadlet(reader: &Reader<'_>, file: &str, service: &mut Service) {
+fn of_quadlet(reader: &Reader<'_>, file: &str, service: &mut ComposeService) {
     service.is_prepared = true;
     if reader.files.kind(&format!("{file}.d")) == Kind::Directory {
         service.environment_incomplete =
-            Some(Gap::new(service.name.span(), GapCause::Elsewhere, "its drop-in files were not read"));
+            Some(InputGap::new(service.name.span(), GapCause::Elsewhere, "its drop-in files were not read"));
         service.ports_incomplete = true;
     }
 }
 
 /// `docker network connect [--alias NAME] NETWORK CONTAINER`
-fn connect(project: &mut Project, command: &Command) {
+fn connect(project: &mut ComposeProject, command: &Command) {
     let words: Vec<&Text> = command.words.iter().map(|word| &word.text).collect();
     let is_it = |pair: &[&Text]| matches!(pair, [a, b] if (a.as_str(), b.as_str()) == ("network", "connect"));
     let (true, [.., name, container]) = (words.windows(2).any(is_it), words.as_slice()) else { return };
     let service = project.services.iter_mut().find(|s| s.name.as_str() == container.as_str());
     let Some(service) = service.filter(|s| s.network_mode.is_none()) else { return };
     let aliases = command.value("--alias").map(Slice::to_text).into_iter().collect();
-    service.networks.push(Attachment { name: name.as_str().to_owned(), aliases, address: None });
+    service.networks.push(NetworkAttachment { name: name.as_str().to_owned(), aliases, address: None });
     if project.networks.iter().all(|n| n.name.as_str() != name.as_str()) {
         project.networks.push(network(name.as_str(), &service.name));
     }
 }
 
 /// `docker network create [--driver bridge] NETWORK`. Other options may give it the addresses of the host's network.
-fn create_bridge(project: &mut Project, command: &Command) {
+fn create_bridge(project: &mut ComposeProject, command: &Command) {
     let words: Vec<&str> = command.texts().collect();
     if let ["docker", "network", "create", rest @ ..] = words.as_slice()
         && let [name] | [name, "-d" | "--driver", "bridge"] | ["-d" | "--driver", "bridge", name] = rest
@@ -264,7 +270,7 @@ pub(crate) fn project(
     file: FileId,
     folder: &str,
     runs: Vec<DockerRun>,
-) -> Option<Project> {
+) -> Option<ComposeProject> {
     project_with(reader, file, folder, runs, &|_| false)
 }
 
@@ -275,7 +281,7 @@ fn project_with(
     folder: &str,
     mut runs: Vec<DockerRun>,
     is_built: &dyn Fn(&str) -> bool,
-) -> Option<Project> {
+) -> Option<ComposeProject> {
     // What is only known when the script runs may stand for several containers.
     runs.retain(|r| r.host.is_none() && !r.open && name(r).is_some_and(|name| name.known().is_some()));
     let is_ours = |r: &DockerRun| {
@@ -299,23 +305,27 @@ fn project_with(
         };
         names.iter().filter(is_rival).count() == 1
     };
-    let services: Vec<Service> =
+    let services: Vec<ComposeService> =
         runs.iter().filter(|r| is_single(r)).filter_map(|r| service(reader, file, folder, r)).collect();
-    let mut project =
-        Project { folder: folder.to_owned(), files: vec![file], fragment: true, ..Project::default() };
+    let mut project = ComposeProject {
+        folder: folder.to_owned(),
+        files: vec![file],
+        fragment: true,
+        ..ComposeProject::default()
+    };
     for service in &services {
         for attachment in &service.networks {
             if !project.networks.iter().any(|n| n.name.as_str() == attachment.name) {
                 // Docker's default network has no names.
                 let shared = attachment.name != DEFAULT || reader.says(file, &["--link", "network connect"]);
-                project.networks.push(Network { shared, ..network(&attachment.name, &service.name) });
+                project.networks.push(ComposeNetwork { shared, ..network(&attachment.name, &service.name) });
             }
         }
         for mount in &service.mounts {
             if let MountSource::Volume(name) = &mount.source
                 && !project.volumes.iter().any(|v| v.name.as_str() == name.as_str())
             {
-                project.volumes.push(Volume {
+                project.volumes.push(ComposeVolume {
                     name: name.clone(),
                     starts_empty: true,
                     file_system: None,
@@ -339,9 +349,9 @@ fn name(run: &DockerRun) -> Option<Text> {
     Some(last.split_once(b':').map_or(last, |(name, _)| name).to_text())
 }
 
-fn network(name: &str, anchor: &Text) -> Network {
+fn network(name: &str, anchor: &Text) -> ComposeNetwork {
     let text = Text::decoded(name, anchor.span());
-    Network {
+    ComposeNetwork {
         name: text.clone(),
         // Anybody can attach a container to it.
         shared: true,
@@ -352,21 +362,20 @@ fn network(name: &str, anchor: &Text) -> Network {
     }
 }
 
-fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> Option<Service> {
-    let words = |words: Vec<Text>| (!words.is_empty()).then_some(Words { words, span: run.span });
-    let mut service = Service::named(name(run)?, file);
+fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> Option<ComposeService> {
+    let words = |words: Vec<Text>| (!words.is_empty()).then_some(CommandWords { words, span: run.span });
+    let mut service = ComposeService::named(name(run)?, file);
     add_options(&mut service, run);
     service.image.clone_from(&run.image);
     service.container_name.clone_from(&run.name);
     service.command = words(run.command.clone());
     service.entrypoint = words(run.entrypoint.iter().cloned().collect());
-    service.environment_incomplete = run
-        .env_files
-        .first()
-        .map(|file| Gap::new(file.span(), GapCause::UnreadEnvFile, format!("env file {file} was not read")));
+    service.environment_incomplete = run.env_files.first().map(|file| {
+        InputGap::new(file.span(), GapCause::UnreadEnvFile, format!("env file {file} was not read"))
+    });
     // What is missing then is only in the wrong place.
     if let Some(option) = script::late_option(&run.command) {
-        service.environment_incomplete = Some(Gap::new(
+        service.environment_incomplete = Some(InputGap::new(
             option.span(),
             GapCause::Elsewhere,
             "Docker does not read options after the image name",
@@ -390,19 +399,19 @@ fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> 
         }
         named => {
             let name = named.map_or(DEFAULT, |n| n.as_str()).to_owned();
-            service.networks = vec![Attachment { name, aliases: run.aliases.clone(), address: None }];
+            service.networks = vec![NetworkAttachment { name, aliases: run.aliases.clone(), address: None }];
         }
     }
     Some(service)
 }
 
 /// The options that also a workflow gives to its services.
-pub(crate) fn add_options(service: &mut Service, run: &DockerRun) {
+pub(crate) fn add_options(service: &mut ComposeService, run: &DockerRun) {
     service.hostname.clone_from(&run.hostname);
     service.user.clone_from(&run.user);
     service.switches = run.switches;
     service.memory.clone_from(&run.memory);
-    service.health_test = run.health.as_ref().map(|test| Words {
+    service.health_test = run.health.as_ref().map(|test| CommandWords {
         words: vec![Text::decoded("CMD-SHELL", test.span()), test.clone()],
         span: test.span(),
     });

@@ -7,8 +7,8 @@ use crate::shared::search::variable_references::{with_variables, without_referen
 use crate::shared::yaml::yaml_fields::{at, items, words};
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_knowledge::neighbour::variables::names_servers;
-use kraftlint_reading::compose::Service;
-use kraftlint_reading::yaml::{NodeId, Plain};
+use kraftlint_reading::compose::ComposeService;
+use kraftlint_reading::yaml::{NodeId, ScalarType};
 
 /// Mappings at the top of a file that are not jobs.
 const KEYWORDS: [&str; 6] = ["cache", "default", "image", "include", "variables", "workflow"];
@@ -17,7 +17,7 @@ const KEYWORDS: [&str; 6] = ["cache", "default", "image", "include", "variables"
 const MOST: usize = 32;
 
 /// The names of jobs, and their services. Of jobs that start Kafka in the same way, only the first one counts.
-pub(crate) fn jobs(tree: &Tree) -> Vec<(&str, Vec<Service>)> {
+pub(crate) fn jobs(tree: &YamlTree) -> Vec<(&str, Vec<ComposeService>)> {
     // A header with `spec` may come first.
     let Some(&root) = tree.documents().iter().rfind(|root| tree.is_mapping(**root)) else {
         return Vec::new();
@@ -50,7 +50,7 @@ struct Job<'t> {
     services: Vec<NodeId>,
     variables: Vec<Variable>,
     /// Why it may have more variables.
-    unseen: Option<Gap>,
+    unseen: Option<InputGap>,
     need: Need,
 }
 
@@ -65,7 +65,7 @@ enum Need {
 }
 
 struct Pipeline<'t> {
-    tree: &'t Tree,
+    tree: &'t YamlTree,
     root: NodeId,
 }
 
@@ -115,7 +115,7 @@ impl<'t> Pipeline<'t> {
 
     /// Whoever includes the file chooses its inputs, so they are unknown.
     fn text(&self, node: NodeId) -> Option<Text> {
-        let node = self.followed(node).filter(|node| self.tree.plain(*node) != Some(Plain::Null))?;
+        let node = self.followed(node).filter(|node| self.tree.plain(*node) != Some(ScalarType::Null))?;
         Some(without_references(&self.tree.text(node)?, "$[[", "]]"))
     }
 
@@ -177,8 +177,12 @@ impl<'t> Pipeline<'t> {
         self.tree.listed(&all).iter().copied().find(|file| at(self.tree, *file, &["template"]).is_none())
     }
 
-    fn gap(&self, node: NodeId) -> Gap {
-        Gap::new(self.tree.span(node), GapCause::Elsewhere, "another part of the pipeline may add variables")
+    fn gap(&self, node: NodeId) -> InputGap {
+        InputGap::new(
+            self.tree.span(node),
+            GapCause::Elsewhere,
+            "another part of the pipeline may add variables",
+        )
     }
 
     /// The variables in a mapping. If it cannot be read, it becomes `unseen`.
@@ -201,13 +205,13 @@ impl<'t> Pipeline<'t> {
         all.collect()
     }
 
-    fn services(&self, job: &Job<'_>) -> Vec<Service> {
+    fn services(&self, job: &Job<'_>) -> Vec<ComposeService> {
         let mut taken = HashSet::default();
         job.services.iter().filter_map(|entry| self.service(*entry, job, &mut taken)).collect()
     }
 
     /// A name that is `taken` stays with the service that had it first.
-    fn service(&self, entry: NodeId, job: &Job<'_>, taken: &mut HashSet<String>) -> Option<Service> {
+    fn service(&self, entry: NodeId, job: &Job<'_>, taken: &mut HashSet<String>) -> Option<ComposeService> {
         let of_job = |name: &str| job.variables.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
         let text = |node: NodeId| Some(with_variables(&self.text(node)?, of_job));
         let image = text(at(self.tree, entry, &["name"]).unwrap_or(entry))?;
@@ -216,7 +220,7 @@ impl<'t> Pipeline<'t> {
         let names = aliases.map(|name| name.to_text()).chain(names_of(&image));
         let mut names =
             names.filter(|name| !name.as_str().is_empty() && taken.insert(name.as_str().to_owned()));
-        let mut service = Service::named(names.next()?, self.tree.file());
+        let mut service = ComposeService::named(names.next()?, self.tree.file());
         service.networks = network();
         service.networks.iter_mut().for_each(|network| network.aliases.extend(&mut names));
 

@@ -5,7 +5,7 @@ use super::docker;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_reading::compose::{Build, Project, Service};
+use kraftlint_reading::compose::{ComposeProject, ComposeService, ServiceBuild};
 
 /// A Dockerfile without any of these configures no server.
 const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.properties"];
@@ -53,12 +53,16 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[Strin
     files.iter().filter_map(project).collect()
 }
 
-fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> {
+fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<ComposeProject> {
     let (file, folder) = (text.file(), path::parent(name));
     let start = text.as_str().find("FROM ").or_else(|| text.as_str().find("from "))?;
     let place = text.slice().range(start..start + "FROM".len()).span();
     let own = Text::decoded(path::file_name(name), place);
-    let build = Build { folder: Some(folder.to_owned()), dockerfile: Some(own.clone()), ..Build::default() };
+    let build = ServiceBuild {
+        folder: Some(folder.to_owned()),
+        dockerfile: Some(own.clone()),
+        ..ServiceBuild::default()
+    };
     let (built, _) = dockerfiles::read(reader, &build)?;
     // `ENV KAFKA_NODE_ID=""` says that the value comes later.
     let to_fill =
@@ -66,10 +70,10 @@ fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> 
             let value = Some(Text::hole(value.span()));
             Variable::new(name, value)
         });
-    let service = Service {
+    let service = ComposeService {
         build: Some(Box::new(build)),
         environment: to_fill.collect(),
-        environment_incomplete: Some(Gap::new(
+        environment_incomplete: Some(InputGap::new(
             place,
             GapCause::Elsewhere,
             "whoever runs this image may set more variables",
@@ -78,8 +82,8 @@ fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> 
         replicas: Some(Text::hole(place)),
         ports_incomplete: true,
         is_prepared: true,
-        ..Service::named(own, file)
+        ..ComposeService::named(own, file)
     };
     let (folder, files, services) = (folder.to_owned(), vec![file], vec![service]);
-    Some(Project { folder, files, services, fragment: true, ..Project::default() })
+    Some(ComposeProject { folder, files, services, fragment: true, ..ComposeProject::default() })
 }

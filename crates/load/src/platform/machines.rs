@@ -3,18 +3,18 @@
 use std::sync::Arc;
 
 use super::copies;
-use crate::shared::files::ansible_delivery::Delivery;
-use crate::shared::files::rendered::Rendered;
+use crate::shared::files::ansible_delivery::AnsibleDelivery;
+use crate::shared::files::rendered::RenderedFiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::jaas;
-use kraftlint_model::Document;
-use kraftlint_model::compose::stage::Selection;
-use kraftlint_model::diff::ansible_handlers::Outcome;
+use kraftlint_model::PropertyFile;
+use kraftlint_model::compose::stage::ProfileSelection;
+use kraftlint_model::diff::ansible_handlers::TaskOutcome;
 use kraftlint_model::network::firewall::Firewall;
-use kraftlint_reading::compose::Project;
+use kraftlint_reading::compose::ComposeProject;
 
 #[derive(Default)]
-pub(crate) struct Machines {
+pub(crate) struct TemplatedMachines {
     pub(crate) deployments: Vec<Deployment>,
     /// The profiles that are switched on in each of those, by its compose files and env files.
     profiles: HashMap<Vec<FileId>, Vec<String>>,
@@ -23,7 +23,7 @@ pub(crate) struct Machines {
     /// The rendered units that start them.
     pub(crate) units: Vec<FileId>,
     pub(crate) clients: Vec<Client>,
-    pub(crate) rendered: Rendered,
+    pub(crate) rendered: RenderedFiles,
     /// The templates of `rendered` that have nothing else to read.
     pub(crate) used_up: Vec<FileId>,
     /// The folders of the hosts that stand for all hosts of a play.
@@ -33,13 +33,13 @@ pub(crate) struct Machines {
     /// By the folder of the host.
     pub(crate) tool_folders: HashMap<String, String>,
     /// All that a host gets, with its folder.
-    pub(crate) deliveries: Vec<(String, Vec<Delivery>)>,
+    pub(crate) deliveries: Vec<(String, Vec<AnsibleDelivery>)>,
     /// The same for what its handlers depend on.
-    pub(crate) outcomes: Vec<(String, Vec<Outcome>)>,
+    pub(crate) outcomes: Vec<(String, Vec<TaskOutcome>)>,
 }
 
-impl Machines {
-    pub(crate) fn append(&mut self, mut other: Machines) {
+impl TemplatedMachines {
+    pub(crate) fn append(&mut self, mut other: TemplatedMachines) {
         self.deployments.append(&mut other.deployments);
         self.profiles.extend(other.profiles);
         self.nodes.append(&mut other.nodes);
@@ -56,7 +56,7 @@ impl Machines {
     }
 
     /// Records the profiles that the variables of a project switch on.
-    pub(crate) fn select_profiles(&mut self, project: &Project, profiles: Vec<String>) {
+    pub(crate) fn select_profiles(&mut self, project: &ComposeProject, profiles: Vec<String>) {
         if !profiles.is_empty() {
             self.profiles.insert([&project.files[..], &project.env_files].concat(), profiles);
         }
@@ -129,12 +129,15 @@ impl Machines {
         for deployment in self.deployments {
             let profiles = self.profiles.get(&[&deployment.files[..], &deployment.env_files].concat());
             let at = model.deployments.push(deployment);
-            let selection = profiles.map(|profiles| (at, vec![Selection::of_profiles(profiles.clone())]));
+            let selection =
+                profiles.map(|profiles| (at, vec![ProfileSelection::of_profiles(profiles.clone())]));
             model.compose.stages.selections.extend(selection);
         }
         for (node, properties) in self.nodes {
             let (file, node) = (node.anchor.file, model.add(node));
-            model.documents.extend(properties.map(|properties| Document::of_node(file, properties, node)));
+            model
+                .documents
+                .extend(properties.map(|properties| PropertyFile::of_node(file, properties, node)));
         }
     }
 }

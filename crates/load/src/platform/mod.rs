@@ -21,12 +21,12 @@ mod workflows;
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use ansible::Applied;
+use ansible::AnsibleResults;
 use kraftlint_reading::source::role_of;
 use kubernetes::Manifests;
 
 /// What the platforms have found.
-pub(crate) struct Platforms {
+pub(crate) struct PlatformResults {
     /// It only has deployments yet, and the nodes of operators and hosts.
     pub(crate) model: Model,
     /// The objects of Kubernetes, and their overlays.
@@ -40,10 +40,10 @@ pub(crate) struct Platforms {
 }
 
 /// Reads the deployments in `files`.
-pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Platforms {
+pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> PlatformResults {
     let mut model = Model::default();
     // Ansible comes first: its templates may have the names of finished files.
-    let Applied { mut machines, used: of_ansible, unused: unused_inventories, variants } =
+    let AnsibleResults { mut machines, used: of_ansible, unused: unused_inventories, variants } =
         ansible::read(reader, files);
     model.variants.inventories = variants;
     let mut templates = machines.templates(&reader.sources);
@@ -78,7 +78,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     let manifests = kubernetes::read(reader, &mut model, &other_files);
     builds::link(reader, &mut model, &other_files);
     host_paths::follow(reader, &mut model);
-    Platforms { model, manifests, other_files, templates, unused_inventories }
+    PlatformResults { model, manifests, other_files, templates, unused_inventories }
 }
 
 /// Records that a template or a file of Ansible was used, with its comments if one of them may be for kraftlint.

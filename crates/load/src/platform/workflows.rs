@@ -9,7 +9,7 @@ use crate::shared::yaml::yaml_fields::{at, items};
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::{Platform, STEPS};
-use kraftlint_reading::compose::{self, Network, Project, Service};
+use kraftlint_reading::compose::{self, ComposeNetwork, ComposeProject, ComposeService};
 use kraftlint_reading::yaml::NodeId;
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
@@ -38,7 +38,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
 
 struct Workflow<'w, 'r> {
     reader: &'w Reader<'r>,
-    tree: &'w Tree,
+    tree: &'w YamlTree,
     file: FileId,
     path: &'w str,
 }
@@ -54,16 +54,16 @@ impl Workflow<'_, '_> {
     }
 
     /// `jobs.NAME.services`. The steps run on the host, unless the job has a `container`.
-    fn of_github(&self, root: NodeId) -> Vec<Project> {
+    fn of_github(&self, root: NodeId) -> Vec<ComposeProject> {
         let jobs = at(self.tree, root, &["jobs"]).map(|jobs| self.tree.entries(jobs)).unwrap_or_default();
         let found = jobs.iter().filter_map(|job| {
             let name = self.tree.text(job.key)?;
             let services = self.tree.entries(at(self.tree, job.value, &["services"])?);
-            let mut services: Vec<Service> = services
+            let mut services: Vec<ComposeService> = services
                 .iter()
                 .filter_map(|service| self.github_service(self.tree.text(service.key)?, service.value))
                 .collect();
-            let mut steps = Service::named(Text::decoded(STEPS, name.span()), self.file);
+            let mut steps = ComposeService::named(Text::decoded(STEPS, name.span()), self.file);
             let container = at(self.tree, job.value, &["container"]);
             match container {
                 Some(container) => {
@@ -117,8 +117,8 @@ impl Workflow<'_, '_> {
         })
     }
 
-    fn github_service(&self, name: Text, value: NodeId) -> Option<Service> {
-        let mut service = Service::named(name, self.file);
+    fn github_service(&self, name: Text, value: NodeId) -> Option<ComposeService> {
+        let mut service = ComposeService::named(name, self.file);
         service.image = Some(self.text(value, &["image"])?);
         service.environment = self.variables(value, "env");
         service.networks = network();
@@ -139,7 +139,7 @@ impl Workflow<'_, '_> {
         Some(service)
     }
 
-    fn of_gitlab(&self) -> Vec<Project> {
+    fn of_gitlab(&self) -> Vec<ComposeProject> {
         gitlab::jobs(self.tree)
             .into_iter()
             .filter_map(|(name, services)| self.project(name, services))
@@ -154,15 +154,15 @@ impl Workflow<'_, '_> {
             .collect()
     }
 
-    fn is_kafka(&self, service: &Service) -> bool {
+    fn is_kafka(&self, service: &ComposeService) -> bool {
         let identify = |image| image::identify(image, self.reader.options_in(self.file).images);
         service.image.as_ref().is_some_and(|image| identify(image).is_kafka())
     }
 
     /// The job as a project, if Kafka is among its services.
-    fn project(&self, name: &str, services: Vec<Service>) -> Option<Project> {
+    fn project(&self, name: &str, services: Vec<ComposeService>) -> Option<ComposeProject> {
         let first = services.iter().find(|s| self.is_kafka(s))?.name.span();
-        let network = Network {
+        let network = ComposeNetwork {
             name: Text::decoded(NETWORK, first),
             shared: false,
             fixed_name: None,
@@ -170,19 +170,19 @@ impl Workflow<'_, '_> {
             is_overlay: false,
             subnets: Vec::new(),
         };
-        Some(Project {
+        Some(ComposeProject {
             folder: path::parent(self.path).to_owned(),
             home: Some(path::join(self.path, name)),
             files: vec![self.file],
             services,
             networks: vec![network],
-            ..Project::default()
+            ..ComposeProject::default()
         })
     }
 }
 
 /// The address that the steps of a job ask if they name none: a port is only published for them.
-fn published(kafka: &Service) -> Option<Variable> {
+fn published(kafka: &ComposeService) -> Option<Variable> {
     let port = kafka.ports.first()?;
     let number = port.published.filter(|range| range.start == range.end)?.start;
     let place = kafka.ports_key?;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::shared::compose::known_starts;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::source::role_of;
 
 /// A step in YAML is only parsed if it has a word of a command that somebody asks for.
@@ -31,19 +31,23 @@ const SIGNS_FOR_PODS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     let all = list(reader, model);
-    let in_jobs =
-        known_starts::find(reader, model).into_iter().filter(|(_, call, _)| call.origin == Origin::Job);
+    let in_jobs = known_starts::find(reader, model)
+        .into_iter()
+        .filter(|(_, call, _)| call.origin == CommandOrigin::Job);
     let starts = in_jobs.map(|(.., start)| start).collect();
 
     (model.commands, model.compose.starts_in_jobs) = (all, starts);
 }
 
-fn list(reader: &Reader<'_>, model: &Model) -> Vec<(Origin, Arc<Script>)> {
+fn list(reader: &Reader<'_>, model: &Model) -> Vec<(CommandOrigin, Arc<Script>)> {
     let mut all = Vec::new();
     for script in model.scripts.iter() {
         let is_inside = reader.in_containers.contains(&script.file);
-        let origin =
-            if is_inside { Origin::Container } else { Origin::of_file(reader.sources.name(script.file)) };
+        let origin = if is_inside {
+            CommandOrigin::Container
+        } else {
+            CommandOrigin::of_file(reader.sources.name(script.file))
+        };
         all.push((origin, Arc::clone(&script.actions)));
     }
 

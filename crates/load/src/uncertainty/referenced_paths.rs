@@ -5,16 +5,16 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::image::Family;
 use kraftlint_knowledge::image::scripts::start_scripts;
 use kraftlint_knowledge::neighbour::connect;
-use kraftlint_knowledge::script::Created;
-use kraftlint_model::{Absent, Paths};
-use kraftlint_reading::compose::{self, Problem};
+use kraftlint_knowledge::script::CreatedFiles;
+use kraftlint_model::{MissingFileFacts, ReferencedPaths};
+use kraftlint_reading::compose::{self, ComposeProblem};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::source::has_ignore_pattern;
 
 /// Looks at these paths.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> ReferencedPaths {
     let files = reader.files;
-    let paths = Paths {
+    let paths = ReferencedPaths {
         absent: referred_to(reader, model),
         new_folders: folders(files, model),
         files: mounted(files, model),
@@ -24,19 +24,19 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
 }
 
 /// Checks the surroundings of every missing file that the projects and the nodes' mounts refer to.
-fn referred_to(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Absent> {
+fn referred_to(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, MissingFileFacts> {
     let (files, created) = (reader.files, &model.scripts.created);
     let (root, working_directory) = (reader.names.root, reader.options.compose.working_directory.as_str());
     let looker = Looker { files, created, root, working_directory };
     let mut absent = HashMap::default();
     for deployment in &model.deployments {
         for problem in &deployment.problems {
-            let Problem::MissingReference { path, .. } = problem else { continue };
+            let ComposeProblem::MissingReference { path, .. } = problem else { continue };
             absent.entry(path.clone()).or_insert_with(|| {
                 let seen_from = seen_from(files, &deployment.folder, path);
                 let is_started_there =
                     seen_from.as_ref().is_some_and(|(folder, _)| starts_in(reader, model, folder));
-                Absent { seen_from, is_started_there, ..looker.look(path) }
+                MissingFileFacts { seen_from, is_started_there, ..looker.look(path) }
             });
         }
     }
@@ -83,7 +83,7 @@ fn starts_in(reader: &mut Reader<'_>, model: &Model, folder: &str) -> bool {
 }
 
 /// The commands in a README may prepare a host folder that is not there yet.
-fn open_readmes(reader: &mut Reader<'_>, model: &Model, paths: &Paths) {
+fn open_readmes(reader: &mut Reader<'_>, model: &Model, paths: &ReferencedPaths) {
     let lacks_folder = |process: &Process| {
         process
             .mounts
@@ -183,24 +183,24 @@ fn is_configuration(target: &str) -> bool {
 
 struct Looker<'f> {
     files: &'f dyn Files,
-    created: &'f Created,
+    created: &'f CreatedFiles,
     root: &'f str,
     /// Absolute, or empty if it is not known.
     working_directory: &'f str,
 }
 
 impl Looker<'_> {
-    fn look(&self, file: &str) -> Absent {
+    fn look(&self, file: &str) -> MissingFileFacts {
         let has_gitignore = |folder: &str| self.files.kind(&path::join(folder, ".gitignore")) == Kind::File;
         let above = self.up_to_top(path::parent(file));
-        Absent {
+        MissingFileFacts {
             // In a named folder that git ignores, files are searched, but a missing one still cannot be committed.
             ignored: self.files.is_ignored(file) || has_ignore_pattern(self.files, &self.absolute(file)),
             sample: example_of(self.files, file),
             repository: above.iter().any(|folder| self.is_top(folder) || has_gitignore(folder)),
             written: self.created.has(file),
             is_outside: self.is_outside(file),
-            ..Absent::default()
+            ..MissingFileFacts::default()
         }
     }
 

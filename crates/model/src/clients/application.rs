@@ -1,28 +1,28 @@
 //! What the source code and build files of client applications show, such as their libraries and the Kafka features that they use.
 
-use kraftlint_knowledge::neighbour::library::{Library, Misplaced};
-use kraftlint_knowledge::script::Request;
+use kraftlint_knowledge::neighbour::library::{ClientLibrary, MisplacedClientSetting};
+use kraftlint_knowledge::script::ConnectRequest;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// What the code and the build files of a client say.
 #[derive(Debug, Default)]
-pub struct Application {
+pub struct ApplicationCode {
     /// Its libraries for Kafka. Outside containers, only Spring Boot counts.
     pub libraries: Vec<UsedLibrary>,
     /// A container is built from its files.
     pub is_built: bool,
     /// It reads the brokers' address from another variable than the one that it gets.
-    pub misnamed: Option<Box<Misnamed>>,
+    pub misnamed: Option<Box<MisnamedVariable>>,
     /// The code that makes it speak as Kafka before 0.11 did.
     pub old_protocol: Option<Span>,
     /// What the code that names the brokers asks for, and where.
-    pub features: Vec<(Feature, Span)>,
+    pub features: Vec<(ClientFeature, Span)>,
 }
 
 /// What needs more of a cluster than plain producers and consumers do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Feature {
+pub enum ClientFeature {
     /// Transactions, or exactly-once processing.
     Transactions,
     /// A sink of Flink that writes each record exactly once.
@@ -35,7 +35,7 @@ pub enum Feature {
 #[derive(Debug)]
 pub struct UsedLibrary {
     /// The facts about the library.
-    pub facts: &'static Library,
+    pub facts: &'static ClientLibrary,
     /// Its release, or its name if the release is open.
     pub text: Text,
     /// Whether the release is known.
@@ -48,7 +48,7 @@ pub struct UsedLibrary {
 
 /// A variable with the brokers' address that a program reads, and the one that its container sets instead.
 #[derive(Debug)]
-pub struct Misnamed {
+pub struct MisnamedVariable {
     /// The name in the code.
     pub read: Text,
     /// The name in the container.
@@ -61,23 +61,23 @@ pub struct ForeignSetting {
     /// The setting.
     pub key: Text,
     /// The facts.
-    pub facts: &'static Misplaced,
+    pub facts: &'static MisplacedClientSetting,
 }
 
 /// Whom a process asks over HTTP or JMX, apart from the URLs in its variables.
 #[derive(Debug, Default)]
-pub struct Outgoing {
+pub struct OutgoingRequests {
     /// Its requests that create connectors.
-    pub requests: Vec<Request>,
+    pub requests: Vec<ConnectRequest>,
     /// The addresses from which it collects metrics.
-    pub scrapes: Vec<Scrape>,
+    pub scrapes: Vec<ScrapeTarget>,
     /// The addresses of Schema Registry in its image, each with its key.
     pub registries: Vec<(Text, Text)>,
 }
 
 /// An address from which a program collects metrics.
 #[derive(Debug)]
-pub struct Scrape {
+pub struct ScrapeTarget {
     /// Host and port.
     pub address: Text,
     /// It asks over HTTP, not over JMX.

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use super::application::Application;
+use super::application::ApplicationCode;
 use crate::deployments::deployment::{Deployment, Process};
 use crate::table::ProcessRef;
-use kraftlint_knowledge::kafka::catalog::Scope;
+use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::kafka::setting::KafkaSettings;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_knowledge::script::{Call, CreateTopic};
-use kraftlint_reading::gap::Gap;
+use kraftlint_knowledge::script::{BrokerToolCall, CreateTopic};
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 
@@ -39,11 +39,11 @@ impl ClientKind {
     }
 
     /// The keys that such a client has; `None` for a program, which has its own.
-    pub fn scope(self) -> Option<Scope> {
+    pub fn scope(self) -> Option<ConfigScope> {
         match self {
-            ClientKind::Producer => Some(Scope::Producer),
-            ClientKind::Consumer => Some(Scope::Consumer),
-            ClientKind::Admin => Some(Scope::Admin),
+            ClientKind::Producer => Some(ConfigScope::Producer),
+            ClientKind::Consumer => Some(ConfigScope::Consumer),
+            ClientKind::Admin => Some(ConfigScope::Admin),
             ClientKind::Service => None,
         }
     }
@@ -75,7 +75,7 @@ pub struct Client {
     /// Nothing else in its files speaks of a login or encryption.
     pub is_whole: bool,
     /// Why it may have more settings than those that are known.
-    pub incomplete: Option<Gap>,
+    pub incomplete: Option<InputGap>,
     /// Project and service, if it is a service.
     pub process: Option<ProcessRef>,
     /// The releases that its client library may have; none if it is a service, which does not say.
@@ -83,14 +83,14 @@ pub struct Client {
     /// The profile that somebody has to choose for these settings to count.
     pub profile: Option<String>,
     /// What its code and its build files say.
-    pub application: Application,
+    pub application: ApplicationCode,
     /// What its settings say about the records that it writes.
-    pub output: Output,
+    pub output: ProducerOutput,
 }
 
 /// What the settings of a client say about the records that it writes.
 #[derive(Debug, Default)]
-pub struct Output {
+pub struct ProducerOutput {
     /// The topics that they name. Its code may name others.
     pub topics: Vec<Text>,
     /// It writes with Kafka's Java producer.
@@ -123,8 +123,8 @@ impl Client {
             process: Some(at),
             versions: VersionSet::NONE,
             profile: None,
-            application: Application::default(),
-            output: Output::default(),
+            application: ApplicationCode::default(),
+            output: ProducerOutput::default(),
         }
     }
 
@@ -167,13 +167,13 @@ impl Client {
 
 /// A tool that a container or a script runs against a broker.
 #[derive(Debug)]
-pub struct Tool {
+pub struct ToolInvocation {
     /// Who runs it.
-    pub runner: Runner,
+    pub runner: ToolRunner,
     /// What to call it, if the name of its runner would be misread.
     pub name: Option<String>,
     /// The command.
-    pub call: Call,
+    pub call: BrokerToolCall,
     /// The settings in its file, if that is here, or on its command line.
     pub settings: Option<Arc<KafkaSettings>>,
     /// It asks the node in whose container it runs, as a health check does. Whether its address is right is asked elsewhere.
@@ -182,7 +182,7 @@ pub struct Tool {
 
 /// Who runs a tool.
 #[derive(Debug)]
-pub enum Runner {
+pub enum ToolRunner {
     /// The container of this service.
     Container(ProcessRef),
     /// A script that no container has.
@@ -196,10 +196,10 @@ pub enum Runner {
     },
 }
 
-impl Tool {
+impl ToolInvocation {
     /// Its container, if it runs in one.
     pub fn process(&self) -> Option<ProcessRef> {
-        if let Runner::Container(at) = self.runner { Some(at) } else { None }
+        if let ToolRunner::Container(at) = self.runner { Some(at) } else { None }
     }
 
     /// The settings in its file. Those on its command line may be for librdkafka, which has other names.

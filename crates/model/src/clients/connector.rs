@@ -3,8 +3,8 @@
 use crate::table::ProcessRef;
 use kraftlint_knowledge::kafka::class;
 use kraftlint_knowledge::neighbour::connect::{RENAMED_IN_DEBEZIUM_2, has_own_clients};
-use kraftlint_knowledge::script::Envelope;
-use kraftlint_reading::json_object::Object;
+use kraftlint_knowledge::script::ConnectorJsonShape;
+use kraftlint_reading::json_object::JsonObject;
 use kraftlint_reading::properties::Properties;
 use kraftlint_reading::text::Text;
 
@@ -14,13 +14,13 @@ pub struct Connector {
     /// `connector.class`.
     pub class: Text,
     /// All of them.
-    pub settings: Object,
+    pub settings: JsonObject,
     /// The container of the worker that runs it, if that is known.
     pub worker: Option<ProcessRef>,
     /// The configuration providers that its values refer to, each with the key of the value.
     pub providers: Vec<(Text, String)>,
     /// How its file is arranged, if that is a JSON file with nothing else.
-    pub envelope: Option<Envelope>,
+    pub envelope: Option<ConnectorJsonShape>,
 }
 
 impl Connector {
@@ -32,7 +32,7 @@ impl Connector {
             false => text.slice().trim().to_text(),
         };
         let members = parsed.properties.iter().map(|p| (p.key.clone(), value(&p.value))).collect();
-        let settings = Object { members, is_complete: true };
+        let settings = JsonObject { members, is_complete: true };
         let class = settings.get("connector.class")?.clone();
         Some(Connector { class, settings, worker: None, providers: Vec::new(), envelope: None })
     }

@@ -6,9 +6,9 @@ use super::application::OwnCode;
 use crate::deployments::deployment::Process;
 use crate::mention::Mention;
 use crate::table::ProcessRef;
-use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use kraftlint_knowledge::neighbour::login::{Credentials, Login, Used};
-use kraftlint_knowledge::neighbour::{self, Connection, Parser, Program};
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
+use kraftlint_knowledge::neighbour::login::{ConnectionCredentials, LoginKeys, LoginPart};
+use kraftlint_knowledge::neighbour::{self, KnownProgram, ProgramConnection, PropertiesParser};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -16,7 +16,7 @@ use kraftlint_reading::text::Text;
 #[derive(Debug)]
 pub struct Neighbour {
     /// The facts about it.
-    pub program: &'static Program,
+    pub program: &'static KnownProgram,
     /// Its service or file, for display.
     pub name: String,
     /// Project and service, if it is a service.
@@ -51,9 +51,9 @@ pub struct Neighbour {
 
 /// One of its connections to Kafka.
 #[derive(Debug)]
-pub struct Link<'n> {
+pub struct NeighbourConnection<'n> {
     /// The facts about it.
-    pub connection: &'static Connection,
+    pub connection: &'static ProgramConnection,
     /// The setting with the brokers' addresses.
     pub servers: &'n Setting,
     /// The part of the key that distinguishes this connection from others; see [`neighbour::base`].
@@ -80,12 +80,12 @@ impl Neighbour {
 
     /// `key` as it is written where `setting` is: a variable's name, or the key itself in a file.
     pub fn written_like(&self, setting: &Setting, key: &str) -> String {
-        let is_variable = setting.mapped.is_some() && setting.origin != Origin::File;
+        let is_variable = setting.mapped.is_some() && setting.origin != SettingOrigin::File;
         if is_variable { self.program.variable(key) } else { key.to_owned() }
     }
 
     /// Its connections whose addresses are set.
-    pub fn links(&self) -> impl Iterator<Item = Link<'_>> {
+    pub fn links(&self) -> impl Iterator<Item = NeighbourConnection<'_>> {
         self.program.connections.iter().flat_map(move |connection| {
             let found = self.settings.iter().filter(|s| !s.value.as_str().trim().is_empty());
             found.filter_map(move |servers| {
@@ -95,7 +95,7 @@ impl Neighbour {
                 if !base.is_empty() && self.settings.get(&format!("{base}type")).is_some_and(is_other) {
                     return None;
                 }
-                Some(Link { connection, servers, base })
+                Some(NeighbourConnection { connection, servers, base })
             })
         })
     }
@@ -111,14 +111,14 @@ impl Neighbour {
             let key = link.servers.key();
             let switch = key.rsplit_once('.').and_then(|(part, _)| self.get(&format!("{part}.enabled")));
             let is_overridden = || process.actions().mentions(&format!("{key}="));
-            link.servers.origin == Origin::File
+            link.servers.origin == SettingOrigin::File
                 && (switch.is_some_and(|s| s.value.as_str() == "false") || is_overridden())
         })
     }
 
     /// What it uses to connect to the brokers in the setting called `name` (a variable, an option or a key, as written). `None` if
     /// that setting has no brokers' addresses.
-    pub fn credentials(&self, name: &str) -> Option<Credentials<'_>> {
+    pub fn credentials(&self, name: &str) -> Option<ConnectionCredentials<'_>> {
         let link =
             self.links().find(|link| link.servers.name.as_str() == name && link.connection.who.is_none())?;
         Some(self.credentials_of(&link))
@@ -137,27 +137,30 @@ impl Neighbour {
         };
         let has_login = match &link.connection.login {
             // Burrow has its logins at the top of its file.
-            Login::Own(own) => {
+            LoginKeys::Own(own) => {
                 !own.set_for_login(link.base, &self.settings).is_empty()
                     || self.all("sasl.*.username").next().is_some()
             }
             _ => self.settings.iter().any(is_for_login),
         };
-        has_login && matches!(self.credentials_of(&link).protocol, Used::Default(_))
+        has_login && matches!(self.credentials_of(&link).protocol, LoginPart::Default(_))
     }
 
     /// What it uses for one of its connections.
-    pub fn credentials_of<'n>(&'n self, link: &Link<'n>) -> Credentials<'n> {
+    pub fn credentials_of<'n>(&'n self, link: &NeighbourConnection<'n>) -> ConnectionCredentials<'n> {
         let common = link.connection.login.credentials(link.base, &self.settings, self.is_complete);
         // An application may have one address for all of its clients, and give each of them a login of its own.
-        let is_shared = self.program.parser == Parser::Framework && !is_of_one_client(link.servers.key());
+        let is_shared =
+            self.program.parser == PropertiesParser::Framework && !is_of_one_client(link.servers.key());
         let is_overridden = |part: &str| {
             is_shared && self.settings.iter().any(|s| s.key().contains(part) && is_of_one_client(s.key()))
         };
         match () {
-            () if self.has_other_login || is_overridden("security.protocol") => Credentials::UNKNOWN,
+            () if self.has_other_login || is_overridden("security.protocol") => {
+                ConnectionCredentials::UNKNOWN
+            }
             () if is_overridden(".sasl.") => {
-                Credentials { protocol: common.protocol, ..Credentials::UNKNOWN }
+                ConnectionCredentials { protocol: common.protocol, ..ConnectionCredentials::UNKNOWN }
             }
             () => common,
         }

@@ -8,7 +8,7 @@ use kraftlint_reading::text::Text;
 
 /// All of them.
 #[derive(Debug, Default)]
-pub struct SizeLimits {
+pub struct NamedSizeLimits {
     /// The producers that may write to each cluster.
     pub producers: HashMap<ClusterRef, Vec<LikelyProducer>>,
     /// For a cluster whose brokers have the limit of a producer: code that starts a producer without one.
@@ -27,7 +27,7 @@ pub struct SizeLimits {
     uses: HashMap<(ClusterRef, (FileId, usize)), LimitUse>,
 }
 
-impl SizeLimits {
+impl NamedSizeLimits {
     /// Records what one running application makes of the limit at this place.
     pub fn add_use(&mut self, sources: &Sources, cluster: ClusterRef, place: Span, new: LimitUse) {
         let known = self.uses.entry((cluster, sources.line(sources.origin(place)))).or_insert(new);
@@ -70,25 +70,25 @@ pub struct LikelyProducer {
     /// The topics that it names.
     pub topics: Vec<Text>,
     /// How likely it writes to this cluster.
-    pub reach: Reach,
+    pub reach: ProducerReach,
 }
 
 /// How likely a producer writes to a cluster.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Reach {
+pub enum ProducerReach {
     /// Its address leads there, or nothing else is near.
     Likely,
     /// It is the client of another cluster, which has the same address.
     SameAddress,
-    /// It writes to this cluster, or to one of those. For them, it is [`Unsure::SeveralClusters`].
+    /// It writes to this cluster, or to one of those. For them, it is [`ProducerDoubt::SeveralClusters`].
     OrOneOf(Vec<ClusterRef>),
     /// A higher limit is not a finding.
-    Unsure(Unsure),
+    Unsure(ProducerDoubt),
 }
 
 /// Why a producer may never write to a cluster.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Unsure {
+pub enum ProducerDoubt {
     /// It may as well write to another one.
     SeveralClusters,
     /// It names an address that no broker has.

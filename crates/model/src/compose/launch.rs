@@ -9,7 +9,7 @@ use kraftlint_reading::text::Text;
 
 /// What is known about the start of one project.
 #[derive(Debug, Default)]
-pub struct Launch {
+pub struct ProjectLaunch {
     /// Its first file and its host, by which another revision finds it.
     pub key: String,
     /// The options with which the project was read.
@@ -17,7 +17,7 @@ pub struct Launch {
     /// The word `up` in each command that leaves this very project running.
     pub own_commands: Vec<Span>,
     /// Each `docker compose up` of its files. Only collected when two revisions are compared.
-    pub starts: Vec<Start>,
+    pub starts: Vec<LaunchCommand>,
 }
 
 /// The options that choose the disks of a project. They may have holes.
@@ -30,11 +30,11 @@ pub struct StartOptions {
 }
 
 /// The volume or host folder behind each mount, by its service and its target.
-pub type Disks = HashMap<(String, String), String>;
+pub type MountedDisks = HashMap<(String, String), String>;
 
 /// One `docker compose up`.
 #[derive(Debug)]
-pub struct Start {
+pub struct LaunchCommand {
     /// The script, unit, job or target of make that has it.
     pub routine: String,
     /// The word `up`.
@@ -48,7 +48,7 @@ pub struct Start {
     /// Its env files that are not in the repository. `disks` does not show what they change.
     pub unread: Vec<String>,
     /// What it mounts.
-    pub disks: Arc<Disks>,
+    pub disks: Arc<MountedDisks>,
 }
 
 /// A `docker stack deploy`.

@@ -16,7 +16,7 @@ pub struct ProjectName {
     /// What `${PWD}` stands for in its files.
     pub working_directory: WorkingDirectory,
     /// Where it runs, if a script shows that.
-    pub site: Option<Site>,
+    pub site: Option<HostLaunch>,
 }
 
 /// What names a project.
@@ -43,7 +43,7 @@ pub enum WorkingDirectory {
 
 /// A `docker compose up` on a host. Its paths are those on the host, and may have holes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Site {
+pub struct HostLaunch {
     /// The project directory.
     pub folder: String,
     /// Where a script names that directory: in a `cd`, or else in the command itself.
@@ -68,7 +68,7 @@ impl ProjectName {
     }
 }
 
-impl Site {
+impl HostLaunch {
     /// The values of an option.
     pub fn values(&self, option: &str) -> impl Iterator<Item = &str> {
         self.options.iter().filter(move |(name, _)| *name == option).map(|(_, value)| value.as_str())

@@ -1,10 +1,10 @@
 //! How the Compose projects of a run are started, and where their variables come from.
 
-use super::launch::Launch;
+use super::launch::ProjectLaunch;
 use super::project_name::ProjectName;
 use super::stage::Stages;
 use super::unknown_variable::UnknownVariable;
-use crate::scripts::files::Start;
+use crate::scripts::files::ComposeUpCall;
 use crate::table::DeploymentRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
@@ -13,11 +13,11 @@ use kraftlint_reading::source::{FileId, Span};
 #[derive(Debug, Default)]
 pub struct ComposeFacts {
     /// The `docker compose up` commands found in CI pipelines.
-    pub starts_in_jobs: Vec<Start>,
+    pub starts_in_jobs: Vec<ComposeUpCall>,
     /// The different ways in which the Compose files are started.
     pub stages: Stages,
     /// How scripts, units and pipelines start each Compose project, and what their commands do to its disks.
-    pub launches: HashMap<DeploymentRef, Launch>,
+    pub launches: HashMap<DeploymentRef, ProjectLaunch>,
     /// The name under which each Compose project runs.
     pub project_names: HashMap<DeploymentRef, ProjectName>,
     /// The examples that were read in place of a missing `.env`.

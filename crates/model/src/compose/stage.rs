@@ -3,7 +3,7 @@
 
 use crate::deployments::instance::Workload;
 use crate::table::{ClusterRef, DeploymentRef};
-use kraftlint_reading::compose::{Basis, Starts};
+use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span, path};
 
@@ -22,7 +22,7 @@ pub struct Stage {
     /// The first of these stages.
     pub first: DeploymentRef,
     /// How it is known.
-    pub basis: Basis,
+    pub basis: StartEvidence,
     /// Its part among stages of which one is assumed.
     pub kind: StageKind,
 }
@@ -41,9 +41,9 @@ pub enum StageKind {
 
 /// A start, in a form that another revision can read.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Recorded {
+pub struct RecordedStart {
     /// How it is known.
-    pub basis: Basis,
+    pub basis: StartEvidence,
     /// The file with its command, and the target or job in there.
     pub routine: Option<(String, String)>,
     /// Its project directory.
@@ -66,17 +66,17 @@ pub struct Recorded {
 
 /// What is switched on at the same time, beside the services without a profile.
 #[derive(Debug, Default)]
-pub struct Selection {
+pub struct ProfileSelection {
     /// `*` stands for all.
     pub profiles: HashSet<String>,
     /// The services that a command names.
     pub services: HashSet<String>,
 }
 
-impl Selection {
+impl ProfileSelection {
     /// The services of these profiles.
-    pub fn of_profiles(profiles: Vec<String>) -> Selection {
-        Selection { profiles: profiles.into_iter().collect(), ..Selection::default() }
+    pub fn of_profiles(profiles: Vec<String>) -> ProfileSelection {
+        ProfileSelection { profiles: profiles.into_iter().collect(), ..ProfileSelection::default() }
     }
 
     fn has(&self, service: &Workload) -> bool {
@@ -104,13 +104,13 @@ pub struct Stages {
     /// A project that has only one way to start is not here.
     pub all: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
-    pub starts: HashMap<DeploymentRef, Starts>,
+    pub starts: HashMap<DeploymentRef, ComposeStarts>,
     /// What a run misses unless it assumes plain starts.
     pub replaced_values: ReplacedValues,
     /// For a project with profiles, each way to switch some of them on.
-    pub selections: HashMap<DeploymentRef, Vec<Selection>>,
+    pub selections: HashMap<DeploymentRef, Vec<ProfileSelection>>,
     /// The starts of the projects with nodes. Only collected when two revisions are compared.
-    pub recorded: Vec<(DeploymentRef, Recorded)>,
+    pub recorded: Vec<(DeploymentRef, RecordedStart)>,
     /// What each of those was in the earlier revision. Several may come from one.
     pub earlier: HashMap<DeploymentRef, DeploymentRef>,
     /// The earlier projects that only existed because a command had a trial overlay, which it has lost. They are neither compared

@@ -6,7 +6,7 @@ use crate::deployments::instance::Instance;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::{DeploymentRef, ProcessRef};
-use kraftlint_reading::compose::Network;
+use kraftlint_reading::compose::ComposeNetwork;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -44,7 +44,7 @@ impl Model {
 }
 
 /// The name of the network `host`, if the instance is attached to it. That is how a stack uses the network of its machines.
-pub fn host_network<'n>(networks: &'n [Network], instance: &Instance) -> Option<&'n Text> {
+pub fn host_network<'n>(networks: &'n [ComposeNetwork], instance: &Instance) -> Option<&'n Text> {
     let attached =
         networks.iter().filter(|network| instance.networks.iter().any(|key| key == network.name.as_str()));
     attached.filter_map(|network| network.fixed_name.as_ref()).find(|name| name.known() == Some("host"))

@@ -4,7 +4,7 @@ use super::deployment::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::ProcessRef;
-use kraftlint_knowledge::image::dockerfile::Built;
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
 use kraftlint_reading::container::Mount;
 use kraftlint_reading::text::Text;
 
@@ -23,7 +23,7 @@ impl Model {
     }
 }
 
-fn stock_image_of<'m>(process: &'m Process, built: Option<&'m Built>) -> Option<&'m Text> {
+fn stock_image_of<'m>(process: &'m Process, built: Option<&'m BuiltImage>) -> Option<&'m Text> {
     match built {
         Some(built) => built.only_has_settings().then_some(&built.base),
         None if process.build.is_some() => None,

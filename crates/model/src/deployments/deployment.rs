@@ -5,17 +5,19 @@ use std::sync::{Arc, LazyLock, OnceLock};
 
 use super::host::Host;
 use super::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
-use super::start_commands::Started;
-use crate::clients::application::Outgoing;
+use super::start_commands::StartCommands;
+use crate::clients::application::OutgoingRequests;
 use crate::compose::launch::StackDeploy;
 use crate::compose::start_environment::StartEnvironment;
-use crate::kubernetes::admission::Admission;
-use crate::kubernetes::resources::Resources;
-use kraftlint_knowledge::image::dockerfile::{self, Built};
+use crate::kubernetes::admission::AdmissionFacts;
+use crate::kubernetes::resources::KubernetesResources;
+use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
 use kraftlint_knowledge::script::{self, ScramUser, Script};
-use kraftlint_reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
-use kraftlint_reading::container::{Mount, OtherOption, Switches, Variable, Words};
-use kraftlint_reading::gap::Gap;
+use kraftlint_reading::compose::{
+    ComposeNetwork, ComposeProblem, ComposeVolume, HealthLimits, ServiceBuild, ServiceDependency,
+};
+use kraftlint_reading::container::{CommandWords, ContainerSwitches, Mount, OtherOption, Variable};
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::FileId;
 use kraftlint_reading::text::Text;
@@ -26,7 +28,7 @@ pub enum Platform {
     /// `docker compose`, or Swarm.
     Compose,
     /// Kubernetes.
-    Kubernetes(Box<Resources>),
+    Kubernetes(Box<KubernetesResources>),
     /// A script or a unit with `docker run`.
     DockerRun,
     /// A job of GitHub Actions.
@@ -54,10 +56,10 @@ impl Platform {
     }
 
     /// How it reads a size of memory.
-    pub fn units(&self) -> kraftlint_reading::size::Units {
+    pub fn units(&self) -> kraftlint_reading::size::SizeNotation {
         match self {
-            Platform::Kubernetes(_) => kraftlint_reading::size::Units::Kubernetes,
-            _ => kraftlint_reading::size::Units::Docker,
+            Platform::Kubernetes(_) => kraftlint_reading::size::SizeNotation::Kubernetes,
+            _ => kraftlint_reading::size::SizeNotation::Docker,
         }
     }
 }
@@ -90,21 +92,21 @@ pub struct Deployment {
     /// The names behind which it is unknown what answers. All others are with their instances.
     pub other_endpoints: Vec<Endpoint>,
     /// The networks that it declares.
-    pub networks: Vec<Network>,
+    pub networks: Vec<ComposeNetwork>,
     /// The volumes that it declares.
-    pub volumes: Vec<Volume>,
+    pub volumes: Vec<ComposeVolume>,
     /// It may refer to things that other deployments define.
     pub fragment: bool,
     /// Its namespace, if that is certain and decides which names it knows.
     pub namespace: Option<String>,
     /// Problems in the files themselves.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<ComposeProblem>,
     /// The first `docker stack deploy` of a project that is deployed to Docker Swarm.
     pub stack_deploy: Option<Box<StackDeploy>>,
     /// The variables and profiles that each `docker compose up` passes to a project with nodes.
     pub start_environments: Vec<StartEnvironment>,
     /// How the API server treats its objects, if Kubernetes runs it.
-    pub admission: Option<Box<Admission>>,
+    pub admission: Option<Box<AdmissionFacts>>,
 }
 
 /// A variable in an env file of a deployment.
@@ -124,31 +126,31 @@ pub struct Process {
     /// Where it runs.
     pub instance: Arc<Instance>,
     /// When it runs there.
-    pub phase: Phase,
+    pub phase: ProcessPhase,
     /// The file of that key.
     pub file: FileId,
     /// `image`.
     pub image: Option<Text>,
     /// `build`.
-    pub build: Option<Box<Build>>,
+    pub build: Option<Box<ServiceBuild>>,
     /// Where `build` comes from.
     pub build_source: BuildSource,
     /// The container's environment: `env_file`s, then `environment`; each name once, in order of first appearance.
     pub environment: Vec<Variable>,
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
     /// unknown name.
-    pub environment_incomplete: Option<Gap>,
+    pub environment_incomplete: Option<InputGap>,
     /// `volumes` and `configs`, in order.
     pub mounts: Vec<Mount>,
     /// `command`, as words; `None` if the image's own command is used.
-    pub command: Option<Words>,
+    pub command: Option<CommandWords>,
     /// `entrypoint`, likewise.
-    pub entrypoint: Option<Words>,
+    pub entrypoint: Option<CommandWords>,
     /// `depends_on`, in order.
-    pub depends_on: Vec<Dependency>,
+    pub depends_on: Vec<ServiceDependency>,
     /// `healthcheck.test`, with its `CMD` or `CMD-SHELL` if it is a list; `None` if there is none or it is
     /// disabled.
-    pub health_test: Option<Words>,
+    pub health_test: Option<CommandWords>,
     /// The rest of `healthcheck`.
     pub health_limits: Option<Box<HealthLimits>>,
     /// Its health check is disabled, even one of the image.
@@ -172,7 +174,7 @@ pub struct Process {
     /// The volumes that it may share with these: where each is mounted, and its name with the folder in it.
     pub shared_volumes: Vec<(String, String)>,
     /// Its Dockerfile, if it is a tool or a known program. A node has its own.
-    pub built: Option<Box<Built>>,
+    pub built: Option<Box<BuiltImage>>,
     /// It creates topics, and then it ends.
     pub is_job: bool,
     /// It only holds what several nodes have in common, but it is started like any other.
@@ -180,27 +182,27 @@ pub struct Process {
     /// The users for SCRAM that its command creates.
     pub scram_users: Vec<ScramUser>,
     /// Other options.
-    pub switches: Switches,
+    pub switches: ContainerSwitches,
     /// The options of Docker that only a plan reads.
     pub other_options: Vec<OtherOption>,
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
     /// Whom it asks over HTTP or JMX.
-    pub outgoing: Outgoing,
+    pub outgoing: OutgoingRequests,
     /// The commands that it runs at its start, if there are any. Read them through [`Process::started`].
-    pub started: Option<Box<Started>>,
+    pub started: Option<Box<StartCommands>>,
     /// Its commands, once someone has asked for them.
-    pub parsed: Parsed,
+    pub parsed: ParsedCommands,
 }
 
 /// The commands of a [`Process`]. Most are never asked for, so each is parsed on its first use.
 #[derive(Debug, Default)]
-pub struct Parsed {
+pub struct ParsedCommands {
     own: OnceLock<Box<Script>>,
     with_image: OnceLock<Box<Script>>,
     health: OnceLock<Box<Script>>,
-    health_words: OnceLock<Box<Words>>,
+    health_words: OnceLock<Box<CommandWords>>,
 }
 
 /// What says how the image of a container is built.
@@ -216,7 +218,7 @@ pub enum BuildSource {
 
 /// When a process runs in its instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Phase {
+pub enum ProcessPhase {
     /// It ends before the others start, so it shares no `localhost` with them.
     Init,
     /// It is the one that the endpoints of the instance lead to.
@@ -254,7 +256,7 @@ impl Deployment {
     }
 
     /// The volume that it declares with this key.
-    pub fn volume(&self, key: &Text) -> Option<&Volume> {
+    pub fn volume(&self, key: &Text) -> Option<&ComposeVolume> {
         self.volumes.iter().find(|volume| volume.name.as_str() == key.as_str())
     }
 
@@ -296,7 +298,7 @@ impl Process {
     }
 
     /// A process of which only the name is known.
-    pub fn named(name: Text, file: FileId, instance: Arc<Instance>, phase: Phase) -> Process {
+    pub fn named(name: Text, file: FileId, instance: Arc<Instance>, phase: ProcessPhase) -> Process {
         Process {
             name,
             instance,
@@ -327,23 +329,23 @@ impl Process {
             is_job: false,
             is_stray_template: false,
             scram_users: Vec::new(),
-            switches: Switches::default(),
+            switches: ContainerSwitches::default(),
             other_options: Vec::new(),
             needs: Vec::new(),
-            outgoing: Outgoing::default(),
+            outgoing: OutgoingRequests::default(),
             started: None,
-            parsed: Parsed::default(),
+            parsed: ParsedCommands::default(),
         }
     }
 
     /// The commands that it runs at its start. Empty if only the image's own entrypoint runs.
-    pub fn started(&self) -> &Started {
-        static NOTHING: LazyLock<Started> = LazyLock::new(Started::default);
+    pub fn started(&self) -> &StartCommands {
+        static NOTHING: LazyLock<StartCommands> = LazyLock::new(StartCommands::default);
         self.started.as_deref().unwrap_or_else(|| &NOTHING)
     }
 
     /// Stores the commands that it runs at its start.
-    pub fn set_started(&mut self, started: Started) {
+    pub fn set_started(&mut self, started: StartCommands) {
         let is_empty = started.script.commands.is_empty()
             && started.called.is_empty()
             && started.whole.code.is_empty()
@@ -362,7 +364,10 @@ impl Process {
     }
 
     /// The entrypoint and the command with which it starts, those of its image included.
-    pub fn start_words<'p>(&'p self, built: Option<&'p Built>) -> impl Iterator<Item = &'p Words> {
+    pub fn start_words<'p>(
+        &'p self,
+        built: Option<&'p BuiltImage>,
+    ) -> impl Iterator<Item = &'p CommandWords> {
         dockerfile::start(self.entrypoint.as_ref(), self.command.as_ref(), built)
     }
 
@@ -378,7 +383,7 @@ impl Process {
     }
 
     /// The same for [`Process::start_words`]. `built` must be its own image.
-    pub fn start_actions(&self, built: &Built) -> &Script {
+    pub fn start_actions(&self, built: &BuiltImage) -> &Script {
         let words = self.start_words(Some(built)).flat_map(|words| &words.words);
         self.parsed
             .with_image
@@ -386,7 +391,7 @@ impl Process {
     }
 
     /// Its health check, without comments and without the messages before the first command.
-    pub fn health_words(&self) -> Option<&Words> {
+    pub fn health_words(&self) -> Option<&CommandWords> {
         let test = self.health_test.as_ref()?;
         Some(self.parsed.health_words.get_or_init(|| script::without_preamble(test.clone()).into()))
     }
@@ -417,7 +422,7 @@ impl Process {
 
     /// The endpoints that lead to it.
     pub fn endpoints(&self) -> &[Endpoint] {
-        if self.phase == Phase::Main { &self.instance.endpoints } else { &[] }
+        if self.phase == ProcessPhase::Main { &self.instance.endpoints } else { &[] }
     }
 
     /// What the user wrote once for all of its copies.
@@ -428,7 +433,7 @@ impl Process {
     /// Whose addresses and ports it has.
     pub fn networking(&self) -> &Networking {
         match &self.instance.networking {
-            Networking::Own | Networking::Flat if self.phase == Phase::Sidecar => &Networking::Sidecar,
+            Networking::Own | Networking::Flat if self.phase == ProcessPhase::Sidecar => &Networking::Sidecar,
             networking => networking,
         }
     }

@@ -5,7 +5,7 @@ use kraftlint_reading::source::Span;
 
 /// A container that runs its image's own entrypoint, with nothing in between that changes the environment.
 #[derive(Debug)]
-pub struct Entry {
+pub struct ImageEntrypoint {
     /// The variables that do not become settings, in order.
     pub rest: Vec<Variable>,
     /// The place where a complete configuration file for the entrypoint is mounted.

@@ -1,11 +1,11 @@
 //! Health checks of containers and probes of pods, in one common form.
 
-use super::probe::{Action, Probe};
+use super::probe::{Probe, ProbeAction};
 use crate::kubernetes::pod::Pod;
 use crate::model::Model;
 use crate::table::ProcessRef;
 use kraftlint_knowledge::script::{Command, Script};
-use kraftlint_reading::container::Words;
+use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::text::Text;
 
 /// A health check or a probe.
@@ -14,7 +14,7 @@ pub struct HealthCheck<'m> {
     /// Where it is defined.
     pub kind: CheckKind,
     /// What it does.
-    pub test: Test<'m>,
+    pub test: HealthTest<'m>,
     /// Its time limit, if it sets one.
     pub timeout: Option<&'m Text>,
     /// The seconds that it has otherwise.
@@ -36,9 +36,9 @@ pub enum CheckKind {
 
 /// What a check does.
 #[derive(Debug, Clone, Copy)]
-pub enum Test<'m> {
+pub enum HealthTest<'m> {
     /// It runs these words in the container. Those of Docker may begin with `CMD` or `CMD-SHELL`.
-    Run(&'m Words, &'m Script),
+    Run(&'m CommandWords, &'m Script),
     /// It connects to this port from outside.
     Connect(&'m Text),
     /// It sends an HTTP request to this port from outside.
@@ -48,7 +48,7 @@ pub enum Test<'m> {
 impl<'m> HealthCheck<'m> {
     /// The program and its arguments, if the platform starts them without a shell.
     pub fn without_shell(&self) -> Option<&'m [Text]> {
-        let Test::Run(test, _) = self.test else { return None };
+        let HealthTest::Run(test, _) = self.test else { return None };
         match (self.kind, test.words.as_slice()) {
             (CheckKind::Readiness | CheckKind::Liveness, all) => Some(all),
             (_, [form, rest @ ..]) if form.as_str() == "CMD" => Some(rest),
@@ -59,8 +59,8 @@ impl<'m> HealthCheck<'m> {
     /// The commands that it runs.
     pub fn commands(&self) -> &'m [Command] {
         match self.test {
-            Test::Run(_, script) => &script.commands,
-            Test::Connect(_) | Test::Get(_) => &[],
+            HealthTest::Run(_, script) => &script.commands,
+            HealthTest::Connect(_) | HealthTest::Get(_) => &[],
         }
     }
 }
@@ -78,9 +78,9 @@ impl Model {
 
 fn of_pod<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
     let (test, place) = match &probe.action {
-        Action::Run(words) => (Test::Run(words, &probe.script), words.span),
-        Action::Connect(port) => (Test::Connect(port), port.place()),
-        Action::Get(port) => (Test::Get(port), port.place()),
+        ProbeAction::Run(words) => (HealthTest::Run(words, &probe.script), words.span),
+        ProbeAction::Connect(port) => (HealthTest::Connect(port), port.place()),
+        ProbeAction::Get(port) => (HealthTest::Get(port), port.place()),
     };
     let is_readiness = pod.readiness.is_some_and(|readiness| readiness.contains(place));
     let kind = if is_readiness { CheckKind::Readiness } else { CheckKind::Liveness };
@@ -90,11 +90,11 @@ fn of_pod<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
 fn of_container(model: &Model, at: ProcessRef) -> Option<HealthCheck<'_>> {
     let process = model.process(at)?;
     let (kind, test) = match process.health_words() {
-        Some(words) => (CheckKind::Container, Test::Run(words, process.health_script()?)),
+        Some(words) => (CheckKind::Container, HealthTest::Run(words, process.health_script()?)),
         None if process.health_is_off => return None,
         None => {
             let built = model.node_of(at)?.built.as_deref()?;
-            (CheckKind::Dockerfile, Test::Run(built.health_test.as_ref()?, built.health_script()?))
+            (CheckKind::Dockerfile, HealthTest::Run(built.health_test.as_ref()?, built.health_script()?))
         }
     };
     let timeout = process.health_limits.as_ref().and_then(|limits| limits.timeout.as_ref());

@@ -1,9 +1,9 @@
 //! The machines that an inventory or a set of env files names, and what tasks do on them.
 
-use crate::diff::ansible_handlers::Outcome;
+use crate::diff::ansible_handlers::TaskOutcome;
 use crate::network::firewall::rules::Firewall;
 use crate::table::DeploymentRef;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::jinja::StandIn;
 use kraftlint_reading::source::{Span, path};
@@ -43,14 +43,14 @@ pub struct Hosts {
     /// The folders of the hosts that represent all hosts of an Ansible play, because no inventory lists the real ones.
     pub unlisted: HashSet<String>,
     /// What Ansible's tasks leave on each host, by the folder of the host. Only collected for a plan.
-    pub outcomes: HashMap<String, Vec<Outcome>>,
+    pub outcomes: HashMap<String, Vec<TaskOutcome>>,
 }
 
 /// A cluster id that the first run of a playbook gives to a machine without data.
 #[derive(Debug, Clone)]
 pub struct FirstId {
     /// The id.
-    pub id: ClusterId,
+    pub id: NodeClusterId,
     /// By which it can be compared, if its value is unknown.
     pub stand_in: Option<StandIn>,
     /// The property file that its format command names.
@@ -103,7 +103,7 @@ pub struct OtherFile {
 
 /// How a template counts the hosts of a group, for their node ids and for the voters.
 #[derive(Debug)]
-pub struct Numbering {
+pub struct HostNumbering {
     /// The node id of the first host.
     pub first_node: i32,
     /// The id of the first voter.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kraftlint_reading::container::Port;
+use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -39,7 +39,7 @@ pub struct Instance {
     /// The names and addresses that lead to it.
     pub endpoints: Vec<Endpoint>,
     /// The ports that it publishes on its host, in order.
-    pub ports: Vec<Port>,
+    pub ports: Vec<PortMapping>,
     /// There may be more of them.
     pub ports_incomplete: bool,
     /// The place of the key that lists them.

@@ -7,15 +7,15 @@ use crate::kafka::node::Node;
 use crate::model::Model;
 use crate::table::ProcessRef;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_knowledge::script::{Request, Script};
+use kraftlint_knowledge::script::{ConnectRequest, Script};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;
 
 impl Model {
     /// The requests that create connectors, each with the process that sends it, if one does.
-    pub fn requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &Request)> {
+    pub fn requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &ConnectRequest)> {
         let of_processes = self.processes().map(|(at, process)| (Some(at), &process.outgoing.requests));
         let all = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
         all.flat_map(|(at, requests)| requests.iter().map(move |request| (at, request)))
@@ -77,7 +77,7 @@ impl Model {
             if let Some(context) = process.build.as_ref().and_then(|build| build.folder.clone()) {
                 found.contexts.insert(context);
             } else if self.neighbour_of(at).is_none_or(|n| !n.is_started_by_image) {
-                let name = process.image.as_ref().map(|image| Reference::parse(image.as_str()).name);
+                let name = process.image.as_ref().map(|image| ImageReference::parse(image.as_str()).name);
                 found.images.extend(name.map(|name| bare(path::file_name(name))));
             }
         }

@@ -5,16 +5,16 @@ use kraftlint_reading::source::path;
 
 /// The paths that are mounted or included, as far as a check needs to know them.
 #[derive(Debug, Default)]
-pub struct Paths {
+pub struct ReferencedPaths {
     /// The files that are missing.
-    pub absent: HashMap<String, Absent>,
+    pub absent: HashMap<String, MissingFileFacts>,
     /// The folders that nodes mount and that Docker has to create.
     pub new_folders: HashSet<String>,
     /// The files in the mounted folders of Connect workers, and of nodes and programs that name a file there. Sorted.
     pub files: Vec<String>,
 }
 
-impl Paths {
+impl ReferencedPaths {
     /// Is this one of the files in mounted folders?
     pub fn has(&self, file: &str) -> bool {
         self.below(file).next().is_some_and(|first| first == file)
@@ -28,7 +28,7 @@ impl Paths {
 
 /// What is known about a missing file.
 #[derive(Debug, Clone, Default)]
-pub struct Absent {
+pub struct MissingFileFacts {
     /// A `.gitignore` keeps it out of the repository.
     pub ignored: bool,
     /// A file next to it that is meant to be copied: `.env.example`.

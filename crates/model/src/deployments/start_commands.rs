@@ -1,16 +1,16 @@
 //! The commands that run when a container's image is built and when the container starts, including the user's scripts that they call.
 
-use kraftlint_knowledge::script::{Launch, Script};
+use kraftlint_knowledge::script::{Script, ScriptLaunch};
 use kraftlint_reading::source::FileId;
 use kraftlint_reading::text::Text;
 
 /// The commands that a container runs when it starts.
 #[derive(Debug, Default)]
-pub struct Started {
+pub struct StartCommands {
     /// The commands of its start, without those that only show a message.
     pub script: Script,
     /// The scripts, in the order of their first calls.
-    pub called: Vec<Called>,
+    pub called: Vec<StartScriptCall>,
     /// Only collected to compare two revisions.
     pub whole: WholeStart,
     /// The same for each of its init containers.
@@ -28,7 +28,7 @@ pub struct WholeStart {
 
 /// A call of a script that is mounted or copied.
 #[derive(Debug)]
-pub struct Called {
+pub struct StartScriptCall {
     /// The script, where the user has it.
     pub file: FileId,
     /// Its name in the command.
@@ -36,7 +36,7 @@ pub struct Called {
     /// Its path in the container.
     pub path: String,
     /// How it is run.
-    pub launch: Launch,
+    pub launch: ScriptLaunch,
     /// The Dockerfile copies it.
     pub is_copied: bool,
     /// A `RUN` calls it.

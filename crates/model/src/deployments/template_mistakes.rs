@@ -4,27 +4,27 @@ use kraftlint_reading::source::{FileEncoding, Span};
 
 /// One mistake in a file that feeds a node.
 #[derive(Debug, Clone)]
-pub struct Slip {
+pub struct TemplateMistake {
     /// Where to correct it.
     pub span: Span,
     /// What is wrong.
-    pub mistake: Mistake,
+    pub mistake: TemplateMistakeKind,
 }
 
 /// The slips in what one program reads.
 #[derive(Debug)]
-pub struct Slips {
+pub struct TemplateMistakes {
     /// `Ansible`, `Helm` or `Kustomize`.
     pub program: &'static str,
     /// The folder of the inventory that they were found with.
     pub inventory: Option<String>,
     /// Each place once.
-    pub all: Vec<Slip>,
+    pub all: Vec<TemplateMistake>,
 }
 
 /// What is wrong.
 #[derive(Debug, Clone)]
-pub enum Mistake {
+pub enum TemplateMistakeKind {
     /// The program cannot decode the file.
     Encoding(FileEncoding),
     /// The YAML does not parse, for this reason.
@@ -81,18 +81,24 @@ pub enum NameKind {
     Field,
 }
 
-impl Slip {
+impl TemplateMistake {
     /// `name` at `span` should be `meant`.
-    pub fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> Slip {
-        Slip { span, mistake: Mistake::Misspelt { kind, name: name.to_owned(), meant: meant.to_owned() } }
+    pub fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> TemplateMistake {
+        TemplateMistake {
+            span,
+            mistake: TemplateMistakeKind::Misspelt { kind, name: name.to_owned(), meant: meant.to_owned() },
+        }
     }
 
     /// Does the program certainly stop at it?
     pub fn is_refused(&self) -> bool {
         match self.mistake {
-            Mistake::Encoding(_) | Mistake::Yaml(_) | Mistake::Ini(_) | Mistake::Jinja(_) => true,
-            Mistake::Misspelt { kind, .. } => matches!(kind, NameKind::Keyword | NameKind::Field),
-            Mistake::Repeated { .. } | Mistake::Lacks { .. } => false,
+            TemplateMistakeKind::Encoding(_)
+            | TemplateMistakeKind::Yaml(_)
+            | TemplateMistakeKind::Ini(_)
+            | TemplateMistakeKind::Jinja(_) => true,
+            TemplateMistakeKind::Misspelt { kind, .. } => matches!(kind, NameKind::Keyword | NameKind::Field),
+            TemplateMistakeKind::Repeated { .. } | TemplateMistakeKind::Lacks { .. } => false,
         }
     }
 }

@@ -7,16 +7,16 @@ pub const LIST: &str = ".kraftlint-deletions";
 
 /// The lists of a run.
 #[derive(Debug, Default)]
-pub struct Deletions {
+pub struct AcceptedDeletions {
     /// The lines of all of them.
-    pub accepted: Vec<Accepted>,
+    pub accepted: Vec<AcceptedDeletion>,
     /// The folders that are checked, whose lists get the new lines.
     pub folders: Vec<String>,
 }
 
 /// One line of a list.
 #[derive(Debug, PartialEq, Eq, Hash)]
-pub struct Accepted {
+pub struct AcceptedDeletion {
     /// The code of the rule.
     pub code: String,
     /// The folder of what is deleted, with its name.
@@ -25,12 +25,12 @@ pub struct Accepted {
     pub reason: String,
 }
 
-impl Accepted {
+impl AcceptedDeletion {
     /// Reads a line of the list in `folder`. `None` without a reason.
-    pub fn parse(line: &str, folder: &str) -> Option<Accepted> {
+    pub fn parse(line: &str, folder: &str) -> Option<AcceptedDeletion> {
         let (entry, reason) = line.trim().split_once(": ")?;
         let (code, name) = entry.split_once(' ')?;
-        Some(Accepted {
+        Some(AcceptedDeletion {
             code: code.to_owned(),
             subject: path::join(folder, name.trim()),
             reason: reason.trim().to_owned(),

@@ -6,7 +6,7 @@ use kraftlint_reading::text::Text;
 
 /// What one round of a task leaves on a host.
 #[derive(Debug)]
-pub struct Outcome {
+pub struct TaskOutcome {
     /// Where the task is.
     pub task: Span,
     /// The path of the file that it writes.
@@ -16,12 +16,12 @@ pub struct Outcome {
     /// Stands for the options of the task, and for each byte of its file.
     pub digest: u64,
     /// What runs if it differs from what the host has.
-    pub restart: Option<Restart>,
+    pub restart: Option<RestartHandler>,
 }
 
 /// A handler that restarts Kafka, or a task that does so if another one has changed something.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Restart {
+pub struct RestartHandler {
     /// Otherwise it restarts or runs something that may be Kafka.
     pub is_certain: bool,
     /// It is known to run on several hosts at the same time.
@@ -30,7 +30,7 @@ pub struct Restart {
     pub place: Span,
 }
 
-impl Outcome {
+impl TaskOutcome {
     /// The value of `process.roles`, if the file has the settings of a node.
     pub fn roles(&self) -> Option<&str> {
         let mut lines = self.text.as_ref()?.as_str().lines();

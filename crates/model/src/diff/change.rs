@@ -13,7 +13,7 @@ pub use super::pairing::pair;
 
 /// What one revision defines.
 #[derive(Debug, Clone, Copy)]
-pub struct Side<'m> {
+pub struct RevisionModel<'m> {
     /// Its nodes, and all around them.
     pub model: &'m Model,
     /// Its clusters.
@@ -41,7 +41,7 @@ pub struct ClusterChange<'m> {
 }
 
 /// Every cluster that has nodes in one of the revisions. The removed ones come last.
-pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> {
+pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<ClusterChange<'m>> {
     let earlier = pair(before.model, after.model);
     let old_cluster = cluster_of(before.clusters, before.model);
     let mut is_kept: Table<NodeRef, bool> = vec![false; before.model.nodes.len()].into();

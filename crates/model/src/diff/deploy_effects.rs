@@ -2,23 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::scripts::deploy_routines::Deploy;
+use crate::scripts::deploy_routines::DeployRoutine;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// How a node is deployed and started. Apart from `erasure_at_start`, it is only collected when two revisions are compared.
 #[derive(Debug, Default)]
-pub struct Handling {
+pub struct DeployEffects {
     /// Its operator is paused, or its playbook is told to restart nothing.
     pub is_on_hold: bool,
     /// The tag of the init image of Confluent's operator, which is the release of the operator.
     pub operator_release: Option<String>,
     /// A command or a task that deletes one of its data directories each time that it runs.
-    pub erasure: Option<Erasure>,
+    pub erasure: Option<DataErasure>,
     /// The same among the commands of its container and its init containers, before Kafka starts.
-    pub erasure_at_start: Option<Erasure>,
+    pub erasure_at_start: Option<DataErasure>,
     /// The scripts, units, targets and jobs that deploy the node, with the data that each of them deletes.
-    pub deploys: Vec<Deploy>,
+    pub deploys: Vec<DeployRoutine>,
     /// The places of the scripts and units whose commands were followed.
     pub scripts: Vec<Span>,
     /// A digest of their code, without comments and messages.
@@ -37,7 +37,7 @@ pub struct Handling {
 
 /// The removal of a data directory.
 #[derive(Debug)]
-pub struct Erasure {
+pub struct DataErasure {
     /// The command or the task.
     pub place: Span,
     /// The directory, as Kafka sees it.

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::subject::Subject;
+use super::subject::InputSubject;
 use kraftlint_reading::source::{self, FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
@@ -18,24 +18,24 @@ pub const ENCRYPTED: &str = "encrypted variables";
 pub const DEFINITION: &str = "definition of the container";
 
 /// Parts by the names that a plan gives them.
-pub type Parts = BTreeMap<String, Part>;
+pub type InputParts = BTreeMap<String, InputPart>;
 
 /// One thing that reaches a node.
 #[derive(Debug, Clone)]
-pub struct Part {
+pub struct InputPart {
     /// What is compared.
-    pub content: Content,
+    pub content: InputContent,
     /// What it takes to change it.
-    pub takes: Takes,
+    pub takes: TakesEffect,
     /// What it is.
-    pub subject: Subject,
+    pub subject: InputSubject,
     /// For a ConfigMap, a Secret or a file: the paths of the fields that name it.
     pub referrers: Vec<String>,
 }
 
 /// What it takes until a changed part is in effect, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Takes {
+pub enum TakesEffect {
     /// Applying the files. The node keeps running.
     NoRestart,
     /// A restart that applying the files does not cause, as for the content of a mounted file.
@@ -46,78 +46,82 @@ pub enum Takes {
 
 /// What a part consists of.
 #[derive(Debug, Clone)]
-pub enum Content {
+pub enum InputContent {
     /// A value, or a list of values.
     Values(Vec<Text>),
     /// A file inside another one, or a filled-in template. It is never shown.
     Text(Text),
     /// A file. It is never shown.
-    File(File),
+    File(InputFile),
     /// An object or a folder, and its place. Its name comes before those of its parts, and stands for all of
     /// them if it comes or goes.
-    Object(Arc<Parts>, Span),
+    Object(Arc<InputParts>, Span),
     /// Parts that several nodes have, so that they are compared once. Its name is not shown.
-    Shared(Arc<Parts>),
+    Shared(Arc<InputParts>),
     /// Why it was not read.
     BeyondLimit(&'static str),
 }
 
 /// A file. Rules see all `Sources`, so one that only a plan reads is not among them.
 #[derive(Debug, Clone)]
-pub struct File {
+pub struct InputFile {
     /// Its path.
     pub name: String,
     /// Its id, if it is among the sources.
     pub id: Option<FileId>,
     /// Its text and encoding.
-    pub content: source::Content,
+    pub content: source::FileContent,
 }
 
-impl File {
+impl InputFile {
     /// One that is among the `sources`.
-    pub fn of(sources: &Sources, id: FileId) -> File {
-        File { name: sources.name(id).to_owned(), id: Some(id), content: sources.file(id).content().clone() }
+    pub fn of(sources: &Sources, id: FileId) -> InputFile {
+        InputFile {
+            name: sources.name(id).to_owned(),
+            id: Some(id),
+            content: sources.file(id).content().clone(),
+        }
     }
 }
 
-impl Part {
+impl InputPart {
     /// A part without a subject. Until it gets one, no plan understands a change to it.
-    pub fn new(content: Content, takes: Takes) -> Part {
-        Part { content, takes, subject: Subject::Other(""), referrers: Vec::new() }
+    pub fn new(content: InputContent, takes: TakesEffect) -> InputPart {
+        InputPart { content, takes, subject: InputSubject::Other(""), referrers: Vec::new() }
     }
 
     /// A single value.
-    pub fn value(text: Text, takes: Takes) -> Part {
-        Part::new(Content::Values(vec![text]), takes)
+    pub fn value(text: Text, takes: TakesEffect) -> InputPart {
+        InputPart::new(InputContent::Values(vec![text]), takes)
     }
 
-    /// See [`Content::Object`].
-    pub fn object(parts: Parts, place: Span) -> Part {
+    /// See [`InputContent::Object`].
+    pub fn object(parts: InputParts, place: Span) -> InputPart {
         let takes = most_of(&parts);
-        Part::new(Content::Object(Arc::new(parts), place), takes)
+        InputPart::new(InputContent::Object(Arc::new(parts), place), takes)
     }
 
-    /// See [`Content::Shared`].
-    pub fn shared(parts: Parts) -> Part {
+    /// See [`InputContent::Shared`].
+    pub fn shared(parts: InputParts) -> InputPart {
         let takes = most_of(&parts);
-        Part::new(Content::Shared(Arc::new(parts)), takes)
+        InputPart::new(InputContent::Shared(Arc::new(parts)), takes)
     }
 }
 
-impl Subject {
+impl InputSubject {
     /// Makes it the subject of `part`.
-    pub fn attach(self, part: Part) -> Part {
-        Part { subject: self, ..part }
+    pub fn attach(self, part: InputPart) -> InputPart {
+        InputPart { subject: self, ..part }
     }
 
     /// Adds its `part` under its title, if there is one.
-    pub fn add_to(self, parts: &mut Parts, part: impl Into<Option<Part>>) {
+    pub fn add_to(self, parts: &mut InputParts, part: impl Into<Option<InputPart>>) {
         if let Some(part) = part.into() {
             parts.insert(self.to_string(), self.attach(part));
         }
     }
 }
 
-fn most_of(parts: &Parts) -> Takes {
-    parts.values().map(|part| part.takes).max().unwrap_or(Takes::NoRestart)
+fn most_of(parts: &InputParts) -> TakesEffect {
+    parts.values().map(|part| part.takes).max().unwrap_or(TakesEffect::NoRestart)
 }

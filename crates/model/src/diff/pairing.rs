@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::kafka::node::Node;
-use crate::kubernetes::operator::Member;
+use crate::kubernetes::operator::OperatorMember;
 use crate::model::Model;
 use crate::storage::disks::Disk;
 use crate::table::{DeploymentRef, NodeRef};
@@ -208,7 +208,7 @@ fn owners<'m>(model: &Model, nodes: &[&'m Node], sign: Sign) -> BTreeMap<String,
 }
 
 /// Its place in its pool, after what `around` says about the cluster.
-fn in_pool<'n>(node: &'n Node, around: impl Fn(&'n Member) -> &'n str) -> Vec<String> {
+fn in_pool<'n>(node: &'n Node, around: impl Fn(&'n OperatorMember) -> &'n str) -> Vec<String> {
     Vec::from_iter(node.member.iter().map(|own| format!("{} {} {}", around(own), own.pool, own.ordinal)))
 }
 

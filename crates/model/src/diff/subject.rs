@@ -5,7 +5,7 @@ use std::fmt;
 
 /// Something that reaches a node. The names in it are the user's own, and say nothing about what it does.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Subject {
+pub enum InputSubject {
     /// A key of Kafka.
     Setting(String),
     /// A variable of the environment.
@@ -21,7 +21,7 @@ pub enum Subject {
     /// What is mounted at this path.
     Mount(String),
     /// The content of a file or a folder.
-    File(Route, String),
+    File(FileRoute, String),
     /// The instructions that build an image.
     Dockerfile,
     /// The image that another one is built from.
@@ -49,7 +49,7 @@ pub enum Subject {
     /// The owner, the mode and the conditions with which a task writes this file.
     TaskForFile(String),
     /// The variables of Ansible in it whose values are not known.
-    ValueIn(Box<Subject>),
+    ValueIn(Box<InputSubject>),
     /// What the platform compares to decide on a new container, by the platform's name for it.
     Definition(&'static str),
     /// Anything else, by its title.
@@ -58,7 +58,7 @@ pub enum Subject {
 
 /// How a file gets to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Route {
+pub enum FileRoute {
     /// It is mounted at its path.
     Mount,
     /// A Dockerfile copies it from its path.
@@ -86,50 +86,54 @@ pub enum TaskEffect {
     Usual,
 }
 
-impl Subject {
-    /// See [`Subject::Field`].
-    pub fn field(path: impl Into<String>) -> Subject {
-        Subject::Field(path.into())
+impl InputSubject {
+    /// See [`InputSubject::Field`].
+    pub fn field(path: impl Into<String>) -> InputSubject {
+        InputSubject::Field(path.into())
     }
 
-    /// See [`Subject::Object`].
-    pub fn object(kind: &str, name: &str) -> Subject {
-        Subject::Object { kind: kind.to_owned(), name: name.to_owned() }
+    /// See [`InputSubject::Object`].
+    pub fn object(kind: &str, name: &str) -> InputSubject {
+        InputSubject::Object { kind: kind.to_owned(), name: name.to_owned() }
     }
 
     /// The path of the field, if it is one.
     pub fn field_path(&self) -> Option<&str> {
-        if let Subject::Field(path) = self { Some(path) } else { None }
+        if let InputSubject::Field(path) = self { Some(path) } else { None }
     }
 }
 
 /// Its title in a plan.
-impl fmt::Display for Subject {
+impl fmt::Display for InputSubject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Subject::Setting(name) | Subject::Variable(name) | Subject::Field(name) => f.write_str(name),
-            Subject::UnitKey(key) => write!(f, "unit {key}"),
-            Subject::Command => f.write_str("command"),
-            Subject::StartScript => f.write_str("start script"),
-            Subject::Mount(path) | Subject::File(Route::Mount, path) => write!(f, "mount {path}"),
-            Subject::File(Route::Copy, path) => write!(f, "COPY {path}"),
-            Subject::File(Route::Secret, name) => write!(f, "secret {name}"),
-            Subject::File(Route::Config, name) => write!(f, "config {name}"),
-            Subject::File(Route::Host, path) => write!(f, "file {path}"),
-            Subject::File(Route::Inside, path) => f.write_str(path),
-            Subject::Dockerfile => f.write_str("Dockerfile"),
-            Subject::BaseImage(name) => write!(f, "base image {name}"),
-            Subject::Service(name) => write!(f, "service {name}"),
-            Subject::Resource { kind, name, field } => write!(f, "{kind} {name} {field}"),
-            Subject::Object { kind, name } if name.is_empty() => f.write_str(kind),
-            Subject::Object { kind, name } => write!(f, "{kind} {name}"),
-            Subject::Task(module, TaskEffect::Reads) => write!(f, "task {module} that reads"),
-            Subject::Task(module, TaskEffect::Removes) => write!(f, "task {module} that removes"),
-            Subject::Task(module, TaskEffect::EditsSettings) => write!(f, "task {module} for settings"),
-            Subject::Task(module, TaskEffect::Usual) => write!(f, "task {module}"),
-            Subject::TaskForFile(path) => write!(f, "task for {path}"),
-            Subject::ValueIn(subject) => write!(f, "a value in {subject}"),
-            Subject::Definition(title) | Subject::Other(title) => f.write_str(title),
+            InputSubject::Setting(name) | InputSubject::Variable(name) | InputSubject::Field(name) => {
+                f.write_str(name)
+            }
+            InputSubject::UnitKey(key) => write!(f, "unit {key}"),
+            InputSubject::Command => f.write_str("command"),
+            InputSubject::StartScript => f.write_str("start script"),
+            InputSubject::Mount(path) | InputSubject::File(FileRoute::Mount, path) => {
+                write!(f, "mount {path}")
+            }
+            InputSubject::File(FileRoute::Copy, path) => write!(f, "COPY {path}"),
+            InputSubject::File(FileRoute::Secret, name) => write!(f, "secret {name}"),
+            InputSubject::File(FileRoute::Config, name) => write!(f, "config {name}"),
+            InputSubject::File(FileRoute::Host, path) => write!(f, "file {path}"),
+            InputSubject::File(FileRoute::Inside, path) => f.write_str(path),
+            InputSubject::Dockerfile => f.write_str("Dockerfile"),
+            InputSubject::BaseImage(name) => write!(f, "base image {name}"),
+            InputSubject::Service(name) => write!(f, "service {name}"),
+            InputSubject::Resource { kind, name, field } => write!(f, "{kind} {name} {field}"),
+            InputSubject::Object { kind, name } if name.is_empty() => f.write_str(kind),
+            InputSubject::Object { kind, name } => write!(f, "{kind} {name}"),
+            InputSubject::Task(module, TaskEffect::Reads) => write!(f, "task {module} that reads"),
+            InputSubject::Task(module, TaskEffect::Removes) => write!(f, "task {module} that removes"),
+            InputSubject::Task(module, TaskEffect::EditsSettings) => write!(f, "task {module} for settings"),
+            InputSubject::Task(module, TaskEffect::Usual) => write!(f, "task {module}"),
+            InputSubject::TaskForFile(path) => write!(f, "task for {path}"),
+            InputSubject::ValueIn(subject) => write!(f, "a value in {subject}"),
+            InputSubject::Definition(title) | InputSubject::Other(title) => f.write_str(title),
         }
     }
 }

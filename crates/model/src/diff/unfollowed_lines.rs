@@ -5,10 +5,10 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use crate::table::NodeRef;
-use kraftlint_reading::source::Content;
+use kraftlint_reading::source::FileContent;
 
 /// Every file that was searched, by its path.
-pub type Unfollowed = BTreeMap<String, SearchedFile>;
+pub type UnfollowedFiles = BTreeMap<String, SearchedFile>;
 
 /// What the search found in one file.
 #[derive(Debug)]
@@ -16,16 +16,16 @@ pub struct SearchedFile {
     /// Stands for its bytes.
     pub digest: u64,
     /// The lines that concern a node, in their order.
-    pub lines: Vec<Line>,
+    pub lines: Vec<UnfollowedLine>,
     /// Its bytes, if it has such lines.
-    pub content: Option<Content>,
+    pub content: Option<FileContent>,
     /// Its comments that accept an edit.
-    pub reviews: Vec<Review>,
+    pub reviews: Vec<ReviewComment>,
 }
 
 /// A comment `kraftlint: ignore[KL903] REASON`, which says that somebody has reviewed the edit of a command.
 #[derive(Debug)]
-pub struct Review {
+pub struct ReviewComment {
     /// Stands for its text.
     pub digest: u64,
     /// The lines of that command, from 1.
@@ -34,7 +34,7 @@ pub struct Review {
 
 /// A line that concerns a node.
 #[derive(Debug)]
-pub struct Line {
+pub struct UnfollowedLine {
     /// From 1.
     pub number: usize,
     /// Stands for its words, which may have a secret.
@@ -42,14 +42,14 @@ pub struct Line {
     /// Stands for each option such as `--wait`, which `digest` leaves out. It is harmless to add one, but not to remove it.
     pub harmless_options: Vec<u64>,
     /// Why it counts.
-    pub reason: Reason,
+    pub reason: LineRelevance,
     /// The nodes that it may be for.
     pub nodes: Arc<Vec<NodeRef>>,
 }
 
 /// What a line has to do with a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Reason {
+pub enum LineRelevance {
     /// It runs Compose, or gives it options.
     RunsCompose,
     /// It names a data directory, or its volume.

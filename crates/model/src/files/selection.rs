@@ -11,9 +11,9 @@ pub struct FileSelection {
     /// The files with server settings that are not checked as nodes, such as samples and backups.
     pub set_aside: Vec<SetAside>,
     /// The values in which an unused copy of a container's settings differs from that container.
-    pub contradictions: Vec<Contradiction>,
+    pub contradictions: Vec<ContradictingCopy>,
     /// The lines that set roles or voters, but are part of no node, and that nothing else reports.
-    pub overlooked: Vec<Overlooked>,
+    pub overlooked: Vec<OverlookedSettings>,
     /// The path of the only Dockerfile that may build an unknown image.
     pub unbuilt_dockerfile: Option<String>,
     /// Test fixtures: files that nothing starts or applies.
@@ -22,7 +22,7 @@ pub struct FileSelection {
 
 /// A setting of the six checks that has different values in a container and in an unused copy of its settings.
 #[derive(Debug)]
-pub struct Contradiction {
+pub struct ContradictingCopy {
     /// The Kafka key.
     pub key: &'static str,
     /// The value in the copy.
@@ -46,11 +46,11 @@ pub struct SetAside {
 
 /// Settings that may define a node, but were not checked as one.
 #[derive(Debug)]
-pub struct Overlooked {
+pub struct OverlookedSettings {
     /// The line with the roles, the voters or the format command, or the name of the container.
     pub place: Span,
     /// Why the settings did not become a node.
-    pub obstacle: Obstacle,
+    pub obstacle: OverlookedReason,
     /// The container that has the settings, if any.
     pub process: Option<ProcessRef>,
     /// The hosts and ports of the voters, as far as they are written there.
@@ -59,7 +59,7 @@ pub struct Overlooked {
 
 /// Why server settings did not become a node.
 #[derive(Debug)]
-pub enum Obstacle {
+pub enum OverlookedReason {
     /// The container's command starts no server.
     Command,
     /// The container's image is not known to start a server with these settings.

@@ -1,6 +1,6 @@
 //! The JAAS file of a JVM: which option names it, and which sections it has.
 
-use kraftlint_knowledge::kafka::jaas::{self, Section};
+use kraftlint_knowledge::kafka::jaas::{self, JaasSection};
 use kraftlint_reading::comments;
 use kraftlint_reading::text::Text;
 
@@ -9,7 +9,7 @@ use kraftlint_reading::text::Text;
 pub struct JaasFile {
     /// Its text.
     text: Text,
-    sections: Vec<Section>,
+    sections: Vec<JaasSection>,
 }
 
 impl JaasFile {
@@ -44,7 +44,7 @@ impl JaasFile {
     }
 
     /// The section for a listener: `internal.KafkaServer`, or else `KafkaServer`.
-    pub fn section(&self, listener: &str) -> Option<&Section> {
+    pub fn section(&self, listener: &str) -> Option<&JaasSection> {
         let own = format!("{}.KafkaServer", listener.to_lowercase());
         let named = |name: &str| self.sections.iter().find(|s| s.name == name);
         named(&own).or_else(|| named("KafkaServer"))

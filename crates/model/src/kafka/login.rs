@@ -5,8 +5,8 @@
 //! `user_alice="…"`. With SCRAM they are in the cluster's metadata, which no file shows.
 
 use super::node::Node;
-use kraftlint_knowledge::image::{self, Family, Purpose};
-use kraftlint_knowledge::kafka::jaas::{self, Entry};
+use kraftlint_knowledge::image::{self, Family, SaslListenerPurpose};
+use kraftlint_knowledge::kafka::jaas::{self, JaasEntry};
 use kraftlint_knowledge::kafka::list;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_knowledge::kafka::setting::Setting;
@@ -17,7 +17,7 @@ const ENABLED: &str = "sasl.enabled.mechanisms";
 
 /// What somebody shows to a listener with SASL.
 #[derive(Debug, Clone, Copy)]
-pub struct Login<'l> {
+pub struct SaslLogin<'l> {
     /// The mechanism: `PLAIN`.
     pub mechanism: &'l str,
     /// The user name.
@@ -28,20 +28,20 @@ pub struct Login<'l> {
 
 /// What a listener does with a login.
 #[derive(Debug, Clone)]
-pub enum Answer<'n> {
+pub enum LoginResult<'n> {
     /// It lets the user in.
     Accepted,
     /// It does not.
-    Refused(Refusal<'n>),
+    Refused(LoginRefusal<'n>),
     /// The files do not show it.
     Unknown,
 }
 
 /// Why a listener refuses a login.
 #[derive(Debug, Clone)]
-pub struct Refusal<'n> {
+pub struct LoginRefusal<'n> {
     /// What does not fit.
-    pub why: Misfit,
+    pub why: RejectedLoginPart,
     /// Where the listener's side is set.
     pub place: Slice<'n>,
     /// The key that sets it; `None` for a JAAS file.
@@ -50,7 +50,7 @@ pub struct Refusal<'n> {
 
 /// The part of a login that a listener does not accept.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Misfit {
+pub enum RejectedLoginPart {
     /// The mechanism is not among these, the enabled ones.
     Mechanism(Vec<String>),
     /// There is no such user.
@@ -61,9 +61,9 @@ pub enum Misfit {
 
 /// The login module of a listener for one mechanism, with its users.
 #[derive(Debug)]
-pub struct Module<'n> {
+pub struct LoginModule<'n> {
     /// The class and its options.
-    pub entry: Entry,
+    pub entry: JaasEntry,
     /// Where it is set.
     pub place: Slice<'n>,
     /// The key that sets it; `None` for a JAAS file.
@@ -124,42 +124,48 @@ impl Node {
     }
 
     /// Whether the listener (upper case) accepts these credentials. The listener must use SASL.
-    pub fn answer(&self, listener: &str, login: &Login<'_>) -> Answer<'_> {
+    pub fn answer(&self, listener: &str, login: &SaslLogin<'_>) -> LoginResult<'_> {
         if self.may_have_more() {
-            return Answer::Unknown;
+            return LoginResult::Unknown;
         }
         let own = |key: &str| self.settings.get(&format!("listener.name.{}.{key}", listener.to_lowercase()));
         if let Some(enabled) = self.enabled_mechanisms(listener) {
             if enabled.value.known().is_none_or(|v| v.contains("${")) {
-                return Answer::Unknown;
+                return LoginResult::Unknown;
             }
             let all: Vec<&str> = list::filled(enabled.value.slice()).map(Slice::as_str).collect();
             if !all.contains(&login.mechanism) {
-                let why = Misfit::Mechanism(all.into_iter().map(str::to_owned).collect());
-                return Answer::Refused(Refusal { why, place: enabled.place(), key: Some(enabled.key()) });
+                let why = RejectedLoginPart::Mechanism(all.into_iter().map(str::to_owned).collect());
+                return LoginResult::Refused(LoginRefusal {
+                    why,
+                    place: enabled.place(),
+                    key: Some(enabled.key()),
+                });
             }
         }
         let handler = format!("{}.sasl.server.callback.handler.class", login.mechanism.to_lowercase());
         if login.mechanism != "PLAIN" || own(&handler).is_some() {
-            return Answer::Unknown;
+            return LoginResult::Unknown;
         }
-        let Some(module) = self.module(listener, login.mechanism) else { return Answer::Unknown };
+        let Some(module) = self.module(listener, login.mechanism) else { return LoginResult::Unknown };
         let any_user = module.entry.options.iter().any(|(key, _)| key.as_deref().is_some_and(is_open));
         if module.entry.module != PLAIN_MODULE || any_user || is_open(login.user) {
-            return Answer::Unknown;
+            return LoginResult::Unknown;
         }
         let why = match (module.entry.option(&format!("user_{}", login.user)), login.password) {
-            (None, _) => Misfit::User,
-            (Some(known), Some(password)) if is_open(known) || is_open(password) => return Answer::Unknown,
-            (Some(known), Some(password)) if known == password => return Answer::Accepted,
-            (Some(_), Some(_)) => Misfit::Password,
-            (Some(_), None) => return Answer::Unknown,
+            (None, _) => RejectedLoginPart::User,
+            (Some(known), Some(password)) if is_open(known) || is_open(password) => {
+                return LoginResult::Unknown;
+            }
+            (Some(known), Some(password)) if known == password => return LoginResult::Accepted,
+            (Some(_), Some(_)) => RejectedLoginPart::Password,
+            (Some(_), None) => return LoginResult::Unknown,
         };
-        Answer::Refused(Refusal { why, place: module.place, key: module.key })
+        LoginResult::Refused(LoginRefusal { why, place: module.place, key: module.key })
     }
 
     /// The PLAIN login module of a listener (upper case), if it defines no users, so that nobody can authenticate.
-    pub fn module_without_users(&self, listener: &str) -> Option<Module<'_>> {
+    pub fn module_without_users(&self, listener: &str) -> Option<LoginModule<'_>> {
         let handler =
             format!("listener.name.{}.plain.sasl.server.callback.handler.class", listener.to_lowercase());
         let may_be_user =
@@ -174,7 +180,7 @@ impl Node {
 
     /// The user and password that the node presents to other nodes on a listener (upper case), if they are known.
     pub fn own_login(&self, listener: &str, mechanism: &str) -> Option<OwnLogin<'_>> {
-        let Module { entry, place, key } = self.module(listener, mechanism)?;
+        let LoginModule { entry, place, key } = self.module(listener, mechanism)?;
         let is_kafkas = entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
         let user = entry.option("username").filter(|user| is_kafkas && !is_open(user))?.to_owned();
         Some(OwnLogin { user, password: entry.option("password").map(str::to_owned), place, key })
@@ -184,7 +190,7 @@ impl Node {
     pub fn written_password<'n>(
         &'n self,
         listener: &str,
-        module: &Module<'n>,
+        module: &LoginModule<'n>,
         user: &str,
     ) -> Option<Slice<'n>> {
         if self.has_bitnami_users(listener) {
@@ -204,25 +210,25 @@ impl Node {
     }
 
     /// The PLAIN login module that Bitnami's scripts generate for a listener.
-    fn bitnami_module<'n>(&'n self, listener: &str, setting: &'n Setting) -> Option<Module<'n>> {
+    fn bitnami_module<'n>(&'n self, listener: &str, setting: &'n Setting) -> Option<LoginModule<'n>> {
         let is_controllers =
             |names: Slices<'_>| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(listener));
         let (purpose, users) = if self.inter_broker()?.name().eq_ignore_ascii_case(listener) {
-            (Purpose::Brokers, "KAFKA_CLIENT_USERS")
+            (SaslListenerPurpose::Brokers, "KAFKA_CLIENT_USERS")
         } else if self.controller_names().is_some_and(|(_, names)| is_controllers(names)) {
-            (Purpose::Controllers, "KAFKA_CONTROLLER_USER")
+            (SaslListenerPurpose::Controllers, "KAFKA_CONTROLLER_USER")
         } else {
-            (Purpose::Clients, "KAFKA_CLIENT_USERS")
+            (SaslListenerPurpose::Clients, "KAFKA_CLIENT_USERS")
         };
         self.entry.as_ref().filter(|entry| entry.complete)?;
         let entry =
             image::login_module(purpose, |name| self.variable(name).map(|(_, value)| value.as_str()))?;
         let place = self.variable(users).map_or(setting.place(), |(_, value)| value.slice());
-        Some(Module { entry, place, key: Some(setting.key()) })
+        Some(LoginModule { entry, place, key: Some(setting.key()) })
     }
 
     /// The login module of a listener for a mechanism, if it is known.
-    pub fn module(&self, listener: &str, mechanism: &str) -> Option<Module<'_>> {
+    pub fn module(&self, listener: &str, mechanism: &str) -> Option<LoginModule<'_>> {
         let (listener, mechanism) = (listener.to_lowercase(), mechanism.to_lowercase());
         if let Some(setting) =
             self.settings.get(&format!("listener.name.{listener}.{mechanism}.sasl.jaas.config"))
@@ -232,7 +238,7 @@ impl Node {
             }
             // In an unknown part there may be any option, unless it is inside quotes.
             let entry = jaas::parse(setting.value.as_str()).ok()?;
-            return Some(Module { entry, place: setting.place(), key: Some(setting.key()) });
+            return Some(LoginModule { entry, place: setting.place(), key: Some(setting.key()) });
         }
         let file = self.jaas.as_deref()?;
         let section = file.section(&listener)?;
@@ -245,6 +251,6 @@ impl Node {
         };
         let entry = section.entries.iter().find(|e| e.module.ends_with(module))?.clone();
         let place = file.text().slice().range(section.at..section.at + section.name.len());
-        Some(Module { entry, place, key: None })
+        Some(LoginModule { entry, place, key: None })
     }
 }

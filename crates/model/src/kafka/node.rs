@@ -4,41 +4,41 @@ use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use super::jaas_file::JaasFile;
-use super::release_evidence::Evidence;
-use crate::deployments::entrypoint::Entry;
-use crate::deployments::host::{Host, Numbering, OtherFile};
-use crate::diff::deploy_effects::Handling;
-use crate::diff::node_inputs::Parts;
-use crate::kubernetes::operator::Member;
+use super::release_evidence::ReleaseEvidence;
+use crate::deployments::entrypoint::ImageEntrypoint;
+use crate::deployments::host::{Host, HostNumbering, OtherFile};
+use crate::diff::deploy_effects::DeployEffects;
+use crate::diff::node_inputs::InputParts;
+use crate::kubernetes::operator::OperatorMember;
 use crate::mention::Mention;
-use crate::network::stack::Stack;
-use crate::scripts::encoding_problems::Invisible;
-use crate::scripts::machine_setup::Scripted;
+use crate::network::stack::NetworkStack;
+use crate::scripts::encoding_problems::InvisibleCharacter;
+use crate::scripts::machine_setup::MachineSetup;
 use crate::table::{NodeRef, ProcessRef};
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::image::{Image, MissingId};
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::image::{MissingId, RecognisedImage};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::listener::{
-    Listener, Listeners, PROTOCOLS, ProtocolMap, ReadListeners, ReadProtocolMap,
+    Listener, ListenerList, PROTOCOLS, ProtocolMap, ReadListeners, ReadProtocolMap,
 };
 use kraftlint_knowledge::kafka::role::Roles;
-use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_knowledge::kafka::voter::{ReadVoters, Voters};
+use kraftlint_knowledge::kafka::voter::{ReadVoters, VoterList};
 use kraftlint_knowledge::kafka::{address, list, provider};
-use kraftlint_knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
-use kraftlint_reading::compose::Build;
+use kraftlint_knowledge::script::{FormatCall, KeytoolCertificate, PossibleEdits, ServerStart};
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::container::Variable;
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::properties::Properties;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
-use kraftlint_reading::text::{Extent, Slice, Slices, Text};
+use kraftlint_reading::text::{Slice, SliceBounds, Slices, Text};
 
 /// What is known about a key of a node. This is the only way to look up a key.
 #[derive(Debug, Clone, Copy)]
-pub enum Lookup<'n> {
+pub enum SettingLookup<'n> {
     /// It is set.
     Set(&'n Setting),
     /// It is not set. This is Kafka's default, which is the same in every release that the node may run.
@@ -46,12 +46,12 @@ pub enum Lookup<'n> {
     /// It is not set, and has no default.
     Unset,
     /// It may be set somewhere that kraftlint cannot see, or the default depends on the release.
-    Unknown(Option<&'n Gap>),
+    Unknown(Option<&'n InputGap>),
 }
 
-impl<'n> Lookup<'n> {
+impl<'n> SettingLookup<'n> {
     /// What these releases make of a key that is not set.
-    pub fn default_of(scope: Scope, key: &str, versions: VersionSet) -> Lookup<'n> {
+    pub fn default_of(scope: ConfigScope, key: &str, versions: VersionSet) -> SettingLookup<'n> {
         let mut found: Option<Option<&'static str>> = None;
         for def in catalog::defs(scope, key) {
             if def.releases & versions.bits() == 0 {
@@ -61,19 +61,19 @@ impl<'n> Lookup<'n> {
             match found {
                 None => found = Some(value),
                 Some(before) if before == value => {}
-                Some(_) => return Lookup::Unknown(None),
+                Some(_) => return SettingLookup::Unknown(None),
             }
         }
         match found.flatten() {
-            Some(value) => Lookup::Default(value),
-            None => Lookup::Unset,
+            Some(value) => SettingLookup::Default(value),
+            None => SettingLookup::Unset,
         }
     }
 
     /// The setting, if it is set.
     pub fn set(self) -> Option<&'n Setting> {
         match self {
-            Lookup::Set(setting) => Some(setting),
+            SettingLookup::Set(setting) => Some(setting),
             _ => None,
         }
     }
@@ -81,21 +81,21 @@ impl<'n> Lookup<'n> {
     /// The value, set or default, if it is known.
     pub fn known(self) -> Option<&'n str> {
         match self {
-            Lookup::Set(setting) => setting.value.known().map(str::trim),
-            Lookup::Default(value) => Some(value),
+            SettingLookup::Set(setting) => setting.value.known().map(str::trim),
+            SettingLookup::Default(value) => Some(value),
             _ => None,
         }
     }
 
     /// True if it is certainly not set.
     pub fn is_unset(self) -> bool {
-        matches!(self, Lookup::Default(_) | Lookup::Unset)
+        matches!(self, SettingLookup::Default(_) | SettingLookup::Unset)
     }
 }
 
 /// A formatted log directory.
 #[derive(Debug, Clone)]
-pub struct Meta {
+pub struct MetaProperties {
     /// The file.
     pub file: FileId,
     /// `cluster.id`.
@@ -128,7 +128,7 @@ pub struct Node {
     /// The folder of the first file that configures the node.
     pub folder: String,
     /// The container image, if the node runs in one.
-    pub image: Image,
+    pub image: RecognisedImage,
     /// The span of the image's name, if the image is unknown and its variables are interpreted by their naming convention.
     pub unknown_image: Option<Span>,
     /// False for a container whose image is unknown. Such an image may contain more settings.
@@ -136,11 +136,11 @@ pub struct Node {
     /// The Kafka releases that the node may run.
     pub versions: VersionSet,
     /// The evidence for the node's Kafka release, strongest first.
-    pub evidence: Vec<Evidence>,
+    pub evidence: Vec<ReleaseEvidence>,
     /// The container that runs the node, if any.
     pub process: Option<ProcessRef>,
     /// The node's position in its cluster, if an operator creates the node.
-    pub member: Option<Box<Member>>,
+    pub member: Option<Box<OperatorMember>>,
     /// The machine for which a template was rendered to produce this node.
     pub host: Option<Arc<Host>>,
     /// For a node with a `host`: the name that all nodes of the same template share.
@@ -154,13 +154,13 @@ pub struct Node {
     /// The settings that Kafka gets, each with its origin.
     pub settings: KafkaSettings,
     /// Why the node may have more settings than the files show.
-    pub incomplete: Option<Gap>,
+    pub incomplete: Option<InputGap>,
     /// The cluster ids that the files give to this node in particular.
-    pub cluster_ids: Vec<ClusterId>,
+    pub cluster_ids: Vec<NodeClusterId>,
     /// The settings that refer to a configuration provider, as they are written. In `settings`, the reference is a hole.
     pub provided: Vec<Setting>,
     /// The `kafka-storage format` commands for the node's directories.
-    pub formats: Vec<Format>,
+    pub formats: Vec<FormatCall>,
     /// The commands in scripts and systemd units that start Kafka with the node's property file.
     pub starts: Vec<ServerStart>,
     /// The span that represents Kafka's sample file, if some settings come from that file.
@@ -172,13 +172,13 @@ pub struct Node {
     /// What the node's image does if it gets no cluster id.
     pub missing_id: MissingId,
     /// The `meta.properties` of the node's formatted log directories.
-    pub metas: Vec<Meta>,
+    pub metas: Vec<MetaProperties>,
     /// Log directories that are available next to formatted ones but have no `meta.properties`; written as in
     /// `log.dirs`.
     pub unformatted: Vec<String>,
     /// What the image's entrypoint receives apart from settings. `None` if the entrypoint does not run, or if something may change its
     /// input.
-    pub entry: Option<Box<Entry>>,
+    pub entry: Option<Box<ImageEntrypoint>>,
     /// If a command starts Kafka without the entrypoint: the container's variables that Kafka's own scripts read, and that the command
     /// leaves unchanged.
     pub for_scripts: Vec<Variable>,
@@ -187,19 +187,19 @@ pub struct Node {
     /// If all hosts of a group get the node's template unchanged: the span of the quorum setting, which lists that group.
     pub quorum_of_group: Option<Span>,
     /// The certificate in the node's key store, if that is a PEM file among the checked files.
-    pub certificate: Option<Box<Certificate>>,
+    pub certificate: Option<Box<KeytoolCertificate>>,
     /// The contents of the node's Dockerfile, if Compose builds the image and the file is available.
-    pub built: Option<Box<Built>>,
+    pub built: Option<Box<BuiltImage>>,
     /// The property files that are mounted into the node's container.
     pub mounted_files: Vec<FileId>,
     /// The node's `server.properties`, if it is embedded in another file.
     pub inline_file: Option<Arc<Properties>>,
     /// The invisible characters that were removed from the node's variables.
-    pub invisible: Vec<Invisible>,
+    pub invisible: Vec<InvisibleCharacter>,
     /// For a node that a property file defines: the `--volume` options of the `docker run` in whose container it runs.
     pub run_volumes: Vec<Text>,
     /// The network stack that the node runs in.
-    pub stack: Stack,
+    pub stack: NetworkStack,
     /// Whether all mounts of the node's container are listed, and its start adds no file. Some variables may still be unknown.
     pub shows_all_files: bool,
     /// Whether the user has changed the image's scripts, but only in a way that leaves all settings as they are.
@@ -220,30 +220,30 @@ pub struct Node {
     /// those containers.
     pub mounted_by_voters: Vec<i32>,
     /// Set if the node's template numbers the hosts of one group twice: for the node ids and for the voters.
-    pub numbering: Option<Numbering>,
+    pub numbering: Option<HostNumbering>,
     /// The places where the node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
     pub set_in_examples: Vec<(Span, String)>,
     /// What scripts probably do on the node's machine.
-    pub scripted: Scripted,
+    pub scripted: MachineSetup,
     /// The side effects of deploying and starting the node.
-    pub handling: Handling,
+    pub handling: DeployEffects,
     /// The base images of the node's image, if they are also built from these files. Only collected for a plan.
-    pub base_images: Vec<(Text, Build)>,
+    pub base_images: Vec<(Text, ServiceBuild)>,
     /// Everything that reaches the node, such as variables and files. Only collected for a plan.
-    pub inputs: Parts,
+    pub inputs: InputParts,
     /// A cache of parsed settings that many rules need. It is filled on first use, when the settings are complete.
-    pub known: Known,
+    pub known: NodeCache,
 }
 
 /// A node's cache of values that are computed from its settings.
 #[derive(Debug, Default)]
-pub struct Known {
+pub struct NodeCache {
     id: OnceLock<Option<i32>>,
     roles: OnceLock<Option<Roles>>,
     voters: OnceLock<ReadVoters>,
     listeners: OnceLock<ReadListeners>,
     advertised: OnceLock<ReadListeners>,
-    controller_names: OnceLock<Vec<Extent>>,
+    controller_names: OnceLock<Vec<SliceBounds>>,
     protocols: OnceLock<ReadProtocolMap>,
     /// For each listener, whether the quorum uses it.
     of_quorum: OnceLock<Option<Box<[bool]>>>,
@@ -308,7 +308,7 @@ impl Node {
             anchor,
             files: Vec::new(),
             folder: folder.to_owned(),
-            image: Image::unknown(),
+            image: RecognisedImage::unknown(),
             unknown_image: None,
             image_known: true,
             versions,
@@ -342,7 +342,7 @@ impl Node {
             inline_file: None,
             invisible: Vec::new(),
             run_volumes: Vec::new(),
-            stack: Stack::SomeHost,
+            stack: NetworkStack::SomeHost,
             shows_all_files: false,
             has_known_patch: false,
             has_guard: false,
@@ -354,11 +354,11 @@ impl Node {
             mounted_by_voters: Vec::new(),
             numbering: None,
             set_in_examples: Vec::new(),
-            scripted: Scripted::default(),
-            handling: Handling::default(),
+            scripted: MachineSetup::default(),
+            handling: DeployEffects::default(),
             base_images: Vec::new(),
-            inputs: Parts::new(),
-            known: Known::default(),
+            inputs: InputParts::new(),
+            known: NodeCache::default(),
         }
     }
 
@@ -366,7 +366,9 @@ impl Node {
     /// the node may have more settings.
     pub fn mark_edited_unknown(&mut self, doubt: &PossibleEdits<'_>) {
         let Some((span, why)) = doubt.reason() else { return };
-        let own = || self.settings.iter().filter(|s| matches!(s.origin, Origin::File | Origin::Image));
+        let own = || {
+            self.settings.iter().filter(|s| matches!(s.origin, SettingOrigin::File | SettingOrigin::Image))
+        };
         let concerned = doubt.concerns(&Vec::from_iter(own().map(|s| (s.key(), s.value.as_str()))));
         let changed: Vec<Setting> =
             own().zip(concerned).filter(|(_, is_it)| *is_it).map(|(s, _)| s.clone()).collect();
@@ -374,7 +376,7 @@ impl Node {
             let value = Text::hole(setting.value.span());
             self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
         }
-        self.incomplete.get_or_insert(Gap::new(span, GapCause::StartScript, why));
+        self.incomplete.get_or_insert(InputGap::new(span, GapCause::StartScript, why));
         self.forget_answers();
     }
 
@@ -396,19 +398,19 @@ impl Node {
 
     /// What is known about a server key of the node.
     #[inline]
-    pub fn lookup(&self, key: &str) -> Lookup<'_> {
-        self.settings.get(key).map_or_else(|| self.not_set(key), Lookup::Set)
+    pub fn lookup(&self, key: &str) -> SettingLookup<'_> {
+        self.settings.get(key).map_or_else(|| self.not_set(key), SettingLookup::Set)
     }
 
     /// What is known about a key that is not among the node's settings.
-    fn not_set(&self, key: &str) -> Lookup<'_> {
+    fn not_set(&self, key: &str) -> SettingLookup<'_> {
         if self.incomplete.is_some() && !self.never_added.contains(&key) {
-            return Lookup::Unknown(self.incomplete.as_ref());
+            return SettingLookup::Unknown(self.incomplete.as_ref());
         }
         if self.unknown_image.is_some() {
-            return Lookup::Unknown(None);
+            return SettingLookup::Unknown(None);
         }
-        Lookup::default_of(Scope::Server, key, self.versions)
+        SettingLookup::default_of(ConfigScope::Server, key, self.versions)
     }
 
     /// Whether a key that is not among the node's settings may still be set. An unknown image may set any key.
@@ -417,7 +419,7 @@ impl Node {
     }
 
     /// Why the node may have more settings, unless the reason is that an installer adds them.
-    pub fn owners_gap(&self) -> Option<&Gap> {
+    pub fn owners_gap(&self) -> Option<&InputGap> {
         if self.never_added.is_empty() { self.incomplete.as_ref() } else { None }
     }
 
@@ -434,7 +436,7 @@ impl Node {
                     || self.member.is_some()
                     || self.sample.is_some()
                     || self.has_known_patch
-                    || self.settings.iter().any(|s| s.origin == Origin::File)
+                    || self.settings.iter().any(|s| s.origin == SettingOrigin::File)
             }
         }
     }
@@ -476,9 +478,9 @@ impl Node {
             "controller.listener.names",
         ];
         match self.lookup("process.roles") {
-            Lookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
+            SettingLookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
             _ if self.settings.get("zookeeper.connect").is_some() => false,
-            Lookup::Unknown(Some(_)) => true,
+            SettingLookup::Unknown(Some(_)) => true,
             _ => OF_KRAFT.iter().any(|key| self.settings.get(key).is_some()),
         }
     }
@@ -486,8 +488,8 @@ impl Node {
     /// The node's roles, if they are known. A ZooKeeper-mode broker has none.
     pub fn roles(&self) -> Option<Roles> {
         *self.known.roles.get_or_init(|| match self.lookup("process.roles") {
-            Lookup::Set(setting) => Roles::parse(setting.value.slice()),
-            Lookup::Unknown(Some(_)) => None,
+            SettingLookup::Set(setting) => Roles::parse(setting.value.slice()),
+            SettingLookup::Unknown(Some(_)) => None,
             // It is not set, so the node has no role, although releases treat that differently.
             _ => Some(Roles::default()),
         })
@@ -514,7 +516,7 @@ impl Node {
     }
 
     /// The setting and the entries of the static voter list, if it is set.
-    pub fn voters(&self) -> Option<(&Setting, Voters<'_>)> {
+    pub fn voters(&self) -> Option<(&Setting, VoterList<'_>)> {
         let setting = self.settings.get("controller.quorum.voters")?;
         let read = self.known.voters.get_or_init(|| ReadVoters::of(&setting.value));
         Some((setting, read.over(&setting.value)))
@@ -531,14 +533,14 @@ impl Node {
     }
 
     /// `listeners`, if they are set.
-    pub fn listeners(&self) -> Option<(&Setting, Listeners<'_>)> {
+    pub fn listeners(&self) -> Option<(&Setting, ListenerList<'_>)> {
         let setting = self.settings.get("listeners")?;
         let read = self.known.listeners.get_or_init(|| ReadListeners::of(&setting.value));
         Some((setting, read.over(&setting.value)))
     }
 
     /// `advertised.listeners`, if they are set.
-    pub fn advertised(&self) -> Option<(&Setting, Listeners<'_>)> {
+    pub fn advertised(&self) -> Option<(&Setting, ListenerList<'_>)> {
         let setting = self.settings.get("advertised.listeners")?;
         let read = self.known.advertised.get_or_init(|| ReadListeners::of(&setting.value));
         Some((setting, read.over(&setting.value)))
@@ -560,7 +562,7 @@ impl Node {
 
     /// The cluster id that the first run of the node's Ansible playbook produces, if the id is otherwise unknown.
     pub fn first_id(&self) -> Option<&crate::deployments::host::FirstId> {
-        let [ClusterId { value: IdValue::Unknown, source, .. }] = *self.cluster_ids else { return None };
+        let [NodeClusterId { value: IdValue::Unknown, source, .. }] = *self.cluster_ids else { return None };
         let config = self.formats.first().and_then(|format| format.config.as_ref()?.known());
         self.host.as_ref()?.first_id(source, config)
     }
@@ -640,7 +642,7 @@ impl Node {
         let Some(opened) = self.broker_listeners() else { return Vec::new() };
         let (setting, advertised) = match (self.advertised(), self.lookup("advertised.listeners")) {
             (Some(advertised), _) => advertised,
-            (None, Lookup::Unknown(_)) => return Vec::new(),
+            (None, SettingLookup::Unknown(_)) => return Vec::new(),
             (None, _) => match self.listeners() {
                 Some(listeners) => listeners,
                 None => return Vec::new(),
@@ -671,7 +673,7 @@ impl Node {
 
     /// Clears the values that were cached from the settings of a node. Call this whenever the settings change.
     pub fn forget_answers(&mut self) {
-        self.known = Known::default();
+        self.known = NodeCache::default();
     }
 
     /// Whether `listener` is the inter-broker listener of `node`. If the choice is unknown, a node's only broker listener must be it.

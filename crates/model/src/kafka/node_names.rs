@@ -9,7 +9,7 @@ use kraftlint_reading::source::Sources;
 
 /// A path, split into what the nodes of a setup share and what tells them apart.
 #[derive(Debug, Default)]
-pub struct Naming {
+pub struct NodeNameParts {
     /// The path without the words for nodes and their numbers.
     pub stem: String,
     /// The numbers, letters and addresses of nodes in it.
@@ -18,10 +18,10 @@ pub struct Naming {
     role: Option<&'static str>,
 }
 
-impl Naming {
+impl NodeNameParts {
     /// Reads all parts of a path.
-    pub fn of(path: &str) -> Naming {
-        let mut naming = Naming::default();
+    pub fn of(path: &str) -> NodeNameParts {
+        let mut naming = NodeNameParts::default();
         for part in path.split('/') {
             match part.parse::<Ipv4Addr>() {
                 Ok(_) => naming.marks.push(part.to_owned()),
@@ -33,8 +33,8 @@ impl Naming {
     }
 
     /// That of the file that defines the node.
-    pub fn of_file(node: &Node, sources: &Sources) -> Naming {
-        Naming::of(sources.name(node.anchor.file))
+    pub fn of_file(node: &Node, sources: &Sources) -> NodeNameParts {
+        NodeNameParts::of(sources.name(node.anchor.file))
     }
 
     fn read(&mut self, name: &str) {
@@ -62,7 +62,7 @@ impl Naming {
     }
 
     /// Are these the names of two nodes of one setup?
-    pub fn is_sibling_of(&self, other: &Naming) -> bool {
+    pub fn is_sibling_of(&self, other: &NodeNameParts) -> bool {
         let by_number = self.is_numbered() && other.is_numbered() && self.marks != other.marks;
         let by_role = self.role.zip(other.role).is_some_and(|(own, theirs)| own != theirs);
         self.stem == other.stem && (by_number || by_role)

@@ -5,12 +5,12 @@ use std::borrow::Cow;
 use super::node::Node;
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_knowledge::kafka::{address, voter};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::text::Text;
 
 /// A voter, or a bootstrap server of the quorum.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Address<'n> {
+pub struct ControllerAddress<'n> {
     /// In lower case. Each loopback address is `localhost`.
     pub host: Cow<'n, str>,
     /// A bootstrap server has none.
@@ -19,10 +19,10 @@ pub struct Address<'n> {
     pub port: u16,
 }
 
-impl<'n> Address<'n> {
-    fn new(id: Option<i32>, host: &'n str, port: u16) -> Address<'n> {
+impl<'n> ControllerAddress<'n> {
+    fn new(id: Option<i32>, host: &'n str, port: u16) -> ControllerAddress<'n> {
         let host = if address::is_loopback(host) { "localhost" } else { host };
-        Address { host: address::lower(host), id, port }
+        ControllerAddress { host: address::lower(host), id, port }
     }
 }
 
@@ -34,18 +34,22 @@ impl Node {
     }
 
     /// The entries of that list, sorted. `None` if there are none, or if a part is unknown.
-    pub fn quorum_addresses(&self) -> Option<Vec<Address<'_>>> {
+    pub fn quorum_addresses(&self) -> Option<Vec<ControllerAddress<'_>>> {
         let mut all = Vec::new();
         match self.voters() {
             Some((_, voters)) if voters.incomplete => return None,
             Some((_, voters)) => {
                 for voter in voters.iter() {
-                    all.push(Address::new(Some(voter.id?), voter.host()?, voter.port()?));
+                    all.push(ControllerAddress::new(Some(voter.id?), voter.host()?, voter.port()?));
                 }
             }
             None => {
                 for server in voter::bootstrap_servers(self.quorum_list()?.slice()) {
-                    all.push(Address::new(None, server.address?.host.known()?, server.address?.port()?));
+                    all.push(ControllerAddress::new(
+                        None,
+                        server.address?.host.known()?,
+                        server.address?.port()?,
+                    ));
                 }
             }
         }

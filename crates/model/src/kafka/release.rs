@@ -1,13 +1,13 @@
 //! Lookups for the Kafka release of a node, based on the evidence that the loader has collected.
 
 use super::node::Node;
-use super::release_evidence::{Evidence, Witness};
+use super::release_evidence::{ReleaseEvidence, ReleaseEvidenceKind};
 use kraftlint_knowledge::kafka::newer::NewerRelease;
 
 impl Node {
     /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
     pub fn is_release_told(&self) -> bool {
-        self.evidence.first().is_some_and(|e| e.witness <= Witness::Path)
+        self.evidence.first().is_some_and(|e| e.witness <= ReleaseEvidenceKind::Path)
     }
 
     /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads
@@ -17,7 +17,7 @@ impl Node {
     }
 
     /// Adds evidence for the node's release, and sets `versions` to the releases that it names.
-    pub fn conclude(&mut self, evidence: Evidence) {
+    pub fn conclude(&mut self, evidence: ReleaseEvidence) {
         self.versions = evidence.named.versions;
         // Few nodes have more than one piece of evidence.
         self.evidence.reserve_exact(1);

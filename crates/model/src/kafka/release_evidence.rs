@@ -1,11 +1,11 @@
 //! A piece of evidence for the Kafka release of a node, and the kinds of evidence. `load/src/nodes/release/` finds and ranks them.
 
-use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_reading::source::Span;
 
 /// The kind of evidence, in order of its strength.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Witness {
+pub enum ReleaseEvidenceKind {
     /// `--kafka-version`, or the setting with the same name.
     Option,
     /// The tag of the image.
@@ -22,30 +22,30 @@ pub enum Witness {
     Cluster,
 }
 
-impl Witness {
+impl ReleaseEvidenceKind {
     /// The name used in JSON.
     pub fn name(self) -> &'static str {
         match self {
-            Witness::Option => "option",
-            Witness::Tag => "tag",
-            Witness::Dockerfile => "dockerfile",
-            Witness::Path => "path",
-            Witness::Image => "image",
-            Witness::Setting => "setting",
-            Witness::Cluster => "cluster",
+            ReleaseEvidenceKind::Option => "option",
+            ReleaseEvidenceKind::Tag => "tag",
+            ReleaseEvidenceKind::Dockerfile => "dockerfile",
+            ReleaseEvidenceKind::Path => "path",
+            ReleaseEvidenceKind::Image => "image",
+            ReleaseEvidenceKind::Setting => "setting",
+            ReleaseEvidenceKind::Cluster => "cluster",
         }
     }
 }
 
 /// A piece of evidence for the release.
 #[derive(Debug, Clone)]
-pub struct Evidence {
+pub struct ReleaseEvidence {
     /// Its kind.
-    pub witness: Witness,
+    pub witness: ReleaseEvidenceKind,
     /// Its text: a tag, a path or a key.
     pub words: String,
     /// Its place; `None` for the command line and for the name of a jar.
     pub span: Option<Span>,
     /// The releases that are consistent with it.
-    pub named: Named,
+    pub named: NamedReleases,
 }

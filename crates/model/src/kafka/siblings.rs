@@ -4,7 +4,7 @@ use super::node::Node;
 use crate::deployments::variant::Variant;
 use crate::model::Model;
 use crate::table::ProcessRef;
-use crate::uncertainty::doubts::{About, Aspect, Target};
+use crate::uncertainty::doubts::{DoubtAbout, DoubtAspect, DoubtTarget};
 
 impl Model {
     /// How many containers or pods the node represents; `None` if that is unknown.
@@ -75,10 +75,10 @@ impl Model {
 
     /// Is the node scaled to zero, while no command scales it up?
     pub fn is_parked(&self, node: &Node) -> bool {
-        if self.replicas(node) != Some(0) || self.is_in_doubt(node, Aspect::Count, None) {
+        if self.replicas(node) != Some(0) || self.is_in_doubt(node, DoubtAspect::Count, None) {
             return false;
         }
-        let mut own = self.doubts.about(Target::Node(node.at));
-        !own.any(|doubt| doubt.about == About::Aspect(Aspect::Count))
+        let mut own = self.doubts.about(DoubtTarget::Node(node.at));
+        !own.any(|doubt| doubt.about == DoubtAbout::Aspect(DoubtAspect::Count))
     }
 }

@@ -1,22 +1,22 @@
 //! What decides whether Kubernetes accepts the objects of the nodes, and which pods get an update.
 
-use super::fixed::{Field, ObjectName};
+use super::fixed::{ObjectField, ObjectName};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// That of one deployment.
 #[derive(Debug, Default)]
-pub struct Admission {
+pub struct AdmissionFacts {
     /// By the name of the workload.
-    pub workloads: HashMap<String, Updates>,
+    pub workloads: HashMap<String, UpdateLimits>,
     /// The values that Kubernetes refuses in any object, new or not.
     pub bad_values: Vec<BadValue>,
 }
 
 /// What limits the updates of one workload.
 #[derive(Debug, Default)]
-pub struct Updates {
+pub struct UpdateLimits {
     /// The workload, and the objects that its pods depend on.
     pub objects: Vec<FixedObject>,
     /// Pods with a lower ordinal keep their old template, because of `rollingUpdate.partition`.
@@ -31,7 +31,7 @@ pub struct FixedObject {
     /// Its name.
     pub object: ObjectName,
     /// Always the same ones for a kind. One that is not set is empty.
-    pub fields: Vec<Field>,
+    pub fields: Vec<ObjectField>,
 }
 
 /// A value of the right type that Kubernetes refuses.
@@ -44,12 +44,12 @@ pub struct BadValue {
     /// The value.
     pub value: Text,
     /// What is wrong with it.
-    pub fault: Fault,
+    pub fault: BadValueReason,
 }
 
 /// Why a value is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fault {
+pub enum BadValueReason {
     /// The name of a port has more characters than this.
     LongPortName(usize),
     /// It has a character that is not allowed there.

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::diff::node_inputs::Parts;
-use crate::diff::unfollowed_lines::Unfollowed;
+use crate::diff::node_inputs::InputParts;
+use crate::diff::unfollowed_lines::UnfollowedFiles;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
@@ -20,19 +20,19 @@ pub enum Deployer {
 
 /// All of it. Files are known by their names, which mean the same in another revision.
 #[derive(Debug, Default)]
-pub struct Applied {
+pub struct AppliedManifests {
     /// Every YAML file, and who applies it.
-    pub files: BTreeMap<String, Vec<Arc<Applier>>>,
+    pub files: BTreeMap<String, Vec<Arc<ManifestApplier>>>,
     /// For the title of each applier, what it names that could not be followed.
     pub unfollowed: HashMap<String, BTreeSet<String>>,
     /// The files of the deployers whose paths are not known.
     pub open_deployers: HashSet<String>,
     /// The workloads and the resources of operators, by their folder and the place of their name.
-    pub objects: HashMap<(String, Span), Placed>,
+    pub objects: HashMap<(String, Span), Placement>,
     /// The files of the charts and overlays that could not be rendered.
     pub not_rendered: HashSet<String>,
     /// The releases of charts, by their chart and values files.
-    pub releases: HashMap<Vec<String>, Vec<Release>>,
+    pub releases: HashMap<Vec<String>, Vec<HelmRelease>>,
     /// The installations of each `Chart.yaml` that was not given to Helm.
     pub unread_releases: HashMap<String, Vec<ReleaseName>>,
     /// For each of these charts, the files outside it that give it values.
@@ -44,16 +44,16 @@ pub struct Applied {
     /// The references of programs to Secrets.
     pub secret_uses: Vec<SecretUse>,
     /// Whatever deploys Kafka, as far as no rule judges it. Only collected for a plan.
-    pub deployers: Parts,
+    pub deployers: InputParts,
     /// The lines in other files that concern a node. Only collected for a plan, too.
-    pub searched: Unfollowed,
+    pub searched: UnfollowedFiles,
     /// What had to be assumed to compare these files with the earlier ones.
     pub doubts: BTreeSet<String>,
 }
 
 /// A resource of a deployer, a command, or a kustomization that no other one includes.
 #[derive(Debug, Clone, Default)]
-pub struct Applier {
+pub struct ManifestApplier {
     /// `the Application kafka in argo/kafka.yaml`
     pub title: String,
     /// The file that has it.
@@ -72,25 +72,25 @@ pub struct Applier {
 
 /// Where an object goes.
 #[derive(Debug)]
-pub struct Placed {
+pub struct Placement {
     /// Its manifest or template.
     pub file: String,
     /// One for each way in which it is applied.
-    pub targets: Vec<Target>,
+    pub targets: Vec<ApplyTarget>,
 }
 
 /// One of these ways.
 #[derive(Debug)]
-pub struct Target {
+pub struct ApplyTarget {
     /// Who applies it.
-    pub by: Arc<Applier>,
+    pub by: Arc<ManifestApplier>,
     /// Its namespace, if the files decide it.
     pub namespace: Option<Text>,
 }
 
 /// A release of a chart.
 #[derive(Debug, Clone)]
-pub struct Release {
+pub struct HelmRelease {
     /// What the files call it.
     pub stated: ReleaseName,
     /// What its objects were made with.
@@ -110,7 +110,7 @@ pub struct ReleaseName {
 
 /// Where an object is written.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Location {
+pub struct ObjectLocation {
     /// The folder of its manifest, or of the overlay or release that makes it.
     pub folder: String,
     /// Empty if it names none.
@@ -123,7 +123,7 @@ pub struct Location {
 #[derive(Debug)]
 pub struct SecretSource {
     /// Where it is.
-    pub location: Location,
+    pub location: ObjectLocation,
     /// `authentication.type` of a KafkaUser.
     pub login: Option<Text>,
     /// The name of the cluster of a KafkaUser.
@@ -134,14 +134,14 @@ pub struct SecretSource {
 #[derive(Debug)]
 pub struct SecretUse {
     /// Where it is.
-    pub location: Location,
+    pub location: ObjectLocation,
     /// Its name.
     pub program: Text,
     /// The name of the Secret.
     pub secret: String,
 }
 
-/// The title of the words of a script, a makefile or a pipeline among the [deployers](Applied::deployers).
+/// The title of the words of a script, a makefile or a pipeline among the [deployers](AppliedManifests::deployers).
 pub const DEPLOYING_COMMANDS: &str = "the commands that deploy Kafka";
 
 /// The name of the part with the variables that those commands load from an env file.

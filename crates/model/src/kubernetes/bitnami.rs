@@ -1,6 +1,6 @@
 //! A release of Bitnami's Helm chart for Kafka, as its values describe it.
 
-use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 
@@ -18,13 +18,13 @@ pub struct BitnamiRelease {
     /// No file installs it; its values were recognised by their keys.
     pub is_by_hand: bool,
     /// The versions of the chart that it may get, the oldest first.
-    pub versions: Vec<Version>,
+    pub versions: Vec<ChartVersion>,
     /// The key of the values of an umbrella chart below which its own are.
     pub parent_key: Option<String>,
     /// The keys of its values that are not empty, each before those below it.
     pub values: Vec<ChartValue>,
     /// Why its nodes are not known, or only in part.
-    pub lack: Option<Lack>,
+    pub lack: Option<MissingReleaseInput>,
 }
 
 /// A key of the values.
@@ -42,7 +42,7 @@ pub struct ChartValue {
 
 /// What is missing to know the nodes of a release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Lack {
+pub enum MissingReleaseInput {
     /// Its version is not fixed.
     Version,
     /// Its version is older or newer than those that are known.
@@ -54,7 +54,7 @@ pub enum Lack {
 impl BitnamiRelease {
     /// Are these all of its values, for versions that are known?
     pub fn has_all_values(&self) -> bool {
-        matches!(self.lack, None | Some(Lack::Version))
+        matches!(self.lack, None | Some(MissingReleaseInput::Version))
     }
 
     /// The key at `path`, if the user has set it.
@@ -63,7 +63,7 @@ impl BitnamiRelease {
     }
 
     /// The scalar at `path`, or its default.
-    pub fn value(&self, path: &str, version: Version) -> &str {
+    pub fn value(&self, path: &str, version: ChartVersion) -> &str {
         let written = self.get(path).and_then(|own| own.value.as_ref());
         written.map_or_else(|| bitnami_chart::default(path, version), Text::as_str)
     }

@@ -1,6 +1,6 @@
 //! Looks up which controller applies the manifests of a node, and to which namespace.
 
-use super::applied::{Placed, Target};
+use super::applied::{ApplyTarget, Placement};
 use crate::kafka::node::Node;
 use crate::model::Model;
 use kraftlint_reading::text::Text;
@@ -14,7 +14,7 @@ impl Model {
     }
 
     /// Where the workload of a node goes, or the resource of its operator.
-    pub fn placement_of(&self, node: &Node) -> Option<&Placed> {
+    pub fn placement_of(&self, node: &Node) -> Option<&Placement> {
         let folder = self.deployment_of(node.process)?.folder.clone();
         self.applied.objects.get(&(folder, self.process_of(node)?.workload().name.span()))
     }
@@ -22,7 +22,7 @@ impl Model {
 
 /// An object is no longer applied to a namespace.
 #[derive(Debug, Clone, Copy)]
-pub struct Move<'m> {
+pub struct NamespaceMove<'m> {
     /// The title of its later applier.
     pub by: &'m str,
     /// That namespace, in the earlier revision.
@@ -32,8 +32,8 @@ pub struct Move<'m> {
 }
 
 /// The first namespace that an object leaves.
-pub fn moved<'m>(old: &'m Placed, new: &'m Placed) -> Option<Move<'m>> {
-    let is_new = |target: &&Target| old.targets.iter().all(|was| was.by.title != target.by.title);
+pub fn moved<'m>(old: &'m Placement, new: &'m Placement) -> Option<NamespaceMove<'m>> {
+    let is_new = |target: &&ApplyTarget| old.targets.iter().all(|was| was.by.title != target.by.title);
     let added = Vec::from_iter(new.targets.iter().filter(is_new));
 
     for was in &old.targets {
@@ -44,12 +44,13 @@ pub fn moved<'m>(old: &'m Placed, new: &'m Placed) -> Option<Move<'m>> {
             heirs.extend(added.iter().copied().filter(|is| is.by.deployer.is_some()));
         }
 
-        let may_stay = |is: &&Target| is.namespace.as_ref().is_none_or(|to| to.as_str() == from.as_str());
+        let may_stay =
+            |is: &&ApplyTarget| is.namespace.as_ref().is_none_or(|to| to.as_str() == from.as_str());
         if heirs.iter().chain(&added).any(may_stay) {
             continue;
         }
         if let Some(heir) = heirs.last() {
-            return Some(Move { by: &heir.by.title, from, to: heir.namespace.as_ref()? });
+            return Some(NamespaceMove { by: &heir.by.title, from, to: heir.namespace.as_ref()? });
         }
     }
     None

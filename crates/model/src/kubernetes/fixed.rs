@@ -22,7 +22,7 @@ impl ObjectName {
 }
 
 /// A key of an object, with its value.
-pub type Field = (&'static str, Text);
+pub type ObjectField = (&'static str, Text);
 
 /// The part of a StatefulSet that Kubernetes refuses to update, and what becomes of its claims.
 #[derive(Debug)]
@@ -33,7 +33,7 @@ pub struct FixedSpec {
     pub first_pod: String,
     /// `selector`, `serviceName` and `podManagementPolicy`.
     /// If a patch or a template may set `whenScaled`, it comes last, with an unknown value.
-    pub fields: Vec<Field>,
+    pub fields: Vec<ObjectField>,
     /// `volumeClaimTemplates`, if their names are known.
     pub templates: Option<Vec<ClaimTemplate>>,
     /// `whenDeleted: Delete`: the claims of these templates go with the StatefulSet.
@@ -50,7 +50,7 @@ pub struct ClaimTemplate {
     /// The size that it requests.
     pub size: Text,
     /// Its other keys, always the same ones.
-    pub fields: Vec<Field>,
+    pub fields: Vec<ObjectField>,
 }
 
 /// `storage` of a node pool of Strimzi.
@@ -70,7 +70,7 @@ pub struct PoolVolume {
     /// Its `size`.
     pub size: Text,
     /// `type`, `class` and `selector`.
-    pub fields: Vec<Field>,
+    pub fields: Vec<ObjectField>,
     /// It has the type `persistent-claim`.
     pub is_persistent: bool,
     /// `deleteClaim`: its claims are deleted with it.

@@ -1,6 +1,6 @@
 //! Objects that Kubernetes refuses.
 
-use kraftlint_knowledge::schema::Type;
+use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -33,18 +33,18 @@ pub struct InvalidField {
     /// Where to correct it.
     pub place: Span,
     /// What is wrong.
-    pub flaw: Flaw,
+    pub flaw: FieldFlaw,
 }
 
 /// What is wrong with a field.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Flaw {
+pub enum FieldFlaw {
     /// It has another type.
     Type {
         /// The one that it has.
-        found: Type,
+        found: KubernetesType,
         /// The one that it needs.
-        wanted: Type,
+        wanted: KubernetesType,
     },
     /// It lacks these fields.
     Lacks(Vec<&'static str>),

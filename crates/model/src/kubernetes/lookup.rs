@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
-use super::resources::{Index, Resources};
-use super::service::Service;
-use super::strimzi::{Strimzi, StrimziCluster};
+use super::resources::{KubernetesResources, ResourceIndex};
+use super::service::KubernetesService;
+use super::strimzi::{StrimziCluster, StrimziResources};
 use crate::deployments::deployment::{Deployment, Platform};
 use crate::kafka::node::Node;
 use crate::model::Model;
@@ -14,8 +14,8 @@ use crate::table::ProcessRef;
 use kraftlint_reading::source::path;
 
 impl Model {
-    fn make_index(&self) -> Index {
-        let mut index = Index::default();
+    fn make_index(&self) -> ResourceIndex {
+        let mut index = ResourceIndex::default();
         for (at, deployment) in self.deployments.entries() {
             let Some(resources) = deployment.resources() else { continue };
             for service in &resources.services {
@@ -36,7 +36,7 @@ impl Model {
 
 impl Deployment {
     /// What it has in Kubernetes, if it runs there.
-    pub fn resources(&self) -> Option<&Resources> {
+    pub fn resources(&self) -> Option<&KubernetesResources> {
         if let Platform::Kubernetes(resources) = &self.platform { Some(resources) } else { None }
     }
 
@@ -48,22 +48,22 @@ impl Deployment {
 }
 
 impl Model {
-    pub(super) fn index(&self) -> &Index {
+    pub(super) fn index(&self) -> &ResourceIndex {
         self.kubernetes.get_or_init(|| self.make_index())
     }
 
     /// The resources of all deployments in Kubernetes.
-    pub fn kubernetes(&self) -> impl Iterator<Item = &Resources> + Clone {
+    pub fn kubernetes(&self) -> impl Iterator<Item = &KubernetesResources> + Clone {
         self.deployments.iter().filter_map(Deployment::resources)
     }
 
     /// The Strimzi resources of all deployments. They refer to each other by name, also across deployments.
-    pub fn strimzi(&self) -> impl Iterator<Item = &Strimzi> + Clone {
+    pub fn strimzi(&self) -> impl Iterator<Item = &StrimziResources> + Clone {
         self.kubernetes().map(|resources| &resources.strimzi)
     }
 
     /// The resources that are applied together with the pod of a node.
-    pub fn resources_of(&self, node: &Node) -> Option<&Resources> {
+    pub fn resources_of(&self, node: &Node) -> Option<&KubernetesResources> {
         self.deployments.get(node.process?.deployment)?.resources()
     }
 
@@ -104,7 +104,7 @@ impl Model {
     }
 
     /// The Services with this name in any manifest.
-    pub fn services_named(&self, name: &str) -> &[Arc<Service>] {
+    pub fn services_named(&self, name: &str) -> &[Arc<KubernetesService>] {
         self.index().services.get(name).map_or(&[], Vec::as_slice)
     }
 
@@ -124,7 +124,10 @@ impl Model {
     }
 
     /// The resources with policies of either direction that may be applied together with a node.
-    pub fn resources_with_policies<'m>(&'m self, node: &'m Node) -> impl Iterator<Item = &'m Resources> {
+    pub fn resources_with_policies<'m>(
+        &'m self,
+        node: &'m Node,
+    ) -> impl Iterator<Item = &'m KubernetesResources> {
         let setups = path::upwards(&node.folder).filter(|folder| !folder.is_empty()).chain([""]);
         let deployments = setups.filter_map(|setup| self.index().policies.get(setup)).flatten();
         let own = self.deployment_of(node.process);

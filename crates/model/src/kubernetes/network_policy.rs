@@ -18,21 +18,21 @@ pub struct NetworkPolicy {
     /// The labels of its pods; `None` if they are unknown.
     pub pods: Option<Vec<(String, String)>>,
     /// What it allows.
-    pub rules: Vec<Rule>,
+    pub rules: Vec<NetworkPolicyRule>,
 }
 
 /// An entry of `ingress` or `egress`.
 #[derive(Debug)]
-pub struct Rule {
+pub struct NetworkPolicyRule {
     /// `None` if it may allow any.
     pub ports: Option<Vec<RangeInclusive<u16>>>,
     /// Who may be at the other end; `None` if anybody may.
-    pub from: Option<Vec<Peer>>,
+    pub from: Option<Vec<NetworkPolicyPeer>>,
 }
 
 /// An entry of `from` or `to`.
 #[derive(Debug)]
-pub struct Peer {
+pub struct NetworkPolicyPeer {
     /// The labels of the pods.
     pub labels: Vec<(String, String)>,
     /// It has no `namespaceSelector`, so it means the namespace of the policy.
@@ -52,7 +52,7 @@ impl NetworkPolicy {
 
     /// May it allow a connection to `port`, with a pod of these labels at the other end? `None` is any pod.
     pub fn allows(&self, from: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
-        let is_it = |peer: &Peer| {
+        let is_it = |peer: &NetworkPolicyPeer| {
             from.is_none_or(|labels| fits(&peer.labels, labels)) && !(peer.is_local && is_in_other_namespace)
         };
         self.rules.iter().any(|rule| {

@@ -14,7 +14,7 @@ pub enum Operator {
 
 /// The place of a node in the cluster that an operator runs.
 #[derive(Debug)]
-pub struct Member {
+pub struct OperatorMember {
     /// That operator.
     pub operator: Operator,
     /// The first node of the cluster.

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::fixed::FixedSpec;
-use super::service::{Service, ServiceLink, ServicePort};
+use super::service::{KubernetesService, ServiceLink, ServicePort};
 use super::volume::PodVolume;
-use crate::deployments::probe::{Action, Probe};
+use crate::deployments::probe::{Probe, ProbeAction};
 use crate::kafka::node::Node;
 use crate::storage::nesting::provider;
 use kraftlint_knowledge::script::Script;
@@ -75,7 +75,7 @@ pub struct Pod {
     /// By which Services select it; empty if another container in it may answer.
     pub labels: Vec<(String, String)>,
     /// The Services beside it that select it.
-    pub services: Vec<Arc<Service>>,
+    pub services: Vec<Arc<KubernetesService>>,
     /// The Services whose names keep its containers from starting.
     pub service_links: Vec<ServiceLink>,
     /// The keys that its variables take from a ConfigMap or Secret which does not have them.
@@ -110,16 +110,16 @@ impl Pod {
     }
 
     /// The ports of the Services with an address of their own that lead to its main container.
-    pub fn service_ports(&self) -> impl Iterator<Item = (&Service, &ServicePort)> + Clone {
+    pub fn service_ports(&self) -> impl Iterator<Item = (&KubernetesService, &ServicePort)> + Clone {
         let services = self.services.iter().filter(|service| !service.is_headless && !self.labels.is_empty());
         services.flat_map(|service| service.ports.iter().map(|port| (&**service, port)))
     }
 
     /// The ports to which its probes only connect.
     pub fn tcp_probe_ports(&self) -> impl Iterator<Item = &Text> {
-        self.probes
-            .iter()
-            .filter_map(|probe| if let Action::Connect(port) = &probe.action { Some(port) } else { None })
+        self.probes.iter().filter_map(|probe| {
+            if let ProbeAction::Connect(port) = &probe.action { Some(port) } else { None }
+        })
     }
 
     /// The volume that provides `path`.

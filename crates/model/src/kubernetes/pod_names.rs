@@ -1,6 +1,6 @@
 //! The DNS names of the pods of a StatefulSet.
 
-use super::service::Service;
+use super::service::KubernetesService;
 use crate::kafka::node::Node;
 use crate::model::Model;
 
@@ -8,7 +8,7 @@ impl Model {
     /// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless.
     ///
     /// Kubernetes only promises such names below a headless Service. CoreDNS also has them below others, and kube-dns does not.
-    pub fn ordinary_service_in(&self, node: &Node, host: &str) -> Option<&Service> {
+    pub fn ordinary_service_in(&self, node: &Node, host: &str) -> Option<&KubernetesService> {
         let set = self.pod(node)?.set.as_ref()?;
         let name = set.service.as_str();
         let is_below_service = match *Vec::from_iter(host.split('.')) {

@@ -6,7 +6,7 @@ use kraftlint_reading::text::Text;
 
 /// A Service.
 #[derive(Debug)]
-pub struct Service {
+pub struct KubernetesService {
     /// Its name.
     pub name: Text,
     /// It has no address of its own, so its name leads straight to the pods and its ports do not count.
@@ -31,7 +31,7 @@ pub struct Service {
     pub stray_labels: Vec<(String, String)>,
 }
 
-impl Service {
+impl KubernetesService {
     /// Does it select one pod of a StatefulSet, by its name or number?
     pub fn is_for_one_pod(&self) -> bool {
         self.selector.iter().any(|(key, _)| POD_LABELS.contains(&key.as_str()))

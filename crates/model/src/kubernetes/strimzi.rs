@@ -11,11 +11,11 @@ use kraftlint_reading::text::Text;
 
 /// The resources for Strimzi in one deployment.
 #[derive(Debug, Default)]
-pub struct Strimzi {
+pub struct StrimziResources {
     /// Its clusters.
     pub clusters: Vec<StrimziCluster>,
     /// Their node pools.
-    pub pools: Vec<Arc<Pool>>,
+    pub pools: Vec<Arc<NodePool>>,
     /// The topics and users that it creates.
     pub topics_and_users: Vec<TopicOrUser>,
     /// Its Connect workers.
@@ -40,7 +40,7 @@ pub struct StrimziCluster {
     /// What Kubernetes knows it by, after Kustomize.
     pub object: ObjectName,
     /// Its pools. Without node pools, Strimzi makes one called `kafka` of `spec.kafka`.
-    pub pools: Vec<Arc<Pool>>,
+    pub pools: Vec<Arc<NodePool>>,
     /// They belong to no other cluster, and no other pool has one of their names.
     pub owns_pools: bool,
     /// The settings for individual brokers and volumes.
@@ -83,7 +83,7 @@ pub struct StrimziCluster {
 
 impl StrimziCluster {
     /// Its pools; `None` if the files have none, or leave open which they are.
-    pub fn known_pools(&self) -> Option<Vec<&Pool>> {
+    pub fn known_pools(&self) -> Option<Vec<&NodePool>> {
         (self.owns_pools && !self.pools.is_empty()).then(|| self.pools.iter().map(Arc::as_ref).collect())
     }
 
@@ -151,7 +151,7 @@ impl StrimziListener {
 
 /// Some of the nodes of such a cluster.
 #[derive(Debug)]
-pub struct Pool {
+pub struct NodePool {
     /// Its name.
     pub name: Text,
     /// The label with the name of its cluster.
@@ -178,7 +178,7 @@ pub struct Pool {
     pub is_patched: bool,
 }
 
-impl Pool {
+impl NodePool {
     /// Its entry of `roles` with this name.
     pub fn role(&self, name: &str) -> Option<&Text> {
         self.roles.iter().find(|role| role.as_str() == name)
@@ -236,12 +236,12 @@ pub struct StrimziClient {
     /// Its key says that it is for a Kafka client, and not for a check of the port or for metrics.
     pub is_bootstrap: bool,
     /// How the program connects; `None` unless Strimzi runs it, too.
-    pub resource: Option<Resource>,
+    pub resource: Option<StrimziClientResource>,
 }
 
 /// A resource `KafkaConnect` or `KafkaBridge`, or one side of a `KafkaMirrorMaker2`.
 #[derive(Debug)]
-pub struct Resource {
+pub struct StrimziClientResource {
     /// Its name.
     pub name: String,
     /// It has `spec.tls`.

@@ -22,12 +22,12 @@ pub struct LostPool {
     /// The name of the pool.
     pub name: Text,
     /// What the files lack.
-    pub omission: Omission,
+    pub omission: OmittedPoolReason,
 }
 
 /// Why a cluster does not get a pool.
 #[derive(Debug)]
-pub enum Omission {
+pub enum OmittedPoolReason {
     /// The pool has no label `strimzi.io/cluster`.
     Label,
     /// The kustomization that lists the cluster does not list the pool.

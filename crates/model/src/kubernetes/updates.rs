@@ -1,12 +1,12 @@
 //! Looks up how Kubernetes updates the workload of a node.
 
 use crate::kafka::node::Node;
-pub use crate::kubernetes::admission::{Admission, BadValue, Fault, FixedObject, Updates};
+pub use crate::kubernetes::admission::{AdmissionFacts, BadValue, BadValueReason, FixedObject, UpdateLimits};
 use crate::model::Model;
 
 impl Model {
     /// How Kubernetes updates the workload of a node.
-    pub fn updates_of(&self, node: &Node) -> Option<&Updates> {
+    pub fn updates_of(&self, node: &Node) -> Option<&UpdateLimits> {
         let name = self.process_of(node)?.workload().name.as_str();
         self.deployment_of(node.process)?.admission.as_ref()?.workloads.get(name)
     }

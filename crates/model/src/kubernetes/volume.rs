@@ -10,7 +10,7 @@ pub struct PodVolume {
     /// Where it is mounted.
     pub target: Text,
     /// What keeps its files.
-    pub backing: Backing,
+    pub backing: VolumeSource,
     /// Its `claimName` or `hostPath.path` as one hole, if a template fills that in.
     pub unknown_source: Option<Text>,
     /// The folder of the volume that is mounted; empty for all of it.
@@ -33,7 +33,7 @@ pub struct PodVolume {
 
 /// What keeps the files of a volume. A name may have holes.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Backing {
+pub enum VolumeSource {
     /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, it is that of the first.
     Claim(String),
     /// `hostPath`: this folder of the machine.

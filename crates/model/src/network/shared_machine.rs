@@ -1,6 +1,6 @@
 //! Decides whether the nodes of a cluster share one machine, in which case they fail together whatever their settings are.
 
-use crate::Resolved;
+use crate::ResolvedHost;
 use crate::kafka::node::Node;
 use crate::model::{Cluster, Model};
 use kraftlint_knowledge::kafka::address;
@@ -100,7 +100,7 @@ fn share_address(first: &Node, nodes: &[&Node]) -> bool {
 fn has_controllers_beside(model: &Model, node: &Node) -> bool {
     let Some(controllers) = node.quorum_addresses() else { return false };
     controllers.iter().all(|controller| match node.process {
-        Some(_) => matches!(model.resolve(node, &controller.host), Resolved::Own | Resolved::Node(_)),
+        Some(_) => matches!(model.resolve(node, &controller.host), ResolvedHost::Own | ResolvedHost::Node(_)),
         None => address::stays_on_machine(&controller.host),
     })
 }

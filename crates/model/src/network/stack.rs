@@ -4,7 +4,7 @@ use crate::table::{DeploymentRef, ProcessRef};
 
 /// The network stack of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Stack {
+pub enum NetworkStack {
     /// A container with its own addresses and ports.
     Container,
     /// The host's, shared by all services of the project that use it.

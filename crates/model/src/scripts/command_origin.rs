@@ -4,7 +4,7 @@ use kraftlint_reading::source::is_makefile;
 
 /// The kinds of place.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum Origin {
+pub enum CommandOrigin {
     /// A shell script.
     #[default]
     Script,
@@ -22,12 +22,12 @@ pub enum Origin {
     Hook,
 }
 
-impl Origin {
+impl CommandOrigin {
     /// That of a file which is not YAML.
-    pub fn of_file(name: &str) -> Origin {
+    pub fn of_file(name: &str) -> CommandOrigin {
         if is_makefile(name) {
-            return Origin::Target;
+            return CommandOrigin::Target;
         }
-        if name.ends_with(".service") { Origin::Unit } else { Origin::Script }
+        if name.ends_with(".service") { CommandOrigin::Unit } else { CommandOrigin::Script }
     }
 }

@@ -1,16 +1,16 @@
 //! All commands in scripts, pipelines and containers. Code that asks whether any command does something uses this list, so that a
 //! pipeline is treated like a script.
 
-pub use super::command_origin::Origin;
-use super::files::Start;
+pub use super::command_origin::CommandOrigin;
+use super::files::ComposeUpCall;
 use crate::model::Model;
 use kraftlint_knowledge::script::{Command, Script};
 
 impl Model {
     /// All scripts, steps of pipelines and commands of containers, without their messages.
-    pub fn all_scripts(&self) -> impl Iterator<Item = (Origin, &Script)> {
+    pub fn all_scripts(&self) -> impl Iterator<Item = (CommandOrigin, &Script)> {
         let written = self.commands.iter().map(|(origin, script)| (*origin, &**script));
-        written.chain(self.processes().map(|(_, process)| (Origin::Container, process.actions())))
+        written.chain(self.processes().map(|(_, process)| (CommandOrigin::Container, process.actions())))
     }
 
     /// Their commands.
@@ -19,7 +19,7 @@ impl Model {
     }
 
     /// Those that start a known Compose project.
-    pub fn compose_starts(&self) -> impl Iterator<Item = &Start> {
+    pub fn compose_starts(&self) -> impl Iterator<Item = &ComposeUpCall> {
         self.scripts.iter().flat_map(|script| &script.starts).chain(&self.compose.starts_in_jobs)
     }
 }

@@ -4,29 +4,29 @@ use kraftlint_reading::source::Span;
 
 /// A routine that leaves a node running, with the routines that it calls. Tests and resets are not deploys.
 #[derive(Debug)]
-pub struct Deploy {
+pub struct DeployRoutine {
     /// Its file, and its name in there.
     pub routine: String,
     /// Its name or its commands suggest that nobody relies on the data, as for a demo or a CI build.
     pub is_trial: bool,
     /// The commands that start the node, in their order.
-    pub starts: Vec<Start>,
+    pub starts: Vec<NodeStartCommand>,
     /// The commands that delete data of the node, in their order.
-    pub removals: Vec<Removal>,
+    pub removals: Vec<DataRemoval>,
 }
 
 /// A command that starts a node.
 #[derive(Debug)]
-pub struct Start {
+pub struct NodeStartCommand {
     /// The command, or the word `up`.
     pub place: Span,
     /// The Compose project that it starts. `None` if the command does not show that.
-    pub project: Option<Project>,
+    pub project: Option<ProjectArgument>,
 }
 
 /// The name that a command gives to a Compose project.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Project {
+pub enum ProjectArgument {
     /// The command leaves the name to the files of the project.
     Default,
     /// `-p` or `COMPOSE_PROJECT_NAME`.
@@ -40,7 +40,7 @@ pub enum Project {
 
 /// A command that deletes data of a node.
 #[derive(Debug)]
-pub struct Removal {
+pub struct DataRemoval {
     /// The word to point at.
     pub place: Span,
     /// The routine in which the command is written. The deploy may only call that one.
@@ -50,14 +50,14 @@ pub struct Removal {
     /// It may be meant for other containers, and nothing but its commands shows that the routine is a deploy.
     pub is_guess: bool,
     /// What it deletes.
-    pub data: Removed,
-    /// The position in [`Deploy::starts`] of the start that shares a branch with the command. `None` if it is in no branch.
+    pub data: RemovedData,
+    /// The position in [`DeployRoutine::starts`] of the start that shares a branch with the command. `None` if it is in no branch.
     pub branch: Option<usize>,
 }
 
 /// What a command deletes. A name may have holes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Removed {
+pub enum RemovedData {
     /// `docker compose down -v`.
     ProjectVolumes,
     /// `docker volume rm`, with the name of the volume.

@@ -1,11 +1,11 @@
 //! Problems that come from how a file was saved: what keeps a shell from running a script, and invisible characters in variables.
 
 use kraftlint_reading::source::Span;
-use kraftlint_reading::text::Part;
+use kraftlint_reading::text::PropertyPart;
 
 /// What prevents a shell from running a script.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Saved {
+pub enum ScriptEncodingProblem {
     /// Its text is UTF-16.
     Utf16,
     /// Its lines end in CRLF.
@@ -17,7 +17,7 @@ pub enum Saved {
 
 /// An invisible character in one of Kafka's variables.
 #[derive(Debug)]
-pub struct Invisible {
+pub struct InvisibleCharacter {
     /// The character.
     pub span: Span,
     /// Which one it is.
@@ -25,5 +25,5 @@ pub struct Invisible {
     /// The variable, without invisible characters.
     pub variable: String,
     /// Whether it is in the name or the value.
-    pub part: Part,
+    pub part: PropertyPart,
 }

@@ -3,10 +3,10 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use super::encoding_problems::Saved;
+use super::encoding_problems::ScriptEncodingProblem;
 use crate::table::DeploymentRef;
-use kraftlint_knowledge::kafka::version::{Named, VersionSet};
-use kraftlint_knowledge::script::{Certificate, Created, Request, Script};
+use kraftlint_knowledge::kafka::version::{NamedReleases, VersionSet};
+use kraftlint_knowledge::script::{ConnectRequest, CreatedFiles, KeytoolCertificate, Script};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
@@ -27,24 +27,24 @@ pub struct ScriptFile {
     /// Its mode allows it to be executed.
     pub is_executable: bool,
     /// The Windows line ends or encoding that it was saved with.
-    pub saved: Option<Saved>,
+    pub saved: Option<ScriptEncodingProblem>,
     /// Its requests that create connectors. If a container runs it, they are those of that process instead.
-    pub requests: Vec<Request>,
+    pub requests: Vec<ConnectRequest>,
     /// The certificates that it makes.
-    pub certificates: Vec<Certificate>,
+    pub certificates: Vec<KeytoolCertificate>,
     /// It deploys to Docker Swarm.
     pub deploys_stack: bool,
     /// Its commands that start a known Compose project.
-    pub starts: Vec<Start>,
+    pub starts: Vec<ComposeUpCall>,
     /// The releases of Kafka that it names.
-    pub releases: Vec<(Span, Named)>,
+    pub releases: Vec<(Span, NamedReleases)>,
     /// The releases of Java that it names, unless it removes them.
     pub javas: Vec<(Span, u32)>,
 }
 
 /// A call of `docker compose up` or `docker stack deploy`.
 #[derive(Debug)]
-pub struct Start {
+pub struct ComposeUpCall {
     /// What it starts.
     pub deployment: DeploymentRef,
     /// The whole command.
@@ -61,11 +61,11 @@ pub struct Start {
 
 /// A download of Kafka from a server that only has the newest releases, without the archive as a fallback.
 #[derive(Debug)]
-pub struct Download {
+pub struct KafkaDownload {
     /// The address, up to the release.
     pub address: Text,
     /// The releases that the script or Dockerfile names.
-    pub releases: Vec<(Span, Named)>,
+    pub releases: Vec<(Span, NamedReleases)>,
 }
 
 impl ScriptFile {
@@ -97,9 +97,9 @@ pub struct Scripts {
     /// The numbers of those that give rights to users.
     granting: Vec<usize>,
     /// The files that they create.
-    pub created: Created,
+    pub created: CreatedFiles,
     /// Where they and the Dockerfiles download Kafka.
-    pub downloads: Vec<Download>,
+    pub downloads: Vec<KafkaDownload>,
 }
 
 impl Scripts {

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use crate::network::firewall::rules::Firewall;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 use kraftlint_reading::source::Span;
 
 /// What scripts probably do for a node. The files rarely say where a script runs, so no error may rest on it.
 #[derive(Debug, Default)]
-pub struct Scripted {
+pub struct MachineSetup {
     /// If no format command names the node: the only one that may be for it.
-    pub format: Option<Format>,
+    pub format: Option<FormatCall>,
     /// Its cluster id, if a script draws another one for the next node.
     pub drawn_id: Option<DrawnId>,
     /// The same for the directory ids of its initial controllers. They are no guess if the format command names the node.

@@ -6,7 +6,7 @@ use crate::kafka::node::Node;
 use crate::table::ClusterRef;
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::spelling::normalise;
-use kraftlint_reading::state::State;
+use kraftlint_reading::state::ClusterState;
 
 /// What one `--state` says.
 #[derive(Debug)]
@@ -14,14 +14,14 @@ pub struct SavedState {
     /// The folder, as the user has named it.
     pub folder: String,
     /// What is in it.
-    pub state: Arc<State>,
+    pub state: Arc<ClusterState>,
     /// Whose it is.
-    pub owner: Owner,
+    pub owner: StateOwner,
 }
 
 /// The cluster that a state belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Owner {
+pub enum StateOwner {
     /// This one.
     Cluster(ClusterRef),
     /// One that only the earlier revision has.

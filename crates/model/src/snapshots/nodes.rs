@@ -24,24 +24,24 @@ pub const FOUNDING_KEYS: [&str; 8] = [
 
 /// What the saved files have added to the model.
 #[derive(Debug, Default)]
-pub struct Finished {
+pub struct NodeSnapshots {
     /// All saved files. They are copies, so editing them changes no node.
     pub files: HashSet<FileId>,
     /// Where they contradict the other files.
-    pub differences: Vec<Difference>,
+    pub differences: Vec<SnapshotDifference>,
     /// The places of the charts that they stand in for.
     pub charts: HashSet<Span>,
     /// For each folder with a deployment that was not read, or only in part: a saved node that takes its place.
     pub successors: HashMap<String, NodeRef>,
     /// By the folder that they speak for. Only if two revisions are compared.
-    pub digests: HashMap<String, Digests>,
+    pub digests: HashMap<String, FileDigests>,
     /// The saved files that are as in the earlier revision, each with the name of a source that is not.
     pub outdated: HashMap<FileId, String>,
 }
 
 /// Whose values the nodes get.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum View {
+pub enum SnapshotView {
     /// The saved files fill in what the others leave open. The report is about this view.
     Both,
     /// The saved files are left out.
@@ -52,7 +52,7 @@ pub enum View {
 
 /// Hashes of the contents of files, by their names.
 #[derive(Debug, Default)]
-pub struct Digests {
+pub struct FileDigests {
     /// The saved files.
     pub saved: BTreeMap<String, u64>,
     /// The files from which their nodes may be made.
@@ -61,7 +61,7 @@ pub struct Digests {
 
 /// One of the [`FOUNDING_KEYS`] has another value in the saved file of a node.
 #[derive(Debug)]
-pub struct Difference {
+pub struct SnapshotDifference {
     /// That node.
     pub node: NodeRef,
     /// That key.

@@ -1,6 +1,6 @@
 //! What keeps a directory of a container: a volume, the image or the container itself.
 
-use super::dirs::Dir;
+use super::dirs::StorageDir;
 use super::mounts::is_at_or_below;
 use crate::deployments::deployment::Process;
 use crate::kafka::node::Node;
@@ -9,7 +9,7 @@ use kraftlint_reading::container::{MountKind, MountSource};
 
 /// What keeps a directory of a container.
 #[derive(Clone, Copy)]
-pub enum Keeper {
+pub enum DirectoryKeeper {
     /// A named volume, or a folder of the host.
     Named,
     /// An unnamed volume of this service.
@@ -24,36 +24,38 @@ pub enum Keeper {
 
 impl Node {
     /// What keeps `path`.
-    pub fn keeper(&self, process: &Process, path: &str) -> Keeper {
+    pub fn keeper(&self, process: &Process, path: &str) -> DirectoryKeeper {
         let found = process.mount_at(path);
         // A volume that the image declares hides that part of a volume mounted at a parent folder.
         if let Some(own) = self.image_volume_at(path) {
             let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
             if above {
-                return Keeper::Image;
+                return DirectoryKeeper::Image;
             }
         }
         match found {
-            None => Keeper::Container,
+            None => DirectoryKeeper::Container,
             Some(mount) => match (&mount.source, mount.kind) {
-                (_, MountKind::Tmpfs | MountKind::Config) => Keeper::Other,
-                (MountSource::Bind(..) | MountSource::Volume(_), _) => Keeper::Named,
-                (MountSource::Anonymous, _) => Keeper::Anonymous,
-                _ => Keeper::Other,
+                (_, MountKind::Tmpfs | MountKind::Config) => DirectoryKeeper::Other,
+                (MountSource::Bind(..) | MountSource::Volume(_), _) => DirectoryKeeper::Named,
+                (MountSource::Anonymous, _) => DirectoryKeeper::Anonymous,
+                _ => DirectoryKeeper::Other,
             },
         }
     }
 
     /// The directories whose data goes with the container, if all of them are known.
-    pub fn lost_dirs(&self, process: &Process) -> Option<Vec<Dir<'_>>> {
+    pub fn lost_dirs(&self, process: &Process) -> Option<Vec<StorageDir<'_>>> {
         let mut dirs = self.data_dirs()?;
-        dirs.retain(|dir| !matches!(self.keeper(process, dir.path), Keeper::Named | Keeper::Other));
+        dirs.retain(|dir| {
+            !matches!(self.keeper(process, dir.path), DirectoryKeeper::Named | DirectoryKeeper::Other)
+        });
         Some(dirs)
     }
 
     /// May a volume or a host folder have the node's data?
     pub fn may_keep_data(&self, process: &Process) -> bool {
-        let is_mounted = |dir: &Dir| process.mount_at(dir.path).is_some();
+        let is_mounted = |dir: &StorageDir| process.mount_at(dir.path).is_some();
         !process.mounts.is_empty() && self.data_dirs().is_none_or(|dirs| dirs.iter().any(is_mounted))
     }
 

@@ -2,14 +2,14 @@
 
 use super::dirs::{partly_known_dirs, with_relative};
 use super::disks::{DataDir, Disk, PathStart};
-use super::keeper::Keeper;
+use super::keeper::DirectoryKeeper;
 use super::mounts::is_at_or_below;
 use super::partly_known::{PartlyKnown, WORKING_DIRECTORY, normalise, with_variable_names};
 use crate::compose::project_name::{NameSource, WorkingDirectory};
 use crate::deployments::deployment::{Deployment, Platform, Process};
 use crate::kafka::node::Node;
 use crate::kubernetes::pod::Pod;
-use crate::kubernetes::volume::Backing;
+use crate::kubernetes::volume::VolumeSource;
 use crate::model::Model;
 use kraftlint_reading::container::{Mount, MountKind, MountSource};
 use kraftlint_reading::source::path;
@@ -209,11 +209,11 @@ impl<'m> Locator<'m, '_> {
             (_, Some((MountSource::Named(_), _) | (MountSource::Other, MountKind::Volume(None)))) => {
                 Location::unknown()
             }
-            (Keeper::Other, Some((MountSource::Variable(source), _))) => {
+            (DirectoryKeeper::Other, Some((MountSource::Variable(source), _))) => {
                 self.in_bind(deployment, source, None)
             }
-            (Keeper::Named, Some((MountSource::Volume(key), _))) => self.in_volume(deployment, key),
-            (Keeper::Named, Some((MountSource::Bind(source, found), _))) => {
+            (DirectoryKeeper::Named, Some((MountSource::Volume(key), _))) => self.in_volume(deployment, key),
+            (DirectoryKeeper::Named, Some((MountSource::Bind(source, found), _))) => {
                 self.in_bind(deployment, source, found.as_deref())
             }
             _ => Location::in_container(),
@@ -337,12 +337,12 @@ impl<'m> Locator<'m, '_> {
         };
 
         let location = match volume.map(|volume| &volume.backing) {
-            Some(Backing::Claim(name)) => {
+            Some(VolumeSource::Claim(name)) => {
                 let name = filled_in(name);
                 Location::root_of(Disk::Claim(name.text), name.references)
             }
-            Some(Backing::Machine(folder)) => Location::on_machine(filled_in(folder)),
-            Some(Backing::Pod) | None if !pod.may_get_volumes => Location::in_container(),
+            Some(VolumeSource::Machine(folder)) => Location::on_machine(filled_in(folder)),
+            Some(VolumeSource::Pod) | None if !pod.may_get_volumes => Location::in_container(),
             _ => Location::unknown(),
         };
         location.join(match volume.and_then(|volume| volume.unknown_folder.as_ref()) {

@@ -3,14 +3,14 @@
 use super::mounts::provider;
 use crate::deployments::deployment::Deployment;
 use crate::kafka::node::Node;
-use crate::kubernetes::volume::{Backing, PodVolume};
+use crate::kubernetes::volume::{PodVolume, VolumeSource};
 use crate::model::Model;
 use kraftlint_reading::container::{Mount, MountSource};
 use kraftlint_reading::text::{Holes as _, Text};
 
 /// Something that is mounted in the container of a node.
 #[derive(Debug, Clone, Copy)]
-pub struct Volume<'m> {
+pub struct NodeVolume<'m> {
     /// Where it is mounted.
     pub target: &'m Text,
     /// Its volume, claim or host folder, if that is known. In one deployment, the same name means the same
@@ -24,19 +24,19 @@ pub struct Volume<'m> {
     pub starts_as_image: bool,
 }
 
-impl<'m> Volume<'m> {
+impl<'m> NodeVolume<'m> {
     /// Where it is mounted, without a slash at the end.
     pub fn path(&self) -> &'m str {
         self.target.as_str().trim_end_matches('/')
     }
 
-    fn of_container(deployment: &'m Deployment, mount: &'m Mount) -> Volume<'m> {
+    fn of_container(deployment: &'m Deployment, mount: &'m Mount) -> NodeVolume<'m> {
         let (source, declared) = match &mount.source {
             MountSource::Bind(_, Some(folder)) => (Some(folder.trim_end_matches('/')), None),
             MountSource::Volume(key) => (key.known(), deployment.volume(key)),
             _ => (None, None),
         };
-        Volume {
+        NodeVolume {
             target: &mount.target,
             source,
             file_system: declared.and_then(|volume| volume.file_system.as_ref()),
@@ -45,12 +45,12 @@ impl<'m> Volume<'m> {
         }
     }
 
-    fn of_pod(volume: &'m PodVolume) -> Volume<'m> {
+    fn of_pod(volume: &'m PodVolume) -> NodeVolume<'m> {
         let source = match &volume.backing {
-            Backing::Claim(name) if !name.has_hole() && !volume.is_part => Some(name.as_str()),
+            VolumeSource::Claim(name) if !name.has_hole() && !volume.is_part => Some(name.as_str()),
             _ => None,
         };
-        Volume {
+        NodeVolume {
             target: &volume.target,
             source,
             file_system: None,
@@ -61,20 +61,20 @@ impl<'m> Volume<'m> {
 }
 
 /// The volumes of a node; none if it has no container.
-fn volumes<'m>(model: &'m Model, node: &Node) -> Vec<Volume<'m>> {
+fn volumes<'m>(model: &'m Model, node: &Node) -> Vec<NodeVolume<'m>> {
     if let Some(pod) = model.pod(node) {
-        return pod.volumes.iter().map(Volume::of_pod).collect();
+        return pod.volumes.iter().map(NodeVolume::of_pod).collect();
     }
     let (Some(deployment), Some(process)) = (model.deployment_of(node.process), model.process_of(node))
     else {
         return Vec::new();
     };
-    process.mounts.iter().map(|mount| Volume::of_container(deployment, mount)).collect()
+    process.mounts.iter().map(|mount| NodeVolume::of_container(deployment, mount)).collect()
 }
 
 impl Model {
     /// The volume of a node that provides `path`.
-    pub fn volume_at(&self, node: &Node, path: &str) -> Option<Volume<'_>> {
+    pub fn volume_at(&self, node: &Node, path: &str) -> Option<NodeVolume<'_>> {
         provider(&volumes(self, node), path, |volume| volume.target).copied()
     }
 

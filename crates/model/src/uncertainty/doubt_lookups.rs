@@ -1,6 +1,6 @@
 //! Looks up the doubts about one node, client, process, deployment or path.
 
-use super::doubts::{About, Aspect, Doubt, Target};
+use super::doubts::{Doubt, DoubtAbout, DoubtAspect, DoubtTarget};
 use crate::clients::client::Client;
 use crate::clients::neighbour::Neighbour;
 use crate::kafka::node::Node;
@@ -10,25 +10,25 @@ use kraftlint_knowledge::script;
 use kraftlint_reading::source::path;
 
 /// What belongs to a deployment.
-pub trait Deployed: Copy {
+pub trait InDeployment: Copy {
     /// That deployment, and the name of its own workload there.
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)>;
 }
 
-impl Deployed for DeploymentRef {
+impl InDeployment for DeploymentRef {
     fn place(self, _: &Model) -> Option<(DeploymentRef, Option<&str>)> {
         Some((self, None))
     }
 }
 
-impl Deployed for ProcessRef {
+impl InDeployment for ProcessRef {
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
         Some((self.deployment, Some(model.process(self)?.workload().name.as_str())))
     }
 }
 
 /// A file or folder outside containers.
-impl Deployed for &str {
+impl InDeployment for &str {
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
         path::upwards(self).chain([""]).find_map(|setup| model.hosts.deployments.get(setup))?.place(model)
     }
@@ -36,7 +36,7 @@ impl Deployed for &str {
 
 macro_rules! in_container_or_folder {
     ($($program:ty),*) => {$(
-        impl Deployed for &$program {
+        impl InDeployment for &$program {
             fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
                 self.process.map_or_else(|| self.folder.as_str().place(model), |at| at.place(model))
             }
@@ -48,40 +48,42 @@ in_container_or_folder!(Node, Client, Neighbour);
 
 impl Model {
     /// The doubts for which the files have evidence, about one aspect of a node, client, neighbour, process, deployment or path.
-    pub fn doubts_about<D: Deployed>(
+    pub fn doubts_about<D: InDeployment>(
         &self,
         of: D,
-        aspect: Aspect,
+        aspect: DoubtAspect,
     ) -> impl Iterator<Item = &Doubt> + use<'_, D> {
         self.doubts_of(of).filter(move |doubt| doubt.evidence().is_some_and(|(about, _)| about == aspect))
     }
 
     /// Whether there is a doubt about this path, or about a folder above it. The working directory of a command is unknown, so only the
     /// last component of the path in the doubt is compared.
-    pub fn is_path_in_doubt(&self, of: impl Deployed, about: Aspect, file: &str) -> bool {
+    pub fn is_path_in_doubt(&self, of: impl InDeployment, about: DoubtAspect, file: &str) -> bool {
         let reaches =
             |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
-        self.doubts_of(of)
-            .any(|doubt| doubt.about == About::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches))
+        self.doubts_of(of).any(|doubt| {
+            doubt.about == DoubtAbout::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches)
+        })
     }
 
     /// Whether this aspect of `of` may differ from the files. `subject` limits the question to one key, name, port or path; with
     /// `None`, any doubt about the aspect applies.
     pub fn is_in_doubt<'s>(
         &self,
-        of: impl Deployed,
-        about: Aspect,
+        of: impl InDeployment,
+        about: DoubtAspect,
         subject: impl Into<Option<&'s str>>,
     ) -> bool {
         let subject = subject.into();
-        self.doubts_of(of)
-            .any(|doubt| doubt.about == About::Aspect(about) && may_be(doubt.subject.as_deref(), subject))
+        self.doubts_of(of).any(|doubt| {
+            doubt.about == DoubtAbout::Aspect(about) && may_be(doubt.subject.as_deref(), subject)
+        })
     }
 
     /// The doubts about a deployment that may concern `of`, which belongs to it.
-    pub fn doubts_of<D: Deployed>(&self, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
+    pub fn doubts_of<D: InDeployment>(&self, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
         of.place(self).into_iter().flat_map(|(at, workload)| {
-            let all = self.doubts.about(Target::Deployment(at));
+            let all = self.doubts.about(DoubtTarget::Deployment(at));
             all.filter(move |doubt| may_be(doubt.workload.as_deref(), workload))
         })
     }

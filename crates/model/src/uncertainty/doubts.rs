@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use crate::kafka::node::Node;
 use crate::table::{ClusterRef, DeploymentRef, NodeRef};
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 
 /// The keys on which the founding checks rely.
@@ -28,13 +28,13 @@ pub const KEYS: [&str; 11] = [
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Doubt {
     /// What is in doubt.
-    pub about: About,
+    pub about: DoubtAbout,
     /// Which key, name, port or path; `None` if it may be any. It is shown, so it is never the value of a setting.
     pub subject: Option<String>,
     /// The name of the workload that it concerns, or of the file of a node; `None` if it may be any.
     pub workload: Option<String>,
     /// What raises it, and thus how sure it is.
-    pub cause: Cause,
+    pub cause: DoubtCause,
     /// The evidence. An assumption has none.
     pub place: Option<Span>,
     /// The project that it is limited to. Stages share their lines, but not their commands.
@@ -43,7 +43,7 @@ pub struct Doubt {
 
 /// What raises a doubt.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cause {
+pub enum DoubtCause {
     /// A command whose meaning is known, such as `kubectl scale`.
     Command,
     /// An overlay that was not applied.
@@ -74,9 +74,9 @@ pub enum Cause {
 
 /// What may not be true.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum About {
+pub enum DoubtAbout {
     /// The files show this aspect.
-    Aspect(Aspect),
+    Aspect(DoubtAspect),
     /// The node is in one cluster with the other nodes.
     OneCluster,
     /// The parts of a cluster belong together. See [`super::guessed_joins`].
@@ -98,7 +98,7 @@ pub enum About {
     /// A node runs with this property file. See [`crate::files::possibly_unused`].
     InUse,
     /// The program has no other settings.
-    AllSettings(Program),
+    AllSettings(DoubtedProgram),
     /// All of the file of the node is given, which is likely.
     WholeFile(NodeRef),
     /// The cluster has no other brokers.
@@ -112,7 +112,7 @@ pub enum About {
 
 /// What may differ, and what the subject of such a doubt is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Aspect {
+pub enum DoubtAspect {
     /// How many instances run.
     Count,
     /// Which host names exist. The subject is a name.
@@ -133,26 +133,26 @@ pub enum Aspect {
     Rights,
 }
 
-impl Aspect {
+impl DoubtAspect {
     /// The name used in output.
     pub fn name(self) -> &'static str {
         match self {
-            Aspect::Count => "count",
-            Aspect::Names => "names",
-            Aspect::Ports => "ports",
-            Aspect::Owners => "owners",
-            Aspect::Modes => "modes",
-            Aspect::Settings => "settings",
-            Aspect::Files => "files",
-            Aspect::Topics => "topics",
-            Aspect::Rights => "rights",
+            DoubtAspect::Count => "count",
+            DoubtAspect::Names => "names",
+            DoubtAspect::Ports => "ports",
+            DoubtAspect::Owners => "owners",
+            DoubtAspect::Modes => "modes",
+            DoubtAspect::Settings => "settings",
+            DoubtAspect::Files => "files",
+            DoubtAspect::Topics => "topics",
+            DoubtAspect::Rights => "rights",
         }
     }
 }
 
 /// Something with settings. Clients and neighbours are indexes into the model.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Program {
+pub enum DoubtedProgram {
     /// A broker or controller.
     Node(NodeRef),
     /// A client.
@@ -163,7 +163,7 @@ pub enum Program {
 
 /// Whom or what a doubt concerns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Target {
+pub enum DoubtTarget {
     /// A whole cluster.
     Cluster(ClusterRef),
     /// All that a deployment runs.
@@ -181,7 +181,7 @@ pub enum Target {
 pub struct Doubts {
     /// The doubts of a group have the same targets.
     groups: Vec<Vec<Doubt>>,
-    by_target: HashMap<Target, Vec<usize>>,
+    by_target: HashMap<DoubtTarget, Vec<usize>>,
     may_replace_text: bool,
     /// Empty until someone asks.
     texts: OnceLock<Vec<SortedText>>,
@@ -194,11 +194,11 @@ struct SortedText {
     reach: u32,
 }
 
-impl Cause {
+impl DoubtCause {
     /// A doubt about any subject of this aspect.
-    pub fn may_change(self, aspect: Aspect, place: Span) -> Doubt {
+    pub fn may_change(self, aspect: DoubtAspect, place: Span) -> Doubt {
         Doubt {
-            about: About::Aspect(aspect),
+            about: DoubtAbout::Aspect(aspect),
             subject: None,
             workload: None,
             cause: self,
@@ -209,37 +209,37 @@ impl Cause {
 
     /// A doubt about one setting.
     pub fn may_set(self, key: &str, place: Span) -> Doubt {
-        self.may_change(Aspect::Settings, place).subject(Some(key))
+        self.may_change(DoubtAspect::Settings, place).subject(Some(key))
     }
 
     /// Is a change so likely that rules drop the findings which it would make false? Such doubts are about deployments.
     pub fn is_likely(&self) -> bool {
-        matches!(self, Cause::Command | Cause::Overlay | Cause::Code)
+        matches!(self, DoubtCause::Command | DoubtCause::Overlay | DoubtCause::Code)
     }
 }
 
 impl Doubt {
     /// One about what loading has assumed.
-    pub fn assumed(about: About, text: impl Into<String>) -> Doubt {
+    pub fn assumed(about: DoubtAbout, text: impl Into<String>) -> Doubt {
         Doubt {
             about,
             subject: None,
             workload: None,
-            cause: Cause::Assumption(text.into()),
+            cause: DoubtCause::Assumption(text.into()),
             place: None,
             project: None,
         }
     }
 
     /// The aspect that may differ and the place that shows it. `None` for a doubt about something else, or without a place.
-    pub fn evidence(&self) -> Option<(Aspect, Span)> {
-        let About::Aspect(aspect) = self.about else { return None };
+    pub fn evidence(&self) -> Option<(DoubtAspect, Span)> {
+        let DoubtAbout::Aspect(aspect) = self.about else { return None };
         Some((aspect, self.place?))
     }
 
     /// Whether another text may take the place of its target.
     pub fn may_replace_text(&self) -> bool {
-        matches!(self.about, About::AsWritten | About::Replaced)
+        matches!(self.about, DoubtAbout::AsWritten | DoubtAbout::Replaced)
     }
 
     /// Whether it may concern this node.
@@ -260,12 +260,12 @@ impl Doubt {
 
 impl Doubts {
     /// Records a doubt about these targets.
-    pub fn add(&mut self, doubt: Doubt, targets: impl IntoIterator<Item = Target>) {
+    pub fn add(&mut self, doubt: Doubt, targets: impl IntoIterator<Item = DoubtTarget>) {
         self.add_all(vec![doubt], targets);
     }
 
     /// The same for several.
-    pub fn add_all(&mut self, doubts: Vec<Doubt>, targets: impl IntoIterator<Item = Target>) {
+    pub fn add_all(&mut self, doubts: Vec<Doubt>, targets: impl IntoIterator<Item = DoubtTarget>) {
         let may_replace_text = doubts.iter().any(Doubt::may_replace_text);
         for target in targets {
             self.by_target.entry(target).or_default().push(self.groups.len());
@@ -276,7 +276,7 @@ impl Doubts {
     }
 
     /// Those about exactly this target.
-    pub fn about(&self, target: Target) -> impl Iterator<Item = &Doubt> {
+    pub fn about(&self, target: DoubtTarget) -> impl Iterator<Item = &Doubt> {
         self.by_target.get(&target).into_iter().flatten().filter_map(|at| self.groups.get(*at)).flatten()
     }
 
@@ -292,14 +292,15 @@ impl Doubts {
             texts.partition_point(|text| (text.span.file, text.span.start) <= (place.file, place.start));
         let before = texts.iter().take(end).rev();
         let near = before.take_while(move |text| text.span.file == place.file && text.reach >= place.end);
-        let around = near.filter(move |text| text.span.contains(place)).map(|text| Target::Text(text.span));
-        around.chain([Target::File(place.file)]).flat_map(|target| self.about(target))
+        let around =
+            near.filter(move |text| text.span.contains(place)).map(|text| DoubtTarget::Text(text.span));
+        around.chain([DoubtTarget::File(place.file)]).flat_map(|target| self.about(target))
     }
 
     fn sorted_texts(&self) -> Vec<SortedText> {
         let mut texts = Vec::new();
         for target in self.by_target.keys() {
-            if let Target::Text(span) = *target {
+            if let DoubtTarget::Text(span) = *target {
                 texts.push(SortedText { span, reach: span.end });
             }
         }

@@ -6,16 +6,16 @@ use kraftlint_reading::source::{FileId, Span};
 
 /// Something that was not read.
 #[derive(Debug, Clone)]
-pub struct Unread {
+pub struct UnreadDeployment {
     /// The sign by which it was recognised.
     pub span: Span,
     /// What it is.
-    pub form: Form,
+    pub form: UnreadKind,
 }
 
 /// What it is.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Form {
+pub enum UnreadKind {
     /// A Helm chart, with the names of its values files.
     Chart(Vec<String>),
     /// A command or a resource that installs a chart.

@@ -124,7 +124,7 @@ pub fn may_be_report(file: &str) -> bool {
 
 /// The program that runs the commands in a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Runner {
+pub enum CommandRunner {
     /// For a makefile.
     Make,
     /// For a justfile.
@@ -138,15 +138,17 @@ pub enum Runner {
 }
 
 /// The program that a file with this name is for.
-pub fn runner_of(file: &str) -> Option<Runner> {
+pub fn runner_of(file: &str) -> Option<CommandRunner> {
     let name = path::file_name(file);
     let is_jenkinsfile = name.split(['.', '-', '_']).any(|word| word.eq_ignore_ascii_case("jenkinsfile"));
     match name {
-        "package.json" => Some(Runner::Npm),
-        "justfile" | "Justfile" | ".justfile" => Some(Runner::Just),
-        _ if crate::source::is_makefile(name) => Some(Runner::Make),
-        _ if is_yaml(name) => name.to_ascii_lowercase().starts_with("taskfile.").then_some(Runner::Task),
-        _ if is_jenkinsfile && extension(name) != "md" => Some(Runner::Jenkins),
+        "package.json" => Some(CommandRunner::Npm),
+        "justfile" | "Justfile" | ".justfile" => Some(CommandRunner::Just),
+        _ if crate::source::is_makefile(name) => Some(CommandRunner::Make),
+        _ if is_yaml(name) => {
+            name.to_ascii_lowercase().starts_with("taskfile.").then_some(CommandRunner::Task)
+        }
+        _ if is_jenkinsfile && extension(name) != "md" => Some(CommandRunner::Jenkins),
         _ => None,
     }
 }

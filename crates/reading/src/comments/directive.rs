@@ -3,17 +3,17 @@
 use super::template::is_jinja;
 use super::{C, CONFIG, PHP, PYTHON, Syntax, XML, scan};
 use crate::by_name;
-use crate::comment_signs::{DASHES, HASH, JINJA, MARKUP, REM, SLASHES, Signs, is_hcl, split};
+use crate::comment_signs::{CommentSigns, DASHES, HASH, JINJA, MARKUP, REM, SLASHES, is_hcl, split};
 use crate::source::without_mark;
 use crate::source::{File, FileId, Role, Span, path, role_of};
 
 /// The signs of a new comment in `file`. JSON has none.
-pub fn signs_for(file: &File) -> Option<Signs> {
+pub fn signs_for(file: &File) -> Option<CommentSigns> {
     if is_jinja(file) { Some(JINJA) } else { signs_of_language(file) }
 }
 
 /// For a template, those of the file that it becomes.
-fn signs_of_language(file: &File) -> Option<Signs> {
+fn signs_of_language(file: &File) -> Option<CommentSigns> {
     let name = plain_name(file);
     let start = file.content().body().as_bytes().trim_ascii_start();
     Some(match by_name::extension(name) {
@@ -25,7 +25,7 @@ fn signs_of_language(file: &File) -> Option<Signs> {
         "config" if start.starts_with(b"<") => MARKUP,
         "mod" | "jaas" | "alloy" | "bicep" | "cue" | "jsonnet" | "libsonnet" | "sbt" => SLASHES,
         _ if by_name::is_source(name)
-            || by_name::runner_of(name) == Some(by_name::Runner::Jenkins)
+            || by_name::runner_of(name) == Some(by_name::CommandRunner::Jenkins)
             || is_jaas(file) =>
         {
             SLASHES

@@ -3,12 +3,12 @@
 //! Source: `oracle/ansible/handlers`.
 
 use crate::by_name;
-use crate::comment_signs::{JINJA, Signs, split};
+use crate::comment_signs::{CommentSigns, JINJA, split};
 use crate::source::without_mark;
 use crate::source::{File, FileId, Span, TemplateOptions};
 
 /// Takes its line end with it, and the indent of the next line.
-const TRIMMING: Signs = Signs { close: "-#}", ..JINJA };
+const TRIMMING: CommentSigns = CommentSigns { close: "-#}", ..JINJA };
 
 const TAGS: [(&str, &str); 3] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}")];
 

@@ -1,17 +1,17 @@
 //! `build`: how a service's image is built.
 
 use super::field::Field;
-use super::loading::Loading;
+use super::loading::ProjectLoader;
 use super::model::RawService;
-use super::project::Build;
-use super::values::Values;
+use super::project::ServiceBuild;
+use super::values::InterpolatedFile;
 use super::windows_paths;
 use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Build> {
-    let mut found: Option<Build> = None;
+pub(super) fn read(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<ServiceBuild> {
+    let mut found: Option<ServiceBuild> = None;
     for layer in raw.of(Field::Build).filter(|l| l.drops.is_none()) {
         let values = state.values(layer.at.file, layer.at.scope);
         let node = layer.at.node;
@@ -23,7 +23,10 @@ pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Buil
             continue;
         }
         let get = |key: &str| tree.get(node, key).map(|e| e.value);
-        let here = || Build { folder: Some(path::normalise(&values.scope.folder)), ..Build::default() };
+        let here = || ServiceBuild {
+            folder: Some(path::normalise(&values.scope.folder)),
+            ..ServiceBuild::default()
+        };
         let build = found.get_or_insert_with(here);
         if let Some(text) = get("context").and_then(|n| values.string(n)) {
             build.folder = context(state, &values, &text);
@@ -47,7 +50,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Buil
 }
 
 /// The folder that is built; `None` if it is remote or unknown.
-fn context(state: &mut Loading<'_, '_>, values: &Values, text: &Text) -> Option<String> {
+fn context(state: &mut ProjectLoader<'_, '_>, values: &InterpolatedFile, text: &Text) -> Option<String> {
     let Some(known) = text.known() else { return values.below_working_directory(text) };
     if known.contains("://") || known.starts_with("git@") {
         return None;
@@ -57,7 +60,7 @@ fn context(state: &mut Loading<'_, '_>, values: &Values, text: &Text) -> Option<
 }
 
 /// A mapping, or a list of `NAME=value`.
-fn arguments(values: &Values, node: NodeId) -> Vec<(Text, Option<Text>)> {
+fn arguments(values: &InterpolatedFile, node: NodeId) -> Vec<(Text, Option<Text>)> {
     let tree = values.tree();
     if tree.is_mapping(node) {
         let entries = tree.entries(node).into_iter();

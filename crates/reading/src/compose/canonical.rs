@@ -5,24 +5,24 @@
 //! Compose checks nothing else in the services of an extended file that no service extends. The schema itself
 //! is in `schema`.
 
-use super::loading::Loading;
-use super::model::{Layer, RawService};
+use super::loading::ProjectLoader;
+use super::model::{FieldLayer, RawService};
 use super::mount_syntax;
-use super::port_syntax::{self, Parsed};
-use super::schema::{self, Fault};
-use super::values::Values;
+use super::port_syntax::{self, ParsedPort};
+use super::schema::{self, SchemaViolation};
+use super::values::InterpolatedFile;
 use crate::hash::HashSet;
 use crate::source::path;
-use crate::yaml::{Kind, NodeId, Plain};
+use crate::yaml::{NodeId, ScalarType, YamlKind};
 
 /// What is wrong with the value of a service's field, apart from its schema. `skip`: entries that others
 /// override.
 pub(super) fn fault(
-    values: &Values,
+    values: &InterpolatedFile,
     field: &str,
     node: NodeId,
     skip: Option<&HashSet<NodeId>>,
-) -> Option<Fault> {
+) -> Option<SchemaViolation> {
     if let Some(fault) = odd(values, field, node, skip) {
         return Some(fault);
     }
@@ -34,11 +34,11 @@ pub(super) fn fault(
 
 /// Like [`fault`], for a value whose strings were already checked against the schema, and so converted.
 pub(super) fn odd(
-    values: &Values,
+    values: &InterpolatedFile,
     field: &str,
     node: NodeId,
     skip: Option<&HashSet<NodeId>>,
-) -> Option<Fault> {
+) -> Option<SchemaViolation> {
     if values.file.has_template {
         return None;
     }
@@ -47,7 +47,11 @@ pub(super) fn odd(
 
 /// A bind mount without a source, from which Compose cannot make a path. In a project's own files, only the
 /// merged result counts.
-pub(super) fn without_source(values: &Values, field: &str, node: NodeId) -> Option<Fault> {
+pub(super) fn without_source(
+    values: &InterpolatedFile,
+    field: &str,
+    node: NodeId,
+) -> Option<SchemaViolation> {
     if field != "volumes" || values.file.has_template {
         return None;
     }
@@ -60,11 +64,11 @@ pub(super) fn without_source(values: &Values, field: &str, node: NodeId) -> Opti
 /// The first fault that `check` finds in one layer of a field, apart from faults in entries that are
 /// overridden.
 pub(super) fn first_fault(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     raw: &RawService,
-    layer: &Layer,
-    check: impl Fn(Option<&HashSet<NodeId>>) -> Option<Fault>,
-) -> Option<Fault> {
+    layer: &FieldLayer,
+    check: impl Fn(Option<&HashSet<NodeId>>) -> Option<SchemaViolation>,
+) -> Option<SchemaViolation> {
     let fault = check(None)?;
     let skip = replaced(state, raw, layer);
     if skip.is_empty() { Some(fault) } else { check(Some(&skip)) }
@@ -72,7 +76,11 @@ pub(super) fn first_fault(
 
 /// The entries of a list that later ones override before Compose checks either: entries of the same list or,
 /// for a list that `extends` brought in, of the service itself.
-pub(super) fn replaced(state: &mut Loading<'_, '_>, raw: &RawService, layer: &Layer) -> HashSet<NodeId> {
+pub(super) fn replaced(
+    state: &mut ProjectLoader<'_, '_>,
+    raw: &RawService,
+    layer: &FieldLayer,
+) -> HashSet<NodeId> {
     let mut together = Vec::new();
     for place in raw.layers.iter().skip_while(|l| !std::ptr::eq(*l, layer)) {
         if place.field == layer.field && place.drops.is_none() && place.document == layer.document {
@@ -111,30 +119,32 @@ enum Is {
     Unknown,
 }
 
-fn is(values: &Values, node: NodeId) -> Is {
+fn is(values: &InterpolatedFile, node: NodeId) -> Is {
     let tree = values.tree();
     match tree.resolve(node).map(|id| tree.kind(id)) {
         _ if values.is_template(node) => Is::Unknown,
-        Some(Kind::Mapping(_)) => Is::Mapping,
-        Some(Kind::Sequence(_)) => Is::List,
+        Some(YamlKind::Mapping(_)) => Is::Mapping,
+        Some(YamlKind::Sequence(_)) => Is::List,
         _ => match values.plain(node) {
-            Some(Plain::Null) => Is::Null,
-            Some(Plain::String) if values.is_fixed(node) => Is::Text,
-            Some(Plain::String) if values.string(node).is_some_and(|t| t.slice().has_hole()) => Is::Unknown,
-            Some(Plain::String | Plain::Merge) => Is::Text,
-            Some(Plain::Integer) => Is::Number,
+            Some(ScalarType::Null) => Is::Null,
+            Some(ScalarType::String) if values.is_fixed(node) => Is::Text,
+            Some(ScalarType::String) if values.string(node).is_some_and(|t| t.slice().has_hole()) => {
+                Is::Unknown
+            }
+            Some(ScalarType::String | ScalarType::Merge) => Is::Text,
+            Some(ScalarType::Integer) => Is::Number,
             Some(_) => Is::Else,
             None => Is::Unknown,
         },
     }
 }
 
-fn items(values: &Values, node: NodeId) -> impl Iterator<Item = NodeId> {
+fn items(values: &InterpolatedFile, node: NodeId) -> impl Iterator<Item = NodeId> {
     values.tree().items(node).iter().copied()
 }
 
 /// Entries without a usable key.
-fn entries(values: &Values, field: &str, node: NodeId) -> Option<Fault> {
+fn entries(values: &InterpolatedFile, field: &str, node: NodeId) -> Option<SchemaViolation> {
     let get = |node, key: &str| values.tree().get(node, key).map(|e| e.value);
     let texts = |node: Option<NodeId>| {
         let wrong = |n: &NodeId| !matches!(is(values, *n), Is::Text | Is::Unknown);
@@ -182,11 +192,11 @@ fn entries(values: &Values, field: &str, node: NodeId) -> Option<Fault> {
 
 /// The key of a list entry (`override/uncity.go`), in fields whose entries may be more than strings. Of several
 /// entries with the same key, the last one wins, and Compose does not check the others.
-pub(super) fn key(values: &Values, field: &str, item: NodeId) -> Option<String> {
+pub(super) fn key(values: &InterpolatedFile, field: &str, item: NodeId) -> Option<String> {
     let text = |node: NodeId| values.text(node).map(|t| t.as_str().to_owned());
     let get = |key: &str| values.tree().get(item, key).map(|e| e.value);
     if !values.tree().is_mapping(item) {
-        let is_number = field == "ports" && values.plain(item) == Some(Plain::Integer);
+        let is_number = field == "ports" && values.plain(item) == Some(ScalarType::Integer);
         let text = if is_number { values.text(item)? } else { values.string(item)? };
         return Some(match field {
             "volumes" => mount_syntax::short_key(&text, &values.scope.folder)?,
@@ -214,7 +224,9 @@ pub(super) fn key(values: &Values, field: &str, item: NodeId) -> Option<String> 
             None
         }
         "ports" => match port_syntax::entry(values, item) {
-            Parsed::Ports(ports, is_number) => ports.first().map(|port| port_syntax::key(port, is_number)),
+            ParsedPort::Ports(ports, is_number) => {
+                ports.first().map(|port| port_syntax::key(port, is_number))
+            }
             _ => None,
         },
         _ => None,
@@ -232,8 +244,8 @@ pub(super) fn env_file_key(written: &str, folder: &str) -> String {
 /// a mapping (`override/merge.go`, `MergeYaml`). `as_written`: which of the two is not yet expanded to its long
 /// form.
 pub(super) fn clash(
-    (earlier, e): (&Values, NodeId),
-    (later, l): (&Values, NodeId),
+    (earlier, e): (&InterpolatedFile, NodeId),
+    (later, l): (&InterpolatedFile, NodeId),
     path: &mut Vec<String>,
     as_written: (bool, bool),
 ) -> Option<NodeId> {
@@ -251,8 +263,9 @@ pub(super) fn clash(
         // A string is the build context.
         "build" if !both => return None,
         "logging" if both => {
-            let driver =
-                |values: &Values, node| values.tree().get(node, "driver").map(|e| values.deep(e.value));
+            let driver = |values: &InterpolatedFile, node| {
+                values.tree().get(node, "driver").map(|e| values.deep(e.value))
+            };
             let (one, other) = (driver(earlier, e), driver(later, l));
             if one.is_some() && other.is_some() && one != other {
                 return None;
@@ -260,7 +273,7 @@ pub(super) fn clash(
         }
         _ => {}
     }
-    let kind = |values: &Values, node, as_written: bool| match (name.as_str(), is(values, node)) {
+    let kind = |values: &InterpolatedFile, node, as_written: bool| match (name.as_str(), is(values, node)) {
         ("gpus", Is::Text) if !as_written => Is::List,
         ("build.ssh", Is::List) if !as_written => Is::Mapping,
         (_, kind) => kind,
@@ -285,13 +298,22 @@ pub(super) fn clash(
 }
 
 /// The part of a value that cannot be merged with an earlier value of the same `x-` key.
-pub(super) fn extension(key: &str, earlier: (&Values, NodeId), later: (&Values, NodeId)) -> Option<Fault> {
+pub(super) fn extension(
+    key: &str,
+    earlier: (&InterpolatedFile, NodeId),
+    later: (&InterpolatedFile, NodeId),
+) -> Option<SchemaViolation> {
     let node = clash(earlier, later, &mut vec![key.to_owned()], (true, true))?;
     Some((node, format!("this value of `{key}` cannot be merged with the earlier one")))
 }
 
 /// A value that has no long form.
-fn shape(values: &Values, field: &str, node: NodeId, skip: Option<&HashSet<NodeId>>) -> Option<Fault> {
+fn shape(
+    values: &InterpolatedFile,
+    field: &str,
+    node: NodeId,
+    skip: Option<&HashSet<NodeId>>,
+) -> Option<SchemaViolation> {
     let wrong = |node: NodeId| Some((node, format!("`{field}` cannot have this value")));
     let items = |list| items(values, list).filter(|item| !skip.is_some_and(|s| s.contains(item)));
     let each =
@@ -321,7 +343,7 @@ fn shape(values: &Values, field: &str, node: NodeId, skip: Option<&HashSet<NodeI
             items(node).find_map(|item| match is(values, item) {
                 Is::Mapping | Is::Unknown => None,
                 Is::Text | Is::Number => match port_syntax::entry(values, item) {
-                    Parsed::Refused(message) => Some((item, message)),
+                    ParsedPort::Refused(message) => Some((item, message)),
                     _ => None,
                 },
                 _ => wrong(item),
@@ -332,7 +354,7 @@ fn shape(values: &Values, field: &str, node: NodeId, skip: Option<&HashSet<NodeI
     }
 }
 
-fn limits(values: &Values, node: NodeId) -> Option<Fault> {
+fn limits(values: &InterpolatedFile, node: NodeId) -> Option<SchemaViolation> {
     let entries = values.tree().entries(node);
     // A string is already a number by now, or was rejected.
     let number = |n: NodeId| matches!(is(values, n), Is::Number | Is::Text | Is::Unknown);
@@ -347,7 +369,7 @@ fn limits(values: &Values, node: NodeId) -> Option<Fault> {
 }
 
 /// The part of `build` that has no long form.
-fn build(values: &Values, node: NodeId) -> Option<Fault> {
+fn build(values: &InterpolatedFile, node: NodeId) -> Option<SchemaViolation> {
     let get = |key: &str| values.tree().get(node, key).map(|e| e.value);
     let text = |n: &NodeId| values.string(*n).map(|t| t.as_str().to_owned());
     let ssh = get("ssh").and_then(|ssh| match is(values, ssh) {

@@ -2,17 +2,17 @@
 //! are checked. For the form of single fields, see `forms`.
 
 use super::field::Field;
-use super::loading::Loading;
+use super::loading::ProjectLoader;
 use super::model::RawService;
 use super::scalar;
-use super::values::Values;
+use super::values::InterpolatedFile;
 use crate::size;
 use crate::source::Span;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// The conflicts and their places.
-pub(super) fn find(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
+pub(super) fn find(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
     let mut found = Vec::new();
     let (mut scale, mut replicas) = (None, None);
     let (mut dockerfile, mut inline, mut test) = (None, None, None);
@@ -71,14 +71,14 @@ pub(super) fn find(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<(Span, 
 }
 
 /// True for a `watch` entry that has a target or does not need one (`loader/validate.go`).
-fn has_target(values: &Values, watch: NodeId) -> bool {
+fn has_target(values: &InterpolatedFile, watch: NodeId) -> bool {
     let get = |key: &str| values.tree().get(watch, key).and_then(|e| values.text(e.value));
     get("target").is_some_and(|t| !t.as_str().is_empty())
         || get("action").is_some_and(|a| !a.known().is_some_and(|a| !matches!(a, "rebuild" | "restart")))
 }
 
 /// Limits that are set in two ways must agree; a limit missing from `deploy` counts as zero.
-fn limits(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
+fn limits(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
     const PAIRS: [(&str, &str, &str); 4] = [
         ("cpus", "limits", "cpus"),
         ("mem_limit", "limits", "memory"),

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::command_line::{CommandLine, is_program, stack_deploy_line};
 use super::recognise::OVERRIDE;
-use super::start::{Basis, Creates};
+use super::start::{CreatedContainers, StartEvidence};
 use crate::by_name;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, Span, path};
@@ -14,9 +14,9 @@ use crate::words::{contains_any, is_listed};
 
 /// A call of Compose, as it is written. Its paths may have holes.
 #[derive(Debug, Clone, Default)]
-pub struct Command {
+pub struct ComposeCommand {
     /// How sure it is that it starts its files.
-    pub basis: Basis,
+    pub basis: StartEvidence,
     /// The file that has it.
     pub file: String,
     /// The target or job in that file.
@@ -34,37 +34,37 @@ pub struct Command {
     /// The words after its verb, without options.
     pub services: Vec<String>,
     /// The values that are in a text which was not parsed, or in a file that its shell loads.
-    pub assignments: Vec<Assignment>,
+    pub assignments: Vec<PlainAssignment>,
     /// It may get a `COMPOSE_FILE` or further options from something that was not read.
     pub has_unread_source: bool,
     /// It may get variables that are not among its values.
     pub has_open_variables: bool,
-    /// See [`Start::series`](super::Start::series).
+    /// See [`Start::series`](super::ComposeStart::series).
     pub series: Option<Span>,
-    /// See [`Start::is_remote`](super::Start::is_remote).
+    /// See [`Start::is_remote`](super::ComposeStart::is_remote).
     pub is_remote: bool,
-    /// See [`Start::hosts`](super::Start::hosts).
+    /// See [`Start::hosts`](super::ComposeStart::hosts).
     pub hosts: Vec<String>,
-    /// See [`Start::is_in_test`](super::Start::is_in_test).
+    /// See [`Start::is_in_test`](super::ComposeStart::is_in_test).
     pub is_in_test: bool,
     /// Its shell may get the variables of a `.env` in a way that its values do not show.
     pub may_load_dotenv: bool,
-    /// See [`Start::unknown_variables`](super::Start::unknown_variables).
+    /// See [`Start::unknown_variables`](super::ComposeStart::unknown_variables).
     pub unknown_variables: Vec<String>,
     /// It is a `docker stack deploy`.
     pub is_stack: bool,
-    /// See [`Start::is_in_prose`](super::Start::is_in_prose).
+    /// See [`Start::is_in_prose`](super::ComposeStart::is_in_prose).
     pub(super) is_in_prose: bool,
     pub(super) env_files: Vec<String>,
     pub(super) project_directory: Option<String>,
-    pub(super) creates: Creates,
+    pub(super) creates: CreatedContainers,
     /// Its `files` are from `COMPOSE_FILE`.
     has_file_list: bool,
 }
 
 /// A variable with a plain value, in a file that is only opened if a project uses it.
 #[derive(Debug, Clone)]
-pub struct Assignment {
+pub struct PlainAssignment {
     /// The path of the file.
     pub file: String,
     /// The name of the variable.
@@ -75,14 +75,14 @@ pub struct Assignment {
     pub places: Option<[Range<usize>; 2]>,
 }
 
-impl Command {
+impl ComposeCommand {
     /// The one with these `words`, of which `line` has the options.
-    pub fn new(line: &CommandLine<'_>, words: &[&str], basis: Basis) -> Command {
+    pub fn new(line: &CommandLine<'_>, words: &[&str], basis: StartEvidence) -> ComposeCommand {
         let owned = |option| line.values(option).map(str::to_owned).collect();
         let (verb, arguments) = words.get(line.verb..).and_then(<[_]>::split_first).unwrap_or((&"", &[]));
         let arguments = arguments.get(..MAX_SERVICES).unwrap_or(arguments);
-        Command {
-            basis: if matches!(*verb, "up" | "create" | "deploy") { basis } else { Basis::Mentioned },
+        ComposeCommand {
+            basis: if matches!(*verb, "up" | "create" | "deploy") { basis } else { StartEvidence::Mentioned },
             files: line.files().map(str::to_owned).collect(),
             env_files: owned("--env-file"),
             profiles: owned("--profile"),
@@ -90,7 +90,7 @@ impl Command {
             project_directory: line.values("--project-directory").last().map(str::to_owned),
             creates: creates(verb, arguments),
             is_stack: line.is_stack,
-            ..Command::default()
+            ..ComposeCommand::default()
         }
     }
 
@@ -149,17 +149,21 @@ fn services(verb: &str, arguments: &[&str]) -> Vec<String> {
     services
 }
 
-fn creates(verb: &str, arguments: &[&str]) -> Creates {
+fn creates(verb: &str, arguments: &[&str]) -> CreatedContainers {
     if !verb.is_empty() && is_listed(verb, WITHOUT_CONTAINERS) || arguments.contains(&"--dry-run") {
-        return Creates::Nothing;
+        return CreatedContainers::Nothing;
     }
-    if arguments.contains(&"--no-deps") { Creates::OnlyNamed } else { Creates::WithDependencies }
+    if arguments.contains(&"--no-deps") {
+        CreatedContainers::OnlyNamed
+    } else {
+        CreatedContainers::WithDependencies
+    }
 }
 
 /// How the projects of a repository are started.
 #[derive(Debug, Default)]
-pub(super) struct Habits {
-    pub(super) commands: Vec<Command>,
+pub(super) struct StartConventions {
+    pub(super) commands: Vec<ComposeCommand>,
     /// Variables that are set in a script or a README.
     pub(super) given: HashSet<String>,
     /// Variables that are set in a sample env file.
@@ -173,14 +177,14 @@ pub(super) struct Habits {
 pub(super) fn find(
     files: &dyn Files,
     sources: &Sources,
-    parsed: &[Command],
+    parsed: &[ComposeCommand],
     unset: &HashSet<String>,
     inside: &HashSet<FileId>,
-) -> Habits {
+) -> StartConventions {
     let understood: HashSet<&str> = parsed.iter().map(|command| command.file.as_str()).collect();
     let with_list = parsed.iter().filter(|command| command.has_file_list);
     let followed: HashSet<&str> = with_list.map(|command| command.file.as_str()).collect();
-    let mut found = Habits { commands: parsed.to_vec(), ..Habits::default() };
+    let mut found = StartConventions { commands: parsed.to_vec(), ..StartConventions::default() };
     let mut add = |name: &str, bytes: &[u8]| {
         if !unset.is_empty() && (may_hold_commands(path::file_name(name)) || name.contains(".github/")) {
             let is_sample = by_name::is_sample(name) && is_other_env_file(path::file_name(name));
@@ -198,7 +202,7 @@ pub(super) fn find(
         }
         for mut command in commands(name, &text) {
             if understood.contains(name) {
-                command.basis = Basis::Mentioned;
+                command.basis = StartEvidence::Mentioned;
             }
             found.commands.push(command);
         }
@@ -258,7 +262,7 @@ fn is_other_env_file(name: &str) -> bool {
 }
 
 /// The commands in the text of a file.
-fn commands(file: &str, text: &str) -> Vec<Command> {
+fn commands(file: &str, text: &str) -> Vec<ComposeCommand> {
     let text = text.replace('\r', "").replace("\\\n", " ").replace(" `\n", " ");
     let (mut found, mut entered, mut exported) = (Vec::new(), String::new(), Vec::new());
     let mut is_in_block = false;
@@ -300,7 +304,7 @@ fn commands(file: &str, text: &str) -> Vec<Command> {
             command
                 .folders
                 .extend(path::folders_above(file).filter(|_| !entered.is_empty()).map(str::to_owned));
-            found.push(Command { file: file.to_owned(), is_remote, is_in_prose, ..command });
+            found.push(ComposeCommand { file: file.to_owned(), is_remote, is_in_prose, ..command });
             at = next;
         }
     }
@@ -330,22 +334,26 @@ fn names_other_machine(text: &str) -> bool {
 }
 
 /// The command that begins at this word, and the position after its options.
-fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)> {
+fn command_at(file: &str, words: &[&str], at: usize) -> Option<(ComposeCommand, usize)> {
     let (before, rest) = words.split_at_checked(at)?;
     if let Some((_, list)) = rest.first()?.split_once("COMPOSE_FILE=") {
-        let mut command = Command { basis: Basis::Mentioned, ..Command::default() };
+        let mut command = ComposeCommand { basis: StartEvidence::Mentioned, ..ComposeCommand::default() };
         command.set("COMPOSE_FILE", list);
         return Some((command, at + 1));
     }
 
     let (line, basis) = match rest {
-        ["stack", "deploy" | "up", ..] => (stack_deploy_line(rest)?, Basis::Described),
-        [program, ..] if is_program(program) => (CommandLine::from_options(rest, 1), Basis::Described),
+        ["stack", "deploy" | "up", ..] => (stack_deploy_line(rest)?, StartEvidence::Described),
+        [program, ..] if is_program(program) => {
+            (CommandLine::from_options(rest, 1), StartEvidence::Described)
+        }
         // `FILES := -f a.yml -f b.yml`
-        ["-f" | "--file" | "--env-file", ..] => (CommandLine::from_options(rest, 0), Basis::Mentioned),
+        ["-f" | "--file" | "--env-file", ..] => {
+            (CommandLine::from_options(rest, 0), StartEvidence::Mentioned)
+        }
         _ => return None,
     };
-    let mut command = Command::new(&line, rest, basis);
+    let mut command = ComposeCommand::new(&line, rest, basis);
     for (name, value) in
         before.iter().rev().skip_while(|word| **word == "docker").map_while(|word| word.split_once('='))
     {
@@ -354,15 +362,15 @@ fn command_at(file: &str, words: &[&str], at: usize) -> Option<(Command, usize)>
         let is_meant = !file.ends_with(".md") || by_name::is_stage(value) || value.parse::<u32>().is_ok();
         if is_meant && !name.is_empty() && !value.is_empty() && !value.has_hole() {
             let (file, name, value) = (file.to_owned(), name.to_owned(), value.to_owned());
-            command.assignments.push(Assignment { file, name, value, places: None });
+            command.assignments.push(PlainAssignment { file, name, value, places: None });
         }
     }
 
     let has_options = match basis {
-        Basis::Mentioned => command.files.len() > 1,
+        StartEvidence::Mentioned => command.files.len() > 1,
         _ => !command.files.is_empty() || !command.env_files.is_empty(),
     };
-    (has_options || command.basis != Basis::Mentioned).then_some((command, at + line.verb))
+    (has_options || command.basis != StartEvidence::Mentioned).then_some((command, at + line.verb))
 }
 
 /// The line with a hole for each `$NAME`, `${NAME}`, `$(NAME)`, `{{ name }}` and `<name>`.
@@ -399,8 +407,9 @@ mod tests {
     #[test]
     fn finds_commands() {
         let told = |text: &str| {
-            let one =
-                |w: &Command| format!("{} {}", w.files.join("+"), w.env_files.join("+")).trim().to_owned();
+            let one = |w: &ComposeCommand| {
+                format!("{} {}", w.files.join("+"), w.env_files.join("+")).trim().to_owned()
+            };
             commands("", text).iter().map(one).collect::<Vec<_>>().join("; ").replace(HOLE, "?")
         };
         assert_eq!(told("# docker compose -f a.yml -f x/b.yml up -d mq"), "a.yml+x/b.yml");

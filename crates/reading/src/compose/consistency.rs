@@ -1,18 +1,18 @@
 //! What Compose rejects in a whole project (compose-go `loader/validate.go`, `graph/cycle.go`; docker compose
 //! `CheckContainerNameUnicity`), and what the project needs from other files.
 
-use super::model::{Model, RawTop};
-use super::named::Named;
-use super::problem::{Problem, Problems};
-use super::project::Service;
-use super::service::Read;
+use super::model::{MergedFiles, RawTop};
+use super::named::NamedItems;
+use super::problem::{ComposeProblem, ComposeProblems};
+use super::project::ComposeService;
+use super::service::ServiceWithReferences;
 use crate::hash::{HashMap, HashSet};
 use crate::source::Span;
 use crate::text::{Slice, Text};
 
 /// Something that a project refers to but does not define.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(super) enum Need {
+pub(super) enum UndeclaredItem {
     /// A service with neither image nor build. This need and the next one make a file a fragment.
     Image(String),
     /// A network that is not declared.
@@ -29,17 +29,17 @@ pub(super) enum Need {
     Model(String),
 }
 
-impl Need {
+impl UndeclaredItem {
     /// True if a file with this need cannot be meant to be used alone.
     pub(super) fn is_strong(&self) -> bool {
-        matches!(self, Need::Image(_) | Need::Network(_))
+        matches!(self, UndeclaredItem::Image(_) | UndeclaredItem::Network(_))
     }
 }
 
 /// A need, where it arises, and Compose's message for it.
 #[derive(Debug, Clone)]
-pub(super) struct Lack {
-    pub(super) need: Need,
+pub(super) struct UndeclaredUse {
+    pub(super) need: UndeclaredItem,
     pub(super) span: Span,
     pub(super) service: String,
     pub(super) message: String,
@@ -48,30 +48,31 @@ pub(super) struct Lack {
 }
 
 /// What a project declares at the top level, and so provides to other files.
-pub(super) fn declared(model: &Model) -> Vec<Need> {
-    let names = |section: &Named<RawTop>, need: fn(String) -> Need| {
+pub(super) fn declared(model: &MergedFiles) -> Vec<UndeclaredItem> {
+    let names = |section: &NamedItems<RawTop>, need: fn(String) -> UndeclaredItem| {
         section.iter().map(|(name, _)| need(name.to_owned())).collect::<Vec<_>>()
     };
-    let mut all = names(&model.networks, Need::Network);
-    all.append(&mut names(&model.volumes, Need::Volume));
-    all.append(&mut names(&model.configs, Need::Config));
-    all.append(&mut names(&model.secrets, Need::Secret));
-    all.append(&mut names(&model.models, Need::Model));
+    let mut all = names(&model.networks, UndeclaredItem::Network);
+    all.append(&mut names(&model.volumes, UndeclaredItem::Volume));
+    all.append(&mut names(&model.configs, UndeclaredItem::Config));
+    all.append(&mut names(&model.secrets, UndeclaredItem::Secret));
+    all.append(&mut names(&model.models, UndeclaredItem::Model));
     all
 }
 
 /// What a project needs from other files.
-pub(super) fn lacks(model: &Model, services: &[Read]) -> Vec<Lack> {
+pub(super) fn lacks(model: &MergedFiles, services: &[ServiceWithReferences]) -> Vec<UndeclaredUse> {
     let mut all = Vec::new();
     // Most services have no such references.
-    let asks = |r: &Read| !r.contexts.is_empty() || dependencies(&r.service).next().is_some();
+    let asks =
+        |r: &ServiceWithReferences| !r.contexts.is_empty() || dependencies(&r.service).next().is_some();
     let asked = if services.iter().any(asks) { services } else { &[] };
     let names: HashMap<&str, bool> = asked.iter().map(|r| (r.service.name.as_str(), r.is_on)).collect();
     let built = asked.iter().filter(|r| r.service.build.is_some());
     let built: HashSet<&str> = built.map(|r| r.service.name.as_str()).collect();
     // The network `default` exists if a service is attached to it, which a service with a provider never is
     // (`loader/normalize.go`).
-    let on_default = |r: &Read| {
+    let on_default = |r: &ServiceWithReferences| {
         let named = r.networks.iter().any(|n| n.as_str() == "default");
         !r.provider && r.service.network_mode.is_none() && (named || r.networks.is_empty())
     };
@@ -80,14 +81,14 @@ pub(super) fn lacks(model: &Model, services: &[Read]) -> Vec<Lack> {
     for read in services.iter().filter(|r| r.is_on) {
         let service = &read.service;
         let name = service.name.as_str();
-        let mut lack = |need: Need, span: Span, message: String| {
+        let mut lack = |need: UndeclaredItem, span: Span, message: String| {
             let extending = Some(service.name.span()).filter(|own| own.file != span.file);
-            all.push(Lack { need, span, service: name.to_owned(), message, extending });
+            all.push(UndeclaredUse { need, span, service: name.to_owned(), message, extending });
         };
         let no_image = service.image.as_ref().is_none_or(|i| i.as_str().is_empty());
         if no_image && service.build.is_none() && !read.provider && !read.is_cut {
             let message = format!("the service `{name}` has neither `image` nor `build`");
-            lack(Need::Image(name.to_owned()), service.name.span(), message);
+            lack(UndeclaredItem::Image(name.to_owned()), service.name.span(), message);
         }
         for text in &read.networks {
             if let Some(n) = text.known()
@@ -95,20 +96,21 @@ pub(super) fn lacks(model: &Model, services: &[Read]) -> Vec<Lack> {
                 && !(n == "default" && has_default)
             {
                 let message = format!("the network `{n}` is not declared");
-                lack(Need::Network(n.to_owned()), text.span(), message);
+                lack(UndeclaredItem::Network(n.to_owned()), text.span(), message);
             }
         }
-        let mut undeclared = |texts: &[Text], declared: &Named<RawTop>, need: fn(String) -> Need, kind| {
-            for text in texts {
-                if let Some(n) = text.known().filter(|n| !declared.has(n)) {
-                    lack(need(n.to_owned()), text.span(), format!("the {kind} `{n}` is not declared"));
+        let mut undeclared =
+            |texts: &[Text], declared: &NamedItems<RawTop>, need: fn(String) -> UndeclaredItem, kind| {
+                for text in texts {
+                    if let Some(n) = text.known().filter(|n| !declared.has(n)) {
+                        lack(need(n.to_owned()), text.span(), format!("the {kind} `{n}` is not declared"));
+                    }
                 }
-            }
-        };
-        undeclared(&read.volumes, &model.volumes, Need::Volume, "volume");
-        undeclared(&read.configs, &model.configs, Need::Config, "config");
-        undeclared(&read.secrets, &model.secrets, Need::Secret, "secret");
-        undeclared(&read.models, &model.models, Need::Model, "model");
+            };
+        undeclared(&read.volumes, &model.volumes, UndeclaredItem::Volume, "volume");
+        undeclared(&read.configs, &model.configs, UndeclaredItem::Config, "config");
+        undeclared(&read.secrets, &model.secrets, UndeclaredItem::Secret, "secret");
+        undeclared(&read.models, &model.models, UndeclaredItem::Model, "model");
         for text in &read.contexts {
             let Some(n) = text.known() else { continue };
             let message = match names.get(n) {
@@ -116,7 +118,7 @@ pub(super) fn lacks(model: &Model, services: &[Read]) -> Vec<Lack> {
                 Some(_) => format!("the service `{n}` has no `build`, so no other build can use it"),
                 None => format!("the service `{n}` does not exist"),
             };
-            lack(Need::Service(n.to_owned()), text.span(), message);
+            lack(UndeclaredItem::Service(n.to_owned()), text.span(), message);
         }
         let may_be_off = |n: &str| service.depends_on.iter().any(|d| d.service.as_str() == n && !d.required);
         let shared = shared_network(service);
@@ -130,14 +132,14 @@ pub(super) fn lacks(model: &Model, services: &[Read]) -> Vec<Lack> {
                 }
                 Some(_) => continue,
             };
-            lack(Need::Service(n.to_owned()), text.span(), message);
+            lack(UndeclaredItem::Service(n.to_owned()), text.span(), message);
         }
     }
     all
 }
 
 /// The services that a service waits for or shares a network stack with.
-fn dependencies(service: &Service) -> impl Iterator<Item = Slice<'_>> {
+fn dependencies(service: &ComposeService) -> impl Iterator<Item = Slice<'_>> {
     let depends_on = service.depends_on.iter().map(|d| d.service.slice());
     let links = service.links.iter().map(|l| l.0.slice());
     let needs = service.needs.iter().map(Text::slice);
@@ -145,7 +147,7 @@ fn dependencies(service: &Service) -> impl Iterator<Item = Slice<'_>> {
 }
 
 /// The service whose network stack this service uses.
-fn shared_network(service: &Service) -> Option<Slice<'_>> {
+fn shared_network(service: &ComposeService) -> Option<Slice<'_>> {
     let mode = service.network_mode.as_ref()?;
     let at = mode.as_str().starts_with("service:").then_some("service:".len())?;
     Some(mode.slice().range(at..mode.as_str().len()))
@@ -159,7 +161,11 @@ pub const NAME_WITH_REPLICAS: &str = "a service with several replicas cannot hav
 
 /// Reports what Compose rejects in enabled services. Like Compose, it skips services whose profile is not
 /// selected.
-pub(super) fn check(services: &[Read], named_profiles: bool, problems: &mut Problems) {
+pub(super) fn check(
+    services: &[ServiceWithReferences],
+    named_profiles: bool,
+    problems: &mut ComposeProblems,
+) {
     let mut containers: HashMap<&str, &Text> = HashMap::default();
     for read in services {
         let service = &read.service;
@@ -184,7 +190,7 @@ pub(super) fn check(services: &[Read], named_profiles: bool, problems: &mut Prob
                 && containers.insert(known, text).is_some()
             {
                 let (span, service) = (text.span(), name.to_owned());
-                let problem = Problem::ContainerNameTwice { span, name: known.to_owned(), service };
+                let problem = ComposeProblem::ContainerNameTwice { span, name: known.to_owned(), service };
                 problems.add(span, problem);
             }
         }
@@ -198,7 +204,7 @@ pub(super) fn check(services: &[Read], named_profiles: bool, problems: &mut Prob
 }
 
 /// Reports one place in each circular dependency.
-fn cycles(services: &[Read], problems: &mut Problems) {
+fn cycles(services: &[ServiceWithReferences], problems: &mut ComposeProblems) {
     let index: HashMap<&str, usize> =
         services.iter().enumerate().map(|(i, r)| (r.service.name.as_str(), i)).collect();
     let edges: Vec<Vec<(usize, Slice<'_>)>> = services

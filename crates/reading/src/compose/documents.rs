@@ -1,23 +1,23 @@
-//! From files to a [`Model`]: documents, sections, merge tags.
+//! From files to a [`MergedFiles`]: documents, sections, merge tags.
 //!
 //! The order is that of compose-go (`loader/loader.go`, `loadYamlFile`). For each document: interpolate,
 //! resolve includes, remove from earlier documents what its tags say, resolve `extends`, then merge it on top.
 
 use super::field::Field;
-use super::loading::{Loading, Stage};
-use super::model::{At, Layer, Model, RawService, RawTop, Reset, Section};
-use super::problem::Problem;
+use super::loading::{MergeStage, ProjectLoader};
+use super::model::{FieldLayer, MergedFiles, RawService, RawTop, ScopedNode, TagReset, TopLevelSection};
+use super::problem::ComposeProblem;
 use super::tags::{tags_below_merge, tags_of_entries};
-use super::values::Values;
+use super::values::InterpolatedFile;
 use super::{canonical, file_checks, resources, schema, service};
 use crate::hash::HashSet;
 use crate::source::{FileId, Span};
-use crate::yaml::{self, NodeId, Plain};
+use crate::yaml::{self, NodeId, ScalarType};
 
-impl Loading<'_, '_> {
+impl ProjectLoader<'_, '_> {
     /// The merged model of the files.
-    pub(super) fn model(&mut self, files: &[FileId], scope: u32) -> Model {
-        let mut all = Model::default();
+    pub(super) fn model(&mut self, files: &[FileId], scope: u32) -> MergedFiles {
+        let mut all = MergedFiles::default();
         for file in files {
             self.file(*file, scope, &mut all);
         }
@@ -26,14 +26,14 @@ impl Loading<'_, '_> {
             && let Some(first) = files.first()
             && self.problems.list.iter().all(|p| p.refusal(self.store.sources).is_none())
             // A file that is included but was not read may have the services.
-            && !self.problems.list.iter().any(|p| matches!(p, Problem::NotSeen(_)))
+            && !self.problems.list.iter().any(|p| matches!(p, ComposeProblem::NotSeen(_)))
         {
             self.problems.refuse(Span::new(*first, 0..0), None, "the file is empty");
         }
         all
     }
 
-    fn file(&mut self, file: FileId, scope: u32, all: &mut Model) {
+    fn file(&mut self, file: FileId, scope: u32, all: &mut MergedFiles) {
         self.store.note(file, "compose file");
         let values = self.values(file, scope);
         file_checks::syntax(self.store.sources, &values.file, &mut self.problems);
@@ -50,7 +50,7 @@ impl Loading<'_, '_> {
             self.extensions(&values, *root, scope);
             let (mut document, resets) = self.document(&values, *root, scope, true);
             self.keys(&values, *root);
-            self.read_before(all, &resets, Stage::Document);
+            self.read_before(all, &resets, MergeStage::Document);
             all.apply(&resets);
             self.extend_all(&mut document, &resets);
             self.numbered += 1;
@@ -68,7 +68,7 @@ impl Loading<'_, '_> {
     }
 
     /// Forgets the top-level keys that a document removes.
-    fn forget_keys(&mut self, values: &Values, root: NodeId) {
+    fn forget_keys(&mut self, values: &InterpolatedFile, root: NodeId) {
         if self.including.is_empty() {
             for key in values.file.removed(root).filter_map(|(key, _)| values.tree().str(key)) {
                 self.top.remove(key);
@@ -78,7 +78,7 @@ impl Loading<'_, '_> {
     }
 
     /// Reports top-level `x-` values that cannot be merged with those of earlier documents.
-    fn extensions(&mut self, values: &Values, root: NodeId, scope: u32) {
+    fn extensions(&mut self, values: &InterpolatedFile, root: NodeId, scope: u32) {
         if !self.including.is_empty() || values.file.has_template {
             return;
         }
@@ -99,18 +99,18 @@ impl Loading<'_, '_> {
                     self.problems.refuse(values.span(node), None, message);
                 }
             }
-            let at = At { file: values.tree().file(), node: entry.value, scope };
+            let at = ScopedNode { file: values.tree().file(), node: entry.value, scope };
             self.extensions.insert(key.to_owned(), at);
         }
     }
 
     /// Records the top-level keys. `version` does not count, and `include` counts as the sections that it
     /// brings in.
-    fn keys(&mut self, values: &Values, root: NodeId) {
+    fn keys(&mut self, values: &InterpolatedFile, root: NodeId) {
         let (tree, is_main) = (values.tree(), self.including.is_empty());
         let stays = |key: &&str| match *key {
             "version" | "include" => false,
-            key => is_main || key == "jobs" || Section::named(key).is_some(),
+            key => is_main || key == "jobs" || TopLevelSection::named(key).is_some(),
         };
         let keys = tree.entries(root).into_iter().filter_map(|e| tree.str(e.key)).filter(stays);
         self.top.extend(keys.map(str::to_owned));
@@ -118,14 +118,16 @@ impl Loading<'_, '_> {
 
     /// Reads services from which tags remove something: Compose has already validated the earlier documents and
     /// includes on their own.
-    fn read_before(&mut self, all: &Model, resets: &[Reset], stage: Stage) {
-        let is_complete = |section| resets.iter().any(|r| matches!(r, Reset::Section(s) if *s == section));
-        let names = |section: Section| {
+    fn read_before(&mut self, all: &MergedFiles, resets: &[TagReset], stage: MergeStage) {
+        let is_complete = |section| resets.iter().any(|r| matches!(r, TagReset::Section(s) if *s == section));
+        let names = |section: TopLevelSection| {
             let mut found = HashSet::default();
             for reset in resets {
                 match reset {
-                    Reset::Item(of, name) if *of == section => _ = found.insert(&**name),
-                    Reset::Field(name, _) | Reset::Entry(name, _) if section == Section::Services => {
+                    TagReset::Item(of, name) if *of == section => _ = found.insert(&**name),
+                    TagReset::Field(name, _) | TagReset::Entry(name, _)
+                        if section == TopLevelSection::Services =>
+                    {
                         found.insert(name);
                     }
                     _ => {}
@@ -133,7 +135,7 @@ impl Loading<'_, '_> {
             }
             found
         };
-        let (is_all, some) = (is_complete(Section::Services), names(Section::Services));
+        let (is_all, some) = (is_complete(TopLevelSection::Services), names(TopLevelSection::Services));
         for (name, raw) in all.services.iter().filter(|(name, _)| is_all || some.contains(name)) {
             service::look(self, all, name, raw, stage);
         }
@@ -148,12 +150,12 @@ impl Loading<'_, '_> {
     /// Reads one document with its includes. Also returns what it removes from earlier documents.
     pub(super) fn document(
         &mut self,
-        values: &Values,
+        values: &InterpolatedFile,
         root: NodeId,
         scope: u32,
         main: bool,
-    ) -> (Model, Vec<Reset>) {
-        let (mut model, mut resets) = (Model::default(), Vec::new());
+    ) -> (MergedFiles, Vec<TagReset>) {
+        let (mut model, mut resets) = (MergedFiles::default(), Vec::new());
         let file = values.tree().file();
         if !values.tree().is_mapping(root) {
             self.problems.refuse(values.span(root), None, "the top level is not a mapping");
@@ -165,20 +167,21 @@ impl Loading<'_, '_> {
             file_checks::unbounded(values, root, &mut self.problems);
         }
         for (key, _) in values.file.removed(root) {
-            resets.extend(values.tree().str(key).and_then(Section::named).map(Reset::Section));
+            resets.extend(values.tree().str(key).and_then(TopLevelSection::named).map(TagReset::Section));
         }
 
         let mut include = None;
         for entry in values.tree().entries(root) {
             let Some(key) = values.tree().str(entry.key) else { continue };
-            let section = match (Section::named(key), key) {
+            let section = match (TopLevelSection::named(key), key) {
                 (Some(section), _) => section,
                 (None, "include") => {
                     include = Some(entry.value);
                     continue;
                 }
                 (None, "version" | "name") => {
-                    let is_text = matches!(values.plain(entry.value), Some(Plain::String | Plain::Timestamp));
+                    let is_text =
+                        matches!(values.plain(entry.value), Some(ScalarType::String | ScalarType::Timestamp));
                     let is_over = values.is_null(entry.value) && self.top.contains(key);
                     if main && !values.file.has_template && !is_text && !is_over {
                         self.problems.refuse(
@@ -202,12 +205,12 @@ impl Loading<'_, '_> {
             };
 
             if values.is_override(entry.value) {
-                resets.push(Reset::Section(section));
+                resets.push(TagReset::Section(section));
             }
             if !values.tree().is_mapping(entry.value) || values.is_template(entry.value) {
                 // Null over another value has no effect.
                 let is_over = values.is_null(entry.value)
-                    && section != Section::Services
+                    && section != TopLevelSection::Services
                     && self.top.contains(key)
                     && values.tree().get(root, "include").is_none();
                 if main && !values.file.has_template && !is_over {
@@ -217,15 +220,15 @@ impl Loading<'_, '_> {
             }
 
             for (name, _) in values.file.removed(entry.value) {
-                resets.extend(values.tree().str(name).map(|name| Reset::Item(section, name.into())));
+                resets.extend(values.tree().str(name).map(|name| TagReset::Item(section, name.into())));
             }
             for item in values.tree().entries(entry.value) {
                 let Some(name) = values.tree().str(item.key) else { continue };
                 if values.is_override(item.value) {
-                    resets.push(Reset::Item(section, name.into()));
+                    resets.push(TagReset::Item(section, name.into()));
                 }
-                let at = |node| At { file, node, scope };
-                if section == Section::Services {
+                let at = |node| ScopedNode { file, node, scope };
+                if section == TopLevelSection::Services {
                     let service = self.service(values, name, item.key, item.value, scope, main, &mut resets);
                     model.services.entry(name, || service);
                 } else {
@@ -233,7 +236,7 @@ impl Loading<'_, '_> {
                     // than this, and nothing in `models` (`transform/external.go`).
                     let fine = values.tree().is_mapping(item.value)
                         || values.is_null(item.value)
-                        || !main && section == Section::Models;
+                        || !main && section == TopLevelSection::Models;
                     if !fine && !values.file.has_template {
                         let message = format!("`{key}.{name}` is not a mapping");
                         self.problems.refuse(values.span(item.key), None, message);
@@ -255,11 +258,11 @@ impl Loading<'_, '_> {
             // Tags apply to keys that are in both, and there to what they contain (`loader/include.go`,
             // `importResource`).
             let below = resets.iter().filter(|reset| match reset {
-                Reset::Field(name, _) | Reset::Entry(name, _) => model.services.has(name),
-                Reset::Section(_) | Reset::Item(..) => false,
+                TagReset::Field(name, _) | TagReset::Entry(name, _) => model.services.has(name),
+                TagReset::Section(_) | TagReset::Item(..) => false,
             });
-            let below: Vec<Reset> = below.cloned().collect();
-            self.read_before(&included, &below, Stage::Included);
+            let below: Vec<TagReset> = below.cloned().collect();
+            self.read_before(&included, &below, MergeStage::Included);
             included.apply(&below);
             included.over(model);
             model = included;
@@ -268,7 +271,7 @@ impl Loading<'_, '_> {
     }
 
     /// Checks the form of a section that kraftlint does not use.
-    fn other_section(&mut self, values: &Values, name: &str, key: NodeId, value: NodeId) {
+    fn other_section(&mut self, values: &InterpolatedFile, name: &str, key: NodeId, value: NodeId) {
         if name != "jobs" {
             let message = match values.tree().get(value, "image") {
                 Some(_) => format!(
@@ -314,16 +317,16 @@ impl Loading<'_, '_> {
     #[expect(clippy::too_many_arguments, reason = "one call, and none of them belong together")]
     fn service(
         &mut self,
-        values: &Values,
+        values: &InterpolatedFile,
         name: &str,
         key: NodeId,
         value: NodeId,
         scope: u32,
         main: bool,
-        resets: &mut Vec<Reset>,
+        resets: &mut Vec<TagReset>,
     ) -> RawService {
         let tree = values.tree();
-        let at = |node| At { file: tree.file(), node, scope };
+        let at = |node| ScopedNode { file: tree.file(), node, scope };
         let mut service = RawService::new(at(key));
         if main && !values.file.has_template && !schema::is_name(name) {
             self.problems.refuse(
@@ -355,7 +358,7 @@ impl Loading<'_, '_> {
         }
         for (key, _) in values.file.removed(value) {
             let field = tree.str(key).and_then(Field::named);
-            resets.extend(field.map(|field| Reset::Field(name.into(), field)));
+            resets.extend(field.map(|field| TagReset::Field(name.into(), field)));
         }
         let entries = tree.entries(value);
         service.layers.reserve_exact(entries.len());
@@ -374,14 +377,14 @@ impl Loading<'_, '_> {
             };
             if values.file.has_tags {
                 if values.is_override(entry.value) {
-                    resets.push(Reset::Field(name.into(), field));
+                    resets.push(TagReset::Field(name.into(), field));
                 }
                 tags_of_entries(values, name, field, entry.value, scope, resets);
             }
             if key == "develop" && values.is_null(entry.value) && tree.get(value, "x-develop").is_some() {
                 continue;
             }
-            service.layers.push(Layer {
+            service.layers.push(FieldLayer {
                 field,
                 key: entry.key,
                 at: at(entry.value),
@@ -393,7 +396,7 @@ impl Loading<'_, '_> {
             });
         }
         // The old name goes below the new one.
-        let is_old = |l: &Layer| l.at.file == tree.file() && tree.str(l.key) == Some("x-develop");
+        let is_old = |l: &FieldLayer| l.at.file == tree.file() && tree.str(l.key) == Some("x-develop");
         if let Some(old) = service.layers.iter().position(is_old) {
             let old = service.layers.remove(old);
             service.layers.insert(0, old);
@@ -403,11 +406,11 @@ impl Loading<'_, '_> {
 }
 
 /// True for a service's field that is next to the services instead of inside one.
-fn is_misplaced(tree: &yaml::Tree, name: &str, value: NodeId) -> bool {
+fn is_misplaced(tree: &yaml::YamlTree, name: &str, value: NodeId) -> bool {
     let is_field = |name: &str| Field::named(name).is_some_and(|field| field != Field::Extension);
     let has_fields = || tree.entries(value).into_iter().any(|e| tree.str(e.key).is_some_and(is_field));
     let is_empty = || {
-        matches!(tree.kind(value), yaml::Kind::Scalar(text) if text.is_empty())
+        matches!(tree.kind(value), yaml::YamlKind::Scalar(text) if text.is_empty())
             || tree.is_mapping(value) && tree.entries(value).is_empty()
     };
     is_field(name) && !is_empty() && !has_fields()

@@ -8,30 +8,30 @@ use std::rc::Rc;
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
-use super::loading::{Loading, Stage, TOO_LARGE};
+use super::loading::{MergeStage, ProjectLoader, TOO_LARGE};
 use super::model::RawService;
-use super::problem::{Problem, Problems};
+use super::problem::{ComposeProblem, ComposeProblems};
 use super::scalar;
-use super::service_env_files::{EnvFile, files, one_file};
-use super::values::Values;
-use super::variable_table::Table;
-use super::variables::Variables;
+use super::service_env_files::{ServiceEnvFile, files, one_file};
+use super::values::InterpolatedFile;
+use super::variable_table::VariableTable;
+use super::variables::ComposeVariables;
 use crate::container::{OtherOption, Variable};
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::HashSet;
-use crate::interpolate::Value;
-use crate::sort::Order as _;
+use crate::interpolate::VariableValue;
+use crate::sort::StableSort as _;
 use crate::source::Span;
-use crate::text::{Slice, Text, Use};
-use crate::yaml::{NodeId, Plain, Style};
+use crate::text::{Slice, Text, VariableReference};
+use crate::yaml::{NodeId, ScalarType, YamlStyle};
 
 /// The merged result of a service's `environment` and `env_file`, and the entries of the latter.
 pub(super) fn read(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     name: &str,
     service: &RawService,
     is_on: bool,
-) -> (Vec<Variable>, Option<Gap>, Vec<OtherOption>) {
+) -> (Vec<Variable>, Option<InputGap>, Vec<OtherOption>) {
     let mut incomplete = None;
     let inline = inline(state, name, service, &mut incomplete);
     let mut files = files(state, name, service);
@@ -41,8 +41,8 @@ pub(super) fn read(
     if files.is_empty() {
         return (inline.into_list(), incomplete, Vec::new());
     }
-    let entries = files.iter().map(EnvFile::as_option).collect();
-    let mut all = Table::default();
+    let entries = files.iter().map(ServiceEnvFile::as_option).collect();
+    let mut all = VariableTable::default();
     for file in files {
         one_file(state, file, &inline, &mut all, &mut incomplete);
     }
@@ -57,9 +57,9 @@ pub(super) fn read(
 }
 
 /// Quotes that a raw env file has left in the value. Each service that shares the file gets this problem.
-fn quotes_from_file(variable: &Variable, service: &str) -> Option<Problem> {
+fn quotes_from_file(variable: &Variable, service: &str) -> Option<ComposeProblem> {
     let value = variable.value.as_ref().filter(|value| variable.from_file && is_quoted(value.as_str()))?;
-    Some(Problem::QuotedValue {
+    Some(ComposeProblem::QuotedValue {
         value: value.clone(),
         name: variable.name.to_string(),
         service: service.to_owned(),
@@ -67,12 +67,12 @@ fn quotes_from_file(variable: &Variable, service: &str) -> Option<Problem> {
 }
 
 fn inline(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
-    incomplete: &mut Option<Gap>,
-) -> Table {
-    let mut table = Table::default();
+    incomplete: &mut Option<InputGap>,
+) -> VariableTable {
+    let mut table = VariableTable::default();
     // A tag removes an entry of a mapping. Merged environments are lists, in which Compose no longer finds the
     // entry.
     let (mut layers, mut is_mapping) = (0, false);
@@ -94,23 +94,26 @@ fn inline(
 
         let node = layer.at.node;
         if !state.spend(&values, node) {
-            *incomplete = Some(Gap::new(values.span(node), GapCause::OverLimit, TOO_LARGE));
+            *incomplete = Some(InputGap::new(values.span(node), GapCause::OverLimit, TOO_LARGE));
             continue;
         }
 
         is_mapping = values.tree().is_mapping(node);
         if is_mapping {
             if values.is_template(node) {
-                *incomplete =
-                    Some(Gap::new(values.span(node), GapCause::Placeholder, "the environment is a template"));
+                *incomplete = Some(InputGap::new(
+                    values.span(node),
+                    GapCause::Placeholder,
+                    "the environment is a template",
+                ));
                 continue;
             }
             let root = state.scope(0);
             if merged {
                 let place = MergedAt::new(state, service, i);
-                if place.was_alone && !layer.is_base && state.stage != Stage::Included {
+                if place.was_alone && !layer.is_base && state.stage != MergeStage::Included {
                     // Compose checked it on its own before merging it.
-                    let mut alone = Table::default();
+                    let mut alone = VariableTable::default();
                     mapping(&values, node, &root.variables, service_name, &mut state.problems, &mut alone);
                 }
                 // Keys that a tag removed while this was still a mapping.
@@ -152,12 +155,12 @@ fn inline(
 }
 
 fn mapping(
-    values: &Values,
+    values: &InterpolatedFile,
     node: NodeId,
-    root: &Variables,
+    root: &ComposeVariables,
     service: &str,
-    problems: &mut Problems,
-    table: &mut Table,
+    problems: &mut ComposeProblems,
+    table: &mut VariableTable,
 ) {
     let tree = values.tree();
     let entries = tree.entries(node);
@@ -170,14 +173,14 @@ fn mapping(
             extensions.push((name, value));
             continue;
         }
-        if tree.plain(entry.key) != Some(Plain::String) || name.as_str().is_empty() {
+        if tree.plain(entry.key) != Some(ScalarType::String) || name.as_str().is_empty() {
             problems.refuse(name.place(), Some(service), format!("the key `{name}` is not a string"));
         }
         let value = match tree.plain(entry.value) {
-            Some(Plain::Null) => filled(root, name.as_str(), name.span()),
+            Some(ScalarType::Null) => filled(root, name.as_str(), name.span()),
             Some(plain) => {
                 let unbounded =
-                    plain == Plain::Float && tree.str(entry.value).is_some_and(scalar::is_unbounded);
+                    plain == ScalarType::Float && tree.str(entry.value).is_some_and(scalar::is_unbounded);
                 if unbounded {
                     let message = format!("Compose cannot convert the number in `{name}`");
                     problems.refuse(values.span(entry.value), Some(service), message);
@@ -207,23 +210,23 @@ fn mapping(
 struct MergedAt {
     /// The variables that fill names without a value. In a list, they are filled at the end of each include
     /// (`loader/environment.go`); a mapping has become a list by then if it was merged.
-    variables: Rc<Variables>,
+    variables: Rc<ComposeVariables>,
     /// It was already checked on its own, at the end of its include.
     was_alone: bool,
 }
 
 impl MergedAt {
     /// For the layer at `own` among those of `environment`.
-    fn new(state: &Loading<'_, '_>, service: &RawService, own: usize) -> MergedAt {
+    fn new(state: &ProjectLoader<'_, '_>, service: &RawService, own: usize) -> MergedAt {
         let places = service.of(Field::Environment).enumerate().filter(|(_, l)| l.drops.is_none());
-        let all: Vec<(usize, Rc<Variables>)> =
+        let all: Vec<(usize, Rc<ComposeVariables>)> =
             places.map(|(i, l)| (i, Rc::clone(&state.scope(l.at.scope).variables))).collect();
         let at = all.iter().position(|(i, _)| *i == own).unwrap_or(0);
         let mine = all.get(at).map_or_else(Rc::default, |(_, v)| Rc::clone(v));
-        let was_alone = !all.iter().take(at).any(|(_, v)| Variables::is_inside(v, &mine));
+        let was_alone = !all.iter().take(at).any(|(_, v)| ComposeVariables::is_inside(v, &mine));
         // It is merged with the nearest layer first: in its own include, otherwise in the one around it.
-        let others = all.iter().filter(|(i, _)| *i != own).map(|(_, v)| Variables::common(&mine, v));
-        let nearest = others.reduce(|a, b| if Variables::is_inside(&a, &b) { a } else { b });
+        let others = all.iter().filter(|(i, _)| *i != own).map(|(_, v)| ComposeVariables::common(&mine, v));
+        let nearest = others.reduce(|a, b| if ComposeVariables::is_inside(&a, &b) { a } else { b });
         MergedAt { variables: nearest.unwrap_or(mine), was_alone }
     }
 }
@@ -231,13 +234,13 @@ impl MergedAt {
 /// When a mapping is merged with another environment, it becomes a list of strings with any content
 /// (`override/merge.go`, `convertIntoSequence`). `gone`: keys that are removed first.
 fn merged_mapping(
-    values: &Values,
+    values: &InterpolatedFile,
     node: NodeId,
     gone: &HashSet<String>,
-    variables: &Variables,
+    variables: &ComposeVariables,
     service: &str,
-    mut problems: Option<&mut Problems>,
-    table: &mut Table,
+    mut problems: Option<&mut ComposeProblems>,
+    table: &mut VariableTable,
 ) {
     let tree = values.tree();
     let entries = tree.entries(node);
@@ -256,7 +259,7 @@ fn merged_mapping(
             }
         };
         match tree.plain(entry.value) {
-            Some(Plain::Null) => all.push((key, None)),
+            Some(ScalarType::Null) => all.push((key, None)),
             Some(_) => all.push((key, values.text(entry.value))),
             // One string for each item.
             None if tree.is_sequence(entry.value) => {
@@ -304,20 +307,20 @@ fn ends_blank(name: &str) -> bool {
 }
 
 fn list(
-    values: &Values,
+    values: &InterpolatedFile,
     node: NodeId,
     service: &str,
-    problems: &mut Problems,
+    problems: &mut ComposeProblems,
     is_draft: bool,
-    table: &mut Table,
-    incomplete: &mut Option<Gap>,
+    table: &mut VariableTable,
+    incomplete: &mut Option<InputGap>,
 ) {
     table.reserve(values.tree().items(node).len());
     for item in values.tree().items(node) {
         let Some(text) = values.string(*item) else {
             let span = values.span(*item);
             if values.file.has_template {
-                *incomplete = Some(Gap::new(span, GapCause::Placeholder, "an entry is a template"));
+                *incomplete = Some(InputGap::new(span, GapCause::Placeholder, "an entry is a template"));
             } else {
                 problems.refuse(span, Some(service), "an entry of `environment` is not a string");
                 if let Some(meant) = pair(values, *item) {
@@ -338,23 +341,23 @@ fn list(
             continue;
         }
         if let Some(value) = &variable.value
-            && values.tree().style(*item) == Some(Style::Plain)
+            && values.tree().style(*item) == Some(YamlStyle::Plain)
             && is_quoted(value.as_str())
         {
             let (name, service) = (name.to_owned(), service.to_owned());
-            problems.add(value.span(), Problem::QuotedValue { value: value.clone(), name, service });
+            problems.add(value.span(), ComposeProblem::QuotedValue { value: value.clone(), name, service });
         }
         if let Some(first) = table.set(variable) {
             let (name, service) =
                 (text.slice().split_once(b'=').map_or(text.slice(), |p| p.0), service.to_owned());
             let name = name.as_str().to_owned();
-            problems.add(span, Problem::DuplicateVariable { first, second: span, name, service });
+            problems.add(span, ComposeProblem::DuplicateVariable { first, second: span, name, service });
         }
     }
 }
 
 /// What `- NAME: value` means. Compose rejects it, but no other finding should say that the variable is missing.
-fn pair(values: &Values, item: NodeId) -> Option<Variable> {
+fn pair(values: &InterpolatedFile, item: NodeId) -> Option<Variable> {
     let entries = values.tree().entries(item);
     let [only] = &*entries else { return None };
     Some(Variable { listed: true, ..Variable::new(values.tree().text(only.key)?, values.text(only.value)) })
@@ -372,10 +375,11 @@ fn is_quoted(s: &str) -> bool {
 }
 
 /// `NAME=value` or `NAME`. `None` if the name is unknown.
-fn entry(values: &Values, text: Slice<'_>, incomplete: &mut Option<Gap>) -> Option<Variable> {
+fn entry(values: &InterpolatedFile, text: Slice<'_>, incomplete: &mut Option<InputGap>) -> Option<Variable> {
     let (name, value) = text.split_once(b'=').map_or((text, None), |(name, value)| (name, Some(value)));
     if name.has_hole() {
-        *incomplete = Some(Gap::new(name.span(), GapCause::Placeholder, "the name of a variable is unknown"));
+        *incomplete =
+            Some(InputGap::new(name.span(), GapCause::Placeholder, "the name of a variable is unknown"));
         return None;
     }
     let value = match value {
@@ -386,13 +390,13 @@ fn entry(values: &Values, text: Slice<'_>, incomplete: &mut Option<Gap>) -> Opti
 }
 
 /// The value that a name without one, at `span`, takes from the project's variables.
-fn filled(variables: &Variables, name: &str, span: Span) -> Option<Text> {
+fn filled(variables: &ComposeVariables, name: &str, span: Span) -> Option<Text> {
     match variables.lookup(name) {
-        Value::Unset => None,
-        Value::Unknown => Some(Text::hole(span)),
-        Value::Set(value) => {
+        VariableValue::Unset => None,
+        VariableValue::Unknown => Some(Text::hole(span)),
+        VariableValue::Set(value) => {
             let mut text = Text::at(span);
-            text.push_use(value.slice(), Use { span, name: name.into() });
+            text.push_use(value.slice(), VariableReference { span, name: name.into() });
             Some(text)
         }
     }

@@ -6,22 +6,22 @@
 use std::rc::Rc;
 
 use super::field::Field;
-use super::loading::Loading;
-use super::model::{Layer, Model, Reset, State, apply_one};
-use super::problem::Problem;
+use super::loading::ProjectLoader;
+use super::model::{ExtendsState, FieldLayer, MergedFiles, TagReset, apply_one};
+use super::problem::ComposeProblem;
 use super::{canonical, file_checks};
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::HashMap;
 use crate::source::{Span, path};
 use crate::text::Text;
 use crate::yaml::{self, NodeId};
 
 /// What tags remove, by service.
-type ByName<'m> = HashMap<&'m str, Vec<&'m Reset>>;
+type ByName<'m> = HashMap<&'m str, Vec<&'m TagReset>>;
 
 /// The service that another one extends.
 struct Base {
-    layers: Vec<Layer>,
+    layers: Vec<FieldLayer>,
     /// The number of `extends` between it and the end of the chain.
     links: u32,
     /// Its own base is not available.
@@ -34,19 +34,19 @@ const DEPTH: u32 = 32;
 const TOO_LONG: &str = "more than 32 services extend one another in a chain";
 
 /// Is the value of `extends` the path of a file? Compose takes it as the name of a service.
-pub(super) fn names_file(tree: &yaml::Tree, extends: NodeId) -> bool {
+pub(super) fn names_file(tree: &yaml::YamlTree, extends: NodeId) -> bool {
     let is_path = |text: &str| text.contains('/') || crate::by_name::is_yaml(text);
     tree.str(extends).is_some_and(is_path)
 }
 
 /// The key `service` of this service, if its `extends` lacks one.
-pub(super) fn outdented_key(tree: &yaml::Tree, service: NodeId) -> Option<NodeId> {
+pub(super) fn outdented_key(tree: &yaml::YamlTree, service: NodeId) -> Option<NodeId> {
     let (extends, stray) = (tree.get(service, "extends")?.value, tree.get(service, "service")?);
     (tree.is_mapping(extends) && tree.get(extends, "service").is_none()).then_some(stray.key)
 }
 
 /// The same for the service that has this value for `extends`.
-fn outdented_beside(tree: &yaml::Tree, extends: NodeId) -> Option<NodeId> {
+fn outdented_beside(tree: &yaml::YamlTree, extends: NodeId) -> Option<NodeId> {
     let sections = tree.documents().iter().filter_map(|root| tree.get(*root, "services"));
     let mut services = sections.flat_map(|section| tree.entries(section.value)).map(|entry| entry.value);
     let own =
@@ -54,19 +54,19 @@ fn outdented_beside(tree: &yaml::Tree, extends: NodeId) -> Option<NodeId> {
     outdented_key(tree, own)
 }
 
-fn by_name(resets: &[Reset]) -> ByName<'_> {
+fn by_name(resets: &[TagReset]) -> ByName<'_> {
     let mut all = ByName::default();
     for reset in resets {
-        if let Reset::Field(name, _) | Reset::Entry(name, _) = reset {
+        if let TagReset::Field(name, _) | TagReset::Entry(name, _) = reset {
             all.entry(name).or_default().push(reset);
         }
     }
     all
 }
 
-impl Loading<'_, '_> {
+impl ProjectLoader<'_, '_> {
     /// Resolves `extends` in each service of `model`.
-    pub(super) fn extend_all(&mut self, model: &mut Model, resets: &[Reset]) {
+    pub(super) fn extend_all(&mut self, model: &mut MergedFiles, resets: &[TagReset]) {
         if !model.services.iter().any(|(_, s)| s.has(Field::Extends)) {
             return;
         }
@@ -83,13 +83,13 @@ impl Loading<'_, '_> {
         }
     }
 
-    fn state(&mut self, model: usize, i: usize) -> Option<&mut State> {
+    fn state(&mut self, model: usize, i: usize) -> Option<&mut ExtendsState> {
         self.models.get_mut(model)?.services.at_mut(i).map(|s| &mut s.state)
     }
 
     fn extend(&mut self, model: usize, i: usize, depth: u32, resets: &ByName<'_>) {
         match self.state(model, i) {
-            Some(state @ State::New) => *state = State::Busy,
+            Some(state @ ExtendsState::New) => *state = ExtendsState::Busy,
             _ => return,
         }
         let base = self.base(model, i, depth, resets);
@@ -104,7 +104,7 @@ impl Loading<'_, '_> {
             (service.is_cut, service.unread_base) = (service.has(Field::Extends), reference);
         }
         service.layers.retain(|l| l.field != Field::Extends);
-        service.state = State::Done;
+        service.state = ExtendsState::Done;
     }
 
     /// The place of the file that the service at `i` extends.
@@ -152,7 +152,7 @@ impl Loading<'_, '_> {
         };
         let Some(known) = service.known() else {
             let why = "the name of the service in `extends` is unknown";
-            self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::Placeholder, why)));
+            self.problems.add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::Placeholder, why)));
             return None;
         };
         let Some(found) = self.models.get(base).and_then(|m| m.services.position(known)) else {
@@ -165,7 +165,7 @@ impl Loading<'_, '_> {
             self.problems.refuse(service.span(), None, message);
             return None;
         };
-        if self.state(base, found).is_some_and(|s| *s == State::Busy) {
+        if self.state(base, found).is_some_and(|s| *s == ExtendsState::Busy) {
             self.problems.refuse(span, None, "this service extends itself, directly or through others");
             return None;
         }
@@ -217,7 +217,7 @@ impl Loading<'_, '_> {
     }
 
     /// Reports values without a long form. In an extended file, Compose checks this much for all services.
-    fn canonical(&mut self, document: &Model) {
+    fn canonical(&mut self, document: &MergedFiles) {
         for (name, raw) in document.services.iter() {
             for layer in raw.layers.iter().filter(|l| l.drops.is_none()) {
                 let values = self.values(layer.at.file, layer.at.scope);
@@ -233,7 +233,8 @@ impl Loading<'_, '_> {
     }
 
     fn too_long(&mut self, span: Span) {
-        self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::TooManyFiles, TOO_LONG)));
+        self.problems
+            .add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::TooManyFiles, TOO_LONG)));
     }
 
     /// The services of another file, before their own `extends` are resolved.
@@ -248,7 +249,7 @@ impl Loading<'_, '_> {
         self.store.note(file, "compose file");
         let values = self.values(file, inner);
         file_checks::syntax(self.store.sources, &values.file, &mut self.problems);
-        let (mut all, mut last) = (Model::default(), Vec::new());
+        let (mut all, mut last) = (MergedFiles::default(), Vec::new());
         for root in values.tree().documents() {
             if !values.is_null(*root) {
                 let (document, resets) = self.document(&values, *root, inner, false);

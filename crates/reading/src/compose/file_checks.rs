@@ -1,54 +1,54 @@
 //! What makes Compose reject a whole file, wherever in it: faulty YAML, variables and numbers. All values are
 //! checked, even those that do not matter to Kafka.
 
-use super::parsed::Parsed;
-use super::problem::{Problem, Problems};
+use super::parsed::ParsedComposeFile;
+use super::problem::{ComposeProblem, ComposeProblems};
 use super::scalar;
-use super::values::Values;
-use crate::gap::{Gap, GapCause};
-use crate::interpolate::{self, Value};
+use super::values::InterpolatedFile;
+use crate::gap::{GapCause, InputGap};
+use crate::interpolate::{self, VariableValue};
 use crate::source::{Sources, Span};
-use crate::yaml::{self, Kind, NodeId, Plain};
+use crate::yaml::{self, NodeId, ScalarType, YamlKind};
 
 /// Reports the problems that the YAML parser found.
-pub(super) fn syntax(sources: &Sources, parsed: &Parsed, problems: &mut Problems) {
+pub(super) fn syntax(sources: &Sources, parsed: &ParsedComposeFile, problems: &mut ComposeProblems) {
     let file = parsed.tree.file();
     let content = sources.file(file).content();
     if let Some(invalid) = content.first_invalid().filter(|_| !content.is_full_of_nuls()) {
         let span = Span::new(file, invalid);
-        problems.add(span, Problem::NotUtf8 { span });
+        problems.add(span, ComposeProblem::NotUtf8 { span });
         return;
     }
     for problem in parsed.tree.problems() {
         let span = parsed.tree.place(problem);
-        if matches!(problem, yaml::Problem::DuplicateKey { .. } | yaml::Problem::NoValue { .. })
+        if matches!(problem, yaml::YamlProblem::DuplicateKey { .. } | yaml::YamlProblem::NoValue { .. })
             && parsed.resets.iter().any(|reset| reset.contains(span))
         {
             continue;
         }
-        if parsed.has_template && !matches!(problem, yaml::Problem::DuplicateKey { .. }) {
+        if parsed.has_template && !matches!(problem, yaml::YamlProblem::DuplicateKey { .. }) {
             let why = "this file is a template";
-            problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::Placeholder, why)));
+            problems.add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::Placeholder, why)));
             continue;
         }
-        let refused = |message: String| Problem::Syntax { span, message, inside: None };
+        let refused = |message: String| ComposeProblem::Syntax { span, message, inside: None };
         let problem = match problem {
-            yaml::Problem::Syntax { message, inside, .. } => {
-                Problem::Syntax { span, message: message.clone(), inside: *inside }
+            yaml::YamlProblem::Syntax { message, inside, .. } => {
+                ComposeProblem::Syntax { span, message: message.clone(), inside: *inside }
             }
-            yaml::Problem::DuplicateKey { first, second } => Problem::DuplicateKey {
+            yaml::YamlProblem::DuplicateKey { first, second } => ComposeProblem::DuplicateKey {
                 first: parsed.tree.span(*first),
                 second: span,
                 key: parsed.tree.str(*second).unwrap_or("").to_owned(),
             },
-            yaml::Problem::UnknownAlias { alias } => refused(format!(
+            yaml::YamlProblem::UnknownAlias { alias } => refused(format!(
                 "there is no anchor `{}` before this alias",
                 parsed.tree.alias_name(*alias).unwrap_or("")
             )),
-            yaml::Problem::CyclicAlias { .. } => {
+            yaml::YamlProblem::CyclicAlias { .. } => {
                 refused("an alias is inside the value that it refers to".to_owned())
             }
-            yaml::Problem::NoValue { message, .. } | yaml::Problem::Refused { message, .. } => {
+            yaml::YamlProblem::NoValue { message, .. } | yaml::YamlProblem::Refused { message, .. } => {
                 refused(message.clone())
             }
         };
@@ -58,7 +58,7 @@ pub(super) fn syntax(sources: &Sources, parsed: &Parsed, problems: &mut Problems
 
 /// Reports faulty variables below `root` (compose-go `interpolation/interpolation.go`). Aliases are checked at
 /// their anchor. Keys are not interpolated.
-pub(super) fn variables(values: &Values, root: NodeId, problems: &mut Problems) {
+pub(super) fn variables(values: &InterpolatedFile, root: NodeId, problems: &mut ComposeProblems) {
     if !values.file.has_dollar {
         return;
     }
@@ -67,8 +67,8 @@ pub(super) fn variables(values: &Values, root: NodeId, problems: &mut Problems) 
     let mut open = vec![(root, 0usize)];
     while let Some((node, seen)) = open.last_mut() {
         let next = match tree.kind(*node) {
-            Kind::Mapping(pairs) => pairs.get(*seen).map(|p| p.1),
-            Kind::Sequence(items) => items.get(*seen).copied(),
+            YamlKind::Mapping(pairs) => pairs.get(*seen).map(|p| p.1),
+            YamlKind::Sequence(items) => items.get(*seen).copied(),
             _ => None,
         };
         *seen += 1;
@@ -77,11 +77,12 @@ pub(super) fn variables(values: &Values, root: NodeId, problems: &mut Problems) 
             continue;
         };
         match tree.kind(next) {
-            Kind::Mapping(_) | Kind::Sequence(_) => {
+            YamlKind::Mapping(_) | YamlKind::Sequence(_) => {
                 open.push((next, 0));
             }
-            Kind::Scalar(text) if text.contains('$') && tree.plain(next) == Some(Plain::String) => {
-                let is_set = |name: &str| matches!(values.scope.variables.lookup(name), Value::Set(_));
+            YamlKind::Scalar(text) if text.contains('$') && tree.plain(next) == Some(ScalarType::String) => {
+                let is_set =
+                    |name: &str| matches!(values.scope.variables.lookup(name), VariableValue::Set(_));
                 if interpolate::is_settled(text, is_set) {
                     continue;
                 }
@@ -100,16 +101,18 @@ pub(super) fn variables(values: &Values, root: NodeId, problems: &mut Problems) 
 
 /// Reports numbers that JSON cannot express (compose-go `schema/schema.go`, `Validate`). Those in an
 /// environment are checked where it is read, because merging turns its values into strings.
-pub(super) fn unbounded(values: &Values, root: NodeId, problems: &mut Problems) {
+pub(super) fn unbounded(values: &InterpolatedFile, root: NodeId, problems: &mut ComposeProblems) {
     let tree = values.tree();
     let mut open = vec![root];
     while let Some(node) = open.pop() {
         match tree.kind(node) {
-            Kind::Mapping(pairs) => {
+            YamlKind::Mapping(pairs) => {
                 open.extend(pairs.iter().filter(|p| tree.str(p.0) != Some("environment")).map(|p| p.1));
             }
-            Kind::Sequence(items) => open.extend(items),
-            Kind::Scalar(text) if tree.plain(node) == Some(Plain::Float) && scalar::is_unbounded(text) => {
+            YamlKind::Sequence(items) => open.extend(items),
+            YamlKind::Scalar(text)
+                if tree.plain(node) == Some(ScalarType::Float) && scalar::is_unbounded(text) =>
+            {
                 problems.refuse(
                     values.span(node),
                     None,
@@ -122,14 +125,14 @@ pub(super) fn unbounded(values: &Values, root: NodeId, problems: &mut Problems) 
 }
 
 /// The path to the last visited child, as Compose writes it, and the service it belongs to.
-fn path(values: &Values, open: &[(NodeId, usize)]) -> (String, Option<String>) {
+fn path(values: &InterpolatedFile, open: &[(NodeId, usize)]) -> (String, Option<String>) {
     let tree = values.tree();
     let mut path = String::new();
     let mut service = None;
     for (depth, (node, seen)) in open.iter().enumerate() {
         let at = seen.saturating_sub(1);
         match tree.kind(*node) {
-            Kind::Mapping(pairs) => {
+            YamlKind::Mapping(pairs) => {
                 let key = pairs.get(at).and_then(|p| tree.str(p.0)).unwrap_or("");
                 if depth == 1 && path == "services" {
                     service = Some(key.to_owned());

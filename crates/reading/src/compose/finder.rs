@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
-use super::load::{Loaded, load};
-use super::options::{Options, Spec, View};
+use super::load::{LoadedProject, load};
+use super::options::{Options, ProjectSpec, ProjectView};
 use super::project_env_files::{self, ProjectVariables};
-use super::start::{Basis, Start};
-use super::store::Store;
+use super::start::{ComposeStart, StartEvidence};
+use super::store::ComposeFileCache;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, path};
 
-pub(super) struct Finder<'a> {
-    pub(super) store: Store<'a>,
+pub(super) struct ProjectFinder<'a> {
+    pub(super) store: ComposeFileCache<'a>,
     pub(super) files: &'a dyn Files,
     pub(super) options: &'a Options,
-    view: View,
+    view: ProjectView,
     /// The files that the user or a `.env` names.
     pub(super) named: HashSet<FileId>,
     /// The last variables, and the place that they are for: the projects of a folder share them.
@@ -27,16 +27,16 @@ pub(super) struct Finder<'a> {
 /// files. `None` if there is no `.env`.
 type Place = (String, Option<String>, Vec<String>);
 
-impl<'a> Finder<'a> {
+impl<'a> ProjectFinder<'a> {
     pub(super) fn new(
         files: &'a dyn Files,
         sources: &'a mut Sources,
         options: &'a Options,
-        view: View,
-    ) -> Finder<'a> {
-        let store = Store::new(files, sources, view);
+        view: ProjectView,
+    ) -> ProjectFinder<'a> {
+        let store = ComposeFileCache::new(files, sources, view);
 
-        Finder {
+        ProjectFinder {
             store,
             files,
             options,
@@ -47,21 +47,25 @@ impl<'a> Finder<'a> {
         }
     }
 
-    pub(super) fn load(&mut self, spec: &Spec) -> Loaded {
+    pub(super) fn load(&mut self, spec: &ProjectSpec) -> LoadedProject {
         let given = self.variables(spec);
         load(&mut self.store, self.options, self.view, spec, &given)
     }
 
     /// Loads a project whose files the user or a `.env` names.
-    pub(super) fn load_chosen(&mut self, spec: &Spec, basis: Basis) -> Loaded {
+    pub(super) fn load_chosen(&mut self, spec: &ProjectSpec, basis: StartEvidence) -> LoadedProject {
         let mut loaded = self.load(spec);
         let (env_files, profiles) = (spec.env_files.clone(), spec.profiles.clone());
-        loaded.starts.all.push(Start { env_files, profiles, ..Start::of(&loaded.project, basis) });
+        loaded.starts.all.push(ComposeStart {
+            env_files,
+            profiles,
+            ..ComposeStart::of(&loaded.project, basis)
+        });
         loaded
     }
 
     /// The variables of a project.
-    fn variables(&mut self, spec: &Spec) -> Rc<ProjectVariables> {
+    fn variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
         if !spec.variables.is_empty() || !spec.unknown_variables.is_empty() || spec.skips_dotenv {
             return Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec));
         }
@@ -84,8 +88,17 @@ impl<'a> Finder<'a> {
     }
 
     /// A project made of files given by path.
-    pub(super) fn named(&mut self, files: &[String], env_files: &[String], profiles: &[String]) -> Spec {
-        let mut spec = Spec { env_files: env_files.to_vec(), profiles: profiles.to_vec(), ..Spec::default() };
+    pub(super) fn named(
+        &mut self,
+        files: &[String],
+        env_files: &[String],
+        profiles: &[String],
+    ) -> ProjectSpec {
+        let mut spec = ProjectSpec {
+            env_files: env_files.to_vec(),
+            profiles: profiles.to_vec(),
+            ..ProjectSpec::default()
+        };
         for (i, file) in files.iter().enumerate() {
             let name = path::normalise(file);
             if i == 0 {
@@ -101,16 +114,16 @@ impl<'a> Finder<'a> {
 
     /// The files of `COMPOSE_FILE`, which `--env` or the folder's `.env` may set.
     pub(super) fn compose_file(&mut self, folder: &str) -> Option<Vec<String>> {
-        self.compose_file_of(&Spec { folder: folder.to_owned(), ..Spec::default() })
+        self.compose_file_of(&ProjectSpec { folder: folder.to_owned(), ..ProjectSpec::default() })
     }
 
     /// The same with the env files of `spec`.
-    pub(super) fn compose_file_of(&mut self, spec: &Spec) -> Option<Vec<String>> {
+    pub(super) fn compose_file_of(&mut self, spec: &ProjectSpec) -> Option<Vec<String>> {
         let given = self.variables(spec);
         let variables = &given.variables;
         let separator = variables.known("COMPOSE_PATH_SEPARATOR").filter(|s| !s.is_empty());
         // An empty part means the folder itself, which Compose rejects. For the rules, it is ignored.
-        let is_compose = self.view == View::Compose;
+        let is_compose = self.view == ProjectView::Compose;
         let list = variables.known("COMPOSE_FILE").filter(|l| is_compose || !l.is_empty())?;
         // Windows has a different separator.
         let usual = if !is_compose && list.contains(';') { ";" } else { ":" };

@@ -5,17 +5,17 @@
 use super::canonical;
 use super::field::Field;
 use super::layers::{self, is_long};
-use super::loading::Loading;
-use super::model::{Layer, RawService};
-use super::schema::{self, Fault};
-use super::values::Values;
-use super::variables::Variables;
+use super::loading::ProjectLoader;
+use super::model::{FieldLayer, RawService};
+use super::schema::{self, SchemaViolation};
+use super::values::InterpolatedFile;
+use super::variables::ComposeVariables;
 use crate::hash::{HashMap, HashSet};
 use crate::source::Span;
-use crate::yaml::{Entry, NodeId, Plain};
+use crate::yaml::{MappingEntry, NodeId, ScalarType};
 
 /// Reports fields with the wrong form. `told`: places that already have a problem.
-pub(super) fn check(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, told: &[Span]) {
+pub(super) fn check(state: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, told: &[Span]) {
     extensions(state, name, raw);
     for (i, layer) in raw.layers.iter().enumerate() {
         if is_read_whole(layer.field) || layer.field == Field::Extension || layer.drops.is_some() {
@@ -79,22 +79,22 @@ fn is_read_in_short(own: &Place<'_>) -> bool {
     let (values, node) = (&own.values, own.node());
     matches!(own.layer.field, Field::Ports | Field::Volumes)
         && values.tree().is_sequence(node)
-        && values.tree().items(node).iter().all(|item| values.plain(*item) == Some(Plain::String))
+        && values.tree().items(node).iter().all(|item| values.plain(*item) == Some(ScalarType::String))
 }
 
 /// One layer of a field.
 struct Place<'m> {
-    layer: &'m Layer,
-    values: Values,
+    layer: &'m FieldLayer,
+    values: InterpolatedFile,
 }
 
 impl<'m> Place<'m> {
-    fn new(state: &mut Loading<'_, '_>, layer: &'m Layer) -> Place<'m> {
+    fn new(state: &mut ProjectLoader<'_, '_>, layer: &'m FieldLayer) -> Place<'m> {
         Place { layer, values: state.values(layer.at.file, layer.at.scope) }
     }
 
     /// The layers of `field` among `layers`.
-    fn all(state: &mut Loading<'_, '_>, layers: &'m [Layer], field: Field) -> Vec<Place<'m>> {
+    fn all(state: &mut ProjectLoader<'_, '_>, layers: &'m [FieldLayer], field: Field) -> Vec<Place<'m>> {
         let of_field = layers.iter().filter(|l| l.field == field && l.drops.is_none());
         of_field.map(|layer| Place::new(state, layer)).collect()
     }
@@ -160,7 +160,7 @@ fn clash(raw: &RawService, own: &Place<'_>, earlier: &[Place<'_>]) -> Option<Nod
         let later = if own.layer.is_base {
             layers::stays_short(raw, own.layer)
         } else {
-            Variables::is_inside(&other.values.scope.variables, &own.values.scope.variables)
+            ComposeVariables::is_inside(&other.values.scope.variables, &own.values.scope.variables)
         };
         let as_written = (layers::stays_short(raw, other.layer), later);
         let path = &mut vec![own.layer.field.name().to_owned()];
@@ -236,8 +236,8 @@ impl Look<'_> {
             return None;
         }
         let values = &self.own.values;
-        let is_odd = |e: &&Entry| match values.plain(e.value) {
-            Some(plain) => matches!(plain, Plain::Bool | Plain::Float | Plain::Timestamp),
+        let is_odd = |e: &&MappingEntry| match values.plain(e.value) {
+            Some(plain) => matches!(plain, ScalarType::Bool | ScalarType::Float | ScalarType::Timestamp),
             None => values.tree().is_sequence(e.value) || values.tree().is_mapping(e.value),
         };
         let entries = values.tree().entries(self.own.node());
@@ -247,7 +247,7 @@ impl Look<'_> {
     }
 
     /// What is wrong with the layer. `skip`: entries that others override.
-    fn fault(&self, is_long: bool, skip: Option<&HashSet<NodeId>>) -> Option<Fault> {
+    fn fault(&self, is_long: bool, skip: Option<&HashSet<NodeId>>) -> Option<SchemaViolation> {
         let (values, field, node) = (&self.own.values, self.field(), self.own.node());
         // The schema sees the long form of these: a mapping without duplicates.
         if matches!(field, "depends_on" | "networks") && values.tree().is_sequence(node) && is_long {
@@ -266,7 +266,7 @@ impl Look<'_> {
 }
 
 /// Reports values that cannot be merged with an earlier value of the same `x-` key.
-fn extensions(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) {
+fn extensions(state: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService) {
     // The last layer with a value, by key.
     let mut before: HashMap<String, usize> = HashMap::default();
     for (at, layer) in raw.layers.iter().enumerate().filter(|(_, l)| l.field == Field::Extension) {

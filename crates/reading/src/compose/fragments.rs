@@ -7,22 +7,22 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use super::consistency::{Lack, Need};
-use super::finder::Finder;
-use super::includer::{Above, Includers};
-use super::load::Loaded;
-use super::options::Spec;
-use super::problem::Problem;
+use super::consistency::{UndeclaredItem, UndeclaredUse};
+use super::finder::ProjectFinder;
+use super::includer::{IncluderLookup, Includers};
+use super::load::LoadedProject;
+use super::options::ProjectSpec;
+use super::problem::ComposeProblem;
 use super::recognise::OVERRIDE;
 use crate::by_name::{self, COMPOSE_FILES};
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::{HashMap, HashSet};
-use crate::sort::{self, Order as _};
+use crate::sort::{self, StableSort as _};
 use crate::source::{FileId, ReadError, Sources, path};
 
-impl Finder<'_> {
+impl ProjectFinder<'_> {
     /// Reads fragments together with files of their folder that complete them.
-    pub(super) fn join(&mut self, loaded: Vec<Loaded>) -> Vec<Loaded> {
+    pub(super) fn join(&mut self, loaded: Vec<LoadedProject>) -> Vec<LoadedProject> {
         if !may_join(&loaded) {
             return loaded;
         }
@@ -30,12 +30,13 @@ impl Finder<'_> {
         let mut joined = Joined::new(&loaded);
         for (i, one) in loaded.iter().enumerate() {
             // If the first file has a service that it changes, but seems not to fit, a command may know better than another guess.
-            let changes_first = |lack: &Lack| {
-                matches!(lack.need, Need::Image(_)) && given.givers(&lack.need).any(|giver| giver == 0)
+            let changes_first = |lack: &UndeclaredUse| {
+                matches!(lack.need, UndeclaredItem::Image(_))
+                    && given.givers(&lack.need).any(|giver| giver == 0)
             };
             // It changes a service that no file here has, so its base may be in another folder.
-            let changes_other = |lack: &Lack| {
-                matches!(lack.need, Need::Image(_)) && given.givers(&lack.need).next().is_none()
+            let changes_other = |lack: &UndeclaredUse| {
+                matches!(lack.need, UndeclaredItem::Image(_)) && given.givers(&lack.need).next().is_none()
             };
             let is_in_doubt = one.lacks.iter().any(changes_other)
                 || i > 0 && one.lacks.iter().any(changes_first) && !joined.add(i, 0);
@@ -46,7 +47,7 @@ impl Finder<'_> {
     }
 
     /// Reads the fragments that are left with files in a folder above, below or beside theirs that complete them.
-    pub(super) fn join_across_folders(&mut self, loaded: Vec<Loaded>) -> Vec<Loaded> {
+    pub(super) fn join_across_folders(&mut self, loaded: Vec<LoadedProject>) -> Vec<LoadedProject> {
         if !may_join(&loaded) {
             return loaded;
         }
@@ -55,7 +56,8 @@ impl Finder<'_> {
         for (i, one) in loaded.iter().enumerate().filter(|(_, l)| !l.is_chosen()) {
             // Many projects have volumes and networks of the same name, whereas a service or an image must come
             // from a particular project.
-            let is_certain = |l: &Lack| matches!(l.need, Need::Image(_) | Need::Service(_));
+            let is_certain =
+                |l: &UndeclaredUse| matches!(l.need, UndeclaredItem::Image(_) | UndeclaredItem::Service(_));
             if !one.lacks.iter().any(is_certain) {
                 continue;
             }
@@ -76,7 +78,7 @@ impl Finder<'_> {
     }
 
     /// Keeps as missing what no file in the repository provides. A project that lacks anything else is a fragment.
-    pub(super) fn mark_fragments(&mut self, mut loaded: Vec<Loaded>) -> Vec<Loaded> {
+    pub(super) fn mark_fragments(&mut self, mut loaded: Vec<LoadedProject>) -> Vec<LoadedProject> {
         if loaded.iter().all(|l| l.lacks.is_empty() || l.is_chosen()) {
             return loaded;
         }
@@ -86,16 +88,17 @@ impl Finder<'_> {
         let (mut lost, mut gaps) = (Vec::new(), Vec::new());
         for (position, one) in loaded.iter().enumerate() {
             let own = one.project.files.first().map_or("", |file| sources.name(*file));
-            let mut is_lost_here = |lack: &Lack| match includers.look_for(&lack.need, own) {
-                Above::Nothing => true,
-                Above::MayDeclare => false,
-                Above::Unread(file) => {
+            let mut is_lost_here = |lack: &UndeclaredUse| match includers.look_for(&lack.need, own) {
+                IncluderLookup::Nothing => true,
+                IncluderLookup::MayDeclare => false,
+                IncluderLookup::Unread(file) => {
                     gaps.push((position, unread_includer(lack, &file)));
                     false
                 }
             };
-            let is_missing =
-                |lack: &Lack| one.is_chosen() || is_lost(sources, one, &givers, lack) && is_lost_here(lack);
+            let is_missing = |lack: &UndeclaredUse| {
+                one.is_chosen() || is_lost(sources, one, &givers, lack) && is_lost_here(lack)
+            };
             lost.push(Vec::from_iter(one.lacks.iter().map(is_missing)));
         }
         for (position, gap) in gaps {
@@ -111,10 +114,10 @@ impl Finder<'_> {
 
     /// Removes files that only change services of projects whose files the user named, because Compose does not
     /// read them together.
-    fn leave_out(&mut self, loaded: &mut Vec<Loaded>) {
+    fn leave_out(&mut self, loaded: &mut Vec<LoadedProject>) {
         let named: HashSet<String> =
             loaded.iter().filter(|l| l.is_chosen()).flat_map(|l| l.complete.iter().cloned()).collect();
-        let is_over = |one: &Loaded| {
+        let is_over = |one: &LoadedProject| {
             let mut names = one.project.services.iter().map(|s| s.name.as_str());
             one.complete.is_empty()
                 && !one.project.services.is_empty()
@@ -131,8 +134,8 @@ impl Finder<'_> {
     }
 
     /// Reads each group of `loaded` as one project.
-    fn load_groups(&mut self, loaded: Vec<Loaded>, groups: Vec<Vec<usize>>) -> Vec<Loaded> {
-        let mut slots: Vec<Option<Loaded>> = loaded.into_iter().map(Some).collect();
+    fn load_groups(&mut self, loaded: Vec<LoadedProject>, groups: Vec<Vec<usize>>) -> Vec<LoadedProject> {
+        let mut slots: Vec<Option<LoadedProject>> = loaded.into_iter().map(Some).collect();
         let mut out = Vec::new();
         for group in groups {
             if let [only] = group.as_slice() {
@@ -142,7 +145,7 @@ impl Finder<'_> {
             let members = group.iter().filter_map(|i| slots.get(*i)?.as_ref());
             let files: Vec<FileId> = members.flat_map(|one| one.project.files.iter().copied()).collect();
             let folder = files.first().map_or("", |f| path::parent(self.store.sources.name(*f))).to_owned();
-            let mut stack = self.load(&Spec { folder, files, ..Spec::default() });
+            let mut stack = self.load(&ProjectSpec { folder, files, ..ProjectSpec::default() });
             for one in group.iter().filter_map(|i| slots.get(*i)?.as_ref()) {
                 stack.starts.guessed.extend(if amends(one) {
                     &one.project.files
@@ -158,7 +161,7 @@ impl Finder<'_> {
 
 /// True if no file in the repository could provide `lack`, so Compose rejects the project however it is
 /// started.
-fn is_lost(sources: &Sources, one: &Loaded, givers: &Givers<'_>, lack: &Lack) -> bool {
+fn is_lost(sources: &Sources, one: &LoadedProject, givers: &Givers<'_>, lack: &UndeclaredUse) -> bool {
     let named =
         |names: &[&str]| one.project.files.iter().any(|f| names.contains(&path::file_name(sources.name(*f))));
     // A file that changes a service defined elsewhere belongs on top of another file, and Compose only reads a
@@ -168,18 +171,20 @@ fn is_lost(sources: &Sources, one: &Loaded, givers: &Givers<'_>, lack: &Lack) ->
     if is_over || !is_found && lack.need.is_strong() {
         return false;
     }
-    let is_own = |need: &Need| matches!(need, Need::Service(name) if one.complete.contains(name));
+    let is_own =
+        |need: &UndeclaredItem| matches!(need, UndeclaredItem::Service(name) if one.complete.contains(name));
     !givers.complete(&lack.need, &one.project.folder, is_own(&lack.need), !is_found)
 }
 
 /// Where each need is met: the folders, with the number of projects there that meet it, and whether one of
 /// those has no services and so exists for others.
-struct Givers<'l>(HashMap<Need, (BTreeMap<&'l str, usize>, bool)>);
+struct Givers<'l>(HashMap<UndeclaredItem, (BTreeMap<&'l str, usize>, bool)>);
 
 impl<'l> Givers<'l> {
-    fn new(loaded: &'l [Loaded]) -> Givers<'l> {
-        let mut all: HashMap<Need, (BTreeMap<&str, usize>, bool)> = HashMap::default();
-        let wanted: HashSet<&Need> = loaded.iter().flat_map(|l| &l.lacks).map(|l| &l.need).collect();
+    fn new(loaded: &'l [LoadedProject]) -> Givers<'l> {
+        let mut all: HashMap<UndeclaredItem, (BTreeMap<&str, usize>, bool)> = HashMap::default();
+        let wanted: HashSet<&UndeclaredItem> =
+            loaded.iter().flat_map(|l| &l.lacks).map(|l| &l.need).collect();
         for one in loaded {
             for need in given(one).filter(|need| wanted.contains(need)) {
                 let (folders, is_base) = all.entry(need).or_default();
@@ -192,7 +197,7 @@ impl<'l> Givers<'l> {
 
     /// True if a project other than the one in `folder` meets a need: one in a folder above or below, one
     /// without services or, with `anywhere`, any project.
-    fn complete(&self, need: &Need, folder: &str, is_own: bool, anywhere: bool) -> bool {
+    fn complete(&self, need: &UndeclaredItem, folder: &str, is_own: bool, anywhere: bool) -> bool {
         let Some((folders, is_base)) = self.0.get(need) else { return false };
         let here = folders.get(folder).copied().unwrap_or(0) > usize::from(is_own);
         let mut above = path::upwards(folder);
@@ -207,8 +212,9 @@ impl<'l> Givers<'l> {
 }
 
 /// The base of an `overlay` in a sibling folder, as `base/` is of `stages/`. It must be the only project that has its services.
-fn base_beside(loaded: &[Loaded], overlay: &Loaded, given: &Given) -> Option<usize> {
-    let changed = Vec::from_iter(overlay.lacks.iter().filter(|lack| matches!(lack.need, Need::Image(_))));
+fn base_beside(loaded: &[LoadedProject], overlay: &LoadedProject, given: &Given) -> Option<usize> {
+    let changed =
+        Vec::from_iter(overlay.lacks.iter().filter(|lack| matches!(lack.need, UndeclaredItem::Image(_))));
     let mut givers = given.givers(&changed.first()?.need);
     let (Some(position), None) = (givers.next(), givers.next()) else { return None };
 
@@ -227,32 +233,36 @@ fn are_in_line(a: &str, b: &str) -> bool {
 }
 
 /// True if some projects of a folder could be one.
-pub(super) fn may_join(loaded: &[Loaded]) -> bool {
+pub(super) fn may_join(loaded: &[LoadedProject]) -> bool {
     loaded.len() > 1 && loaded.iter().any(|l| !l.lacks.is_empty())
 }
 
 /// True for files that cannot be meant to be used alone.
-pub(super) fn is_fragment(loaded: &Loaded) -> bool {
+pub(super) fn is_fragment(loaded: &LoadedProject) -> bool {
     loaded.lacks.iter().any(|l| l.need.is_strong())
 }
 
 /// Does it change a service that another file defines? Then it goes on top of that file.
-pub(super) fn amends(loaded: &Loaded) -> bool {
-    loaded.lacks.iter().any(|l| matches!(l.need, Need::Image(_)))
+pub(super) fn amends(loaded: &LoadedProject) -> bool {
+    loaded.lacks.iter().any(|l| matches!(l.need, UndeclaredItem::Image(_)))
 }
 
 /// What a project could provide to others.
-fn given(one: &Loaded) -> impl Iterator<Item = Need> {
-    let needs = one.complete.iter().cloned().flat_map(|s| [Need::Image(s.clone()), Need::Service(s)]);
+fn given(one: &LoadedProject) -> impl Iterator<Item = UndeclaredItem> {
+    let needs = one
+        .complete
+        .iter()
+        .cloned()
+        .flat_map(|s| [UndeclaredItem::Image(s.clone()), UndeclaredItem::Service(s)]);
     needs.chain(one.declared.iter().cloned())
 }
 
 /// Which projects of a folder can meet which need.
-struct Given(HashMap<Need, Vec<usize>>);
+struct Given(HashMap<UndeclaredItem, Vec<usize>>);
 
 impl Given {
-    fn new(loaded: &[Loaded]) -> Given {
-        let mut all: HashMap<Need, Vec<usize>> = HashMap::default();
+    fn new(loaded: &[LoadedProject]) -> Given {
+        let mut all: HashMap<UndeclaredItem, Vec<usize>> = HashMap::default();
         for (i, one) in loaded.iter().enumerate() {
             for need in given(one) {
                 all.entry(need).or_default().push(i);
@@ -262,37 +272,37 @@ impl Given {
     }
 
     /// The projects that meet `need`.
-    fn givers(&self, need: &Need) -> impl Iterator<Item = usize> {
+    fn givers(&self, need: &UndeclaredItem) -> impl Iterator<Item = usize> {
         self.0.get(need).into_iter().flatten().copied()
     }
 }
 
 /// Which projects are read together, and in which order.
 struct Joined<'l> {
-    loaded: &'l [Loaded],
+    loaded: &'l [LoadedProject],
     groups: Groups,
     /// By index: whether it completes another project, and so comes before it.
     closers: Vec<bool>,
 }
 
 impl<'l> Joined<'l> {
-    fn new(loaded: &'l [Loaded]) -> Joined<'l> {
+    fn new(loaded: &'l [LoadedProject]) -> Joined<'l> {
         let (groups, closers) = (Groups::new(loaded), vec![false; loaded.len()]);
         Joined { loaded, groups, closers }
     }
 
     /// Joins the project at `own` with those that together meet all of its `wanted` needs: the first project is
     /// preferred, then the one that meets most needs, then the order.
-    fn complete(&mut self, own: usize, one: &Loaded, given: &Given, wanted: impl Fn(usize) -> bool) {
-        let mut closed: BTreeMap<usize, HashSet<&Need>> = BTreeMap::new();
+    fn complete(&mut self, own: usize, one: &LoadedProject, given: &Given, wanted: impl Fn(usize) -> bool) {
+        let mut closed: BTreeMap<usize, HashSet<&UndeclaredItem>> = BTreeMap::new();
         for lack in &one.lacks {
             for i in given.givers(&lack.need).filter(|i| *i != own && wanted(*i)) {
                 closed.entry(i).or_default().insert(&lack.need);
             }
         }
-        let mut list: Vec<(usize, HashSet<&Need>)> = closed.into_iter().collect();
+        let mut list: Vec<(usize, HashSet<&UndeclaredItem>)> = closed.into_iter().collect();
         list.order_by_key(|(i, needs)| (*i != 0, std::cmp::Reverse(needs.len()), *i));
-        let mut done: HashSet<&Need> = HashSet::default();
+        let mut done: HashSet<&UndeclaredItem> = HashSet::default();
         for (closer, needs) in list {
             if !needs.is_subset(&done) && self.add(own, closer) {
                 done.extend(needs);
@@ -339,7 +349,7 @@ struct Groups {
 
 /// What can only be in one file of a project: complete services, and the names and host ports of their
 /// containers.
-pub(super) fn claims(one: &Loaded) -> HashSet<String> {
+pub(super) fn claims(one: &LoadedProject) -> HashSet<String> {
     let mut all: HashSet<String> = one.complete.iter().cloned().collect();
     for service in one.project.services.iter().filter(|s| one.complete.iter().any(|w| w == s.name.as_str())) {
         all.extend(service.container_name.iter().filter_map(|n| Some(format!("container {}", n.known()?))));
@@ -351,7 +361,7 @@ pub(super) fn claims(one: &Loaded) -> HashSet<String> {
 
 impl Groups {
     /// Starts with each project in its own group.
-    fn new(loaded: &[Loaded]) -> Groups {
+    fn new(loaded: &[LoadedProject]) -> Groups {
         Groups { up: (0..loaded.len()).collect(), claims: loaded.iter().map(claims).collect() }
     }
 
@@ -389,11 +399,11 @@ impl Groups {
 }
 
 /// Says that only a file which was not read can declare what a project lacks.
-fn unread_includer(lack: &Lack, file: &str) -> Problem {
+fn unread_includer(lack: &UndeclaredUse, file: &str) -> ComposeProblem {
     let why = format!(
         "{} here, and {file}, which may include this file, was not read: {}; check its folder instead",
         lack.message,
         ReadError::Outside
     );
-    Problem::NotSeen(Gap::new(lack.span, GapCause::UnreadIncluder(file.to_owned()), why))
+    ComposeProblem::NotSeen(InputGap::new(lack.span, GapCause::UnreadIncluder(file.to_owned()), why))
 }

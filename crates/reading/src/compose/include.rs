@@ -7,15 +7,15 @@
 use std::rc::Rc;
 
 use super::field::Field;
-use super::loading::{Loading, Stage};
-use super::model::{Layer, Model, RawService, Section};
-use super::options::View;
-use super::problem::Problem;
-use super::values::Values;
-use super::variables::Variables;
+use super::loading::{MergeStage, ProjectLoader};
+use super::model::{FieldLayer, MergedFiles, RawService, TopLevelSection};
+use super::options::ProjectView;
+use super::problem::ComposeProblem;
+use super::values::InterpolatedFile;
+use super::variables::ComposeVariables;
 use super::{project_env_files, resources, schema, service, windows_paths};
-use crate::gap::{Gap, GapCause};
-use crate::interpolate::Value;
+use crate::gap::{GapCause, InputGap};
+use crate::interpolate::VariableValue;
 use crate::source::{FileId, ReadError, Span, path};
 use crate::text::Text;
 use crate::yaml::NodeId;
@@ -29,11 +29,17 @@ const TOO_MANY: &str = "there are more than 2000 includes";
 const DEPTH: usize = 32;
 const TOO_DEEP: &str = "includes are nested more than 32 deep";
 
-impl Loading<'_, '_> {
+impl ProjectLoader<'_, '_> {
     /// Merges what `include` brings in, the last entry at the bottom (compose-go `loader/include.go`). `own` is
     /// the model of the including document.
-    pub(super) fn include(&mut self, values: &Values, include: NodeId, scope: u32, own: &Model) -> Model {
-        let mut all = Model::default();
+    pub(super) fn include(
+        &mut self,
+        values: &InterpolatedFile,
+        include: NodeId,
+        scope: u32,
+        own: &MergedFiles,
+    ) -> MergedFiles {
+        let mut all = MergedFiles::default();
         if !values.tree().is_sequence(include) {
             if !values.is_null(include) {
                 self.problems.refuse(values.span(include), None, "`include` is not a list");
@@ -43,7 +49,10 @@ impl Loading<'_, '_> {
         for item in values.tree().items(include) {
             if self.includes >= INCLUDES {
                 let span = values.span(*item);
-                self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::TooManyFiles, TOO_MANY)));
+                self.problems.add(
+                    span,
+                    ComposeProblem::NotSeen(InputGap::new(span, GapCause::TooManyFiles, TOO_MANY)),
+                );
                 break;
             }
             self.includes += 1;
@@ -52,10 +61,10 @@ impl Loading<'_, '_> {
                 for (name, raw) in model.services.iter() {
                     let other = all.services.get(name);
                     if let Some(other) = other {
-                        service::look(self, &all, name, other, Stage::Included);
+                        service::look(self, &all, name, other, MergeStage::Included);
                     }
                     if other.is_some() || own.services.has(name) {
-                        service::look(self, &model, name, raw, Stage::Included);
+                        service::look(self, &model, name, raw, MergeStage::Included);
                     }
                 }
                 // Identical services in two includes count once (`importResource`).
@@ -78,7 +87,7 @@ impl Loading<'_, '_> {
             return false;
         }
         a.layers.iter().zip(&b.layers).all(|(a, b)| {
-            let place = |l: &Layer| (l.field, l.at.file, l.at.node, l.drops);
+            let place = |l: &FieldLayer| (l.field, l.at.file, l.at.node, l.drops);
             place(a) == place(b)
                 && (a.at.scope == b.at.scope || {
                     let (one, other) =
@@ -89,7 +98,7 @@ impl Loading<'_, '_> {
         })
     }
 
-    fn include_one(&mut self, values: &Values, item: NodeId, scope: u32) -> Option<Model> {
+    fn include_one(&mut self, values: &InterpolatedFile, item: NodeId, scope: u32) -> Option<MergedFiles> {
         let tree = values.tree();
         let strings = |node: NodeId| -> Vec<Text> {
             match tree.is_sequence(node) {
@@ -121,7 +130,8 @@ impl Loading<'_, '_> {
             return None;
         }
         if self.including.len() >= DEPTH {
-            self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::TooManyFiles, TOO_DEEP)));
+            self.problems
+                .add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::TooManyFiles, TOO_DEEP)));
             return None;
         }
         let named = get("project_directory").and_then(|n| values.text(n)).filter(|t| !t.as_str().is_empty());
@@ -133,7 +143,7 @@ impl Loading<'_, '_> {
         // (`localResourceLoader.Dir`), and only looks for its `.env` there.
         let is_file = named.is_some_and(|n| !path::is_absolute(n.as_str())) && !self.store.is_folder(&folder);
         let paths_from = if is_file { path::parent(&folder).to_owned() } else { folder.clone() };
-        let mut variables = Variables::inside(Rc::clone(&outer.variables));
+        let mut variables = ComposeVariables::inside(Rc::clone(&outer.variables));
         let named = get("env_file").map(strings).unwrap_or_default();
         let asked: Vec<(String, Option<Span>)> = if named.is_empty() {
             vec![(path::join(&folder, ".env"), None)]
@@ -146,13 +156,13 @@ impl Loading<'_, '_> {
                 project_env_files::read_one(self.store, &mut self.problems, self.view, &env, &mut variables);
             match (result, span) {
                 (Err(ReadError::Missing), Some(span)) => {
-                    let problem = Problem::MissingReference { span, path: env, what: "include" };
+                    let problem = ComposeProblem::MissingReference { span, path: env, what: "include" };
                     self.problems.add(span, problem);
                     variables.set_incomplete();
                 }
                 (Err(ReadError::Missing | ReadError::Directory), None) | (Ok(_), _) => {}
                 (Err(reason), span) => {
-                    self.problems.list.push(Problem::Unreadable { asked: span, path: env, reason });
+                    self.problems.list.push(ComposeProblem::Unreadable { asked: span, path: env, reason });
                     variables.set_incomplete();
                 }
             }
@@ -168,10 +178,10 @@ impl Loading<'_, '_> {
     }
 
     /// Reports what Compose rejects in included files before it merges them with the including one.
-    fn check_included(&mut self, model: &Model, scope: u32) {
-        for (_, kind, section) in model.resources().into_iter().filter(|t| t.0 != Section::Models) {
+    fn check_included(&mut self, model: &MergedFiles, scope: u32) {
+        for (_, kind, section) in model.resources().into_iter().filter(|t| t.0 != TopLevelSection::Models) {
             for (name, raw) in section.iter() {
-                resources::check(self, kind, name, raw, Stage::Included);
+                resources::check(self, kind, name, raw, MergeStage::Included);
                 resources::two_names(self, kind, name, raw, scope);
             }
         }
@@ -190,8 +200,9 @@ impl Loading<'_, '_> {
                 let values = self.values(at.file, at.scope);
                 let Some(entry) = values.tree().get(at.node, "environment") else { continue };
                 let variable = values.string(entry.value);
-                let is_set = |v: Text| matches!(values.scope.variables.lookup(v.as_str()), Value::Set(_));
-                if self.view == View::Compose && variable.is_some_and(is_set) {
+                let is_set =
+                    |v: Text| matches!(values.scope.variables.lookup(v.as_str()), VariableValue::Set(_));
+                if self.view == ProjectView::Compose && variable.is_some_and(is_set) {
                     let message = format!("config `{name}` has both `environment` and `content`");
                     self.problems.refuse(values.span(entry.value), None, message);
                 }
@@ -208,8 +219,9 @@ impl Loading<'_, '_> {
     /// The file that `include` or `extends` names. Reports it if it cannot be read.
     pub(super) fn referred_file(&mut self, text: &Text, folder: &str, what: &'static str) -> Option<FileId> {
         let span = text.span();
-        let mut not_seen =
-            |cause, why: String| self.problems.add(span, Problem::NotSeen(Gap::new(span, cause, why)));
+        let mut not_seen = |cause, why: String| {
+            self.problems.add(span, ComposeProblem::NotSeen(InputGap::new(span, cause, why)))
+        };
         let Some(known) = text.known() else {
             not_seen(GapCause::Placeholder, format!("the name of the file in `{what}` is unknown"));
             return None;
@@ -225,7 +237,7 @@ impl Loading<'_, '_> {
                 Some(file)
             }
             Err(ReadError::Missing) => {
-                self.problems.add(span, Problem::MissingReference { span, path, what });
+                self.problems.add(span, ComposeProblem::MissingReference { span, path, what });
                 None
             }
             Err(ReadError::Directory) => {
@@ -234,8 +246,10 @@ impl Loading<'_, '_> {
             }
             Err(reason) => {
                 let why = format!("the file {path} in `{what}` could not be read: {reason}");
-                self.problems
-                    .add(span, Problem::NotSeen(Gap::new(span, GapCause::of_unreadable(&reason), why)));
+                self.problems.add(
+                    span,
+                    ComposeProblem::NotSeen(InputGap::new(span, GapCause::of_unreadable(&reason), why)),
+                );
                 None
             }
         }
@@ -243,7 +257,7 @@ impl Loading<'_, '_> {
 }
 
 /// True if the value depends on the folder in which it is read.
-fn has_paths(values: &Values, field: Field, node: NodeId) -> bool {
+fn has_paths(values: &InterpolatedFile, field: Field, node: NodeId) -> bool {
     let tree = values.tree();
     let is_local = |text: Option<Text>| text.is_none_or(|t| !t.as_str().starts_with(['/', '~']));
     match field {
@@ -262,7 +276,7 @@ fn has_paths(values: &Values, field: Field, node: NodeId) -> bool {
 
 /// True if a node has the same value in two scopes. `names`: a list in it may have variable names without
 /// values.
-fn reads_alike(one: &Values, other: &Values, node: NodeId, names: bool) -> bool {
+fn reads_alike(one: &InterpolatedFile, other: &InterpolatedFile, node: NodeId, names: bool) -> bool {
     let tree = one.tree();
     if tree.is_mapping(node) {
         return tree.entries(node).iter().all(|e| {
@@ -275,8 +289,8 @@ fn reads_alike(one: &Values, other: &Values, node: NodeId, names: bool) -> bool 
         return tree.items(node).iter().all(|item| reads_alike(one, other, *item, names));
     }
     let Some(text) = one.text(node) else { return true };
-    let value = |values: &Values| match values.scope.variables.lookup(text.as_str()) {
-        Value::Set(text) => Some(text.as_str().to_owned()),
+    let value = |values: &InterpolatedFile| match values.scope.variables.lookup(text.as_str()) {
+        VariableValue::Set(text) => Some(text.as_str().to_owned()),
         _ => None,
     };
     let is_name = names && !text.as_str().contains('=');

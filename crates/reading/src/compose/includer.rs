@@ -1,18 +1,18 @@
 //! The compose files above a project that include it. They may not be loaded, but they may declare what the project lacks.
 
 use super::commands::with_holes;
-use super::consistency::Need;
+use super::consistency::UndeclaredItem;
 use super::recognise::default_files;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{Files, ReadError, Sources, path};
 use crate::text::{Holes as _, fits};
-use crate::yaml::{self, NodeId, Tree};
+use crate::yaml::{self, NodeId, YamlTree};
 
 /// With more files than this in one project, the rest may declare anything.
 const MOST_FILES: usize = 1000;
 
 /// What the compose files above a project say about something that it lacks.
-pub(super) enum Above {
+pub(super) enum IncluderLookup {
     /// No file above includes the project and declares it.
     Nothing,
     /// A file includes the project, and may declare it.
@@ -46,21 +46,21 @@ impl<'f> Includers<'f> {
     }
 
     /// Looks for a declaration of `need` in the projects above the compose file `own`.
-    pub(super) fn look_for(&mut self, need: &Need, own: &str) -> Above {
-        let Some((section, name)) = section_and_name(need) else { return Above::Nothing };
+    pub(super) fn look_for(&mut self, need: &UndeclaredItem, own: &str) -> IncluderLookup {
+        let Some((section, name)) = section_and_name(need) else { return IncluderLookup::Nothing };
         for folder in path::folders_above(own).skip(1) {
             let includer =
                 self.by_folder.entry(folder.to_owned()).or_insert_with(|| Includer::read(self.files, folder));
             if let Some(file) = &includer.unread {
-                return Above::Unread(file.clone());
+                return IncluderLookup::Unread(file.clone());
             }
             let may_declare =
                 includer.is_incomplete || includer.declared.contains(&(section, name.to_owned()));
             if may_declare && includer.includes(own) {
-                return Above::MayDeclare;
+                return IncluderLookup::MayDeclare;
             }
         }
-        Above::Nothing
+        IncluderLookup::Nothing
     }
 }
 
@@ -119,20 +119,20 @@ impl Includer {
 const SECTIONS: [&str; 6] = ["configs", "models", "networks", "secrets", "services", "volumes"];
 
 /// Where a compose file would declare what is needed. No other file can give a service its image.
-fn section_and_name(need: &Need) -> Option<(&'static str, &str)> {
+fn section_and_name(need: &UndeclaredItem) -> Option<(&'static str, &str)> {
     Some(match need {
-        Need::Image(_) => return None,
-        Need::Config(name) => ("configs", name),
-        Need::Model(name) => ("models", name),
-        Need::Network(name) => ("networks", name),
-        Need::Secret(name) => ("secrets", name),
-        Need::Service(name) => ("services", name),
-        Need::Volume(name) => ("volumes", name),
+        UndeclaredItem::Image(_) => return None,
+        UndeclaredItem::Config(name) => ("configs", name),
+        UndeclaredItem::Model(name) => ("models", name),
+        UndeclaredItem::Network(name) => ("networks", name),
+        UndeclaredItem::Secret(name) => ("secrets", name),
+        UndeclaredItem::Service(name) => ("services", name),
+        UndeclaredItem::Volume(name) => ("volumes", name),
     })
 }
 
 /// The paths below `include`, as they are written.
-fn included_paths(tree: &Tree, root: NodeId) -> Vec<&str> {
+fn included_paths(tree: &YamlTree, root: NodeId) -> Vec<&str> {
     let Some(include) = tree.get(root, "include") else { return Vec::new() };
     let mut paths = Vec::new();
     for item in tree.items(include.value) {

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use super::loading::Loading;
-use super::model::{Layer, RawService};
-use super::problem::Problems;
-use super::values::Values;
-use super::variables::Variables;
+use super::loading::ProjectLoader;
+use super::model::{FieldLayer, RawService};
+use super::problem::ComposeProblems;
+use super::values::InterpolatedFile;
+use super::variables::ComposeVariables;
 use crate::hash::{HashMap, HashSet};
 
 /// Keeps one item for each key: the last one, at the position of the first (compose-go `override/uncity.go`).
@@ -35,31 +35,31 @@ pub(super) fn made_long(deep: String) -> String {
 }
 
 /// True if a layer was expanded to its long form before it was merged with earlier ones: that of an include.
-pub(super) fn was_apart(state: &Loading<'_, '_>, service: &RawService, layer: &Layer) -> bool {
+pub(super) fn was_apart(state: &ProjectLoader<'_, '_>, service: &RawService, layer: &FieldLayer) -> bool {
     let before = service.of(layer.field).take_while(|l| !std::ptr::eq(*l, layer)).last();
     !layer.is_base
         && before.is_some_and(|before| {
-            let variables = |l: &Layer| Rc::clone(&state.scope(l.at.scope).variables);
-            !Variables::is_inside(&variables(before), &variables(layer))
+            let variables = |l: &FieldLayer| Rc::clone(&state.scope(l.at.scope).variables);
+            !ComposeVariables::is_inside(&variables(before), &variables(layer))
         })
 }
 
 /// True if a layer is merged with the next one as written: that of a base in the same file.
-pub(super) fn stays_short(service: &RawService, layer: &Layer) -> bool {
+pub(super) fn stays_short(service: &RawService, layer: &FieldLayer) -> bool {
     has_own(service, layer) && next(service, layer).is_some_and(|next| next.at.file == layer.at.file)
 }
 
 /// True if the layer is from a base, and the service itself sets the field too.
-pub(super) fn has_own(service: &RawService, layer: &Layer) -> bool {
+pub(super) fn has_own(service: &RawService, layer: &FieldLayer) -> bool {
     layer.is_base && next(service, layer).is_some_and(|next| !next.is_null)
 }
 
 /// True if the layer is from a base, and the extending service has the field too, even as null.
-pub(super) fn has_next(service: &RawService, layer: &Layer) -> bool {
+pub(super) fn has_next(service: &RawService, layer: &FieldLayer) -> bool {
     layer.is_base && next(service, layer).is_some()
 }
 
-fn next<'l>(service: &'l RawService, layer: &Layer) -> Option<&'l Layer> {
+fn next<'l>(service: &'l RawService, layer: &FieldLayer) -> Option<&'l FieldLayer> {
     let after = service.of(layer.field).skip_while(|l| !std::ptr::eq(*l, layer)).nth(1);
     after.filter(|l| l.document == layer.document)
 }
@@ -67,11 +67,11 @@ fn next<'l>(service: &'l RawService, layer: &Layer) -> Option<&'l Layer> {
 /// A field without a value is rejected if no earlier file and no extended service gives it one
 /// (`schema/compose-spec.json`).
 pub(super) fn refuse_null(
-    values: &Values,
+    values: &InterpolatedFile,
     raw: &RawService,
-    layer: &Layer,
+    layer: &FieldLayer,
     service: &str,
-    problems: &mut Problems,
+    problems: &mut ComposeProblems,
 ) {
     if has_next(raw, layer) {
         return;
@@ -82,6 +82,6 @@ pub(super) fn refuse_null(
 
 /// True if a layer is expanded to its long form before the schema sees it: that of an extended service in
 /// another file.
-pub(super) fn is_long(raw: &RawService, layer: &Layer) -> bool {
+pub(super) fn is_long(raw: &RawService, layer: &FieldLayer) -> bool {
     layer.is_base && layer.at.file != raw.key.file
 }

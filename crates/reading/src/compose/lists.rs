@@ -2,16 +2,16 @@
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
-use super::loading::Loading;
-use super::model::{Layer, RawService};
+use super::loading::ProjectLoader;
+use super::model::{FieldLayer, RawService};
 use super::schema;
-use super::values::Values;
+use super::values::InterpolatedFile;
 use crate::hash::HashSet;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// True for a value that a template may replace.
-pub(super) fn is_unknown(values: &Values, node: NodeId) -> bool {
+pub(super) fn is_unknown(values: &InterpolatedFile, node: NodeId) -> bool {
     values.is_template(node) || values.string(node).is_some_and(|t| t.slice().has_hole())
 }
 
@@ -21,8 +21,8 @@ pub(super) fn unique_key(entry: &str) -> &str {
 }
 
 pub(super) fn refuse_non_string(
-    state: &mut Loading<'_, '_>,
-    values: &Values,
+    state: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
     item: NodeId,
     name: &str,
     field: Field,
@@ -36,9 +36,9 @@ pub(super) fn refuse_non_string(
 /// Rejects list entries that are not valid keys: when the list is merged with another layer, it becomes a
 /// mapping (`override/merge.go`, `convertIntoMapping`).
 pub(super) fn refuse_bad_names<'t>(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     raw: &RawService,
-    layer: &Layer,
+    layer: &FieldLayer,
     items: impl Iterator<Item = &'t Text>,
     name: &str,
 ) {
@@ -53,7 +53,7 @@ pub(super) fn refuse_bad_names<'t>(
 
 /// Rejects duplicates in a list that is not merged with another one; merging removes them.
 pub(super) fn refuse_repeated<'t>(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     items: impl Iterator<Item = &'t Text>,
     name: &str,
     field: Field,
@@ -70,10 +70,10 @@ pub(super) fn refuse_repeated<'t>(
 /// Rejects anything except a list or, for fields that allow one, a mapping. Returns true if there is nothing to
 /// read.
 pub(super) fn is_skipped(
-    state: &mut Loading<'_, '_>,
-    values: &Values,
+    state: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
     raw: &RawService,
-    layer: &Layer,
+    layer: &FieldLayer,
     name: &str,
     earlier: usize,
 ) -> bool {

@@ -2,33 +2,32 @@
 
 use std::rc::Rc;
 
-use super::consistency::{self, Lack, Need};
-use super::loading::Loading;
-use super::options::{Options, Spec, View};
-use super::problem::{Problem, Problems};
-use super::project::{Project, Service};
+use super::consistency::{self, UndeclaredItem, UndeclaredUse};
+use super::loading::ProjectLoader;
+use super::options::{Options, ProjectSpec, ProjectView};
+use super::problem::{ComposeProblem, ComposeProblems};
+use super::project::{ComposeProject, ComposeService};
 use super::project_env_files::ProjectVariables;
-use super::start::{Basis, Starts};
-use super::store::Store;
-use super::values::Values;
-use super::variables::Variables;
+use super::start::{ComposeStarts, StartEvidence};
+use super::store::ComposeFileCache;
+use super::values::InterpolatedFile;
+use super::variables::ComposeVariables;
 use super::{other_options, resources, service, volumes};
 use crate::hash::HashSet;
-use crate::interpolate::Value;
-use crate::source::Content;
-use crate::source::{FileId, Span, path};
+use crate::interpolate::VariableValue;
+use crate::source::{FileContent, FileId, Span, path};
 use crate::text::Text;
-use crate::yaml::Plain;
+use crate::yaml::ScalarType;
 
 /// A project, and what is needed to decide whether it is complete.
-pub(super) struct Loaded {
-    pub(super) project: Project,
-    pub(super) starts: Starts,
-    pub(super) lacks: Vec<Lack>,
+pub(super) struct LoadedProject {
+    pub(super) project: ComposeProject,
+    pub(super) starts: ComposeStarts,
+    pub(super) lacks: Vec<UndeclaredUse>,
     /// Part of it could not be read, so what it seems to lack may exist.
     pub(super) partly_seen: bool,
     /// What it declares at the top level, while others may still be joined with it.
-    pub(super) declared: Vec<Need>,
+    pub(super) declared: Vec<UndeclaredItem>,
     /// The services that have an image or are built.
     pub(super) complete: Vec<String>,
     /// Files that its `include`s and `extends` name.
@@ -37,8 +36,8 @@ pub(super) struct Loaded {
     pub(super) bases: HashSet<(FileId, String)>,
 }
 
-impl Loaded {
-    pub(super) fn has_basis(&self, basis: Basis) -> bool {
+impl LoadedProject {
+    pub(super) fn has_basis(&self, basis: StartEvidence) -> bool {
         self.starts.all.iter().any(|start| start.basis == basis)
     }
 
@@ -51,27 +50,28 @@ impl Loaded {
 
     /// Has the user or a `.env` named its files?
     pub(super) fn is_chosen(&self) -> bool {
-        self.has_basis(Basis::User) || self.has_basis(Basis::Dotenv)
+        self.has_basis(StartEvidence::User) || self.has_basis(StartEvidence::Dotenv)
     }
 }
 
 /// Reads a project with these variables.
 pub(super) fn load(
-    store: &mut Store<'_>,
+    store: &mut ComposeFileCache<'_>,
     options: &Options,
-    view: View,
-    spec: &Spec,
+    view: ProjectView,
+    spec: &ProjectSpec,
     given: &ProjectVariables,
-) -> Loaded {
+) -> LoadedProject {
     let mut problems = given.problems.clone();
     let unreadable = spec.unreadable.iter().cloned();
-    let unreadable = unreadable.map(|(path, reason)| Problem::Unreadable { asked: None, path, reason });
+    let unreadable =
+        unreadable.map(|(path, reason)| ComposeProblem::Unreadable { asked: None, path, reason });
     problems.list.splice(0..0, unreadable);
 
-    let mut variables = Variables::inside(Rc::clone(&given.variables));
+    let mut variables = ComposeVariables::inside(Rc::clone(&given.variables));
     let folder = path::join(&options.working_directory, &spec.folder);
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
-    let mut state = Loading::new(store, view, spec.folder.clone(), variables);
+    let mut state = ProjectLoader::new(store, view, spec.folder.clone(), variables);
     state.problems = problems;
     state.has_raw_env_files = spec.has_raw_env_files;
     if spec.is_for_host {
@@ -110,7 +110,7 @@ pub(super) fn load(
     let volumes = volumes::declared(&mut state, &model);
     let name = state.scope(0).variables.known(NAME).map(str::to_owned);
     let unknown_name = match state.scope(0).variables.lookup(NAME) {
-        Value::Set(text) if name.is_none() => Some(text.clone()),
+        VariableValue::Set(text) if name.is_none() => Some(text.clone()),
         _ => None,
     };
     let partly_seen = state.problems.list.iter().any(may_hide_declarations);
@@ -119,7 +119,7 @@ pub(super) fn load(
     services.shrink_to_fit();
     let selected_profiles = selected_profiles(&state);
     templates(&state, &selected_profiles, &mut services);
-    let project = Project {
+    let project = ComposeProject {
         name,
         unknown_name,
         folder: spec.folder.clone(),
@@ -133,9 +133,9 @@ pub(super) fn load(
         problems: std::mem::take(&mut state.problems.list),
     };
     let declared = consistency::declared(&model);
-    Loaded {
+    LoadedProject {
         project,
-        starts: Starts { selected_profiles, without_load_balancer, ..Starts::default() },
+        starts: ComposeStarts { selected_profiles, without_load_balancer, ..ComposeStarts::default() },
         lacks,
         partly_seen,
         declared,
@@ -146,17 +146,19 @@ pub(super) fn load(
 }
 
 /// An env file declares no service, network or volume.
-fn may_hide_declarations(problem: &Problem) -> bool {
+fn may_hide_declarations(problem: &ComposeProblem) -> bool {
     match problem {
-        Problem::MissingReference { what, .. } => *what != "env_file",
-        Problem::NotSeen(gap) => !gap.only_hides_variables(),
-        Problem::Syntax { .. } | Problem::NotUtf8 { .. } | Problem::Unreadable { .. } => true,
+        ComposeProblem::MissingReference { what, .. } => *what != "env_file",
+        ComposeProblem::NotSeen(gap) => !gap.only_hides_variables(),
+        ComposeProblem::Syntax { .. }
+        | ComposeProblem::NotUtf8 { .. }
+        | ComposeProblem::Unreadable { .. } => true,
         _ => false,
     }
 }
 
 /// Those that the user has chosen, or else those of `COMPOSE_PROFILES`.
-fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
+fn selected_profiles(state: &ProjectLoader<'_, '_>) -> Vec<String> {
     if let Some(active) = &state.active {
         return active.clone();
     }
@@ -167,11 +169,11 @@ fn selected_profiles(state: &Loading<'_, '_>) -> Vec<String> {
 
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
 /// or their number of replicas is 0.
-fn templates(state: &Loading<'_, '_>, selected: &[String], services: &mut [Service]) {
+fn templates(state: &ProjectLoader<'_, '_>, selected: &[String], services: &mut [ComposeService]) {
     if state.bases.is_empty() {
         return;
     }
-    let is_base = |s: &Service| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
+    let is_base = |s: &ComposeService| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
     let others = services.iter().filter(|s| !is_base(s)).flat_map(|s| &s.profiles);
     let of_others: HashSet<String> = others.map(|p| p.as_str().to_owned()).collect();
     let is_on = |own: &str| of_others.contains(own) || selected.iter().any(|on| on == "*" || on == own);
@@ -187,7 +189,7 @@ fn templates(state: &Loading<'_, '_>, selected: &[String], services: &mut [Servi
 const NAME: &str = "COMPOSE_PROJECT_NAME";
 
 /// Does this env file give that variable a value?
-pub fn names_project(env_file: &Content) -> bool {
+pub fn names_project(env_file: &FileContent) -> bool {
     let mut assignments = env_file.body().lines().filter_map(|line| line.split_once(['=', ':']));
     assignments.any(|(name, value)| {
         name.trim().trim_start_matches("export ") == NAME && !value.trim_matches([' ', '"', '\'']).is_empty()
@@ -197,21 +199,21 @@ pub fn names_project(env_file: &Content) -> bool {
 /// Sets `COMPOSE_PROJECT_NAME`, as Compose does for every project: to `name:`, or to the cleaned name of
 /// `folder`.
 fn project_name(
-    store: &mut Store<'_>,
-    view: View,
-    spec: &Spec,
+    store: &mut ComposeFileCache<'_>,
+    view: ProjectView,
+    spec: &ProjectSpec,
     folder: &str,
-    variables: &mut Variables,
-    problems: &mut Problems,
+    variables: &mut ComposeVariables,
+    problems: &mut ComposeProblems,
 ) {
     if let (Some(name), Some(first)) = (&spec.name, spec.files.first()) {
         variables.set(NAME, Text::decoded(name.clone(), Span::new(*first, 0..0)));
         return;
     }
     match variables.lookup(NAME) {
-        Value::Unset => {}
-        Value::Set(name) if name.as_str().is_empty() => {}
-        Value::Set(name) => {
+        VariableValue::Unset => {}
+        VariableValue::Set(name) if name.as_str().is_empty() => {}
+        VariableValue::Set(name) => {
             // Unlike `name:`, it is not cleaned.
             if let Some(known) = name.known().filter(|known| name_from_folder(known) != **known) {
                 let message = format!("`{known}` is not a valid project name");
@@ -219,7 +221,7 @@ fn project_name(
             }
             return;
         }
-        Value::Unknown => return,
+        VariableValue::Unknown => return,
     }
     let Some(first) = spec.files.first() else { return };
     let start = Span::new(*first, 0..0);
@@ -233,17 +235,17 @@ fn project_name(
             // Compose reads it before it applies tags.
             let removed = parsed.removed(*root).find(|(key, _)| parsed.tree.str(*key) == Some("name"));
             let own = parsed.tree.get(*root, "name").map(|e| e.value);
-            let own = own.filter(|n| parsed.tree.plain(*n) != Some(Plain::Null));
+            let own = own.filter(|n| parsed.tree.plain(*n) != Some(ScalarType::Null));
             let Some(name) = own.or(removed.map(|r| r.1)) else { continue };
             is_named |= i == 0 && parsed.tree.str(name).is_some_and(|n| !n.is_empty());
             if parsed.tree.str(name).is_some_and(|n| !n.is_empty()) {
                 found = parsed.tree.text(name);
                 if found.as_ref().is_some_and(|t| t.as_str().contains('$')) {
-                    let scope = super::values::Scope {
+                    let scope = super::values::InterpolationScope {
                         folder: spec.folder.clone(),
                         variables: Rc::new(std::mem::take(variables)),
                     };
-                    let values = Values { file: Rc::clone(&parsed), scope: Rc::new(scope), view };
+                    let values = InterpolatedFile { file: Rc::clone(&parsed), scope: Rc::new(scope), view };
                     found = values.string(name);
                     // Takes the variables back, as nothing else uses them.
                     if let Ok(scope) = Rc::try_unwrap(values.scope)
@@ -276,7 +278,7 @@ fn project_name(
                 "`name` has no character that is allowed in a project name",
             ),
             // `-p` or COMPOSE_PROJECT_NAME may set it, so this is not necessarily a mistake.
-            None if view == View::Rules => {}
+            None if view == ProjectView::Rules => {}
             None => {
                 let message = "there is no `name`, and the folder's name has no character that is allowed in a project name";
                 problems.refuse(start, None, message);
@@ -297,14 +299,18 @@ pub fn name_from_folder(name: &str) -> String {
 /// The selected profiles; `None` if the user selects none, in which case services of all profiles are read.
 /// Profiles that a `.env` selects only show how this machine starts the project, so the other services are
 /// still checked.
-fn active_profiles(state: &Loading<'_, '_>, options: &Options, spec: &Spec) -> Option<Vec<String>> {
+fn active_profiles(
+    state: &ProjectLoader<'_, '_>,
+    options: &Options,
+    spec: &ProjectSpec,
+) -> Option<Vec<String>> {
     if let Some(named) = [&spec.profiles, &options.profiles].into_iter().find(|p| !p.is_empty()) {
         return Some(named.clone());
     }
     let scope = state.scope(0);
     let is_given = options.env.iter().any(|(name, _)| name == "COMPOSE_PROFILES");
     let list = scope.variables.known("COMPOSE_PROFILES").unwrap_or("");
-    if state.view == View::Rules && (!is_given || list.split(',').all(|p| p.trim().is_empty())) {
+    if state.view == ProjectView::Rules && (!is_given || list.split(',').all(|p| p.trim().is_empty())) {
         return None;
     }
     // For Compose, the empty string names an empty profile (`cli/options.go`, `WithDefaultProfiles`).

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::model::{At, Model, Reset};
-use super::options::View;
-use super::problem::{Problem, Problems};
-use super::store::Store;
-use super::values::{Scope, Values};
-use super::variables::Variables;
-use crate::gap::{Gap, GapCause};
+use super::model::{MergedFiles, ScopedNode, TagReset};
+use super::options::ProjectView;
+use super::problem::{ComposeProblem, ComposeProblems};
+use super::store::ComposeFileCache;
+use super::values::{InterpolatedFile, InterpolationScope};
+use super::variables::ComposeVariables;
+use crate::gap::{GapCause, InputGap};
 use crate::hash::{HashMap, HashSet};
 use crate::source::FileId;
 use crate::text::Text;
@@ -24,7 +24,7 @@ pub(super) const TOO_LARGE: &str = "the project is too large to be read complete
 
 /// How much of a project has been merged, which decides what Compose checks at that point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Stage {
+pub(super) enum MergeStage {
     /// Some documents: later ones may still remove things (`loader/loader.go`, `loadYamlFile`).
     Document,
     /// All documents of an include (`loadYamlModel`).
@@ -34,21 +34,21 @@ pub(super) enum Stage {
 }
 
 /// The state while one project is read.
-pub(super) struct Loading<'r, 'a> {
-    pub(super) store: &'r mut Store<'a>,
-    pub(super) view: View,
-    pub(super) scopes: Vec<Rc<Scope>>,
-    pub(super) problems: Problems,
+pub(super) struct ProjectLoader<'r, 'a> {
+    pub(super) store: &'r mut ComposeFileCache<'a>,
+    pub(super) view: ProjectView,
+    pub(super) scopes: Vec<Rc<InterpolationScope>>,
+    pub(super) problems: ComposeProblems,
     /// If it is read for one host: the env files of that host, its own last.
     pub(super) of_host: Vec<String>,
-    /// See [`Start::has_raw_env_files`](super::Start::has_raw_env_files).
+    /// See [`Start::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
     pub(super) has_raw_env_files: bool,
     /// Models of files that `extends` names, and of documents in progress.
-    pub(super) models: Vec<Model>,
+    pub(super) models: Vec<MergedFiles>,
     /// The model of an extended file, by file and scope (folder and variables).
     pub(super) extended: HashMap<(FileId, u32), usize>,
     /// What the last document of such a file removes, by its model.
-    pub(super) extended_resets: HashMap<usize, Rc<Vec<Reset>>>,
+    pub(super) extended_resets: HashMap<usize, Rc<Vec<TagReset>>>,
     /// Files that `include` and `extends` name.
     pub(super) referred: Vec<(FileId, bool)>,
     /// Services that others extend: the file and name of each.
@@ -60,11 +60,11 @@ pub(super) struct Loading<'r, 'a> {
     /// The selected profiles; `None` if none is selected, in which case services of all profiles are read.
     pub(super) active: Option<Vec<String>>,
     /// How much has been merged so far.
-    pub(super) stage: Stage,
+    pub(super) stage: MergeStage,
     /// The top-level keys that have been merged.
     pub(super) top: HashSet<String>,
     /// By top-level `x-` key, the last place with a value.
-    pub(super) extensions: HashMap<String, At>,
+    pub(super) extensions: HashMap<String, ScopedNode>,
     /// The names of jobs.
     pub(super) jobs: HashSet<String>,
     /// The number of documents so far.
@@ -73,18 +73,18 @@ pub(super) struct Loading<'r, 'a> {
     entries: usize,
 }
 
-impl<'r, 'a> Loading<'r, 'a> {
+impl<'r, 'a> ProjectLoader<'r, 'a> {
     pub(super) fn new(
-        store: &'r mut Store<'a>,
-        view: View,
+        store: &'r mut ComposeFileCache<'a>,
+        view: ProjectView,
         folder: String,
-        variables: Variables,
-    ) -> Loading<'r, 'a> {
-        Loading {
+        variables: ComposeVariables,
+    ) -> ProjectLoader<'r, 'a> {
+        ProjectLoader {
             store,
             view,
-            scopes: vec![Rc::new(Scope { folder, variables: Rc::new(variables) })],
-            problems: Problems::default(),
+            scopes: vec![Rc::new(InterpolationScope { folder, variables: Rc::new(variables) })],
+            problems: ComposeProblems::default(),
             of_host: Vec::new(),
             has_raw_env_files: false,
             models: Vec::new(),
@@ -95,7 +95,7 @@ impl<'r, 'a> Loading<'r, 'a> {
             including: Vec::new(),
             includes: 0,
             active: None,
-            stage: Stage::Complete,
+            stage: MergeStage::Complete,
             top: HashSet::default(),
             extensions: HashMap::default(),
             jobs: HashSet::default(),
@@ -107,7 +107,7 @@ impl<'r, 'a> Loading<'r, 'a> {
     /// True if other documents may still be merged on top; checks that Compose makes at the very end are then
     /// skipped.
     pub(super) fn is_draft(&self) -> bool {
-        self.stage != Stage::Complete
+        self.stage != MergeStage::Complete
     }
 
     /// True if a service with these profiles is enabled.
@@ -117,26 +117,29 @@ impl<'r, 'a> Loading<'r, 'a> {
         profiles.is_empty() || profiles.iter().any(on)
     }
 
-    pub(super) fn scope(&self, scope: u32) -> Rc<Scope> {
+    pub(super) fn scope(&self, scope: u32) -> Rc<InterpolationScope> {
         let found = self.scopes.get(scope as usize).or(self.scopes.first());
-        found.map_or_else(|| Rc::new(Scope { folder: String::new(), variables: Rc::default() }), Rc::clone)
+        found.map_or_else(
+            || Rc::new(InterpolationScope { folder: String::new(), variables: Rc::default() }),
+            Rc::clone,
+        )
     }
 
-    pub(super) fn add_scope(&mut self, folder: String, variables: Rc<Variables>) -> u32 {
-        let same = |s: &Rc<Scope>| s.folder == folder && Rc::ptr_eq(&s.variables, &variables);
+    pub(super) fn add_scope(&mut self, folder: String, variables: Rc<ComposeVariables>) -> u32 {
+        let same = |s: &Rc<InterpolationScope>| s.folder == folder && Rc::ptr_eq(&s.variables, &variables);
         let found = self.scopes.iter().position(same).unwrap_or_else(|| {
-            self.scopes.push(Rc::new(Scope { folder, variables }));
+            self.scopes.push(Rc::new(InterpolationScope { folder, variables }));
             self.scopes.len() - 1
         });
         u32::try_from(found).unwrap_or(0)
     }
 
     /// Counts the entries of a list or mapping before it is read. Returns false if there are too many.
-    pub(super) fn spend(&mut self, values: &Values, node: NodeId) -> bool {
+    pub(super) fn spend(&mut self, values: &InterpolatedFile, node: NodeId) -> bool {
         let tree = values.tree();
         let n = match tree.resolve(node).map(|id| tree.kind(id)) {
-            Some(yaml::Kind::Mapping(pairs)) => pairs.len(),
-            Some(yaml::Kind::Sequence(items)) => items.len(),
+            Some(yaml::YamlKind::Mapping(pairs)) => pairs.len(),
+            Some(yaml::YamlKind::Sequence(items)) => items.len(),
             _ => 1,
         };
         if n <= self.entries {
@@ -145,12 +148,12 @@ impl<'r, 'a> Loading<'r, 'a> {
         }
         self.entries = 0;
         let span = values.span(node);
-        self.problems.add(span, Problem::NotSeen(Gap::new(span, GapCause::OverLimit, TOO_LARGE)));
+        self.problems.add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::OverLimit, TOO_LARGE)));
         false
     }
 
     /// The values of a file, read in a scope.
-    pub(super) fn values(&mut self, file: FileId, scope: u32) -> Values {
-        Values { file: self.store.yaml(file), scope: self.scope(scope), view: self.view }
+    pub(super) fn values(&mut self, file: FileId, scope: u32) -> InterpolatedFile {
+        InterpolatedFile { file: self.store.yaml(file), scope: self.scope(scope), view: self.view }
     }
 }

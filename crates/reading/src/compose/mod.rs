@@ -1,6 +1,6 @@
 //! Compose projects: which files one `docker compose` command reads, and the resulting services.
 //!
-//! The reference is compose-go v2.16.2. A [`Project`] is what could be read, together with its [`Problem`]s. `knowledge::image` decides
+//! The reference is compose-go v2.16.2. A [`ComposeProject`] is what could be read, together with its [`ComposeProblem`]s. `knowledge::image` decides
 //! what an image does with a service's environment, and the rules decide what to report.
 
 // What others see, and the user's options.
@@ -74,18 +74,21 @@ mod stack_format;
 mod tests;
 
 pub use command_line::{CommandLine, stack_deploy_line};
-pub use commands::{Assignment, Command, sets_project_directory};
+pub use commands::{ComposeCommand, PlainAssignment, sets_project_directory};
 pub use consistency::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
 pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
 pub use options::{DotenvExample, Options, ProjectFiles, RunOptions};
 pub use port_syntax::ports;
-pub use problem::{Problem, WindowsPath};
-pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
+pub use problem::{ComposeProblem, WindowsPath};
+pub use project::{
+    ComposeNetwork, ComposeProject, ComposeService, ComposeVolume, HealthLimits, NetworkAttachment,
+    ServiceBuild, ServiceDependency,
+};
 pub use projects::{
-    Projects, Resolved, project, project_with_profiles, projects, projects_with_starts, resolve,
+    ComposeProjects, ResolvedProject, project, project_with_profiles, projects, projects_with_starts, resolve,
 };
 pub use recognise::{default_files, is_default_file};
-pub use stack_format::{ComposeOnly, Feature, compose_only_parts};
-pub use start::{Basis, Creates, Start, Starts, stage_in};
-pub use starts::{Known, Purpose};
+pub use stack_format::{ComposeOnly, UnsupportedStackFeature, compose_only_parts};
+pub use start::{ComposeStart, ComposeStarts, CreatedContainers, StartEvidence, stage_in};
+pub use starts::{StartKnowledge, VariablePurpose};

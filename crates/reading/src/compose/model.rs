@@ -6,13 +6,13 @@
 //! the rules of that field. The cost of a merge therefore depends on the number of fields, not on their size.
 
 use super::field::Field;
-use super::named::Named;
+use super::named::NamedItems;
 use crate::source::{FileId, Span};
 use crate::yaml::NodeId;
 
 /// A node of a file, read in a scope.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct At {
+pub(super) struct ScopedNode {
     pub(super) file: FileId,
     pub(super) node: NodeId,
     /// Index of the scope in its project.
@@ -21,11 +21,11 @@ pub(super) struct At {
 
 /// A place that contributes to a field.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Layer {
+pub(super) struct FieldLayer {
     pub(super) field: Field,
-    /// The key of the field; in a [`Layer::drops`], the key of the removed entry.
+    /// The key of the field; in a [`FieldLayer::drops`], the key of the removed entry.
     pub(super) key: NodeId,
-    pub(super) at: At,
+    pub(super) at: ScopedNode,
     /// The value is null, which keeps the earlier value.
     pub(super) is_null: bool,
     /// The layer only removes an entry of a mapping (`A: !reset null`), from this many earlier places.
@@ -39,7 +39,7 @@ pub(super) struct Layer {
     pub(super) main: u32,
 }
 
-impl Layer {
+impl FieldLayer {
     /// What is merged first, before it goes on top of earlier documents: a document with all of its includes.
     pub(super) fn group(&self) -> u32 {
         if self.main == 0 { self.document } else { self.main }
@@ -48,7 +48,7 @@ impl Layer {
 
 /// The progress in resolving a service's `extends`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum State {
+pub(super) enum ExtendsState {
     #[default]
     New,
     Busy,
@@ -59,9 +59,9 @@ pub(super) enum State {
 #[derive(Debug, Clone)]
 pub(super) struct RawService {
     /// Its key, at its first place.
-    pub(super) key: At,
-    pub(super) layers: Vec<Layer>,
-    pub(super) state: State,
+    pub(super) key: ScopedNode,
+    pub(super) layers: Vec<FieldLayer>,
+    pub(super) state: ExtendsState,
     /// The length of its chain of `extends`.
     pub(super) links: u32,
     /// It has no value at its first place. At later places that does not matter.
@@ -74,11 +74,11 @@ pub(super) struct RawService {
 
 impl RawService {
     /// A service without any fields yet.
-    pub(super) fn new(key: At) -> RawService {
+    pub(super) fn new(key: ScopedNode) -> RawService {
         RawService {
             key,
             layers: Vec::new(),
-            state: State::New,
+            state: ExtendsState::New,
             links: 0,
             is_null: false,
             is_cut: false,
@@ -87,14 +87,14 @@ impl RawService {
     }
 
     /// The places of `field`, in order.
-    pub(super) fn of(&self, field: Field) -> impl Iterator<Item = &Layer> {
+    pub(super) fn of(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
         self.layers.iter().filter(move |l| l.field == field)
     }
 
     /// The places of the field with that name, one of [`Field::Other`], in order, without those that were
     /// removed.
-    pub(super) fn named<'s>(&'s self, name: &'s str) -> impl DoubleEndedIterator<Item = &'s Layer> {
-        let is_it = move |l: &&Layer| {
+    pub(super) fn named<'s>(&'s self, name: &'s str) -> impl DoubleEndedIterator<Item = &'s FieldLayer> {
+        let is_it = move |l: &&FieldLayer| {
             l.drops.is_none() && matches!(l.field, Field::Other(_)) && l.field.name() == name
         };
         self.layers.iter().filter(is_it)
@@ -106,9 +106,9 @@ impl RawService {
     }
 
     /// Merges `later` on top.
-    pub(super) fn over(&mut self, later: &[Layer]) {
+    pub(super) fn over(&mut self, later: &[FieldLayer]) {
         // Drops places that are replaced; otherwise chains of `extends` would keep them all.
-        let replaced = |l: &Layer| l.field.is_replaced() && later.iter().any(|n| n.field == l.field);
+        let replaced = |l: &FieldLayer| l.field.is_replaced() && later.iter().any(|n| n.field == l.field);
         if self.layers.len() > 64 {
             self.layers.retain(|l| !replaced(l));
         }
@@ -119,13 +119,13 @@ impl RawService {
 /// A network, volume, config or secret whose fields have not been read yet.
 #[derive(Debug, Clone)]
 pub(super) struct RawTop {
-    pub(super) key: At,
-    pub(super) layers: Vec<At>,
+    pub(super) key: ScopedNode,
+    pub(super) layers: Vec<ScopedNode>,
 }
 
 /// The top-level sections with named items.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Section {
+pub(super) enum TopLevelSection {
     Services,
     Networks,
     Volumes,
@@ -134,29 +134,29 @@ pub(super) enum Section {
     Models,
 }
 
-impl Model {
+impl MergedFiles {
     /// The sections besides `services`, with the word for one of their items.
-    pub(super) fn resources(&self) -> [(Section, &'static str, &Named<RawTop>); 5] {
+    pub(super) fn resources(&self) -> [(TopLevelSection, &'static str, &NamedItems<RawTop>); 5] {
         [
-            (Section::Networks, "network", &self.networks),
-            (Section::Volumes, "volume", &self.volumes),
-            (Section::Configs, "config", &self.configs),
-            (Section::Secrets, "secret", &self.secrets),
-            (Section::Models, "model", &self.models),
+            (TopLevelSection::Networks, "network", &self.networks),
+            (TopLevelSection::Volumes, "volume", &self.volumes),
+            (TopLevelSection::Configs, "config", &self.configs),
+            (TopLevelSection::Secrets, "secret", &self.secrets),
+            (TopLevelSection::Models, "model", &self.models),
         ]
     }
 }
 
-impl Section {
+impl TopLevelSection {
     /// The section with that top-level key.
-    pub(super) fn named(key: &str) -> Option<Section> {
+    pub(super) fn named(key: &str) -> Option<TopLevelSection> {
         Some(match key {
-            "services" => Section::Services,
-            "networks" => Section::Networks,
-            "volumes" => Section::Volumes,
-            "configs" => Section::Configs,
-            "secrets" => Section::Secrets,
-            "models" => Section::Models,
+            "services" => TopLevelSection::Services,
+            "networks" => TopLevelSection::Networks,
+            "volumes" => TopLevelSection::Volumes,
+            "configs" => TopLevelSection::Configs,
+            "secrets" => TopLevelSection::Secrets,
+            "models" => TopLevelSection::Models,
             _ => return None,
         })
     }
@@ -164,43 +164,43 @@ impl Section {
 
 /// What one of Compose's tags removes from earlier documents.
 #[derive(Debug, Clone)]
-pub(super) enum Reset {
-    Section(Section),
-    Item(Section, Box<str>),
+pub(super) enum TagReset {
+    Section(TopLevelSection),
+    Item(TopLevelSection, Box<str>),
     Field(Box<str>, Field),
     /// An entry of a mapping in a field, given by the layer.
-    Entry(Box<str>, Layer),
+    Entry(Box<str>, FieldLayer),
 }
 
 /// Merged compose files whose fields have not been read yet.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Model {
-    pub(super) services: Named<RawService>,
-    pub(super) networks: Named<RawTop>,
-    pub(super) volumes: Named<RawTop>,
-    pub(super) configs: Named<RawTop>,
-    pub(super) secrets: Named<RawTop>,
-    pub(super) models: Named<RawTop>,
+pub(super) struct MergedFiles {
+    pub(super) services: NamedItems<RawService>,
+    pub(super) networks: NamedItems<RawTop>,
+    pub(super) volumes: NamedItems<RawTop>,
+    pub(super) configs: NamedItems<RawTop>,
+    pub(super) secrets: NamedItems<RawTop>,
+    pub(super) models: NamedItems<RawTop>,
 }
 
-impl Model {
+impl MergedFiles {
     /// A section other than `services`.
-    pub(super) fn top(&mut self, section: Section) -> &mut Named<RawTop> {
+    pub(super) fn top(&mut self, section: TopLevelSection) -> &mut NamedItems<RawTop> {
         match section {
-            Section::Services | Section::Networks => &mut self.networks,
-            Section::Volumes => &mut self.volumes,
-            Section::Configs => &mut self.configs,
-            Section::Secrets => &mut self.secrets,
-            Section::Models => &mut self.models,
+            TopLevelSection::Services | TopLevelSection::Networks => &mut self.networks,
+            TopLevelSection::Volumes => &mut self.volumes,
+            TopLevelSection::Configs => &mut self.configs,
+            TopLevelSection::Secrets => &mut self.secrets,
+            TopLevelSection::Models => &mut self.models,
         }
     }
 
     /// Merges `later` on top: it overrides the values of this model.
-    pub(super) fn over(&mut self, later: Model) {
+    pub(super) fn over(&mut self, later: MergedFiles) {
         if self.is_empty() && later.is_complete() {
             *self = later;
             for service in self.services.each() {
-                (service.state, service.links) = (State::New, 0);
+                (service.state, service.links) = (ExtendsState::New, 0);
             }
             return;
         }
@@ -219,7 +219,7 @@ impl Model {
     }
 
     /// Merges `earlier` below: this model overrides its values.
-    pub(super) fn under(&mut self, earlier: &Model) {
+    pub(super) fn under(&mut self, earlier: &MergedFiles) {
         for (name, service) in earlier.services.iter() {
             let new = || RawService::new(service.key);
             if let Some(mine) = self.services.entry(name, new) {
@@ -241,11 +241,11 @@ impl Model {
         self.services.is_complete() && self.all_tops().iter().all(|section| section.is_complete())
     }
 
-    fn all_tops(&self) -> [&Named<RawTop>; 5] {
+    fn all_tops(&self) -> [&NamedItems<RawTop>; 5] {
         [&self.networks, &self.volumes, &self.configs, &self.secrets, &self.models]
     }
 
-    fn tops(&mut self, other: &Model, join: impl Fn(&mut Vec<At>, &[At])) {
+    fn tops(&mut self, other: &MergedFiles, join: impl Fn(&mut Vec<ScopedNode>, &[ScopedNode])) {
         for (mine, theirs) in [
             (&mut self.networks, &other.networks),
             (&mut self.volumes, &other.volumes),
@@ -262,14 +262,14 @@ impl Model {
     }
 
     /// Removes what the tags of a later document say (compose-go `loader/reset.go`, `Apply`).
-    pub(super) fn apply(&mut self, resets: &[Reset]) {
+    pub(super) fn apply(&mut self, resets: &[TagReset]) {
         for reset in resets {
             match reset {
-                Reset::Section(Section::Services) => self.services.clear(),
-                Reset::Section(section) => self.top(*section).clear(),
-                Reset::Item(Section::Services, name) => self.services.remove(name),
-                Reset::Item(section, name) => self.top(*section).remove(name),
-                Reset::Field(name, _) | Reset::Entry(name, _) => {
+                TagReset::Section(TopLevelSection::Services) => self.services.clear(),
+                TagReset::Section(section) => self.top(*section).clear(),
+                TagReset::Item(TopLevelSection::Services, name) => self.services.remove(name),
+                TagReset::Item(section, name) => self.top(*section).remove(name),
+                TagReset::Field(name, _) | TagReset::Entry(name, _) => {
                     if let Some(service) = self.services.get_mut(name) {
                         apply_one(&mut service.layers, reset);
                     }
@@ -280,13 +280,13 @@ impl Model {
 }
 
 /// Removes layers of one service.
-pub(super) fn apply_one(layers: &mut Vec<Layer>, reset: &Reset) {
+pub(super) fn apply_one(layers: &mut Vec<FieldLayer>, reset: &TagReset) {
     match reset {
-        Reset::Field(_, field) => layers.retain(|l| l.field != *field),
-        Reset::Entry(_, drop) => {
+        TagReset::Field(_, field) => layers.retain(|l| l.field != *field),
+        TagReset::Entry(_, drop) => {
             let earlier = layers.iter().filter(|l| l.field == drop.field && l.drops.is_none()).count();
             if earlier > 0 {
-                layers.push(Layer { drops: u32::try_from(earlier).ok(), ..*drop });
+                layers.push(FieldLayer { drops: u32::try_from(earlier).ok(), ..*drop });
             }
         }
         _ => {}

@@ -4,14 +4,14 @@
 //! Windows drive, and a source is a path if it starts with `.`, `/`, `~` or `\\`.
 
 use super::scalar;
-use super::values::Values;
+use super::values::InterpolatedFile;
 use crate::container::{Mount, MountKind, MountSource};
 use crate::source::{Span, path};
 use crate::text::{HOLE, Slice, Text};
 use crate::yaml::NodeId;
 
 /// A mount with the names of the top-level items that it needs.
-pub(super) struct Found {
+pub(super) struct ParsedMount {
     pub(super) mount: Mount,
     pub(super) volume: Option<Text>,
     pub(super) config: Option<Text>,
@@ -23,9 +23,9 @@ pub(super) struct Found {
     pub(super) lacks_source: Option<Span>,
 }
 
-pub(super) fn plain(target: Text, source: MountSource, kind: MountKind) -> Found {
+pub(super) fn plain(target: Text, source: MountSource, kind: MountKind) -> ParsedMount {
     let keys = (target.as_str().to_owned(), target.as_str().to_owned());
-    Found {
+    ParsedMount {
         mount: Mount { target, source, kind, read_only: false },
         volume: None,
         config: None,
@@ -44,15 +44,15 @@ pub(super) fn clean(target: &str) -> String {
     if normal.is_empty() { ".".to_owned() } else { normal }
 }
 
-pub(super) fn tmpfs(values: &Values, item: NodeId) -> Result<Found, String> {
+pub(super) fn tmpfs(values: &InterpolatedFile, item: NodeId) -> Result<ParsedMount, String> {
     let text = values.string(item).ok_or("an entry of `tmpfs` is not a string")?;
     let target = text.slice().split_once(b':').map_or(text.slice(), |(target, _)| target);
     let key = text.as_str().split('=').next().unwrap_or("").to_owned();
     let keys = (key.clone(), key);
-    Ok(Found { keys, ..plain(target.to_text(), MountSource::Other, MountKind::Tmpfs) })
+    Ok(ParsedMount { keys, ..plain(target.to_text(), MountSource::Other, MountKind::Tmpfs) })
 }
 
-pub(super) fn volume(values: &Values, item: NodeId) -> Result<Found, String> {
+pub(super) fn volume(values: &InterpolatedFile, item: NodeId) -> Result<ParsedMount, String> {
     if !values.tree().is_mapping(item) {
         let text = values.string(item).ok_or("an entry of `volumes` is not a string")?;
         return short(&text, &values.scope.folder);
@@ -65,7 +65,7 @@ pub(super) fn volume(values: &Values, item: NodeId) -> Result<Found, String> {
     let source = source.filter(|s| kind.known() == Some("bind") || !s.as_str().is_empty());
     let mut found = match (kind.known(), source) {
         (Some("bind"), None) => {
-            Found { lacks_source: Some(values.span(item)), ..plain(target, MountSource::Other, BIND) }
+            ParsedMount { lacks_source: Some(values.span(item)), ..plain(target, MountSource::Other, BIND) }
         }
         (Some("bind"), Some(source)) => {
             let path = local(&source, &values.scope.folder);
@@ -73,7 +73,7 @@ pub(super) fn volume(values: &Values, item: NodeId) -> Result<Found, String> {
         }
         (Some("volume"), None) => plain(target, MountSource::Anonymous, VOLUME),
         (Some("volume"), Some(source)) => {
-            Found { volume: Some(source.clone()), ..plain(target, MountSource::Volume(source), VOLUME) }
+            ParsedMount { volume: Some(source.clone()), ..plain(target, MountSource::Volume(source), VOLUME) }
         }
         (Some(kind), source) => {
             let Some(kind) = OTHER_TYPES.iter().find(|t| **t == kind) else {
@@ -112,7 +112,7 @@ pub fn mount(text: &Text, folder: &str) -> Option<Mount> {
 }
 
 /// `[source:]target[:options]`
-pub(super) fn short(text: &Text, folder: &str) -> Result<Found, String> {
+pub(super) fn short(text: &Text, folder: &str) -> Result<ParsedMount, String> {
     let spec = text.slice();
     let s = spec.as_str();
     if s.is_empty() {
@@ -134,7 +134,7 @@ pub(super) fn short(text: &Text, folder: &str) -> Result<Found, String> {
     };
     let read_only = options.split(',').rfind(|o| matches!(*o, "ro" | "rw")) == Some("ro");
     let (written, target) = (target, cleaned(target));
-    let with_mode = |mut found: Found| {
+    let with_mode = |mut found: ParsedMount| {
         found.mount.read_only = read_only;
         Ok(at(written, found))
     };
@@ -151,11 +151,14 @@ pub(super) fn short(text: &Text, folder: &str) -> Result<Found, String> {
         let path = local(&source, folder);
         return with_mode(plain(target, MountSource::Bind(source, path), BIND));
     }
-    with_mode(Found { volume: Some(source.clone()), ..plain(target, MountSource::Volume(source), VOLUME) })
+    with_mode(ParsedMount {
+        volume: Some(source.clone()),
+        ..plain(target, MountSource::Volume(source), VOLUME)
+    })
 }
 
 /// Sets the target of a mount in short form, as written.
-fn at(target: Slice<'_>, mut found: Found) -> Found {
+fn at(target: Slice<'_>, mut found: ParsedMount) -> ParsedMount {
     found.keys.0 = target.as_str().to_owned();
     found
 }
@@ -198,13 +201,13 @@ fn sections(spec: Slice<'_>) -> Vec<Slice<'_>> {
 mod tests {
     use super::*;
     use crate::source::FileId;
-    use crate::text::Encoding;
+    use crate::text::ValueEncoding;
 
     fn shown(s: &str) -> String {
-        let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), Encoding::default());
+        let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default());
         match short(&text, "d") {
             Err(_) => "refused".to_owned(),
-            Ok(Found { mount, .. }) => {
+            Ok(ParsedMount { mount, .. }) => {
                 let source = match mount.source {
                     MountSource::Bind(source, path) => format!("bind {source} {path:?}"),
                     MountSource::Volume(source) => format!("volume {source}"),

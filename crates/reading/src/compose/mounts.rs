@@ -5,16 +5,16 @@ use std::rc::Rc;
 
 use super::field::Field;
 use super::layers::{has_next, has_own, made_long, refuse_null, stays_short, unify, was_apart};
-use super::loading::{Loading, Stage};
-use super::model::{At, Layer, Model, RawService};
-use super::mount_syntax::{Found, clean, local, plain, tmpfs, volume};
-use super::values::Values;
+use super::loading::{MergeStage, ProjectLoader};
+use super::model::{FieldLayer, MergedFiles, RawService, ScopedNode};
+use super::mount_syntax::{ParsedMount, clean, local, plain, tmpfs, volume};
+use super::values::InterpolatedFile;
 use super::{canonical, scalar, windows_paths};
 use crate::container::{Mount, MountKind, MountSource};
 use crate::hash::HashSet;
-use crate::interpolate::Value;
+use crate::interpolate::VariableValue;
 use crate::source::Span;
-use crate::text::{Text, Use};
+use crate::text::{Text, VariableReference};
 use crate::yaml::NodeId;
 
 /// A target that is mounted twice, which Compose rejects in an enabled service (`loader/validate.go`).
@@ -31,12 +31,12 @@ pub(super) fn mounted_twice(mounts: &[Mount]) -> Option<(Span, String)> {
 
 /// `volumes`, `configs` and `tmpfs` of a service, in that order.
 pub(super) fn read(
-    state: &mut Loading<'_, '_>,
-    model: &Model,
+    state: &mut ProjectLoader<'_, '_>,
+    model: &MergedFiles,
     name: &str,
     service: &RawService,
-) -> Vec<Found> {
-    let mut all: Vec<Found> = Vec::new();
+) -> Vec<ParsedMount> {
+    let mut all: Vec<ParsedMount> = Vec::new();
     for field in [Field::Volumes, Field::Configs, Field::Tmpfs] {
         let (mut layers, mut stack) = (0, Stack::default());
         let is_merged = service.of(field).nth(1).is_some();
@@ -78,7 +78,7 @@ pub(super) fn read(
                 }
             };
 
-            let mut own: Vec<Found> = Vec::with_capacity(items.len());
+            let mut own: Vec<ParsedMount> = Vec::with_capacity(items.len());
             // Computed only if needed.
             let mut gone = None;
             for item in items {
@@ -136,7 +136,7 @@ pub(super) fn read(
         }
 
         let list = stack.end();
-        if state.stage != Stage::Document {
+        if state.stage != MergeStage::Document {
             for span in list.iter().filter_map(|f| f.lacks_source) {
                 state.problems.refuse(span, Some(name), "a bind mount without `source`");
             }
@@ -153,12 +153,12 @@ pub(super) fn read(
 #[derive(Default)]
 struct Stack {
     /// The merged earlier documents and includes, and the number of the last document.
-    list: Vec<Found>,
+    list: Vec<ParsedMount>,
     group: Option<u32>,
     /// The entries that were there when duplicates were last removed.
     known: HashSet<String>,
     /// The include or document being merged.
-    part: Vec<Found>,
+    part: Vec<ParsedMount>,
     part_known: HashSet<String>,
     /// `part` is the document itself, not an include.
     is_own: bool,
@@ -167,7 +167,7 @@ struct Stack {
 }
 
 impl Stack {
-    fn begin(&mut self, state: &Loading<'_, '_>, layer: &Layer, is_apart: bool) {
+    fn begin(&mut self, state: &ProjectLoader<'_, '_>, layer: &FieldLayer, is_apart: bool) {
         let is_own = Rc::ptr_eq(&state.scope(layer.at.scope).variables, &state.scope(0).variables);
         let is_new = self.group != Some(layer.group());
         if is_new || is_apart || is_own != self.is_own {
@@ -182,7 +182,7 @@ impl Stack {
         }
     }
 
-    fn add(&mut self, own: Vec<Found>, is_half: bool) {
+    fn add(&mut self, own: Vec<ParsedMount>, is_half: bool) {
         append(&mut self.part, own, &mut self.part_known);
         self.is_half = is_half;
         if !is_half && !self.is_own {
@@ -200,21 +200,21 @@ impl Stack {
         self.known = deeps(&self.list);
     }
 
-    fn end(mut self) -> Vec<Found> {
+    fn end(mut self) -> Vec<ParsedMount> {
         self.end_part();
         in_full(self.list)
     }
 }
 
 /// Merges mounts on top of others, if there are any, without those in `known`.
-fn append(list: &mut Vec<Found>, mut more: Vec<Found>, known: &mut HashSet<String>) {
+fn append(list: &mut Vec<ParsedMount>, mut more: Vec<ParsedMount>, known: &mut HashSet<String>) {
     let is_first = list.is_empty();
     more.retain(|f| f.deep.as_ref().is_none_or(|deep| known.insert(deep.clone())) || is_first);
     join(list, more);
 }
 
 /// Appends one list to another.
-pub(super) fn join(list: &mut Vec<Found>, mut more: Vec<Found>) {
+pub(super) fn join(list: &mut Vec<ParsedMount>, mut more: Vec<ParsedMount>) {
     if list.is_empty() {
         *list = more;
     } else {
@@ -222,12 +222,12 @@ pub(super) fn join(list: &mut Vec<Found>, mut more: Vec<Found>) {
     }
 }
 
-fn deeps(list: &[Found]) -> HashSet<String> {
+fn deeps(list: &[ParsedMount]) -> HashSet<String> {
     list.iter().filter_map(|f| f.deep.clone()).collect()
 }
 
 /// Removes duplicate mounts, in their long form.
-fn in_full(list: Vec<Found>) -> Vec<Found> {
+fn in_full(list: Vec<ParsedMount>) -> Vec<ParsedMount> {
     let mut list = unify(list, |f| &f.keys.0);
     for found in &mut list {
         found.keys.0.clone_from(&found.keys.1);
@@ -238,11 +238,11 @@ fn in_full(list: Vec<Found>) -> Vec<Found> {
 
 /// An entry of a service's `configs`, with the settings of the top-level section.
 fn config(
-    state: &mut Loading<'_, '_>,
-    model: &Model,
-    values: &Values,
+    state: &mut ProjectLoader<'_, '_>,
+    model: &MergedFiles,
+    values: &InterpolatedFile,
     item: NodeId,
-) -> Result<Found, String> {
+) -> Result<ParsedMount, String> {
     let get = |key: &str| values.tree().get(item, key).and_then(|e| values.text(e.value));
     let (source, target) = if values.tree().is_mapping(item) {
         (get("source"), get("target"))
@@ -265,11 +265,11 @@ fn config(
         Some(top_config(state, &model.configs.at(i)?.layers))
     });
     let content = content.unwrap_or(MountSource::Other);
-    Ok(Found { config: Some(source), ..plain(target, content, MountKind::Config) })
+    Ok(ParsedMount { config: Some(source), ..plain(target, content, MountKind::Config) })
 }
 
 /// A top-level config: the last value of each key counts.
-fn top_config(state: &mut Loading<'_, '_>, layers: &[At]) -> MountSource {
+fn top_config(state: &mut ProjectLoader<'_, '_>, layers: &[ScopedNode]) -> MountSource {
     let mut source = MountSource::Other;
     for at in layers {
         let values = state.values(at.file, at.scope);
@@ -282,10 +282,10 @@ fn top_config(state: &mut Loading<'_, '_>, layers: &[At]) -> MountSource {
             source = MountSource::Content(text);
         }
         if let Some(name) = get("environment")
-            && let Value::Set(value) = values.scope.variables.lookup(name.as_str())
+            && let VariableValue::Set(value) = values.scope.variables.lookup(name.as_str())
         {
             let mut text = Text::at(name.place());
-            text.push_use(value.slice(), Use { span: name.span(), name: name.as_str().into() });
+            text.push_use(value.slice(), VariableReference { span: name.span(), name: name.as_str().into() });
             source = MountSource::Content(text);
         }
         if get("external").is_some_and(|e| e.as_str() != "false") {

@@ -7,19 +7,19 @@ const HASHED: usize = 24;
 
 /// Items by name, in order of first appearance.
 #[derive(Debug, Clone)]
-pub(super) struct Named<T> {
+pub(super) struct NamedItems<T> {
     list: Vec<(Box<str>, Option<T>)>,
     /// The positions in the list, once it is long.
     index: HashMap<Box<str>, usize>,
 }
 
-impl<T> Default for Named<T> {
+impl<T> Default for NamedItems<T> {
     fn default() -> Self {
-        Named { list: Vec::new(), index: HashMap::default() }
+        NamedItems { list: Vec::new(), index: HashMap::default() }
     }
 }
 
-impl<T> Named<T> {
+impl<T> NamedItems<T> {
     /// The position of `name`, even if the item was removed.
     fn place(&self, name: &str) -> Option<usize> {
         if self.list.len() >= HASHED {
@@ -93,7 +93,7 @@ impl<T> Named<T> {
     }
 
     pub(super) fn clear(&mut self) {
-        *self = Named::default();
+        *self = NamedItems::default();
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (&str, &T)> {

@@ -6,21 +6,21 @@
 use super::field::Field;
 use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated, unique_key};
-use super::loading::Loading;
+use super::loading::ProjectLoader;
 use super::model::RawService;
-use super::project::Attachment;
+use super::project::NetworkAttachment;
 use super::schema;
 use crate::hash::{HashMap, HashSet};
 use crate::text::{Slice, Text};
-use crate::yaml::{NodeId, Plain};
+use crate::yaml::{NodeId, ScalarType};
 
 /// `networks`: those that the service is attached to, and their names as written.
 pub(super) fn networks(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     name: &str,
     raw: &RawService,
-) -> (Vec<Attachment>, Vec<Text>) {
-    let (mut all, mut names): (Vec<Attachment>, Vec<Text>) = (Vec::new(), Vec::new());
+) -> (Vec<NetworkAttachment>, Vec<Text>) {
+    let (mut all, mut names): (Vec<NetworkAttachment>, Vec<Text>) = (Vec::new(), Vec::new());
     if !raw.has(Field::Networks) {
         return (all, names);
     }
@@ -76,7 +76,11 @@ pub(super) fn networks(
         for (key, value) in found {
             let i = *index.entry(key.as_str().to_owned()).or_insert(all.len());
             if i == all.len() {
-                all.push(Attachment { name: key.as_str().to_owned(), aliases: Vec::new(), address: None });
+                all.push(NetworkAttachment {
+                    name: key.as_str().to_owned(),
+                    aliases: Vec::new(),
+                    address: None,
+                });
                 names.push(key);
             }
             let (Some(attachment), Some(value)) = (all.get_mut(i), value) else { continue };
@@ -100,7 +104,11 @@ pub(super) fn networks(
 
 /// `name=ip` or `name:ip`, with several addresses separated by commas; or a mapping from a name to an address
 /// or a list of them.
-pub(super) fn extra_hosts(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) -> Vec<(Text, Text)> {
+pub(super) fn extra_hosts(
+    state: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    raw: &RawService,
+) -> Vec<(Text, Text)> {
     let mut all: Vec<(Text, Text)> = Vec::new();
     let mut add = |host: Slice<'_>, address: Slice<'_>| {
         let bare = address.as_str().strip_prefix('[').and_then(|a| a.strip_suffix(']'));
@@ -148,7 +156,7 @@ pub(super) fn extra_hosts(state: &mut Loading<'_, '_>, name: &str, raw: &RawServ
         for item in if is_text { &one } else { tree.items(layer.at.node) } {
             empty = false;
             // A date becomes a string.
-            let is_date = values.plain(*item) == Some(Plain::Timestamp);
+            let is_date = values.plain(*item) == Some(ScalarType::Timestamp);
             let text = if is_date { values.text(*item) } else { values.string(*item) };
             let Some(text) = text else {
                 refuse_non_string(state, &values, *item, name, Field::ExtraHosts);

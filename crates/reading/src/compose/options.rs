@@ -1,7 +1,7 @@
 //! Which files and settings make a project: what the user asks for, and what one load is given.
 
 use crate::hash::{HashMap, HashSet};
-use crate::interpolate::Unset;
+use crate::interpolate::UnsetReplacement;
 use crate::source::{FileId, ReadError};
 use crate::text::Text;
 
@@ -67,7 +67,7 @@ pub struct ProjectFiles {
 
 /// Whose view of a project is wanted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum View {
+pub(super) enum ProjectView {
     /// That of the rules: what the files do not say is unknown, because the `.env` that sets a variable is often
     /// missing.
     Rules,
@@ -76,19 +76,19 @@ pub(super) enum View {
     Compose,
 }
 
-impl View {
+impl ProjectView {
     /// What a variable without a value is replaced with.
-    pub(super) fn unset(self) -> Unset {
+    pub(super) fn unset(self) -> UnsetReplacement {
         match self {
-            View::Rules => Unset::Hole,
-            View::Compose => Unset::Empty,
+            ProjectView::Rules => UnsetReplacement::Hole,
+            ProjectView::Compose => UnsetReplacement::Empty,
         }
     }
 }
 
 /// The files and settings of one project.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Spec {
+pub(super) struct ProjectSpec {
     pub(super) folder: String,
     /// The folder where Compose is started, if it is not the project's: a `.env` there takes precedence over
     /// the project's own.
@@ -102,11 +102,11 @@ pub(super) struct Spec {
     pub(super) variables: Vec<(Text, Text)>,
     /// The last env file is that of one host.
     pub(super) is_for_host: bool,
-    /// See [`Start::skips_dotenv`](super::Start::skips_dotenv).
+    /// See [`Start::skips_dotenv`](super::ComposeStart::skips_dotenv).
     pub(super) skips_dotenv: bool,
-    /// See [`Start::has_raw_env_files`](super::Start::has_raw_env_files).
+    /// See [`Start::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
     pub(super) has_raw_env_files: bool,
-    /// See [`Start::unknown_variables`](super::Start::unknown_variables).
+    /// See [`Start::unknown_variables`](super::ComposeStart::unknown_variables).
     pub(super) unknown_variables: Vec<String>,
     /// `-p`, which wins over every other name.
     pub(super) name: Option<String>,

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::field::Field;
-use super::loading::Loading;
-use super::model::{Layer, Model, RawService, RawTop};
-use super::service::Read;
-use super::values::Values;
+use super::loading::ProjectLoader;
+use super::model::{FieldLayer, MergedFiles, RawService, RawTop};
+use super::service::ServiceWithReferences;
+use super::values::InterpolatedFile;
 use crate::container::{FORM_OF, OtherOption};
-use crate::interpolate::Value;
+use crate::interpolate::VariableValue;
 use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
@@ -23,10 +23,10 @@ const PAIRS: [&str; 5] = ["annotations", "args", "extra_hosts", "labels", "sysct
 const KNOWN_KEYS: [&str; 7] = ["host_ip", "protocol", "published", "read_only", "source", "target", "type"];
 
 pub(super) fn read(
-    state: &mut Loading<'_, '_>,
-    model: &Model,
+    state: &mut ProjectLoader<'_, '_>,
+    model: &MergedFiles,
     raw: &RawService,
-    read: &Read,
+    read: &ServiceWithReferences,
 ) -> Vec<OtherOption> {
     let mut found = Found { state, options: BTreeMap::new() };
     for layer in &raw.layers {
@@ -49,7 +49,11 @@ pub(super) fn read(
 }
 
 /// Only `working_dir`, `expose`, which people mistake for `ports`, the ports that could not be parsed, and `deploy` if it is for Swarm.
-pub(super) fn for_rules(state: &mut Loading<'_, '_>, raw: &RawService, read: &Read) -> Vec<OtherOption> {
+pub(super) fn for_rules(
+    state: &mut ProjectLoader<'_, '_>,
+    raw: &RawService,
+    read: &ServiceWithReferences,
+) -> Vec<OtherOption> {
     let mut found = Found { state, options: BTreeMap::new() };
     let unparsed = raw.of(Field::Ports).filter(|_| read.service.ports_incomplete);
     let for_swarm = raw.of(Field::Deploy).filter(|_| read.service.swarm.is_some());
@@ -60,13 +64,13 @@ pub(super) fn for_rules(state: &mut Loading<'_, '_>, raw: &RawService, read: &Re
 }
 
 struct Found<'s, 'r, 'a> {
-    state: &'s mut Loading<'r, 'a>,
+    state: &'s mut ProjectLoader<'r, 'a>,
     /// By name. A later value replaces an earlier one, and a later list adds to it.
     options: BTreeMap<String, Vec<OtherOption>>,
 }
 
 impl Found<'_, '_, '_> {
-    fn add_layer(&mut self, layer: &Layer) {
+    fn add_layer(&mut self, layer: &FieldLayer) {
         let values = self.state.values(layer.at.file, layer.at.scope);
         let (name, node) = (layer.field.name(), layer.at.node);
         if layer.drops.is_some() {
@@ -89,7 +93,7 @@ impl Found<'_, '_, '_> {
     }
 
     /// Adds what makes no difference to the container, but to the hash of its service.
-    fn add_forms(&mut self, values: &Values, layer: &Layer) {
+    fn add_forms(&mut self, values: &InterpolatedFile, layer: &FieldLayer) {
         let (tree, node) = (values.tree(), layer.at.node);
         let mut add = |name: &str, form: &str| {
             let name = format!("{FORM_OF}{} {}", layer.field.name(), name.trim_end_matches('/'));
@@ -115,7 +119,7 @@ impl Found<'_, '_, '_> {
     }
 
     /// Adds what a mount or a port says beyond its two ends.
-    fn add_entry(&mut self, values: &Values, field: &str, item: NodeId) {
+    fn add_entry(&mut self, values: &InterpolatedFile, field: &str, item: NodeId) {
         let tree = values.tree();
         if let Some(text) = values.text(item) {
             let mode = text.as_str().split(':').nth(2).unwrap_or("rw");
@@ -146,8 +150,10 @@ impl Found<'_, '_, '_> {
                     ("name", _) if title.starts_with("volume") => {}
                     ("file", Some(path)) => self.set(with_file(&values, title, path)),
                     ("environment", Some(name)) => match values.scope.variables.lookup(name.as_str()) {
-                        Value::Set(value) => self.set(OtherOption::new(title, value.clone())),
-                        Value::Unset | Value::Unknown => self.set(OtherOption::new(title, name)),
+                        VariableValue::Set(value) => self.set(OtherOption::new(title, value.clone())),
+                        VariableValue::Unset | VariableValue::Unknown => {
+                            self.set(OtherOption::new(title, name))
+                        }
                     },
                     _ if key.starts_with("x-") => {}
                     _ => self.add(&values, &format!("{title} {key}"), entry.value, MAX_DEPTH),
@@ -156,7 +162,7 @@ impl Found<'_, '_, '_> {
         }
     }
 
-    fn add(&mut self, values: &Values, name: &str, node: NodeId, depth: usize) {
+    fn add(&mut self, values: &InterpolatedFile, name: &str, node: NodeId, depth: usize) {
         if depth == 0 || values.is_null(node) || !self.state.spend(values, node) {
             return;
         }
@@ -201,7 +207,7 @@ impl Found<'_, '_, '_> {
 }
 
 /// The target of a mount, and its form. The short one stands for the long one with `bind` or `volume`.
-fn mount_form(values: &Values, item: NodeId) -> Option<(String, &'static str)> {
+fn mount_form(values: &InterpolatedFile, item: NodeId) -> Option<(String, &'static str)> {
     if let Some(text) = values.text(item) {
         let target = text.as_str().split(':').nth(1).unwrap_or(text.as_str());
         return Some((target.to_owned(), "short"));
@@ -213,7 +219,7 @@ fn mount_form(values: &Values, item: NodeId) -> Option<(String, &'static str)> {
     Some((target.as_str().to_owned(), if has_options { "short" } else { "long" }))
 }
 
-fn with_file(values: &Values, name: &str, written: Text) -> OtherOption {
+fn with_file(values: &InterpolatedFile, name: &str, written: Text) -> OtherOption {
     let file = match written.known() {
         Some(known) => Some(path::join(&values.scope.folder, known)),
         None => values.below_working_directory(&written),

@@ -1,13 +1,13 @@
 //! A parsed YAML file as Compose sees it, with what `!reset` and `!override` do to it.
 
 use crate::hash::HashSet;
-use crate::source::{Content, FileId, Span};
-use crate::yaml::{self, Kind, NodeId, Tree};
+use crate::source::{FileContent, FileId, Span};
+use crate::yaml::{self, NodeId, YamlKind, YamlTree};
 
 /// A parsed YAML file, with facts that a quick scan of its bytes gives.
 #[derive(Debug)]
-pub(super) struct Parsed {
-    pub(super) tree: Tree,
+pub(super) struct ParsedComposeFile {
+    pub(super) tree: YamlTree,
     /// It contains `!reset` or `!override`.
     pub(super) has_tags: bool,
     /// Nodes below an `!override`, where tags have no effect (`loader/reset.go`, `resolveReset`).
@@ -30,8 +30,8 @@ pub(super) struct Parsed {
     pub(super) has_template: bool,
 }
 
-impl Parsed {
-    pub(super) fn new(file: FileId, source: &Content, with_comments: bool) -> Parsed {
+impl ParsedComposeFile {
+    pub(super) fn new(file: FileId, source: &FileContent, with_comments: bool) -> ParsedComposeFile {
         let mut tree = yaml::parse(file, source, with_comments);
         // Most files have none of these characters.
         let (mark, brace, has_dollar) = (tree.has(b'!'), tree.has(b'{'), tree.has(b'$'));
@@ -40,7 +40,7 @@ impl Parsed {
         let removed = if has_tags { take_out(&mut tree, &below_override) } else { Vec::new() };
         let text = tree.source();
         let bytes = text.as_bytes();
-        Parsed {
+        ParsedComposeFile {
             removed,
             below_override,
             has_tags,
@@ -93,7 +93,7 @@ fn templated(text: &[u8], brace: usize) -> bool {
 }
 
 /// The nodes below an `!override`, and the places of every `!reset` that is not below one.
-fn below_tags(tree: &Tree) -> (HashSet<NodeId>, Vec<Span>) {
+fn below_tags(tree: &YamlTree) -> (HashSet<NodeId>, Vec<Span>) {
     let (mut found, mut resets) = (HashSet::default(), Vec::new());
     let mut open: Vec<(NodeId, bool)> = tree.documents().iter().map(|root| (*root, false)).collect();
     while let Some((node, below)) = open.pop() {
@@ -105,8 +105,8 @@ fn below_tags(tree: &Tree) -> (HashSet<NodeId>, Vec<Span>) {
         }
         let below = below || tag == Some("!override");
         match tree.kind(node) {
-            Kind::Mapping(pairs) => open.extend(pairs.iter().map(|p| (p.1, below))),
-            Kind::Sequence(items) => open.extend(items.iter().map(|item| (*item, below))),
+            YamlKind::Mapping(pairs) => open.extend(pairs.iter().map(|p| (p.1, below))),
+            YamlKind::Sequence(items) => open.extend(items.iter().map(|item| (*item, below))),
             _ => {}
         }
     }
@@ -114,8 +114,8 @@ fn below_tags(tree: &Tree) -> (HashSet<NodeId>, Vec<Span>) {
 }
 
 /// Removes nodes with a `!reset` and aliases to them (`loader/reset.go`, `resolveReset`).
-fn take_out(tree: &mut Tree, below_override: &HashSet<NodeId>) -> Vec<(NodeId, NodeId, NodeId)> {
-    let is_reset = |tree: &Tree, node| tree.tag(node).is_some_and(|t| t.0 == "!reset");
+fn take_out(tree: &mut YamlTree, below_override: &HashSet<NodeId>) -> Vec<(NodeId, NodeId, NodeId)> {
+    let is_reset = |tree: &YamlTree, node| tree.tag(node).is_some_and(|t| t.0 == "!reset");
     tree.take_out(|tree, node| {
         !below_override.contains(&node)
             && (is_reset(tree, node) || tree.resolve(node).is_some_and(|id| is_reset(tree, id)))

@@ -6,19 +6,19 @@
 use std::net::{IpAddr, Ipv4Addr};
 
 use super::scalar;
-use super::values::Values;
-use crate::container::{LongPort, Port, PortRange};
+use super::values::InterpolatedFile;
+use crate::container::{LongPort, PortMapping, PortRange};
 use crate::text::{HOLE, Text};
-use crate::yaml::{NodeId, Plain};
+use crate::yaml::{NodeId, ScalarType};
 
 /// A range longer than this stays one entry, although Compose makes one entry for each port.
 const EXPANDED: u16 = 64;
 
 /// The result of parsing one entry of `ports`.
-pub(super) enum Parsed {
+pub(super) enum ParsedPort {
     /// These ports. The second part is true if the long form has the host port as a number: such an entry never
     /// equals one that has it as a string.
-    Ports(Vec<Port>, bool),
+    Ports(Vec<PortMapping>, bool),
     /// Unclear, because part of it is unknown.
     Unknown,
     /// Compose rejects it, for this reason.
@@ -26,35 +26,37 @@ pub(super) enum Parsed {
 }
 
 /// The entry at `item`, in either form.
-pub(super) fn entry(values: &Values, item: NodeId) -> Parsed {
+pub(super) fn entry(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     if values.tree().is_mapping(item) {
         if values.is_template(item) {
-            return Parsed::Unknown;
+            return ParsedPort::Unknown;
         }
         return long(values, item);
     }
-    let Some(text) = values.text(item) else { return Parsed::Refused("a port cannot be a list".to_owned()) };
+    let Some(text) = values.text(item) else {
+        return ParsedPort::Refused("a port cannot be a list".to_owned());
+    };
     match values.plain(item) {
-        Some(Plain::String | Plain::Integer) => short(&text),
-        Some(Plain::Null) => Parsed::Refused("a port cannot be empty".to_owned()),
-        _ => Parsed::Refused(format!("`{text}` is not a port")),
+        Some(ScalarType::String | ScalarType::Integer) => short(&text),
+        Some(ScalarType::Null) => ParsedPort::Refused("a port cannot be empty".to_owned()),
+        _ => ParsedPort::Refused(format!("`{text}` is not a port")),
     }
 }
 
 /// The ports of an entry in short form, which `docker run -p` also takes. `None` if it is not valid or not known.
-pub fn ports(text: &Text) -> Option<Vec<Port>> {
+pub fn ports(text: &Text) -> Option<Vec<PortMapping>> {
     match short(text) {
-        Parsed::Ports(ports, _) => Some(ports),
-        Parsed::Unknown | Parsed::Refused(_) => None,
+        ParsedPort::Ports(ports, _) => Some(ports),
+        ParsedPort::Unknown | ParsedPort::Refused(_) => None,
     }
 }
 
 /// `[[host_ip:][published]:]target[/protocol]`
-fn short(text: &Text) -> Parsed {
+fn short(text: &Text) -> ParsedPort {
     let whole = text.slice();
-    let refused = |what: &str, part: &str| Parsed::Refused(format!("`{part}` {what}"));
+    let refused = |what: &str, part: &str| ParsedPort::Refused(format!("`{part}` {what}"));
     if whole.is_all_hole() {
-        return Parsed::Unknown;
+        return ParsedPort::Unknown;
     }
     let (front, target) = whole.rsplit_once(b':').unwrap_or((whole.range(0..0), whole));
     let (host, published) = match front.rsplit_once(b':') {
@@ -66,7 +68,7 @@ fn short(text: &Text) -> Parsed {
         None => (target, target.range(0..0)),
     };
     if target.has_hole() || protocol.has_hole() {
-        return Parsed::Unknown;
+        return ParsedPort::Unknown;
     }
     let protocol = match protocol.as_str() {
         "" => "tcp".to_owned(),
@@ -104,9 +106,9 @@ fn short(text: &Text) -> Parsed {
     let (targets, hosts) = (width(target_range), published_range.map(width));
     if targets > 0 && hosts.is_some_and(|h| h != targets) {
         let message = format!("the port ranges `{published}` and `{target}` differ in length");
-        return Parsed::Refused(message);
+        return ParsedPort::Refused(message);
     }
-    let port = Port {
+    let port = PortMapping {
         text: text.clone(),
         host_ip,
         host_ip_unknown,
@@ -116,18 +118,18 @@ fn short(text: &Text) -> Parsed {
         protocol,
         long: None,
     };
-    Parsed::Ports(expand(port), false)
+    ParsedPort::Ports(expand(port), false)
 }
 
 /// One port for each port of a container's range.
-fn expand(port: Port) -> Vec<Port> {
+fn expand(port: PortMapping) -> Vec<PortMapping> {
     let width = width(port.target);
     if width == 0 || width > EXPANDED {
         return vec![port];
     }
     let one = |n: u16| PortRange { start: n, end: n };
     (0..=width)
-        .map(|i| Port {
+        .map(|i| PortMapping {
             target: one(port.target.start.saturating_add(i)),
             published: port.published.map(|p| one(p.start.saturating_add(i))),
             ..port.clone()
@@ -163,32 +165,33 @@ fn address(s: &str) -> Option<&str> {
 }
 
 /// `{target, published, host_ip, protocol, mode}`. Compose checks little of it.
-fn long(values: &Values, item: NodeId) -> Parsed {
+fn long(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     let tree = values.tree();
     let text = |key: &str| {
         tree.get(item, key).filter(|e| !values.is_null(e.value)).and_then(|e| values.text(e.value))
     };
     let Some(target) = text("target") else {
-        return Parsed::Refused("a port without `target`".to_owned());
+        return ParsedPort::Refused("a port without `target`".to_owned());
     };
 
-    let number = |text: &Text, plain: Option<Plain>| match plain {
-        Some(Plain::Integer) => text.as_str().parse::<i64>().ok(),
+    let number = |text: &Text, plain: Option<ScalarType>| match plain {
+        Some(ScalarType::Integer) => text.as_str().parse::<i64>().ok(),
         _ => scalar::atoi(text.as_str()),
     };
     let plain = tree.get(item, "target").and_then(|e| values.plain(e.value));
     let whole = values.whole(item);
     if target.slice().has_hole() {
-        return Parsed::Unknown;
+        return ParsedPort::Unknown;
     }
     let Some(target) = number(&target, plain) else {
-        return Parsed::Refused(format!("`{target}` is not a valid container port"));
+        return ParsedPort::Refused(format!("`{target}` is not a valid container port"));
     };
     // A number outside the range of ports is accepted here, and fails later in the engine.
     let port = u16::try_from(target).unwrap_or(0);
 
     let host = text("host_ip");
-    let is_number = tree.get(item, "published").and_then(|e| values.plain(e.value)) == Some(Plain::Integer);
+    let is_number =
+        tree.get(item, "published").and_then(|e| values.plain(e.value)) == Some(ScalarType::Integer);
     let (mut published, mut published_unknown) = (None, false);
     if let Some(p) = text("published").filter(|p| !p.as_str().is_empty()) {
         published = range(p.as_str());
@@ -196,12 +199,12 @@ fn long(values: &Values, item: NodeId) -> Parsed {
     }
     let protocol = text("protocol");
     if protocol.as_ref().is_some_and(|p| p.slice().has_hole()) {
-        return Parsed::Unknown;
+        return ParsedPort::Unknown;
     }
 
     let host_ip_unknown = host.as_ref().is_some_and(|h| h.as_str().contains(HOLE));
     let host_ip = if host_ip_unknown { None } else { host.map(|h| h.as_str().to_owned()) };
-    let port = Port {
+    let port = PortMapping {
         text: whole,
         host_ip,
         host_ip_unknown,
@@ -211,12 +214,12 @@ fn long(values: &Values, item: NodeId) -> Parsed {
         long: Some(Box::new(LongPort { target, published: text("published"), mode: text("mode") })),
         protocol: protocol.map_or_else(|| "tcp".to_owned(), |p| p.as_str().to_owned()),
     };
-    Parsed::Ports(vec![port], is_number)
+    ParsedPort::Ports(vec![port], is_number)
 }
 
 /// The key that makes two entries the same when files are merged (compose-go `override/uncity.go`,
 /// `portIndexer`). A missing host address counts as 0.0.0.0.
-pub(super) fn key(port: &Port, is_number: bool) -> String {
+pub(super) fn key(port: &PortMapping, is_number: bool) -> String {
     let unknown = port.host_ip_unknown || port.published_unknown;
     let text = if unknown { port.text.as_str() } else { "" };
     let host = port.host_ip.as_deref().unwrap_or("0.0.0.0");
@@ -234,14 +237,14 @@ pub(super) fn key(port: &Port, is_number: bool) -> String {
 mod tests {
     use super::*;
     use crate::source::{FileId, Span};
-    use crate::text::Encoding;
+    use crate::text::ValueEncoding;
 
     fn shown(text: &Text) -> String {
         match short(text) {
-            Parsed::Unknown => "unknown".to_owned(),
-            Parsed::Refused(_) => "refused".to_owned(),
-            Parsed::Ports(ports, _) => {
-                let one = |p: &Port| {
+            ParsedPort::Unknown => "unknown".to_owned(),
+            ParsedPort::Refused(_) => "refused".to_owned(),
+            ParsedPort::Ports(ports, _) => {
+                let one = |p: &PortMapping| {
                     let range = |r: PortRange| {
                         if r.start == r.end { r.start.to_string() } else { format!("{}-{}", r.start, r.end) }
                     };
@@ -256,7 +259,7 @@ mod tests {
     }
 
     fn text(s: &str) -> Text {
-        Text::literal(s, Span::new(FileId(0), 0..s.len()), Encoding::default())
+        Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default())
     }
 
     #[test]

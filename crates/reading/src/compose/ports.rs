@@ -7,15 +7,15 @@ use std::net::IpAddr;
 use super::field::Field;
 use super::layers::{has_own, made_long, stays_short, unify, was_apart};
 use super::lists::is_skipped;
-use super::loading::{Loading, Stage};
+use super::loading::{MergeStage, ProjectLoader};
 use super::model::RawService;
-use super::options::View;
-use super::port_syntax::{self, Parsed, entry, range_text};
+use super::options::ProjectView;
+use super::port_syntax::{self, ParsedPort, entry, range_text};
 use super::{canonical, scalar};
-use crate::container::Port;
+use crate::container::PortMapping;
 use crate::hash::{HashMap, HashSet};
 use crate::source::Span;
-use crate::yaml::{self, NodeId, Plain};
+use crate::yaml::{self, NodeId, ScalarType};
 
 /// An entry while lists are merged.
 struct Entry {
@@ -28,7 +28,7 @@ struct Entry {
     /// The short form has been expanded.
     in_full: bool,
     span: Span,
-    port: Port,
+    port: PortMapping,
     /// It came from an include.
     is_included: bool,
 }
@@ -47,10 +47,10 @@ impl Entry {
 /// The merged `ports` without duplicates: a later entry replaces an earlier one in its position. Also returns
 /// whether a port may be missing, and the place of the last key.
 pub(super) fn read(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     name: &str,
     raw: &RawService,
-) -> (Vec<Port>, bool, Option<Span>) {
+) -> (Vec<PortMapping>, bool, Option<Span>) {
     if let Some(found) = alone(state, raw) {
         return found;
     }
@@ -86,11 +86,11 @@ pub(super) fn read(
         let mut gone = None;
         for item in values.tree().items(layer.at.node) {
             let found = match entry(&values, *item) {
-                Parsed::Unknown => {
+                ParsedPort::Unknown => {
                     incomplete = true;
                     continue;
                 }
-                Parsed::Refused(message) => {
+                ParsedPort::Refused(message) => {
                     incomplete = true;
                     let gone: &HashSet<NodeId> =
                         gone.get_or_insert_with(|| canonical::replaced(state, raw, layer));
@@ -99,7 +99,7 @@ pub(super) fn read(
                     }
                     continue;
                 }
-                Parsed::Ports(ports, is_number) => ports.into_iter().map(move |port| (port, is_number)),
+                ParsedPort::Ports(ports, is_number) => ports.into_iter().map(move |port| (port, is_number)),
             };
 
             let number = |key: &str, text: &str| match key {
@@ -111,10 +111,10 @@ pub(super) fn read(
             let written = values.text(*item).map(|t| t.as_str().to_owned());
             let long = || {
                 let entries = values.tree().entries(*item);
-                let pair = |e: &yaml::Entry| {
+                let pair = |e: &yaml::MappingEntry| {
                     let value =
                         values.text(e.value).map_or_else(|| values.deep(e.value), |t| t.as_str().to_owned());
-                    let is_number = values.plain(e.value) != Some(Plain::String);
+                    let is_number = values.plain(e.value) != Some(ScalarType::String);
                     (values.tree().str(e.key).unwrap_or("").to_owned(), (value, is_number))
                 };
                 let mut all = BTreeMap::new();
@@ -150,13 +150,13 @@ pub(super) fn read(
     }
 
     // Compose checks long forms once all documents are merged (`validation/validation.go`, `checkIPAddress`).
-    for entry in list.iter().filter(|e| e.port.long.is_some() && state.stage != Stage::Document) {
+    for entry in list.iter().filter(|e| e.port.long.is_some() && state.stage != MergeStage::Document) {
         if let Some(host) = entry.port.host_ip.as_ref().filter(|h| h.parse::<IpAddr>().is_err()) {
             state.problems.refuse(entry.span, Some(name), format!("`{host}` is not an IP address"));
         }
     }
     // It does not do that for an include on its own.
-    if state.stage != Stage::Included && list.iter().all(|e| e.is_included) {
+    if state.stage != MergeStage::Included && list.iter().all(|e| e.is_included) {
         twins(state, name, &list, true);
     }
     (list.into_iter().map(|e| e.port).collect(), incomplete, key)
@@ -164,7 +164,10 @@ pub(super) fn read(
 
 /// The result of [`read`] if nothing needs merging: one layer with a few entries that are short, known and
 /// different. Nearly all services are like that.
-fn alone(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bool, Option<Span>)> {
+fn alone(
+    state: &mut ProjectLoader<'_, '_>,
+    raw: &RawService,
+) -> Option<(Vec<PortMapping>, bool, Option<Span>)> {
     const MOST_COMPARED: usize = 16;
     let mut places = raw.of(Field::Ports);
     let layer = places.next().filter(|l| l.drops.is_none() && places.next().is_none())?;
@@ -173,9 +176,9 @@ fn alone(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bo
     if items.is_empty() || items.len() > MOST_COMPARED {
         return None;
     }
-    let mut ports: Vec<Port> = Vec::with_capacity(items.len());
+    let mut ports: Vec<PortMapping> = Vec::with_capacity(items.len());
     for item in items {
-        let Parsed::Ports(found, _) = entry(&values, *item) else { return None };
+        let ParsedPort::Ports(found, _) = entry(&values, *item) else { return None };
         for port in found {
             if port.long.is_some()
                 || ports.len() > MOST_COMPARED
@@ -193,7 +196,7 @@ fn alone(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bo
 }
 
 /// False if the [`key`]s of two ports in short form certainly differ.
-fn may_be_one(a: &Port, b: &Port) -> bool {
+fn may_be_one(a: &PortMapping, b: &PortMapping) -> bool {
     a.target == b.target && a.published == b.published && a.protocol == b.protocol
 }
 
@@ -209,7 +212,7 @@ fn in_full(list: Vec<Entry>) -> Vec<Entry> {
 }
 
 /// The long form to which Compose expands a short one.
-fn long_form(port: &Port) -> BTreeMap<String, (String, bool)> {
+fn long_form(port: &PortMapping) -> BTreeMap<String, (String, bool)> {
     let mut all = BTreeMap::new();
     let mut set = |key: &str, value: String, is_number| all.insert(key.to_owned(), (value, is_number));
     set("mode", "ingress".to_owned(), false);
@@ -228,8 +231,8 @@ fn long_form(port: &Port) -> BTreeMap<String, (String, bool)> {
 /// an earlier string with the same digits, except in a long list, where it compares hashes first (jsonschema v6
 /// `util.go`, `duplicates`). `included`: checks only the entries of includes, with their defaults added
 /// (`transform/defaults.go`).
-fn twins(state: &mut Loading<'_, '_>, name: &str, list: &[Entry], included: bool) {
-    if state.view == View::Rules || list.iter().all(|e| e.port.long.is_none()) {
+fn twins(state: &mut ProjectLoader<'_, '_>, name: &str, list: &[Entry], included: bool) {
+    if state.view == ProjectView::Rules || list.iter().all(|e| e.port.long.is_none()) {
         return;
     }
     const LONG: usize = 20;

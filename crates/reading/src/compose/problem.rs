@@ -3,15 +3,15 @@
 use std::mem::discriminant;
 
 use crate::dotenv::{self, Dotenv};
-use crate::gap::Gap;
+use crate::gap::InputGap;
 use crate::hash::HashSet;
-use crate::interpolate::{self, ProblemKind};
+use crate::interpolate::{self, InterpolationProblemKind};
 use crate::source::{ReadError, Sources, Span};
 use crate::text::Text;
 
 /// What is wrong with a project's files. Rules turn these into findings.
 #[derive(Debug, Clone)]
-pub enum Problem {
+pub enum ComposeProblem {
     /// A file that could not be read or is not text.
     Unreadable {
         /// The place that refers to it; `None` if discovery found it.
@@ -137,7 +137,7 @@ pub enum Problem {
     /// A path with backslashes. It leads to a file or folder, but only on Windows.
     WindowsPath(WindowsPath),
     /// Something that could not be followed, so the project was not read completely.
-    NotSeen(Gap),
+    NotSeen(InputGap),
 }
 
 /// A path that only leads to its file or folder on Windows.
@@ -151,89 +151,101 @@ pub struct WindowsPath {
     pub is_mounted: bool,
 }
 
-impl Problem {
+impl ComposeProblem {
     /// Why compose-go refuses the project for it, and where; `None` when it does not.
     pub fn refusal(&self, sources: &Sources) -> Option<(String, Option<Span>)> {
         Some(match self {
-            Problem::Unreadable { asked, path, reason } => {
+            ComposeProblem::Unreadable { asked, path, reason } => {
                 let start = sources.find(path).map(|file| Span { file, start: 0, end: 0 });
                 (format!("{path} cannot be read: {reason}"), asked.or(start))
             }
-            Problem::NotUtf8 { span } => ("the file is not UTF-8".to_owned(), Some(*span)),
-            Problem::Syntax { span, message, .. } => (message.clone(), Some(*span)),
-            Problem::DuplicateKey { second, key, .. } => {
+            ComposeProblem::NotUtf8 { span } => ("the file is not UTF-8".to_owned(), Some(*span)),
+            ComposeProblem::Syntax { span, message, .. } => (message.clone(), Some(*span)),
+            ComposeProblem::DuplicateKey { second, key, .. } => {
                 (format!("the key `{key}` is repeated in one mapping"), Some(*second))
             }
-            Problem::Interpolation { span, path } => (format!("{path} cannot be interpolated"), Some(*span)),
-            Problem::Required { span, name } => (format!("the variable {name} must be set"), Some(*span)),
-            Problem::Invalid { span, message, .. }
-            | Problem::Undeclared { span, message, .. }
-            | Problem::Dotenv { span, message } => (message.clone(), Some(*span)),
-            Problem::MissingReference { span, path, what } => {
+            ComposeProblem::Interpolation { span, path } => {
+                (format!("{path} cannot be interpolated"), Some(*span))
+            }
+            ComposeProblem::Required { span, name } => {
+                (format!("the variable {name} must be set"), Some(*span))
+            }
+            ComposeProblem::Invalid { span, message, .. }
+            | ComposeProblem::Undeclared { span, message, .. }
+            | ComposeProblem::Dotenv { span, message } => (message.clone(), Some(*span)),
+            ComposeProblem::MissingReference { span, path, what } => {
                 (format!("the {what} {path} does not exist"), Some(*span))
             }
-            Problem::WindowsPath(path) => {
+            ComposeProblem::WindowsPath(path) => {
                 (format!("{} only exists on Windows", path.written), Some(path.span))
             }
-            Problem::Unset { .. }
-            | Problem::ContainerNameTwice { .. }
-            | Problem::DuplicateVariable { .. }
-            | Problem::QuotedValue { .. }
-            | Problem::NotSeen(_) => return None,
+            ComposeProblem::Unset { .. }
+            | ComposeProblem::ContainerNameTwice { .. }
+            | ComposeProblem::DuplicateVariable { .. }
+            | ComposeProblem::QuotedValue { .. }
+            | ComposeProblem::NotSeen(_) => return None,
         })
     }
 }
 
 /// Problems, each place once.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Problems {
-    pub(super) list: Vec<Problem>,
-    seen: HashSet<(std::mem::Discriminant<Problem>, Option<Span>)>,
+pub(super) struct ComposeProblems {
+    pub(super) list: Vec<ComposeProblem>,
+    seen: HashSet<(std::mem::Discriminant<ComposeProblem>, Option<Span>)>,
 }
 
-impl Problems {
+impl ComposeProblems {
     /// Adds a problem at `span`, unless that place already has one of the same kind.
-    pub(super) fn add(&mut self, span: Span, problem: Problem) {
+    pub(super) fn add(&mut self, span: Span, problem: ComposeProblem) {
         if self.seen.insert((discriminant(&problem), Some(span))) {
             self.list.push(problem);
         }
     }
 
-    pub(super) fn add_gap(&mut self, gap: Option<Gap>) {
+    pub(super) fn add_gap(&mut self, gap: Option<InputGap>) {
         if let Some(gap) = gap {
-            self.add(gap.span, Problem::NotSeen(gap));
+            self.add(gap.span, ComposeProblem::NotSeen(gap));
         }
     }
 
     /// Adds something that Compose rejects.
     pub(super) fn refuse(&mut self, span: Span, service: Option<&str>, message: impl Into<String>) {
-        let problem = Problem::Invalid { span, message: message.into(), service: service.map(str::to_owned) };
+        let problem =
+            ComposeProblem::Invalid { span, message: message.into(), service: service.map(str::to_owned) };
         self.add(span, problem);
     }
 
     /// Adds what is wrong with the variables in a value, by its path.
     pub(super) fn add_interpolation(
         &mut self,
-        found: &[interpolate::Problem],
+        found: &[interpolate::InterpolationProblem],
         path: &str,
         service: Option<&str>,
         has_env: bool,
     ) {
-        for interpolate::Problem { span, kind } in found {
+        for interpolate::InterpolationProblem { span, kind } in found {
             let span = *span;
             let problem = match kind {
-                ProblemKind::Invalid => Problem::Interpolation { span, path: path.to_owned() },
+                InterpolationProblemKind::Invalid => {
+                    ComposeProblem::Interpolation { span, path: path.to_owned() }
+                }
                 // The names of other projects' volumes and networks look like this.
-                ProblemKind::Unset { name }
+                InterpolationProblemKind::Unset { name }
                     if ALWAYS_SET.contains(&name.as_str())
                         || ["volumes.", "networks."].iter().any(|s| path.starts_with(s)) =>
                 {
                     continue;
                 }
-                ProblemKind::Unset { name } => {
-                    Problem::Unset { span, name: name.clone(), service: service.map(str::to_owned), has_env }
+                InterpolationProblemKind::Unset { name } => ComposeProblem::Unset {
+                    span,
+                    name: name.clone(),
+                    service: service.map(str::to_owned),
+                    has_env,
+                },
+                InterpolationProblemKind::Required { name, .. } => {
+                    ComposeProblem::Required { span, name: name.clone() }
                 }
-                ProblemKind::Required { name, .. } => Problem::Required { span, name: name.clone() },
             };
             self.add(span, problem);
         }
@@ -243,22 +255,22 @@ impl Problems {
     pub(super) fn add_dotenv(&mut self, dotenv: &Dotenv) {
         for problem in &dotenv.problems {
             let message = match &problem.kind {
-                dotenv::ProblemKind::BadCharacter(c) => {
+                dotenv::DotenvProblemKind::BadCharacter(c) => {
                     format!("the character {c:?} is not allowed in a variable name")
                 }
-                dotenv::ProblemKind::BlankInKey { key } => {
+                dotenv::DotenvProblemKind::BlankInKey { key } => {
                     format!("the variable name `{key}` has a space in it")
                 }
-                dotenv::ProblemKind::Unterminated { key } => {
+                dotenv::DotenvProblemKind::Unterminated { key } => {
                     format!("the quote in the value of `{key}` is never closed")
                 }
-                dotenv::ProblemKind::NoName => "a line has no variable name".to_owned(),
-                dotenv::ProblemKind::NotUtf8 => "this is not UTF-8 text".to_owned(),
-                dotenv::ProblemKind::Utf16 => "this is UTF-16 text, but it must be UTF-8".to_owned(),
+                dotenv::DotenvProblemKind::NoName => "a line has no variable name".to_owned(),
+                dotenv::DotenvProblemKind::NotUtf8 => "this is not UTF-8 text".to_owned(),
+                dotenv::DotenvProblemKind::Utf16 => "this is UTF-16 text, but it must be UTF-8".to_owned(),
                 // Harmless: a name on its own that Compose misreads because there is no newline after it.
-                dotenv::ProblemKind::NoLineEnd { .. } => continue,
+                dotenv::DotenvProblemKind::NoLineEnd { .. } => continue,
             };
-            self.add(problem.span, Problem::Dotenv { span: problem.span, message });
+            self.add(problem.span, ComposeProblem::Dotenv { span: problem.span, message });
         }
     }
 }

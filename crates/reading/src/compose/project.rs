@@ -1,15 +1,15 @@
 //! What a resolved project consists of.
 
-use super::problem::Problem;
-use crate::container::{Mount, OtherOption, Port, Switches, Variable, Words};
-use crate::gap::Gap;
+use super::problem::ComposeProblem;
+use crate::container::{CommandWords, ContainerSwitches, Mount, OtherOption, PortMapping, Variable};
+use crate::gap::InputGap;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Span, path};
 use crate::text::Text;
 
 /// What one `docker compose` call would read.
 #[derive(Debug, Default)]
-pub struct Project {
+pub struct ComposeProject {
     /// Its name: `COMPOSE_PROJECT_NAME`, `name:` or the folder's. `None` if it is unknown.
     pub name: Option<String>,
     /// Its name, if that contains an unknown variable.
@@ -24,21 +24,21 @@ pub struct Project {
     /// The `.env` files that were read for interpolation.
     pub env_files: Vec<FileId>,
     /// The services, in order of their first appearance.
-    pub services: Vec<Service>,
+    pub services: Vec<ComposeService>,
     /// Top-level networks.
-    pub networks: Vec<Network>,
+    pub networks: Vec<ComposeNetwork>,
     /// Top-level volumes.
-    pub volumes: Vec<Volume>,
+    pub volumes: Vec<ComposeVolume>,
     /// True if the project refers to things that it does not define, and no file next to it does either. This
     /// is never an error.
     pub fragment: bool,
     /// Problems in the files themselves.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<ComposeProblem>,
 }
 
 /// A top-level network.
 #[derive(Debug, Clone)]
-pub struct Network {
+pub struct ComposeNetwork {
     /// Its key.
     pub name: Text,
     /// True for `external: true` or a fixed `name:`: services of other projects may be attached to it.
@@ -56,7 +56,7 @@ pub struct Network {
 
 /// A top-level volume.
 #[derive(Debug, Clone)]
-pub struct Volume {
+pub struct ComposeVolume {
     /// Its key.
     pub name: Text,
     /// Docker creates it in its own storage, empty. Otherwise it may hold anything: it is external, or a driver or its options decide.
@@ -71,7 +71,7 @@ pub struct Volume {
 
 /// One service, merged and interpolated, with its environment resolved. Unknown parts are holes.
 #[derive(Debug)]
-pub struct Service {
+pub struct ComposeService {
     /// Its key, where it is first defined.
     pub name: Text,
     /// The file of that key.
@@ -79,14 +79,14 @@ pub struct Service {
     /// `image`.
     pub image: Option<Text>,
     /// `build`.
-    pub build: Option<Box<Build>>,
+    pub build: Option<Box<ServiceBuild>>,
     /// The container's environment: `env_file`s, then `environment`; each name once, in order of first appearance.
     pub environment: Vec<Variable>,
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
     /// unknown name.
-    pub environment_incomplete: Option<Gap>,
+    pub environment_incomplete: Option<InputGap>,
     /// `ports`, in order.
-    pub ports: Vec<Port>,
+    pub ports: Vec<PortMapping>,
     /// True if a port entry could not be parsed because part of it is unknown.
     pub ports_incomplete: bool,
     /// The place of the `ports` key.
@@ -94,7 +94,7 @@ pub struct Service {
     /// `network_mode`.
     pub network_mode: Option<Text>,
     /// The networks that the service uses (`default` if it names none and has no `network_mode`).
-    pub networks: Vec<Attachment>,
+    pub networks: Vec<NetworkAttachment>,
     /// `hostname`.
     pub hostname: Option<Text>,
     /// `container_name`.
@@ -106,18 +106,18 @@ pub struct Service {
     /// `volumes` and `configs`, in order.
     pub mounts: Vec<Mount>,
     /// `command`, as words; `None` if the image's own command is used.
-    pub command: Option<Words>,
+    pub command: Option<CommandWords>,
     /// `entrypoint`, likewise.
-    pub entrypoint: Option<Words>,
+    pub entrypoint: Option<CommandWords>,
     /// `profiles`.
     pub profiles: Vec<Text>,
     /// `deploy.replicas` or `scale`.
     pub replicas: Option<Text>,
     /// `depends_on`, in order.
-    pub depends_on: Vec<Dependency>,
+    pub depends_on: Vec<ServiceDependency>,
     /// `healthcheck.test`, with its `CMD` or `CMD-SHELL` if it is a list; `None` if there is none or it is
     /// disabled.
-    pub health_test: Option<Words>,
+    pub health_test: Option<CommandWords>,
     /// The rest of `healthcheck`.
     pub health_limits: Option<Box<HealthLimits>>,
     /// Its health check is disabled, even one of the image.
@@ -133,7 +133,7 @@ pub struct Service {
     /// It has `pre_start` steps, which may prepare its volumes.
     pub is_prepared: bool,
     /// Other options.
-    pub switches: Switches,
+    pub switches: ContainerSwitches,
     /// The options that the other fields do not describe in full. Only those about ports, unless all were asked for.
     pub other_options: Vec<OtherOption>,
     /// The place of a setting in `deploy` that only Swarm uses.
@@ -147,7 +147,7 @@ pub struct Service {
 
 /// A service that another one waits for.
 #[derive(Debug, Clone)]
-pub struct Dependency {
+pub struct ServiceDependency {
     /// Its name.
     pub service: Text,
     /// `condition`; `None` in a list, where it is `service_started`.
@@ -158,7 +158,7 @@ pub struct Dependency {
 
 /// A network that a service is on.
 #[derive(Debug, Clone)]
-pub struct Attachment {
+pub struct NetworkAttachment {
     /// Its key among the project's networks; `default` if the service names none.
     pub name: String,
     /// Names under which other services on the network find this one, besides its service and container name.
@@ -180,15 +180,15 @@ pub struct HealthLimits {
     pub start_period: Option<Text>,
 }
 
-impl Service {
+impl ComposeService {
     /// Does it set a command or an entrypoint?
     pub fn has_command(&self) -> bool {
         self.command.is_some() || self.entrypoint.is_some()
     }
 
     /// A service of which only the name is known.
-    pub fn named(name: Text, file: FileId) -> Service {
-        Service {
+    pub fn named(name: Text, file: FileId) -> ComposeService {
+        ComposeService {
             name,
             file,
             image: None,
@@ -218,7 +218,7 @@ impl Service {
             read_only: None,
             memory: None,
             is_prepared: false,
-            switches: Switches::default(),
+            switches: ContainerSwitches::default(),
             other_options: Vec::new(),
             swarm: None,
             needs: Vec::new(),
@@ -227,17 +227,19 @@ impl Service {
     }
 }
 
-impl Project {
+impl ComposeProject {
     /// Is the variable from an env file that several services get? Each of them may need only a part of it.
     pub fn shares(&self, variable: &Variable) -> bool {
         let file = variable.name.span().file;
-        let gets = |s: &&Service| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
+        let gets =
+            |s: &&ComposeService| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
         variable.from_file && self.services.iter().filter(gets).nth(1).is_some()
     }
 
     /// The services of `names` and all that they cannot start without.
     pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
-        let services: HashMap<&str, &Service> = self.services.iter().map(|s| (s.name.as_str(), s)).collect();
+        let services: HashMap<&str, &ComposeService> =
+            self.services.iter().map(|s| (s.name.as_str(), s)).collect();
         let mut all: HashSet<&str> = names.collect();
         let mut open: Vec<&str> = all.iter().copied().collect();
         while let Some(name) = open.pop() {
@@ -263,7 +265,7 @@ impl Project {
     }
 }
 
-impl Service {
+impl ComposeService {
     /// The words of its entrypoint and its command.
     pub fn words(&self) -> impl Iterator<Item = &Text> {
         [&self.entrypoint, &self.command].into_iter().flatten().flat_map(|words| &words.words)
@@ -289,7 +291,7 @@ impl Service {
 
 /// How a service's image is built.
 #[derive(Debug, Clone, Default)]
-pub struct Build {
+pub struct ServiceBuild {
     /// The build context, resolved, if it is known.
     pub folder: Option<String>,
     /// `dockerfile`, as written.
@@ -302,7 +304,7 @@ pub struct Build {
     pub target: Option<Text>,
 }
 
-impl Build {
+impl ServiceBuild {
     /// The path of the Dockerfile, if it is known and is a file.
     pub fn file(&self) -> Option<String> {
         let name = match &self.dockerfile {

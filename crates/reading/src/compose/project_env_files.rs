@@ -3,38 +3,38 @@
 use crate::by_name;
 use std::rc::Rc;
 
-use super::options::{DotenvExample, Options, Spec, View};
-use super::problem::{Problem, Problems};
-use super::store::Store;
-use super::variables::Variables;
+use super::options::{DotenvExample, Options, ProjectSpec, ProjectView};
+use super::problem::{ComposeProblem, ComposeProblems};
+use super::store::ComposeFileCache;
+use super::variables::ComposeVariables;
 use crate::dotenv;
 use crate::source::{FileId, ReadError, Span, path};
-use crate::text::{Encoding, Text};
+use crate::text::{Text, ValueEncoding};
 
 /// The variables of a project, before its files are read.
 #[derive(Debug)]
 pub(super) struct ProjectVariables {
-    pub(super) variables: Rc<Variables>,
+    pub(super) variables: Rc<ComposeVariables>,
     /// The env files that were read.
     pub(super) files: Vec<FileId>,
     /// Problems in these files.
-    pub(super) problems: Problems,
+    pub(super) problems: ComposeProblems,
 }
 
 /// Reads the variables of a project. The compose files of `spec` do not matter.
 pub(super) fn of_project(
-    store: &mut Store<'_>,
+    store: &mut ComposeFileCache<'_>,
     options: &Options,
-    view: View,
-    spec: &Spec,
+    view: ProjectView,
+    spec: &ProjectSpec,
 ) -> ProjectVariables {
-    let mut problems = Problems::default();
+    let mut problems = ComposeProblems::default();
     let mut given = given(store, options);
     for (name, value) in &spec.variables {
         given.set(name.as_str(), value.clone());
     }
     let given = Rc::new(given);
-    let mut variables = Variables::inside(Rc::clone(&given));
+    let mut variables = ComposeVariables::inside(Rc::clone(&given));
     let named = [&spec.env_files, &options.env_files].into_iter().find(|f| !f.is_empty());
     let listed = given.known("COMPOSE_ENV_FILES").filter(|s| !s.is_empty());
     let disabled =
@@ -54,7 +54,7 @@ pub(super) fn of_project(
             variables.keep(|name| name.starts_with("COMPOSE_"));
             return ProjectVariables { variables: Rc::new(variables), files: read, problems };
         }
-        variables = Variables::inside(Rc::new(variables));
+        variables = ComposeVariables::inside(Rc::new(variables));
     }
     for file in files {
         match read_one(store, &mut problems, view, &file, &mut variables) {
@@ -66,7 +66,7 @@ pub(super) fn of_project(
             }
             Err(reason) => {
                 variables.set_incomplete();
-                problems.list.push(Problem::Unreadable { asked: None, path: file, reason });
+                problems.list.push(ComposeProblem::Unreadable { asked: None, path: file, reason });
             }
         }
     }
@@ -81,10 +81,10 @@ pub(super) fn of_project(
 
 /// Reads an example into `variables`. Its problems are not reported, because Compose never reads it.
 fn read_example(
-    store: &mut Store<'_>,
-    view: View,
+    store: &mut ComposeFileCache<'_>,
+    view: ProjectView,
     example: &DotenvExample,
-    variables: &mut Variables,
+    variables: &mut ComposeVariables,
 ) -> Option<FileId> {
     let file = store.open(&example.path).ok()?;
     store.note(file, "example of a missing .env");
@@ -113,8 +113,8 @@ fn is_true(text: &str) -> bool {
 }
 
 /// `--env K=V`. These variables get a file of their own, so that a label can point to them.
-fn given(store: &mut Store<'_>, options: &Options) -> Variables {
-    let mut variables = Variables::default();
+fn given(store: &mut ComposeFileCache<'_>, options: &Options) -> ComposeVariables {
+    let mut variables = ComposeVariables::default();
     if options.env.is_empty() {
         return variables;
     }
@@ -127,18 +127,18 @@ fn given(store: &mut Store<'_>, options: &Options) -> Variables {
     }
     let file = store.sources.find("--env").unwrap_or_else(|| store.sources.add("--env", text.into_bytes()));
     for ((name, value), place) in options.env.iter().zip(places) {
-        variables.set(name, Text::literal(value.clone(), Span::new(file, place), Encoding::default()));
+        variables.set(name, Text::literal(value.clone(), Span::new(file, place), ValueEncoding::default()));
     }
     variables
 }
 
 /// Reads a `.env` into `variables`. A later file overrides an earlier one (compose-go `dotenv/env.go`).
 pub(super) fn read_one(
-    store: &mut Store<'_>,
-    problems: &mut Problems,
-    view: View,
+    store: &mut ComposeFileCache<'_>,
+    problems: &mut ComposeProblems,
+    view: ProjectView,
     path: &str,
-    variables: &mut Variables,
+    variables: &mut ComposeVariables,
 ) -> Result<FileId, ReadError> {
     let file = store.open(path)?;
     store.note(file, ".env");

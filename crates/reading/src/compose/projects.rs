@@ -4,27 +4,26 @@
 //! project of its own, except for those that only work together with others: see `fragments`. Where files can be
 //! started in several ways, `starts` makes a project for each.
 
-use super::finder::Finder;
+use super::finder::ProjectFinder;
 use super::fragments::{is_fragment, may_join};
-use super::load::Loaded;
-use super::options::{Options, Spec, View};
-use super::problem::Problem;
-use super::project::Project;
+use super::load::LoadedProject;
+use super::options::{Options, ProjectSpec, ProjectView};
+use super::problem::ComposeProblem;
+use super::project::ComposeProject;
 use super::recognise::{self, OVERRIDE};
-use super::start::{Basis, Starts};
-use super::starts::Known;
-use super::store::Store;
+use super::start::{ComposeStarts, StartEvidence};
+use super::starts::StartKnowledge;
+use super::store::ComposeFileCache;
 use crate::by_name::COMPOSE_FILES;
 use crate::hash::{HashMap, HashSet};
-use crate::sort::Order as _;
-use crate::source::Content;
-use crate::source::{FileId, Files, Kind, Role, Sources, Span, path};
+use crate::sort::StableSort as _;
+use crate::source::{FileContent, FileId, Files, Kind, Role, Sources, Span, path};
 
 /// Every project of a run.
 #[derive(Debug, Default)]
-pub struct Projects {
+pub struct ComposeProjects {
     /// The projects, ordered by the path of their first file.
-    pub projects: Vec<Project>,
+    pub projects: Vec<ComposeProject>,
     /// Candidates that are not compose files, and why, as a noun phrase.
     pub skipped: Vec<(FileId, String)>,
     /// Files that were read, and what they were read as.
@@ -40,8 +39,8 @@ pub fn projects(
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
     options: &Options,
-) -> Projects {
-    projects_with_starts(files, sources, candidates, options, &Known::default()).0
+) -> ComposeProjects {
+    projects_with_starts(files, sources, candidates, options, &StartKnowledge::default()).0
 }
 
 /// Like [`projects`]. Also gives the starts of each.
@@ -50,9 +49,9 @@ pub fn projects_with_starts(
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
     options: &Options,
-    known: &Known,
-) -> (Projects, Vec<Starts>) {
-    read(files, sources, candidates, options, View::Rules, known)
+    known: &StartKnowledge,
+) -> (ComposeProjects, Vec<ComposeStarts>) {
+    read(files, sources, candidates, options, ProjectView::Rules, known)
 }
 
 /// The same, with either view.
@@ -61,10 +60,10 @@ pub(super) fn read(
     sources: &mut Sources,
     candidates: &[(FileId, bool)],
     options: &Options,
-    view: View,
-    known: &Known,
-) -> (Projects, Vec<Starts>) {
-    let mut finder = Finder::new(files, sources, options, view);
+    view: ProjectView,
+    known: &StartKnowledge,
+) -> (ComposeProjects, Vec<ComposeStarts>) {
+    let mut finder = ProjectFinder::new(files, sources, options, view);
     let mut loaded = finder.load_all(candidates, known);
     finder.find_templates(&mut loaded);
 
@@ -86,7 +85,7 @@ pub(super) fn read(
                     );
                     span = own;
                 }
-                one.project.problems.push(Problem::Undeclared { span, message, service });
+                one.project.problems.push(ComposeProblem::Undeclared { span, message, service });
             }
         }
         projects.push((one.project, one.starts));
@@ -94,14 +93,14 @@ pub(super) fn read(
 
     let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
     // Of two nodes with one name, the first keeps it. A command that puts their files on a base must not change that.
-    let first = |(project, starts): &(Project, Starts)| {
+    let first = |(project, starts): &(ComposeProject, ComposeStarts)| {
         let has_node =
             |file: &&FileId| project.services.iter().any(|one| one.file == **file && (known.is_node)(one));
         starts.independent.iter().find(has_node).or(project.files.first()).map(|file| sources.name(*file))
     };
     projects.order_by(|a, b| first(a).cmp(&first(b)));
     let (projects, starts) = projects.into_iter().unzip();
-    (Projects { projects, skipped, used, comments }, starts)
+    (ComposeProjects { projects, skipped, used, comments }, starts)
 }
 
 /// The project that `parts` give on one host. The `env_files` are used instead of `.env`, and the last one is the host's own.
@@ -112,7 +111,7 @@ pub fn project(
     folder: &str,
     parts: &[FileId],
     env_files: &[String],
-) -> Project {
+) -> ComposeProject {
     project_with_profiles(files, sources, options, folder, parts, env_files).0
 }
 
@@ -124,11 +123,12 @@ pub fn project_with_profiles(
     folder: &str,
     parts: &[FileId],
     env_files: &[String],
-) -> (Project, Vec<String>) {
+) -> (ComposeProject, Vec<String>) {
     let (folder, env_files) = (folder.to_owned(), env_files.to_vec());
-    let spec = Spec { folder, files: parts.to_vec(), env_files, is_for_host: true, ..Spec::default() };
-    let Loaded { mut project, starts, lacks, partly_seen, .. } =
-        Finder::new(files, sources, options, View::Rules).load(&spec);
+    let spec =
+        ProjectSpec { folder, files: parts.to_vec(), env_files, is_for_host: true, ..ProjectSpec::default() };
+    let LoadedProject { mut project, starts, lacks, partly_seen, .. } =
+        ProjectFinder::new(files, sources, options, ProjectView::Rules).load(&spec);
     // Another file on the host may have what it lacks.
     project.fragment = !partly_seen && !lacks.is_empty();
     (project, starts.selected_profiles)
@@ -136,31 +136,36 @@ pub fn project_with_profiles(
 
 /// One project as Compose sees it, with the reason if Compose rejects it.
 #[derive(Debug)]
-pub struct Resolved {
+pub struct ResolvedProject {
     /// The project; without services if it is rejected.
-    pub project: Project,
+    pub project: ComposeProject,
     /// Why Compose rejects it, and where.
     pub refused: Option<(String, Option<Span>)>,
 }
 
 /// What `docker compose` would read at `at`: this compose file, or the files that Compose finds in this folder
 /// or above it. `-f` takes precedence. `None` if there is no compose file.
-pub fn resolve(files: &dyn Files, sources: &mut Sources, at: &str, options: &Options) -> Option<Resolved> {
-    let mut finder = Finder::new(files, sources, options, View::Compose);
+pub fn resolve(
+    files: &dyn Files,
+    sources: &mut Sources,
+    at: &str,
+    options: &Options,
+) -> Option<ResolvedProject> {
+    let mut finder = ProjectFinder::new(files, sources, options, ProjectView::Compose);
     let spec = finder.asked(&path::normalise(at))?;
     let mut loaded = finder.load(&spec);
     // What seems to be missing may be in a file that could not be read.
     let lacks = if loaded.partly_seen { Vec::new() } else { std::mem::take(&mut loaded.lacks) };
     for lack in lacks {
         let (span, message, service) = (lack.span, lack.message, Some(lack.service));
-        loaded.project.problems.push(Problem::Invalid { span, message, service });
+        loaded.project.problems.push(ComposeProblem::Invalid { span, message, service });
     }
     let mut project = loaded.project;
     let refused = project.problems.iter().find_map(|p| p.refusal(finder.store.sources));
     if refused.is_some() {
         project.services.clear();
     }
-    Some(Resolved { project, refused })
+    Some(ResolvedProject { project, refused })
 }
 
 /// The maximum number of parent folders in which Compose's files are searched.
@@ -173,10 +178,10 @@ struct Folder {
     files: Vec<FileId>,
     /// The user named each of them.
     named_only: bool,
-    loaded: Vec<Loaded>,
+    loaded: Vec<LoadedProject>,
 }
 
-impl Finder<'_> {
+impl ProjectFinder<'_> {
     /// Is a candidate a compose file? If not, records the reason.
     fn is_compose(&mut self, file: FileId) -> bool {
         let source = self.store.sources.file(file);
@@ -195,7 +200,7 @@ impl Finder<'_> {
     }
 
     /// The project that the user asked for.
-    fn asked(&mut self, at: &str) -> Option<Spec> {
+    fn asked(&mut self, at: &str) -> Option<ProjectSpec> {
         let options = self.options;
         if !options.files.is_empty() {
             return Some(self.named(&options.files, &[], &[]));
@@ -206,16 +211,21 @@ impl Finder<'_> {
         let mut folder = at.to_owned();
         if let Some(list) = self.compose_file(&folder) {
             let found = self.named(&list, &[], &[]);
-            return Some(Spec { home: Some(folder), ..found });
+            return Some(ProjectSpec { home: Some(folder), ..found });
         }
         for _ in 0..MOST_ABOVE {
-            let find = |store: &mut Store<'_>, names: &[&str; 4]| {
+            let find = |store: &mut ComposeFileCache<'_>, names: &[&str; 4]| {
                 names.iter().find_map(|name| store.open(&path::child(&folder, name)).ok())
             };
             if let Some(main) = find(&mut self.store, &COMPOSE_FILES) {
                 let over = find(&mut self.store, &OVERRIDE);
                 let files = [main].into_iter().chain(over).collect();
-                return Some(Spec { folder, home: Some(at.to_owned()), files, ..Spec::default() });
+                return Some(ProjectSpec {
+                    folder,
+                    home: Some(at.to_owned()),
+                    files,
+                    ..ProjectSpec::default()
+                });
             }
             let above = path::join(&folder, "..");
             if above == folder || self.files.kind(&above) != Kind::Directory {
@@ -226,7 +236,7 @@ impl Finder<'_> {
         None
     }
 
-    fn load_all(&mut self, candidates: &[(FileId, bool)], known: &Known) -> Vec<Loaded> {
+    fn load_all(&mut self, candidates: &[(FileId, bool)], known: &StartKnowledge) -> Vec<LoadedProject> {
         let options = self.options;
         if !options.files.is_empty() {
             let spec = self.named(&options.files, &[], &[]);
@@ -235,20 +245,20 @@ impl Finder<'_> {
                     self.skipped.push((*file, "not named by `-f`".to_owned()));
                 }
             }
-            return vec![self.load_chosen(&spec, Basis::User)];
+            return vec![self.load_chosen(&spec, StartEvidence::User)];
         }
         let mut fixed = Vec::new();
         let mut taken: HashSet<FileId> = HashSet::default();
         for project in &options.projects {
             let spec = self.named(&project.files, &project.env_files, &project.profiles);
             taken.extend(&spec.files);
-            fixed.push(self.load_chosen(&spec, Basis::User));
+            fixed.push(self.load_chosen(&spec, StartEvidence::User));
         }
         let by_user = taken.clone();
         for spec in self.by_compose_file(candidates) {
             if spec.files.iter().any(|f| !by_user.contains(f)) {
                 taken.extend(&spec.files);
-                fixed.push(self.load_chosen(&spec, Basis::Dotenv));
+                fixed.push(self.load_chosen(&spec, StartEvidence::Dotenv));
             }
         }
         self.named.extend(&taken);
@@ -301,8 +311,8 @@ impl Finder<'_> {
 
     /// Marks services that other projects extend, if they are in files with which Compose is never started:
     /// no one names these files, and Compose does not find them on its own, or the main file of a folder above takes all of their services.
-    fn find_templates(&self, loaded: &mut [Loaded]) {
-        let elsewhere = |l: &Loaded| -> Vec<(FileId, String)> {
+    fn find_templates(&self, loaded: &mut [LoadedProject]) {
+        let elsewhere = |l: &LoadedProject| -> Vec<(FileId, String)> {
             l.bases.iter().filter(|base| !l.project.files.contains(&base.0)).cloned().collect()
         };
         let bases: HashSet<(FileId, String)> = loaded.iter().flat_map(elsewhere).collect();
@@ -310,14 +320,14 @@ impl Finder<'_> {
             return;
         }
         let sources = &*self.store.sources;
-        let below = |l: &Loaded| {
+        let below = |l: &LoadedProject| {
             let is_below = |file: FileId| {
                 let folder = path::parent(sources.name(file));
                 folder != l.project.folder && path::is_below(folder, &l.project.folder)
             };
             elsewhere(l).into_iter().filter(|(file, _)| is_below(*file)).collect::<Vec<_>>()
         };
-        let is_main = |l: &&Loaded| {
+        let is_main = |l: &&LoadedProject| {
             l.project.files.iter().any(|f| COMPOSE_FILES.contains(&path::file_name(sources.name(*f))))
         };
         let from_above: HashSet<(FileId, String)> = loaded.iter().filter(is_main).flat_map(below).collect();
@@ -336,7 +346,7 @@ impl Finder<'_> {
     }
 
     /// The projects that `COMPOSE_FILE` in a `.env` defines, wherever their files are.
-    fn by_compose_file(&mut self, candidates: &[(FileId, bool)]) -> Vec<Spec> {
+    fn by_compose_file(&mut self, candidates: &[(FileId, bool)]) -> Vec<ProjectSpec> {
         const NAME: &str = "COMPOSE_FILE";
         let is_given = self.options.env.iter().any(|(name, _)| name == NAME);
         let folder = |c: &(FileId, bool)| path::parent(self.store.sources.name(c.0)).to_owned();
@@ -352,14 +362,14 @@ impl Finder<'_> {
         let mut specs = Vec::new();
         for home in homes {
             // Most `.env` files do not set it and belong to other programs.
-            let says_it = |content: Content| content.as_str().contains(NAME);
+            let says_it = |content: FileContent| content.as_str().contains(NAME);
             if !is_given && !self.files.content(&path::child(&home, ".env")).is_ok_and(says_it) {
                 continue;
             }
             if let Some(list) = self.compose_file(&home) {
                 let found = self.named(&list, &[], &[]);
                 if !found.files.is_empty() {
-                    specs.push(Spec { home: Some(home), ..found });
+                    specs.push(ProjectSpec { home: Some(home), ..found });
                 }
             }
         }
@@ -373,19 +383,24 @@ impl Finder<'_> {
         let path = path::parent(self.store.sources.name(compose.first()?.0)).to_owned();
         let named_only = compose.iter().all(|f| f.1);
         let specs = self.folder(&path, &compose, taken);
-        let loaded: Vec<Loaded> = specs.iter().map(|s| self.load(s)).collect();
+        let loaded: Vec<LoadedProject> = specs.iter().map(|s| self.load(s)).collect();
         Some(Folder { path, files: compose.iter().map(|f| f.0).collect(), named_only, loaded })
     }
 
     /// The projects of a folder, before fragments are joined.
-    fn folder(&mut self, folder: &str, files: &[(FileId, bool)], taken: &HashSet<FileId>) -> Vec<Spec> {
-        let spec = |files| Spec { folder: folder.to_owned(), files, ..Spec::default() };
+    fn folder(
+        &mut self,
+        folder: &str,
+        files: &[(FileId, bool)],
+        taken: &HashSet<FileId>,
+    ) -> Vec<ProjectSpec> {
+        let spec = |files| ProjectSpec { folder: folder.to_owned(), files, ..ProjectSpec::default() };
         let mut specs = Vec::new();
         let mut rest: Vec<FileId> = files.iter().map(|f| f.0).collect();
-        let find = |store: &mut Store<'_>, names: &[&str; 4]| {
+        let find = |store: &mut ComposeFileCache<'_>, names: &[&str; 4]| {
             names.iter().find_map(|name| store.open(&path::child(folder, name)).ok())
         };
-        let has = |store: &Store<'_>, names: &[&str; 4]| {
+        let has = |store: &ComposeFileCache<'_>, names: &[&str; 4]| {
             files.iter().any(|f| names.contains(&path::file_name(store.sources.name(f.0))))
         };
 
@@ -417,7 +432,7 @@ impl Finder<'_> {
     }
 
     /// Adds the files next to those that the user named, because a fragment may need them.
-    fn add_siblings(&mut self, folder: &str, loaded: &mut Vec<Loaded>, taken: &HashSet<FileId>) {
+    fn add_siblings(&mut self, folder: &str, loaded: &mut Vec<LoadedProject>, taken: &HashSet<FileId>) {
         let have: HashSet<FileId> = loaded.iter().flat_map(|l| l.project.files.iter().copied()).collect();
         let (found, _) = self.files.discover(folder);
         let mut more = Vec::new();
@@ -454,7 +469,7 @@ struct Referrers {
 }
 
 impl Referrers {
-    fn new<'l>(all: impl Iterator<Item = &'l Loaded>) -> Referrers {
+    fn new<'l>(all: impl Iterator<Item = &'l LoadedProject>) -> Referrers {
         let mut found = Referrers { of: HashMap::default(), all: Vec::new() };
         for (number, one) in all.enumerate() {
             let own = &one.project.files;
@@ -467,7 +482,7 @@ impl Referrers {
     }
 
     /// True if others refer to all files of a project. If projects refer to each other, the first one stays.
-    fn refer(&self, number: usize, project: &Loaded, included: bool) -> bool {
+    fn refer(&self, number: usize, project: &LoadedProject, included: bool) -> bool {
         let in_a_ring = |other: usize| {
             let first = self.all.get(other).and_then(|o| o.0);
             let own = self.all.get(number);

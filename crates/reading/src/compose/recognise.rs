@@ -1,11 +1,11 @@
 //! Decides whether a YAML file is a compose file, from its name and its contents.
 
 use super::field::Field;
-use super::model::Section;
-use super::parsed::Parsed;
+use super::model::TopLevelSection;
+use super::parsed::ParsedComposeFile;
 use crate::by_name::COMPOSE_FILES;
 use crate::source::path;
-use crate::yaml::{NodeId, Tree};
+use crate::yaml::{NodeId, YamlTree};
 
 /// The names of the override file, which Compose also reads. Here `.yml` comes first.
 pub(super) const OVERRIDE: [&str; 4] = [
@@ -44,7 +44,7 @@ pub(super) fn worth_parsing(name: &str, bytes: &[u8]) -> bool {
 }
 
 /// `Ok` for a compose file, otherwise why it is not one.
-pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
+pub(super) fn recognise(name: &str, parsed: &ParsedComposeFile) -> Result<(), String> {
     let tree = &parsed.tree;
     let named = by_name(name);
     let mut found = false;
@@ -101,15 +101,15 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
 }
 
 /// Is it a service that names its image? A job of GitLab does so too, but has a `script`.
-fn has_image(tree: &Tree, service: NodeId) -> bool {
+fn has_image(tree: &YamlTree, service: NodeId) -> bool {
     tree.get(service, "image").is_some_and(|image| tree.str(image.value).is_some())
         && tree.get(service, "script").is_none()
 }
 
 /// Other programs have `services` too. Their files have sections that Compose does not know, and nothing that Compose could run.
-fn is_foreign(tree: &Tree, root: NodeId, services: NodeId) -> bool {
+fn is_foreign(tree: &YamlTree, root: NodeId, services: NodeId) -> bool {
     let is_known = |key: &str| {
-        Section::named(key).is_some()
+        TopLevelSection::named(key).is_some()
             || matches!(key, "version" | "name" | "include")
             || key.starts_with("x-")
     };
@@ -135,7 +135,7 @@ fn is_services(key: &str) -> bool {
 }
 
 /// True for a mapping from names to what looks like services.
-fn holds_services(tree: &Tree, services: NodeId, named: bool) -> bool {
+fn holds_services(tree: &YamlTree, services: NodeId, named: bool) -> bool {
     let is_service = |node: NodeId| {
         let mut entries = tree.entries(node).into_iter();
         tree.is_mapping(node)
@@ -154,10 +154,10 @@ fn holds_services(tree: &Tree, services: NodeId, named: bool) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::source::{Content, FileId};
+    use crate::source::{FileContent, FileId};
 
     fn is_compose(name: &str, text: &str) -> bool {
-        recognise(name, &Parsed::new(FileId(0), &Content::utf8(text), false)).is_ok()
+        recognise(name, &ParsedComposeFile::new(FileId(0), &FileContent::utf8(text), false)).is_ok()
     }
 
     #[test]

@@ -3,17 +3,17 @@
 use super::field::Field;
 use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated};
-use super::loading::Loading;
-use super::model::{Layer, RawService};
-use super::named::Named;
-use super::project::Dependency;
+use super::loading::ProjectLoader;
+use super::model::{FieldLayer, RawService};
+use super::named::NamedItems;
+use super::project::ServiceDependency;
 use super::scalar;
 use crate::hash::{HashMap, HashSet};
 use crate::text::Text;
 
 /// The services whose images a build uses, from `additional_contexts`.
-pub(super) fn contexts(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
-    let mut found: Named<Text> = Named::default();
+pub(super) fn contexts(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
+    let mut found: NamedItems<Text> = NamedItems::default();
     // If several have the same name, the last one counts.
     let mut set = |name: &str, text| {
         found.remove(name);
@@ -39,7 +39,7 @@ pub(super) fn contexts(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Tex
 }
 
 /// Services whose volumes or namespaces it shares (`loader/normalize.go`).
-pub(super) fn needs(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn needs(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     for layer in raw.layers.iter().filter(|l| l.drops.is_none()) {
         let Field::Other(_) = layer.field else { continue };
@@ -67,7 +67,7 @@ pub(super) fn needs(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> 
 }
 
 /// The models that a service uses, by name.
-pub(super) fn models(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn models(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     for layer in raw.named("models") {
         let values = state.values(layer.at.file, layer.at.scope);
@@ -79,9 +79,9 @@ pub(super) fn models(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text>
 }
 
 /// The secrets that a service uses, by name.
-pub(super) fn secrets(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn secrets(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
-    let wanted = |l: &&Layer| l.drops.is_none() && matches!(l.field, Field::Secrets | Field::Build);
+    let wanted = |l: &&FieldLayer| l.drops.is_none() && matches!(l.field, Field::Secrets | Field::Build);
     for layer in raw.layers.iter().filter(wanted) {
         let values = state.values(layer.at.file, layer.at.scope);
         // The secrets of a build are inside `build`.
@@ -101,8 +101,12 @@ pub(super) fn secrets(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text
     found
 }
 
-pub(super) fn depends_on(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) -> Vec<Dependency> {
-    let mut all: Vec<Dependency> = Vec::new();
+pub(super) fn depends_on(
+    state: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    raw: &RawService,
+) -> Vec<ServiceDependency> {
+    let mut all: Vec<ServiceDependency> = Vec::new();
     let mut index: HashMap<String, usize> = HashMap::default();
     let mut dropped: HashSet<String> = HashSet::default();
     let mut layers = 0;
@@ -134,7 +138,7 @@ pub(super) fn depends_on(state: &mut Loading<'_, '_>, name: &str, raw: &RawServi
             let old = all.get(at);
             let condition = condition.unwrap_or_else(|| old.and_then(|o| o.condition.clone()));
             let required = required.unwrap_or_else(|| old.is_none_or(|o| o.required));
-            let new = Dependency { service, condition, required };
+            let new = ServiceDependency { service, condition, required };
             match all.get_mut(at) {
                 Some(old) => *old = new,
                 None => all.push(new),

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use super::loading::{Loading, Stage};
-use super::model::{Model, RawTop};
-use super::project::Network;
-use super::values::Values;
+use super::loading::{MergeStage, ProjectLoader};
+use super::model::{MergedFiles, RawTop};
+use super::project::ComposeNetwork;
+use super::values::InterpolatedFile;
 use super::{scalar, schema};
 use crate::source::Span;
 use crate::text::Text;
@@ -13,10 +13,10 @@ use crate::yaml::NodeId;
 
 /// Checks the form of top-level networks, volumes, configs and secrets, and settings that cannot be used
 /// together (`validation/`, `loader/validate.go`).
-pub(super) fn check_all(state: &mut Loading<'_, '_>, model: &Model) {
+pub(super) fn check_all(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) {
     for (_, kind, section) in model.resources() {
         for (name, raw) in section.iter() {
-            check(state, kind, name, raw, Stage::Complete);
+            check(state, kind, name, raw, MergeStage::Complete);
             two_names(state, kind, name, raw, 0);
         }
     }
@@ -25,7 +25,7 @@ pub(super) fn check_all(state: &mut Loading<'_, '_>, model: &Model) {
 /// Reports `external: {name: …}`, the old form of `name`, if there is also a different `name`
 /// (`transform/external.go`). Only documents of `scope` are checked: an include is reduced to one name before
 /// anything is merged on top.
-pub(super) fn two_names(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
+pub(super) fn two_names(state: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
     let mut before: Option<Text> = None;
     for at in &raw.layers {
         let values = state.values(at.file, at.scope);
@@ -44,7 +44,13 @@ pub(super) fn two_names(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw
 
 /// Reports problems in a single network, volume, config or secret. While documents are still being merged, only
 /// its form is checked.
-pub(super) fn check(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &RawTop, stage: Stage) {
+pub(super) fn check(
+    state: &mut ProjectLoader<'_, '_>,
+    kind: &str,
+    name: &str,
+    raw: &RawTop,
+    stage: MergeStage,
+) {
     let mut keys: Vec<(String, Span)> = Vec::new();
     let mut external = false;
     for (i, at) in raw.layers.iter().enumerate() {
@@ -61,7 +67,7 @@ pub(super) fn check(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &R
             continue;
         }
         let is_last = i + 1 == raw.layers.len();
-        let earlier: Vec<(Values, NodeId)> =
+        let earlier: Vec<(InterpolatedFile, NodeId)> =
             raw.layers.iter().take(i).map(|at| (state.values(at.file, at.scope), at.node)).collect();
         let is_over = |path: &[&str]| earlier.iter().any(|(values, node)| values.has(*node, path));
         if let Some((node, message)) = schema::resource(&values, kind, at.node, &is_over, is_last) {
@@ -86,7 +92,7 @@ pub(super) fn check(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &R
             keys.push((key.to_owned(), values.span(entry.key)));
         }
     }
-    if stage == Stage::Document {
+    if stage == MergeStage::Document {
         return;
     }
     let place = keys.first().map(|k| k.1);
@@ -107,7 +113,7 @@ pub(super) fn check(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &R
     let span = place.unwrap_or_else(|| Span::new(raw.key.file, 0..0));
     if let [first, second, ..] = given.as_slice() {
         state.problems.refuse(span, None, format!("{kind} `{name}` has both `{first}` and `{second}`"));
-    } else if kind == "secret" && stage == Stage::Complete && !external && !says_where(state, raw) {
+    } else if kind == "secret" && stage == MergeStage::Complete && !external && !says_where(state, raw) {
         state.problems.refuse(span, None, format!("secret `{name}` needs `file` or `environment`"));
     } else if needed && given.is_empty() && !has("driver") && !has("external") {
         state.problems.refuse(span, None, format!("{kind} `{name}` needs one of `{}`", one_of.join("`, `")));
@@ -116,8 +122,12 @@ pub(super) fn check(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &R
 
 /// The `ipam.config` of a network that disappears when it is merged with an earlier one, because one of them is
 /// an empty list (`override/merge.go`, `mergeIPAMConfig`).
-fn lost_addresses(values: &Values, network: NodeId, earlier: &[(Values, NodeId)]) -> Option<NodeId> {
-    let config = |values: &Values, network| {
+fn lost_addresses(
+    values: &InterpolatedFile,
+    network: NodeId,
+    earlier: &[(InterpolatedFile, NodeId)],
+) -> Option<NodeId> {
+    let config = |values: &InterpolatedFile, network| {
         let ipam = values.tree().get(network, "ipam")?.value;
         Some((ipam, values.tree().get(ipam, "config")?.value))
     };
@@ -125,7 +135,7 @@ fn lost_addresses(values: &Values, network: NodeId, earlier: &[(Values, NodeId)]
     if [network, ipam, own].into_iter().any(|node| values.is_override(node)) {
         return None;
     }
-    let is_empty = |values: &Values, node| values.tree().items(node).is_empty();
+    let is_empty = |values: &InterpolatedFile, node| values.tree().items(node).is_empty();
     let (earlier, (_, before)) = earlier.iter().rev().find_map(|e| Some((e, config(&e.0, e.1)?)))?;
     // An identical value in an include is not merged (`loader/include.go`, `importResource`).
     let is_same =
@@ -135,7 +145,7 @@ fn lost_addresses(values: &Values, network: NodeId, earlier: &[(Values, NodeId)]
 
 /// True if a secret has a `file` or a non-empty `environment`, which every secret needs unless it is external,
 /// whatever its driver (`loader/validate.go`).
-fn says_where(state: &mut Loading<'_, '_>, raw: &RawTop) -> bool {
+fn says_where(state: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> bool {
     for key in ["file", "environment"] {
         let mut last = None;
         for at in &raw.layers {
@@ -157,11 +167,11 @@ fn says_where(state: &mut Loading<'_, '_>, raw: &RawTop) -> bool {
 }
 
 /// The networks that a project declares at the top level.
-pub(super) fn networks(state: &mut Loading<'_, '_>, model: &Model) -> Vec<Network> {
+pub(super) fn networks(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) -> Vec<ComposeNetwork> {
     model.networks.iter().filter_map(|(_, raw)| network(state, raw)).collect()
 }
 
-fn network(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Network> {
+fn network(state: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<ComposeNetwork> {
     let key = state.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let (mut external, mut fixed_name) = (false, None);
@@ -196,5 +206,5 @@ fn network(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Network> {
     }
     let shared = external || fixed_name.is_some();
     let fixed_name = fixed_name.or_else(|| external.then(|| name.clone()));
-    Some(Network { name, shared, fixed_name, maps_ports, is_overlay, subnets })
+    Some(ComposeNetwork { name, shared, fixed_name, maps_ports, is_overlay, subnets })
 }

@@ -2,27 +2,27 @@
 //!
 //! Numbers and dates reach a container's environment as Go's `%v` formats them (compose-go `types/mapping.go`,
 //! `mappingValue`): `010` arrives as `8`, `1.50` as `1.5`. Which scalars are not strings is decided in `yaml`
-//! ([`Plain`]).
+//! ([`ScalarType`]).
 
-use crate::yaml::Plain;
+use crate::yaml::ScalarType;
 
 /// `s`, a scalar of type `plain`, as Compose formats it. `None` if that depends on the machine's time zone.
-pub(super) fn printed(plain: Plain, s: &str) -> Option<String> {
+pub(super) fn printed(plain: ScalarType, s: &str) -> Option<String> {
     let digits = || s.chars().filter(|c| *c != '_').collect::<String>();
     Some(match plain {
-        Plain::String | Plain::Merge => s.to_owned(),
-        Plain::Null => String::new(),
-        Plain::Bool => s.to_ascii_lowercase(),
-        Plain::Integer => int(&digits()).map_or_else(|| s.to_owned(), |n| n.to_string()),
+        ScalarType::String | ScalarType::Merge => s.to_owned(),
+        ScalarType::Null => String::new(),
+        ScalarType::Bool => s.to_ascii_lowercase(),
+        ScalarType::Integer => int(&digits()).map_or_else(|| s.to_owned(), |n| n.to_string()),
         // Negative zero is the only whole number that Go parses as a float.
-        Plain::Float if s.starts_with("-0") && matches!(s, "-0" | "-0.0") => "-0".to_owned(),
-        Plain::Float if is_unbounded(s) => match s.as_bytes().first() {
+        ScalarType::Float if s.starts_with("-0") && matches!(s, "-0" | "-0.0") => "-0".to_owned(),
+        ScalarType::Float if is_unbounded(s) => match s.as_bytes().first() {
             Some(b'-') => "-Inf".to_owned(),
             _ if s.to_ascii_lowercase().ends_with("nan") => "NaN".to_owned(),
             _ => "+Inf".to_owned(),
         },
-        Plain::Float => digits().parse::<f64>().map_or_else(|_| s.to_owned(), go_float),
-        Plain::Timestamp => return date(s)?,
+        ScalarType::Float => digits().parse::<f64>().map_or_else(|_| s.to_owned(), go_float),
+        ScalarType::Timestamp => return date(s)?,
     })
 }
 

@@ -1,26 +1,26 @@
-//! Turns layers into a [`Service`]: each field has its own rules for merging (compose-go `override/merge.go`,
+//! Turns layers into a [`ComposeService`]: each field has its own rules for merging (compose-go `override/merge.go`,
 //! `override/uncity.go`) and form (`transform/`, `types/`).
 
 use super::field::Field;
 use super::layers::{self, refuse_null};
 use super::lists::{is_skipped, is_unknown, refuse_non_string, unique_key};
-use super::loading::{Loading, Stage};
-use super::model::{Model, RawService};
-use super::mount_syntax::Found;
-use super::project::{Attachment, HealthLimits, Service};
+use super::loading::{MergeStage, ProjectLoader};
+use super::model::{MergedFiles, RawService};
+use super::mount_syntax::ParsedMount;
+use super::project::{ComposeService, HealthLimits, NetworkAttachment};
 use super::references::{contexts, depends_on, models, needs, secrets};
-use super::values::Values;
+use super::values::InterpolatedFile;
 use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};
-use crate::container::{Switches, Words};
-use crate::gap::{Gap, GapCause};
+use crate::container::{CommandWords, ContainerSwitches};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::{HashMap, HashSet};
 use crate::source::Span;
 use crate::text::Text;
-use crate::yaml::{NodeId, Plain};
+use crate::yaml::{NodeId, ScalarType};
 
 /// A service, and what it needs from the project.
-pub(super) struct Read {
-    pub(super) service: Service,
+pub(super) struct ServiceWithReferences {
+    pub(super) service: ComposeService,
     /// Services whose images are used in its build.
     pub(super) contexts: Vec<Text>,
     /// Named volumes.
@@ -44,14 +44,25 @@ pub(super) struct Read {
 }
 
 /// Checks a service for problems only, without its env files.
-pub(super) fn look(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: &RawService, stage: Stage) {
+pub(super) fn look(
+    state: &mut ProjectLoader<'_, '_>,
+    model: &MergedFiles,
+    name: &str,
+    raw: &RawService,
+    stage: MergeStage,
+) {
     state.stage = stage;
     drop(read(state, model, name, raw));
-    state.stage = Stage::Complete;
+    state.stage = MergeStage::Complete;
 }
 
 /// Reads a service of `model`.
-pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: &RawService) -> Option<Read> {
+pub(super) fn read(
+    state: &mut ProjectLoader<'_, '_>,
+    model: &MergedFiles,
+    name: &str,
+    raw: &RawService,
+) -> Option<ServiceWithReferences> {
     let key = state.values(raw.key.file, raw.key.scope);
     let name_text = key.tree().text(raw.key.node)?;
     if raw.is_null && !key.file.has_template {
@@ -64,7 +75,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
     let (environment, mut environment_incomplete, env_files) =
         environment::read(state, name, raw, is_on && !state.is_draft());
     if let Some(span) = raw.unread_base {
-        environment_incomplete.get_or_insert(Gap::new(
+        environment_incomplete.get_or_insert(InputGap::new(
             span,
             GapCause::Elsewhere,
             "the service that it extends was not read",
@@ -76,7 +87,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
     }
     let (ports, ports_incomplete, ports_key) = ports::read(state, name, raw);
     let (mut mounts, mut volumes, mut configs) = (Vec::new(), Vec::new(), Vec::new());
-    for Found { mount, volume, config, .. } in mounts::read(state, model, name, raw) {
+    for ParsedMount { mount, volume, config, .. } in mounts::read(state, model, name, raw) {
         mounts.push(mount);
         volumes.extend(volume);
         configs.extend(config);
@@ -85,7 +96,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
     let (mut networks, named) = network::networks(state, name, raw);
     let provider = raw.has(Field::Provider);
     if networks.is_empty() && network_mode.is_none() && !provider {
-        networks = vec![Attachment { name: "default".to_owned(), aliases: Vec::new(), address: None }];
+        networks = vec![NetworkAttachment { name: "default".to_owned(), aliases: Vec::new(), address: None }];
     }
     let pair = |text: Text| match text.slice().split_once(b':') {
         Some((service, alias)) => (service.to_text(), Some(alias.to_text())),
@@ -96,7 +107,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
     ports.shrink_to_fit();
     mounts.shrink_to_fit();
     networks.shrink_to_fit();
-    let service = Service {
+    let service = ComposeService {
         file: raw.key.file,
         image: string(state, name, raw, Field::Image),
         build: build::read(state, raw).map(Box::new),
@@ -135,7 +146,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
         name: name_text,
     };
     // The schema would report the same place again in other words.
-    let told = |p: &super::problem::Problem| p.refusal(state.store.sources)?.1;
+    let told = |p: &super::problem::ComposeProblem| p.refusal(state.store.sources)?.1;
     let told: Vec<Span> = state.problems.list.iter().skip(before).filter_map(told).collect();
     forms::check(state, name, raw, &told);
     for layer in
@@ -160,7 +171,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
         clashes.push((service.name.span(), format!("`{name}` is also the name of a job")));
     }
     let contexts = contexts(state, raw);
-    Some(Read {
+    Some(ServiceWithReferences {
         service,
         contexts,
         volumes,
@@ -182,7 +193,7 @@ fn is_container_name(name: &str) -> bool {
 }
 
 /// The last string among the layers of a field; null keeps the earlier value.
-fn string(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
+fn string(state: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
     let mut found = None;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
         let values = state.values(layer.at.file, layer.at.scope);
@@ -202,7 +213,7 @@ fn string(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Fiel
             }
             // The schema accepts a date as a string, but the decoder does not; a later value can still override
             // it.
-            None if values.plain(layer.at.node) == Some(Plain::Timestamp)
+            None if values.plain(layer.at.node) == Some(ScalarType::Timestamp)
                 && raw.of(field).last().is_some_and(|l| !std::ptr::eq(l, layer) && !l.is_null) => {}
             None => {
                 if !values.file.has_template {
@@ -217,7 +228,7 @@ fn string(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Fiel
 }
 
 /// The items of a list of strings, merged from all layers without duplicates.
-fn strings(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
+fn strings(state: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
     let (mut found, mut index): (Vec<Text>, HashMap<String, usize>) = (Vec::new(), HashMap::default());
     let mut layers = 0;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
@@ -247,7 +258,12 @@ fn strings(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Fie
 }
 
 /// `command` or `entrypoint`: the last layer counts, and null removes it. Every layer must be valid.
-fn words(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Words> {
+fn words(
+    state: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    raw: &RawService,
+    field: Field,
+) -> Option<CommandWords> {
     let mut found = None;
     let mut layers = raw.of(field).filter(|l| l.drops.is_none()).peekable();
     while let Some(layer) = layers.next() {
@@ -263,19 +279,19 @@ fn words(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field
 }
 
 fn words_at(
-    state: &mut Loading<'_, '_>,
-    values: &Values,
+    state: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
     node: NodeId,
     name: &str,
     field: Field,
     is_last: bool,
-) -> Option<Words> {
+) -> Option<CommandWords> {
     let span = values.span(node);
     if values.is_null(node) {
         return None;
     }
     if !state.spend(values, node) {
-        return Some(Words { words: vec![Text::hole(span)], span });
+        return Some(CommandWords { words: vec![Text::hole(span)], span });
     }
     if values.tree().is_sequence(node) {
         let mut words = Vec::new();
@@ -288,13 +304,13 @@ fn words_at(
                 }
             }
         }
-        return Some(Words { words, span });
+        return Some(CommandWords { words, span });
     }
     // A date is not split into words, and the value is lost (`types/command.go`).
-    if values.plain(node) == Some(Plain::Timestamp) {
+    if values.plain(node) == Some(ScalarType::Timestamp) {
         return None;
     }
-    let unknown = || Some(Words { words: vec![Text::hole(span)], span });
+    let unknown = || Some(CommandWords { words: vec![Text::hole(span)], span });
     let Some(text) = values.string(node) else {
         if !values.file.has_template {
             let message = format!("`{}` is neither a string nor a list", field.name());
@@ -303,13 +319,15 @@ fn words_at(
         return unknown();
     };
     match words::split(text.slice()) {
-        Ok(words) => Some(Words { words, span }),
+        Ok(words) => Some(CommandWords { words, span }),
         Err(problem) => {
             // A command that is overridden is never split.
             if !values.file.has_template && is_last {
                 let (span, message) = match problem {
-                    words::Problem::Open(span) => (span, "a quote, bracket or backslash is left open"),
-                    words::Problem::Parenthesis(span) => (span, "a bracket is outside quotes"),
+                    words::CommandStringError::Open(span) => {
+                        (span, "a quote, bracket or backslash is left open")
+                    }
+                    words::CommandStringError::Parenthesis(span) => (span, "a bracket is outside quotes"),
                 };
                 state.problems.refuse(span, Some(name), message.to_owned());
             }
@@ -319,7 +337,7 @@ fn words_at(
 }
 
 /// `scale`, otherwise `deploy.replicas`.
-fn replicas(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Text> {
+fn replicas(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Text> {
     for field in [Field::Scale, Field::Deploy] {
         let mut found = None;
         for layer in raw.of(field).filter(|l| l.drops.is_none()) {
@@ -329,7 +347,7 @@ fn replicas(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Text> {
                 _ => Some(layer.at.node),
             };
             let Some(node) = node else { continue };
-            if values.plain(node) != Some(Plain::Null) {
+            if values.plain(node) != Some(ScalarType::Null) {
                 found = values.text(node).or(found);
             }
         }
@@ -340,7 +358,7 @@ fn replicas(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Text> {
     None
 }
 
-fn health_limits(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
+fn health_limits(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
     let mut get = |key| within(state, raw, Field::Healthcheck, &[key]);
     raw.has(Field::Healthcheck).then(|| {
         Box::new(HealthLimits {
@@ -353,7 +371,7 @@ fn health_limits(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Box<He
 }
 
 /// `disable: true` or `test: NONE`
-fn health_is_off(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
+fn health_is_off(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
     raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()).any(|layer| {
         let values = state.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
@@ -364,9 +382,9 @@ fn health_is_off(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
     })
 }
 
-fn switches(state: &mut Loading<'_, '_>, raw: &RawService) -> Switches {
+fn switches(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> ContainerSwitches {
     let has = |field: &str| raw.named(field).any(|layer| !layer.is_null);
-    let mut found = Switches { has_more_groups: has("group_add"), ..Switches::default() };
+    let mut found = ContainerSwitches { has_more_groups: has("group_add"), ..ContainerSwitches::default() };
     let gives =
         |entry: Text| entry.known().is_none_or(|entry| entry.contains("uid=") || entry.contains("mode="));
     for layer in raw.of(Field::Secrets).chain(raw.of(Field::Tmpfs)) {
@@ -380,18 +398,18 @@ fn switches(state: &mut Loading<'_, '_>, raw: &RawService) -> Switches {
 }
 
 /// The last value of a field that is one of [`Field::Other`].
-fn plain(state: &mut Loading<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
+fn plain(state: &mut ProjectLoader<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
     let layer = raw.named(field).rfind(|l| !l.is_null)?;
     state.values(layer.at.file, layer.at.scope).text(layer.at.node)
 }
 
 /// The last value in `deploy` at the path `keys`.
-fn deployed(state: &mut Loading<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
+fn deployed(state: &mut ProjectLoader<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
     within(state, raw, Field::Deploy, keys)
 }
 
 /// The last value in `field` at the path `keys`.
-fn within(state: &mut Loading<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
+fn within(state: &mut ProjectLoader<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
     let mut found = None;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
         let values = state.values(layer.at.file, layer.at.scope);
@@ -403,7 +421,7 @@ fn within(state: &mut Loading<'_, '_>, raw: &RawService, field: Field, keys: &[&
 }
 
 /// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses.
-fn swarm(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Span> {
+fn swarm(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Span> {
     const KEYS: [&str; 4] = ["endpoint_mode", "placement", "update_config", "rollback_config"];
     raw.of(Field::Deploy).filter(|l| l.drops.is_none()).find_map(|layer| {
         let values = state.values(layer.at.file, layer.at.scope);
@@ -413,12 +431,12 @@ fn swarm(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Span> {
 }
 
 /// Whether the name of a service leads to a load balancer if it runs in Swarm. With `dnsrr`, it leads to the containers.
-pub(super) fn has_load_balancer(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
+pub(super) fn has_load_balancer(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
     deployed(state, raw, &["endpoint_mode"]).is_none_or(|mode| mode.known() == Some("vip"))
 }
 
 /// The last `healthcheck.test`.
-fn health_test(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Words> {
+fn health_test(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<CommandWords> {
     let mut found = None;
     for layer in raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()) {
         let values = state.values(layer.at.file, layer.at.scope);
@@ -434,7 +452,7 @@ fn health_test(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Words> {
         let items = tree.listed(&test.value);
         let mut words = Vec::with_capacity(items.len());
         words.extend(items.iter().filter_map(|item| values.text(*item)));
-        found = Some(Words { words, span: values.span(test.value) });
+        found = Some(CommandWords { words, span: values.span(test.value) });
     }
-    found.filter(|test: &Words| test.words.first().is_none_or(|w| w.as_str() != "NONE"))
+    found.filter(|test: &CommandWords| test.words.first().is_none_or(|w| w.as_str() != "NONE"))
 }

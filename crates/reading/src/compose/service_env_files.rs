@@ -2,27 +2,27 @@
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null, stays_short};
-use super::loading::Loading;
+use super::loading::ProjectLoader;
 use super::model::RawService;
-use super::options::View;
-use super::problem::Problem;
-use super::values::Values;
-use super::variable_table::Table;
-use super::variables::Variables;
+use super::options::ProjectView;
+use super::problem::ComposeProblem;
+use super::values::InterpolatedFile;
+use super::variable_table::VariableTable;
+use super::variables::ComposeVariables;
 use super::{canonical, scalar, windows_paths};
 use crate::container::{OtherOption, Variable, env_file_option};
 use crate::dotenv;
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::HashMap;
-use crate::interpolate::Value;
+use crate::interpolate::VariableValue;
 use crate::source::{FileId, ReadError, Span, path};
 use crate::text::Text;
-use crate::yaml::{NodeId, Plain};
+use crate::yaml::{NodeId, ScalarType};
 
 /// Checks the files of `label_file`: they must exist and be valid (`types/project.go`, `resolveLabels`). Their
 /// contents are not used.
-pub(super) fn look_at_labels(state: &mut Loading<'_, '_>, service: &RawService) {
-    let mut known = Variables::default();
+pub(super) fn look_at_labels(state: &mut ProjectLoader<'_, '_>, service: &RawService) {
+    let mut known = ComposeVariables::default();
     for layer in service.named("label_file") {
         let values = state.values(layer.at.file, layer.at.scope);
         label_files(state, &values, layer.at.node, &mut known);
@@ -31,26 +31,31 @@ pub(super) fn look_at_labels(state: &mut Loading<'_, '_>, service: &RawService) 
 
 /// Checks the env and label files of containers that run before the service's own: like those of the service,
 /// they must exist and be valid (`types/project.go`). Their contents are not used.
-pub(super) fn look_at_hooks(state: &mut Loading<'_, '_>, service: &RawService) {
+pub(super) fn look_at_hooks(state: &mut ProjectLoader<'_, '_>, service: &RawService) {
     for layer in service.named("pre_start") {
         let values = state.values(layer.at.file, layer.at.scope);
         for hook in values.tree().items(layer.at.node) {
             let get = |key: &str| values.tree().get(*hook, key).map(|e| e.value);
-            let mut all = Table::default();
+            let mut all = VariableTable::default();
             for item in get("env_file").iter().flat_map(|node| values.tree().listed(node)) {
                 if let Some(file) = env_file(&values, *item) {
-                    one_file(state, file, &Table::default(), &mut all, &mut None);
+                    one_file(state, file, &VariableTable::default(), &mut all, &mut None);
                 }
             }
             if let Some(node) = get("label_file") {
-                label_files(state, &values, node, &mut Variables::default());
+                label_files(state, &values, node, &mut ComposeVariables::default());
             }
         }
     }
 }
 
 /// Checks the label files at `node`; `known` has the labels of earlier files.
-fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
+fn label_files(
+    state: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    node: NodeId,
+    known: &mut ComposeVariables,
+) {
     for item in values.tree().listed(&node) {
         let Some(text) = values.string(*item) else { continue };
         if text.known().is_none() {
@@ -67,8 +72,12 @@ fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known
         state.store.note(id, "label file");
         let dotenv = state.store.dotenv(id, false);
         state.problems.add_dotenv(&dotenv);
-        let resolved =
-            dotenv::resolve(&dotenv, &|name| known.lookup(name), &|_| Value::Unset, state.view.unset());
+        let resolved = dotenv::resolve(
+            &dotenv,
+            &|name| known.lookup(name),
+            &|_| VariableValue::Unset,
+            state.view.unset(),
+        );
         let has_env = state.scope(0).variables.has_file;
         state.problems.add_interpolation(&resolved.problems, &path, None, has_env);
         for (name, value) in resolved.variables {
@@ -80,7 +89,7 @@ fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known
 }
 
 /// The path that `written` means in `folder`, and its file.
-fn open(state: &mut Loading<'_, '_>, folder: &str, text: &Text) -> (String, Result<FileId, ReadError>) {
+fn open(state: &mut ProjectLoader<'_, '_>, folder: &str, text: &Text) -> (String, Result<FileId, ReadError>) {
     let written = text.as_str();
     // Compose puts the user's home in the place of `~` (`paths/home.go`).
     if written.starts_with('~') {
@@ -95,33 +104,35 @@ fn open(state: &mut Loading<'_, '_>, folder: &str, text: &Text) -> (String, Resu
 
 /// Reports why a file that the key `what` names could not be read, and returns the gap. People call it `name`.
 fn not_read(
-    state: &mut Loading<'_, '_>,
+    state: &mut ProjectLoader<'_, '_>,
     span: Span,
     path: String,
     what: &'static str,
     name: &str,
     reason: &ReadError,
-) -> Gap {
+) -> InputGap {
     let cause = match (what, reason) {
         ("env_file", ReadError::Missing) => GapCause::MissingEnvFile(path.clone()),
         ("env_file", ReadError::Outside) if !path::is_absolute(&path) => GapCause::OutsideEnvFile,
         ("env_file", _) => GapCause::UnreadEnvFile,
         _ => GapCause::of_unreadable(reason),
     };
-    let gap = Gap::new(span, cause, format!("{name} {path} could not be read: {reason}"));
+    let gap = InputGap::new(span, cause, format!("{name} {path} could not be read: {reason}"));
     let problem = match reason {
-        ReadError::Missing => Problem::MissingReference { span, path, what },
-        ReadError::Directory => {
-            Problem::Invalid { span, message: format!("the {name} {path} is a directory"), service: None }
-        }
-        _ => Problem::NotSeen(gap.clone()),
+        ReadError::Missing => ComposeProblem::MissingReference { span, path, what },
+        ReadError::Directory => ComposeProblem::Invalid {
+            span,
+            message: format!("the {name} {path} is a directory"),
+            service: None,
+        },
+        _ => ComposeProblem::NotSeen(gap.clone()),
     };
     state.problems.add(span, problem);
     gap
 }
 
 /// An entry of `env_file`.
-pub(super) struct EnvFile {
+pub(super) struct ServiceEnvFile {
     path: Text,
     folder: String,
     required: bool,
@@ -129,27 +140,31 @@ pub(super) struct EnvFile {
     format: Option<Text>,
 }
 
-impl EnvFile {
+impl ServiceEnvFile {
     pub(super) fn as_option(&self) -> OtherOption {
         env_file_option(&self.path, &self.folder)
     }
 }
 
 /// An entry of `env_file`; `None` if it has no path.
-fn env_file(values: &Values, item: NodeId) -> Option<EnvFile> {
+fn env_file(values: &InterpolatedFile, item: NodeId) -> Option<ServiceEnvFile> {
     let folder = values.scope.folder.clone();
     if !values.tree().is_mapping(item) {
-        return Some(EnvFile { path: values.string(item)?, folder, required: true, format: None });
+        return Some(ServiceEnvFile { path: values.string(item)?, folder, required: true, format: None });
     }
     let get = |key: &str| values.tree().get(item, key).map(|e| e.value);
     let text = |key: &str| get(key).and_then(|n| values.text(n));
     let required = text("required").is_none_or(|t| scalar::boolean(t.as_str()) != Some(false));
     let format = text("format").filter(|f| !f.as_str().is_empty());
-    Some(EnvFile { path: values.string(get("path")?)?, folder, required, format })
+    Some(ServiceEnvFile { path: values.string(get("path")?)?, folder, required, format })
 }
 
-pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawService) -> Vec<EnvFile> {
-    let mut found: Vec<EnvFile> = Vec::new();
+pub(super) fn files(
+    state: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    service: &RawService,
+) -> Vec<ServiceEnvFile> {
+    let mut found: Vec<ServiceEnvFile> = Vec::new();
     let mut index: HashMap<String, usize> = HashMap::default();
     let mut layers = 0;
     for layer in service.of(Field::EnvFile).filter(|l| l.drops.is_none()) {
@@ -170,7 +185,7 @@ pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawServic
                     format!("{}={}", values.tree().str(entry.key).unwrap_or(""), values.deep(entry.value));
                 let path = Text::decoded(pair, values.span(entry.value));
                 let folder = values.scope.folder.clone();
-                found.push(EnvFile { path, folder, required: true, format: None });
+                found.push(ServiceEnvFile { path, folder, required: true, format: None });
             }
             continue;
         }
@@ -183,7 +198,7 @@ pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawServic
         let is_joined = layer.at.scope != 0 || layer.is_base && !stays_short(service, layer);
         for item in values.tree().listed(&node) {
             // The decoder ignores dates.
-            if values.plain(*item) == Some(Plain::Timestamp) {
+            if values.plain(*item) == Some(ScalarType::Timestamp) {
                 continue;
             }
             let Some(mut new) = env_file(&values, *item) else {
@@ -211,7 +226,7 @@ pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawServic
 }
 
 /// The host's own env file, if `file` stands for it: by a variable in its name, or as the copy that each host makes.
-fn of_host<'s>(state: &'s Loading<'_, '_>, file: &EnvFile) -> Option<&'s String> {
+fn of_host<'s>(state: &'s ProjectLoader<'_, '_>, file: &ServiceEnvFile) -> Option<&'s String> {
     let own = state.of_host.last()?;
     let Some(name) = file.path.known() else { return Some(own) };
 
@@ -222,20 +237,20 @@ fn of_host<'s>(state: &'s Loading<'_, '_>, file: &EnvFile) -> Option<&'s String>
 
 /// Reads one env file and applies it on top of the earlier ones.
 pub(super) fn one_file(
-    state: &mut Loading<'_, '_>,
-    file: EnvFile,
-    inline: &Table,
-    all: &mut Table,
-    incomplete: &mut Option<Gap>,
+    state: &mut ProjectLoader<'_, '_>,
+    file: ServiceEnvFile,
+    inline: &VariableTable,
+    all: &mut VariableTable,
+    incomplete: &mut Option<InputGap>,
 ) {
     let span = file.path.span();
     let file = match of_host(state, &file) {
-        Some(own) => EnvFile { path: Text::decoded(own, span), folder: String::new(), ..file },
+        Some(own) => ServiceEnvFile { path: Text::decoded(own, span), folder: String::new(), ..file },
         None => file,
     };
     let Some(known) = file.path.known() else {
-        let gap = Gap::new(span, GapCause::UnreadEnvFile, "the name of an env file is unknown");
-        state.problems.add(span, Problem::NotSeen(gap.clone()));
+        let gap = InputGap::new(span, GapCause::UnreadEnvFile, "the name of an env file is unknown");
+        state.problems.add(span, ComposeProblem::NotSeen(gap.clone()));
         *incomplete = Some(gap);
         return;
     };
@@ -265,22 +280,26 @@ pub(super) fn one_file(
         }
         Some((format, None)) => {
             let why = "the format of an env file is unknown";
-            *incomplete = Some(Gap::new(format.span(), GapCause::UnreadEnvFile, why));
+            *incomplete = Some(InputGap::new(format.span(), GapCause::UnreadEnvFile, why));
             return;
         }
     };
     let dotenv = state.store.dotenv(id, is_raw);
     state.problems.add_dotenv(&dotenv);
-    if dotenv.is_refused() && state.view == View::Rules {
+    if dotenv.is_refused() && state.view == ProjectView::Rules {
         let why = format!("env file {path} could only be read in part");
-        *incomplete = Some(Gap::new(span, GapCause::UnreadEnvFile, why));
+        *incomplete = Some(InputGap::new(span, GapCause::UnreadEnvFile, why));
     }
     let scope = state.scope(0);
     let before = |name: &str| match scope.variables.lookup(name) {
-        Value::Unset => inline.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set),
+        VariableValue::Unset => {
+            inline.get(name).and_then(|v| v.value.as_ref()).map_or(VariableValue::Unset, VariableValue::Set)
+        }
         known => known,
     };
-    let after = |name: &str| all.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set);
+    let after = |name: &str| {
+        all.get(name).and_then(|v| v.value.as_ref()).map_or(VariableValue::Unset, VariableValue::Set)
+    };
     let (resolved, gap) = dotenv::resolve_within_limit(&dotenv, &before, &after, state.view.unset());
     state.problems.add_gap(gap);
     state.problems.add_interpolation(&resolved.problems, &path, None, scope.variables.has_file);

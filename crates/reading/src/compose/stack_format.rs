@@ -3,16 +3,16 @@
 //! Sources: docker/cli `cli/compose/schema/data/config_schema_v3.13.json` and `cli/compose/template/template.go`. In the paths
 //! below, `*` stands for each entry of a mapping or a list.
 
-use super::parsed::Parsed;
-use crate::source::{Content, FileId, Span};
+use super::parsed::ParsedComposeFile;
+use crate::source::{FileContent, FileId, Span};
 use crate::words::is_listed;
-use crate::yaml::{Kind, NodeId, Plain, Tree};
+use crate::yaml::{NodeId, ScalarType, YamlKind, YamlTree};
 
 /// A part of a compose file that `docker stack deploy` rejects or misreads.
 #[derive(Debug)]
 pub struct ComposeOnly {
     /// Which feature of Compose it uses.
-    pub feature: Feature,
+    pub feature: UnsupportedStackFeature,
     /// The key that it belongs to.
     pub key: String,
     /// The text to change.
@@ -21,7 +21,7 @@ pub struct ComposeOnly {
 
 /// A feature that `docker stack deploy` lacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Feature {
+pub enum UnsupportedStackFeature {
     /// A `version` below 3.
     OldVersion,
     /// A key such as `profiles`.
@@ -94,8 +94,8 @@ const NUMBERS: [&str; 4] = [
 ];
 
 /// Returns the parts of a file that only Compose understands. A template or invalid YAML has none.
-pub fn compose_only_parts(file: FileId, content: &Content) -> Vec<ComposeOnly> {
-    let parsed = Parsed::new(file, content, false);
+pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnly> {
+    let parsed = ParsedComposeFile::new(file, content, false);
     let is_readable = !parsed.has_template && parsed.tree.problems().is_empty();
     let Some(&root) = parsed.tree.documents().first().filter(|_| is_readable) else { return Vec::new() };
 
@@ -106,7 +106,7 @@ pub fn compose_only_parts(file: FileId, content: &Content) -> Vec<ComposeOnly> {
     search.check_types();
     search.check_variables_and_tags();
     for span in &parsed.resets {
-        search.add(Feature::MergeTag, "!reset", *span);
+        search.add(UnsupportedStackFeature::MergeTag, "!reset", *span);
     }
     search.found
 }
@@ -119,7 +119,7 @@ struct Field<'t> {
 }
 
 struct Search<'t> {
-    tree: &'t Tree,
+    tree: &'t YamlTree,
     root: Field<'t>,
     found: Vec<ComposeOnly>,
 }
@@ -128,7 +128,7 @@ impl<'t> Search<'t> {
     fn check_version(&mut self) {
         for field in self.fields_at(&["version"]) {
             if self.tree.str(field.value).is_some_and(|version| version.starts_with(['1', '2'])) {
-                self.add_field(Feature::OldVersion, field);
+                self.add_field(UnsupportedStackFeature::OldVersion, field);
             }
         }
     }
@@ -139,7 +139,7 @@ impl<'t> Search<'t> {
                 for entry in self.tree.entries(mapping.value) {
                     let Some(key) = self.tree.str(entry.key) else { continue };
                     if !key.starts_with("x-") && !is_listed(key, known) {
-                        self.add(Feature::Key, key, self.tree.span(entry.key));
+                        self.add(UnsupportedStackFeature::Key, key, self.tree.span(entry.key));
                     }
                 }
             }
@@ -150,28 +150,28 @@ impl<'t> Search<'t> {
         for field in self.fields_at(&["services.*.depends_on"]) {
             if let Some(first) = self.tree.entries(field.value).first() {
                 let value = self.tree.get(first.value, "condition").map_or(first.key, |entry| entry.value);
-                self.add_field(Feature::Conditions, Field { value, ..field });
+                self.add_field(UnsupportedStackFeature::Conditions, Field { value, ..field });
             }
         }
         for field in self.fields_at(&["services.*.env_file.*.path"]) {
-            self.add_field(Feature::EnvFileOptions, Field { key: "env_file", ..field });
+            self.add_field(UnsupportedStackFeature::EnvFileOptions, Field { key: "env_file", ..field });
         }
     }
 
     fn check_types(&mut self) {
         for field in self.fields_at(&NOT_BOOLEAN) {
-            if self.tree.plain(field.value) == Some(Plain::Bool) {
-                self.add_field(Feature::Unquoted, field);
+            if self.tree.plain(field.value) == Some(ScalarType::Bool) {
+                self.add_field(UnsupportedStackFeature::Unquoted, field);
             }
         }
         for field in self.fields_at(&STRINGS) {
-            if matches!(self.tree.plain(field.value), Some(Plain::Integer | Plain::Float)) {
-                self.add_field(Feature::Unquoted, field);
+            if matches!(self.tree.plain(field.value), Some(ScalarType::Integer | ScalarType::Float)) {
+                self.add_field(UnsupportedStackFeature::Unquoted, field);
             }
         }
         for field in self.fields_at(&NUMBERS) {
             if self.string(field.value).is_some_and(|text| !text.contains('$')) {
-                self.add_field(Feature::Quoted, field);
+                self.add_field(UnsupportedStackFeature::Quoted, field);
             }
         }
     }
@@ -182,21 +182,21 @@ impl<'t> Search<'t> {
         let mut open = vec![self.root];
         while let Some(field) = open.pop() {
             if let Some(("!override", span)) = tree.tag(field.value) {
-                self.add(Feature::MergeTag, "!override", span);
+                self.add(UnsupportedStackFeature::MergeTag, "!override", span);
             }
             match tree.kind(field.value) {
-                Kind::Mapping(pairs) => {
+                YamlKind::Mapping(pairs) => {
                     open.extend(pairs.iter().rev().map(|&(key, value)| self.field(key, value)))
                 }
-                Kind::Sequence(items) => {
+                YamlKind::Sequence(items) => {
                     open.extend(items.iter().rev().map(|&value| Field { value, ..field }))
                 }
-                Kind::Scalar(text) => {
+                YamlKind::Scalar(text) => {
                     if let Some(feature) = newer_interpolation(text) {
                         self.add_field(feature, field);
                     }
                 }
-                Kind::Alias(_) => {}
+                YamlKind::Alias(_) => {}
             }
         }
     }
@@ -225,20 +225,20 @@ impl<'t> Search<'t> {
     }
 
     fn string(&self, node: NodeId) -> Option<&'t str> {
-        self.tree.str(node).filter(|_| self.tree.plain(node) == Some(Plain::String))
+        self.tree.str(node).filter(|_| self.tree.plain(node) == Some(ScalarType::String))
     }
 
-    fn add_field(&mut self, feature: Feature, field: Field<'_>) {
+    fn add_field(&mut self, feature: UnsupportedStackFeature, field: Field<'_>) {
         self.add(feature, field.key, self.tree.span(self.tree.resolve(field.value).unwrap_or(field.value)));
     }
 
-    fn add(&mut self, feature: Feature, key: &str, span: Span) {
+    fn add(&mut self, feature: UnsupportedStackFeature, key: &str, span: Span) {
         self.found.push(ComposeOnly { feature, key: key.to_owned(), span });
     }
 }
 
 /// Returns the first use of `$` in `text` that only Compose understands.
-fn newer_interpolation(mut text: &str) -> Option<Feature> {
+fn newer_interpolation(mut text: &str) -> Option<UnsupportedStackFeature> {
     while let Some((_, rest)) = text.split_once('$') {
         if let Some(behind_escape) = rest.strip_prefix('$') {
             text = behind_escape;
@@ -246,14 +246,16 @@ fn newer_interpolation(mut text: &str) -> Option<Feature> {
             let (inside, behind) = braced.split_once('}')?;
             let operation = inside.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
             match operation.trim_start_matches(':').chars().next() {
-                Some('+') => return Some(Feature::Interpolation),
-                Some('-') if operation.contains("${") => return Some(Feature::NestedVariable),
+                Some('+') => return Some(UnsupportedStackFeature::Interpolation),
+                Some('-') if operation.contains("${") => {
+                    return Some(UnsupportedStackFeature::NestedVariable);
+                }
                 _ => text = behind,
             }
         } else if rest.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') {
             text = rest;
         } else {
-            return Some(Feature::Interpolation);
+            return Some(UnsupportedStackFeature::Interpolation);
         }
     }
     None

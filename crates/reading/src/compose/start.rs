@@ -1,16 +1,16 @@
 //! One way to start compose files, and how it is known.
 
-use super::options::Spec;
-use super::project::Project;
+use super::options::ProjectSpec;
+use super::project::ComposeProject;
 use crate::by_name;
 use crate::source::{FileId, Sources, Span};
 use crate::text::Text;
 
 /// What one `docker compose up` gets.
 #[derive(Debug, Clone, Default)]
-pub struct Start {
+pub struct ComposeStart {
     /// How it is known.
-    pub basis: Basis,
+    pub basis: StartEvidence,
     /// The project directory.
     pub folder: String,
     /// The folder where Compose is started, if its `.env` names the files.
@@ -40,7 +40,7 @@ pub struct Start {
     /// Its command names no files, and may get a `COMPOSE_FILE` or an override file that was not read.
     pub may_lack_files: bool,
     /// Which containers its command creates.
-    pub creates: Creates,
+    pub creates: CreatedContainers,
     /// Its command is `docker stack deploy`.
     pub is_stack: bool,
     /// It does not get the values in the project's `.env`, because only Compose reads that file by itself.
@@ -65,7 +65,7 @@ pub struct Start {
 
 /// Which containers a command creates.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum Creates {
+pub enum CreatedContainers {
     /// Those of the services that it names, and of all that these depend on. Without names, those of all services.
     #[default]
     WithDependencies,
@@ -77,7 +77,7 @@ pub enum Creates {
 
 /// How a start is known, the surest first.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Basis {
+pub enum StartEvidence {
     /// `-f` or `[[project]]`.
     User,
     /// `COMPOSE_FILE` in a `.env`.
@@ -101,23 +101,23 @@ pub enum Basis {
     Plain,
 }
 
-impl Basis {
+impl StartEvidence {
     /// Does the user, a `.env` or a command that creates containers say that it is started this way?
     pub fn is_proved(self) -> bool {
-        self < Basis::Mentioned
+        self < StartEvidence::Mentioned
     }
 
     /// Does no file say that it is started this way?
     pub fn is_guess(self) -> bool {
-        self >= Basis::Stacked
+        self >= StartEvidence::Stacked
     }
 }
 
-impl Start {
+impl ComposeStart {
     /// The files of `project`, without options.
-    pub fn of(project: &Project, basis: Basis) -> Start {
+    pub fn of(project: &ComposeProject, basis: StartEvidence) -> ComposeStart {
         let (folder, home, files) = (project.folder.clone(), project.home.clone(), project.files.clone());
-        Start { basis, folder, home, files, ..Start::default() }
+        ComposeStart { basis, folder, home, files, ..ComposeStart::default() }
     }
 
     /// Does it bring env files or variables?
@@ -146,8 +146,8 @@ impl Start {
             || self.variables.iter().any(|(name, _)| sources.name(name.file()) == path)
     }
 
-    pub(super) fn spec(&self) -> Spec {
-        Spec {
+    pub(super) fn spec(&self) -> ProjectSpec {
+        ProjectSpec {
             folder: self.folder.clone(),
             home: self.home.clone(),
             files: self.files.clone(),
@@ -157,16 +157,16 @@ impl Start {
             is_for_host: self.is_copied,
             skips_dotenv: self.skips_dotenv,
             has_raw_env_files: self.has_raw_env_files,
-            ..Spec::default()
+            ..ProjectSpec::default()
         }
     }
 }
 
 /// The starts that one project stands for. They all give it the same nodes.
 #[derive(Debug, Clone, Default)]
-pub struct Starts {
+pub struct ComposeStarts {
     /// It was read with the env files and variables of the first. Empty if nothing names its files.
-    pub all: Vec<Start>,
+    pub all: Vec<ComposeStart>,
     /// The files of which it is only a guess that they are used together.
     pub guessed: Vec<FileId>,
     /// The files that would be projects of their own without a command.
@@ -179,25 +179,25 @@ pub struct Starts {
     pub without_load_balancer: Vec<String>,
 }
 
-impl Starts {
+impl ComposeStarts {
     /// The start with whose values the project was read, if each start lacks one of its env files.
-    pub fn without_an_env_file(&self) -> Option<&Start> {
+    pub fn without_an_env_file(&self) -> Option<&ComposeStart> {
         self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file().is_some()))
     }
 
-    /// Whether the project was read with [raw env files](Start::has_raw_env_files).
+    /// Whether the project was read with [raw env files](ComposeStart::has_raw_env_files).
     pub fn has_raw_env_files(&self) -> bool {
         self.all.first().is_some_and(|start| start.has_raw_env_files)
     }
 
-    /// Whether the project is only there because of an [assumed](Start::is_assumed) start.
+    /// Whether the project is only there because of an [assumed](ComposeStart::is_assumed) start.
     pub fn is_assumed(&self) -> bool {
         self.all.iter().any(|start| start.is_assumed)
-            && self.all.iter().all(|start| start.is_assumed || start.basis == Basis::BaseAlone)
+            && self.all.iter().all(|start| start.is_assumed || start.basis == StartEvidence::BaseAlone)
     }
 
     /// That of the surest one.
-    pub fn basis(&self) -> Basis {
+    pub fn basis(&self) -> StartEvidence {
         self.all.iter().map(|start| start.basis).min().unwrap_or_default()
     }
 }

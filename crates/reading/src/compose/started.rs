@@ -1,13 +1,13 @@
 //! Reads the project of one start.
 
-use super::finder::Finder;
-use super::load::Loaded;
-use super::options::{Options, Spec, View};
-use super::projects::Projects;
-use super::start::Start;
+use super::finder::ProjectFinder;
+use super::load::LoadedProject;
+use super::options::{Options, ProjectSpec, ProjectView};
+use super::projects::ComposeProjects;
+use super::start::ComposeStart;
 use crate::source::{Files, Sources};
 
-impl Start {
+impl ComposeStart {
     /// This one project, with the files and comments that were read for it, and the profiles that its variables select. `name` is that of `-p`.
     pub fn read(
         &self,
@@ -15,11 +15,14 @@ impl Start {
         files: &dyn Files,
         sources: &mut Sources,
         options: &Options,
-    ) -> (Projects, Vec<String>) {
-        let mut finder = Finder::new(files, sources, options, View::Rules);
-        let Loaded { project, starts, .. } =
-            finder.load(&Spec { name: name.map(str::to_owned), ..self.spec() });
+    ) -> (ComposeProjects, Vec<String>) {
+        let mut finder = ProjectFinder::new(files, sources, options, ProjectView::Rules);
+        let LoadedProject { project, starts, .. } =
+            finder.load(&ProjectSpec { name: name.map(str::to_owned), ..self.spec() });
         let (used, comments) = (finder.store.used, finder.store.comments);
-        (Projects { projects: vec![project], skipped: Vec::new(), used, comments }, starts.selected_profiles)
+        (
+            ComposeProjects { projects: vec![project], skipped: Vec::new(), used, comments },
+            starts.selected_profiles,
+        )
     }
 }

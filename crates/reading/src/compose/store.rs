@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
-use super::options::View;
-use super::parsed::Parsed;
+use super::options::ProjectView;
+use super::parsed::ParsedComposeFile;
 use crate::dotenv::{self, Dotenv};
 use crate::hash::HashSet;
 use crate::source::{self, FileId, Files, ReadError, Sources, Span};
 
 /// See the module's documentation.
-pub(super) struct Store<'a> {
+pub(super) struct ComposeFileCache<'a> {
     files: &'a dyn Files,
     pub(super) sources: &'a mut Sources,
-    view: View,
+    view: ProjectView,
     /// By file.
-    parsed: Vec<Option<Rc<Parsed>>>,
+    parsed: Vec<Option<Rc<ParsedComposeFile>>>,
     /// By file, in the usual format and in the raw one.
     dotenvs: [Vec<Option<Rc<Dotenv>>>; 2],
     seen: HashSet<(FileId, &'static str)>,
@@ -23,9 +23,13 @@ pub(super) struct Store<'a> {
     pub(super) comments: Vec<Span>,
 }
 
-impl<'a> Store<'a> {
-    pub(super) fn new(files: &'a dyn Files, sources: &'a mut Sources, view: View) -> Store<'a> {
-        Store {
+impl<'a> ComposeFileCache<'a> {
+    pub(super) fn new(
+        files: &'a dyn Files,
+        sources: &'a mut Sources,
+        view: ProjectView,
+    ) -> ComposeFileCache<'a> {
+        ComposeFileCache {
             files,
             sources,
             view,
@@ -63,14 +67,14 @@ impl<'a> Store<'a> {
     }
 
     /// The file as YAML.
-    pub(super) fn yaml(&mut self, file: FileId) -> Rc<Parsed> {
+    pub(super) fn yaml(&mut self, file: FileId) -> Rc<ParsedComposeFile> {
         if let Some(Some(known)) = self.parsed.get(file.0 as usize) {
             return Rc::clone(known);
         }
         let source = self.sources.file(file);
-        let mut parsed = Parsed::new(file, source.content(), source.may_have_directive());
+        let mut parsed = ParsedComposeFile::new(file, source.content(), source.may_have_directive());
         // Compose does not support templates.
-        parsed.has_template &= self.view == View::Rules;
+        parsed.has_template &= self.view == ProjectView::Rules;
         let parsed = Rc::new(parsed);
         self.comments.extend(parsed.tree.comments());
         if self.parsed.len() < self.sources.len() {

@@ -1,13 +1,20 @@
 //! Whole projects, from files in memory. The expected results are those of compose-go v2.16.2.
 
-use super::options::View;
+use super::options::ProjectView;
 use super::projects::read;
-use super::{Known, Options, Problem, Project, ProjectFiles, Projects, Service};
+use super::{
+    ComposeProblem, ComposeProject, ComposeProjects, ComposeService, Options, ProjectFiles, StartKnowledge,
+};
 use crate::container::MountSource;
 use crate::source::{MemoryFiles, Role, Sources, role_of};
 use crate::text::HOLE;
 
-fn run_with(files: &[(&str, &str)], named: &[&str], options: &Options, view: View) -> (Projects, Sources) {
+fn run_with(
+    files: &[(&str, &str)],
+    named: &[&str],
+    options: &Options,
+    view: ProjectView,
+) -> (ComposeProjects, Sources) {
     let mut memory = MemoryFiles::default();
     for (name, text) in files {
         memory.insert(name, *text);
@@ -18,16 +25,16 @@ fn run_with(files: &[(&str, &str)], named: &[&str], options: &Options, view: Vie
         .filter(|(name, _)| role_of(name) == Some(Role::Yaml) && (named.is_empty() || named.contains(name)))
         .map(|(name, text)| (sources.add(name, text.as_bytes()), !named.is_empty()))
         .collect();
-    let out = read(&memory, &mut sources, &candidates, options, view, &Known::default()).0;
+    let out = read(&memory, &mut sources, &candidates, options, view, &StartKnowledge::default()).0;
     (out, sources)
 }
 
-fn run(files: &[(&str, &str)]) -> (Projects, Sources) {
-    run_with(files, &[], &Options::default(), View::Rules)
+fn run(files: &[(&str, &str)]) -> (ComposeProjects, Sources) {
+    run_with(files, &[], &Options::default(), ProjectView::Rules)
 }
 
 /// The only project.
-fn one(files: &[(&str, &str)]) -> Project {
+fn one(files: &[(&str, &str)]) -> ComposeProject {
     let (mut out, _) = run(files);
     assert_eq!(out.projects.len(), 1);
     out.projects.remove(0)
@@ -36,15 +43,15 @@ fn one(files: &[(&str, &str)]) -> Project {
 /// The files of each project.
 fn grouped(files: &[(&str, &str)]) -> Vec<String> {
     let (out, sources) = run(files);
-    let names = |p: &Project| p.files.iter().map(|f| sources.name(*f)).collect::<Vec<_>>().join("+");
+    let names = |p: &ComposeProject| p.files.iter().map(|f| sources.name(*f)).collect::<Vec<_>>().join("+");
     out.projects.iter().map(|p| names(p) + if p.fragment { " (fragment)" } else { "" }).collect()
 }
 
-fn service<'p>(project: &'p Project, name: &str) -> &'p Service {
+fn service<'p>(project: &'p ComposeProject, name: &str) -> &'p ComposeService {
     project.services.iter().find(|s| s.name.as_str() == name).unwrap()
 }
 
-fn environment(service: &Service) -> String {
+fn environment(service: &ComposeService) -> String {
     let one = |v: &crate::container::Variable| match &v.value {
         Some(value) => format!("{}={}", v.name, value.as_str().replace(HOLE, "?")),
         None => v.name.as_str().to_owned(),
@@ -52,10 +59,12 @@ fn environment(service: &Service) -> String {
     service.environment.iter().map(one).collect::<Vec<_>>().join(" ")
 }
 
-fn messages(project: &Project) -> Vec<String> {
-    let one = |p: &Problem| match p {
-        Problem::Invalid { message, .. } | Problem::Undeclared { message, .. } => message.clone(),
-        Problem::NotSeen(gap) => format!("not seen: {}", gap.why),
+fn messages(project: &ComposeProject) -> Vec<String> {
+    let one = |p: &ComposeProblem| match p {
+        ComposeProblem::Invalid { message, .. } | ComposeProblem::Undeclared { message, .. } => {
+            message.clone()
+        }
+        ComposeProblem::NotSeen(gap) => format!("not seen: {}", gap.why),
         other => format!("{other:?}").split([' ', '{']).next().unwrap_or("").to_owned(),
     };
     project.problems.iter().map(one).collect()
@@ -106,7 +115,7 @@ fn variables_come_from_env_files_and_leave_holes() {
         .problems
         .iter()
         .map(|p| match p {
-            Problem::Unset { span, name, service, has_env } => {
+            ComposeProblem::Unset { span, name, service, has_env } => {
                 (sources.text(*span).into_owned(), name.as_str(), service.as_deref(), *has_env)
             }
             other => panic!("{other:?}"),
@@ -116,7 +125,7 @@ fn variables_come_from_env_files_and_leave_holes() {
 
     let options =
         Options { env: vec![("H".into(), "host".into()), ("V".into(), "4".into())], ..Options::default() };
-    let (out, sources) = run_with(&files, &[], &options, View::Rules);
+    let (out, sources) = run_with(&files, &[], &options, ProjectView::Rules);
     let k = service(&out.projects[0], "k");
     assert_eq!(k.image.as_ref().unwrap().as_str(), "apache/kafka:4");
     let a = k.environment[0].value.as_ref().unwrap();
@@ -130,8 +139,10 @@ fn every_value_of_the_document_is_looked_at() {
         "d/compose.yaml",
         "services:\n  k:\n    image: x\n    labels: {a: '${A.B}'}\nx-a: ['${R:?}', '$$x']\n",
     )]);
-    assert!(matches!(&p.problems[0], Problem::Interpolation { path, .. } if path == "services.k.labels.a"));
-    assert!(matches!(&p.problems[1], Problem::Required { name, .. } if name == "R"));
+    assert!(
+        matches!(&p.problems[0], ComposeProblem::Interpolation { path, .. } if path == "services.k.labels.a")
+    );
+    assert!(matches!(&p.problems[1], ComposeProblem::Required { name, .. } if name == "R"));
     assert_eq!(p.problems.len(), 2);
 }
 
@@ -161,7 +172,7 @@ fn env_files_stand_before_environment() {
     assert_eq!(flags, [(false, 1), (true, 1), (false, 1), (true, 0), (true, 0), (true, 0)]);
     assert!(service(&p, "l").environment_incomplete.is_some());
     assert!(
-        matches!(&p.problems[..], [Problem::MissingReference { path, what: "env_file", .. }] if path == "d/missing.env")
+        matches!(&p.problems[..], [ComposeProblem::MissingReference { path, what: "env_file", .. }] if path == "d/missing.env")
     );
 }
 
@@ -172,8 +183,8 @@ fn lists_have_their_own_faults() {
         "services:\n  k:\n    image: x\n    environment:\n      - A=1\n      - Q=\"a,b\"\n      - 'P=\"x\"'\n      - A=2\n",
     )]);
     assert_eq!(environment(service(&p, "k")), "A=2 Q=\"a,b\" P=\"x\"");
-    assert!(matches!(&p.problems[0], Problem::QuotedValue { name, .. } if name == "Q"));
-    assert!(matches!(&p.problems[1], Problem::DuplicateVariable { name, .. } if name == "A"));
+    assert!(matches!(&p.problems[0], ComposeProblem::QuotedValue { name, .. } if name == "Q"));
+    assert!(matches!(&p.problems[1], ComposeProblem::DuplicateVariable { name, .. } if name == "A"));
     assert_eq!(p.problems.len(), 2);
 }
 
@@ -379,7 +390,7 @@ fn fragments_are_read_with_what_closes_them() {
     );
     // If the user names the file, its siblings are searched, but they are not projects then.
     let files = [("d/base.yml", base), ("d/x.yml", "services: {k: {hostname: h}}\n"), ("d/y.yml", KAFKA)];
-    let (out, sources) = run_with(&files, &["d/x.yml"], &Options::default(), View::Rules);
+    let (out, sources) = run_with(&files, &["d/x.yml"], &Options::default(), ProjectView::Rules);
     let names: Vec<_> =
         out.projects.iter().map(|p| p.files.iter().map(|f| sources.name(*f)).collect::<Vec<_>>()).collect();
     assert_eq!(names, [["d/base.yml", "d/x.yml"]]);
@@ -497,15 +508,15 @@ fn projects_can_be_named() {
         }],
         ..Options::default()
     };
-    let (out, sources) = run_with(&files, &[], &options, View::Rules);
+    let (out, sources) = run_with(&files, &[], &options, ProjectView::Rules);
     let names: Vec<_> = out.projects.iter().map(|p| p.files.len()).collect();
     assert_eq!(names, [2, 1]);
     assert_eq!(sources.name(out.projects[0].env_files[0]), "d/e");
     let options = Options { files: vec!["d/c.yml".into(), "d/no.yml".into()], ..Options::default() };
-    let (out, _) = run_with(&files, &[], &options, View::Rules);
+    let (out, _) = run_with(&files, &[], &options, ProjectView::Rules);
     assert_eq!(out.projects.len(), 1);
     assert!(
-        matches!(&out.projects[0].problems[..], [Problem::Unreadable { asked: None, path, .. }] if path == "d/no.yml")
+        matches!(&out.projects[0].problems[..], [ComposeProblem::Unreadable { asked: None, path, .. }] if path == "d/no.yml")
     );
     assert_eq!(out.skipped.len(), 2);
 }
@@ -517,10 +528,10 @@ fn profiles_switch_services() {
         "services:\n  a: {image: x}\n  b: {image: x, profiles: [p]}\n  c: {image: x, profiles: [q]}\n",
     )];
     let count = |options: &Options, view| run_with(&files, &[], options, view).0.projects[0].services.len();
-    assert_eq!(count(&Options::default(), View::Rules), 3);
-    assert_eq!(count(&Options::default(), View::Compose), 1);
-    assert_eq!(count(&Options { profiles: vec!["p".into()], ..Options::default() }, View::Rules), 2);
-    assert_eq!(count(&Options { profiles: vec!["*".into()], ..Options::default() }, View::Compose), 3);
+    assert_eq!(count(&Options::default(), ProjectView::Rules), 3);
+    assert_eq!(count(&Options::default(), ProjectView::Compose), 1);
+    assert_eq!(count(&Options { profiles: vec!["p".into()], ..Options::default() }, ProjectView::Rules), 2);
+    assert_eq!(count(&Options { profiles: vec!["*".into()], ..Options::default() }, ProjectView::Compose), 3);
 }
 
 #[test]
@@ -560,7 +571,7 @@ fn templates_and_foreign_files_are_no_errors() {
     assert!(k.image.as_ref().unwrap().slice().has_hole());
     assert!(k.ports_incomplete);
     assert_eq!(environment(k), "A=?:1");
-    assert!(!p.problems.iter().any(|p| matches!(p, Problem::Syntax { .. })), "{:?}", p.problems);
+    assert!(!p.problems.iter().any(|p| matches!(p, ComposeProblem::Syntax { .. })), "{:?}", p.problems);
     assert_eq!(out.skipped.len(), 2);
 }
 
@@ -601,8 +612,11 @@ fn backslashes_separate_folders_only_for_the_rules() {
 
     let p = one(&files);
     assert_eq!(environment(service(&p, "k")), "A=1 B=2");
-    assert!(matches!(&p.problems[..], [Problem::WindowsPath(path)] if path.written == "..\\a.env"));
+    assert!(matches!(&p.problems[..], [ComposeProblem::WindowsPath(path)] if path.written == "..\\a.env"));
 
-    let (out, _) = run_with(&files, &[], &Options::default(), View::Compose);
-    assert!(matches!(&out.projects[0].problems[..], [Problem::MissingReference { what: "env_file", .. }]));
+    let (out, _) = run_with(&files, &[], &Options::default(), ProjectView::Compose);
+    assert!(matches!(
+        &out.projects[0].problems[..],
+        [ComposeProblem::MissingReference { what: "env_file", .. }]
+    ));
 }

@@ -2,48 +2,48 @@
 
 use std::rc::Rc;
 
-use super::options::View;
-use super::parsed::Parsed;
+use super::options::ProjectView;
+use super::parsed::ParsedComposeFile;
 use super::scalar;
-use super::variables::Variables;
-use crate::interpolate::{Problem, interpolate};
-use crate::sort::Order as _;
+use super::variables::ComposeVariables;
+use crate::interpolate::{InterpolationProblem, interpolate};
+use crate::sort::StableSort as _;
 use crate::source::{Span, path};
-use crate::text::{Encoding, HOLE, Text};
-use crate::yaml::{Kind, NodeId, Plain, Tree};
+use crate::text::{HOLE, Text, ValueEncoding};
+use crate::yaml::{NodeId, ScalarType, YamlKind, YamlTree};
 
 /// The scope in which a file's values are read: its folder and its variables.
 #[derive(Debug)]
-pub(super) struct Scope {
+pub(super) struct InterpolationScope {
     /// Relative paths start here.
     pub(super) folder: String,
     /// The variables that values may use.
-    pub(super) variables: Rc<Variables>,
+    pub(super) variables: Rc<ComposeVariables>,
 }
 
 /// A parsed Compose file, with the scope in which its values are interpolated.
 #[derive(Clone)]
-pub(super) struct Values {
-    pub(super) file: Rc<Parsed>,
-    pub(super) scope: Rc<Scope>,
-    pub(super) view: View,
+pub(super) struct InterpolatedFile {
+    pub(super) file: Rc<ParsedComposeFile>,
+    pub(super) scope: Rc<InterpolationScope>,
+    pub(super) view: ProjectView,
 }
 
-impl Values {
+impl InterpolatedFile {
     /// The file's tree.
     #[inline]
-    pub(super) fn tree(&self) -> &Tree {
+    pub(super) fn tree(&self) -> &YamlTree {
         &self.file.tree
     }
 
     /// The type of a scalar; `None` for a collection.
-    pub(super) fn plain(&self, node: NodeId) -> Option<Plain> {
+    pub(super) fn plain(&self, node: NodeId) -> Option<ScalarType> {
         self.tree().plain(node)
     }
 
     /// True for no value, `null` or `~`.
     pub(super) fn is_null(&self, node: NodeId) -> bool {
-        self.tree().plain(node) == Some(Plain::Null)
+        self.tree().plain(node) == Some(ScalarType::Null)
     }
 
     /// True if there is a value at the path below a node.
@@ -59,7 +59,7 @@ impl Values {
         }
 
         let Some(id) = self.tree().resolve(node) else { return false };
-        self.view == View::Rules
+        self.view == ProjectView::Rules
             && self.tree().is_mapping(id)
             && self.tree().is_flow(id)
             && self.file.source(self.tree().span(id)).starts_with("{{")
@@ -78,8 +78,8 @@ impl Values {
         let plain = self.tree().plain(node)?;
         let text = self.tree().text(node)?;
         match plain {
-            Plain::String | Plain::Merge => Some(self.replaced(text).0),
-            Plain::Integer if scalar::is_decimal(text.as_str()) => Some(text),
+            ScalarType::String | ScalarType::Merge => Some(self.replaced(text).0),
+            ScalarType::Integer if scalar::is_decimal(text.as_str()) => Some(text),
             // Compose converts other scalars to their type and prints them again, which may change the spelling.
             plain => {
                 let printed = match scalar::printed(plain, text.as_str()) {
@@ -97,18 +97,19 @@ impl Values {
     /// A string with variables replaced; `None` for a collection, a number, a boolean or null.
     pub(super) fn string(&self, node: NodeId) -> Option<Text> {
         match self.tree().plain(node)? {
-            Plain::String => Some(self.replaced(self.tree().text(node)?).0),
+            ScalarType::String => Some(self.replaced(self.tree().text(node)?).0),
             _ => None,
         }
     }
 
     /// `text` with its variables replaced, and the problems in them.
-    pub(super) fn replaced(&self, text: Text) -> (Text, Vec<Problem>) {
-        let templated = if self.view == View::Rules && self.file.has_braces { template(&text) } else { None };
+    pub(super) fn replaced(&self, text: Text) -> (Text, Vec<InterpolationProblem>) {
+        let templated =
+            if self.view == ProjectView::Rules && self.file.has_braces { template(&text) } else { None };
         let is_template = templated.is_some();
         let text = templated.unwrap_or(text);
         if !self.file.has_dollar || memchr::memchr(b'$', text.as_str().as_bytes()).is_none() {
-            return (text.layered(|e| Encoding { dollar: true, ..e }), Vec::new());
+            return (text.layered(|e| ValueEncoding { dollar: true, ..e }), Vec::new());
         }
         let lookup = |name: &str| self.scope.variables.lookup(name);
         let mut result = interpolate(text.slice(), &lookup, self.view.unset());
@@ -130,17 +131,17 @@ impl Values {
         self.deep_after(node, |_, _| None)
     }
 
-    /// Like [`Values::deep`], but first applies `cast` to each key and string value, for the type conversions that Compose makes on
+    /// Like [`InterpolatedFile::deep`], but first applies `cast` to each key and string value, for the type conversions that Compose makes on
     /// loading.
     pub(super) fn deep_after(&self, node: NodeId, cast: fn(&str, &str) -> Option<String>) -> String {
         let tree = self.tree();
         let value = |key: &str, value| {
-            let text = (tree.plain(value) == Some(Plain::String)).then(|| self.text(value)).flatten();
+            let text = (tree.plain(value) == Some(ScalarType::String)).then(|| self.text(value)).flatten();
             let made = text.and_then(|text| cast(key, text.as_str()));
             made.unwrap_or_else(|| self.deep_after(value, cast))
         };
         match tree.resolve(node).map(|id| tree.kind(id)) {
-            Some(Kind::Mapping(_)) => {
+            Some(YamlKind::Mapping(_)) => {
                 let entries = tree.entries(node);
                 let pair = |key| format!("{key:?}: ");
                 let mut all: Vec<String> = entries
@@ -151,12 +152,12 @@ impl Values {
                 all.order();
                 format!("{{{}}}", all.join(", "))
             }
-            Some(Kind::Sequence(items)) => {
+            Some(YamlKind::Sequence(items)) => {
                 let all: Vec<String> = items.iter().map(|item| self.deep_after(*item, cast)).collect();
                 format!("[{}]", all.join(", "))
             }
             _ => match (self.plain(node), self.text(node)) {
-                (Some(Plain::String | Plain::Merge), Some(text)) => format!("{:?}", text.as_str()),
+                (Some(ScalarType::String | ScalarType::Merge), Some(text)) => format!("{:?}", text.as_str()),
                 (_, text) => text.map_or_else(String::new, |text| text.as_str().to_owned()),
             },
         }
@@ -166,7 +167,7 @@ impl Values {
     pub(super) fn printed(&self, node: NodeId) -> String {
         let tree = self.tree();
         match tree.resolve(node).map(|id| tree.kind(id)) {
-            Some(Kind::Mapping(_)) => {
+            Some(YamlKind::Mapping(_)) => {
                 let mut all: Vec<(&str, String)> = tree
                     .entries(node)
                     .iter()
@@ -176,7 +177,7 @@ impl Values {
                 let all: Vec<String> = all.into_iter().map(|(key, value)| format!("{key}:{value}")).collect();
                 format!("map[{}]", all.join(" "))
             }
-            Some(Kind::Sequence(items)) => {
+            Some(YamlKind::Sequence(items)) => {
                 let all: Vec<String> = items.iter().map(|item| self.printed(*item)).collect();
                 format!("[{}]", all.join(" "))
             }
@@ -188,7 +189,7 @@ impl Values {
     /// A whole node as written in the file.
     pub(super) fn whole(&self, node: NodeId) -> Text {
         let span = self.span(node);
-        Text::literal(self.file.source(span), span, Encoding::default())
+        Text::literal(self.file.source(span), span, ValueEncoding::default())
     }
 
     /// The span of the node's value; an alias is followed.

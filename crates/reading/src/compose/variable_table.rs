@@ -10,7 +10,7 @@ const HASHED: usize = 24;
 
 /// Variables by name, in order of first appearance.
 #[derive(Debug, Default)]
-pub(super) struct Table {
+pub(super) struct VariableTable {
     list: Vec<Variable>,
     /// For each variable, the number of the layer that set it; `None` if it was removed.
     set_by: Vec<Option<u32>>,
@@ -19,7 +19,7 @@ pub(super) struct Table {
     pub(super) place: u32,
 }
 
-impl Table {
+impl VariableTable {
     /// The variables that were not removed, with their indexes.
     fn there(&self) -> impl Iterator<Item = (usize, &Variable)> {
         self.list.iter().zip(&self.set_by).enumerate().filter_map(|(i, (v, by))| by.map(|_| (i, v)))

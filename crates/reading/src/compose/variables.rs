@@ -6,17 +6,17 @@
 
 use std::rc::Rc;
 
-use super::named::Named;
+use super::named::NamedItems;
 use crate::hash::HashSet;
-use crate::interpolate::Value;
+use crate::interpolate::VariableValue;
 use crate::text::Text;
 
 /// The known variables in one scope. Outer scopes override inner ones (compose-go `loader/include.go`:
 /// `environment.Clone().Merge(envFromFile)`).
 #[derive(Debug, Default)]
-pub(super) struct Variables {
-    outer: Option<Rc<Variables>>,
-    own: Named<Text>,
+pub(super) struct ComposeVariables {
+    outer: Option<Rc<ComposeVariables>>,
+    own: NamedItems<Text>,
     /// An env file could not be read, so variables that are not listed may be set as well.
     incomplete: bool,
     /// The variables that are set, but whose value is unknown unless an env file has it.
@@ -25,11 +25,11 @@ pub(super) struct Variables {
     pub(super) has_file: bool,
 }
 
-impl Variables {
+impl ComposeVariables {
     /// An empty scope inside `outer`.
-    pub(super) fn inside(outer: Rc<Variables>) -> Variables {
+    pub(super) fn inside(outer: Rc<ComposeVariables>) -> ComposeVariables {
         let has_file = outer.has_file;
-        Variables { outer: Some(outer), has_file, ..Variables::default() }
+        ComposeVariables { outer: Some(outer), has_file, ..ComposeVariables::default() }
     }
 
     /// Sets a variable; the last value counts.
@@ -49,12 +49,12 @@ impl Variables {
     }
 
     /// The next outer scope.
-    pub(super) fn outer(&self) -> Rc<Variables> {
+    pub(super) fn outer(&self) -> Rc<ComposeVariables> {
         self.outer.as_ref().map_or_else(Rc::default, Rc::clone)
     }
 
     /// True if `inner` is `outer` or is inside it.
-    pub(super) fn is_inside(inner: &Rc<Variables>, outer: &Rc<Variables>) -> bool {
+    pub(super) fn is_inside(inner: &Rc<ComposeVariables>, outer: &Rc<ComposeVariables>) -> bool {
         let mut at = Some(inner);
         while let Some(variables) = at {
             if Rc::ptr_eq(variables, outer) {
@@ -66,10 +66,10 @@ impl Variables {
     }
 
     /// The innermost scope that contains both.
-    pub(super) fn common(one: &Rc<Variables>, other: &Rc<Variables>) -> Rc<Variables> {
+    pub(super) fn common(one: &Rc<ComposeVariables>, other: &Rc<ComposeVariables>) -> Rc<ComposeVariables> {
         let mut at = Some(one);
         while let Some(variables) = at {
-            if Variables::is_inside(other, variables) {
+            if ComposeVariables::is_inside(other, variables) {
                 return Rc::clone(variables);
             }
             at = variables.outer.as_ref();
@@ -78,11 +78,13 @@ impl Variables {
     }
 
     /// What is known about `name`.
-    pub(super) fn lookup(&self, name: &str) -> Value<'_> {
-        let outer = self.outer.as_deref().map_or(Value::Unset, |o| o.lookup(name));
+    pub(super) fn lookup(&self, name: &str) -> VariableValue<'_> {
+        let outer = self.outer.as_deref().map_or(VariableValue::Unset, |o| o.lookup(name));
         match (outer, self.own.get(name)) {
-            (Value::Unset, Some(text)) => Value::Set(text),
-            (Value::Unset, None) if self.incomplete || self.unknown.contains(name) => Value::Unknown,
+            (VariableValue::Unset, Some(text)) => VariableValue::Set(text),
+            (VariableValue::Unset, None) if self.incomplete || self.unknown.contains(name) => {
+                VariableValue::Unknown
+            }
             (outer, _) => outer,
         }
     }
@@ -90,7 +92,7 @@ impl Variables {
     /// The value of `name`, if it is completely known.
     pub(super) fn known(&self, name: &str) -> Option<&str> {
         match self.lookup(name) {
-            Value::Set(text) => text.known(),
+            VariableValue::Set(text) => text.known(),
             _ => None,
         }
     }

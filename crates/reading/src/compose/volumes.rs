@@ -1,17 +1,17 @@
 //! The volumes that a project declares at the top level.
 
-use super::loading::Loading;
-use super::model::{Model, RawTop};
-use super::project::Volume;
+use super::loading::ProjectLoader;
+use super::model::{MergedFiles, RawTop};
+use super::project::ComposeVolume;
 use super::scalar;
 
-pub(super) fn declared(state: &mut Loading<'_, '_>, model: &Model) -> Vec<Volume> {
+pub(super) fn declared(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) -> Vec<ComposeVolume> {
     let mut volumes = Vec::with_capacity(model.volumes.places());
     volumes.extend(model.volumes.iter().filter_map(|(_, raw)| volume(state, raw)));
     volumes
 }
 
-fn volume(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Volume> {
+fn volume(state: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<ComposeVolume> {
     let key = state.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let mut starts_empty = true;
@@ -31,5 +31,5 @@ fn volume(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Volume> {
         let written = text("name").flatten().or_else(|| below("external", "name"));
         fixed_name = written.or(fixed_name).or_else(|| is_external.then(|| name.clone()));
     }
-    Some(Volume { name, starts_empty, file_system, device, fixed_name })
+    Some(ComposeVolume { name, starts_empty, file_system, device, fixed_name })
 }

@@ -3,9 +3,9 @@
 //! compose-go joins a path to its folder with Go's `filepath.Join` (`paths/resolve.go`, `paths/unix.go`). On Windows, both kinds of slash
 //! separate folders. Elsewhere a backslash is part of a name, so the file is not found. Rules get the file that was meant, on each system.
 
-use super::loading::Loading;
-use super::options::View;
-use super::problem::{Problem, WindowsPath};
+use super::loading::ProjectLoader;
+use super::options::ProjectView;
+use super::problem::{ComposeProblem, WindowsPath};
 use crate::source::path;
 use crate::text::Text;
 
@@ -19,9 +19,14 @@ pub(super) enum PathUse {
 }
 
 /// The path that is meant by `written`; `joined` is its location if backslashes are parts of names.
-pub(super) fn follow(state: &mut Loading<'_, '_>, written: &Text, joined: String, usage: PathUse) -> String {
+pub(super) fn follow(
+    state: &mut ProjectLoader<'_, '_>,
+    written: &Text,
+    joined: String,
+    usage: PathUse,
+) -> String {
     let is_relative = written.known().is_some_and(is_relative_with_backslash);
-    if !is_relative || state.view == View::Compose {
+    if !is_relative || state.view == ProjectView::Compose {
         return joined;
     }
 
@@ -30,7 +35,7 @@ pub(super) fn follow(state: &mut Loading<'_, '_>, written: &Text, joined: String
         let span = written.span();
         let path =
             WindowsPath { span, written: written.as_str().to_owned(), is_mounted: usage == PathUse::Mount };
-        state.problems.add(span, Problem::WindowsPath(path));
+        state.problems.add(span, ComposeProblem::WindowsPath(path));
         return meant;
     }
 

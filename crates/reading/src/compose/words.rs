@@ -5,11 +5,11 @@
 //! backslash escapes any character.
 
 use crate::source::Span;
-use crate::text::{Base, Encoding, Slice, Text};
+use crate::text::{FileGrammar, Slice, Text, ValueEncoding};
 
 /// Why Compose rejects a command string.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Problem {
+pub(super) enum CommandStringError {
     /// An unclosed quote, backquote, `$(` or backslash, or a `)` without an opening one.
     Open(Span),
     /// A `(` outside quotes that does not follow a `$`.
@@ -20,7 +20,7 @@ pub(super) enum Problem {
 ///
 /// # Errors
 /// If Compose rejects the string.
-pub(super) fn split(text: Slice<'_>) -> Result<Vec<Text>, Problem> {
+pub(super) fn split(text: Slice<'_>) -> Result<Vec<Text>, CommandStringError> {
     let mut splitter = Splitter { text, word: None, run: 0..0, words: Vec::new() };
     let (mut single, mut double, mut back, mut dollar) = (false, false, false, false);
     // The position of the open quote or parenthesis.
@@ -32,13 +32,13 @@ pub(super) fn split(text: Slice<'_>) -> Result<Vec<Text>, Problem> {
         match c {
             '\\' if !single => match chars.next() {
                 Some((next, escaped)) => splitter.escaped(at, next + escaped.len_utf8()),
-                None => return Err(Problem::Open(text.range(at..end).span())),
+                None => return Err(CommandStringError::Open(text.range(at..end).span())),
             },
             ' ' | '\t' | '\r' | '\n' if bare => splitter.end_word(),
             ' ' | '\t' | '\r' | '\n' => splitter.blank(at, end),
             '(' if !single && !double && !back => {
                 if dollar || !splitter.ends_with_dollar() {
-                    return Err(Problem::Parenthesis(text.range(at..end).span()));
+                    return Err(CommandStringError::Parenthesis(text.range(at..end).span()));
                 }
                 (dollar, open) = (true, at);
                 splitter.push(at, end);
@@ -72,7 +72,7 @@ pub(super) fn split(text: Slice<'_>) -> Result<Vec<Text>, Problem> {
         }
     }
     if single || double || back || dollar {
-        return Err(Problem::Open(text.range(open..open + 1).span()));
+        return Err(CommandStringError::Open(text.range(open..open + 1).span()));
     }
     splitter.end_word();
     Ok(splitter.words)
@@ -101,7 +101,7 @@ impl Splitter<'_> {
         if !run.is_empty() {
             let slice = self.text.range(run.clone());
             // The word may be inside quotes, so text that is written back must not need any.
-            self.word(run.start).0.push_slice(slice, |e| Encoding { base: Base::Shell, ..e });
+            self.word(run.start).0.push_slice(slice, |e| ValueEncoding { base: FileGrammar::Shell, ..e });
         }
     }
 
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn a_command_as_go_shellwords_splits_it() {
         let words = |s: &str| {
-            let t = Text::literal(s, Span::new(FileId(0), 0..s.len()), Encoding::default());
+            let t = Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default());
             split(t.slice()).map(|w| w.iter().map(|w| w.as_str().to_owned()).collect::<Vec<_>>())
         };
         assert_eq!(
@@ -172,8 +172,8 @@ mod tests {
             ["a", "bx", "c\\d", "#", "$(e f)", "`g h`"]
         );
         assert_eq!(words("a 2>b").unwrap(), ["a"]);
-        assert_eq!(words("a (b)"), Err(Problem::Parenthesis(Span::new(FileId(0), 2..3))));
-        assert_eq!(words("a 'b"), Err(Problem::Open(Span::new(FileId(0), 2..3))));
+        assert_eq!(words("a (b)"), Err(CommandStringError::Parenthesis(Span::new(FileId(0), 2..3))));
+        assert_eq!(words("a 'b"), Err(CommandStringError::Open(Span::new(FileId(0), 2..3))));
         // An unquoted && ends the command.
         assert_eq!(words("a b && c").unwrap(), ["a", "b"]);
     }

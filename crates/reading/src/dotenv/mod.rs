@@ -18,12 +18,12 @@ mod tests;
 
 use std::cell::Cell;
 
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::HashMap;
-use crate::interpolate::{self, Unset, Value, interpolate};
-use crate::source::{Content, FileId, Span, stand_in};
-use crate::text::{Encoding, Text, Use};
-use parser::Parser;
+use crate::interpolate::{self, UnsetReplacement, VariableValue, interpolate};
+use crate::source::{FileContent, FileId, Span, stand_in};
+use crate::text::{Text, ValueEncoding, VariableReference};
+use parser::DotenvParser;
 
 /// How much the variables of one file may insert; stops `A=$A$A`.
 const MOST_INSERTED: usize = 1 << 20;
@@ -32,8 +32,8 @@ const TOO_LONG: &str =
 
 /// A line that sets or names a variable.
 #[derive(Debug, Clone)]
-pub struct Entry {
-    /// The name. Empty for a line `=value` and for the last line; see [`ProblemKind::NoLineEnd`].
+pub struct DotenvEntry {
+    /// The name. Empty for a line `=value` and for the last line; see [`DotenvProblemKind::NoLineEnd`].
     pub key: Text,
     /// The value; `None` for a name on its own, which takes its value from the environment.
     pub value: Option<RawValue>,
@@ -47,12 +47,12 @@ pub struct RawValue {
     /// Its text with escapes resolved; a `\$` has become `$$`. Its place includes the quotes.
     pub text: Text,
     /// How it is quoted.
-    pub quote: Quote,
+    pub quote: DotenvQuote,
 }
 
 /// How a value is quoted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Quote {
+pub enum DotenvQuote {
     /// No quotes: variables are replaced, backslashes have no effect.
     Plain,
     /// `'…'`: neither has an effect, except in `\'`.
@@ -65,16 +65,16 @@ pub enum Quote {
 
 /// A problem in a line.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Problem {
+pub struct DotenvProblem {
     /// Where.
     pub span: Span,
     /// What.
-    pub kind: ProblemKind,
+    pub kind: DotenvProblemKind,
 }
 
-/// See [`Problem`].
+/// See [`DotenvProblem`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ProblemKind {
+pub enum DotenvProblemKind {
     /// A character that is not allowed in names. Rejected.
     BadCharacter(char),
     /// A space inside a name: `A B=1`. Rejected.
@@ -105,25 +105,25 @@ pub enum ProblemKind {
 #[derive(Debug, Clone, Default)]
 pub struct Dotenv {
     /// In file order. If several have the same name, the last one counts.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<DotenvEntry>,
     /// From the `#` to the end of the line.
     pub comments: Vec<Span>,
     /// In file order.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<DotenvProblem>,
 }
 
 impl Dotenv {
     /// True if Compose rejects the file because of its syntax. It may also reject it for problems that
     /// [`resolve`] finds.
     pub fn is_refused(&self) -> bool {
-        self.problems.iter().any(|p| !matches!(p.kind, ProblemKind::NoLineEnd { .. }))
+        self.problems.iter().any(|p| !matches!(p.kind, DotenvProblemKind::NoLineEnd { .. }))
     }
 }
 
 /// Parses a file in the usual format.
-pub fn parse(file: FileId, content: &Content) -> Dotenv {
+pub fn parse(file: FileId, content: &FileContent) -> Dotenv {
     let source = body(file, content);
-    let mut parser = Parser { source: &source, at: 0, found: start(file, content) };
+    let mut parser = DotenvParser { source: &source, at: 0, found: start(file, content) };
     while parser.statement_start() {
         parser.statement();
     }
@@ -131,7 +131,7 @@ pub fn parse(file: FileId, content: &Content) -> Dotenv {
 }
 
 /// Parses a shell file that only sets variables, apart from lines that [change none](changes_no_variable).
-pub fn parse_sourced(file: FileId, content: &Content) -> Dotenv {
+pub fn parse_sourced(file: FileId, content: &FileContent) -> Dotenv {
     let blank = |line| {
         if changes_no_variable(str::as_bytes(line)) { " ".repeat(line.len()) } else { line.to_owned() }
     };
@@ -147,7 +147,7 @@ pub fn changes_no_variable(line: &[u8]) -> bool {
 }
 
 /// Parses a file in `format: raw`.
-pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
+pub fn parse_raw(file: FileId, content: &FileContent) -> Dotenv {
     let source = body(file, content);
     let mut found = start(file, content);
     for line in source.slice().split(b'\n') {
@@ -155,7 +155,7 @@ pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
         let blank = line.as_str().len() - line.as_str().trim_start().len();
         let line = line.range(blank.min(length)..length);
         if line.as_str().contains(stand_in::is) {
-            found.problems.push(Problem { span: line.span(), kind: ProblemKind::NotUtf8 });
+            found.problems.push(DotenvProblem { span: line.span(), kind: DotenvProblemKind::NotUtf8 });
         }
         if line.is_empty() {
             continue;
@@ -166,34 +166,34 @@ pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
         }
         let (key, value) = line.split_once(b'=').map_or((line, None), |(key, value)| (key, Some(value)));
         if key.is_empty() {
-            found.problems.push(Problem { span: line.span(), kind: ProblemKind::NoName });
+            found.problems.push(DotenvProblem { span: line.span(), kind: DotenvProblemKind::NoName });
             continue;
         }
         if key.as_str().contains([' ', '\t']) {
-            let kind = ProblemKind::BlankInKey { key: key.as_str().to_owned() };
-            found.problems.push(Problem { span: key.span(), kind });
+            let kind = DotenvProblemKind::BlankInKey { key: key.as_str().to_owned() };
+            found.problems.push(DotenvProblem { span: key.span(), kind });
             continue;
         }
-        let value = value.map(|value| RawValue { text: value.to_text(), quote: Quote::Raw });
-        found.entries.push(Entry { key: key.to_text(), value, line: line.span() });
+        let value = value.map(|value| RawValue { text: value.to_text(), quote: DotenvQuote::Raw });
+        found.entries.push(DotenvEntry { key: key.to_text(), value, line: line.span() });
     }
     found
 }
 
 /// The variables of a file.
 #[derive(Debug, Clone, Default)]
-pub struct Resolved {
+pub struct DotenvVariables {
     /// Name and value, in file order; the last one counts if there are several. `None` for a name on its own
     /// without a value in the environment: it sets nothing and keeps an earlier value.
     pub variables: Vec<(Text, Option<Text>)>,
     /// Problems in the values.
-    pub problems: Vec<interpolate::Problem>,
+    pub problems: Vec<interpolate::InterpolationProblem>,
 }
 
-impl Resolved {
-    /// True if Compose rejects the file because of one of its values (with [`Unset::Empty`]).
+impl DotenvVariables {
+    /// True if Compose rejects the file because of one of its values (with [`UnsetReplacement::Empty`]).
     pub fn is_refused(&self) -> bool {
-        self.problems.iter().any(|p| !matches!(p.kind, interpolate::ProblemKind::Unset { .. }))
+        self.problems.iter().any(|p| !matches!(p.kind, interpolate::InterpolationProblemKind::Unset { .. }))
     }
 }
 
@@ -205,48 +205,51 @@ impl Resolved {
 /// uses `before`.
 pub fn resolve<'v>(
     dotenv: &Dotenv,
-    before: &dyn Fn(&str) -> Value<'v>,
-    after: &dyn Fn(&str) -> Value<'v>,
-    unset: Unset,
-) -> Resolved {
+    before: &dyn Fn(&str) -> VariableValue<'v>,
+    after: &dyn Fn(&str) -> VariableValue<'v>,
+    unset: UnsetReplacement,
+) -> DotenvVariables {
     resolve_within_limit(dotenv, before, after, unset).0
 }
 
 /// The same, with the first value that is unknown because it has grown too long.
 pub(crate) fn resolve_within_limit<'v>(
     dotenv: &Dotenv,
-    before: &dyn Fn(&str) -> Value<'v>,
-    after: &dyn Fn(&str) -> Value<'v>,
-    unset: Unset,
-) -> (Resolved, Option<Gap>) {
+    before: &dyn Fn(&str) -> VariableValue<'v>,
+    after: &dyn Fn(&str) -> VariableValue<'v>,
+    unset: UnsetReplacement,
+) -> (DotenvVariables, Option<InputGap>) {
     let (inserted, mut gap) = (Cell::new(0), None);
-    let mut resolved = Resolved::default();
+    let mut resolved = DotenvVariables::default();
     let mut last: HashMap<&str, usize> = HashMap::default();
     for entry in &dotenv.entries {
         let name = entry.key.as_str();
         let value = match &entry.value {
             None => match before(name) {
-                Value::Unset => None,
-                Value::Unknown => Some(Text::hole(entry.key.span())),
-                Value::Set(text) => {
+                VariableValue::Unset => None,
+                VariableValue::Unknown => Some(Text::hole(entry.key.span())),
+                VariableValue::Set(text) => {
                     let mut value = Text::at(entry.key.span());
-                    value.push_use(text.slice(), Use { span: entry.key.span(), name: name.into() });
+                    value.push_use(
+                        text.slice(),
+                        VariableReference { span: entry.key.span(), name: name.into() },
+                    );
                     Some(value)
                 }
             },
-            Some(RawValue { text, quote: Quote::Single | Quote::Raw }) => Some(text.clone()),
+            Some(RawValue { text, quote: DotenvQuote::Single | DotenvQuote::Raw }) => Some(text.clone()),
             Some(RawValue { text, .. }) => {
                 let variables = &resolved.variables;
                 let lookup = |name: &str| match before(name) {
-                    Value::Unset => {
+                    VariableValue::Unset => {
                         let own = last.get(name).and_then(|i| variables.get(*i)?.1.as_ref());
-                        own.map_or_else(|| after(name), Value::Set)
+                        own.map_or_else(|| after(name), VariableValue::Set)
                     }
                     known => known,
                 };
                 let done = interpolate(text.slice(), &|name| within_limit(lookup(name), &inserted), unset);
                 if inserted.get() > MOST_INSERTED {
-                    gap.get_or_insert_with(|| Gap::new(entry.key.span(), GapCause::OverLimit, TOO_LONG));
+                    gap.get_or_insert_with(|| InputGap::new(entry.key.span(), GapCause::OverLimit, TOO_LONG));
                 }
                 resolved.problems.extend(done.problems);
                 Some(done.text)
@@ -260,24 +263,25 @@ pub(crate) fn resolve_within_limit<'v>(
     (resolved, gap)
 }
 
-fn within_limit<'v>(value: Value<'v>, inserted: &Cell<usize>) -> Value<'v> {
-    let Value::Set(text) = value else { return value };
+fn within_limit<'v>(value: VariableValue<'v>, inserted: &Cell<usize>) -> VariableValue<'v> {
+    let VariableValue::Set(text) = value else { return value };
     inserted.set(inserted.get().saturating_add(text.weight()));
-    if inserted.get() > MOST_INSERTED { Value::Unknown } else { value }
+    if inserted.get() > MOST_INSERTED { VariableValue::Unknown } else { value }
 }
 
 /// The result for a file before its first line is read.
-fn start(file: FileId, content: &Content) -> Dotenv {
+fn start(file: FileId, content: &FileContent) -> Dotenv {
     let end =
         content.bytes().iter().position(|b| matches!(b, b'\r' | b'\n')).unwrap_or(content.bytes().len());
     let is_utf16 = content.encoding().is_utf16() || content.is_full_of_nuls();
-    let problem = is_utf16.then(|| Problem { span: Span::new(file, 0..end), kind: ProblemKind::Utf16 });
+    let problem =
+        is_utf16.then(|| DotenvProblem { span: Span::new(file, 0..end), kind: DotenvProblemKind::Utf16 });
     Dotenv { problems: problem.into_iter().collect(), ..Dotenv::default() }
 }
 
 /// The file as text, without its byte order mark.
-fn body(file: FileId, content: &Content) -> Text {
+fn body(file: FileId, content: &FileContent) -> Text {
     let body = if content.is_full_of_nuls() { "" } else { content.body() };
     let start = content.mark_len();
-    Text::literal(body, Span::new(file, start..start + body.len()), Encoding::default())
+    Text::literal(body, Span::new(file, start..start + body.len()), ValueEncoding::default())
 }

@@ -1,21 +1,21 @@
 //! Parses the usual format, statement by statement.
 
-use super::{Dotenv, Entry, Problem, ProblemKind, Quote, RawValue};
+use super::{Dotenv, DotenvEntry, DotenvProblem, DotenvProblemKind, DotenvQuote, RawValue};
 use crate::source::{Span, stand_in};
-use crate::text::{Base, Encoding, Slice, Text};
+use crate::text::{FileGrammar, Slice, Text, ValueEncoding};
 
 /// What the parser considers a space: not a line end, and only two Unicode characters.
 fn is_blank(c: char) -> bool {
     matches!(c, '\t' | '\x0b' | '\x0c' | '\r' | ' ' | '\u{85}' | '\u{a0}')
 }
 
-pub(super) struct Parser<'a> {
+pub(super) struct DotenvParser<'a> {
     pub(super) source: &'a Text,
     pub(super) at: usize,
     pub(super) found: Dotenv,
 }
 
-impl<'a> Parser<'a> {
+impl<'a> DotenvParser<'a> {
     fn rest(&self) -> &'a str {
         self.source.as_str().get(self.at..).unwrap_or("")
     }
@@ -28,8 +28,8 @@ impl<'a> Parser<'a> {
         self.slice(from, to).span()
     }
 
-    fn problem(&mut self, from: usize, to: usize, kind: ProblemKind) {
-        self.found.problems.push(Problem { span: self.span(from, to), kind });
+    fn problem(&mut self, from: usize, to: usize, kind: DotenvProblemKind) {
+        self.found.problems.push(DotenvProblem { span: self.span(from, to), kind });
     }
 
     /// The end of the line that contains `from`.
@@ -68,7 +68,7 @@ impl<'a> Parser<'a> {
             self.at += "export".len();
             self.skip_blanks();
             if self.rest().is_empty() {
-                self.problem(start, start + "export".len(), ProblemKind::NoName);
+                self.problem(start, start + "export".len(), DotenvProblemKind::NoName);
                 return;
             }
         }
@@ -81,7 +81,7 @@ impl<'a> Parser<'a> {
             None => {
                 // compose-go looks for a separator, finds none, and so uses an empty name.
                 let name = self.rest().trim_end().to_owned();
-                self.problem(name_start, name_start + name.len(), ProblemKind::NoLineEnd { name });
+                self.problem(name_start, name_start + name.len(), DotenvProblemKind::NoLineEnd { name });
                 (name_start, false)
             }
             Some((length, c @ ('=' | ':' | '\n'))) => {
@@ -90,7 +90,7 @@ impl<'a> Parser<'a> {
             }
             Some((length, c)) => {
                 let at = name_start + length;
-                self.problem(at, at + c.len_utf8(), ProblemKind::BadCharacter(c));
+                self.problem(at, at + c.len_utf8(), DotenvProblemKind::BadCharacter(c));
                 self.at = self.line_end(at);
                 return;
             }
@@ -99,7 +99,7 @@ impl<'a> Parser<'a> {
         let name_end = name_start + name.len();
         let refused = name.contains(' ');
         if refused {
-            self.problem(name_start, name_end, ProblemKind::BlankInKey { key: name.to_owned() });
+            self.problem(name_start, name_end, DotenvProblemKind::BlankInKey { key: name.to_owned() });
         }
         let (value, end) = if inherits {
             (None, name_end)
@@ -111,10 +111,10 @@ impl<'a> Parser<'a> {
             }
         };
         if !refused {
-            let plain = |e| Encoding { base: Base::EnvPlain, ..e };
+            let plain = |e| ValueEncoding { base: FileGrammar::EnvPlain, ..e };
             let mut key = Text::at(self.span(name_start, name_end));
             key.push_slice(self.slice(name_start, name_end), plain);
-            self.found.entries.push(Entry { key, value, line: self.span(start, end) });
+            self.found.entries.push(DotenvEntry { key, value, line: self.span(start, end) });
         }
     }
 
@@ -137,14 +137,14 @@ impl<'a> Parser<'a> {
         let value = line.get(..cut.unwrap_or(line.len())).unwrap_or(line).trim_end();
         let end = start + value.len();
         let mut text = Text::at(self.span(start, end));
-        text.push_slice(self.slice(start, end), |e| Encoding { base: Base::EnvPlain, ..e });
+        text.push_slice(self.slice(start, end), |e| ValueEncoding { base: FileGrammar::EnvPlain, ..e });
         self.at = (line_end + 1).min(self.source.as_str().len());
-        (RawValue { text, quote: Quote::Plain }, end)
+        (RawValue { text, quote: DotenvQuote::Plain }, end)
     }
 
     fn quoted(&mut self, name: &str, quote: char) -> Option<(RawValue, usize)> {
         let start = self.at;
-        let base = if quote == '"' { Base::EnvDouble } else { Base::EnvSingle };
+        let base = if quote == '"' { FileGrammar::EnvDouble } else { FileGrammar::EnvSingle };
         let mut pieces =
             Pieces { parser: self, base, text: Text::at(self.span(start, start)), run: start + 1 };
         let mut at = start + 1;
@@ -162,22 +162,22 @@ impl<'a> Parser<'a> {
             at = at_next + length;
         };
         let Some(close) = close else {
-            self.problem(start, start + 1, ProblemKind::Unterminated { key: name.to_owned() });
+            self.problem(start, start + 1, DotenvProblemKind::Unterminated { key: name.to_owned() });
             self.at = self.line_end(start);
             return None;
         };
         pieces.flush(close);
         let text = pieces.text.placed(self.span(start, close + 1));
         self.at = close + 1;
-        let quote = if quote == '"' { Quote::Double } else { Quote::Single };
+        let quote = if quote == '"' { DotenvQuote::Double } else { DotenvQuote::Single };
         Some((RawValue { text, quote }, close + 1))
     }
 }
 
 /// A quoted value under construction.
 struct Pieces<'p, 'a> {
-    parser: &'p Parser<'a>,
-    base: Base,
+    parser: &'p DotenvParser<'a>,
+    base: FileGrammar,
     text: Text,
     /// The start of the unchanged part that has not been copied yet.
     run: usize,
@@ -187,7 +187,7 @@ impl Pieces<'_, '_> {
     fn flush(&mut self, end: usize) {
         if self.run < end {
             let base = self.base;
-            self.text.push_slice(self.parser.slice(self.run, end), |e| Encoding { base, ..e });
+            self.text.push_slice(self.parser.slice(self.run, end), |e| ValueEncoding { base, ..e });
         }
     }
 

@@ -6,11 +6,11 @@ use crate::text::HOLE;
 const FILE: FileId = FileId(0);
 
 fn parse(file: FileId, bytes: &[u8]) -> Dotenv {
-    super::parse(file, &Content::decode(bytes))
+    super::parse(file, &FileContent::decode(bytes))
 }
 
 fn parse_raw(file: FileId, bytes: &[u8]) -> Dotenv {
-    super::parse_raw(file, &Content::decode(bytes))
+    super::parse_raw(file, &FileContent::decode(bytes))
 }
 
 #[test]
@@ -19,20 +19,25 @@ fn utf16_is_one_problem() {
     for found in [parse(FILE, &utf16), parse_raw(FILE, &utf16)] {
         let keys: Vec<_> = found.entries.iter().map(|e| e.key.as_str()).collect();
         assert_eq!(keys, ["A", "B"]);
-        assert_eq!(found.problems, [Problem { span: Span::new(FILE, 0..6), kind: ProblemKind::Utf16 }]);
+        assert_eq!(
+            found.problems,
+            [DotenvProblem { span: Span::new(FILE, 0..6), kind: DotenvProblemKind::Utf16 }]
+        );
         assert!(found.is_refused());
     }
 }
 
 fn text(s: &str) -> Text {
-    Text::literal(s, Span::new(FileId(1), 0..s.len()), Encoding::default())
+    Text::literal(s, Span::new(FileId(1), 0..s.len()), ValueEncoding::default())
 }
 
 /// The names and values that `input` sets; `None` if it is rejected.
 fn read(input: &str, env: &[(&str, Text)]) -> Option<Vec<(String, String)>> {
     let found = parse(FILE, input.as_bytes());
-    let lookup = |name: &str| env.iter().find(|v| v.0 == name).map_or(Value::Unset, |v| Value::Set(&v.1));
-    let resolved = resolve(&found, &lookup, &|_| Value::Unset, Unset::Empty);
+    let lookup = |name: &str| {
+        env.iter().find(|v| v.0 == name).map_or(VariableValue::Unset, |v| VariableValue::Set(&v.1))
+    };
+    let resolved = resolve(&found, &lookup, &|_| VariableValue::Unset, UnsetReplacement::Empty);
     let value =
         |(k, v): &(Text, Option<Text>)| Some((k.as_str().to_owned(), v.as_ref()?.as_str().to_owned()));
     let all = resolved.variables.iter().filter_map(value).collect();
@@ -67,7 +72,8 @@ fn every_part_has_its_place() {
     assert_eq!(comments, ["# kraftlint: ignore[KL101]", "# why", "# c"]);
     let lines: Vec<_> = found.entries.iter().map(|e| at(e.line)).collect();
     assert_eq!(lines, ["export A = a", "B=\"x\\n${A}\"", "C='\\'$A'", "D", "E="]);
-    let resolved = resolve(&found, &|_| Value::Unset, &|_| Value::Unset, Unset::Empty);
+    let resolved =
+        resolve(&found, &|_| VariableValue::Unset, &|_| VariableValue::Unset, UnsetReplacement::Empty);
     let value = |i: usize| resolved.variables[i].1.as_ref().unwrap();
     assert_eq!(value(0).edit(0..1, "b:1").unwrap().span, Span::new(FILE, 38..39));
     assert_eq!(value(1).as_str(), "x\na");
@@ -87,16 +93,19 @@ fn tells_problems() {
         (found.problems.into_iter().map(|p| (p.span.range(), p.kind)).collect::<Vec<_>>(), names.join(" "))
     };
     let key = || "A B".to_owned();
-    assert_eq!(kinds("A B=1\nC=1\n"), (vec![(0..3, ProblemKind::BlankInKey { key: key() })], "C".to_owned()));
-    assert_eq!(kinds("A@=1\nC=1\n"), (vec![(1..2, ProblemKind::BadCharacter('@'))], "C".to_owned()));
+    assert_eq!(
+        kinds("A B=1\nC=1\n"),
+        (vec![(0..3, DotenvProblemKind::BlankInKey { key: key() })], "C".to_owned())
+    );
+    assert_eq!(kinds("A@=1\nC=1\n"), (vec![(1..2, DotenvProblemKind::BadCharacter('@'))], "C".to_owned()));
     assert_eq!(
         kinds("X='it\nC=1\n"),
-        (vec![(2..3, ProblemKind::Unterminated { key: "X".to_owned() })], "C".to_owned())
+        (vec![(2..3, DotenvProblemKind::Unterminated { key: "X".to_owned() })], "C".to_owned())
     );
-    assert_eq!(kinds("export "), (vec![(0..6, ProblemKind::NoName)], String::new()));
+    assert_eq!(kinds("export "), (vec![(0..6, DotenvProblemKind::NoName)], String::new()));
     assert_eq!(
         kinds("C=1\nLAST"),
-        (vec![(4..8, ProblemKind::NoLineEnd { name: "LAST".to_owned() })], "C ".to_owned())
+        (vec![(4..8, DotenvProblemKind::NoLineEnd { name: "LAST".to_owned() })], "C ".to_owned())
     );
 }
 
@@ -105,16 +114,16 @@ fn the_order_of_lookup() {
     let found = parse(FILE, b"Y=file\nX=file\nZ=$X $Y $W $V\nY\nV\n");
     let (x, y, w) = (text("shell"), text("earlier"), text("earlier"));
     let before = |name: &str| match name {
-        "X" => Value::Set(&x),
-        "V" => Value::Unknown,
-        _ => Value::Unset,
+        "X" => VariableValue::Set(&x),
+        "V" => VariableValue::Unknown,
+        _ => VariableValue::Unset,
     };
     let after = |name: &str| match name {
-        "Y" => Value::Set(&y),
-        "W" => Value::Set(&w),
-        _ => Value::Unset,
+        "Y" => VariableValue::Set(&y),
+        "W" => VariableValue::Set(&w),
+        _ => VariableValue::Unset,
     };
-    let got = resolve(&found, &before, &after, Unset::Empty).variables;
+    let got = resolve(&found, &before, &after, UnsetReplacement::Empty).variables;
     let value = |i: usize| got[i].1.as_ref().map(|v| v.as_str().replace(HOLE, "?"));
     assert_eq!(value(2).as_deref(), Some("shell file earlier ?"));
     assert_eq!(value(3), None);
@@ -128,10 +137,14 @@ fn the_raw_format() {
         found.entries.iter().map(|e| (e.key.as_str(), e.value.as_ref().map(|v| v.text.as_str()))).collect();
     assert_eq!(all, [("Q", Some("\"a\" $X # c ")), ("BARE", None), ("E", Some(""))]);
     let kinds: Vec<_> = found.problems.iter().map(|p| p.kind.clone()).collect();
-    assert_eq!(kinds, [ProblemKind::BlankInKey { key: "export K".to_owned() }, ProblemKind::NoName]);
+    assert_eq!(
+        kinds,
+        [DotenvProblemKind::BlankInKey { key: "export K".to_owned() }, DotenvProblemKind::NoName]
+    );
     assert_eq!(found.comments, [Span::new(FILE, 3..6)]);
     assert!(parse_raw(FILE, b"A=\xff").is_refused());
-    let resolved = resolve(&found, &|_| Value::Unset, &|_| Value::Unset, Unset::Empty);
+    let resolved =
+        resolve(&found, &|_| VariableValue::Unset, &|_| VariableValue::Unset, UnsetReplacement::Empty);
     assert!(resolved.problems.is_empty(), "variables do not count");
 }
 

@@ -6,7 +6,7 @@ use crate::text::{Slice, Text};
 
 /// A template without its variables.
 #[derive(Debug)]
-pub struct Rendered<'t> {
+pub struct TemplateSkeleton<'t> {
     /// The text, with a hole for each expression, and for each condition or loop as a whole.
     pub text: Text,
     /// The texts inside conditions and loops.
@@ -32,7 +32,7 @@ pub fn is_for_terraform(name: &str) -> bool {
 
 /// How a template marks what is filled in.
 #[derive(Debug, Clone, Copy)]
-pub enum Syntax {
+pub enum TemplateSyntax {
     /// `{{ … }}` and `{% … %}`, and Helm's `{{ if … }}`.
     Jinja,
     /// `${…}` and `%{…}`.
@@ -41,7 +41,7 @@ pub enum Syntax {
 
 /// A value with a hole for all that Jinja or Helm fills in.
 pub fn with_holes(value: &Text) -> Text {
-    if has_tags(value.as_str()) { render(value.slice(), Syntax::Jinja).text } else { value.clone() }
+    if has_tags(value.as_str()) { render(value.slice(), TemplateSyntax::Jinja).text } else { value.clone() }
 }
 
 /// Does Jinja or Helm fill in a part of this text?
@@ -75,14 +75,15 @@ fn marks(template: Slice<'_>) -> (Marks<'_>, Slice<'_>) {
 }
 
 /// Reads a template. After a tag that does not end, everything is unknown.
-pub fn render(template: Slice<'_>, syntax: Syntax) -> Rendered<'_> {
+pub fn render(template: Slice<'_>, syntax: TemplateSyntax) -> TemplateSkeleton<'_> {
     let (marks, mut rest) = marks(template);
     let [_, (opens_statement, _), (opens_comment, closes_comment)] = marks;
     let next_tag = |rest| match syntax {
-        Syntax::Jinja => next_of_jinja(rest, marks),
-        Syntax::Terraform => next_of_terraform(rest),
+        TemplateSyntax::Jinja => next_of_jinja(rest, marks),
+        TemplateSyntax::Terraform => next_of_terraform(rest),
     };
-    let mut out = Rendered { text: Text::at(template.span()), uncertain: Vec::new(), blocks: Vec::new() };
+    let mut out =
+        TemplateSkeleton { text: Text::at(template.span()), uncertain: Vec::new(), blocks: Vec::new() };
     let mut depth = 0_usize;
     while let Some((before, tag, after)) = next_tag(rest) {
         rest = after;
@@ -201,7 +202,7 @@ mod tests {
         ] {
             let text = Text::decoded(template, Span::new(FileId(0), 0..template.len()));
             assert_eq!(
-                render(text.slice(), Syntax::Jinja).text.as_str().replace(HOLE, "?"),
+                render(text.slice(), TemplateSyntax::Jinja).text.as_str().replace(HOLE, "?"),
                 certain,
                 "{template}"
             );

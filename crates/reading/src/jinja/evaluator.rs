@@ -3,25 +3,25 @@
 use minijinja::machinery;
 use minijinja::syntax::SyntaxConfig;
 
-use super::failures::{Failures, Missing};
+use super::failures::{JinjaFailures, UndefinedVariable};
 use super::library;
 use super::stand_in::StandIn;
-use super::traced::Traced;
-use super::value::{BYTES_OF_UNIT, Value};
-use crate::budget::{Budget, Limit};
+use super::traced::TracedText;
+use super::value::{BYTES_OF_UNIT, JinjaValue};
+use crate::budget::{Budget, BudgetLimit};
 use crate::hash::HashMap;
 use crate::source::Span;
 use crate::text::{Slice, Text};
 
 /// How deep statements, expressions and variables may be inside each other.
 pub(super) const MAX_DEPTH: usize = 100;
-const TOO_DEEP: Limit = "its expressions or values are nested beyond the limit of 100 levels";
+const TOO_DEEP: BudgetLimit = "its expressions or values are nested beyond the limit of 100 levels";
 
-/// The largest [`Value::size`]. A list that has another one twice costs nothing, until somebody prints it.
+/// The largest [`JinjaValue::size`]. A list that has another one twice costs nothing, until somebody prints it.
 const MAX_SIZE: usize = 200_000;
-const TOO_LARGE: Limit = "it has a value beyond the limit of 200,000 items or 3 MB";
+const TOO_LARGE: BudgetLimit = "it has a value beyond the limit of 200,000 items or 3 MB";
 
-const TOO_COMPLEX: Limit =
+const TOO_COMPLEX: BudgetLimit =
     "it has a template beyond the limit of 200 `elif`, or of 1,000 words or 24 open brackets in a tag";
 
 /// It takes about as long to start the parser, and to parse one tag, as these steps do.
@@ -29,9 +29,9 @@ const STEPS_OF_PARSING: usize = 16;
 const STEPS_OF_TAG: usize = 4;
 
 /// Gives the variables as they are written.
-pub trait Scope {
+pub trait JinjaScope {
     /// A variable of the task; with `host`, one in the `hostvars` of that host.
-    fn variable(&self, host: Option<usize>, name: &str) -> Value;
+    fn variable(&self, host: Option<usize>, name: &str) -> JinjaValue;
 
     /// A new random value, if this scope has stand-ins for what is unknown.
     fn draw(&self) -> Option<StandIn> {
@@ -46,60 +46,60 @@ pub trait Scope {
 
 /// The result of a template.
 #[derive(Debug, Clone)]
-pub struct Filled {
+pub struct RenderedTemplate {
     /// The text, with holes.
-    pub text: Traced,
+    pub text: TracedText,
     /// What statements with an unknown condition may have put in the place of their holes.
     pub uncertain: Vec<String>,
     /// The first filter that gave no result for a known value, with its place.
     pub unknown_filter: Option<(Span, String)>,
 }
 
-impl Filled {
+impl RenderedTemplate {
     /// About the memory that it takes.
     pub fn bytes(&self) -> usize {
         self.text.bytes() + self.uncertain.iter().map(String::len).sum::<usize>()
     }
 
     /// A text without statements.
-    pub fn certain(text: Traced) -> Filled {
-        Filled { text, uncertain: Vec::new(), unknown_filter: None }
+    pub fn certain(text: TracedText) -> RenderedTemplate {
+        RenderedTemplate { text, uncertain: Vec::new(), unknown_filter: None }
     }
 
     /// A file that is no template.
-    pub fn verbatim(file: Slice<'_>) -> Filled {
-        let mut text = Traced::new("", file.span());
+    pub fn verbatim(file: Slice<'_>) -> RenderedTemplate {
+        let mut text = TracedText::new("", file.span());
         text.push_lines(file);
-        Filled::certain(text)
+        RenderedTemplate::certain(text)
     }
 }
 
 /// Evaluates templates and variables in one scope. It works out each variable once.
-pub struct Evaluator<'s> {
-    pub(super) scope: &'s dyn Scope,
+pub struct JinjaEvaluator<'s> {
+    pub(super) scope: &'s dyn JinjaScope,
     budget: &'s Budget,
     /// The bytes of the values that it has made. They are free again when it is done.
     held: usize,
     /// The last limit that made a value unknown.
-    met: Option<Limit>,
+    met: Option<BudgetLimit>,
     depth: usize,
-    known: HashMap<(Option<usize>, String), Value>,
+    known: HashMap<(Option<usize>, String), JinjaValue>,
     /// What each of those variables lacks, if anything.
-    lacks: HashMap<(Option<usize>, String), Missing>,
+    lacks: HashMap<(Option<usize>, String), UndefinedVariable>,
     /// Where Ansible would have stopped.
-    pub failures: Failures,
+    pub failures: JinjaFailures,
     pub(super) uncertain: Vec<String>,
     pub(super) unknown_filter: Option<(Span, String)>,
 }
 
 /// One pass over a template or an expression.
-pub(super) struct Pass<'e, 's, 't> {
-    pub(super) evaluator: &'e mut Evaluator<'s>,
+pub(super) struct EvaluationPass<'e, 's, 't> {
+    pub(super) evaluator: &'e mut JinjaEvaluator<'s>,
     pub(super) source: Slice<'t>,
     /// Whose `hostvars` it belongs to.
     pub(super) host: Option<usize>,
     /// The template's own variables. Each loop adds a level.
-    pub(super) locals: Vec<HashMap<&'t str, Local>>,
+    pub(super) locals: Vec<HashMap<&'t str, TemplateVariable>>,
     /// It is unknown whether the current statement runs.
     pub(super) is_uncertain: bool,
     /// A value was changed that may have other names, so every variable may be out of date.
@@ -111,17 +111,17 @@ pub(super) struct Pass<'e, 's, 't> {
 }
 
 /// A variable of a template.
-pub(super) struct Local {
-    pub(super) value: Value,
+pub(super) struct TemplateVariable {
+    pub(super) value: JinjaValue,
     /// It was made here, so no other name leads to it.
     pub(super) is_own: bool,
 }
 
-impl<'s> Evaluator<'s> {
+impl<'s> JinjaEvaluator<'s> {
     /// One that has evaluated nothing yet.
-    pub fn new(scope: &'s dyn Scope, budget: &'s Budget) -> Evaluator<'s> {
+    pub fn new(scope: &'s dyn JinjaScope, budget: &'s Budget) -> JinjaEvaluator<'s> {
         let (known, lacks, failures, uncertain, unknown_filter) = Default::default();
-        Evaluator {
+        JinjaEvaluator {
             scope,
             budget,
             held: 0,
@@ -136,37 +136,41 @@ impl<'s> Evaluator<'s> {
     }
 
     /// What the module `template` makes of a file; `None` if it is not valid Jinja.
-    pub fn file(&mut self, template: Slice<'_>) -> Option<Filled> {
+    pub fn file(&mut self, template: Slice<'_>) -> Option<RenderedTemplate> {
         let Some(output) = self.pass(template, None, false).template() else {
             // Without this file, a host may lack its node, and the others would seem to miss it.
             self.met.inspect(|limit| self.budget.stop(limit));
             return None;
         };
         let uncertain = std::mem::take(&mut self.uncertain);
-        Some(Filled { text: output.into_text(), uncertain, unknown_filter: self.unknown_filter.take() })
+        Some(RenderedTemplate {
+            text: output.into_text(),
+            uncertain,
+            unknown_filter: self.unknown_filter.take(),
+        })
     }
 
     /// A value with all templates in it filled in.
-    pub fn value(&mut self, value: &Value) -> Value {
+    pub fn value(&mut self, value: &JinjaValue) -> JinjaValue {
         self.resolve(value, None)
     }
 
     /// The value of a variable.
-    pub fn variable(&mut self, name: &str) -> Value {
+    pub fn variable(&mut self, name: &str) -> JinjaValue {
         self.variable_of(None, name)
     }
 
     /// The value of an expression without braces, as in `when`.
-    pub fn expression(&mut self, source: &Text) -> Value {
+    pub fn expression(&mut self, source: &Text) -> JinjaValue {
         let text = source.as_str();
         let is_allowed = self.may_parse(text, true, &SyntaxConfig::default());
         match is_allowed.then(|| machinery::parse_expr(text)) {
             Some(Ok(parsed)) => self.pass(source.slice(), None, false).expression(&parsed),
-            _ => Value::Unknown,
+            _ => JinjaValue::Unknown,
         }
     }
 
-    pub(super) fn variable_of(&mut self, host: Option<usize>, name: &str) -> Value {
+    pub(super) fn variable_of(&mut self, host: Option<usize>, name: &str) -> JinjaValue {
         let key = (host, name.to_owned());
         if let Some(known) = self.known.get(&key) {
             self.failures.miss(self.lacks.get(&key).cloned());
@@ -174,11 +178,11 @@ impl<'s> Evaluator<'s> {
         }
         let written = self.scope.variable(host, name);
         // For a variable that refers to itself.
-        self.known.insert(key.clone(), Value::Unknown);
+        self.known.insert(key.clone(), JinjaValue::Unknown);
 
         let before = self.failures.missing.len();
-        if matches!(written, Value::Undefined) {
-            self.failures.miss([Missing { host, name: name.to_owned(), place: None }]);
+        if matches!(written, JinjaValue::Undefined) {
+            self.failures.miss([UndefinedVariable { host, name: name.to_owned(), place: None }]);
         }
         let value = self.resolve(&written, host);
         if let Some(missing) = self.failures.missing.get(before) {
@@ -188,21 +192,21 @@ impl<'s> Evaluator<'s> {
         value
     }
 
-    fn resolve(&mut self, value: &Value, host: Option<usize>) -> Value {
+    fn resolve(&mut self, value: &JinjaValue, host: Option<usize>) -> JinjaValue {
         if !value.has_templates() {
             return self.admit(value.clone());
         }
         if !self.enter(value.size()) {
-            return Value::Unknown;
+            return JinjaValue::Unknown;
         }
-        let mut inner = |value: &Value| self.resolve(value, host);
+        let mut inner = |value: &JinjaValue| self.resolve(value, host);
         let resolved = match value {
-            Value::List(_) => Value::list(value.listed().iter().map(inner)),
-            Value::Template(text) => self
+            JinjaValue::List(_) => JinjaValue::list(value.listed().iter().map(inner)),
+            JinjaValue::Template(text) => self
                 .pass(text.slice(), host, true)
                 .template()
-                .map_or(Value::Unknown, |output| output.into_value()),
-            _ => Value::map(value.entries().map(|(key, value)| (key.clone(), inner(value)))),
+                .map_or(JinjaValue::Unknown, |output| output.into_value()),
+            _ => JinjaValue::map(value.entries().map(|(key, value)| (key.clone(), inner(value)))),
         };
         self.leave();
         self.admit(resolved)
@@ -213,9 +217,9 @@ impl<'s> Evaluator<'s> {
         source: Slice<'t>,
         host: Option<usize>,
         is_variable: bool,
-    ) -> Pass<'e, 's, 't> {
+    ) -> EvaluationPass<'e, 's, 't> {
         let locals = vec![HashMap::default()];
-        Pass {
+        EvaluationPass {
             evaluator: self,
             source,
             host,
@@ -248,7 +252,7 @@ impl<'s> Evaluator<'s> {
     }
 
     /// Pays for a result. Every result passes here, so nothing else has to fear a huge or deep value.
-    pub(super) fn admit(&mut self, value: Value) -> Value {
+    pub(super) fn admit(&mut self, value: JinjaValue) -> JinjaValue {
         let is_paid = match value.is_new() {
             true => self.make(value.size()),
             // Most uses of a string search it for holes.
@@ -257,7 +261,7 @@ impl<'s> Evaluator<'s> {
         if is_paid && self.fits(value.size()) && self.is_within(value.depth() <= MAX_DEPTH, TOO_DEEP) {
             return value;
         }
-        Value::Unknown
+        JinjaValue::Unknown
     }
 
     /// Pays for parsing `source`, if the parser can cope with it.
@@ -268,7 +272,7 @@ impl<'s> Evaluator<'s> {
     }
 
     /// Notes the `limit` unless `is_kept`.
-    fn is_within(&mut self, is_kept: bool, limit: Limit) -> bool {
+    fn is_within(&mut self, is_kept: bool, limit: BudgetLimit) -> bool {
         if !is_kept {
             self.met = Some(limit);
             self.budget.note(limit);
@@ -276,7 +280,7 @@ impl<'s> Evaluator<'s> {
         is_kept
     }
 
-    /// Goes one level deeper, if the limits allow that. Then [`Evaluator::leave`] must follow.
+    /// Goes one level deeper, if the limits allow that. Then [`JinjaEvaluator::leave`] must follow.
     pub(super) fn enter(&mut self, steps: usize) -> bool {
         let is_allowed = self.spend(steps) && self.is_within(self.depth < MAX_DEPTH, TOO_DEEP);
         self.depth += usize::from(is_allowed);
@@ -288,13 +292,13 @@ impl<'s> Evaluator<'s> {
     }
 }
 
-impl Drop for Evaluator<'_> {
+impl Drop for JinjaEvaluator<'_> {
     fn drop(&mut self) {
         self.budget.give_back(self.held);
     }
 }
 
-impl<'t> Pass<'_, '_, 't> {
+impl<'t> EvaluationPass<'_, '_, 't> {
     /// The text of a node of the syntax tree.
     pub(super) fn written(&self, span: machinery::Span) -> Slice<'t> {
         self.source.range(span.start_offset as usize..span.end_offset as usize)

@@ -5,11 +5,11 @@ use minijinja::machinery::ast::{
     BinOp, BinOpKind, Call, CallArg, CompareOpKind, Const, Expr, IfExpr, Slice, Spanned, UnaryOpKind,
 };
 
-use super::evaluator::{MAX_DEPTH, Pass};
-use super::library::{self, Arguments};
+use super::evaluator::{EvaluationPass, MAX_DEPTH};
+use super::library::{self, JinjaArguments};
 use super::stand_in;
-use super::traced::{ANY_LINES, Traced};
-use super::value::Value;
+use super::traced::{ANY_LINES, TracedText};
+use super::value::JinjaValue;
 use super::{failures, growth};
 use crate::source::Span;
 
@@ -28,13 +28,13 @@ const CHANGING: [&str; 11] = [
     "reverse",
 ];
 
-impl<'t> Pass<'_, '_, 't> {
-    pub(super) fn expression(&mut self, expression: &Expr<'t>) -> Value {
+impl<'t> EvaluationPass<'_, '_, 't> {
+    pub(super) fn expression(&mut self, expression: &Expr<'t>) -> JinjaValue {
         if !self.evaluator.enter(1) {
-            return Value::Unknown;
+            return JinjaValue::Unknown;
         }
         let (place, before) = (self.extent(expression), self.evaluator.failures.missing.len());
-        let value = self.compute(expression, place).unwrap_or(Value::Unknown);
+        let value = self.compute(expression, place).unwrap_or(JinjaValue::Unknown);
         self.evaluator.leave();
 
         let missing = &mut self.evaluator.failures.missing;
@@ -48,7 +48,7 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// The same for a value that is only put aside, and may be tested before it is used.
-    pub(super) fn put_aside(&mut self, expression: &Expr<'t>) -> Value {
+    pub(super) fn put_aside(&mut self, expression: &Expr<'t>) -> JinjaValue {
         let before = self.evaluator.failures.missing.len();
         let value = self.expression(expression);
         if value.has_undefined() {
@@ -78,7 +78,7 @@ impl<'t> Pass<'_, '_, 't> {
         machinery::Span { start_offset, ..expression.span() }
     }
 
-    fn compute(&mut self, expression: &Expr<'t>, place: Span) -> Option<Value> {
+    fn compute(&mut self, expression: &Expr<'t>, place: Span) -> Option<JinjaValue> {
         match expression {
             Expr::Var(name) => self.variable(name.id),
             Expr::Const(constant) => self.constant(constant, place),
@@ -86,7 +86,9 @@ impl<'t> Pass<'_, '_, 't> {
             Expr::Tuple(tuple) => Some(self.list(&tuple.items)),
             Expr::Map(map) => {
                 let entries = map.keys.iter().zip(&map.values);
-                Some(Value::map(entries.map(|(key, value)| (self.expression(key), self.expression(value)))))
+                Some(JinjaValue::map(
+                    entries.map(|(key, value)| (self.expression(key), self.expression(value))),
+                ))
             }
             Expr::GetAttr(get) => {
                 let outer = self.expression(&get.expr);
@@ -98,9 +100,9 @@ impl<'t> Pass<'_, '_, 't> {
             }
             Expr::Slice(slice) => self.slice(slice, place),
             Expr::UnaryOp(unary) => match (&unary.op, self.expression(&unary.expr)) {
-                (UnaryOpKind::Not, value) => Some(Value::Bool(!value.truth()?, place)),
+                (UnaryOpKind::Not, value) => Some(JinjaValue::Bool(!value.truth()?, place)),
                 (UnaryOpKind::Neg, value) => {
-                    library::operator(BinOpKind::Sub, &Value::Integer(0, place), &value, place)
+                    library::operator(BinOpKind::Sub, &JinjaValue::Integer(0, place), &value, place)
                 }
             },
             Expr::BinOp(binary) => self.binary(binary, place),
@@ -110,11 +112,11 @@ impl<'t> Pass<'_, '_, 't> {
                     let right = self.expression(&link.expr);
                     let (op, wanted) = comparison(&link.op);
                     if self.operator(op, &left, &right, place)?.truth()? != wanted {
-                        return Some(Value::Bool(false, place));
+                        return Some(JinjaValue::Bool(false, place));
                     }
                     left = right;
                 }
-                Some(Value::Bool(true, place))
+                Some(JinjaValue::Bool(true, place))
             }
             Expr::IfExpr(choice) => Some(self.choice(choice, place)),
             Expr::Filter(filter) => {
@@ -130,50 +132,56 @@ impl<'t> Pass<'_, '_, 't> {
             }
             Expr::Test(test) => {
                 let (value, arguments) = (self.expression(&test.expr), self.arguments(&test.args)?);
-                Some(Value::of_truth(self.test(test.name, &value, &arguments, place), place))
+                Some(JinjaValue::of_truth(self.test(test.name, &value, &arguments, place), place))
             }
             Expr::Call(call) => self.call(call, place),
         }
     }
 
-    fn stand_in(&self, name: &str, value: &Value, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
+    fn stand_in(
+        &self,
+        name: &str,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
+        place: Span,
+    ) -> Option<JinjaValue> {
         stand_in::filter(name, value, arguments, self.evaluator.scope.draw()?, place)
     }
 
     /// A variable that is printed must come from somewhere, such as the command line.
-    pub(super) fn printed(&mut self, expression: &Expr<'t>) -> Value {
+    pub(super) fn printed(&mut self, expression: &Expr<'t>) -> JinjaValue {
         let value = self.expression(expression);
-        let (Value::Undefined, Expr::Var(name)) = (&value, expression) else { return value };
+        let (JinjaValue::Undefined, Expr::Var(name)) = (&value, expression) else { return value };
         self.evaluator
             .scope
             .given(self.host, name.id)
             .map_or(value, |given| given.at(self.extent(expression)))
     }
 
-    fn variable(&mut self, name: &str) -> Option<Value> {
+    fn variable(&mut self, name: &str) -> Option<JinjaValue> {
         let local =
             self.locals.iter().rev().find_map(|level| level.get(name)).map(|local| local.value.clone());
         (!self.is_lost).then(|| local.unwrap_or_else(|| self.evaluator.variable_of(self.host, name)))
     }
 
-    fn constant(&self, constant: &Spanned<Const>, place: Span) -> Option<Value> {
+    fn constant(&self, constant: &Spanned<Const>, place: Span) -> Option<JinjaValue> {
         let written = self.written(constant.span());
         let inside = written.range(1..written.as_str().len().saturating_sub(1));
         match constant.value.as_str() {
             Some(_) if self.has_raw_strings && inside.as_str().contains('\\') => {
-                Some(Value::string(inside.as_str(), inside.span()))
+                Some(JinjaValue::string(inside.as_str(), inside.span()))
             }
-            Some(string) if !string.is_empty() => Some(Value::string(string, inside.span())),
+            Some(string) if !string.is_empty() => Some(JinjaValue::string(string, inside.span())),
             _ => library::constant(&constant.value, place),
         }
     }
 
-    fn list(&mut self, items: &[Expr<'t>]) -> Value {
-        Value::list(items.iter().map(|item| self.expression(item)))
+    fn list(&mut self, items: &[Expr<'t>]) -> JinjaValue {
+        JinjaValue::list(items.iter().map(|item| self.expression(item)))
     }
 
-    fn arguments(&mut self, all: &[CallArg<'t>]) -> Option<Arguments<'t>> {
-        let mut found = Arguments::default();
+    fn arguments(&mut self, all: &[CallArg<'t>]) -> Option<JinjaArguments<'t>> {
+        let mut found = JinjaArguments::default();
         for argument in all {
             match argument {
                 CallArg::Pos(value) => found.listed.push(self.expression(value)),
@@ -185,39 +193,39 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// `outer.name`
-    pub(super) fn attribute(&mut self, outer: &Value, name: &str) -> Value {
+    pub(super) fn attribute(&mut self, outer: &JinjaValue, name: &str) -> JinjaValue {
         match outer {
-            Value::Map(_) => outer.get(name).cloned().unwrap_or(Value::Undefined),
-            Value::Host(host) => self.evaluator.variable_of(Some(*host), name),
-            Value::Undefined | Value::Omitted | Value::Null => Value::Undefined,
-            _ => Value::Unknown,
+            JinjaValue::Map(_) => outer.get(name).cloned().unwrap_or(JinjaValue::Undefined),
+            JinjaValue::Host(host) => self.evaluator.variable_of(Some(*host), name),
+            JinjaValue::Undefined | JinjaValue::Omitted | JinjaValue::Null => JinjaValue::Undefined,
+            _ => JinjaValue::Unknown,
         }
     }
 
     /// `outer[key]`
-    pub(super) fn item(&mut self, outer: &Value, key: &Value) -> Value {
+    pub(super) fn item(&mut self, outer: &JinjaValue, key: &JinjaValue) -> JinjaValue {
         if !self.evaluator.spend((outer.source().len() + key.source().len()) / 64) {
-            return Value::Unknown;
+            return JinjaValue::Unknown;
         }
         match (outer, key) {
-            (Value::List(_), Value::Integer(index, _)) => {
+            (JinjaValue::List(_), JinjaValue::Integer(index, _)) => {
                 let items = outer.listed();
                 from_start(*index, items.len())
                     .and_then(|at| items.get(at))
                     .cloned()
-                    .unwrap_or(Value::Undefined)
+                    .unwrap_or(JinjaValue::Undefined)
             }
-            (Value::Text(text), Value::Integer(index, _)) => {
+            (JinjaValue::Text(text), JinjaValue::Integer(index, _)) => {
                 let sign =
                     text.known().and_then(|text| text.chars().nth(from_start(*index, text.chars().count())?));
-                sign.map_or(Value::Unknown, |sign| Value::string(sign, text.place()))
+                sign.map_or(JinjaValue::Unknown, |sign| JinjaValue::string(sign, text.place()))
             }
-            _ => key.key().map_or(Value::Unknown, |name| self.attribute(outer, &name)),
+            _ => key.key().map_or(JinjaValue::Unknown, |name| self.attribute(outer, &name)),
         }
     }
 
     /// `whole[start:stop]`
-    fn slice(&mut self, slice: &Slice<'t>, place: Span) -> Option<Value> {
+    fn slice(&mut self, slice: &Slice<'t>, place: Span) -> Option<JinjaValue> {
         let whole = self.expression(&slice.expr);
         if let Some(part) = stand_in::reshaped(&whole) {
             return Some(part);
@@ -232,37 +240,37 @@ impl<'t> Pass<'_, '_, 't> {
         };
         let (start, stop) = (end(&slice.start, 0)?, end(&slice.stop, length)?);
         (slice.step.is_none() && self.evaluator.spend(whole.size())).then(|| match whole.as_str() {
-            Some(text) => Value::string(String::from_iter(text.chars().take(stop).skip(start)), place),
-            None => Value::list(whole.listed().iter().take(stop).skip(start).cloned()),
+            Some(text) => JinjaValue::string(String::from_iter(text.chars().take(stop).skip(start)), place),
+            None => JinjaValue::list(whole.listed().iter().take(stop).skip(start).cloned()),
         })
     }
 
     /// Evaluates an expression of which it is unknown whether it is reached.
-    fn if_reached(&mut self, expression: &Expr<'t>) -> Value {
+    fn if_reached(&mut self, expression: &Expr<'t>) -> JinjaValue {
         let was_uncertain = std::mem::replace(&mut self.is_uncertain, true);
         let value = self.expression(expression);
         self.is_uncertain = was_uncertain;
         value
     }
 
-    fn choice(&mut self, choice: &IfExpr<'t>, place: Span) -> Value {
+    fn choice(&mut self, choice: &IfExpr<'t>, place: Span) -> JinjaValue {
         match (self.expression(&choice.test_expr).truth(), &choice.false_expr) {
             (Some(true), _) => self.expression(&choice.true_expr),
             (Some(false), Some(other)) => self.expression(other),
-            (Some(false), None) => Value::Omitted,
+            (Some(false), None) => JinjaValue::Omitted,
             (None, other) => {
                 let both = Vec::from_iter(
                     [&choice.true_expr].into_iter().chain(other).map(|one| self.if_reached(one)),
                 );
                 match both.iter().any(|one| one.source().contains([',', '\n'])) {
-                    true => Value::string(ANY_LINES, place),
-                    false => Value::Unknown,
+                    true => JinjaValue::string(ANY_LINES, place),
+                    false => JinjaValue::Unknown,
                 }
             }
         }
     }
 
-    fn binary(&mut self, binary: &BinOp<'t>, place: Span) -> Option<Value> {
+    fn binary(&mut self, binary: &BinOp<'t>, place: Span) -> Option<JinjaValue> {
         let left = self.expression(&binary.left);
         let deciding = match binary.op {
             BinOpKind::ScAnd => false,
@@ -271,7 +279,7 @@ impl<'t> Pass<'_, '_, 't> {
             BinOpKind::Concat => {
                 let both = [(left, &binary.left), (self.expression(&binary.right), &binary.right)];
                 let [left, right] = both.map(|(value, written)| match value {
-                    Value::Unknown => Traced::hole(self.extent(written)).into(),
+                    JinjaValue::Unknown => TracedText::hole(self.extent(written)).into(),
                     known => known,
                 });
                 return self.operator(binary.op, &left, &right, place);
@@ -286,7 +294,8 @@ impl<'t> Pass<'_, '_, 't> {
             Some(_) => Some(self.expression(&binary.right)),
             // `unknown and false` is false, as long as the left side is a truth value.
             None => Some(self.if_reached(&binary.right)).filter(|right| {
-                matches!(right, Value::Bool(truth, _) if *truth == deciding) && is_condition(&binary.left)
+                matches!(right, JinjaValue::Bool(truth, _) if *truth == deciding)
+                    && is_condition(&binary.left)
             }),
         }
     }
@@ -294,35 +303,35 @@ impl<'t> Pass<'_, '_, 't> {
     pub(super) fn operator(
         &mut self,
         op: BinOpKind,
-        left: &Value,
-        right: &Value,
+        left: &JinjaValue,
+        right: &JinjaValue,
         place: Span,
-    ) -> Option<Value> {
-        if let (BinOpKind::In, Value::Map(_)) = (op, right) {
-            return Some(Value::Bool(right.get(&left.key()?).is_some(), place));
+    ) -> Option<JinjaValue> {
+        if let (BinOpKind::In, JinjaValue::Map(_)) = (op, right) {
+            return Some(JinjaValue::Bool(right.get(&left.key()?).is_some(), place));
         }
         if !self.evaluator.spend((left.size() + right.size()) / 4) {
             return None;
         }
 
         match (op, left, right) {
-            (BinOpKind::Concat | BinOpKind::Add, Value::Undefined, _)
-            | (BinOpKind::Concat | BinOpKind::Add, _, Value::Undefined) => Some(Value::Undefined),
+            (BinOpKind::Concat | BinOpKind::Add, JinjaValue::Undefined, _)
+            | (BinOpKind::Concat | BinOpKind::Add, _, JinjaValue::Undefined) => Some(JinjaValue::Undefined),
             (BinOpKind::Concat, ..)
-            | (BinOpKind::Add, Value::Text(_), Value::Text(_) | Value::Unknown)
-            | (BinOpKind::Add, Value::Unknown, Value::Text(_)) => {
-                let mut both = Traced::new("", place);
+            | (BinOpKind::Add, JinjaValue::Text(_), JinjaValue::Text(_) | JinjaValue::Unknown)
+            | (BinOpKind::Add, JinjaValue::Unknown, JinjaValue::Text(_)) => {
+                let mut both = TracedText::new("", place);
                 [left, right].into_iter().for_each(|one| both.push(&one.text(place), None));
                 Some(both.into())
             }
-            (BinOpKind::Add, Value::List(_), Value::List(_)) => {
-                Some(Value::list(left.listed().iter().chain(right.listed()).cloned()))
+            (BinOpKind::Add, JinjaValue::List(_), JinjaValue::List(_)) => {
+                Some(JinjaValue::list(left.listed().iter().chain(right.listed()).cloned()))
             }
-            (BinOpKind::In, _, Value::List(_)) => {
-                Some(Value::Bool(self.find(right, left, place)?.is_some(), place))
+            (BinOpKind::In, _, JinjaValue::List(_)) => {
+                Some(JinjaValue::Bool(self.find(right, left, place)?.is_some(), place))
             }
-            (BinOpKind::In, _, Value::Host(_)) => {
-                Some(Value::Bool(self.item(right, left).is_defined()?, place))
+            (BinOpKind::In, _, JinjaValue::Host(_)) => {
+                Some(JinjaValue::Bool(self.item(right, left).is_defined()?, place))
             }
             _ => {
                 let size = left.size() + right.size();
@@ -341,7 +350,7 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// The position of `wanted` in a list, or that it has none; `None` if that is unknown.
-    fn find(&mut self, list: &Value, wanted: &Value, place: Span) -> Option<Option<usize>> {
+    fn find(&mut self, list: &JinjaValue, wanted: &JinjaValue, place: Span) -> Option<Option<usize>> {
         let name = wanted.as_str();
         for (at, item) in list.listed().iter().enumerate() {
             let is_it = match item.as_str().zip(name) {
@@ -355,16 +364,16 @@ impl<'t> Pass<'_, '_, 't> {
         Some(None)
     }
 
-    pub(super) fn call(&mut self, call: &Call<'t>, place: Span) -> Option<Value> {
+    pub(super) fn call(&mut self, call: &Call<'t>, place: Span) -> Option<JinjaValue> {
         let arguments = self.arguments(&call.args);
         match &call.expr {
             Expr::GetAttr(method) if CHANGING.contains(&method.name) => {
                 let old = self.expression(&method.expr);
                 self.evaluator.spend(old.size() / 16 + old.entries().count());
-                self.evaluator.make(arguments.as_ref().map_or(0, Arguments::size));
+                self.evaluator.make(arguments.as_ref().map_or(0, JinjaArguments::size));
                 let new = arguments.and_then(|arguments| changed(method.name, &old, &arguments));
-                let result = new.is_some().then_some(Value::Null);
-                self.change(&method.expr, new.unwrap_or(Value::Unknown));
+                let result = new.is_some().then_some(JinjaValue::Null);
+                self.change(&method.expr, new.unwrap_or(JinjaValue::Unknown));
                 result
             }
             Expr::GetAttr(method) => {
@@ -377,36 +386,42 @@ impl<'t> Pass<'_, '_, 't> {
         }
     }
 
-    fn function(&mut self, name: &str, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
+    fn function(&mut self, name: &str, arguments: &JinjaArguments<'t>, place: Span) -> Option<JinjaValue> {
         match (name, arguments.listed.as_slice()) {
-            ("namespace" | "dict", []) => Some(Value::map(
-                arguments.named.iter().map(|(name, value)| (Value::string(*name, place), value.clone())),
+            ("namespace" | "dict", []) => Some(JinjaValue::map(
+                arguments.named.iter().map(|(name, value)| (JinjaValue::string(*name, place), value.clone())),
             )),
             ("range", [start @ .., stop]) if start.len() < 2 => {
-                let numbers = start.first().map_or(Some(0), Value::as_integer)?..stop.as_integer()?;
+                let numbers = start.first().map_or(Some(0), JinjaValue::as_integer)?..stop.as_integer()?;
                 let count = numbers.size_hint().0;
                 self.evaluator
                     .fits(count)
-                    .then(|| Value::list(numbers.map(|number| Value::Integer(number, place))))
+                    .then(|| JinjaValue::list(numbers.map(|number| JinjaValue::Integer(number, place))))
             }
             ("lookup", _) => stand_in::lookup(arguments, self.evaluator.scope.draw()?, place),
             // A macro may print anything.
             _ if !matches!(name, "query" | "q" | "now" | "range" | "dict") => {
-                Some(Value::string(ANY_LINES, place))
+                Some(JinjaValue::string(ANY_LINES, place))
             }
             _ => None,
         }
     }
 
-    fn method(&mut self, name: &str, value: &Value, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
-        if let ("get", Value::Map(_) | Value::Host(_), [key, other @ ..]) =
+    fn method(
+        &mut self,
+        name: &str,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
+        place: Span,
+    ) -> Option<JinjaValue> {
+        if let ("get", JinjaValue::Map(_) | JinjaValue::Host(_), [key, other @ ..]) =
             (name, value, arguments.listed.as_slice())
         {
             let found = self.item(value, key);
             return Some(if found.is_defined()? {
                 found
             } else {
-                other.first().cloned().unwrap_or(Value::Null)
+                other.first().cloned().unwrap_or(JinjaValue::Null)
             });
         }
         if !self.evaluator.spend(value.size() / 4) {
@@ -414,20 +429,22 @@ impl<'t> Pass<'_, '_, 't> {
         }
 
         match (name, value, arguments.listed.as_slice()) {
-            ("keys", Value::Map(_), []) => Some(Value::list(value.entries().map(|(key, _)| key.clone()))),
-            ("values", Value::Map(_), []) => {
-                Some(Value::list(value.entries().map(|(_, value)| value.clone())))
+            ("keys", JinjaValue::Map(_), []) => {
+                Some(JinjaValue::list(value.entries().map(|(key, _)| key.clone())))
             }
-            ("items", Value::Map(_), []) => Some(Value::list(
-                value.entries().map(|(key, value)| Value::list([key.clone(), value.clone()])),
+            ("values", JinjaValue::Map(_), []) => {
+                Some(JinjaValue::list(value.entries().map(|(_, value)| value.clone())))
+            }
+            ("items", JinjaValue::Map(_), []) => Some(JinjaValue::list(
+                value.entries().map(|(key, value)| JinjaValue::list([key.clone(), value.clone()])),
             )),
-            ("index", Value::List(_), [wanted]) => {
-                Some(Value::count(self.find(value, wanted, place)??, place))
+            ("index", JinjaValue::List(_), [wanted]) => {
+                Some(JinjaValue::count(self.find(value, wanted, place)??, place))
             }
-            ("join", Value::Text(_), [items]) => self.filter(
+            ("join", JinjaValue::Text(_), [items]) => self.filter(
                 "join",
                 items,
-                &Arguments { listed: vec![value.clone()], named: Vec::new() },
+                &JinjaArguments { listed: vec![value.clone()], named: Vec::new() },
                 place,
             ),
             _ => {
@@ -441,8 +458,8 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// Gives `target` a new value. It is a variable, or a part of one.
-    pub(super) fn change(&mut self, target: &Expr<'t>, new: Value) {
-        let new = if self.is_uncertain { Value::Unknown } else { new };
+    pub(super) fn change(&mut self, target: &Expr<'t>, new: JinjaValue) {
+        let new = if self.is_uncertain { JinjaValue::Unknown } else { new };
         let (outer, key) = match target {
             Expr::Var(name) => {
                 match self.locals.iter_mut().rev().find_map(|level| level.get_mut(name.id)) {
@@ -451,7 +468,7 @@ impl<'t> Pass<'_, '_, 't> {
                 }
                 return;
             }
-            Expr::GetAttr(get) => (&get.expr, Value::string(get.name, self.place(get.span()))),
+            Expr::GetAttr(get) => (&get.expr, JinjaValue::string(get.name, self.place(get.span()))),
             Expr::GetItem(get) => (&get.expr, self.expression(&get.subscript_expr)),
             _ => return self.is_lost = true,
         };
@@ -461,20 +478,24 @@ impl<'t> Pass<'_, '_, 't> {
         }
         // The other parts stay as they are.
         let was_uncertain = std::mem::take(&mut self.is_uncertain);
-        self.change(outer, whole.combine(&Value::map([(key, new)]), false));
+        self.change(outer, whole.combine(&JinjaValue::map([(key, new)]), false));
         self.is_uncertain = was_uncertain;
         self.evaluator.leave();
     }
 }
 
 /// What a method makes of its list or dictionary.
-fn changed(method: &str, old: &Value, arguments: &Arguments<'_>) -> Option<Value> {
+fn changed(method: &str, old: &JinjaValue, arguments: &JinjaArguments<'_>) -> Option<JinjaValue> {
     match (method, old, arguments.listed.as_slice()) {
-        ("append", Value::List(_), [item]) => Some(Value::list(old.listed().iter().chain([item]).cloned())),
-        ("extend", Value::List(_), [more]) => {
-            Some(Value::list(old.listed().iter().chain(&*more.items()?).cloned()))
+        ("append", JinjaValue::List(_), [item]) => {
+            Some(JinjaValue::list(old.listed().iter().chain([item]).cloned()))
         }
-        ("update", Value::Map(_), [more]) if arguments.named.is_empty() => Some(old.combine(more, false)),
+        ("extend", JinjaValue::List(_), [more]) => {
+            Some(JinjaValue::list(old.listed().iter().chain(&*more.items()?).cloned()))
+        }
+        ("update", JinjaValue::Map(_), [more]) if arguments.named.is_empty() => {
+            Some(old.combine(more, false))
+        }
         _ => None,
     }
 }

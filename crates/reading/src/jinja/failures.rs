@@ -2,7 +2,7 @@
 
 use minijinja::machinery::ast::{BinOpKind, Expr};
 
-use super::value::Value;
+use super::value::JinjaValue;
 use crate::source::Span;
 
 /// The filters that are known to fail on an undefined value.
@@ -14,16 +14,16 @@ const MOST: usize = 16;
 
 /// All that one evaluator has met.
 #[derive(Debug, Default)]
-pub struct Failures {
+pub struct JinjaFailures {
     /// The first syntax error, and what is wrong there.
     pub syntax: Option<(Span, &'static str)>,
     /// The variables that are needed, but not defined.
-    pub missing: Vec<Missing>,
+    pub missing: Vec<UndefinedVariable>,
 }
 
 /// A variable that is not defined.
 #[derive(Debug, Clone)]
-pub struct Missing {
+pub struct UndefinedVariable {
     /// The host in whose `hostvars` it was looked for.
     pub host: Option<usize>,
     /// Its name.
@@ -32,14 +32,14 @@ pub struct Missing {
     pub place: Option<Span>,
 }
 
-impl Failures {
+impl JinjaFailures {
     /// Adds those of another evaluator.
-    pub fn append(&mut self, other: Failures) {
+    pub fn append(&mut self, other: JinjaFailures) {
         self.syntax = self.syntax.or(other.syntax);
         self.miss(other.missing);
     }
 
-    pub(super) fn miss(&mut self, more: impl IntoIterator<Item = Missing>) {
+    pub(super) fn miss(&mut self, more: impl IntoIterator<Item = UndefinedVariable>) {
         self.missing.extend(more);
         self.missing.truncate(MOST);
     }
@@ -47,7 +47,7 @@ impl Failures {
 
 /// Does an expression with this result still lack the variables that its parts lack? Any other may have
 /// dealt with them, as `default` and `is defined` do.
-pub(super) fn passes_on(expression: &Expr<'_>, result: &Value) -> bool {
+pub(super) fn passes_on(expression: &Expr<'_>, result: &JinjaValue) -> bool {
     let is_strict = match expression {
         Expr::Var(_) => true,
         Expr::BinOp(binary) => !matches!(binary.op, BinOpKind::In | BinOpKind::ScAnd | BinOpKind::ScOr),

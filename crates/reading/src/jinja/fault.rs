@@ -12,7 +12,7 @@ const FOREIGN_SIGNS: [(&str, &str); 3] = [
     ("||", "write `or` in place of `||`"),
 ];
 
-pub(super) struct Fault {
+pub(super) struct JinjaSyntaxError {
     /// The start of the tag.
     pub(super) range: Range<usize>,
     pub(super) why: &'static str,
@@ -25,8 +25,8 @@ struct Block<'t> {
 }
 
 /// The first one in a template with the usual marks.
-pub(super) fn first(source: &str) -> Option<Fault> {
-    let fault = |start: usize, why| Some(Fault { range: start..start + 2, why });
+pub(super) fn first(source: &str) -> Option<JinjaSyntaxError> {
+    let fault = |start: usize, why| Some(JinjaSyntaxError { range: start..start + 2, why });
     let (mut blocks, mut from) = (Vec::new(), 0);
     while let Some(start) = source.get(from..)?.find('{').map(|at| from + at) {
         let inside = source.get(start + 2..).unwrap_or_default();

@@ -3,11 +3,11 @@
 use minijinja::machinery::ast::BinOpKind;
 use regex::{Regex, RegexBuilder};
 
-use super::evaluator::Pass;
+use super::evaluator::EvaluationPass;
 use super::growth;
-use super::library::{self, Arguments};
+use super::library::{self, JinjaArguments};
 use super::lists;
-use super::value::Value;
+use super::value::JinjaValue;
 use crate::source::Span;
 
 /// The most bytes of a compiled regular expression.
@@ -16,14 +16,14 @@ const MAX_REGEX_SIZE: usize = 256 * 1024;
 /// It takes about as long to compile one as these steps do.
 const STEPS_OF_REGEX: usize = 200;
 
-impl<'t> Pass<'_, '_, 't> {
+impl<'t> EvaluationPass<'_, '_, 't> {
     pub(super) fn filter(
         &mut self,
         name: &str,
-        value: &Value,
-        arguments: &Arguments<'t>,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
         place: Span,
-    ) -> Option<Value> {
+    ) -> Option<JinjaValue> {
         let name = name.strip_prefix("ansible.builtin.").unwrap_or(name);
         if !self.evaluator.fits(growth::of_call(name, value, arguments)) {
             return None;
@@ -38,13 +38,13 @@ impl<'t> Pass<'_, '_, 't> {
         let result = match name {
             "default" | "d" => default(value, arguments, place),
             "mandatory" => Some(value.clone()),
-            "ternary" if !matches!(value, Value::Null) => match value.truth() {
+            "ternary" if !matches!(value, JinjaValue::Null) => match value.truth() {
                 Some(true) => arguments.get(0, "true_val").cloned(),
                 Some(false) => arguments.get(1, "false_val").cloned(),
                 None => None,
             },
             "extract" => arguments.listed.split_first().map(|(outer, keys)| {
-                let keys = [value].into_iter().chain(keys.iter().flat_map(Value::listed));
+                let keys = [value].into_iter().chain(keys.iter().flat_map(JinjaValue::listed));
                 keys.fold(outer.clone(), |outer, key| self.item(&outer, key))
             }),
             "map" => self.map(value, arguments, place),
@@ -60,14 +60,14 @@ impl<'t> Pass<'_, '_, 't> {
     fn plain_filter(
         &mut self,
         name: &str,
-        value: &Value,
-        arguments: &Arguments<'t>,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
         place: Span,
-    ) -> Option<Value> {
+    ) -> Option<JinjaValue> {
         let size = value.size() + arguments.size();
         // `combine` makes a new dictionary for each one that it adds.
         let rounds =
-            if name == "combine" { arguments.listed.iter().flat_map(Value::listed).count() } else { 0 };
+            if name == "combine" { arguments.listed.iter().flat_map(JinjaValue::listed).count() } else { 0 };
         if !self.evaluator.spend(arguments.size() + size.saturating_mul(rounds) / 4) {
             return None;
         }
@@ -86,8 +86,8 @@ impl<'t> Pass<'_, '_, 't> {
     pub(super) fn test(
         &mut self,
         name: &str,
-        value: &Value,
-        arguments: &Arguments<'t>,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
         place: Span,
     ) -> Option<bool> {
         let texts = arguments.listed.iter().chain([value]).map(|one| one.source().len());
@@ -99,11 +99,11 @@ impl<'t> Pass<'_, '_, 't> {
             ("defined", _) => value.is_defined(),
             ("undefined", _) => value.is_defined().map(|is_defined| !is_defined),
             _ if value.is_defined() != Some(true) || value.is_all_hole() => None,
-            ("none", _) => Some(matches!(value, Value::Null)),
-            ("string", _) => Some(matches!(value, Value::Text(_))),
-            ("mapping", _) => Some(matches!(value, Value::Map(_) | Value::Host(_))),
+            ("none", _) => Some(matches!(value, JinjaValue::Null)),
+            ("string", _) => Some(matches!(value, JinjaValue::Text(_))),
+            ("mapping", _) => Some(matches!(value, JinjaValue::Map(_) | JinjaValue::Host(_))),
             ("sequence" | "iterable", _) => {
-                Some(matches!(value, Value::Text(_) | Value::List(_) | Value::Map(_)))
+                Some(matches!(value, JinjaValue::Text(_) | JinjaValue::List(_) | JinjaValue::Map(_)))
             }
             ("in", [all]) => self.operator(BinOpKind::In, value, all, place)?.truth(),
             ("contains", [part]) => self.operator(BinOpKind::In, part, value, place)?.truth(),
@@ -112,17 +112,19 @@ impl<'t> Pass<'_, '_, 't> {
             }
             ("search" | "regex", [_]) => Some(self.regex(arguments)?.is_match(value.as_str()?)),
             ("version" | "version_compare", [other, op]) if arguments.named.is_empty() => {
-                let numbers = |version: &Value| {
+                let numbers = |version: &JinjaValue| {
                     let text = version.text(place);
-                    let parts =
-                        text.as_str().split('.').map(|part| Some(Value::Integer(part.parse().ok()?, place)));
-                    parts.collect::<Option<Vec<_>>>().map(Value::list)
+                    let parts = text
+                        .as_str()
+                        .split('.')
+                        .map(|part| Some(JinjaValue::Integer(part.parse().ok()?, place)));
+                    parts.collect::<Option<Vec<_>>>().map(JinjaValue::list)
                 };
-                let other = Arguments { listed: vec![numbers(other)?], named: Vec::new() };
+                let other = JinjaArguments { listed: vec![numbers(other)?], named: Vec::new() };
                 library::test(op.as_str()?, &numbers(value)?, &other, place)
             }
             // For Python, `true` is a number, too.
-            ("number", _) if matches!(value, Value::Bool(..)) => Some(true),
+            ("number", _) if matches!(value, JinjaValue::Bool(..)) => Some(true),
             (name, _) => {
                 if !self.may_call_library(value.size() + arguments.size(), 0) {
                     return None;
@@ -133,16 +135,16 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// The attribute at a path such as `value.port`.
-    fn at_path(&mut self, value: &Value, path: &Value, place: Span) -> Value {
+    fn at_path(&mut self, value: &JinjaValue, path: &JinjaValue, place: Span) -> JinjaValue {
         let Some(path) = path.as_str() else { return self.item(value, path) };
         self.evaluator.spend(path.len() / 16);
         path.split('.').fold(value.clone(), |outer, name| match name.parse() {
-            Ok(index) => self.item(&outer, &Value::Integer(index, place)),
+            Ok(index) => self.item(&outer, &JinjaValue::Integer(index, place)),
             Err(_) => self.attribute(&outer, name),
         })
     }
 
-    fn map(&mut self, value: &Value, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
+    fn map(&mut self, value: &JinjaValue, arguments: &JinjaArguments<'t>, place: Span) -> Option<JinjaValue> {
         let (items, rest) = (value.items()?, arguments.after(1));
         let mut mapped = Vec::new();
         for item in items.iter() {
@@ -152,18 +154,24 @@ impl<'t> Pass<'_, '_, 't> {
 
             mapped.push(match (arguments.listed.first(), arguments.named("attribute")) {
                 (Some(filter), _) => {
-                    self.filter(filter.as_str()?, item, &rest, place).unwrap_or(Value::Unknown)
+                    self.filter(filter.as_str()?, item, &rest, place).unwrap_or(JinjaValue::Unknown)
                 }
                 (None, path) => match (self.at_path(item, path?, place), arguments.named("default")) {
-                    (Value::Undefined, Some(default)) => default.clone(),
+                    (JinjaValue::Undefined, Some(default)) => default.clone(),
                     (found, _) => found,
                 },
             });
         }
-        Some(Value::list(mapped))
+        Some(JinjaValue::list(mapped))
     }
 
-    fn select(&mut self, name: &str, value: &Value, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
+    fn select(
+        &mut self,
+        name: &str,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
+        place: Span,
+    ) -> Option<JinjaValue> {
         let (path, test) = arguments.listed.split_at_checked(usize::from(name.ends_with("attr")))?;
         let (items, rest) = (value.items()?, arguments.after(path.len() + 1));
         let mut kept = Vec::new();
@@ -181,11 +189,11 @@ impl<'t> Pass<'_, '_, 't> {
                 kept.push(item.clone());
             }
         }
-        Some(Value::list(kept))
+        Some(JinjaValue::list(kept))
     }
 
     /// The regular expression in the first argument. One with options is unknown.
-    fn regex(&mut self, arguments: &Arguments<'t>) -> Option<Regex> {
+    fn regex(&mut self, arguments: &JinjaArguments<'t>) -> Option<Regex> {
         if !arguments.named.is_empty() || !self.evaluator.spend(STEPS_OF_REGEX) {
             return None;
         }
@@ -195,25 +203,25 @@ impl<'t> Pass<'_, '_, 't> {
     fn with_regex(
         &mut self,
         name: &str,
-        value: &Value,
-        arguments: &Arguments<'t>,
+        value: &JinjaValue,
+        arguments: &JinjaArguments<'t>,
         place: Span,
-    ) -> Option<Value> {
+    ) -> Option<JinjaValue> {
         let (regex, text) = (self.regex(arguments)?, value.text(place));
         // In Python, `$` also matches before a last line end.
         let text = text.known().filter(|text| !text.ends_with('\n'))?;
 
         match (name, arguments.listed.get(1..)?) {
-            ("regex_search", []) => {
-                Some(regex.find(text).map_or(Value::Null, |found| Value::string(found.as_str(), place)))
-            }
+            ("regex_search", []) => Some(
+                regex.find(text).map_or(JinjaValue::Null, |found| JinjaValue::string(found.as_str(), place)),
+            ),
             ("regex_search", [group]) => {
                 let group: usize = group.as_str()?.strip_prefix('\\')?.parse().ok()?;
-                let Some(found) = regex.captures(text) else { return Some(Value::Null) };
-                Some(Value::list([Value::string(found.get(group)?.as_str(), place)]))
+                let Some(found) = regex.captures(text) else { return Some(JinjaValue::Null) };
+                Some(JinjaValue::list([JinjaValue::string(found.get(group)?.as_str(), place)]))
             }
             ("regex_replace", new @ ([] | [_])) => {
-                let new = replacement(new.first().map_or(Some(""), Value::as_str)?)?;
+                let new = replacement(new.first().map_or(Some(""), JinjaValue::as_str)?)?;
                 // The search for each match may go to the end of the text.
                 if !self.evaluator.spend(text.len().saturating_mul(text.len()) / 256) {
                     return None;
@@ -227,7 +235,7 @@ impl<'t> Pass<'_, '_, 't> {
                 if is_different || !self.evaluator.fits(text.len().saturating_mul(new.len()) / 16) {
                     return None;
                 }
-                Some(Value::string(regex.replace_all(text, new), place))
+                Some(JinjaValue::string(regex.replace_all(text, new), place))
             }
             _ => None,
         }
@@ -252,37 +260,41 @@ fn replacement(python: &str) -> Option<String> {
     Some(out)
 }
 
-fn default(value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
-    let needs_truth = arguments.get(1, "boolean").map_or(Some(false), Value::truth)?;
+fn default(value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> Option<JinjaValue> {
+    let needs_truth = arguments.get(1, "boolean").map_or(Some(false), JinjaValue::truth)?;
     let stays = value.is_defined()? && (!needs_truth || value.truth()?);
-    let other = || arguments.get(0, "default_value").cloned().unwrap_or_else(|| Value::string("", place));
+    let other =
+        || arguments.get(0, "default_value").cloned().unwrap_or_else(|| JinjaValue::string("", place));
     Some(if stays { value.clone() } else { other() })
 }
 
 /// The filters that turn a scalar into another scalar and keep its place.
-fn scalar(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
-    let is_collection = matches!(value, Value::List(_) | Value::Map(_));
+fn scalar(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> Option<JinjaValue> {
+    let is_collection = matches!(value, JinjaValue::List(_) | JinjaValue::Map(_));
     if (is_collection || !arguments.is_empty()) && name != "to_json" {
         return None;
     }
 
     let (own, text) = (value.place().unwrap_or(place), value.text(place));
     Some(match (name, value) {
-        ("string", Value::Undefined) => Value::Undefined,
-        ("string", Value::Unknown) => Value::Unknown,
+        ("string", JinjaValue::Undefined) => JinjaValue::Undefined,
+        ("string", JinjaValue::Unknown) => JinjaValue::Unknown,
         ("string", _) => text.into_owned().into(),
-        ("bool", Value::Text(_) | Value::Bool(..) | Value::Integer(..) | Value::Null) => {
-            Value::Bool(matches!(&*text.known()?.to_lowercase(), "true" | "yes" | "on" | "1"), own)
+        ("bool", JinjaValue::Text(_) | JinjaValue::Bool(..) | JinjaValue::Integer(..) | JinjaValue::Null) => {
+            JinjaValue::Bool(matches!(&*text.known()?.to_lowercase(), "true" | "yes" | "on" | "1"), own)
         }
-        ("int", Value::Bool(truth, _)) => Value::Integer(i64::from(*truth), own),
-        ("int", Value::Text(_) | Value::Integer(..) | Value::Float(..)) => {
+        ("int", JinjaValue::Bool(truth, _)) => JinjaValue::Integer(i64::from(*truth), own),
+        ("int", JinjaValue::Text(_) | JinjaValue::Integer(..) | JinjaValue::Float(..)) => {
             let text = text.known()?.trim();
             let whole =
                 text.split_once('.').filter(|(_, rest)| rest.bytes().all(|byte| byte.is_ascii_digit()));
             let is_word = !text.contains(|c: char| c.is_numeric()) && !matches!(text, "inf" | "nan");
-            Value::Integer(whole.map_or(text, |(whole, _)| whole).parse().ok().or(is_word.then_some(0))?, own)
+            JinjaValue::Integer(
+                whole.map_or(text, |(whole, _)| whole).parse().ok().or(is_word.then_some(0))?,
+                own,
+            )
         }
-        ("lower", Value::Bool(..)) => Value::string(text.as_str().to_lowercase(), own),
+        ("lower", JinjaValue::Bool(..)) => JinjaValue::string(text.as_str().to_lowercase(), own),
         ("trim", _) if value.place().is_some() => {
             let start = text.as_str().len() - text.as_str().trim_start().len();
             text.slice(start..start + text.as_str().trim().len()).into()
@@ -294,20 +306,20 @@ fn scalar(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> 
             }
             text.into_owned().into()
         }
-        ("basename", Value::Text(_)) => Value::string(text.known()?.rsplit('/').next()?, own),
-        ("dirname", Value::Text(_)) => {
+        ("basename", JinjaValue::Text(_)) => JinjaValue::string(text.known()?.rsplit('/').next()?, own),
+        ("dirname", JinjaValue::Text(_)) => {
             let (folder, _) = text.known()?.rsplit_once('/')?;
             if folder.is_empty() || folder.ends_with('/') {
                 return None;
             }
-            Value::string(folder, own)
+            JinjaValue::string(folder, own)
         }
-        ("comment", Value::Text(_)) => {
+        ("comment", JinjaValue::Text(_)) => {
             let lines = text
                 .as_str()
                 .split('\n')
                 .map(|line| if line.is_empty() { "#\n".to_owned() } else { format!("# {line}\n") });
-            Value::string(format!("#\n{}#", String::from_iter(lines)), place)
+            JinjaValue::string(format!("#\n{}#", String::from_iter(lines)), place)
         }
         ("to_json", _) if arguments.is_empty() => {
             let json = value.json(place);

@@ -1,13 +1,13 @@
 //! The operators, filters and methods whose result can be far larger than what they get. It is estimated
-//! before it is made, in the unit of [`Value::size`]. All others are only measured afterwards.
+//! before it is made, in the unit of [`JinjaValue::size`]. All others are only measured afterwards.
 
 use minijinja::machinery::ast::BinOpKind;
 
-use super::library::Arguments;
-use super::value::Value;
+use super::library::JinjaArguments;
+use super::value::JinjaValue;
 
 /// The largest result of an operator; 0 if it cannot grow much.
-pub(super) fn of_operator(op: BinOpKind, left: &Value, right: &Value) -> usize {
+pub(super) fn of_operator(op: BinOpKind, left: &JinjaValue, right: &JinjaValue) -> usize {
     match op {
         BinOpKind::Mul => repeated(left, right).max(repeated(right, left)),
         BinOpKind::Rem => formatted(left.source(), right.size()),
@@ -16,7 +16,7 @@ pub(super) fn of_operator(op: BinOpKind, left: &Value, right: &Value) -> usize {
 }
 
 /// The same for a filter or a method.
-pub(super) fn of_call(name: &str, value: &Value, arguments: &Arguments<'_>) -> usize {
+pub(super) fn of_call(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>) -> usize {
     match name {
         "format" => formatted(value.source(), arguments.size()),
         "join" => value.items().map_or(0, |items| items.len()).saturating_mul(arguments.size()),
@@ -25,11 +25,11 @@ pub(super) fn of_call(name: &str, value: &Value, arguments: &Arguments<'_>) -> u
     }
 }
 
-fn repeated(value: &Value, times: &Value) -> usize {
+fn repeated(value: &JinjaValue, times: &JinjaValue) -> usize {
     let times = times.as_integer().and_then(|times| usize::try_from(times).ok()).unwrap_or(0);
     match value {
-        Value::Text(text) => text.as_str().len().saturating_mul(times) / 16,
-        Value::List(_) => value.size().saturating_mul(times),
+        JinjaValue::Text(text) => text.as_str().len().saturating_mul(times) / 16,
+        JinjaValue::List(_) => value.size().saturating_mul(times),
         _ => 0,
     }
 }

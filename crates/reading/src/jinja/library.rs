@@ -8,7 +8,7 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Kwargs, ValueKind};
 use minijinja::{Environment, State, Value as Plain};
 
-use super::value::Value;
+use super::value::JinjaValue;
 use crate::hash::HashMap;
 use crate::source::Span;
 
@@ -38,29 +38,32 @@ const FILTERS: [&str; 15] = [
 
 /// The arguments of a call.
 #[derive(Default, Clone)]
-pub(super) struct Arguments<'t> {
-    pub(super) listed: Vec<Value>,
-    pub(super) named: Vec<(&'t str, Value)>,
+pub(super) struct JinjaArguments<'t> {
+    pub(super) listed: Vec<JinjaValue>,
+    pub(super) named: Vec<(&'t str, JinjaValue)>,
 }
 
-impl<'t> Arguments<'t> {
+impl<'t> JinjaArguments<'t> {
     /// The one at this position, or with this name.
-    pub(super) fn get(&self, position: usize, name: &str) -> Option<&Value> {
+    pub(super) fn get(&self, position: usize, name: &str) -> Option<&JinjaValue> {
         self.listed.get(position).or_else(|| self.named(name))
     }
 
-    pub(super) fn named(&self, name: &str) -> Option<&Value> {
+    pub(super) fn named(&self, name: &str) -> Option<&JinjaValue> {
         self.named.iter().find(|(own, _)| *own == name).map(|(_, value)| value)
     }
 
     /// Without the first `count` of the listed ones.
-    pub(super) fn after(&self, count: usize) -> Arguments<'t> {
-        Arguments { listed: self.listed.iter().skip(count).cloned().collect(), named: self.named.clone() }
+    pub(super) fn after(&self, count: usize) -> JinjaArguments<'t> {
+        JinjaArguments {
+            listed: self.listed.iter().skip(count).cloned().collect(),
+            named: self.named.clone(),
+        }
     }
 
-    /// The [`Value::size`] of all of them.
+    /// The [`JinjaValue::size`] of all of them.
     pub(super) fn size(&self) -> usize {
-        self.listed.iter().chain(self.named.iter().map(|(_, value)| value)).map(Value::size).sum()
+        self.listed.iter().chain(self.named.iter().map(|(_, value)| value)).map(JinjaValue::size).sum()
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -69,12 +72,17 @@ impl<'t> Arguments<'t> {
 }
 
 /// `left + right`, `left < right` and so on.
-pub(super) fn operator(op: BinOpKind, left: &Value, right: &Value, place: Span) -> Option<Value> {
-    if let (BinOpKind::Rem, Value::Text(_)) = (op, left) {
+pub(super) fn operator(
+    op: BinOpKind,
+    left: &JinjaValue,
+    right: &JinjaValue,
+    place: Span,
+) -> Option<JinjaValue> {
+    if let (BinOpKind::Rem, JinjaValue::Text(_)) = (op, left) {
         return filter(
             "format",
             left,
-            &Arguments { listed: right.listed().to_vec(), named: Vec::new() },
+            &JinjaArguments { listed: right.listed().to_vec(), named: Vec::new() },
             place,
         );
     }
@@ -86,18 +94,33 @@ pub(super) fn operator(op: BinOpKind, left: &Value, right: &Value, place: Span) 
     Places::default().value(&Expr::BinOp(Spanned::new(operation, Default::default())).as_const()?, place)
 }
 
-pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
+pub(super) fn filter(
+    name: &str,
+    value: &JinjaValue,
+    arguments: &JinjaArguments<'_>,
+    place: Span,
+) -> Option<JinjaValue> {
     if !FILTERS.contains(&name) {
         return None;
     }
     call(value, arguments, place, |state, all| state.apply_filter(name, all).ok())
 }
 
-pub(super) fn test(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<bool> {
+pub(super) fn test(
+    name: &str,
+    value: &JinjaValue,
+    arguments: &JinjaArguments<'_>,
+    place: Span,
+) -> Option<bool> {
     call(value, arguments, place, |state, all| state.perform_test(name, all).ok().map(Plain::from))?.truth()
 }
 
-pub(super) fn method(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
+pub(super) fn method(
+    name: &str,
+    value: &JinjaValue,
+    arguments: &JinjaArguments<'_>,
+    place: Span,
+) -> Option<JinjaValue> {
     call(value, arguments, place, |state, all| {
         let (own, rest) = all.split_first()?;
         minijinja_contrib::pycompat::unknown_method_callback(state, own, name, rest).ok()
@@ -105,11 +128,11 @@ pub(super) fn method(name: &str, value: &Value, arguments: &Arguments<'_>, place
 }
 
 fn call(
-    value: &Value,
-    arguments: &Arguments<'_>,
+    value: &JinjaValue,
+    arguments: &JinjaArguments<'_>,
     place: Span,
     run: impl FnOnce(&mut State<'_, '_>, &[Plain]) -> Option<Plain>,
-) -> Option<Value> {
+) -> Option<JinjaValue> {
     let mut places = Places::default();
     let mut all = vec![places.plain(value)?];
     for argument in &arguments.listed {
@@ -129,17 +152,17 @@ fn call(
 struct Places(HashMap<String, Option<Span>>);
 
 impl Places {
-    fn plain(&mut self, value: &Value) -> Option<Plain> {
+    fn plain(&mut self, value: &JinjaValue) -> Option<Plain> {
         let plain = match value {
-            Value::Null => Plain::from(()),
-            Value::Bool(truth, _) => Plain::from(*truth),
-            Value::Integer(number, _) => Plain::from(*number),
-            Value::Float(number, _) => Plain::from(*number),
-            Value::Text(text) => Plain::from(text.known()?),
-            Value::List(_) => {
+            JinjaValue::Null => Plain::from(()),
+            JinjaValue::Bool(truth, _) => Plain::from(*truth),
+            JinjaValue::Integer(number, _) => Plain::from(*number),
+            JinjaValue::Float(number, _) => Plain::from(*number),
+            JinjaValue::Text(text) => Plain::from(text.known()?),
+            JinjaValue::List(_) => {
                 value.listed().iter().map(|item| self.plain(item)).collect::<Option<Vec<_>>>()?.into()
             }
-            Value::Map(_) => {
+            JinjaValue::Map(_) => {
                 let entries =
                     value.entries().map(|(key, value)| Some((self.plain(key)?, self.plain(value)?)));
                 Plain::from_pairs(entries.collect::<Option<Vec<_>>>()?)
@@ -153,22 +176,22 @@ impl Places {
         Some(plain)
     }
 
-    fn value(&self, plain: &Plain, call: Span) -> Option<Value> {
+    fn value(&self, plain: &Plain, call: Span) -> Option<JinjaValue> {
         let place = || self.0.get(&plain.to_string().to_lowercase()).copied().flatten().unwrap_or(call);
         Some(match plain.kind() {
-            ValueKind::None => Value::Null,
-            ValueKind::Bool => Value::Bool(plain.is_true(), place()),
-            ValueKind::Number if plain.is_integer() => Value::Integer(plain.as_i64()?, place()),
-            ValueKind::Number => Value::Float(f64::try_from(plain.clone()).ok()?, place()),
-            ValueKind::String => Value::string(plain.as_str()?, place()),
-            ValueKind::Seq | ValueKind::Iterable => Value::list(
+            ValueKind::None => JinjaValue::Null,
+            ValueKind::Bool => JinjaValue::Bool(plain.is_true(), place()),
+            ValueKind::Number if plain.is_integer() => JinjaValue::Integer(plain.as_i64()?, place()),
+            ValueKind::Number => JinjaValue::Float(f64::try_from(plain.clone()).ok()?, place()),
+            ValueKind::String => JinjaValue::string(plain.as_str()?, place()),
+            ValueKind::Seq | ValueKind::Iterable => JinjaValue::list(
                 plain.try_iter().ok()?.map(|item| self.value(&item, call)).collect::<Option<Vec<_>>>()?,
             ),
             ValueKind::Map => {
                 let entry = |key: Plain| {
                     Some((self.value(&key, call)?, self.value(&plain.get_item(&key).ok()?, call)?))
                 };
-                Value::map(plain.try_iter().ok()?.map(entry).collect::<Option<Vec<_>>>()?)
+                JinjaValue::map(plain.try_iter().ok()?.map(entry).collect::<Option<Vec<_>>>()?)
             }
             _ => return None,
         })
@@ -176,7 +199,7 @@ impl Places {
 }
 
 /// A number, a string or a truth value in a template.
-pub(super) fn constant(plain: &Plain, place: Span) -> Option<Value> {
+pub(super) fn constant(plain: &Plain, place: Span) -> Option<JinjaValue> {
     Places::default().value(plain, place)
 }
 

@@ -8,8 +8,8 @@ use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use minijinja::machinery::ast::BinOpKind;
 
-use super::library::Arguments;
-use super::value::Value;
+use super::library::JinjaArguments;
+use super::value::JinjaValue;
 use crate::source::Span;
 use crate::text::{HOLE, Holes as _};
 
@@ -59,8 +59,8 @@ impl StandIn {
     }
 
     /// As a string that is made at `place`.
-    pub fn at(self, place: Span) -> Value {
-        Value::string(format!("{self}{HOLE}"), place)
+    pub fn at(self, place: Span) -> JinjaValue {
+        JinjaValue::string(format!("{self}{HOLE}"), place)
     }
 
     /// The stand-ins in a text, each with the position of its hole.
@@ -99,11 +99,11 @@ pub fn draws(command: &str) -> bool {
 /// The result of a filter or a method that cannot be computed. `drawn` was not used before.
 pub(super) fn filter(
     name: &str,
-    value: &Value,
-    arguments: &Arguments<'_>,
+    value: &JinjaValue,
+    arguments: &JinjaArguments<'_>,
     drawn: StandIn,
     place: Span,
-) -> Option<Value> {
+) -> Option<JinjaValue> {
     let name = name.rsplit('.').next()?;
     match name {
         "random" if value.as_integer()? >= MIN_RANDOM_RANGE => match arguments.named("seed") {
@@ -113,7 +113,7 @@ pub(super) fn filter(
         "to_uuid" | "hash" | "md5" | "sha1" | "checksum" => {
             Some(hashed(name, value, arguments, place)?.at(place))
         }
-        "length" => StandIn::of(value.source()).and(Some(Value::count(LENGTH, place))),
+        "length" => StandIn::of(value.source()).and(Some(JinjaValue::count(LENGTH, place))),
         "quote" | "strip" | "rstrip" => StandIn::of(value.source()).and(Some(value.clone())),
         "b64encode" | "b64decode" | "lower" | "upper" | "replace" | "regex_replace" | "truncate" => {
             reshaped(value)
@@ -122,20 +122,20 @@ pub(super) fn filter(
     }
 }
 
-fn hashed(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<StandIn> {
+fn hashed(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> Option<StandIn> {
     let inputs = inputs(value, arguments, place);
     let kind = if inputs.has_hole() { StandIn::of(&inputs)?.kind.max(Hashed) } else { Hashed };
     Some(StandIn::new(kind, (name, inputs)))
 }
 
-fn inputs(value: &Value, arguments: &Arguments<'_>, place: Span) -> String {
+fn inputs(value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> String {
     let named = arguments.named.iter().map(|(_, value)| value);
     let all = [value].into_iter().chain(&arguments.listed).chain(named);
-    Value::list(all.cloned()).json(place).as_str().to_owned()
+    JinjaValue::list(all.cloned()).json(place).as_str().to_owned()
 }
 
 /// A part or another spelling of a stand-in, which is as random as the whole.
-pub(super) fn reshaped(value: &Value) -> Option<Value> {
+pub(super) fn reshaped(value: &JinjaValue) -> Option<JinjaValue> {
     let whole = StandIn::of(value.source())?;
     // Of a longer text or of a host name, only a common part may be left.
     if whole.kind == Fact || !value.source().starts_with(&whole.to_string()) {
@@ -145,10 +145,10 @@ pub(super) fn reshaped(value: &Value) -> Option<Value> {
 }
 
 /// The result of `lookup`, which runs again each time that its variable is used.
-pub(super) fn lookup(arguments: &Arguments<'_>, drawn: StandIn, place: Span) -> Option<Value> {
+pub(super) fn lookup(arguments: &JinjaArguments<'_>, drawn: StandIn, place: Span) -> Option<JinjaValue> {
     let plugin = arguments.listed.first()?.as_str()?.rsplit('.').next()?;
-    let term = arguments.listed.get(1).map_or("", Value::source);
-    let inputs = inputs(&Value::Null, arguments, place);
+    let term = arguments.listed.get(1).map_or("", JinjaValue::source);
+    let inputs = inputs(&JinjaValue::Null, arguments, place);
 
     let result = match plugin {
         _ if inputs.contains("seed") || arguments.named("seed").is_some() => return None,
@@ -165,9 +165,14 @@ pub(super) fn lookup(arguments: &Arguments<'_>, drawn: StandIn, place: Span) -> 
 }
 
 /// A stand-in is not empty.
-pub(super) fn comparison(op: BinOpKind, left: &Value, right: &Value, place: Span) -> Option<Value> {
+pub(super) fn comparison(
+    op: BinOpKind,
+    left: &JinjaValue,
+    right: &JinjaValue,
+    place: Span,
+) -> Option<JinjaValue> {
     let is_known = matches!(op, BinOpKind::Eq | BinOpKind::Ne)
         && right.as_str() == Some("")
         && StandIn::of(left.source()).is_some();
-    is_known.then_some(Value::Bool(matches!(op, BinOpKind::Ne), place))
+    is_known.then_some(JinjaValue::Bool(matches!(op, BinOpKind::Ne), place))
 }

@@ -5,10 +5,10 @@ use minijinja::machinery::{
     ast::{Expr, ForLoop, IfCond, Spanned, Stmt},
 };
 
-use super::evaluator::{Local, Pass};
+use super::evaluator::{EvaluationPass, TemplateVariable};
 use super::fault;
-use super::traced::{ANY_LINES, Traced};
-use super::value::Value;
+use super::traced::{ANY_LINES, TracedText};
+use super::value::JinjaValue;
 use crate::hash::HashMap;
 use crate::source::Span;
 use crate::text::Slice;
@@ -17,37 +17,37 @@ use crate::text::Slice;
 const STEPS_OF_ROUND: usize = 16;
 
 /// What a template has printed.
-pub(super) struct Output {
-    text: Traced,
+pub(super) struct TemplateOutput {
+    text: TracedText,
     /// How many expressions and texts that were.
     count: usize,
     /// The value of the last expression.
-    last: Option<Value>,
+    last: Option<JinjaValue>,
     has_undefined: bool,
 }
 
-impl Output {
-    fn new(place: Span) -> Output {
-        Output { text: Traced::new("", place), count: 0, last: None, has_undefined: false }
+impl TemplateOutput {
+    fn new(place: Span) -> TemplateOutput {
+        TemplateOutput { text: TracedText::new("", place), count: 0, last: None, has_undefined: false }
     }
 
-    pub(super) fn into_text(self) -> Traced {
+    pub(super) fn into_text(self) -> TracedText {
         self.text
     }
 
     /// A template that prints one expression and nothing else has the type of that expression.
-    pub(super) fn into_value(self) -> Value {
+    pub(super) fn into_value(self) -> JinjaValue {
         let text = self.text.as_str().trim();
         let ends = text.chars().next().zip(text.chars().next_back());
         match self.last {
-            Some(Value::Omitted) => self.text.into(),
-            Some(Value::Text(only)) if self.count == 1 && only.as_str() == self.text.as_str() => {
-                Value::Text(only)
+            Some(JinjaValue::Omitted) => self.text.into(),
+            Some(JinjaValue::Text(only)) if self.count == 1 && only.as_str() == self.text.as_str() => {
+                JinjaValue::Text(only)
             }
-            Some(only) if self.count == 1 && !matches!(only, Value::Text(_)) => only,
-            _ if self.has_undefined => Value::Undefined,
+            Some(only) if self.count == 1 && !matches!(only, JinjaValue::Text(_)) => only,
+            _ if self.has_undefined => JinjaValue::Undefined,
             // Up to 2.18, Ansible makes a list or a dictionary of it.
-            _ if matches!(ends, Some(('[', ']') | ('{', '}'))) => Value::Unknown,
+            _ if matches!(ends, Some(('[', ']') | ('{', '}'))) => JinjaValue::Unknown,
             _ => self.text.into(),
         }
     }
@@ -57,21 +57,21 @@ impl Output {
         self.text.push_lines(text);
     }
 
-    fn print(&mut self, value: Value, place: Span) {
-        if !matches!(value, Value::Null) {
+    fn print(&mut self, value: JinjaValue, place: Span) {
+        if !matches!(value, JinjaValue::Null) {
             self.text.push(&value.text(place), Some(place));
         }
         self.count += 1;
-        self.has_undefined |= matches!(value, Value::Undefined);
+        self.has_undefined |= matches!(value, JinjaValue::Undefined);
         self.last = Some(value);
     }
 }
 
-impl<'t> Pass<'_, '_, 't> {
+impl<'t> EvaluationPass<'_, '_, 't> {
     /// Runs the whole template; `None` if it is not valid, or beyond a limit.
-    pub(super) fn template(&mut self) -> Option<Output> {
+    pub(super) fn template(&mut self) -> Option<TemplateOutput> {
         let header = self.source.as_str().strip_prefix("#jinja2:").and_then(|rest| rest.lines().next());
-        let (mut out, syntax) = (Output::new(self.source.span()), self.take_syntax()?);
+        let (mut out, syntax) = (TemplateOutput::new(self.source.span()), self.take_syntax()?);
         let source = self.source.as_str();
         if !self.evaluator.may_parse(source, false, &syntax) {
             return None;
@@ -101,7 +101,7 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// `None` if the rest of the template cannot be followed.
-    fn statements(&mut self, all: &[Stmt<'t>], out: &mut Output) -> Option<()> {
+    fn statements(&mut self, all: &[Stmt<'t>], out: &mut TemplateOutput) -> Option<()> {
         if !self.evaluator.enter(1 + all.len()) {
             return None;
         }
@@ -111,7 +111,7 @@ impl<'t> Pass<'_, '_, 't> {
         result
     }
 
-    fn statement(&mut self, statement: &Stmt<'t>, out: &mut Output) -> Option<()> {
+    fn statement(&mut self, statement: &Stmt<'t>, out: &mut TemplateOutput) -> Option<()> {
         match statement {
             Stmt::EmitRaw(raw) => {
                 let start = raw.raw.as_ptr().addr().checked_sub(self.source.as_str().as_ptr().addr())?;
@@ -134,11 +134,11 @@ impl<'t> Pass<'_, '_, 't> {
                 self.assign(&set.target, value, makes_value(&set.expr));
             }
             Stmt::SetBlock(set) => {
-                let mut inner = Output::new(self.place(set.span()));
+                let mut inner = TemplateOutput::new(self.place(set.span()));
                 self.statements(&set.body, &mut inner)?;
                 self.assign(
                     &set.target,
-                    if set.filter.is_none() { inner.text.into() } else { Value::Unknown },
+                    if set.filter.is_none() { inner.text.into() } else { JinjaValue::Unknown },
                     true,
                 );
             }
@@ -147,7 +147,7 @@ impl<'t> Pass<'_, '_, 't> {
             Stmt::Macro(_) | Stmt::Import(_) | Stmt::FromImport(_) => {}
             Stmt::Include(include) => {
                 out.print(
-                    Value::string([ANY_LINES, "\n"].concat(), self.place(include.span())),
+                    JinjaValue::string([ANY_LINES, "\n"].concat(), self.place(include.span())),
                     self.place(include.span()),
                 );
             }
@@ -167,7 +167,7 @@ impl<'t> Pass<'_, '_, 't> {
         self.source.range(start..self.source.as_str().len() - after.len()).span()
     }
 
-    fn choose(&mut self, choice: &Spanned<IfCond<'t>>, out: &mut Output) -> Option<()> {
+    fn choose(&mut self, choice: &Spanned<IfCond<'t>>, out: &mut TemplateOutput) -> Option<()> {
         match self.expression(&choice.expr).truth() {
             Some(true) => self.statements(&choice.true_body, out),
             Some(false) => self.statements(&choice.false_body, out),
@@ -176,24 +176,24 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// Tries two `bodies`, of which it is unknown which one runs, because of the expression at `place`.
-    fn perhaps(&mut self, bodies: [&[Stmt<'t>]; 2], place: Span, out: &mut Output) -> Option<()> {
+    fn perhaps(&mut self, bodies: [&[Stmt<'t>]; 2], place: Span, out: &mut TemplateOutput) -> Option<()> {
         let was_uncertain = std::mem::replace(&mut self.is_uncertain, true);
         let mut texts = Vec::new();
         for body in bodies {
-            let mut inner = Output::new(place);
+            let mut inner = TemplateOutput::new(place);
             self.statements(body, &mut inner)?;
             texts.extend(Some(inner.text.as_str().to_owned()).filter(|text| !text.is_empty()));
         }
         self.is_uncertain = was_uncertain;
         if !texts.is_empty() {
             let end = if texts.iter().any(|text| text.ends_with('\n')) { "\n" } else { "" };
-            out.print(Value::string([ANY_LINES, end].concat(), place), place);
+            out.print(JinjaValue::string([ANY_LINES, end].concat(), place), place);
         }
         self.evaluator.uncertain.extend(texts);
         Some(())
     }
 
-    fn repeat(&mut self, each: &Spanned<ForLoop<'t>>, out: &mut Output) -> Option<()> {
+    fn repeat(&mut self, each: &Spanned<ForLoop<'t>>, out: &mut TemplateOutput) -> Option<()> {
         let written = self.written(each.span()).as_str();
         self.evaluator.spend(written.len() / 256);
         let may_test = ["default", "defined", "d("].iter().any(|guard| written.contains(guard));
@@ -210,7 +210,7 @@ impl<'t> Pass<'_, '_, 't> {
                 }
             }
             None => {
-                self.begin_round(&each.target, Value::Unknown, Value::Unknown);
+                self.begin_round(&each.target, JinjaValue::Unknown, JinjaValue::Unknown);
                 self.perhaps([&each.body, &each.else_body], place, out)?;
             }
         }
@@ -219,7 +219,7 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// The items for which the condition of a loop holds, if that is known.
-    fn chosen(&mut self, each: &ForLoop<'t>, items: &[Value]) -> Option<Vec<Value>> {
+    fn chosen(&mut self, each: &ForLoop<'t>, items: &[JinjaValue]) -> Option<Vec<JinjaValue>> {
         if !self.evaluator.spend(items.len()) {
             return None;
         }
@@ -227,7 +227,7 @@ impl<'t> Pass<'_, '_, 't> {
 
         let mut kept = Vec::new();
         for item in items {
-            self.begin_round(&each.target, item.clone(), Value::Unknown);
+            self.begin_round(&each.target, item.clone(), JinjaValue::Unknown);
             if self.expression(condition).truth()? {
                 kept.push(item.clone());
             }
@@ -236,10 +236,10 @@ impl<'t> Pass<'_, '_, 't> {
     }
 
     /// What one round of a loop sets is gone in the next.
-    fn begin_round(&mut self, target: &Expr<'t>, item: Value, position: Value) {
+    fn begin_round(&mut self, target: &Expr<'t>, item: JinjaValue, position: JinjaValue) {
         if let Some(own) = self.locals.last_mut() {
             own.clear();
-            own.insert("loop", Local { value: position, is_own: false });
+            own.insert("loop", TemplateVariable { value: position, is_own: false });
         }
         // Even if the loop may not run, this is what it gets if it does.
         let was_uncertain = std::mem::take(&mut self.is_uncertain);
@@ -247,12 +247,12 @@ impl<'t> Pass<'_, '_, 't> {
         self.is_uncertain = was_uncertain;
     }
 
-    fn assign(&mut self, target: &Expr<'t>, value: Value, is_own: bool) {
+    fn assign(&mut self, target: &Expr<'t>, value: JinjaValue, is_own: bool) {
         let parts = match target {
             Expr::Var(name) => {
-                let value = if self.is_uncertain { Value::Unknown } else { value };
+                let value = if self.is_uncertain { JinjaValue::Unknown } else { value };
                 return self.locals.last_mut().into_iter().for_each(|own| {
-                    own.insert(name.id, Local { value: value.clone(), is_own });
+                    own.insert(name.id, TemplateVariable { value: value.clone(), is_own });
                 });
             }
             Expr::List(list) => &list.items,
@@ -265,7 +265,7 @@ impl<'t> Pass<'_, '_, 't> {
         for (at, part) in parts.iter().enumerate() {
             self.assign(
                 part,
-                items.as_ref().and_then(|items| items.get(at)).cloned().unwrap_or(Value::Unknown),
+                items.as_ref().and_then(|items| items.get(at)).cloned().unwrap_or(JinjaValue::Unknown),
                 false,
             );
         }
@@ -282,7 +282,7 @@ fn makes_value(expression: &Expr<'_>) -> bool {
 }
 
 /// The variable `loop`.
-fn position(items: &[Value], index: usize, place: Span) -> Value {
+fn position(items: &[JinjaValue], index: usize, place: Span) -> JinjaValue {
     let left = items.len() - index;
     let numbers = [
         ("index0", index),
@@ -291,16 +291,16 @@ fn position(items: &[Value], index: usize, place: Span) -> Value {
         ("revindex", left),
         ("length", items.len()),
     ];
-    let numbers = numbers.map(|(name, number)| (name, Value::count(number, place)));
-    let ends =
-        [("first", index == 0), ("last", left == 1)].map(|(name, is_it)| (name, Value::Bool(is_it, place)));
+    let numbers = numbers.map(|(name, number)| (name, JinjaValue::count(number, place)));
+    let ends = [("first", index == 0), ("last", left == 1)]
+        .map(|(name, is_it)| (name, JinjaValue::Bool(is_it, place)));
     let others = [("previtem", index.checked_sub(1)), ("nextitem", Some(index + 1))];
     let others = others.into_iter().filter_map(|(name, at)| Some((name, items.get(at?)?.clone())));
-    Value::map(
+    JinjaValue::map(
         numbers
             .into_iter()
             .chain(ends)
             .chain(others)
-            .map(|(name, value)| (Value::string(name, place), value)),
+            .map(|(name, value)| (JinjaValue::string(name, place), value)),
     )
 }

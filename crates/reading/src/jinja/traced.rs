@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::source::render::Origin;
+use crate::source::render::RenderedOrigin;
 use crate::source::{FileId, Sources, Span};
 use crate::text::{HOLE, Holes as _, Slice, Text};
 
@@ -11,7 +11,7 @@ pub const ANY_LINES: &str = "\u{fdd0}\u{fdd0}";
 
 /// Unlike the pieces of a `Text`, its parts may be inside each other: a variable is made of other variables.
 #[derive(Debug, Clone)]
-pub struct Traced {
+pub struct TracedText {
     string: String,
     place: Span,
     /// Each comes before those inside it.
@@ -25,15 +25,15 @@ struct Part {
     through: Option<Span>,
 }
 
-impl Traced {
+impl TracedText {
     /// A string that is written or computed at `place`.
-    pub fn new(string: impl Into<String>, place: Span) -> Traced {
-        Traced { string: string.into(), place, parts: Vec::new() }
+    pub fn new(string: impl Into<String>, place: Span) -> TracedText {
+        TracedText { string: string.into(), place, parts: Vec::new() }
     }
 
     /// An unknown string.
-    pub fn hole(place: Span) -> Traced {
-        Traced::new(HOLE, place)
+    pub fn hole(place: Span) -> TracedText {
+        TracedText::new(HOLE, place)
     }
 
     /// The string, with [`HOLE`] for each unknown part.
@@ -76,14 +76,14 @@ impl Traced {
         let mut start = 0;
         for line in text.as_str().split_inclusive('\n') {
             let content = text.range(start..start + line.trim_end_matches(['\r', '\n']).len());
-            self.push(&Traced::new(content.as_str(), content.span()), None);
+            self.push(&TracedText::new(content.as_str(), content.span()), None);
             self.push_str(if line.ends_with('\n') { "\n" } else { "" });
             start += line.len();
         }
     }
 
     /// Appends `other`, which the expression at `through` has put here.
-    pub fn push(&mut self, other: &Traced, through: Option<Span>) {
+    pub fn push(&mut self, other: &TracedText, through: Option<Span>) {
         let whole = Part { range: 0..other.string.len(), source: other.place, through: None };
         let shift = self.string.len();
         let parts = [&whole].into_iter().chain(&other.parts).filter(|part| !part.range.is_empty());
@@ -96,7 +96,7 @@ impl Traced {
     }
 
     /// Appends the parts of `other`, which is no unit of its own.
-    pub fn extend(&mut self, other: Traced) {
+    pub fn extend(&mut self, other: TracedText) {
         let shift = self.string.len();
         let moved = |part: Part| Part { range: part.range.start + shift..part.range.end + shift, ..part };
         self.parts.extend(other.parts.into_iter().map(moved));
@@ -104,11 +104,11 @@ impl Traced {
     }
 
     /// The bytes in `range`.
-    pub fn slice(&self, range: Range<usize>) -> Traced {
+    pub fn slice(&self, range: Range<usize>) -> TracedText {
         let cut = |at: usize| at.clamp(range.start, range.end) - range.start;
         let parts =
             self.parts.iter().map(|part| Part { range: cut(part.range.start)..cut(part.range.end), ..*part });
-        Traced {
+        TracedText {
             string: self.string.get(range.clone()).unwrap_or_default().to_owned(),
             place: self.place,
             parts: parts.filter(|part| !part.range.is_empty()).collect(),
@@ -116,7 +116,7 @@ impl Traced {
     }
 
     /// Puts `new` in the place of each of the `ranges`, which are sorted and do not overlap.
-    pub fn replace(&self, ranges: &[Range<usize>], new: &str) -> Traced {
+    pub fn replace(&self, ranges: &[Range<usize>], new: &str) -> TracedText {
         let (mut string, mut ends, mut from) = (String::new(), Vec::new(), 0);
         for range in ranges {
             string.extend([self.string.get(from..range.start).unwrap_or_default(), new]);
@@ -132,7 +132,7 @@ impl Traced {
             .parts
             .iter()
             .map(|part| Part { range: moved(part.range.start)..moved(part.range.end), ..*part });
-        Traced { string, place: self.place, parts: parts.filter(|part| !part.range.is_empty()).collect() }
+        TracedText { string, place: self.place, parts: parts.filter(|part| !part.range.is_empty()).collect() }
     }
 
     /// The same string, with the innermost place of each part.
@@ -160,7 +160,7 @@ impl Traced {
     /// Adds it to `sources` as a file that was rendered from the one with its place.
     pub fn to_file(&self, sources: &mut Sources) -> FileId {
         let file = sources.add_rendered(self.place.file, &self.string);
-        let origin = |part: &Part| Origin {
+        let origin = |part: &Part| RenderedOrigin {
             rendered: Span::new(file, part.range.clone()),
             source: part.source,
             through: part.through,

@@ -5,16 +5,16 @@ use std::rc::Rc;
 
 use indexmap::IndexMap;
 
-use super::traced::Traced;
+use super::traced::TracedText;
 use crate::source::Span;
 use crate::text::{HOLE, Text};
 
-/// About the memory that one unit of [`Value::size`] takes.
+/// About the memory that one unit of [`JinjaValue::size`] takes.
 pub(super) const BYTES_OF_UNIT: usize = 32;
 
 /// A copy costs nearly nothing.
 #[derive(Debug, Clone)]
-pub enum Value {
+pub enum JinjaValue {
     /// Anything, or nothing at all.
     Unknown,
     /// No variable or key has this name.
@@ -30,11 +30,11 @@ pub enum Value {
     /// Any other number.
     Float(f64, Span),
     /// A string, which may have holes.
-    Text(Rc<Traced>),
+    Text(Rc<TracedText>),
     /// A list or a tuple.
-    List(Rc<Nested<Vec<Value>>>),
+    List(Rc<JinjaCollection<Vec<JinjaValue>>>),
     /// A dictionary.
-    Map(Rc<Nested<Entries>>),
+    Map(Rc<JinjaCollection<Entries>>),
     /// The variables of the host with this number, as in `hostvars`.
     Host(usize),
     /// A string with tags, which is filled in when it is used.
@@ -42,11 +42,11 @@ pub enum Value {
 }
 
 /// Keys and values, by the name of the key.
-type Entries = IndexMap<String, (Value, Value), foldhash::fast::RandomState>;
+type Entries = IndexMap<String, (JinjaValue, JinjaValue), foldhash::fast::RandomState>;
 
 /// The contents of a list or a dictionary.
 #[derive(Debug)]
-pub struct Nested<T> {
+pub struct JinjaCollection<T> {
     contents: T,
     measure: Measure,
 }
@@ -61,9 +61,9 @@ struct Measure {
 
 impl Measure {
     /// That of a list of `values`.
-    fn around<'v>(values: impl Iterator<Item = &'v Value>) -> Measure {
+    fn around<'v>(values: impl Iterator<Item = &'v JinjaValue>) -> Measure {
         let mut all = Measure { size: 1, depth: 1, ..Measure::default() };
-        for one in values.map(Value::measure) {
+        for one in values.map(JinjaValue::measure) {
             all.size = all.size.saturating_add(one.size);
             all.depth = all.depth.max(one.depth + 1);
             all.has_templates |= one.has_templates;
@@ -73,61 +73,65 @@ impl Measure {
     }
 }
 
-impl From<Traced> for Value {
-    fn from(text: Traced) -> Value {
-        Value::Text(Rc::new(text))
+impl From<TracedText> for JinjaValue {
+    fn from(text: TracedText) -> JinjaValue {
+        JinjaValue::Text(Rc::new(text))
     }
 }
 
-impl Value {
+impl JinjaValue {
     /// A string at `place`.
-    pub fn string(string: impl Into<String>, place: Span) -> Value {
-        Traced::new(string, place).into()
+    pub fn string(string: impl Into<String>, place: Span) -> JinjaValue {
+        TracedText::new(string, place).into()
     }
 
     /// A string in a file of variables or tasks, which may be a template.
-    pub fn written(text: Text) -> Value {
+    pub fn written(text: Text) -> JinjaValue {
         match ["{{", "{%", "{#"].iter().any(|tag| text.as_str().contains(tag)) {
-            true => Value::Template(Rc::new(text)),
-            false => Value::string(text.as_str(), text.span()),
+            true => JinjaValue::Template(Rc::new(text)),
+            false => JinjaValue::string(text.as_str(), text.span()),
         }
     }
 
     /// A list.
-    pub fn list(items: impl IntoIterator<Item = Value>) -> Value {
+    pub fn list(items: impl IntoIterator<Item = JinjaValue>) -> JinjaValue {
         let contents = Vec::from_iter(items);
         let measure = Measure::around(contents.iter());
-        Value::List(Rc::new(Nested { contents, measure }))
+        JinjaValue::List(Rc::new(JinjaCollection { contents, measure }))
     }
 
     /// A dictionary. Of two entries with one key, the later one counts.
-    pub fn map(entries: impl IntoIterator<Item = (Value, Value)>) -> Value {
+    pub fn map(entries: impl IntoIterator<Item = (JinjaValue, JinjaValue)>) -> JinjaValue {
         let named = entries.into_iter().map(|entry| Some((entry.0.key()?.into_owned(), entry)));
-        let Some(contents) = named.collect::<Option<Entries>>() else { return Value::Unknown };
+        let Some(contents) = named.collect::<Option<Entries>>() else { return JinjaValue::Unknown };
         let mut measure = Measure::around(contents.values().map(|(_, value)| value));
         measure.size = measure.size.saturating_add(contents.keys().map(|key| 1 + key.len() / 16).sum());
-        Value::Map(Rc::new(Nested { contents, measure }))
+        JinjaValue::Map(Rc::new(JinjaCollection { contents, measure }))
     }
 
     /// A truth value, or an unknown one.
-    pub(super) fn of_truth(truth: Option<bool>, place: Span) -> Value {
-        truth.map_or(Value::Unknown, |truth| Value::Bool(truth, place))
+    pub(super) fn of_truth(truth: Option<bool>, place: Span) -> JinjaValue {
+        truth.map_or(JinjaValue::Unknown, |truth| JinjaValue::Bool(truth, place))
     }
 
     /// A number of things.
-    pub fn count(count: usize, place: Span) -> Value {
-        i64::try_from(count).map_or(Value::Unknown, |count| Value::Integer(count, place))
+    pub fn count(count: usize, place: Span) -> JinjaValue {
+        i64::try_from(count).map_or(JinjaValue::Unknown, |count| JinjaValue::Integer(count, place))
     }
 
     fn measure(&self) -> Measure {
         match self {
-            Value::List(list) => list.measure,
-            Value::Map(map) => map.measure,
-            Value::Text(text) => Measure { size: text.size(), ..Measure::default() },
-            Value::Template(text) => {
+            JinjaValue::List(list) => list.measure,
+            JinjaValue::Map(map) => map.measure,
+            JinjaValue::Text(text) => Measure { size: text.size(), ..Measure::default() },
+            JinjaValue::Template(text) => {
                 Measure { size: 1 + text.as_str().len() / 16, has_templates: true, ..Measure::default() }
             }
-            _ => Measure { size: 1, has_undefined: matches!(self, Value::Undefined), ..Measure::default() },
+            _ => Measure {
+                size: 1,
+                has_undefined: matches!(self, JinjaValue::Undefined),
+                ..Measure::default()
+            },
         }
     }
 
@@ -149,9 +153,9 @@ impl Value {
     /// Was it just made? A copy of another value takes no memory.
     pub(super) fn is_new(&self) -> bool {
         match self {
-            Value::Text(text) => Rc::strong_count(text) == 1,
-            Value::List(list) => Rc::strong_count(list) == 1,
-            Value::Map(map) => Rc::strong_count(map) == 1,
+            JinjaValue::Text(text) => Rc::strong_count(text) == 1,
+            JinjaValue::List(list) => Rc::strong_count(list) == 1,
+            JinjaValue::Map(map) => Rc::strong_count(map) == 1,
             _ => false,
         }
     }
@@ -167,80 +171,84 @@ impl Value {
     /// Its name as a key. That of a number differs from that of a string.
     pub(super) fn key(&self) -> Option<Cow<'_, str>> {
         match self {
-            Value::Integer(number, _) => Some(format!("\0{number}").into()),
-            Value::Bool(truth, _) => Some(format!("\0{}", u8::from(*truth)).into()),
+            JinjaValue::Integer(number, _) => Some(format!("\0{number}").into()),
+            JinjaValue::Bool(truth, _) => Some(format!("\0{}", u8::from(*truth)).into()),
             other => other.as_str().map(Cow::Borrowed),
         }
     }
 
     /// The string, if it is a known one.
     pub fn as_str(&self) -> Option<&str> {
-        if let Value::Text(text) = self { text.known() } else { None }
+        if let JinjaValue::Text(text) = self { text.known() } else { None }
     }
 
     /// The string as it is written, with its tags and holes. Empty for other values.
     pub fn source(&self) -> &str {
         match self {
-            Value::Text(text) => text.as_str(),
-            Value::Template(text) => text.as_str(),
+            JinjaValue::Text(text) => text.as_str(),
+            JinjaValue::Template(text) => text.as_str(),
             _ => "",
         }
     }
 
     /// The whole number, if it is one.
     pub fn as_integer(&self) -> Option<i64> {
-        if let Value::Integer(number, _) = self { Some(*number) } else { None }
+        if let JinjaValue::Integer(number, _) = self { Some(*number) } else { None }
     }
 
     /// The place of a scalar.
     pub fn place(&self) -> Option<Span> {
         match self {
-            Value::Bool(_, place) | Value::Integer(_, place) | Value::Float(_, place) => Some(*place),
-            Value::Text(text) => Some(text.place()),
-            Value::Template(text) => Some(text.span()),
+            JinjaValue::Bool(_, place) | JinjaValue::Integer(_, place) | JinjaValue::Float(_, place) => {
+                Some(*place)
+            }
+            JinjaValue::Text(text) => Some(text.place()),
+            JinjaValue::Template(text) => Some(text.span()),
             _ => None,
         }
     }
 
     /// The items of a list; for any other value but `none`, the value itself.
-    pub fn listed(&self) -> &[Value] {
+    pub fn listed(&self) -> &[JinjaValue] {
         match self {
-            Value::List(list) => &list.contents,
-            Value::Null => &[],
+            JinjaValue::List(list) => &list.contents,
+            JinjaValue::Null => &[],
             other => std::slice::from_ref(other),
         }
     }
 
     /// The keys and values of a dictionary; none for other values.
-    pub fn entries(&self) -> impl DoubleEndedIterator<Item = &(Value, Value)> {
-        let map = if let Value::Map(map) = self { Some(map) } else { None };
+    pub fn entries(&self) -> impl DoubleEndedIterator<Item = &(JinjaValue, JinjaValue)> {
+        let map = if let JinjaValue::Map(map) = self { Some(map) } else { None };
         map.into_iter().flat_map(|map| map.contents.values())
     }
 
     /// The value of a key in a dictionary.
-    pub fn get(&self, key: &str) -> Option<&Value> {
-        if let Value::Map(map) = self { map.contents.get(key).map(|(_, value)| value) } else { None }
+    pub fn get(&self, key: &str) -> Option<&JinjaValue> {
+        if let JinjaValue::Map(map) = self { map.contents.get(key).map(|(_, value)| value) } else { None }
     }
 
     /// What a loop over it gets, if that is known.
-    pub fn items(&self) -> Option<Cow<'_, [Value]>> {
+    pub fn items(&self) -> Option<Cow<'_, [JinjaValue]>> {
         match self {
-            Value::List(list) => Some(Cow::Borrowed(&list.contents)),
-            Value::Map(_) => Some(self.entries().map(|(key, _)| key.clone()).collect()),
+            JinjaValue::List(list) => Some(Cow::Borrowed(&list.contents)),
+            JinjaValue::Map(_) => Some(self.entries().map(|(key, _)| key.clone()).collect()),
             _ => None,
         }
     }
 
     /// This dictionary with the entries of `other`. With `deep`, dictionaries in both are combined, too.
-    pub fn combine(&self, other: &Value, deep: bool) -> Value {
-        let (Value::Map(_), Value::Map(_)) = (self, other) else { return Value::Unknown };
+    pub fn combine(&self, other: &JinjaValue, deep: bool) -> JinjaValue {
+        let (JinjaValue::Map(_), JinjaValue::Map(_)) = (self, other) else { return JinjaValue::Unknown };
         let later = other.entries().map(|(key, new)| match key.key().and_then(|key| self.get(&key)) {
-            Some(old @ (Value::Map(_) | Value::Unknown)) if deep && matches!(new, Value::Map(_)) => {
+            Some(old @ (JinjaValue::Map(_) | JinjaValue::Unknown))
+                if deep && matches!(new, JinjaValue::Map(_)) =>
+            {
                 (key.clone(), old.combine(new, deep))
             }
             _ => (key.clone(), new.clone()),
         });
-        Value::map(self.entries().cloned().chain(later))
+        JinjaValue::map(self.entries().cloned().chain(later))
     }
 
     /// Is it a string of which nothing is known? It may also stand for a value of another type.
@@ -251,35 +259,37 @@ impl Value {
     /// Whether it is defined, if that is known.
     pub fn is_defined(&self) -> Option<bool> {
         match self {
-            Value::Unknown | Value::Omitted => None,
-            other => Some(!matches!(other, Value::Undefined)),
+            JinjaValue::Unknown | JinjaValue::Omitted => None,
+            other => Some(!matches!(other, JinjaValue::Undefined)),
         }
     }
 
     /// Whether a condition takes it as true, if that is known.
     pub fn truth(&self) -> Option<bool> {
         match self {
-            Value::Unknown | Value::Undefined | Value::Template(_) => None,
-            Value::Omitted | Value::Null => Some(false),
-            Value::Bool(truth, _) => Some(*truth),
-            Value::Integer(number, _) => Some(*number != 0),
-            Value::Float(number, _) => Some(*number != 0.0),
-            Value::Text(text) => (!self.is_all_hole()).then(|| !text.as_str().is_empty()),
-            Value::List(list) => Some(!list.contents.is_empty()),
-            Value::Map(map) => Some(!map.contents.is_empty()),
-            Value::Host(_) => Some(true),
+            JinjaValue::Unknown | JinjaValue::Undefined | JinjaValue::Template(_) => None,
+            JinjaValue::Omitted | JinjaValue::Null => Some(false),
+            JinjaValue::Bool(truth, _) => Some(*truth),
+            JinjaValue::Integer(number, _) => Some(*number != 0),
+            JinjaValue::Float(number, _) => Some(*number != 0.0),
+            JinjaValue::Text(text) => (!self.is_all_hole()).then(|| !text.as_str().is_empty()),
+            JinjaValue::List(list) => Some(!list.contents.is_empty()),
+            JinjaValue::Map(map) => Some(!map.contents.is_empty()),
+            JinjaValue::Host(_) => Some(true),
         }
     }
 
     /// What Python's `str` makes of it. `place` is that of the expression.
-    pub fn text(&self, place: Span) -> Cow<'_, Traced> {
+    pub fn text(&self, place: Span) -> Cow<'_, TracedText> {
         match self {
-            Value::Text(text) => Cow::Borrowed(text),
-            Value::Omitted => Cow::Owned(Traced::new("", place)),
+            JinjaValue::Text(text) => Cow::Borrowed(text),
+            JinjaValue::Omitted => Cow::Owned(TracedText::new("", place)),
             other => {
                 let place = other.place().unwrap_or(place);
                 Cow::Owned(
-                    other.python().map_or_else(|| Traced::hole(place), |text| Traced::new(text, place)),
+                    other
+                        .python()
+                        .map_or_else(|| TracedText::hole(place), |text| TracedText::new(text, place)),
                 )
             }
         }
@@ -289,19 +299,22 @@ impl Value {
     fn python(&self) -> Option<String> {
         let joined = |parts: Option<Vec<String>>| Some(parts?.join(", "));
         Some(match self {
-            Value::Null => "None".to_owned(),
-            Value::Bool(truth, _) => if *truth { "True" } else { "False" }.to_owned(),
-            Value::Integer(number, _) => number.to_string(),
-            Value::Float(number, _) => {
+            JinjaValue::Null => "None".to_owned(),
+            JinjaValue::Bool(truth, _) => if *truth { "True" } else { "False" }.to_owned(),
+            JinjaValue::Integer(number, _) => number.to_string(),
+            JinjaValue::Float(number, _) => {
                 Some(format!("{number:?}")).filter(|text| !text.contains(['e', 'N', 'i']))?
             }
-            Value::Text(text) => {
+            JinjaValue::Text(text) => {
                 format!("'{}'", text.known().filter(|text| !text.contains(['\'', '\\', '\n', '\t']))?)
             }
-            Value::List(_) => format!("[{}]", joined(self.listed().iter().map(Value::python).collect())?),
-            Value::Map(_) => {
-                let entry =
-                    |(key, value): &(Value, Value)| Some(format!("{}: {}", key.python()?, value.python()?));
+            JinjaValue::List(_) => {
+                format!("[{}]", joined(self.listed().iter().map(JinjaValue::python).collect())?)
+            }
+            JinjaValue::Map(_) => {
+                let entry = |(key, value): &(JinjaValue, JinjaValue)| {
+                    Some(format!("{}: {}", key.python()?, value.python()?))
+                };
                 format!("{{{}}}", joined(self.entries().map(entry).collect())?)
             }
             _ => return None,
@@ -309,19 +322,19 @@ impl Value {
     }
 
     /// It as JSON, which is also YAML. Unknown values become strings with a hole.
-    pub fn json(&self, place: Span) -> Traced {
-        let mut out = Traced::new("", place);
+    pub fn json(&self, place: Span) -> TracedText {
+        let mut out = TracedText::new("", place);
         self.write_json(&mut out);
         out
     }
 
-    fn write_json(&self, out: &mut Traced) {
+    fn write_json(&self, out: &mut TracedText) {
         let place = out.place();
         match self {
-            Value::Null => out.push_str("null"),
-            Value::Bool(truth, own) => out.push(&Traced::new(truth.to_string(), *own), None),
-            Value::Integer(..) | Value::Float(..) => out.push(&self.text(place), None),
-            Value::List(_) => {
+            JinjaValue::Null => out.push_str("null"),
+            JinjaValue::Bool(truth, own) => out.push(&TracedText::new(truth.to_string(), *own), None),
+            JinjaValue::Integer(..) | JinjaValue::Float(..) => out.push(&self.text(place), None),
+            JinjaValue::List(_) => {
                 out.push_str("[");
                 for (at, item) in self.listed().iter().enumerate() {
                     out.push_str(if at == 0 { "" } else { ", " });
@@ -329,11 +342,11 @@ impl Value {
                 }
                 out.push_str("]");
             }
-            Value::Map(_) => {
+            JinjaValue::Map(_) => {
                 out.push_str("{");
                 for (at, (key, value)) in self.entries().enumerate() {
                     out.push_str(if at == 0 { "" } else { ", " });
-                    Value::from(key.text(place).into_owned()).write_json(out);
+                    JinjaValue::from(key.text(place).into_owned()).write_json(out);
                     out.push_str(": ");
                     value.write_json(out);
                 }

@@ -1,18 +1,18 @@
 //! Reads properties byte by byte: logical lines, separators and escapes.
 
-use super::{Problem, Properties, Property};
+use super::{Properties, PropertiesProblem, Property};
 use crate::invisible;
 use crate::source::{FileId, Span, stand_in};
-use crate::text::{Encoding, Part, Slice, Text};
+use crate::text::{PropertyPart, Slice, Text, ValueEncoding};
 
 #[derive(Clone, Copy)]
-pub(super) enum Input<'a> {
+pub(super) enum PropertiesInput<'a> {
     File(FileId),
     Value(Slice<'a>),
 }
 
-pub(super) struct Lexer<'a> {
-    input: Input<'a>,
+pub(super) struct PropertiesLexer<'a> {
+    input: PropertiesInput<'a>,
     bytes: &'a [u8],
     pub(super) at: usize,
     /// The value is a property file, and not the value of one setting, whose invisible characters are found elsewhere.
@@ -36,9 +36,9 @@ pub(super) fn is_line_end(byte: u8) -> bool {
 /// [`crate::text::HOLE`] in UTF-8.
 const HOLE_BYTES: [u8; 3] = [0xef, 0xb7, 0x90];
 
-impl<'a> Lexer<'a> {
-    pub(super) fn new(input: Input<'a>, bytes: &'a [u8]) -> Lexer<'a> {
-        Lexer {
+impl<'a> PropertiesLexer<'a> {
+    pub(super) fn new(input: PropertiesInput<'a>, bytes: &'a [u8]) -> PropertiesLexer<'a> {
+        PropertiesLexer {
             input,
             bytes,
             at: 0,
@@ -51,8 +51,8 @@ impl<'a> Lexer<'a> {
 
     fn span(&self, from: usize, to: usize) -> Span {
         match self.input {
-            Input::File(file) => Span::new(file, from..to),
-            Input::Value(slice) => slice.range(from..to).span(),
+            PropertiesInput::File(file) => Span::new(file, from..to),
+            PropertiesInput::Value(slice) => slice.range(from..to).span(),
         }
     }
 
@@ -138,9 +138,9 @@ impl<'a> Lexer<'a> {
         }
         if escaped {
             let at = self.line.pop();
-            if let (Input::Value(slice), Some(at)) = (self.input, at) {
+            if let (PropertiesInput::Value(slice), Some(at)) = (self.input, at) {
                 let span = slice.range(at as usize..at as usize + 1).span();
-                self.found.problems.push(Problem::OpenEnd { span, key: String::new() });
+                self.found.problems.push(PropertiesProblem::OpenEnd { span, key: String::new() });
             }
         }
         Some(start)
@@ -163,7 +163,7 @@ impl<'a> Lexer<'a> {
         let start = self.logical_line(true).unwrap_or(0);
         let end = self.line_end(start);
         let from = self.offset(0).unwrap_or(start);
-        let value = self.decode(0, self.line.len(), from, Part::Value, Some(key.as_str()));
+        let value = self.decode(0, self.line.len(), from, PropertyPart::Value, Some(key.as_str()));
         self.name_problems(problems, key.as_str());
         let (separator, line) = (self.span(from, from), self.span(from, end));
         self.found.properties.push(Property { key: key.clone(), value, separator, line });
@@ -171,7 +171,8 @@ impl<'a> Lexer<'a> {
 
     fn name_problems(&mut self, since: usize, name: &str) {
         for problem in self.found.problems.iter_mut().skip(since) {
-            if let Problem::OpenEnd { key, .. } | Problem::Invisible { key, .. } = problem {
+            if let PropertiesProblem::OpenEnd { key, .. } | PropertiesProblem::Invisible { key, .. } = problem
+            {
                 name.clone_into(key);
             }
         }
@@ -210,8 +211,8 @@ impl<'a> Lexer<'a> {
         } else {
             after(self, value_start)
         };
-        let key = self.decode(0, key_end, start, Part::Key, None);
-        let value = self.decode(value_start, length, value_at, Part::Value, Some(key.as_str()));
+        let key = self.decode(0, key_end, start, PropertyPart::Key, None);
+        let value = self.decode(value_start, length, value_at, PropertyPart::Value, Some(key.as_str()));
         self.name_problems(problems, key.as_str());
         let separator =
             if value_start > key_end { (separator_at, value_at) } else { (separator_at, separator_at) };
@@ -230,7 +231,14 @@ impl<'a> Lexer<'a> {
     }
 
     /// Bytes `from..to` of the line as text, with escapes resolved. `place` is its place if it is empty.
-    fn decode(&mut self, from: usize, to: usize, place: usize, part: Part, key: Option<&str>) -> Text {
+    fn decode(
+        &mut self,
+        from: usize,
+        to: usize,
+        place: usize,
+        part: PropertyPart,
+        key: Option<&str>,
+    ) -> Text {
         let place = if from < to
             && let Some(first) = self.offset(from)
             && let Some(last) = self.offset(to - 1)
@@ -269,36 +277,41 @@ impl<'a> Lexer<'a> {
         text
     }
 
-    fn literal(&self, from: usize, to: usize, part: Part, text: &mut Text) {
+    fn literal(&self, from: usize, to: usize, part: PropertyPart, text: &mut Text) {
         match self.input {
-            Input::File(_) => {
-                let encoding = Encoding { properties: Some(part), ..Encoding::default() };
+            PropertiesInput::File(_) => {
+                let encoding = ValueEncoding { properties: Some(part), ..ValueEncoding::default() };
                 let bytes = self.bytes.get(from..to).unwrap_or_default();
                 let string = std::str::from_utf8(bytes).unwrap_or_default();
                 text.push_literal(string, self.span(from, to), encoding);
             }
-            Input::Value(slice) => {
-                text.push_slice(slice.range(from..to), |e| Encoding { properties: Some(part), ..e });
+            PropertiesInput::Value(slice) => {
+                text.push_slice(slice.range(from..to), |e| ValueEncoding { properties: Some(part), ..e });
             }
         }
     }
 
     /// The non-ASCII character at index `i`: for Java, each of its bytes on disk is a character. `from` is where the
     /// piece starts, including a backslash before it. Returns the index after it.
-    fn wide(&mut self, mut i: usize, to: usize, from: usize, part: Part, text: &mut Text) -> usize {
+    fn wide(&mut self, mut i: usize, to: usize, from: usize, part: PropertyPart, text: &mut Text) -> usize {
         let at = self.offset(i).unwrap_or_default();
         let end = self.character_end(at);
         let span = self.span(from, end);
         let bytes = self.bytes.get(at..end).unwrap_or_default();
         let written = str::from_utf8(bytes).unwrap_or_default();
-        if matches!(self.input, Input::Value(_)) && bytes == HOLE_BYTES {
+        if matches!(self.input, PropertiesInput::Value(_)) && bytes == HOLE_BYTES {
             text.push_hole(span);
         } else if let Some(character) = self.invisible(bytes) {
-            self.found.problems.push(Problem::Invisible { span, character, key: String::new(), part });
-            if part == Part::Value {
+            self.found.problems.push(PropertiesProblem::Invisible {
+                span,
+                character,
+                key: String::new(),
+                part,
+            });
+            if part == PropertyPart::Value {
                 text.push_decoded(invisible::replacement(character), span);
             }
-        } else if matches!(self.input, Input::Value(_))
+        } else if matches!(self.input, PropertiesInput::Value(_))
             && !self.is_whole_file
             && written.contains(stand_in::is)
         {
@@ -315,7 +328,7 @@ impl<'a> Lexer<'a> {
 
     /// The character that `bytes` encode in a file, if it is invisible.
     fn invisible(&self, bytes: &[u8]) -> Option<char> {
-        if matches!(self.input, Input::Value(_)) && !self.is_whole_file {
+        if matches!(self.input, PropertiesInput::Value(_)) && !self.is_whole_file {
             return None;
         }
         let character = stand_in::letter(str::from_utf8(bytes).ok()?.chars().next()?);
@@ -323,7 +336,14 @@ impl<'a> Lexer<'a> {
     }
 
     /// The escape whose backslash is at index `i`. Returns the index after it.
-    fn escape(&mut self, i: usize, to: usize, part: Part, key: Option<&str>, text: &mut Text) -> usize {
+    fn escape(
+        &mut self,
+        i: usize,
+        to: usize,
+        part: PropertyPart,
+        key: Option<&str>,
+        text: &mut Text,
+    ) -> usize {
         if i + 1 >= to {
             return i + 1;
         }
@@ -370,8 +390,8 @@ impl<'a> Lexer<'a> {
             let rest = self.offset(next).and_then(|o| self.bytes.get(o..o + 3));
             let is_before_hole = next < to && rest == Some(&HOLE_BYTES);
             // An unknown part may contain the missing digits.
-            if !matches!(self.input, Input::Value(_)) || !is_before_hole {
-                self.found.problems.push(Problem::BadEscape { span, key: key.map(str::to_owned) });
+            if !matches!(self.input, PropertiesInput::Value(_)) || !is_before_hole {
+                self.found.problems.push(PropertiesProblem::BadEscape { span, key: key.map(str::to_owned) });
             }
             return next;
         }

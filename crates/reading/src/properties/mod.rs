@@ -9,7 +9,7 @@
 //! The same grammar applies to the value of an environment variable that an image's script appends to a file as
 //! `key=VALUE` ([`parse_value`]): escapes have an effect there too, and a line break starts another property.
 //!
-//! Unlike in Java, invisible characters are dropped, and a [`Problem`] reports them. Otherwise it would be
+//! Unlike in Java, invisible characters are dropped, and a [`PropertiesProblem`] reports them. Otherwise it would be
 //! unclear which program the file belongs to and what else is wrong with it.
 //!
 //! What keys and values mean is decided elsewhere. Duplicates are kept, in order (Java uses the last one).
@@ -18,9 +18,9 @@ mod lexer;
 #[cfg(test)]
 mod tests;
 
-use crate::source::{Content, FileId, Span};
-use crate::text::{Encoding, Part, Slice, Text};
-use lexer::{Input, Lexer, is_blank, is_line_end};
+use crate::source::{FileContent, FileId, Span};
+use crate::text::{PropertyPart, Slice, Text, ValueEncoding};
+use lexer::{PropertiesInput, PropertiesLexer, is_blank, is_line_end};
 
 /// One property.
 #[derive(Debug, Clone)]
@@ -45,7 +45,7 @@ impl Property {
 
 /// A problem in a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Problem {
+pub enum PropertiesProblem {
     /// `\u` without four hexadecimal digits: Java throws an exception, and the whole file is lost.
     BadEscape {
         /// The escape, as far as it is valid.
@@ -62,7 +62,7 @@ pub enum Problem {
         /// The key, without invisible characters.
         key: String,
         /// Whether it is in the key or the value.
-        part: Part,
+        part: PropertyPart,
     },
     /// The file is UTF-16: for Java, every other character is a zero.
     Utf16 {
@@ -87,20 +87,20 @@ pub struct Properties {
     /// Comments, from their `#` or `!` to the end of the line.
     pub comments: Vec<Span>,
     /// In file order.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<PropertiesProblem>,
 }
 
 impl Properties {
     /// True if Java throws an exception, so nothing of the file is read.
     pub fn is_refused(&self) -> bool {
-        self.problems.iter().any(|p| matches!(p, Problem::BadEscape { .. }))
+        self.problems.iter().any(|p| matches!(p, PropertiesProblem::BadEscape { .. }))
     }
 }
 
 /// Parses a file.
-pub fn parse_file(file: FileId, content: &Content) -> Properties {
+pub fn parse_file(file: FileId, content: &FileContent) -> Properties {
     let bytes = content.bytes();
-    let mut lexer = Lexer::new(Input::File(file), bytes);
+    let mut lexer = PropertiesLexer::new(PropertiesInput::File(file), bytes);
     let mark = content.mark_len();
     lexer.at = mark;
     lexer.run(None);
@@ -110,11 +110,11 @@ pub fn parse_file(file: FileId, content: &Content) -> Properties {
         .first()
         .filter(|p| mark > 0 && !bytes.get(mark..p.line.range().start).is_none_or(has_line_end));
     if content.encoding().is_utf16() {
-        found.problems.insert(0, Problem::Utf16 { span: Span::new(file, 0..mark) });
+        found.problems.insert(0, PropertiesProblem::Utf16 { span: Span::new(file, 0..mark) });
     } else if let Some(first) = first {
         // After a comment or a blank line, it only makes a key that nothing uses.
         let (span, key) = (Span::new(file, 0..mark), first.key.as_str().to_owned());
-        let mark = Problem::Invisible { span, character: '\u{feff}', key, part: Part::Key };
+        let mark = PropertiesProblem::Invisible { span, character: '\u{feff}', key, part: PropertyPart::Key };
         found.problems.insert(0, mark);
     }
     found
@@ -136,21 +136,21 @@ pub fn plain_value(value: Text) -> Result<Text, Text> {
         return Err(value);
     }
     let place = value.span();
-    Ok(value.placed(place).layered(|e| Encoding { properties: Some(Part::Value), ..e }))
+    Ok(value.placed(place).layered(|e| ValueEncoding { properties: Some(PropertyPart::Value), ..e }))
 }
 
 /// Parses `key=value` as a script writes it into a file, where `key` is known and needs no decoding. The first
 /// property is `key` with the resulting value; if `value` has line breaks, more properties may follow.
 pub fn parse_value(key: Text, value: &Text) -> Properties {
     let string = value.as_str();
-    let mut lexer = Lexer::new(Input::Value(value.slice()), string.as_bytes());
+    let mut lexer = PropertiesLexer::new(PropertiesInput::Value(value.slice()), string.as_bytes());
     lexer.run(Some(&key));
     lexer.found
 }
 
 /// Parses a complete property file that is inside another file, such as the content of a Compose config.
 pub fn parse_text(text: Slice<'_>) -> Properties {
-    let mut lexer = Lexer::new(Input::Value(text), text.as_str().as_bytes());
+    let mut lexer = PropertiesLexer::new(PropertiesInput::Value(text), text.as_str().as_bytes());
     lexer.is_whole_file = true;
     lexer.run(None);
     lexer.found

@@ -3,12 +3,12 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::text::{Base, HOLE};
+use crate::text::{FileGrammar, HOLE};
 
 const FILE: FileId = FileId(0);
 
 fn parse_file(file: FileId, bytes: &[u8]) -> Properties {
-    super::parse_file(file, &Content::decode(bytes))
+    super::parse_file(file, &FileContent::decode(bytes))
 }
 
 fn pairs(found: &Properties) -> Vec<(&str, &str)> {
@@ -92,8 +92,8 @@ fn tells_problems() {
     assert_eq!(
         found.problems,
         [
-            Problem::BadEscape { span: Span::new(FILE, 3..7), key: Some("a".into()) },
-            Problem::BadEscape { span: Span::new(FILE, 14..16), key: None },
+            PropertiesProblem::BadEscape { span: Span::new(FILE, 3..7), key: Some("a".into()) },
+            PropertiesProblem::BadEscape { span: Span::new(FILE, 14..16), key: None },
         ]
     );
     assert_eq!(found.properties[0].value.as_str(), format!("x{HOLE}g1"));
@@ -102,11 +102,11 @@ fn tells_problems() {
 
 #[test]
 fn leaves_out_what_cannot_be_seen() {
-    let problems = |input: &str| -> Vec<(String, usize, char, String, Part)> {
+    let problems = |input: &str| -> Vec<(String, usize, char, String, PropertyPart)> {
         let found = parse_file(FILE, input.as_bytes());
         let all = pairs(&found).into_iter().map(|(k, v)| format!("{k}={v};")).collect::<String>();
         let one = |p| match p {
-            Problem::Invisible { span, character, key, part } => {
+            PropertiesProblem::Invisible { span, character, key, part } => {
                 (all.clone(), span.range().start, character, key, part)
             }
             other => panic!("{other:?}"),
@@ -114,24 +114,24 @@ fn leaves_out_what_cannot_be_seen() {
         found.problems.into_iter().map(one).collect()
     };
     let one = |all: &str, at, character, part| vec![(all.to_owned(), at, character, "a".to_owned(), part)];
-    assert_eq!(problems("\u{feff}a=b"), one("a=b;", 0, '\u{feff}', Part::Key));
+    assert_eq!(problems("\u{feff}a=b"), one("a=b;", 0, '\u{feff}', PropertyPart::Key));
     assert_eq!(problems("\u{feff}# a\na=b"), []);
     assert_eq!(problems("\u{feff}\na=b"), []);
-    assert_eq!(problems("a\u{a0}=b"), one("a=b;", 1, '\u{a0}', Part::Key));
-    assert_eq!(problems("a=b,\u{a0}c"), one("a=b, c;", 4, '\u{a0}', Part::Value));
-    assert_eq!(problems("a=b\u{200b}c"), one("a=bc;", 3, '\u{200b}', Part::Value));
+    assert_eq!(problems("a\u{a0}=b"), one("a=b;", 1, '\u{a0}', PropertyPart::Key));
+    assert_eq!(problems("a=b,\u{a0}c"), one("a=b, c;", 4, '\u{a0}', PropertyPart::Value));
+    assert_eq!(problems("a=b\u{200b}c"), one("a=bc;", 3, '\u{200b}', PropertyPart::Value));
     assert_eq!(problems("# \u{a0}\na=\u{e9}"), []);
     let latin1 = parse_file(FILE, b"\xa0a=\xe9");
     assert_eq!((pairs(&latin1), latin1.problems.len()), (vec![("a", "\u{e9}")], 1));
     let utf16 = parse_file(FILE, b"\xff\xfea\0=\0b\0");
     assert_eq!(pairs(&utf16), [("a", "b")]);
-    assert_eq!(utf16.problems, [Problem::Utf16 { span: Span::new(FILE, 0..3) }]);
+    assert_eq!(utf16.problems, [PropertiesProblem::Utf16 { span: Span::new(FILE, 0..3) }]);
 }
 
 #[test]
 fn a_value_may_become_several_properties() {
-    let key = Text::literal("listeners", Span::new(FILE, 0..9), Encoding::default());
-    let base = Encoding { base: Base::YamlBlock, dollar: true, properties: None };
+    let key = Text::literal("listeners", Span::new(FILE, 0..9), ValueEncoding::default());
+    let base = ValueEncoding { base: FileGrammar::YamlBlock, dollar: true, properties: None };
     let mut value = Text::at(Span::new(FILE, 10..60));
     let string = " # A://:1\\\n ,B\\u003a9\nnode.id=7\n# c\nhost=";
     value.push_literal(string, Span::new(FILE, 10..10 + string.len()), base);
@@ -148,10 +148,13 @@ fn a_value_may_become_several_properties() {
     assert_eq!(found.comments.len(), 1);
     assert!(found.problems.is_empty());
 
-    let text = |s: &str| Text::literal(s, Span::new(FILE, 20..20 + s.len()), Encoding::default());
+    let text = |s: &str| Text::literal(s, Span::new(FILE, 20..20 + s.len()), ValueEncoding::default());
     let open = parse_value(key.clone(), &text("C:\\"));
     assert_eq!(pairs(&open), [("listeners", "C:")]);
-    assert_eq!(open.problems, [Problem::OpenEnd { span: Span::new(FILE, 22..23), key: "listeners".into() }]);
+    assert_eq!(
+        open.problems,
+        [PropertiesProblem::OpenEnd { span: Span::new(FILE, 22..23), key: "listeners".into() }]
+    );
     let mojibake = parse_value(key.clone(), &text("\u{e9}"));
     assert_eq!(pairs(&mojibake), [("listeners", "\u{c3}\u{a9}")]);
     let empty = parse_value(key.clone(), &text(""));
@@ -207,7 +210,7 @@ proptest! {
 
     #[test]
     fn never_leaves_the_file(input in proptest::collection::vec(any::<u8>(), 0..200)) {
-        let length = Content::decode(&input).bytes().len();
+        let length = FileContent::decode(&input).bytes().len();
         let found = parse_file(FILE, &input);
         for p in &found.properties {
             prop_assert!(p.line.range().end <= length);

@@ -29,14 +29,14 @@ pub enum FileEncoding {
 ///
 /// A byte order mark stays in the text, so that a finding can point at it and a fix can delete it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Content {
+pub struct FileContent {
     pub(crate) text: ArcStr,
     encoding: FileEncoding,
 }
 
-impl Content {
-    /// Decodes a file. No byte is lost: [`Content::to_disk`] returns the same bytes.
-    pub fn decode(bytes: &[u8]) -> Content {
+impl FileContent {
+    /// Decodes a file. No byte is lost: [`FileContent::to_disk`] returns the same bytes.
+    pub fn decode(bytes: &[u8]) -> FileContent {
         let declared = Encoding::for_bom(bytes).map_or(UTF_8, |(encoding, _)| encoding);
         let (text, encoding) = match declared.decode_without_bom_handling_and_without_replacement(bytes) {
             Some(text) if declared == UTF_16LE => (text, FileEncoding::Utf16Le),
@@ -44,18 +44,18 @@ impl Content {
             Some(text) => (text, FileEncoding::Utf8),
             None => (stand_in::decode(bytes).into(), FileEncoding::InvalidUtf8),
         };
-        Content { text: ArcStr::from(&*text), encoding }
+        FileContent { text: ArcStr::from(&*text), encoding }
     }
 
     /// The content of a UTF-8 file with this text.
-    pub fn utf8(text: impl Into<ArcStr>) -> Content {
-        Content { text: text.into(), encoding: FileEncoding::Utf8 }
+    pub fn utf8(text: impl Into<ArcStr>) -> FileContent {
+        FileContent { text: text.into(), encoding: FileEncoding::Utf8 }
     }
 
     /// Another text in the same encoding.
     #[must_use]
-    pub fn with_text(&self, text: &str) -> Content {
-        Content { text: text.into(), encoding: self.encoding }
+    pub fn with_text(&self, text: &str) -> FileContent {
+        FileContent { text: text.into(), encoding: self.encoding }
     }
 
     /// The whole text. Spans are offsets into it.
@@ -171,33 +171,33 @@ mod tests {
             (b"a\0b\0", "a\0b\0", FileEncoding::Utf8),
         ];
         for (bytes, text, encoding) in cases {
-            let content = Content::decode(bytes);
+            let content = FileContent::decode(bytes);
             assert_eq!((&*stand_in::shown(content.as_str()), content.encoding()), (text, encoding));
         }
     }
 
     #[test]
     fn finds_the_first_invalid_byte() {
-        assert_eq!(Content::decode(b"a\xc3\xa9").first_invalid(), None);
-        assert_eq!(Content::decode(b"a\xc3\xa9\xe9").first_invalid(), Some(3..7));
-        assert_eq!(Content::decode(b"\xef\xbb\xbfa\xe9").first_invalid(), Some(4..8));
+        assert_eq!(FileContent::decode(b"a\xc3\xa9").first_invalid(), None);
+        assert_eq!(FileContent::decode(b"a\xc3\xa9\xe9").first_invalid(), Some(3..7));
+        assert_eq!(FileContent::decode(b"\xef\xbb\xbfa\xe9").first_invalid(), Some(4..8));
     }
 
     #[test]
     fn saves_new_characters_as_latin1_and_keeps_the_others() {
-        let content = Content::decode(b"\xc3\xa0\xe9");
+        let content = FileContent::decode(b"\xc3\xa0\xe9");
         assert_eq!(content.encode(&format!("{}àü", content.as_str())).unwrap(), b"\xc3\xa0\xe9\xc3\xa0\xfc");
         assert_eq!(content.encode("€"), None);
 
         let with_real_letter = ["\u{106fc}".as_bytes(), b"\xfc"].concat();
-        assert_eq!(Content::decode(&with_real_letter).to_disk(), with_real_letter);
+        assert_eq!(FileContent::decode(&with_real_letter).to_disk(), with_real_letter);
     }
 
     proptest::proptest! {
         #[test]
         fn loses_no_byte(mark in 0..4_usize, rest: Vec<u8>) {
             let bytes = [[&b""[..], b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"][mark], &rest].concat();
-            assert_eq!(Content::decode(&bytes).to_disk(), bytes);
+            assert_eq!(FileContent::decode(&bytes).to_disk(), bytes);
         }
     }
 }

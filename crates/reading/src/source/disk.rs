@@ -3,7 +3,7 @@
 //! In CI, the input may come from strangers. Links that lead out of the roots, pipes, devices and huge files
 //! are therefore rejected before they are opened.
 
-use super::roots::{Allowed, DiskFiles, read_error};
+use super::roots::{AllowedFile, DiskFiles, read_error};
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::sync::PoisonError;
@@ -11,12 +11,12 @@ use std::sync::atomic::Ordering;
 
 use super::discovery::{self, Candidate};
 use super::fs;
-use super::ignore::Ignored;
+use super::ignore::IgnoreStatus;
 use super::names::local;
 use super::native;
-use super::search::Search;
+use super::search::DiskSearch;
 use super::{Files, Kind, ReadError, SIZE_LIMIT, path};
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 
 /// The real path of the nearest existing folder above `name`, and the rest of the path.
 fn true_start(name: &str) -> Option<(PathBuf, &str)> {
@@ -44,7 +44,7 @@ fn read_whole(path: &Path) -> Result<Vec<u8>, ReadError> {
 
 impl Files for DiskFiles {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
-        let Allowed { path, kind } = self.allowed(name).inspect_err(|why| {
+        let AllowedFile { path, kind } = self.allowed(name).inspect_err(|why| {
             // Other errors are about a name that no file can have, such as one that is too long.
             if *why == ReadError::Denied && true_start(name).is_some_and(|(real, _)| self.is_inside(&real)) {
                 self.failures.add(name, why);
@@ -94,7 +94,7 @@ impl Files for DiskFiles {
         };
         let real = path::child(&native::from_system(&real), rest);
         let rules = self.rules_for(&real, self.ignored_root_of(&real));
-        rules.git_hides(&real) == Ignored::ByRepository && !self.tracked.has(&real, rules.case())
+        rules.git_hides(&real) == IgnoreStatus::ByRepository && !self.tracked.has(&real, rules.case())
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
@@ -113,7 +113,7 @@ impl Files for DiskFiles {
             return (discovery::candidate(&root, true).into_iter().collect(), Vec::new());
         }
         let mut known = self.discovered.lock().unwrap_or_else(PoisonError::into_inner);
-        known.entry(root).or_insert_with_key(|root| Search::new(self).below(root)).clone()
+        known.entry(root).or_insert_with_key(|root| DiskSearch::new(self).below(root)).clone()
     }
 
     fn target(&self, name: &str) -> Option<String> {

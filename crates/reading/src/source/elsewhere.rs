@@ -1,20 +1,25 @@
 //! [`Files`] of one folder that seem to be in another one, to compare two states of the same files.
 
-use super::{Candidate, Excluded, Files, Kind, ReadError, path};
+use super::{Candidate, ExcludePatterns, Files, Kind, ReadError, path};
 
 /// The files of `real`, as if they were at `shown`. Their names then agree with those of the files that are there.
 /// Files outside `shown` are the same in both states.
-pub struct Elsewhere<'a> {
+pub struct RelocatedFiles<'a> {
     under: &'a dyn Files,
     real: String,
     shown: String,
-    excluded: &'a Excluded,
+    excluded: &'a ExcludePatterns,
 }
 
-impl<'a> Elsewhere<'a> {
+impl<'a> RelocatedFiles<'a> {
     /// Both are folders, or both are files. `excluded` applies to the names that are shown, so that both states lack the same files.
-    pub fn new(under: &'a dyn Files, real: &str, shown: &str, excluded: &'a Excluded) -> Elsewhere<'a> {
-        Elsewhere { under, real: path::normalise(real), shown: path::normalise(shown), excluded }
+    pub fn new(
+        under: &'a dyn Files,
+        real: &str,
+        shown: &str,
+        excluded: &'a ExcludePatterns,
+    ) -> RelocatedFiles<'a> {
+        RelocatedFiles { under, real: path::normalise(real), shown: path::normalise(shown), excluded }
     }
 
     fn is_wanted(&self, name: &str) -> bool {
@@ -38,7 +43,7 @@ fn moved(name: &str, from: &str, to: &str) -> String {
     }
 }
 
-impl Files for Elsewhere<'_> {
+impl Files for RelocatedFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
         self.under.read(&self.real(name))
     }

@@ -1,34 +1,38 @@
 //! Files and folders that the user excludes from discovery.
 
-use super::{Glob, Nearest, path};
+use super::{Glob, NearestByFolder, path};
 
 /// Patterns, each with the folder that it is relative to. A file that is named, or that another file refers to, is read all the same.
 #[derive(Debug, Clone, Default)]
-pub struct Excluded {
+pub struct ExcludePatterns {
     /// The working directory, absolute.
     working_directory: String,
     patterns: Vec<(String, Glob)>,
     /// Single folders, absolute.
     folders: Vec<String>,
     /// The patterns of the folders that have their own.
-    nested: Nearest<Vec<(String, Glob)>>,
+    nested: NearestByFolder<Vec<(String, Glob)>>,
 }
 
 /// Inside of `folders`, only the patterns of `own` count. Whether such a folder itself is skipped is still decided above it.
-pub fn exclude_within(all: &mut Excluded, folders: &[String], own: Excluded) {
+pub fn exclude_within(all: &mut ExcludePatterns, folders: &[String], own: ExcludePatterns) {
     all.nested.add(folders, own.patterns);
 }
 
 /// Does it have a pattern, in any folder?
-pub fn excludes_something(all: &Excluded) -> bool {
+pub fn excludes_something(all: &ExcludePatterns) -> bool {
     !all.patterns.is_empty() || all.nested.values().iter().any(|patterns| !patterns.is_empty())
 }
 
-impl Excluded {
+impl ExcludePatterns {
     /// Nothing yet. `working_directory` is absolute.
-    pub fn new(working_directory: &str) -> Excluded {
-        let nested = Nearest::new(working_directory);
-        Excluded { working_directory: working_directory.to_owned(), nested, ..Excluded::default() }
+    pub fn new(working_directory: &str) -> ExcludePatterns {
+        let nested = NearestByFolder::new(working_directory);
+        ExcludePatterns {
+            working_directory: working_directory.to_owned(),
+            nested,
+            ..ExcludePatterns::default()
+        }
     }
 
     /// Adds patterns that are relative to `folder`, which is absolute.
@@ -78,7 +82,7 @@ mod tests {
 
     #[test]
     fn patterns_are_relative_to_their_folder() {
-        let mut excluded = Excluded::new("/w/repo/deploy");
+        let mut excluded = ExcludePatterns::new("/w/repo/deploy");
         excluded.add("/w/repo", [Glob::new("/deploy/old/").unwrap(), Glob::new("*.bak.yml").unwrap()]);
         excluded.add("/w/repo/deploy", [Glob::new("host3/compose.yml").unwrap()]);
         let covers = |root: &str, name: &str| excluded.covers(root, name);

@@ -8,19 +8,19 @@ use std::sync::{Mutex, PoisonError};
 use super::ReadError;
 
 /// Why each file or folder could not be read, by its path.
-pub type Unreadable = BTreeMap<String, ReadError>;
+pub type UnreadablePaths = BTreeMap<String, ReadError>;
 
 #[derive(Debug, Default)]
-pub(super) struct Failures(Mutex<Unreadable>);
+pub(super) struct ReadFailures(Mutex<UnreadablePaths>);
 
-impl Failures {
+impl ReadFailures {
     pub(super) fn add(&self, path: &str, why: &ReadError) {
         if matches!(why, ReadError::Denied | ReadError::TooLarge(_) | ReadError::Other(_)) {
             self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(path.to_owned(), why.clone());
         }
     }
 
-    pub(super) fn all(&self) -> Unreadable {
+    pub(super) fn all(&self) -> UnreadablePaths {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }

@@ -1,7 +1,7 @@
 //! The listed files by their names. Dozens of readers ask for theirs, and many folders have the same names.
 
 use super::path;
-use super::walk::Listing;
+use super::walk::FolderListing;
 use crate::hash::HashMap;
 
 #[derive(Debug)]
@@ -12,7 +12,7 @@ pub(super) struct FilesByName {
 }
 
 impl FilesByName {
-    pub(super) fn of<'l>(listings: impl Iterator<Item = (&'l str, &'l Listing)>) -> FilesByName {
+    pub(super) fn of<'l>(listings: impl Iterator<Item = (&'l str, &'l FolderListing)>) -> FilesByName {
         let mut folders = Vec::new();
         let mut names: HashMap<&str, Vec<usize>> = HashMap::default();
         for (folder, listing) in listings {

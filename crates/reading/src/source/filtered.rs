@@ -3,19 +3,19 @@
 use super::{Candidate, Files, Kind, ReadError};
 
 /// Finds only some of the files. Whatever they refer to can still be read.
-pub struct Filtered<'f, F> {
+pub struct FilteredFiles<'f, F> {
     all: &'f dyn Files,
     is_wanted: F,
 }
 
-impl<'f, F: Fn(&str) -> bool + Sync> Filtered<'f, F> {
+impl<'f, F: Fn(&str) -> bool + Sync> FilteredFiles<'f, F> {
     /// Those of `all` whose path `is_wanted`.
-    pub fn new(all: &'f dyn Files, is_wanted: F) -> Filtered<'f, F> {
-        Filtered { all, is_wanted }
+    pub fn new(all: &'f dyn Files, is_wanted: F) -> FilteredFiles<'f, F> {
+        FilteredFiles { all, is_wanted }
     }
 }
 
-impl<F: Fn(&str) -> bool + Sync> Files for Filtered<'_, F> {
+impl<F: Fn(&str) -> bool + Sync> Files for FilteredFiles<'_, F> {
     fn discover(&self, root: &str) -> (Vec<Candidate>, Vec<(String, ReadError)>) {
         let (mut found, mut failed) = self.all.discover(root);
         found.retain(|candidate| (self.is_wanted)(&candidate.path));

@@ -9,7 +9,7 @@ use super::{glob, path};
 
 /// The ignore files of one folder. In each list, the last matching pattern decides.
 #[derive(Debug, Default)]
-pub(super) struct Folder {
+pub(super) struct FolderIgnoreFiles {
     pub(super) path: String,
     /// From `.ignore`.
     pub(super) own: Vec<Pattern>,
@@ -21,7 +21,7 @@ pub(super) struct Folder {
     pub(super) work_tree: Option<Case>,
 }
 
-impl Folder {
+impl FolderIgnoreFiles {
     /// The part of a path that is below this folder. `None` for the folder itself and for those above it.
     fn below<'p>(&self, path: &'p str) -> Option<&'p str> {
         let rest = path.get(self.path.len()..)?;
@@ -59,7 +59,7 @@ pub(super) fn patterns(bytes: &[u8]) -> Vec<Pattern> {
 
 /// What the ignore files say about a file or folder.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Ignored {
+pub(super) enum IgnoreStatus {
     No,
     /// By the user's global file, unless git tracks it. Those patterns were not written for this repository, so they prove nothing
     /// about it, such as that a folder has the output of a build.
@@ -72,18 +72,18 @@ pub(super) enum Ignored {
 
 /// The ignore files of a folder and of those above it.
 #[derive(Clone)]
-pub(super) struct Rules<'r> {
+pub(super) struct IgnoreRules<'r> {
     /// The outermost comes first.
-    folders: Vec<Arc<Folder>>,
+    folders: Vec<Arc<FolderIgnoreFiles>>,
     ignored_root: Option<&'r IgnoredRoot>,
 }
 
-impl<'r> Rules<'r> {
+impl<'r> IgnoreRules<'r> {
     /// Takes folders from `upwards` until one is the top of a work tree.
     pub(super) fn new(
-        upwards: impl Iterator<Item = Arc<Folder>>,
+        upwards: impl Iterator<Item = Arc<FolderIgnoreFiles>>,
         ignored_root: Option<&'r IgnoredRoot>,
-    ) -> Rules<'r> {
+    ) -> IgnoreRules<'r> {
         let mut folders = Vec::new();
         for folder in upwards {
             let is_top = folder.work_tree.is_some();
@@ -93,11 +93,11 @@ impl<'r> Rules<'r> {
             }
         }
         folders.reverse();
-        Rules { folders, ignored_root }
+        IgnoreRules { folders, ignored_root }
     }
 
     /// Adds the ignore files of a folder below all others.
-    pub(super) fn enter(&mut self, folder: Arc<Folder>) {
+    pub(super) fn enter(&mut self, folder: Arc<FolderIgnoreFiles>) {
         self.folders.push(folder);
     }
 
@@ -107,26 +107,26 @@ impl<'r> Rules<'r> {
     }
 
     /// What the patterns say about this very file or folder. The nearest match decides, and `.ignore` takes precedence over git's files.
-    pub(super) fn judge(&self, path: &str, is_dir: bool) -> Ignored {
+    pub(super) fn judge(&self, path: &str, is_dir: bool) -> IgnoreStatus {
         let own_match = self.folders.iter().rev().find_map(|folder| {
             let below = folder.below(path)?;
             folder.own.iter().rfind(|pattern| glob::fits(pattern, below, is_dir, Case::Sensitive))
         });
         match own_match {
-            Some(pattern) if !pattern.is_negative() => Ignored::Always,
-            Some(_) => Ignored::No,
+            Some(pattern) if !pattern.is_negative() => IgnoreStatus::Always,
+            Some(_) => IgnoreStatus::No,
             None => self.judge_as_git(path, is_dir),
         }
     }
 
     /// Whether git's patterns hide `file`, or a folder that contains it. The ignored root and the folders above it do not count.
-    pub(super) fn git_hides(&self, file: &str) -> Ignored {
+    pub(super) fn git_hides(&self, file: &str) -> IgnoreStatus {
         let is_named = |path: &str| self.ignored_root.is_some_and(|root| path::is_below(&root.folder, path));
         let paths = path::upwards(file).filter(|path| !is_named(path));
-        paths.map(|path| self.judge_as_git(path, path != file)).max().unwrap_or(Ignored::No)
+        paths.map(|path| self.judge_as_git(path, path != file)).max().unwrap_or(IgnoreStatus::No)
     }
 
-    fn judge_as_git(&self, path: &str, is_dir: bool) -> Ignored {
+    fn judge_as_git(&self, path: &str, is_dir: bool) -> IgnoreStatus {
         let case = self.case();
         for folder in self.folders.iter().rev() {
             let Some(below) = folder.below(path) else { continue };
@@ -135,10 +135,10 @@ impl<'r> Rules<'r> {
                     && !self.ignored_root.is_some_and(|root| root.overrules(pattern, &folder.path, case))
             };
             for (patterns, ignored) in
-                [(&folder.git, Ignored::ByRepository), (&folder.global, Ignored::ByUser)]
+                [(&folder.git, IgnoreStatus::ByRepository), (&folder.global, IgnoreStatus::ByUser)]
             {
                 if let Some(pattern) = patterns.iter().rfind(applies) {
-                    return if pattern.is_negative() { Ignored::No } else { ignored };
+                    return if pattern.is_negative() { IgnoreStatus::No } else { ignored };
                 }
             }
             // A submodule has its own patterns.
@@ -146,7 +146,7 @@ impl<'r> Rules<'r> {
                 break;
             }
         }
-        Ignored::No
+        IgnoreStatus::No
     }
 }
 

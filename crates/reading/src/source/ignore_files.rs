@@ -6,27 +6,27 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::git_config::{GitConfig, GitFolders};
-use super::ignore::{self, Folder};
+use super::ignore::{self, FolderIgnoreFiles};
 use super::{fs, native};
 use crate::hash::HashMap;
 
 /// The ignore files that were read so far, by the real path of their folder.
 #[derive(Debug, Default)]
-pub(super) struct IgnoreFiles(Mutex<HashMap<PathBuf, Arc<Folder>>>);
+pub(super) struct IgnoreFiles(Mutex<HashMap<PathBuf, Arc<FolderIgnoreFiles>>>);
 
 impl IgnoreFiles {
     /// A folder without any of these entries has no patterns.
     pub(super) const SIGNS: [&str; 3] = [".ignore", ".gitignore", ".git"];
 
     /// Those of the folder with this real path.
-    pub(super) fn of(&self, folder: &Path) -> Arc<Folder> {
+    pub(super) fn of(&self, folder: &Path) -> Arc<FolderIgnoreFiles> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         Arc::clone(known.entry(folder.to_owned()).or_insert_with(|| Arc::new(read(folder))))
     }
 }
 
-fn read(folder: &Path) -> Folder {
-    let mut found = Folder { path: native::from_system(folder), ..Folder::default() };
+fn read(folder: &Path) -> FolderIgnoreFiles {
+    let mut found = FolderIgnoreFiles { path: native::from_system(folder), ..FolderIgnoreFiles::default() };
     if let Some(git_folders) = GitFolders::of_work_tree(folder) {
         let config = GitConfig::read(folder, &git_folders);
         let patterns_in = |file: PathBuf| ignore::patterns(&fs::read_regular(&file));

@@ -46,29 +46,29 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use gix_glob::pattern::Case;
 use memchr::memmem::Finder;
 
-pub use content::{BYTE_ORDER_MARK, Content, FileEncoding, without_mark};
+pub use content::{BYTE_ORDER_MARK, FileContent, FileEncoding, without_mark};
 pub use discovery::{
     Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
 };
-pub use elsewhere::Elsewhere;
-pub use excluded::{Excluded, exclude_within, excludes_something};
-pub use failures::Unreadable;
-pub use filtered::Filtered;
+pub use elsewhere::RelocatedFiles;
+pub use excluded::{ExcludePatterns, exclude_within, excludes_something};
+pub use failures::UnreadablePaths;
+pub use filtered::FilteredFiles;
 pub use git::{
-    GitFiles, Lacking, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in, main_branch_without_head,
-    newer_commit_of_main, sparse, start_of_range, untracked_around,
+    GitFiles, MissingGitObject, commit_hash, is_in_git, is_sealed, is_unchanged, lacking_in,
+    main_branch_without_head, newer_commit_of_main, sparse, start_of_range, untracked_around,
 };
 pub use glob::{Glob, without_dot};
 pub use memory::MemoryFiles;
-pub use nearest::Nearest;
-pub use opened::Opened;
-pub use overlay::Overlay;
+pub use nearest::NearestByFolder;
+pub use opened::OpenedPaths;
+pub use overlay::OverlayFiles;
 pub use roots::{DiskFiles, recording_in, unreadable_on, with_named_paths, without_untracked};
 pub use size::has_more_entries;
 pub use state_folder::StateFolder;
 pub use tracked::may_be_tracked;
-pub use unchanged::Unchanged;
-pub use untracked::Untracked;
+pub use unchanged::UnchangedFiles;
+pub use untracked::UntrackedFiles;
 
 /// The maximum size of a file, in bytes. Real configuration is a thousand times smaller.
 pub const SIZE_LIMIT: u64 = 16 * 1024 * 1024;
@@ -223,8 +223,8 @@ impl dyn Files + '_ {
     ///
     /// # Errors
     /// Those of [`Files::read`].
-    pub fn content(&self, path: &str) -> Result<Content, ReadError> {
-        self.read(path).map(|bytes| Content::decode(&bytes))
+    pub fn content(&self, path: &str) -> Result<FileContent, ReadError> {
+        self.read(path).map(|bytes| FileContent::decode(&bytes))
     }
 }
 
@@ -235,18 +235,18 @@ pub fn has_ignore_pattern<F: Files + ?Sized>(files: &F, path: &str) -> bool {
         let bytes = files.read(&path::child(folder, ".gitignore")).unwrap_or_default();
         let is_top = matches!(files.kind(&path::child(folder, ".git")), Kind::Directory | Kind::File);
         let (git, work_tree) = (ignore::patterns(&bytes), is_top.then_some(Case::Sensitive));
-        Arc::new(ignore::Folder { path: folder.to_owned(), git, work_tree, ..Default::default() })
+        Arc::new(ignore::FolderIgnoreFiles { path: folder.to_owned(), git, work_tree, ..Default::default() })
     };
     !path.starts_with("..")
-        && ignore::Rules::new(path::folders_above(&path).map(look), None).git_hides(&path)
-            != ignore::Ignored::No
+        && ignore::IgnoreRules::new(path::folders_above(&path).map(look), None).git_hides(&path)
+            != ignore::IgnoreStatus::No
 }
 
 /// One file that was read.
 #[derive(Debug)]
 pub struct File {
     name: Arc<str>,
-    content: Content,
+    content: FileContent,
     lines: OnceLock<Vec<u32>>,
     hidden: Vec<Range<usize>>,
     rendering: Option<Box<render::Rendering>>,
@@ -267,7 +267,7 @@ pub struct TemplateOptions {
 }
 
 impl File {
-    fn new(name: Arc<str>, content: Content) -> File {
+    fn new(name: Arc<str>, content: FileContent) -> File {
         // The NUL bytes keep the secrets in such a file from being recognised.
         let hidden = Vec::from_iter(content.is_full_of_nuls().then(|| 0..content.bytes().len()));
         File {
@@ -319,7 +319,7 @@ impl File {
     }
 
     /// Its contents, for sharing.
-    pub fn content(&self) -> &Content {
+    pub fn content(&self) -> &FileContent {
         &self.content
     }
 
@@ -397,11 +397,11 @@ pub fn adopt(sources: &mut Sources, other: &Sources, id: FileId) -> FileId {
 impl Sources {
     /// Adds a file, or returns the existing one with that name.
     pub fn add(&mut self, name: &str, bytes: impl Into<Vec<u8>>) -> FileId {
-        self.find(name).unwrap_or_else(|| self.share(name, Content::decode(&bytes.into())))
+        self.find(name).unwrap_or_else(|| self.share(name, FileContent::decode(&bytes.into())))
     }
 
     /// The same for contents that are already decoded.
-    pub fn share(&mut self, name: &str, content: Content) -> FileId {
+    pub fn share(&mut self, name: &str, content: FileContent) -> FileId {
         if let Some(id) = self.by_name.get(name) {
             return *id;
         }
@@ -422,7 +422,7 @@ impl Sources {
         static NOTHING: OnceLock<File> = OnceLock::new();
         self.files
             .get(id.0 as usize)
-            .unwrap_or_else(|| NOTHING.get_or_init(|| File::new("".into(), Content::utf8(""))))
+            .unwrap_or_else(|| NOTHING.get_or_init(|| File::new("".into(), FileContent::utf8(""))))
     }
 
     /// Marks a part of a file as a secret, although it does not look like one.

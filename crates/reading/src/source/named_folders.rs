@@ -5,10 +5,10 @@
 use std::cell::Cell;
 use std::ops::ControlFlow;
 
-use super::ignore::{self, Ignored, IgnoredRoot};
+use super::ignore::{self, IgnoreStatus, IgnoredRoot};
 use super::names::local;
 use super::roots::DiskFiles;
-use super::walk::Entry;
+use super::walk::FolderEntry;
 use super::{fs, native, path};
 
 impl DiskFiles {
@@ -27,7 +27,7 @@ impl DiskFiles {
         }
         let folder = native::from_system(&fs::canonicalize(local(name)).ok()?);
         let new_file = path::child(&folder, ignore::ANY_NAME);
-        if self.rules_for(&new_file, None).git_hides(&new_file) == Ignored::No {
+        if self.rules_for(&new_file, None).git_hides(&new_file) == IgnoreStatus::No {
             return None;
         }
 
@@ -41,8 +41,9 @@ impl DiskFiles {
     /// Whether the patterns let discovery see a file in `folder`, as `!compose.yml` or `git add --force` does.
     fn has_chosen_file(&self, folder: &str) -> bool {
         let is_found = Cell::new(false);
-        let visit =
-            |entry: Entry<'_>| is_found.set(is_found.get() || !entry.is_hidden_by_user && is_chosen(&entry));
+        let visit = |entry: FolderEntry<'_>| {
+            is_found.set(is_found.get() || !entry.is_hidden_by_user && is_chosen(&entry))
+        };
         let until_found =
             |_: &str, _| if is_found.get() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
         self.walker(None).walk(folder, |_, _| false, visit, until_found, |_, _| {});
@@ -51,7 +52,7 @@ impl DiskFiles {
 }
 
 /// People commit a `.gitkeep` or a README only so that the folder exists.
-fn is_chosen(entry: &Entry<'_>) -> bool {
+fn is_chosen(entry: &FolderEntry<'_>) -> bool {
     let name = path::file_name(entry.path);
     let is_placeholder = name.starts_with('.') || name.to_lowercase().starts_with("readme");
     !entry.kind.is_dir() && !entry.is_undecided && !is_placeholder

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::path::{self, is_windows};
 use super::{Glob, fs};
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 
 /// A path or a pattern with `/`. It asks nothing of the disk.
 pub fn with_slashes(text: &str) -> String {
@@ -117,7 +117,7 @@ pub(super) fn share(name: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{DiskFiles, Excluded, Files as _, ReadError};
+    use super::super::{DiskFiles, ExcludePatterns, Files as _, ReadError};
     use super::*;
 
     #[test]
@@ -149,7 +149,7 @@ mod tests {
         assert_eq!(["d:/data/", "//Var/Lib"].map(path::normalise_for_linux), ["d:/data", "/Var/Lib"]);
         assert!(path::is_below("C:/p", "C:/") && !path::is_below("C:/p", ""));
 
-        let mut excluded = Excluded::new("C:/p");
+        let mut excluded = ExcludePatterns::new("C:/p");
         excluded.add("C:/p", Glob::new("k/host3"));
         assert!(excluded.covers("C:/p/k", "C:/p/k/host3/compose.yml"));
     }
@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn a_typed_pattern_fits_as_a_typed_path_does() {
         let excludes = |typed: &str, here: &str| {
-            let (pattern, mut excluded) = (with_slashes(typed), Excluded::new(here));
+            let (pattern, mut excluded) = (with_slashes(typed), ExcludePatterns::new(here));
             let (folder, glob) = typed_glob(&pattern, here).unwrap();
             excluded.add(folder, [glob]);
             excluded.covers("", "k/host3/compose.yml")

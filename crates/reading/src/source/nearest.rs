@@ -5,7 +5,7 @@ use crate::hash::HashMap;
 
 /// See the module's documentation. Without any value, a lookup costs nothing.
 #[derive(Debug, Clone)]
-pub struct Nearest<T> {
+pub struct NearestByFolder<T> {
     /// Absolute.
     working_directory: String,
     values: Vec<T>,
@@ -13,17 +13,17 @@ pub struct Nearest<T> {
     folders: HashMap<String, usize>,
 }
 
-impl<T> Default for Nearest<T> {
-    fn default() -> Nearest<T> {
-        Nearest::new("")
+impl<T> Default for NearestByFolder<T> {
+    fn default() -> NearestByFolder<T> {
+        NearestByFolder::new("")
     }
 }
 
-impl<T> Nearest<T> {
+impl<T> NearestByFolder<T> {
     /// No values yet. `working_directory` is absolute.
-    pub fn new(working_directory: &str) -> Nearest<T> {
+    pub fn new(working_directory: &str) -> NearestByFolder<T> {
         let working_directory = working_directory.to_owned();
-        Nearest { working_directory, values: Vec::new(), folders: HashMap::default() }
+        NearestByFolder { working_directory, values: Vec::new(), folders: HashMap::default() }
     }
 
     /// Lets `value` count for these folders or files.
@@ -45,8 +45,8 @@ impl<T> Nearest<T> {
     }
 
     /// Other values for the same folders.
-    pub fn map<'n, U>(&'n self, convert: impl Fn(&'n T) -> U) -> Nearest<U> {
-        Nearest {
+    pub fn map<'n, U>(&'n self, convert: impl Fn(&'n T) -> U) -> NearestByFolder<U> {
+        NearestByFolder {
             working_directory: self.working_directory.clone(),
             values: self.values.iter().map(convert).collect(),
             folders: self.folders.clone(),
@@ -83,7 +83,7 @@ mod tests {
 
     #[test]
     fn the_deepest_folder_counts() {
-        let mut nearest = Nearest::new("/w/a");
+        let mut nearest = NearestByFolder::new("/w/a");
         for (folder, value) in [("", 1), ("x", 2), ("../b", 3)] {
             nearest.add(&[folder.to_owned()], value);
         }

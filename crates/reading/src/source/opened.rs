@@ -7,9 +7,9 @@ use crate::hash::HashSet;
 
 /// The paths of the files that were read. Clones share them, because a run may use several [`super::DiskFiles`].
 #[derive(Debug, Default, Clone)]
-pub struct Opened(Arc<Mutex<HashSet<PathBuf>>>);
+pub struct OpenedPaths(Arc<Mutex<HashSet<PathBuf>>>);
 
-impl Opened {
+impl OpenedPaths {
     pub(super) fn add(&self, path: PathBuf) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
     }

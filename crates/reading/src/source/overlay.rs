@@ -1,30 +1,30 @@
 //! [`Files`] with changes in memory: to see their effect before they are written, and for what an editor has not saved.
 
 use crate::hash::HashMap;
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 
 use super::discovery::candidate;
 use super::{Candidate, Files, Kind, ReadError, SIZE_LIMIT, path};
 
 /// Other files with changes on top.
-pub struct Overlay<'a> {
+pub struct OverlayFiles<'a> {
     under: &'a dyn Files,
     changed: HashMap<String, Vec<u8>>,
     /// Those of `changed` that do not exist without the change.
     new: Vec<String>,
 }
 
-impl<'a> Overlay<'a> {
+impl<'a> OverlayFiles<'a> {
     /// `under`, with the contents of the files in `changed` replaced. Those that do not exist there are added.
-    pub fn new(under: &'a dyn Files, changed: HashMap<String, Vec<u8>>) -> Overlay<'a> {
+    pub fn new(under: &'a dyn Files, changed: HashMap<String, Vec<u8>>) -> OverlayFiles<'a> {
         let mut new: Vec<String> =
             changed.keys().filter(|name| under.kind(name) == Kind::Missing).cloned().collect();
         new.order();
-        Overlay { under, changed, new }
+        OverlayFiles { under, changed, new }
     }
 }
 
-impl Files for Overlay<'_> {
+impl Files for OverlayFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
         let size = |bytes: &Vec<u8>| u64::try_from(bytes.len()).unwrap_or(u64::MAX);
         match self.changed.get(name) {
@@ -92,7 +92,7 @@ mod tests {
         let mut disk = MemoryFiles::default();
         disk.insert("a/compose.yml", "old");
         let changed = ["a/compose.yml", "b/compose.yml"].map(|name| (name.to_owned(), b"new".to_vec()));
-        let files = Overlay::new(&disk, changed.into_iter().collect());
+        let files = OverlayFiles::new(&disk, changed.into_iter().collect());
         let found: Vec<String> = files.discover(".").0.into_iter().map(|c| c.path).collect();
         assert_eq!(found, ["a/compose.yml", "b/compose.yml"]);
         assert_eq!(files.listed(&|name| name == "compose.yml"), found);

@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 
 use super::{File, FileId, Sources, Span};
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 
 /// Runs Helm and Kustomize. Without one, no chart and no overlay is rendered.
 pub trait Renderer: Debug + Send + Sync + RefUnwindSafe {
@@ -68,7 +68,7 @@ pub struct Release {
 
 /// Where a part of a rendered file comes from.
 #[derive(Debug, Clone, Copy)]
-pub struct Origin {
+pub struct RenderedOrigin {
     /// The part.
     pub rendered: Span,
     /// The place to edit.
@@ -85,7 +85,7 @@ pub struct Rendering {
     /// The values file or the overlay that it was rendered for.
     pub variant: Option<FileId>,
     /// They may be inside each other.
-    pub origins: Vec<Origin>,
+    pub origins: Vec<RenderedOrigin>,
 }
 
 /// A line has fewer origins than this.
@@ -93,7 +93,7 @@ const MOST_NESTED: usize = 64;
 
 impl Rendering {
     /// The smallest origin around a span, or else the one in which it starts.
-    pub fn at(&self, span: Span) -> Option<&Origin> {
+    pub fn at(&self, span: Span) -> Option<&RenderedOrigin> {
         let before =
             self.origins.get(..self.origins.partition_point(|one| one.rendered.start <= span.start))?;
         let near = || before.iter().rev().take(MOST_NESTED);
@@ -104,7 +104,7 @@ impl Rendering {
 }
 
 /// Lets [`Sources::origin`] lead from a `part` that was read as a file to the `whole` that it was cut from. The `origins` are in order.
-pub fn trace(sources: &mut Sources, part: FileId, whole: FileId, origins: Vec<Origin>) {
+pub fn trace(sources: &mut Sources, part: FileId, whole: FileId, origins: Vec<RenderedOrigin>) {
     if let Some(file) = sources.files.get_mut(part.0 as usize) {
         file.rendering = Some(Box::new(Rendering { template: whole, variant: None, origins }));
     }
@@ -113,7 +113,7 @@ pub fn trace(sources: &mut Sources, part: FileId, whole: FileId, origins: Vec<Or
 impl Sources {
     /// Adds a manifest that a tool has printed. It has the name of its `template`, but [`Sources::find`] does not give it.
     pub fn add_rendered(&mut self, template: FileId, text: &str) -> FileId {
-        let mut file = File::new(self.name(template).into(), super::Content::utf8(text));
+        let mut file = File::new(self.name(template).into(), super::FileContent::utf8(text));
         file.rendering = Some(Box::new(Rendering { template, variant: None, origins: Vec::new() }));
         let id = FileId(u32::try_from(self.files.len()).unwrap_or(u32::MAX));
         self.files.push(file);
@@ -131,7 +131,7 @@ impl Sources {
     }
 
     /// Says where the parts of a rendered file come from.
-    pub fn set_origins(&mut self, file: FileId, variant: Option<FileId>, mut origins: Vec<Origin>) {
+    pub fn set_origins(&mut self, file: FileId, variant: Option<FileId>, mut origins: Vec<RenderedOrigin>) {
         origins.order_by_key(|one| (one.rendered.start, Reverse(one.rendered.end)));
         let Some(rendering) = self.files.get_mut(file.0 as usize).and_then(|file| file.rendering.as_mut())
         else {
@@ -146,7 +146,7 @@ impl Sources {
     /// The place in the user's files for a span. Only one in a rendered file has another, which may be a whole file.
     pub fn origin(&self, span: Span) -> Span {
         let Some(rendering) = self.file(span.file).rendering() else { return span };
-        let Some(Origin { rendered, source, .. }) = rendering.at(span).copied() else {
+        let Some(RenderedOrigin { rendered, source, .. }) = rendering.at(span).copied() else {
             return Span::new(rendering.template, 0..0);
         };
         if !rendered.contains(span) {

@@ -4,17 +4,17 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use super::excluded::Excluded;
-use super::failures::{Failures, Unreadable};
+use super::excluded::ExcludePatterns;
+use super::failures::{ReadFailures, UnreadablePaths};
 use super::files_by_name::FilesByName;
 use super::fs::{self, FileType};
-use super::ignore::{IgnoredRoot, Rules};
+use super::ignore::{IgnoreRules, IgnoredRoot};
 use super::ignore_files::IgnoreFiles;
 use super::names::local;
-use super::opened::Opened;
-use super::tracked::Tracked;
-use super::untracked::Untracked;
-use super::walk::{Listing, Walker};
+use super::opened::OpenedPaths;
+use super::tracked::TrackedFiles;
+use super::untracked::UntrackedFiles;
+use super::walk::{FolderListing, Walker};
 use super::{Candidate, Kind, ReadError, native, path};
 use crate::hash::HashMap;
 
@@ -22,41 +22,41 @@ use crate::hash::HashMap;
 #[derive(Debug)]
 pub struct DiskFiles {
     pub(super) roots: Vec<PathBuf>,
-    pub(super) folders: Mutex<HashMap<String, Folder>>,
+    pub(super) folders: Mutex<HashMap<String, FolderFacts>>,
     /// The files of `folders`, once somebody has asked for them.
     by_name: Mutex<Option<FilesByName>>,
     /// What discovery found below each root, so that asking again costs no second walk.
-    pub(super) discovered: Mutex<HashMap<String, Discovered>>,
+    pub(super) discovered: Mutex<HashMap<String, DiscoveredFiles>>,
     /// Links that discovery found, and their targets, if those were found as well.
     pub(super) links: Mutex<HashMap<String, String>>,
     pub(super) ignore_files: IgnoreFiles,
-    pub(super) tracked: Tracked,
+    pub(super) tracked: TrackedFiles,
     /// The paths that the user wants checked.
     pub(super) named: Vec<String>,
     /// The folders among them that git ignores.
     pub(super) ignored_roots: OnceLock<Vec<IgnoredRoot>>,
     /// The number of files read.
     pub(super) reads: Arc<AtomicUsize>,
-    pub(super) opened: Opened,
+    pub(super) opened: OpenedPaths,
     /// What discovery skips.
-    pub(super) excluded: Excluded,
+    pub(super) excluded: ExcludePatterns,
     /// What counts as missing, if only the files of the next commit are wanted.
-    pub(super) untracked: Option<Arc<Untracked>>,
-    pub(super) failures: Failures,
+    pub(super) untracked: Option<Arc<UntrackedFiles>>,
+    pub(super) failures: ReadFailures,
 }
 
 /// The files and folders that could not be read so far.
-pub fn unreadable_on(disk: &DiskFiles) -> Unreadable {
+pub fn unreadable_on(disk: &DiskFiles) -> UnreadablePaths {
     disk.failures.all()
 }
 
 /// The `disk`, which adds each file that it reads to `opened`.
-pub fn recording_in(disk: DiskFiles, opened: &Opened) -> DiskFiles {
+pub fn recording_in(disk: DiskFiles, opened: &OpenedPaths) -> DiskFiles {
     DiskFiles { opened: opened.clone(), ..disk }
 }
 
 /// The `disk` as it would be if the `untracked` files were not there.
-pub fn without_untracked(disk: DiskFiles, untracked: Option<Arc<Untracked>>) -> DiskFiles {
+pub fn without_untracked(disk: DiskFiles, untracked: Option<Arc<UntrackedFiles>>) -> DiskFiles {
     DiskFiles { untracked, ..disk }
 }
 
@@ -83,19 +83,19 @@ impl DiskFiles {
             discovered: Mutex::default(),
             links: Mutex::default(),
             ignore_files: IgnoreFiles::default(),
-            tracked: Tracked::default(),
+            tracked: TrackedFiles::default(),
             named: paths.iter().map(|name| name.as_ref().to_owned()).collect(),
             ignored_roots: OnceLock::new(),
             reads: Arc::default(),
-            opened: Opened::default(),
-            excluded: Excluded::default(),
+            opened: OpenedPaths::default(),
+            excluded: ExcludePatterns::default(),
             untracked: None,
-            failures: Failures::default(),
+            failures: ReadFailures::default(),
         }
     }
 
     /// Discovery skips what `excluded` matches.
-    pub fn excluding(self, excluded: &Excluded) -> DiskFiles {
+    pub fn excluding(self, excluded: &ExcludePatterns) -> DiskFiles {
         DiskFiles { excluded: excluded.clone(), ..self }
     }
 
@@ -104,7 +104,7 @@ impl DiskFiles {
         DiskFiles { reads: Arc::clone(reads), ..self }
     }
 
-    pub(super) fn allowed(&self, name: &str) -> Result<Allowed, ReadError> {
+    pub(super) fn allowed(&self, name: &str) -> Result<AllowedFile, ReadError> {
         if self.hides(name) {
             return Err(ReadError::Missing);
         }
@@ -130,7 +130,7 @@ impl DiskFiles {
             let real = fs::canonicalize(local(name)).map_err(|e| read_error(&e))?;
             let kind = fs::metadata(&real).map_err(|e| read_error(&e))?.file_type();
             return if self.is_inside(&real) {
-                Ok(Allowed { path: real, kind })
+                Ok(AllowedFile { path: real, kind })
             } else {
                 Err(ReadError::Outside)
             };
@@ -138,10 +138,14 @@ impl DiskFiles {
 
         let inside = inside.unwrap_or_else(|| {
             let inside = fs::canonicalize(local(folder)).is_ok_and(|real| self.is_inside(&real));
-            folders.insert(folder.to_owned(), Folder { inside, listing: None });
+            folders.insert(folder.to_owned(), FolderFacts { inside, listing: None });
             inside
         });
-        if inside { Ok(Allowed { path: local(name).into_owned(), kind }) } else { Err(ReadError::Outside) }
+        if inside {
+            Ok(AllowedFile { path: local(name).into_owned(), kind })
+        } else {
+            Err(ReadError::Outside)
+        }
     }
 
     /// What is at `name`.
@@ -164,9 +168,9 @@ impl DiskFiles {
     }
 
     /// Records the contents of `folder` from discovery. `inside` says whether it is below the roots.
-    pub(super) fn keep(&self, folder: &str, inside: bool, listing: Listing) {
+    pub(super) fn keep(&self, folder: &str, inside: bool, listing: FolderListing) {
         let mut folders = self.folders.lock().unwrap_or_else(PoisonError::into_inner);
-        folders.insert(folder.to_owned(), Folder { inside, listing: Some(listing) });
+        folders.insert(folder.to_owned(), FolderFacts { inside, listing: Some(listing) });
         *self.by_name.lock().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
@@ -180,7 +184,7 @@ impl DiskFiles {
     }
 
     /// What the user excludes from discovery.
-    pub(super) fn excluded(&self) -> &Excluded {
+    pub(super) fn excluded(&self) -> &ExcludePatterns {
         &self.excluded
     }
 
@@ -196,11 +200,11 @@ impl DiskFiles {
     }
 
     /// The ignore files that apply to the file at this real path: those up to the top of its work tree, or else up to the nearest root.
-    pub(super) fn rules_for<'r>(&self, real: &str, ignored_root: Option<&'r IgnoredRoot>) -> Rules<'r> {
+    pub(super) fn rules_for<'r>(&self, real: &str, ignored_root: Option<&'r IgnoredRoot>) -> IgnoreRules<'r> {
         let is_root = |folder: &&str| self.roots.iter().any(|root| root == Path::new(folder));
         let root = path::folders_above(real).find(is_root).unwrap_or_default();
         let folders = path::folders_above(real).take_while(|folder| folder.len() >= root.len());
-        Rules::new(folders.map(|folder| self.ignore_files.of(Path::new(folder))), ignored_root)
+        IgnoreRules::new(folders.map(|folder| self.ignore_files.of(Path::new(folder))), ignored_root)
     }
 
     /// A walker for which the patterns that hide all of `ignored_root` do not count.
@@ -232,19 +236,19 @@ impl DiskFiles {
 }
 
 /// The candidates, and what could not be opened.
-pub(super) type Discovered = (Vec<Candidate>, Vec<(String, ReadError)>);
+pub(super) type DiscoveredFiles = (Vec<Candidate>, Vec<(String, ReadError)>);
 
 /// What is known about a folder.
 #[derive(Debug)]
-pub(super) struct Folder {
+pub(super) struct FolderFacts {
     /// Is it really below the roots?
     inside: bool,
     /// Its contents, if discovery listed it.
-    pub(super) listing: Option<Listing>,
+    pub(super) listing: Option<FolderListing>,
 }
 
 /// A file that may be opened.
-pub(super) struct Allowed {
+pub(super) struct AllowedFile {
     pub(super) path: PathBuf,
     pub(super) kind: FileType,
 }

@@ -5,19 +5,17 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use super::discovery::{self, Candidate, Role};
-use super::fs;
 use super::generated::is_generated;
 use super::names::local;
-use super::native;
 use super::roots::{DiskFiles, read_error};
 use super::tracked::may_be_tracked;
-use super::walk::{self, Entry, Listing};
-use super::{Content, Files as _, Kind, ReadError, path};
+use super::walk::{self, FolderEntry, FolderListing};
+use super::{FileContent, Files as _, Kind, ReadError, fs, native, path};
 use crate::hash::HashMap;
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 
 /// See the module's documentation.
-pub(super) struct Search<'d> {
+pub(super) struct DiskSearch<'d> {
     disk: &'d DiskFiles,
     found: Vec<Candidate>,
     failed: Vec<(String, ReadError)>,
@@ -29,9 +27,9 @@ pub(super) struct Search<'d> {
     links: Vec<(Candidate, PathBuf)>,
 }
 
-impl<'d> Search<'d> {
-    pub(super) fn new(disk: &'d DiskFiles) -> Search<'d> {
-        Search {
+impl<'d> DiskSearch<'d> {
+    pub(super) fn new(disk: &'d DiskFiles) -> DiskSearch<'d> {
+        DiskSearch {
             disk,
             found: Vec::new(),
             failed: Vec::new(),
@@ -73,9 +71,9 @@ impl<'d> Search<'d> {
 
     /// Searches the folder `root`, whose real path is `real`, and returns the links in it.
     fn walk(&mut self, root: &str, real: &Path) -> Vec<String> {
-        let Search { disk, found, failed, hidden_by_user, .. } = self;
+        let DiskSearch { disk, found, failed, hidden_by_user, .. } = self;
         let (mut links, mut unreadable) = (Vec::new(), Vec::new());
-        let visit = |entry: Entry<'_>| {
+        let visit = |entry: FolderEntry<'_>| {
             if entry.is_undecided {
                 name_skipped(disk, root, &entry, failed);
                 return;
@@ -100,7 +98,7 @@ impl<'d> Search<'d> {
         // Everything below the root is really below it, because links are handled later.
         let inside = disk.is_inside(real);
         let ignored_root = disk.ignored_root_of(&native::from_system(real));
-        let listed = |folder: &str, listing: Listing| {
+        let listed = |folder: &str, listing: FolderListing| {
             disk.keep(folder, inside, listing);
             ControlFlow::Continue(())
         };
@@ -120,7 +118,7 @@ impl<'d> Search<'d> {
         }
         let scripts = self.found.iter().filter(|file| file.role == Role::Script);
         let scripts = Vec::from_iter(
-            scripts.filter_map(|file| Some(Content::decode(&self.disk.read(&file.path).ok()?))),
+            scripts.filter_map(|file| Some(FileContent::decode(&self.disk.read(&file.path).ok()?))),
         );
         for file in self.hidden_by_user.drain(..) {
             if scripts.iter().any(|script| script.as_str().contains(path::file_name(&file.path))) {
@@ -193,12 +191,17 @@ impl<'d> Search<'d> {
 }
 
 /// Adds the file of an undecided `entry` to `failed`, or all files in its folder. Loading tells which of them may be nodes.
-fn name_skipped(disk: &DiskFiles, root: &str, entry: &Entry<'_>, failed: &mut Vec<(String, ReadError)>) {
+fn name_skipped(
+    disk: &DiskFiles,
+    root: &str,
+    entry: &FolderEntry<'_>,
+    failed: &mut Vec<(String, ReadError)>,
+) {
     if entry.kind.is_file() {
         failed.push((entry.path.to_owned(), may_be_tracked()));
     } else if entry.kind.is_dir() && entry.is_undecided {
         let excluded = |path: &str, is_dir| disk.skips(root, path, is_dir);
-        let visit = |below: Entry<'_>| name_skipped(disk, root, &below, failed);
+        let visit = |below: FolderEntry<'_>| name_skipped(disk, root, &below, failed);
         disk.walker(None).walk(entry.path, excluded, visit, |_, _| ControlFlow::Continue(()), |_, _| {});
     }
 }

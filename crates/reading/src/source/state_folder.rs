@@ -2,11 +2,11 @@
 
 use std::fs;
 
-use super::content::Content;
+use super::content::FileContent;
 use super::names::local;
 use super::path;
 use super::roots::read_error;
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 
 /// The most that its files may have together, in MiB. That is enough for a million partitions.
 const LIMIT: u64 = 256;
@@ -19,7 +19,7 @@ pub struct StateFolder {
     /// The name of its cluster, if the user gives one.
     pub cluster: Option<String>,
     /// The path and the contents of each file.
-    pub files: Vec<(String, Content)>,
+    pub files: Vec<(String, FileContent)>,
 }
 
 impl StateFolder {
@@ -47,7 +47,7 @@ impl StateFolder {
         let mut files = Vec::new();
         for name in names {
             let bytes = fs::read(local(&name)).map_err(|error| format!("{name}: {}", read_error(&error)))?;
-            files.push((name, Content::decode(&bytes)));
+            files.push((name, FileContent::decode(&bytes)));
         }
         Ok(StateFolder { path: place.to_owned(), cluster: cluster.map(str::to_owned), files })
     }

@@ -15,7 +15,7 @@ use crate::sort::distinct;
 
 /// The index of the work tree around each folder that was asked for.
 #[derive(Debug, Default)]
-pub(super) struct Tracked(Mutex<HashMap<String, Arc<Index>>>);
+pub(super) struct TrackedFiles(Mutex<HashMap<String, Arc<Index>>>);
 
 #[derive(Debug, Default)]
 struct Index {
@@ -35,7 +35,7 @@ pub fn may_be_tracked() -> ReadError {
     )
 }
 
-impl Tracked {
+impl TrackedFiles {
     /// Does git track the file at this real path, or anything in this folder?
     pub(super) fn has(&self, real: &str, case: Case) -> bool {
         let index = self.index_around(path::parent(real));

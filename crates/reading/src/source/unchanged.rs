@@ -6,15 +6,15 @@ use crate::hash::HashMap;
 
 /// By their names. Each has a mark for "it has nothing that matters".
 #[derive(Debug, Default)]
-pub struct Unchanged(HashMap<String, AtomicBool>);
+pub struct UnchangedFiles(HashMap<String, AtomicBool>);
 
-impl FromIterator<String> for Unchanged {
-    fn from_iter<I: IntoIterator<Item = String>>(names: I) -> Unchanged {
-        Unchanged(names.into_iter().map(|name| (name, AtomicBool::default())).collect())
+impl FromIterator<String> for UnchangedFiles {
+    fn from_iter<I: IntoIterator<Item = String>>(names: I) -> UnchangedFiles {
+        UnchangedFiles(names.into_iter().map(|name| (name, AtomicBool::default())).collect())
     }
 }
 
-impl Unchanged {
+impl UnchangedFiles {
     /// Is it one of them?
     pub fn has(&self, name: &str) -> bool {
         self.0.contains_key(name)

@@ -7,7 +7,7 @@ use super::{fs, path};
 
 /// What a work tree has beside the files in its index. All paths are absolute, and one of a folder covers all that is in it.
 #[derive(Debug)]
-pub struct Untracked {
+pub struct UntrackedFiles {
     pub(super) working_directory: String,
     pub(super) top: String,
     /// The index that git has prepared for this commit, if it is not the usual one.
@@ -19,7 +19,7 @@ pub struct Untracked {
     pub(super) skipped: BTreeSet<String>,
 }
 
-impl Untracked {
+impl UntrackedFiles {
     /// Does it count as missing? What git ignores, such as a `.env`, is deployed beside the commit, so it can still be read.
     pub fn hides(&self, name: &str) -> bool {
         if self.new.is_empty() {

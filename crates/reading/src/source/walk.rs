@@ -7,17 +7,17 @@ use std::path::Path;
 
 use super::fs::{self, FileType};
 use super::generated::{is_generated, is_ignored_output};
-use super::ignore::{Ignored, IgnoredRoot, Rules};
+use super::ignore::{IgnoreRules, IgnoreStatus, IgnoredRoot};
 use super::ignore_files::IgnoreFiles;
 use super::names::{self, local};
 use super::native;
 use super::path;
-use super::tracked::Tracked;
-use crate::sort::Order as _;
+use super::tracked::TrackedFiles;
+use crate::sort::StableSort as _;
 
 /// The contents of one folder, sorted by name.
 #[derive(Debug, Default)]
-pub(super) struct Listing(Vec<Listed>);
+pub(super) struct FolderListing(Vec<Listed>);
 
 #[derive(Debug)]
 struct Listed {
@@ -27,7 +27,7 @@ struct Listed {
     is_excluded: bool,
 }
 
-impl Listing {
+impl FolderListing {
     /// The type of the entry `name`, without following links; `None` if there is no such entry.
     pub(super) fn get(&self, name: &str) -> Option<FileType> {
         let at = self.0.binary_search_by(|entry| (*entry.name).cmp(name)).ok()?;
@@ -41,7 +41,7 @@ impl Listing {
 }
 
 /// A file or folder that the repository is not known to ignore.
-pub(super) struct Entry<'a> {
+pub(super) struct FolderEntry<'a> {
     /// Its path, normalised.
     pub(super) path: &'a str,
     pub(super) kind: FileType,
@@ -54,7 +54,7 @@ pub(super) struct Entry<'a> {
 /// What decides which entries a walk skips.
 pub(super) struct Walker<'d> {
     pub(super) ignore_files: &'d IgnoreFiles,
-    pub(super) tracked: &'d Tracked,
+    pub(super) tracked: &'d TrackedFiles,
     pub(super) ignored_root: Option<&'d IgnoredRoot>,
 }
 
@@ -65,14 +65,14 @@ impl<'d> Walker<'d> {
         &self,
         root: &str,
         excluded: impl Fn(&str, bool) -> bool,
-        mut visit: impl FnMut(Entry<'_>),
-        mut listed: impl FnMut(&str, Listing) -> ControlFlow<()>,
+        mut visit: impl FnMut(FolderEntry<'_>),
+        mut listed: impl FnMut(&str, FolderListing) -> ControlFlow<()>,
         mut failed: impl FnMut(&str, io::Error),
     ) {
         let real = fs::canonicalize(local(root)).unwrap_or_default();
         // The real path of the current entry, for matching patterns.
         let mut place = String::new();
-        let mut folders = vec![(root.to_owned(), self.rules_above(&real), Ignored::No)];
+        let mut folders = vec![(root.to_owned(), self.rules_above(&real), IgnoreStatus::No)];
         while let Some((folder, mut rules, inherited)) = folders.pop() {
             let mut listing = match list(&folder) {
                 Ok(listing) => listing,
@@ -88,7 +88,7 @@ impl<'d> Walker<'d> {
             }
             let real_folder = native::from_system(&real_path);
             // A submodule has its own patterns.
-            let inherited = if listing.get(".git").is_some() { Ignored::No } else { inherited };
+            let inherited = if listing.get(".git").is_some() { IgnoreStatus::No } else { inherited };
 
             for Listed { name, kind, is_excluded } in &mut listing.0 {
                 let path = path::child(&folder, name);
@@ -99,16 +99,17 @@ impl<'d> Walker<'d> {
                 place.clear();
                 place.extend([real_folder.trim_end_matches('/'), "/", &**name]);
                 let ignored = rules.judge(&place, kind.is_dir()).max(inherited);
-                *is_excluded = ignored == Ignored::Always;
+                *is_excluded = ignored == IgnoreStatus::Always;
                 if *is_excluded || excluded(&path, kind.is_dir()) {
                     continue;
                 }
-                if ignored == Ignored::ByRepository && kind.is_dir() && is_ignored_output(&path, &exists) {
+                if ignored == IgnoreStatus::ByRepository && kind.is_dir() && is_ignored_output(&path, &exists)
+                {
                     continue;
                 }
-                if ignored == Ignored::ByRepository && !self.tracked.has(&place, rules.case()) {
+                if ignored == IgnoreStatus::ByRepository && !self.tracked.has(&place, rules.case()) {
                     if self.tracked.is_unknown(&place) {
-                        visit(Entry {
+                        visit(FolderEntry {
                             path: &path,
                             kind: *kind,
                             is_undecided: true,
@@ -118,14 +119,14 @@ impl<'d> Walker<'d> {
                     continue;
                 }
 
-                let is_hidden_by_user = ignored == Ignored::ByUser
+                let is_hidden_by_user = ignored == IgnoreStatus::ByUser
                     && !self.tracked.has(&place, rules.case())
                     && !self.tracked.is_unknown(&place);
                 if is_hidden_by_user && !kind.is_file() {
                     continue;
                 }
 
-                visit(Entry { path: &path, kind: *kind, is_undecided: false, is_hidden_by_user });
+                visit(FolderEntry { path: &path, kind: *kind, is_undecided: false, is_hidden_by_user });
                 if kind.is_dir() {
                     folders.push((path, rules.clone(), ignored));
                 }
@@ -137,14 +138,14 @@ impl<'d> Walker<'d> {
     }
 
     /// The ignore files above the real path `root`, up to the top of its git work tree. Outside of one, there are none.
-    fn rules_above(&self, root: &Path) -> Rules<'d> {
+    fn rules_above(&self, root: &Path) -> IgnoreRules<'d> {
         let levels_to_top = root.ancestors().position(|folder| fs::exists(folder.join(".git")));
         let above = root.ancestors().skip(1).take(levels_to_top.unwrap_or(0));
-        Rules::new(above.map(|folder| self.ignore_files.of(folder)), self.ignored_root)
+        IgnoreRules::new(above.map(|folder| self.ignore_files.of(folder)), self.ignored_root)
     }
 }
 
-fn list(folder: &str) -> io::Result<Listing> {
+fn list(folder: &str) -> io::Result<FolderListing> {
     let mut all = Vec::new();
     for entry in fs::read_dir(local(folder))? {
         let entry = entry?;
@@ -152,7 +153,7 @@ fn list(folder: &str) -> io::Result<Listing> {
         all.push(Listed { name, kind: entry.file_type()?, is_excluded: false });
     }
     all.order_by(|a, b| a.name.cmp(&b.name));
-    Ok(Listing(all))
+    Ok(FolderListing(all))
 }
 
 pub(super) fn exists(name: &str) -> bool {

@@ -5,30 +5,30 @@
 
 use std::collections::BTreeMap;
 
-use super::facts::{Broker, State, Value};
+use super::facts::{BrokerState, ClusterState, StateValue};
 use super::flaw::{CUT, ONLY_HEADING};
-use super::line::Line;
+use super::line::OutputLine;
 
 const SYNONYMS: &str = " synonyms={";
 
 /// Whose entries follow.
 #[derive(Clone, Copy)]
-pub(super) enum Section<'t> {
+pub(super) enum ConfigsSection<'t> {
     Broker(i32),
     Defaults,
-    Topic(Line<'t>),
+    Topic(OutputLine<'t>),
     /// Users, clients, groups and loggers.
     Other,
 }
 
 /// `None` if the line is not a heading.
-pub(super) fn heading<'t>(line: Line<'t>, state: &mut State) -> Option<Section<'t>> {
+pub(super) fn heading<'t>(line: OutputLine<'t>, state: &mut ClusterState) -> Option<ConfigsSection<'t>> {
     let (kind, subject) = line.text.strip_suffix(" are:")?.split_once(" configs for ")?;
     match subject.split_once(' ')? {
         ("broker", id) => {
             let span = line.part(id).span();
             let id = id.parse().ok()?;
-            let broker = state.brokers.entry(id).or_insert(Broker {
+            let broker = state.brokers.entry(id).or_insert(BrokerState {
                 span,
                 from_file: BTreeMap::new(),
                 dynamic: BTreeMap::new(),
@@ -36,18 +36,18 @@ pub(super) fn heading<'t>(line: Line<'t>, state: &mut State) -> Option<Section<'
                 lists_all: false,
             });
             broker.lists_all |= kind == "All";
-            Some(Section::Broker(id))
+            Some(ConfigsSection::Broker(id))
         }
         ("brokers", _) => {
             state.has_all_defaults = true;
-            Some(Section::Defaults)
+            Some(ConfigsSection::Defaults)
         }
         ("topic", name) => {
             let name = line.part(name);
             state.topic(name.text, name.span()).own.get_or_insert_default();
-            Some(Section::Topic(name))
+            Some(ConfigsSection::Topic(name))
         }
-        _ => Some(Section::Other),
+        _ => Some(ConfigsSection::Other),
     }
 }
 
@@ -71,19 +71,23 @@ pub(super) fn last_line<'t>(
     Some(last)
 }
 
-pub(super) fn entry(entry: Line<'_>, section: Section<'_>, state: &mut State) -> Option<()> {
+pub(super) fn entry(
+    entry: OutputLine<'_>,
+    section: ConfigsSection<'_>,
+    state: &mut ClusterState,
+) -> Option<()> {
     let (key, rest) = entry.text.split_once('=')?;
     let (head, list) = rest.strip_suffix('}')?.split_once(SYNONYMS)?;
     let is_secret = head.ends_with("sensitive=true");
 
-    if let Section::Broker(id) = section {
+    if let ConfigsSection::Broker(id) = section {
         state.brokers.get_mut(&id)?.listed.insert(key.to_owned(), entry.part(rest).span());
     }
     for synonym in synonyms(list) {
         let (source, setting) = synonym.split_once(':')?;
         let (name, text) = setting.split_once('=')?;
         let text = entry.part(text.trim());
-        let value = if is_secret { Value { text: None, span: text.span() } } else { text.value() };
+        let value = if is_secret { StateValue { text: None, span: text.span() } } else { text.value() };
         store(source, name, value, section, state);
     }
     Some(())
@@ -106,27 +110,35 @@ fn synonyms(list: &str) -> Vec<&str> {
     synonyms
 }
 
-fn store(source: &str, key: &str, value: Value, section: Section<'_>, state: &mut State) -> Option<()> {
+fn store(
+    source: &str,
+    key: &str,
+    value: StateValue,
+    section: ConfigsSection<'_>,
+    state: &mut ClusterState,
+) -> Option<()> {
     let settings = match (source, section) {
-        ("DYNAMIC_TOPIC_CONFIG", Section::Topic(name)) => {
+        ("DYNAMIC_TOPIC_CONFIG", ConfigsSection::Topic(name)) => {
             *state.topics.get_mut(name.text)?.own.as_mut()?.field(key)? = value.number();
             return Some(());
         }
         ("DYNAMIC_DEFAULT_BROKER_CONFIG", _) => &mut state.defaults,
-        ("DYNAMIC_BROKER_CONFIG", Section::Broker(id)) => &mut state.brokers.get_mut(&id)?.dynamic,
-        ("STATIC_BROKER_CONFIG", Section::Broker(id)) => &mut state.brokers.get_mut(&id)?.from_file,
+        ("DYNAMIC_BROKER_CONFIG", ConfigsSection::Broker(id)) => &mut state.brokers.get_mut(&id)?.dynamic,
+        ("STATIC_BROKER_CONFIG", ConfigsSection::Broker(id)) => &mut state.brokers.get_mut(&id)?.from_file,
         _ => return None,
     };
 
     // A value is repeated in the entries of related keys, and the section for the defaults is the clearest.
-    if matches!(section, Section::Defaults) || settings.get(key).is_none_or(|known| known.text.is_none()) {
+    if matches!(section, ConfigsSection::Defaults)
+        || settings.get(key).is_none_or(|known| known.text.is_none())
+    {
         settings.insert(key.to_owned(), value);
     }
     Some(())
 }
 
 /// Once all files are read: does each broker have all of its entries?
-pub(super) fn finish(state: &mut State) {
+pub(super) fn finish(state: &mut ClusterState) {
     // The section for the defaults comes last, unless the command names one broker.
     let most = state.brokers.values().map(|broker| broker.listed.len()).max().unwrap_or(0);
     for broker in state.brokers.values().filter(|broker| broker.lists_all) {

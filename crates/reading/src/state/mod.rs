@@ -12,6 +12,9 @@ mod output;
 mod quorum;
 mod topics;
 
-pub use facts::{Broker, Number, Partition, Quorum, State, Topic, TopicSettings, Value, Voter};
-pub use flaw::Flaw;
+pub use facts::{
+    BrokerState, ClusterState, PartitionState, QuorumState, StateNumber, StateValue, TopicSettings,
+    TopicState, VoterState,
+};
+pub use flaw::StateFlaw;
 pub use output::parse;

@@ -1,10 +1,10 @@
 //! Goes through the files line by line. Each line shows which tool has printed it, so names do not matter,
 //! and one file may have several outputs, prompts and log lines.
 
-use super::configs::{self, Section};
-use super::facts::State;
+use super::configs::{self, ConfigsSection};
+use super::facts::ClusterState;
 use super::flaw::{self, CUT, EMPTY, FOREIGN, NUL_BYTES};
-use super::line::Line;
+use super::line::OutputLine;
 use super::{quorum, topics};
 use crate::hash::HashSet;
 use crate::source::without_mark;
@@ -14,15 +14,15 @@ use crate::source::{FileId, Sources, Span};
 const MOST_OTHER_LINES: usize = 10_000;
 
 /// Reads the outputs of one cluster.
-pub fn parse(sources: &Sources, files: &[FileId]) -> State {
-    let mut state = State::default();
+pub fn parse(sources: &Sources, files: &[FileId]) -> ClusterState {
+    let mut state = ClusterState::default();
     for file in files {
         if sources.file(*file).content().is_full_of_nuls() {
             state.flaws.push(NUL_BYTES.at(Span::new(*file, 0..0)));
             continue;
         }
         let text = sources.file(*file).as_str();
-        Output::new(Line { text, file: *file, start: 0 }, &mut state).read();
+        Output::new(OutputLine { text, file: *file, start: 0 }, &mut state).read();
     }
     configs::finish(&mut state);
     topics::finish(&mut state);
@@ -35,9 +35,9 @@ pub fn parse(sources: &Sources, files: &[FileId]) -> State {
 
 /// One file while it is read.
 struct Output<'t> {
-    whole: Line<'t>,
-    state: &'t mut State,
-    section: Option<Section<'t>>,
+    whole: OutputLine<'t>,
+    state: &'t mut ClusterState,
+    section: Option<ConfigsSection<'t>>,
     leader: Option<i32>,
     /// The status of the quorum has begun here, and its last line is still to come.
     open_status: Option<Span>,
@@ -47,7 +47,7 @@ struct Output<'t> {
 }
 
 impl<'t> Output<'t> {
-    fn new(whole: Line<'t>, state: &'t mut State) -> Output<'t> {
+    fn new(whole: OutputLine<'t>, state: &'t mut ClusterState) -> Output<'t> {
         Output {
             whole,
             state,
@@ -79,13 +79,18 @@ impl<'t> Output<'t> {
         self.finish();
     }
 
-    fn entry(&mut self, first: Line<'t>, last: Option<&'t str>, section: Section<'t>) -> Option<()> {
+    fn entry(
+        &mut self,
+        first: OutputLine<'t>,
+        last: Option<&'t str>,
+        section: ConfigsSection<'t>,
+    ) -> Option<()> {
         let span = first.span().cover(self.whole.part(last?.trim_start()).span());
         configs::entry(self.whole.part(self.whole.text.get(span.range())?), section, self.state)
     }
 
     /// `None` if the line is cut short.
-    fn line(&mut self, line: Line<'t>) -> Option<()> {
+    fn line(&mut self, line: OutputLine<'t>) -> Option<()> {
         let result = match line.text.split_once(':').map_or("", |(label, _)| label) {
             "Topic" => topics::read(line, self.state),
             "Feature" => self.feature(line),
@@ -113,21 +118,21 @@ impl<'t> Output<'t> {
     }
 
     /// Half an id looks like another id.
-    fn not_last(&self, line: Line<'t>) -> Option<Line<'t>> {
+    fn not_last(&self, line: OutputLine<'t>) -> Option<OutputLine<'t>> {
         (line.span().end < self.whole.span().end).then_some(line)
     }
 
-    fn feature(&mut self, line: Line<'t>) -> Option<()> {
+    fn feature(&mut self, line: OutputLine<'t>) -> Option<()> {
         let (name, level) = (line.field("Feature:")?, line.field("FinalizedVersionLevel:")?);
         line.after("Epoch")?;
         self.state.features.insert(name.text.to_owned(), level.value());
         Some(())
     }
 
-    fn heading_or_other(&mut self, line: Line<'t>) {
+    fn heading_or_other(&mut self, line: OutputLine<'t>) {
         if let Some(section) = configs::heading(line, self.state) {
             self.section = Some(section);
-            self.has_answer |= !matches!(section, Section::Other);
+            self.has_answer |= !matches!(section, ConfigsSection::Other);
         } else if self.others.len() < MOST_OTHER_LINES {
             self.others.push((line.text, line.span()));
         }
@@ -148,8 +153,8 @@ impl<'t> Output<'t> {
 
         // The tool prints a heading before it asks, so the last one says nothing.
         match self.section {
-            Some(Section::Topic(name)) => self.state.topic(name.text, name.span()).own = None,
-            Some(Section::Defaults) => self.state.has_all_defaults = false,
+            Some(ConfigsSection::Topic(name)) => self.state.topic(name.text, name.span()).own = None,
+            Some(ConfigsSection::Defaults) => self.state.has_all_defaults = false,
             _ => {}
         }
     }

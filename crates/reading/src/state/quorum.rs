@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::facts::{Quorum, State, Voter};
+use super::facts::{ClusterState, QuorumState, VoterState};
 use super::flaw::MIXED;
-use super::line::Line;
+use super::line::OutputLine;
 
-pub(super) fn cluster_id(line: Line<'_>, state: &mut State) -> Option<()> {
+pub(super) fn cluster_id(line: OutputLine<'_>, state: &mut ClusterState) -> Option<()> {
     let id = line.field(":")?;
     if state.cluster_id.get_or_insert_with(|| id.value()).known() != Some(id.text) {
         state.flaws.push(MIXED.at(id.span()));
@@ -14,20 +14,20 @@ pub(super) fn cluster_id(line: Line<'_>, state: &mut State) -> Option<()> {
     Some(())
 }
 
-pub(super) fn voters(line: Line<'_>, leader: Option<i32>, state: &mut State) -> Option<()> {
+pub(super) fn voters(line: OutputLine<'_>, leader: Option<i32>, state: &mut ClusterState) -> Option<()> {
     let span = line.take_while(|c| c != ':').span();
-    state.quorum = Some(Quorum { leader, voters: members(line)?, observers: BTreeMap::new(), span });
+    state.quorum = Some(QuorumState { leader, voters: members(line)?, observers: BTreeMap::new(), span });
     Some(())
 }
 
-pub(super) fn observers(line: Line<'_>, state: &mut State) -> Option<()> {
+pub(super) fn observers(line: OutputLine<'_>, state: &mut ClusterState) -> Option<()> {
     let observers = members(line)?.into_iter().map(|(id, observer)| (id, observer.span));
     state.quorum.as_mut()?.observers = observers.collect();
     Some(())
 }
 
 /// Reads `[1,2]`, or from 3.9 on `[{"id": 1, "endpoints": ["CONTROLLER://kafka-1:9093"]}, …]`.
-fn members(line: Line<'_>) -> Option<BTreeMap<i32, Voter>> {
+fn members(line: OutputLine<'_>) -> Option<BTreeMap<i32, VoterState>> {
     let list = line.after("[")?.text.strip_suffix(']')?;
     let has_objects = list.starts_with('{');
     if has_objects && !list.ends_with('}') {
@@ -39,7 +39,7 @@ fn members(line: Line<'_>) -> Option<BTreeMap<i32, Voter>> {
         let member = line.part(member.trim());
         let id = member.after("\"id\":").unwrap_or(member).take_while(|c| c.is_ascii_digit());
         let addresses = member.text.split('"').filter_map(|text| Some(line.part(text).after("://")?.value()));
-        members.insert(id.text.parse().ok()?, Voter { span: id.span(), addresses: addresses.collect() });
+        members.insert(id.text.parse().ok()?, VoterState { span: id.span(), addresses: addresses.collect() });
     }
     Some(members)
 }

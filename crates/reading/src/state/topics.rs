@@ -1,12 +1,12 @@
 //! The output of `kafka-topics --describe`: a line for each topic, and one for each of its partitions.
 
-use super::facts::{Partition, State, TopicSettings};
+use super::facts::{ClusterState, PartitionState, TopicSettings};
 use super::flaw::{CUT, LACKS_TOPIC, MIXED};
-use super::line::Line;
-use crate::sort::Order as _;
+use super::line::OutputLine;
+use crate::sort::StableSort as _;
 
 /// `None` if the line is cut short.
-pub(super) fn read(line: Line<'_>, state: &mut State) -> Option<()> {
+pub(super) fn read(line: OutputLine<'_>, state: &mut ClusterState) -> Option<()> {
     let name = line.field("Topic:")?;
     if let Some(number) = line.field("Partition:") {
         let partition = partition(number, line)?;
@@ -23,14 +23,14 @@ pub(super) fn read(line: Line<'_>, state: &mut State) -> Option<()> {
     Some(())
 }
 
-fn partition(number: Line<'_>, line: Line<'_>) -> Option<Partition> {
+fn partition(number: OutputLine<'_>, line: OutputLine<'_>) -> Option<PartitionState> {
     let is_in_list = |c: char| c.is_ascii_digit() || c == ',';
     let replicas = line.after("Replicas:")?.take_while(is_in_list);
     let in_sync = line.after("Isr:")?.take_while(is_in_list);
 
     // Up to 3.9, a partition without a leader keeps its last replica in that list.
     let has_leader = line.field("Leader:")?.text.parse::<u32>().is_ok();
-    Some(Partition {
+    Some(PartitionState {
         number: number.text.parse().ok()?,
         replicas: ids(replicas)?,
         in_sync: if has_leader { ids(in_sync)? } else { Vec::new() },
@@ -39,12 +39,12 @@ fn partition(number: Line<'_>, line: Line<'_>) -> Option<Partition> {
     })
 }
 
-fn ids(list: Line<'_>) -> Option<Vec<i32>> {
+fn ids(list: OutputLine<'_>) -> Option<Vec<i32>> {
     list.text.split(',').map(|id| id.parse().ok()).collect()
 }
 
 /// Values may have commas too, but not the numbers that are wanted here.
-fn settings(list: Line<'_>) -> TopicSettings {
+fn settings(list: OutputLine<'_>) -> TopicSettings {
     let mut settings = TopicSettings::default();
     for (key, value) in list.text.split([',', ' ', '\t']).filter_map(|pair| pair.split_once('=')) {
         if let Some(field) = settings.field(key) {
@@ -55,7 +55,7 @@ fn settings(list: Line<'_>) -> TopicSettings {
 }
 
 /// Once all files are read: does each topic have each of its partitions, and only once?
-pub(super) fn finish(state: &mut State) {
+pub(super) fn finish(state: &mut ClusterState) {
     let Some(file) = state.topics.values().find_map(|topic| Some(topic.count?.span.file)) else { return };
 
     let earlier = state.flaws.len();

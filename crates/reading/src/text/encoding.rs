@@ -5,18 +5,18 @@ use crate::source::Span;
 
 /// How a text is encoded in its file, from the outside in. Only needed for edits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Encoding {
+pub struct ValueEncoding {
     /// The file's own grammar.
-    pub base: Base,
+    pub base: FileGrammar,
     /// Compose interpolates the text, so a `$` is written `$$`.
     pub dollar: bool,
     /// The properties grammar applies to the text, after the layers above.
-    pub properties: Option<Part>,
+    pub properties: Option<PropertyPart>,
 }
 
 /// The grammar of the file that contains the bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Base {
+pub enum FileGrammar {
     /// Bytes as they are.
     #[default]
     Raw,
@@ -42,7 +42,7 @@ pub enum Base {
 
 /// Key or value of a property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Part {
+pub enum PropertyPart {
     /// Before the separator.
     Key,
     /// After it.
@@ -59,7 +59,7 @@ pub struct Edit {
 }
 
 /// `new` in `encoding`, or `None` if that would need quotes or escapes that are not there.
-pub(super) fn encode(new: &str, encoding: Encoding) -> Option<String> {
+pub(super) fn encode(new: &str, encoding: ValueEncoding) -> Option<String> {
     if new.contains(HOLE) || new.chars().any(char::is_control) {
         return None;
     }
@@ -69,9 +69,9 @@ pub(super) fn encode(new: &str, encoding: Encoding) -> Option<String> {
         for (i, c) in text.chars().enumerate() {
             match c {
                 '\\' => escaped.push_str("\\\\"),
-                ' ' if part == Part::Key || i == 0 => escaped.push_str("\\ "),
-                '=' | ':' if part == Part::Key => escaped.extend(['\\', c]),
-                '#' | '!' if part == Part::Key && i == 0 => escaped.extend(['\\', c]),
+                ' ' if part == PropertyPart::Key || i == 0 => escaped.push_str("\\ "),
+                '=' | ':' if part == PropertyPart::Key => escaped.extend(['\\', c]),
+                '#' | '!' if part == PropertyPart::Key && i == 0 => escaped.extend(['\\', c]),
                 c if c.is_ascii() => escaped.push(c),
                 _ => return None,
             }
@@ -83,17 +83,17 @@ pub(super) fn encode(new: &str, encoding: Encoding) -> Option<String> {
     }
     let safe = |extra: &str| text.chars().all(|c| c.is_alphanumeric() || extra.contains(c));
     match encoding.base {
-        Base::Raw | Base::YamlBlock => Some(text),
-        Base::YamlPlain => {
+        FileGrammar::Raw | FileGrammar::YamlBlock => Some(text),
+        FileGrammar::YamlPlain => {
             let fine =
                 !text.contains(": ") && !text.contains(" #") && !text.ends_with(':') && text.trim() == text;
             (fine && safe("._-/:@,=+~$ ") && !text.starts_with(['-', ' '])).then_some(text)
         }
-        Base::YamlSingle => Some(text.replace('\'', "''")),
-        Base::YamlDouble => Some(text.replace('\\', "\\\\").replace('"', "\\\"")),
-        Base::EnvPlain | Base::Shell => safe("._-/:@,=+").then_some(text),
-        Base::Sed => safe(".-").then_some(text),
-        Base::EnvSingle => (!text.contains('\'')).then_some(text),
-        Base::EnvDouble => (!text.contains(['"', '\\', '$'])).then_some(text),
+        FileGrammar::YamlSingle => Some(text.replace('\'', "''")),
+        FileGrammar::YamlDouble => Some(text.replace('\\', "\\\\").replace('"', "\\\"")),
+        FileGrammar::EnvPlain | FileGrammar::Shell => safe("._-/:@,=+").then_some(text),
+        FileGrammar::Sed => safe(".-").then_some(text),
+        FileGrammar::EnvSingle => (!text.contains('\'')).then_some(text),
+        FileGrammar::EnvDouble => (!text.contains(['"', '\\', '$'])).then_some(text),
     }
 }

@@ -20,8 +20,8 @@ use crate::source::{FileId, Span};
 use arcstr::Substr;
 use encoding::encode;
 
-pub use encoding::{Base, Edit, Encoding, Part};
-pub use slice::{Extent, Same, Slice, Slices};
+pub use encoding::{Edit, FileGrammar, PropertyPart, ValueEncoding};
+pub use slice::{Equality, Slice, SliceBounds, Slices};
 
 /// Represents an unknown part. A noncharacter that does not occur in configuration; if it does, it is treated
 /// as unknown too.
@@ -61,12 +61,12 @@ struct Piece {
     span: Span,
     /// 0, or 1 + index of the variable use that the piece came from.
     via: u32,
-    encoding: Encoding,
+    encoding: ValueEncoding,
 }
 
 /// A use of a variable: `${NAME…}` in a file that Compose interpolates.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Use {
+pub struct VariableReference {
     /// The whole `${…}`.
     pub span: Span,
     /// The variable's name.
@@ -77,7 +77,7 @@ pub struct Use {
 #[derive(Debug, Clone, Copy)]
 enum Sole {
     /// The text is in the file unchanged, `lead` bytes after the start of its place.
-    Literal { lead: u8, encoding: Encoding },
+    Literal { lead: u8, encoding: ValueEncoding },
     /// The text corresponds to its place as a whole.
     Escape,
 }
@@ -113,7 +113,7 @@ struct Pieced {
     string: String,
     pieces: Vec<Piece>,
     /// The uses of variables in the text.
-    uses: Vec<Use>,
+    uses: Vec<VariableReference>,
 }
 
 /// A decoded string that records, for each of its parts, which bytes of which file it came from.
@@ -149,13 +149,13 @@ impl Text {
 
     /// A text whose `string` is in the file at `span`, byte for byte.
     #[inline]
-    pub fn literal(string: impl AsRef<str>, span: Span, encoding: Encoding) -> Text {
+    pub fn literal(string: impl AsRef<str>, span: Span, encoding: ValueEncoding) -> Text {
         Text::literal_in(span, string, span, encoding)
     }
 
     /// Like [`Text::literal`], for a string inside a larger `place`, such as a scalar with its quotes.
     #[inline]
-    pub fn literal_in(place: Span, string: impl AsRef<str>, span: Span, encoding: Encoding) -> Text {
+    pub fn literal_in(place: Span, string: impl AsRef<str>, span: Span, encoding: ValueEncoding) -> Text {
         let mut text = Text::at(place);
         text.push_literal(string.as_ref(), span, encoding);
         text
@@ -164,7 +164,7 @@ impl Text {
     /// The ASCII text of a scalar at `place`, after `lead` bytes for a quote. The text shares the bytes of its file instead of copying
     /// them.
     #[inline]
-    pub(crate) fn shared(place: Span, lead: u8, string: Substr, encoding: Encoding) -> Text {
+    pub(crate) fn shared(place: Span, lead: u8, string: Substr, encoding: ValueEncoding) -> Text {
         debug_assert!(string.is_ascii());
         let sole = (!string.is_empty()).then_some(Sole::Literal { lead, encoding });
         Text { body: Body::Plain(string), place, sole }
@@ -184,7 +184,7 @@ impl Text {
         text
     }
 
-    fn add(&mut self, string: &str, kind: Kind, span: Span, encoding: Encoding) {
+    fn add(&mut self, string: &str, kind: Kind, span: Span, encoding: ValueEncoding) {
         let piece = Piece { end: 0, kind, span, via: 0, encoding };
         self.push_piece(string, piece, || string.is_ascii().then(|| string.into()));
     }
@@ -233,7 +233,7 @@ impl Text {
                 Piece { end, kind: Kind::Literal, span, via: 0, encoding }
             }
             Sole::Escape => {
-                Piece { end, kind: Kind::Escape, span: place, via: 0, encoding: Encoding::default() }
+                Piece { end, kind: Kind::Escape, span: place, via: 0, encoding: ValueEncoding::default() }
             }
         })
     }
@@ -245,18 +245,18 @@ impl Text {
     }
 
     /// Appends `string`, which is in the file at `span`, byte for byte.
-    pub fn push_literal(&mut self, string: &str, span: Span, encoding: Encoding) {
+    pub fn push_literal(&mut self, string: &str, span: Span, encoding: ValueEncoding) {
         self.add(string, Kind::Literal, span, encoding);
     }
 
     /// Appends `string`, which corresponds to `span` as a whole.
     pub fn push_decoded(&mut self, string: &str, span: Span) {
-        self.add(string, Kind::Escape, span, Encoding::default());
+        self.add(string, Kind::Escape, span, ValueEncoding::default());
     }
 
     /// Appends an unknown part for `span`.
     pub fn push_hole(&mut self, span: Span) {
-        self.add(HOLE.encode_utf8(&mut [0; 4]), Kind::Hole, span, Encoding::default());
+        self.add(HOLE.encode_utf8(&mut [0; 4]), Kind::Hole, span, ValueEncoding::default());
     }
 
     /// Appends `slice` with its origin and its encoding.
@@ -265,16 +265,21 @@ impl Text {
     }
 
     /// Appends `slice` with its origin. `layer` maps the encoding of each piece to the encoding that it has in this text.
-    pub fn push_slice(&mut self, slice: Slice<'_>, layer: impl Fn(Encoding) -> Encoding) {
+    pub fn push_slice(&mut self, slice: Slice<'_>, layer: impl Fn(ValueEncoding) -> ValueEncoding) {
         self.push_via(slice, &layer, None);
     }
 
     /// Appends `slice`, the value of a variable that is used at `usage`.
-    pub fn push_use(&mut self, slice: Slice<'_>, usage: Use) {
+    pub fn push_use(&mut self, slice: Slice<'_>, usage: VariableReference) {
         self.push_via(slice, &|e| e, Some(usage));
     }
 
-    fn push_via(&mut self, slice: Slice<'_>, layer: &dyn Fn(Encoding) -> Encoding, usage: Option<Use>) {
+    fn push_via(
+        &mut self,
+        slice: Slice<'_>,
+        layer: &dyn Fn(ValueEncoding) -> ValueEncoding,
+        usage: Option<VariableReference>,
+    ) {
         // An outer use replaces the inner ones.
         let outer = usage.map(|usage| self.add_use(usage));
         // Copy only the uses inside the slice. If all uses of its text were copied, each edit of a file would multiply them.
@@ -300,13 +305,13 @@ impl Text {
     }
 
     /// Records the use of a variable, and returns the `via` for the pieces that come from it.
-    fn add_use(&mut self, usage: Use) -> u32 {
+    fn add_use(&mut self, usage: VariableReference) -> u32 {
         self.change_pieces(|pieced| pieced.uses.push(usage));
         cut(self.pieced().map_or(0, |pieced| pieced.uses.len()))
     }
 
     /// The use of a variable that `piece` came from, if any.
-    fn use_of(&self, piece: Piece) -> Option<&Use> {
+    fn use_of(&self, piece: Piece) -> Option<&VariableReference> {
         self.pieced()?.uses.get((piece.via as usize).checked_sub(1)?)
     }
 
@@ -337,7 +342,7 @@ impl Text {
 
     /// The part of this text at `extent`.
     #[inline]
-    pub fn part(&self, extent: Extent) -> Slice<'_> {
+    pub fn part(&self, extent: SliceBounds) -> Slice<'_> {
         Slice { text: self, start: extent.start as usize, end: extent.end as usize }
     }
 
@@ -389,7 +394,7 @@ impl Text {
     /// Applies `layer` to the encoding of each piece, to record a further layer of syntax that edits must escape for.
     #[must_use]
     #[inline]
-    pub fn layered(mut self, layer: impl Fn(Encoding) -> Encoding) -> Text {
+    pub fn layered(mut self, layer: impl Fn(ValueEncoding) -> ValueEncoding) -> Text {
         match (&mut self.body, &mut self.sole) {
             (Body::Pieced(pieced), _) => {
                 pieced.pieces.iter_mut().for_each(|p| p.encoding = layer(p.encoding))

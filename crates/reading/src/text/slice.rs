@@ -3,7 +3,7 @@
 use std::fmt;
 use std::ops::Range;
 
-use super::{HOLE, Holes, Kind, Piece, Text, Use, cut};
+use super::{HOLE, Holes, Kind, Piece, Text, VariableReference, cut};
 use crate::source::Span;
 
 /// A part of a [`Text`].
@@ -17,7 +17,7 @@ pub struct Slice<'t> {
 /// The position of a [`Slice`] in its text, for results that are stored next to the text. [`Text::part`] turns
 /// it back into a slice.
 #[derive(Debug, Clone, Copy)]
-pub struct Extent {
+pub struct SliceBounds {
     pub(super) start: u32,
     pub(super) end: u32,
 }
@@ -26,12 +26,12 @@ pub struct Extent {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Slices<'t> {
     text: Option<&'t Text>,
-    extents: &'t [Extent],
+    extents: &'t [SliceBounds],
 }
 
 impl<'t> Slices<'t> {
     /// The slices of `text` at `extents`.
-    pub fn new(text: &'t Text, extents: &'t [Extent]) -> Slices<'t> {
+    pub fn new(text: &'t Text, extents: &'t [SliceBounds]) -> Slices<'t> {
         Slices { text: Some(text), extents }
     }
 
@@ -72,8 +72,8 @@ impl<'t> Slice<'t> {
 
     /// Its position in [`Slice::text`].
     #[inline]
-    pub fn extent(self) -> Extent {
-        Extent { start: cut(self.start), end: cut(self.end) }
+    pub fn extent(self) -> SliceBounds {
+        SliceBounds { start: cut(self.start), end: cut(self.end) }
     }
 
     /// Its range in the decoded string of [`Slice::text`].
@@ -214,7 +214,7 @@ impl<'t> Slice<'t> {
     }
 
     /// The uses of variables in it, in order and without duplicates.
-    pub fn uses(self) -> impl Iterator<Item = &'t Use> {
+    pub fn uses(self) -> impl Iterator<Item = &'t VariableReference> {
         let mut last = 0;
         self.parts().filter_map(move |(piece, _, _)| {
             if piece.via == last {
@@ -248,11 +248,11 @@ impl<'t> Slice<'t> {
     }
 
     /// Three-valued equality. With `fold`, letter case is ignored.
-    pub fn same(self, other: Slice<'_>, fold: bool) -> Same {
+    pub fn same(self, other: Slice<'_>, fold: bool) -> Equality {
         let (a, b) = (self.as_str(), other.as_str());
         let equal = |x: &str, y: &str| if fold { x.eq_ignore_ascii_case(y) } else { x == y };
         if !self.has_hole() && !other.has_hole() {
-            return if equal(a, b) { Same::Yes } else { Same::No };
+            return if equal(a, b) { Equality::Yes } else { Equality::No };
         }
         let (x, y) = (a.split_once(HOLE), b.split_once(HOLE));
         let (head_a, head_b) = (x.map_or(a, |x| x.0), y.map_or(b, |y| y.0));
@@ -272,13 +272,13 @@ impl<'t> Slice<'t> {
         // A known side that is shorter than the known parts of the other one cannot be equal.
         let short = x.is_none() && a.len() < head_b.len() + tail_b.len()
             || y.is_none() && b.len() < head_a.len() + tail_a.len();
-        if heads && tails && !short { Same::Unknown } else { Same::No }
+        if heads && tails && !short { Equality::Unknown } else { Equality::No }
     }
 }
 
 /// Equality of values that may be partly unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Same {
+pub enum Equality {
     /// Equal, whatever the unknown parts are.
     Yes,
     /// Different, whatever the unknown parts are.

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use super::{Node, NodeId, Plain, Problem, Shape, Stretch, Style, Tree, plain};
+use super::{Node, NodeId, ScalarType, Shape, Stretch, YamlProblem, YamlStyle, YamlTree, plain};
 use crate::invisible;
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 use crate::source::Span;
 use crate::source::without_mark;
 
@@ -16,18 +16,18 @@ const SMALL: usize = 48;
 const ALIAS_RANGE: (u64, u64) = (400_000, 4_000_000);
 
 /// Adds something that go-yaml rejects. An empty span is replaced by the character before it.
-pub(super) fn refuse(tree: &mut Tree, source: &str, span: Span, message: impl Into<String>) {
+pub(super) fn refuse(tree: &mut YamlTree, source: &str, span: Span, message: impl Into<String>) {
     let span = if span.is_empty() { before(source, span) } else { span };
-    tree.problems.push(Problem::Refused { span, message: message.into(), is_tab: false });
+    tree.problems.push(YamlProblem::Refused { span, message: message.into(), is_tab: false });
 }
 
-fn refuse_tab(tree: &mut Tree, source: &str, span: Span, message: &str) {
+fn refuse_tab(tree: &mut YamlTree, source: &str, span: Span, message: &str) {
     let span = if span.is_empty() { before(source, span) } else { span };
-    tree.problems.push(Problem::Refused { span, message: message.to_owned(), is_tab: true });
+    tree.problems.push(YamlProblem::Refused { span, message: message.to_owned(), is_tab: true });
 }
 
 /// Rejects a `...`, which ends a document, before the first document has started.
-pub(super) fn leading_end(tree: &mut Tree, source: &str) {
+pub(super) fn leading_end(tree: &mut YamlTree, source: &str) {
     let body = without_mark(source);
     let mut start = source.len() - body.len();
     for line in body.split_inclusive(['\r', '\n']) {
@@ -37,7 +37,7 @@ pub(super) fn leading_end(tree: &mut Tree, source: &str) {
             if behind.is_some_and(|next| next.is_none_or(|c| matches!(c, ' ' | '\t' | '\r' | '\n'))) {
                 let span = Span::new(tree.file, start..start + 3);
                 let message = "there is nothing before this `...`, which ends a document".to_owned();
-                tree.problems.push(Problem::Syntax { span, message, inside: None, stops_libyaml: true });
+                tree.problems.push(YamlProblem::Syntax { span, message, inside: None, stops_libyaml: true });
             }
             return;
         }
@@ -46,14 +46,17 @@ pub(super) fn leading_end(tree: &mut Tree, source: &str) {
 }
 
 /// Rejects keys with invisible characters, and removes these characters as the author would.
-pub(super) fn invisible(tree: &mut Tree, source: &str, mapping: Shape) {
+pub(super) fn invisible(tree: &mut YamlTree, source: &str, mapping: Shape) {
     let Shape::Mapping { pairs, .. } = mapping else { return };
     let keys = pairs.of(&tree.pairs).iter().map(|pair| pair.0);
     let odd: Vec<_> = keys.filter_map(|key| Some((key, invisible::meant(tree.str(key)?)?))).collect();
     for (key, (meant, character)) in odd {
         let span = tree.span(key);
         // If it broke the document, it has already been reported.
-        if !tree.problems.iter().any(|p| matches!(p, Problem::Syntax { span: at, .. } if span.contains(*at)))
+        if !tree
+            .problems
+            .iter()
+            .any(|p| matches!(p, YamlProblem::Syntax { span: at, .. } if span.contains(*at)))
         {
             let message = format!(
                 "there is an invisible {} in the key `{meant}`; Compose reads it as part of the key",
@@ -80,15 +83,15 @@ fn before(source: &str, span: Span) -> Span {
 }
 
 /// Duplicate keys, merge keys, and keys that are not strings.
-pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
+pub(super) fn mapping(tree: &mut YamlTree, source: &str, id: NodeId, run: Stretch) {
     let pairs = run.of(&tree.pairs);
-    let mut found: Vec<Problem> = Vec::new();
+    let mut found: Vec<YamlProblem> = Vec::new();
     let mut merge = None;
     for (key, value) in pairs {
         let Some(target) = tree.resolve(*key) else { continue };
         let Some(name) = tree.bytes(target) else {
             let span = first_line(source, tree.span(*key));
-            found.push(Problem::NoValue { span, message: "a key must be a string".into() });
+            found.push(YamlProblem::NoValue { span, message: "a key must be a string".into() });
             continue;
         };
 
@@ -102,23 +105,23 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
         }
 
         let kind = match tree.plain(target) {
-            Some(Plain::Merge) if target == *key => {
+            Some(ScalarType::Merge) if target == *key => {
                 if merge.is_some() {
                     let message = "there is a second `<<` in one mapping; write `<<: [*a, *b]` instead";
-                    found.push(Problem::NoValue { span: tree.span(*key), message: message.into() });
+                    found.push(YamlProblem::NoValue { span: tree.span(*key), message: message.into() });
                 } else if !tree.can_be_merged(*value) {
                     let span = first_line(source, tree.span(*value));
                     let span = if span.is_empty() { tree.span(*key) } else { span };
                     let message = "the value of `<<` must be a mapping or a list of mappings";
-                    found.push(Problem::NoValue { span, message: message.into() });
+                    found.push(YamlProblem::NoValue { span, message: message.into() });
                 }
                 merge = Some(*key);
                 continue;
             }
-            Some(Plain::Null) => "null",
-            Some(Plain::Bool) => "a boolean",
-            Some(Plain::Integer | Plain::Float) => "a number",
-            Some(Plain::Timestamp) => "a date",
+            Some(ScalarType::Null) => "null",
+            Some(ScalarType::Bool) => "a boolean",
+            Some(ScalarType::Integer | ScalarType::Float) => "a number",
+            Some(ScalarType::Timestamp) => "a date",
             _ => continue,
         };
         let mut span = tree.span(*key);
@@ -127,7 +130,7 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
             span.end += u32::from(source.as_bytes().get(span.start as usize) == Some(&b':'));
         }
         let message = format!("this key is {kind}, not a string; put it in quotes");
-        found.push(Problem::NoValue { span, message });
+        found.push(YamlProblem::NoValue { span, message });
     }
 
     let has_merge = merge.is_some();
@@ -140,7 +143,7 @@ pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
     };
 
     for problem in &mut found {
-        if let Problem::NoValue { span, .. } = problem {
+        if let YamlProblem::NoValue { span, .. } = problem {
             *span = if span.is_empty() { before(source, *span) } else { *span };
         }
     }
@@ -161,7 +164,7 @@ fn line_start(source: &[u8], i: usize) -> usize {
 /// True if the tab at `tab` may come before a comment: with nothing above it, below another comment (which
 /// includes this one), or after a plain scalar, which might continue that far to the right. Elsewhere, go-yaml
 /// expects a token there.
-fn may_indent_comment(tree: &Tree, source: &[u8], line: usize, tab: usize) -> bool {
+fn may_indent_comment(tree: &YamlTree, source: &[u8], line: usize, tab: usize) -> bool {
     let text_above = source.get(..line).unwrap_or_default().trim_ascii_end();
     let above = source.get(line_start(source, text_above.len())..).unwrap_or_default();
     if text_above.is_empty() || above.trim_ascii_start().first() == Some(&b'#') {
@@ -170,7 +173,7 @@ fn may_indent_comment(tree: &Tree, source: &[u8], line: usize, tab: usize) -> bo
     let last = tree.nodes.partition_point(|node| (node.start as usize) < line).checked_sub(1);
     let Some(node) = last.and_then(|i| tree.nodes.get(i)) else { return true };
     let (start, end) = (node.start as usize, node.end as usize);
-    let is_plain = matches!(node.shape, Shape::Scalar { style: Style::Plain, .. }) && start < end;
+    let is_plain = matches!(node.shape, Shape::Scalar { style: YamlStyle::Plain, .. }) && start < end;
     let gap = source.get(end..line).unwrap_or_default();
     if !is_plain || !gap.iter().all(u8::is_ascii_whitespace) {
         return false;
@@ -190,14 +193,14 @@ fn may_indent_comment(tree: &Tree, source: &[u8], line: usize, tab: usize) -> bo
 
 /// Lines that start with a tab, outside quotes, block scalars and brackets: go-yaml cannot read them, except
 /// for most comments.
-pub(super) fn line_tabs(tree: &mut Tree, text: &str) {
+pub(super) fn line_tabs(tree: &mut YamlTree, text: &str) {
     let source = text.as_bytes();
     if memchr::memchr(b'\t', source).is_none() {
         return;
     }
     let mut inner: Vec<Span> = Vec::new();
     for (id, node) in (0u32..).zip(&tree.nodes) {
-        let is_text = matches!(node.shape, Shape::Scalar { style, .. } if style != Style::Plain);
+        let is_text = matches!(node.shape, Shape::Scalar { style, .. } if style != YamlStyle::Plain);
         if (is_text || tree.is_flow(NodeId(id))) && inner.last().is_none_or(|last| last.end <= node.start) {
             inner.push(tree.span(NodeId(id)));
         }
@@ -229,7 +232,7 @@ pub(super) fn line_tabs(tree: &mut Tree, text: &str) {
             found.push(place);
         }
     }
-    if !tree.problems.iter().any(|p| matches!(p, Problem::Syntax { .. })) {
+    if !tree.problems.iter().any(|p| matches!(p, YamlProblem::Syntax { .. })) {
         for span in found {
             refuse_tab(tree, text, span, "there is a tab at the start of a line; use spaces");
         }
@@ -237,7 +240,7 @@ pub(super) fn line_tabs(tree: &mut Tree, text: &str) {
 }
 
 /// A tab after the `-` of a list entry, which go-yaml cannot read.
-pub(super) fn entry_tabs(tree: &mut Tree, text: &str, items: Stretch) {
+pub(super) fn entry_tabs(tree: &mut YamlTree, text: &str, items: Stretch) {
     let source = text.as_bytes();
     let mut found = Vec::new();
     for item in items.of(&tree.items) {
@@ -267,7 +270,7 @@ pub(super) fn entry_tabs(tree: &mut Tree, text: &str, items: Stretch) {
 }
 
 /// Scalars that do not match their tag.
-pub(super) fn tags(tree: &mut Tree, source: &str) {
+pub(super) fn tags(tree: &mut YamlTree, source: &str) {
     if tree.properties.is_empty() {
         return;
     }
@@ -281,11 +284,11 @@ pub(super) fn tags(tree: &mut Tree, source: &str) {
         // go-yaml resolves the text as if it had no quotes.
         let own = plain(text);
         let (fits, what) = match tag {
-            "!!bool" => (own == Plain::Bool, "boolean"),
-            "!!int" => (own == Plain::Integer, "whole number"),
-            "!!float" => (matches!(own, Plain::Float | Plain::Integer), "number"),
-            "!!null" => (own == Plain::Null, "null"),
-            "!!timestamp" => (own == Plain::Timestamp, "date"),
+            "!!bool" => (own == ScalarType::Bool, "boolean"),
+            "!!int" => (own == ScalarType::Integer, "whole number"),
+            "!!float" => (matches!(own, ScalarType::Float | ScalarType::Integer), "number"),
+            "!!null" => (own == ScalarType::Null, "null"),
+            "!!timestamp" => (own == ScalarType::Timestamp, "date"),
             _ => continue,
         };
         if !fits {
@@ -294,12 +297,12 @@ pub(super) fn tags(tree: &mut Tree, source: &str) {
     }
     for (span, message) in found {
         let span = if span.is_empty() { before(source, span) } else { span };
-        tree.problems.push(Problem::NoValue { span, message });
+        tree.problems.push(YamlProblem::NoValue { span, message });
     }
 }
 
 /// Compose requires a mapping in every document. `mark` is the `---` before it, if there is one.
-pub(super) fn root(tree: &mut Tree, source: &str, document: Option<(NodeId, Span)>) {
+pub(super) fn root(tree: &mut YamlTree, source: &str, document: Option<(NodeId, Span)>) {
     let Some((root, mark)) = document else { return };
     if tree.resolve(root).is_none_or(|id| tree.is_mapping(id)) {
         return;
@@ -313,7 +316,7 @@ pub(super) fn root(tree: &mut Tree, source: &str, document: Option<(NodeId, Span
 }
 
 /// A `%YAML` directive in `header` with a version that go-yaml does not accept.
-pub(super) fn version(tree: &mut Tree, source: &str, header: Range<usize>, version: (u32, u32)) {
+pub(super) fn version(tree: &mut YamlTree, source: &str, header: Range<usize>, version: (u32, u32)) {
     let before = source.get(header.clone()).unwrap_or_default();
     let directive = before.rfind("%YAML").and_then(|i| before.get(i..)).unwrap_or_default();
     let line = directive.split(['\r', '\n', '#']).next().unwrap_or_default();
@@ -324,7 +327,7 @@ pub(super) fn version(tree: &mut Tree, source: &str, header: Range<usize>, versi
 }
 
 /// Aliases that expand to too many nodes. go-yaml rejects the file, and nothing should follow them.
-pub(super) fn expansion(tree: &mut Tree, source: &str, expanded: u64, aliased: u64) {
+pub(super) fn expansion(tree: &mut YamlTree, source: &str, expanded: u64, aliased: u64) {
     let (low, high) = ALIAS_RANGE;
     let allowed = match expanded {
         n if n <= low => 99,
@@ -357,22 +360,22 @@ fn first_line(source: &str, span: Span) -> Span {
     Span { end: span.start + u32::try_from(line.trim_end_matches([' ', '\t']).len()).unwrap_or(0), ..span }
 }
 
-fn key_bytes(tree: &Tree, key: NodeId) -> Option<&[u8]> {
+fn key_bytes(tree: &YamlTree, key: NodeId) -> Option<&[u8]> {
     tree.resolve(key).and_then(|id| tree.bytes(id))
 }
 
 /// Reports a duplicate key. Duplicate merge keys have already been reported, and go-yaml allows an alias to the
 /// name of another key.
-fn repeated(tree: &Tree, first: NodeId, second: NodeId, found: &mut Vec<Problem>) {
+fn repeated(tree: &YamlTree, first: NodeId, second: NodeId, found: &mut Vec<YamlProblem>) {
     let is_alias = |id| tree.resolve(id) != Some(id);
     let is_merge = tree.is_merge_key(first) && tree.is_merge_key(second);
     if !is_merge && is_alias(first) == is_alias(second) {
-        found.push(Problem::DuplicateKey { first, second });
+        found.push(YamlProblem::DuplicateKey { first, second });
     }
 }
 
 /// Compares each key with those before it. Returns true if there is a duplicate.
-fn find_repeated(tree: &Tree, pairs: &[(NodeId, NodeId)], found: &mut Vec<Problem>) -> bool {
+fn find_repeated(tree: &YamlTree, pairs: &[(NodeId, NodeId)], found: &mut Vec<YamlProblem>) -> bool {
     // A number for each key that others rarely share, so one comparison usually shows that a key is new.
     let mut marks = [0; SMALL];
     let mut any = false;
@@ -402,7 +405,7 @@ fn mark(name: &[u8]) -> u32 {
 }
 
 /// The pairs with scalar keys, sorted by key, and whether there is a duplicate.
-fn sort(tree: &Tree, pairs: &[(NodeId, NodeId)], found: &mut Vec<Problem>) -> (Box<[u32]>, bool) {
+fn sort(tree: &YamlTree, pairs: &[(NodeId, NodeId)], found: &mut Vec<YamlProblem>) -> (Box<[u32]>, bool) {
     let mut keys: Vec<(&[u8], u32)> = Vec::with_capacity(pairs.len());
     for (i, (key, _)) in (0u32..).zip(pairs) {
         keys.extend(key_bytes(tree, *key).map(|name| (name, i)));

@@ -6,70 +6,76 @@
 use std::ops::Range;
 
 use crate::source::Span;
-use crate::text::{Base, Encoding, Text};
+use crate::text::{FileGrammar, Text, ValueEncoding};
 
-use super::{NO_LINES, Style};
+use super::{NO_LINES, YamlStyle};
 
-impl Style {
+impl YamlStyle {
     /// The encoding of a text in this style.
-    pub(super) fn encoding(self) -> Encoding {
+    pub(super) fn encoding(self) -> ValueEncoding {
         let base = match self {
-            Style::Plain => Base::YamlPlain,
-            Style::Single => Base::YamlSingle,
-            Style::Double => Base::YamlDouble,
-            Style::Literal | Style::Folded => Base::YamlBlock,
+            YamlStyle::Plain => FileGrammar::YamlPlain,
+            YamlStyle::Single => FileGrammar::YamlSingle,
+            YamlStyle::Double => FileGrammar::YamlDouble,
+            YamlStyle::Literal | YamlStyle::Folded => FileGrammar::YamlBlock,
         };
-        Encoding { base, ..Encoding::default() }
+        ValueEncoding { base, ..ValueEncoding::default() }
     }
 }
 
 /// The text of the scalar at `span`, which the parser decoded as `expected`.
-pub(super) fn text(source: &str, span: Span, style: Style, indent: u16, expected: &str) -> Text {
+pub(super) fn text(source: &str, span: Span, style: YamlStyle, indent: u16, expected: &str) -> Text {
     let encoding = style.encoding();
     let mut text = Text::at(span);
     let at = |start: usize, end: usize| Span::new(span.file, start..end);
-    let see = |piece: Piece<'_>| match piece {
-        Piece::Literal(start, end) => {
+    let see = |piece: ScalarPiece<'_>| match piece {
+        ScalarPiece::Literal(start, end) => {
             text.push_literal(source.get(start..end).unwrap_or_default(), at(start, end), encoding);
         }
-        Piece::Escape(decoded, start, end) => text.push_decoded(decoded, at(start, end)),
+        ScalarPiece::Escape(decoded, start, end) => text.push_decoded(decoded, at(start, end)),
     };
     pieces(source.as_bytes(), span.range(), style, indent, see);
     if text.as_str() == expected { text } else { Text::decoded(expected, span) }
 }
 
 /// Only the decoded string, for scalars that the parser decodes differently from go-yaml.
-pub(super) fn string(source: &str, range: Range<usize>, style: Style, indent: u16) -> String {
+pub(super) fn string(source: &str, range: Range<usize>, style: YamlStyle, indent: u16) -> String {
     let mut text = String::new();
     pieces(source.as_bytes(), range, style, indent, |piece| text.push_str(piece.text(source)));
     text
 }
 
 /// The pieces of the scalar at `range`.
-fn pieces(source: &[u8], range: Range<usize>, style: Style, indent: u16, see: impl FnMut(Piece<'_>)) {
+fn pieces(
+    source: &[u8],
+    range: Range<usize>,
+    style: YamlStyle,
+    indent: u16,
+    see: impl FnMut(ScalarPiece<'_>),
+) {
     let Range { start, end } = range;
     match style {
-        Style::Plain => flow(source, start, end, style, see),
-        Style::Single | Style::Double => flow(source, start + 1, end.saturating_sub(1), style, see),
-        Style::Literal | Style::Folded => {
-            block(source, start, end, indent, style == Style::Folded, see);
+        YamlStyle::Plain => flow(source, start, end, style, see),
+        YamlStyle::Single | YamlStyle::Double => flow(source, start + 1, end.saturating_sub(1), style, see),
+        YamlStyle::Literal | YamlStyle::Folded => {
+            block(source, start, end, indent, style == YamlStyle::Folded, see);
         }
     }
 }
 
 /// A piece of a scalar, with its byte range.
-pub(super) enum Piece<'p> {
+pub(super) enum ScalarPiece<'p> {
     /// Unchanged.
     Literal(usize, usize),
     /// Encoded differently.
     Escape(&'p str, usize, usize),
 }
 
-impl<'p> Piece<'p> {
+impl<'p> ScalarPiece<'p> {
     fn text(self, source: &'p str) -> &'p str {
         match self {
-            Piece::Literal(start, end) => source.get(start..end).unwrap_or_default(),
-            Piece::Escape(decoded, ..) => decoded,
+            ScalarPiece::Literal(start, end) => source.get(start..end).unwrap_or_default(),
+            ScalarPiece::Escape(decoded, ..) => decoded,
         }
     }
 }
@@ -114,28 +120,28 @@ fn skip_breaks(source: &[u8], mut i: usize, end: usize) -> (usize, usize) {
 }
 
 /// A plain or quoted scalar, without its quotes.
-fn flow(source: &[u8], start: usize, end: usize, style: Style, mut see: impl FnMut(Piece<'_>)) {
+fn flow(source: &[u8], start: usize, end: usize, style: YamlStyle, mut see: impl FnMut(ScalarPiece<'_>)) {
     let (mut from, mut i) = (start, start);
     while i < end {
         match source.get(i) {
-            Some(b'\'') if style == Style::Single => {
-                see(Piece::Literal(from, i));
-                see(Piece::Escape("'", i, (i + 2).min(end)));
+            Some(b'\'') if style == YamlStyle::Single => {
+                see(ScalarPiece::Literal(from, i));
+                see(ScalarPiece::Escape("'", i, (i + 2).min(end)));
                 i += 2;
                 from = i;
             }
-            Some(b'\\') if style == Style::Double => {
-                see(Piece::Literal(from, i));
+            Some(b'\\') if style == YamlStyle::Double => {
+                see(ScalarPiece::Literal(from, i));
                 let behind = after_break(source, i + 1, end);
                 if behind > i + 1 {
                     let (next, breaks) = skip_breaks(source, behind, end);
-                    see(Piece::Escape(&"\n".repeat(breaks), i, next));
+                    see(ScalarPiece::Escape(&"\n".repeat(breaks), i, next));
                     i = next;
                 } else {
                     let (decoded, next) = escape(source, i, end);
                     let mut buffer = [0; 4];
                     let decoded = decoded.map_or("", |c| c.encode_utf8(&mut buffer));
-                    see(Piece::Escape(decoded, i, next));
+                    see(ScalarPiece::Escape(decoded, i, next));
                     i = next;
                 }
                 from = i;
@@ -145,11 +151,11 @@ fn flow(source: &[u8], start: usize, end: usize, style: Style, mut see: impl FnM
                 while blank > from && is_blank(source.get(blank - 1)) {
                     blank -= 1;
                 }
-                see(Piece::Literal(from, blank));
+                see(ScalarPiece::Literal(from, blank));
                 let (next, breaks) = skip_breaks(source, i, end);
                 match breaks {
-                    1 => see(Piece::Escape(" ", blank, next)),
-                    _ => see(Piece::Escape(&"\n".repeat(breaks - 1), blank, next)),
+                    1 => see(ScalarPiece::Escape(" ", blank, next)),
+                    _ => see(ScalarPiece::Escape(&"\n".repeat(breaks - 1), blank, next)),
                 }
                 i = next;
                 from = i;
@@ -157,7 +163,7 @@ fn flow(source: &[u8], start: usize, end: usize, style: Style, mut see: impl FnM
             _ => i += 1,
         }
     }
-    see(Piece::Literal(from.min(end), end));
+    see(ScalarPiece::Literal(from.min(end), end));
 }
 
 /// The escape sequence at `i`: its character, and where it ends.
@@ -208,7 +214,7 @@ pub(super) fn block(
     end: usize,
     indent: u16,
     folded: bool,
-    mut see: impl FnMut(Piece<'_>),
+    mut see: impl FnMut(ScalarPiece<'_>),
 ) -> usize {
     let mut i = start + 1;
     let (mut strip, mut keep) = (false, false);
@@ -224,9 +230,10 @@ pub(super) fn block(
     i = after_break(source, i, end);
 
     let indent = if indent == NO_LINES { usize::MAX } else { usize::from(indent) };
-    let line_break = |from: usize, to: usize, see: &mut dyn FnMut(Piece<'_>)| match source.get(from..to) {
-        Some(b"\n") => see(Piece::Literal(from, to)),
-        _ => see(Piece::Escape("\n", from, to)),
+    let line_break = |from: usize, to: usize, see: &mut dyn FnMut(ScalarPiece<'_>)| match source.get(from..to)
+    {
+        Some(b"\n") => see(ScalarPiece::Literal(from, to)),
+        _ => see(ScalarPiece::Escape("\n", from, to)),
     };
     // Line breaks whose meaning depends on what follows.
     let mut pending: Vec<(usize, usize)> = Vec::new();
@@ -253,12 +260,12 @@ pub(super) fn block(
         match (content, pending.split_first()) {
             (Some((_, false)), Some((first, rest))) if folded && !leading_blank => {
                 let decoded = if rest.is_empty() { " ".to_owned() } else { "\n".repeat(rest.len()) };
-                see(Piece::Escape(&decoded, first.0, from));
+                see(ScalarPiece::Escape(&decoded, first.0, from));
             }
             _ => pending.iter().for_each(|(a, b)| line_break(*a, *b, &mut see)),
         }
         pending.clear();
-        see(Piece::Literal(from, i));
+        see(ScalarPiece::Literal(from, i));
         content = Some((i, leading_blank));
         let next = after_break(source, i, end);
         if next == i {

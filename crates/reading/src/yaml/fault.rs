@@ -101,20 +101,26 @@ fn starts_token(before: u8) -> bool {
 }
 
 /// A syntax error.
-pub(super) struct Fault {
+pub(super) struct YamlSyntaxError {
     /// The faulty bytes: at least one character, if the file has any.
     pub(super) range: Range<usize>,
     /// What is wrong.
     pub(super) message: String,
     /// The bracket or quote that is open there, unless the parser already knows it.
     pub(super) opened: Option<usize>,
-    /// See [`super::Problem::Syntax`].
+    /// See [`super::YamlProblem::Syntax`].
     pub(super) stops_libyaml: bool,
 }
 
 /// Explains an error that the parser reports at `at`. `from` is the end of what it read before that, `last` the
 /// start of the plain scalar that ends there.
-pub(super) fn explain(kind: &ErrorKind, source: &str, at: usize, from: usize, last: Option<usize>) -> Fault {
+pub(super) fn explain(
+    kind: &ErrorKind,
+    source: &str,
+    at: usize,
+    from: usize,
+    last: Option<usize>,
+) -> YamlSyntaxError {
     let at = (0..=at.min(source.len())).rev().find(|i| source.is_char_boundary(*i)).unwrap_or(0);
     let opened = opened(kind, source, from, at);
     let rest = source.get(at..).unwrap_or_default();
@@ -122,7 +128,7 @@ pub(super) fn explain(kind: &ErrorKind, source: &str, at: usize, from: usize, la
         && rest.trim().is_empty()
         && let Some(quote) = opened
     {
-        return Fault {
+        return YamlSyntaxError {
             range: quote..quote + 1,
             message: "this quote is never closed".to_owned(),
             stops_libyaml: true,
@@ -139,14 +145,19 @@ pub(super) fn explain(kind: &ErrorKind, source: &str, at: usize, from: usize, la
         let message = "this line is read as part of the value above: it is indented deeper than the keys \
             above it, or the line above has no `:`";
         let start = at - line.trim_start().len();
-        return Fault { range: start..at + 1, message: message.to_owned(), opened, stops_libyaml: true };
+        return YamlSyntaxError {
+            range: start..at + 1,
+            message: message.to_owned(),
+            opened,
+            stops_libyaml: true,
+        };
     }
 
     let at = refined(kind, source, at, from);
     let explanation = explanation(kind, source, at);
     let stops_libyaml = explanation.is_some() && !matches!(kind, ErrorKind::UnknownQuotedScalarEscape);
     let message = explanation.unwrap_or_else(|| format!("this is not valid YAML: {kind}"));
-    Fault { range: range(kind, source, at), message, opened, stops_libyaml }
+    YamlSyntaxError { range: range(kind, source, at), message, opened, stops_libyaml }
 }
 
 /// The bracket or quote that is open at `at`, among those after `from`.

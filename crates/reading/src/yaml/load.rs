@@ -1,4 +1,4 @@
-//! From the parser's events to a [`Tree`].
+//! From the parser's events to a [`YamlTree`].
 
 use crate::hash::HashMap;
 use std::borrow::Cow;
@@ -8,7 +8,9 @@ use granit_parser::{Event, Parser, ScalarStyle, Span as Mark, StrInput, Structur
 
 use super::fault::{self, Leniency};
 use super::resolve::untagged;
-use super::{NO_LINES, Node, NodeId, Problem, Properties, Shape, Stretch, Style, Tree, check, decode};
+use super::{
+    NO_LINES, Node, NodeId, Properties, Shape, Stretch, YamlProblem, YamlStyle, YamlTree, check, decode,
+};
 use crate::source::Span;
 
 /// `source` as the parser should see it. Like YAML 1.1, go-yaml treats three more characters as line ends, and
@@ -38,13 +40,13 @@ fn is_odd(c: char) -> bool {
 }
 
 /// A part of the source that is hidden from the parser.
-pub(super) struct Hidden {
+pub(super) struct HiddenSource {
     pub(super) range: Range<usize>,
-    pub(super) what: What,
+    pub(super) what: HiddenKind,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum What {
+pub(super) enum HiddenKind {
     /// The line breaks of a quoted scalar, whose lines need no indentation.
     Breaks,
     /// `\'` in a double-quoted scalar.
@@ -55,17 +57,17 @@ pub(super) enum What {
     Comment,
 }
 
-impl Hidden {
+impl HiddenSource {
     pub(super) fn hide(&self, bytes: &mut [u8]) {
         let (mut fresh, mut escaped) = (false, false);
         for byte in bytes {
             let (is_break, is_blank) = (matches!(byte, b'\r' | b'\n'), matches!(byte, b' ' | b'\t'));
             fresh = is_break || fresh && is_blank;
             match self.what {
-                What::Comment => *byte = b' ',
-                What::Breaks if is_break => *byte = b' ',
-                What::Tabs if fresh && *byte == b'\t' => *byte = b' ',
-                What::Escapes if escaped && *byte == b'\'' => *byte = b'"',
+                HiddenKind::Comment => *byte = b' ',
+                HiddenKind::Breaks if is_break => *byte = b' ',
+                HiddenKind::Tabs if fresh && *byte == b'\t' => *byte = b' ',
+                HiddenKind::Escapes if escaped && *byte == b'\'' => *byte = b'"',
                 _ => {}
             }
             escaped = *byte == b'\\' && !escaped;
@@ -76,12 +78,12 @@ impl Hidden {
 /// A collection that has not ended yet.
 struct Open {
     id: NodeId,
-    /// Where its children start in [`Loader::pending`].
+    /// Where its children start in [`TreeBuilder::pending`].
     first: usize,
     is_mapping: bool,
     /// It is in brackets.
     is_flow: bool,
-    /// [`Loader::expanded`] at its start.
+    /// [`TreeBuilder::expanded`] at its start.
     expanded: u64,
 }
 
@@ -92,13 +94,13 @@ struct Anchored {
     size: u64,
 }
 
-pub(super) struct Loader<'s, 't> {
+pub(super) struct TreeBuilder<'s, 't> {
     source: &'s str,
     is_ascii: bool,
     /// The file has [`odd_characters`].
     has_odd: bool,
-    hidden: &'t [Hidden],
-    tree: &'t mut Tree,
+    hidden: &'t [HiddenSource],
+    tree: &'t mut YamlTree,
     open: Vec<Open>,
     /// Finished nodes whose parent is still open.
     pending: Vec<NodeId>,
@@ -117,16 +119,16 @@ pub(super) struct Loader<'s, 't> {
     recovers: bool,
 }
 
-impl<'s, 't> Loader<'s, 't> {
+impl<'s, 't> TreeBuilder<'s, 't> {
     pub(super) fn new(
         source: &'s str,
         is_ascii: bool,
         has_odd: bool,
-        hidden: &'t [Hidden],
-        tree: &'t mut Tree,
+        hidden: &'t [HiddenSource],
+        tree: &'t mut YamlTree,
     ) -> Self {
         let document = Span { file: tree.file, start: 0, end: 0 };
-        Loader {
+        TreeBuilder {
             source,
             is_ascii,
             has_odd,
@@ -146,7 +148,7 @@ impl<'s, 't> Loader<'s, 't> {
 
     /// Parses `seen`, which corresponds to the source byte by byte. Returns what to hide before the next try,
     /// if that helps and `may_stop` is set.
-    pub(super) fn run(mut self, seen: &str, with_comments: bool, may_stop: bool) -> Option<Hidden> {
+    pub(super) fn run(mut self, seen: &str, with_comments: bool, may_stop: bool) -> Option<HiddenSource> {
         let options = granit_parser::options! {
             emit_anchor_events: true,
             emit_unresolved_aliases: true,
@@ -194,28 +196,28 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// What to hide from the parser when it stops at something that go-yaml accepts.
-    fn hide(&self, error: &granit_parser::ScanError) -> Option<Hidden> {
+    fn hide(&self, error: &granit_parser::ScanError) -> Option<HiddenSource> {
         let at = error.marker().byte_offset()?;
         let from = self.content_end as usize;
         let (range, what) = match fault::leniency(error.kind())? {
             Leniency::Comment => {
                 let rest = self.source.get(at..).filter(|rest| rest.starts_with('#'))?;
-                (at..at + rest.find(['\r', '\n']).unwrap_or(rest.len()), What::Comment)
+                (at..at + rest.find(['\r', '\n']).unwrap_or(rest.len()), HiddenKind::Comment)
             }
-            Leniency::Escape => (fault::quoted_with_apostrophes(self.source, at)?, What::Escapes),
+            Leniency::Escape => (fault::quoted_with_apostrophes(self.source, at)?, HiddenKind::Escapes),
             Leniency::Indentation | Leniency::Tab if fault::quoted(self.source, from, at).is_some() => {
-                (fault::quoted(self.source, from, at)?, What::Breaks)
+                (fault::quoted(self.source, from, at)?, HiddenKind::Breaks)
             }
             Leniency::Indentation => return None,
             Leniency::Tab => {
                 let open = self.open.iter().find(|open| open.is_flow);
                 let open = open.map(|open| self.tree.span(open.id).start as usize);
                 let bracket = open.or_else(|| fault::open_bracket(self.source, from, at))?;
-                (bracket..fault::behind_bracket(self.source, bracket), What::Tabs)
+                (bracket..fault::behind_bracket(self.source, bracket), HiddenKind::Tabs)
             }
         };
         let known = self.hidden.iter().any(|h| h.range == range && h.what == what);
-        (!known).then_some(Hidden { range, what })
+        (!known).then_some(HiddenSource { range, what })
     }
 
     fn span(&self, run: Stretch) -> Span {
@@ -289,7 +291,7 @@ impl<'s, 't> Loader<'s, 't> {
                     let rest = self.source.get(run.start as usize..).unwrap_or_default();
                     let first = rest.chars().next().map_or(0, char::len_utf8);
                     let span = self.span(Stretch::new(run.start as usize, run.start as usize + first));
-                    self.tree.problems.push(Problem::Syntax {
+                    self.tree.problems.push(YamlProblem::Syntax {
                         span,
                         message,
                         inside: None,
@@ -305,14 +307,14 @@ impl<'s, 't> Loader<'s, 't> {
         let (mut run, mut value) = (run, value);
         let (mut indent, mut at_end) = (0, false);
         let style = match style {
-            ScalarStyle::Plain => Style::Plain,
-            ScalarStyle::SingleQuoted => Style::Single,
-            ScalarStyle::DoubleQuoted => Style::Double,
-            ScalarStyle::Literal => Style::Literal,
-            ScalarStyle::Folded => Style::Folded,
+            ScalarStyle::Plain => YamlStyle::Plain,
+            ScalarStyle::SingleQuoted => YamlStyle::Single,
+            ScalarStyle::DoubleQuoted => YamlStyle::Double,
+            ScalarStyle::Literal => YamlStyle::Literal,
+            ScalarStyle::Folded => YamlStyle::Folded,
         };
         let text = match style {
-            Style::Plain => {
+            YamlStyle::Plain => {
                 if run.start == run.end {
                     // The parser returns `~` for a missing value.
                     value = "";
@@ -320,10 +322,12 @@ impl<'s, 't> Loader<'s, 't> {
                 }
                 run
             }
-            Style::Single | Style::Double => Stretch { start: run.start + 1, end: run.end.saturating_sub(1) },
-            Style::Literal | Style::Folded => {
+            YamlStyle::Single | YamlStyle::Double => {
+                Stretch { start: run.start + 1, end: run.end.saturating_sub(1) }
+            }
+            YamlStyle::Literal | YamlStyle::Folded => {
                 at_end = run.end as usize == self.source.len() && !self.source.ends_with(['\n', '\r']);
-                (run, indent) = self.block(run, style == Style::Folded);
+                (run, indent) = self.block(run, style == YamlStyle::Folded);
                 Stretch::default()
             }
         };
@@ -331,7 +335,7 @@ impl<'s, 't> Loader<'s, 't> {
         // At the end of the file, the parser adds a line break; go-yaml does not.
         let odd = |c| is_odd(c) && c != '\u{85}';
         // A block scalar also includes line breaks after its last line.
-        let is_block = matches!(style, Style::Literal | Style::Folded);
+        let is_block = matches!(style, YamlStyle::Literal | YamlStyle::Folded);
         let within = || self.source.get(run.start as usize..run.end as usize);
         let has_odd = self.has_odd && (is_block || within().is_some_and(|text| text.contains(odd)));
         if at_end || has_odd || self.hidden.iter().any(|h| h.range.start == run.start as usize) {
@@ -468,9 +472,9 @@ impl<'s, 't> Loader<'s, 't> {
         self.pending.push(id);
 
         match anchored {
-            None => self.tree.problems.push(Problem::UnknownAlias { alias: id }),
+            None => self.tree.problems.push(YamlProblem::UnknownAlias { alias: id }),
             Some((target, _)) if cyclic => {
-                self.tree.problems.push(Problem::CyclicAlias { alias: id, target })
+                self.tree.problems.push(YamlProblem::CyclicAlias { alias: id, target })
             }
             Some((_, size)) => {
                 self.expanded = self.expanded.saturating_add(size);
@@ -526,14 +530,14 @@ impl<'s, 't> Loader<'s, 't> {
         if let Some((range, message)) = (!self.is_ascii).then(|| fault::invisible(self.source, at)).flatten()
         {
             let span = Span::new(self.tree.file, range);
-            self.tree.problems.push(Problem::Syntax { span, message, inside: None, stops_libyaml: true });
+            self.tree.problems.push(YamlProblem::Syntax { span, message, inside: None, stops_libyaml: true });
             return;
         }
         let fault = fault::explain(error.kind(), self.source, at, from, self.last_scalar());
         let span = Span::new(self.tree.file, fault.range);
         let opened = fault.opened.map(|at| Span::new(self.tree.file, at..at + 1));
         let inside = opened.filter(|opened| *opened != span).or_else(|| self.inside(span));
-        self.tree.problems.push(Problem::Syntax {
+        self.tree.problems.push(YamlProblem::Syntax {
             span,
             message: fault.message,
             inside,
@@ -544,7 +548,7 @@ impl<'s, 't> Loader<'s, 't> {
     /// The start of the plain scalar that ends with the last node.
     fn last_scalar(&self) -> Option<usize> {
         let node = self.tree.nodes.last()?;
-        let is_plain = matches!(node.shape, Shape::Scalar { style: Style::Plain, .. });
+        let is_plain = matches!(node.shape, Shape::Scalar { style: YamlStyle::Plain, .. });
         (is_plain && node.end == self.content_end).then_some(node.start as usize)
     }
 

@@ -2,11 +2,11 @@
 
 use crate::hash::HashSet;
 
-use super::{NodeId, Plain, Shape, Tree};
+use super::{NodeId, ScalarType, Shape, YamlTree};
 
 /// A key and its value in a mapping whose merge keys are applied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Entry {
+pub struct MappingEntry {
     /// The key, where it is written.
     pub key: NodeId,
     /// Its value, which may be an alias.
@@ -31,7 +31,7 @@ struct Source {
     may_be_list: bool,
 }
 
-impl Tree {
+impl YamlTree {
     /// The pairs of a mapping as written, following an alias, and whether they include merge keys or
     /// duplicates.
     fn pairs(&self, mapping: NodeId) -> Option<Pairs<'_>> {
@@ -45,18 +45,20 @@ impl Tree {
 
     /// True for an unquoted `<<` as a key.
     pub fn is_merge_key(&self, key: NodeId) -> bool {
-        self.bytes(key) == Some(b"<<") && self.plain(key) == Some(Plain::Merge)
+        self.bytes(key) == Some(b"<<") && self.plain(key) == Some(ScalarType::Merge)
     }
 
     /// The entries of a mapping with merge keys applied, following an alias: first its own in file order, then
     /// the merged ones. Own keys override merged ones, an earlier source overrides a later one, and merging is
     /// shallow.
-    pub fn entries(&self, mapping: NodeId) -> Vec<Entry> {
+    pub fn entries(&self, mapping: NodeId) -> Vec<MappingEntry> {
         match self.pairs(mapping) {
             None => Vec::new(),
-            Some(pairs) if !pairs.has_merge && !pairs.has_duplicate => {
-                pairs.all.iter().map(|(key, value)| Entry { key: *key, value: *value, via: None }).collect()
-            }
+            Some(pairs) if !pairs.has_merge && !pairs.has_duplicate => pairs
+                .all
+                .iter()
+                .map(|(key, value)| MappingEntry { key: *key, value: *value, via: None })
+                .collect(),
             Some(_) => {
                 let mut entries = Vec::new();
                 let mut seen = HashSet::default();
@@ -65,7 +67,7 @@ impl Tree {
                     for (key, value) in pairs.iter().rev() {
                         let name = self.resolve(*key).and_then(|id| self.bytes(id));
                         if !self.is_merge_key(*key) && name.is_none_or(|name| seen.insert(name)) {
-                            entries.push(Entry { key: *key, value: *value, via: source.via });
+                            entries.push(MappingEntry { key: *key, value: *value, via: source.via });
                         }
                     }
                     if let Some(new) = entries.get_mut(from..) {
@@ -78,20 +80,20 @@ impl Tree {
         }
     }
 
-    /// The entry `key` of a mapping, as in [`Tree::entries`].
-    pub fn get(&self, mapping: NodeId, key: &str) -> Option<Entry> {
+    /// The entry `key` of a mapping, as in [`YamlTree::entries`].
+    pub fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
         let root = self.resolve(mapping)?;
         match self.pairs(root) {
             Some(pairs) if pairs.has_merge => {}
             pairs => {
                 let (key, value) = self.find(root, pairs?.all, key.as_bytes())?;
-                return Some(Entry { key, value, via: None });
+                return Some(MappingEntry { key, value, via: None });
             }
         }
         let mut found = None;
         self.visit(mapping, |source, pairs| {
             let own = self.find(source.node, pairs, key.as_bytes());
-            found = own.map(|(key, value)| Entry { key, value, via: source.via });
+            found = own.map(|(key, value)| MappingEntry { key, value, via: source.via });
             found.is_none()
         });
         found

@@ -1,10 +1,10 @@
 //! YAML as a tree of nodes with their byte ranges.
 //!
-//! [`parse()`] never fails: it returns what could be read, and the [`Problem`]s. The tree shows what is
+//! [`parse()`] never fails: it returns what could be read, and the [`YamlProblem`]s. The tree shows what is
 //! *written*: aliases remain references, scalars keep their style and spelling, and `1.10` is text. What a
 //! value means (a number, a port, a variable in it) is up to the modules that use the tree. Only two rules of
-//! Compose's own YAML library (go-yaml) are applied here: merge keys, in [`Tree::entries`] and [`Tree::get`],
-//! and what it rejects although it looks like YAML ([`Problem::Refused`]).
+//! Compose's own YAML library (go-yaml) are applied here: merge keys, in [`YamlTree::entries`] and [`YamlTree::get`],
+//! and what it rejects although it looks like YAML ([`YamlProblem::Refused`]).
 //!
 //! Every tree is finite, whatever the input: an alias to a node that contains it has no target, and if aliases
 //! expand a file beyond go-yaml's limit, none of them has. So code can walk the tree through aliases without a
@@ -30,17 +30,17 @@ use std::sync::OnceLock;
 use crate::source::{FileId, Span};
 use crate::text::Text;
 
-pub use merge::Entry;
+pub use merge::MappingEntry;
 pub use parse::{count_events, parse};
-pub use resolve::{Plain, plain};
+pub use resolve::{ScalarType, plain};
 
-/// A node of one [`Tree`].
+/// A node of one [`YamlTree`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(u32);
 
 /// The style of a scalar.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Style {
+pub enum YamlStyle {
     /// Without quotes.
     Plain,
     /// `'…'`
@@ -55,12 +55,12 @@ pub enum Style {
 
 /// The contents of a node, as written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind<'t> {
+pub enum YamlKind<'t> {
     /// A scalar, decoded.
     Scalar(&'t str),
     /// A list.
     Sequence(&'t [NodeId]),
-    /// Keys and values in file order, including `<<` and duplicates. For their meaning, see [`Tree::entries`].
+    /// Keys and values in file order, including `<<` and duplicates. For their meaning, see [`YamlTree::entries`].
     Mapping(&'t [(NodeId, NodeId)]),
     /// A `*name` and its target, if there is one; the target is never an alias itself.
     Alias(Option<NodeId>),
@@ -68,7 +68,7 @@ pub enum Kind<'t> {
 
 /// A problem in a file's YAML.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Problem {
+pub enum YamlProblem {
     /// The rest of the document could not be read; reading continues with the next document.
     Syntax {
         /// The fault: at least one character, except in an empty file.
@@ -120,7 +120,7 @@ pub enum Problem {
 
 /// A YAML file. See the module's documentation.
 #[derive(Debug)]
-pub struct Tree {
+pub struct YamlTree {
     file: FileId,
     /// The whole file; empty if it is not UTF-8.
     source: ArcStr,
@@ -136,7 +136,7 @@ pub struct Tree {
     /// For large mappings: the pairs with scalar keys, sorted by key, then by position.
     sorted: HashMap<NodeId, Box<[u32]>>,
     documents: Vec<NodeId>,
-    problems: Vec<Problem>,
+    problems: Vec<YamlProblem>,
     comments: Vec<Span>,
 }
 
@@ -146,17 +146,17 @@ struct Node {
     start: u32,
     end: u32,
     shape: Shape,
-    /// 0, or 1 + index into [`Tree::properties`].
+    /// 0, or 1 + index into [`YamlTree::properties`].
     properties: u32,
 }
 
 #[derive(Debug, Clone, Copy)]
 enum Shape {
     Scalar {
-        style: Style,
+        style: YamlStyle,
         /// Its type, unless a tag names another one.
-        untagged: Plain,
-        /// The range is in [`Tree::decoded`], not in the source.
+        untagged: ScalarType,
+        /// The range is in [`YamlTree::decoded`], not in the source.
         decoded: bool,
         /// The indentation of a block scalar's lines; [`NO_LINES`] if it has none.
         indent: u16,
@@ -201,7 +201,7 @@ struct Properties {
     anchor: Option<Stretch>,
 }
 
-impl Tree {
+impl YamlTree {
     #[inline]
     fn node(&self, id: NodeId) -> &Node {
         // The result for an id of another tree.
@@ -257,18 +257,18 @@ impl Tree {
     }
 
     /// The problems, in file order.
-    pub fn problems(&self) -> &[Problem] {
+    pub fn problems(&self) -> &[YamlProblem] {
         &self.problems
     }
 
     /// The place of a problem, which a label would underline.
-    pub fn place(&self, problem: &Problem) -> Span {
+    pub fn place(&self, problem: &YamlProblem) -> Span {
         match problem {
-            Problem::Syntax { span, .. } | Problem::NoValue { span, .. } | Problem::Refused { span, .. } => {
-                *span
-            }
-            Problem::DuplicateKey { second, .. } => self.span(*second),
-            Problem::UnknownAlias { alias } | Problem::CyclicAlias { alias, .. } => self.span(*alias),
+            YamlProblem::Syntax { span, .. }
+            | YamlProblem::NoValue { span, .. }
+            | YamlProblem::Refused { span, .. } => *span,
+            YamlProblem::DuplicateKey { second, .. } => self.span(*second),
+            YamlProblem::UnknownAlias { alias } | YamlProblem::CyclicAlias { alias, .. } => self.span(*alias),
         }
     }
 
@@ -279,12 +279,12 @@ impl Tree {
     }
 
     /// The contents of a node.
-    pub fn kind(&self, id: NodeId) -> Kind<'_> {
+    pub fn kind(&self, id: NodeId) -> YamlKind<'_> {
         match self.node(id).shape {
-            Shape::Scalar { .. } => Kind::Scalar(self.own_str(id)),
-            Shape::Sequence(run) => Kind::Sequence(run.of(&self.items)),
-            Shape::Mapping { pairs, .. } => Kind::Mapping(pairs.of(&self.pairs)),
-            Shape::Alias(target) => Kind::Alias(target),
+            Shape::Scalar { .. } => YamlKind::Scalar(self.own_str(id)),
+            Shape::Sequence(run) => YamlKind::Sequence(run.of(&self.items)),
+            Shape::Mapping { pairs, .. } => YamlKind::Mapping(pairs.of(&self.pairs)),
+            Shape::Alias(target) => YamlKind::Alias(target),
         }
     }
 
@@ -299,7 +299,7 @@ impl Tree {
     /// True for a value without any text (`key:`).
     pub fn is_empty_value(&self, id: NodeId) -> bool {
         let node = self.node(id);
-        matches!(node.shape, Shape::Scalar { style: Style::Plain, .. }) && node.start == node.end
+        matches!(node.shape, Shape::Scalar { style: YamlStyle::Plain, .. }) && node.start == node.end
     }
 
     /// True for a collection in brackets.
@@ -363,7 +363,7 @@ impl Tree {
     }
 
     /// The style of a scalar, following an alias.
-    pub fn style(&self, id: NodeId) -> Option<Style> {
+    pub fn style(&self, id: NodeId) -> Option<YamlStyle> {
         match self.node(self.resolve(id)?).shape {
             Shape::Scalar { style, .. } => Some(style),
             _ => None,
@@ -372,19 +372,19 @@ impl Tree {
 
     /// The type of a scalar in go-yaml, following an alias: quotes and tags count.
     #[inline]
-    pub fn plain(&self, id: NodeId) -> Option<Plain> {
+    pub fn plain(&self, id: NodeId) -> Option<ScalarType> {
         let id = self.resolve(id)?;
         let Shape::Scalar { untagged, .. } = self.node(id).shape else { return None };
         let tag = if self.properties.is_empty() { None } else { self.tag(id).map(|t| t.0) };
         Some(match tag {
             None => untagged,
-            Some("!!null") => Plain::Null,
-            Some("!!bool") => Plain::Bool,
-            Some("!!int") => Plain::Integer,
-            Some("!!float") => Plain::Float,
-            Some("!!timestamp") => Plain::Timestamp,
-            Some("!!merge") => Plain::Merge,
-            Some(_) => Plain::String,
+            Some("!!null") => ScalarType::Null,
+            Some("!!bool") => ScalarType::Bool,
+            Some("!!int") => ScalarType::Integer,
+            Some("!!float") => ScalarType::Float,
+            Some("!!timestamp") => ScalarType::Timestamp,
+            Some("!!merge") => ScalarType::Merge,
+            Some(_) => ScalarType::String,
         })
     }
 
@@ -397,7 +397,7 @@ impl Tree {
             Shape::Scalar { style, decoded: false, text, .. } => {
                 let (place, string) = (self.span(id), || self.source_text(text));
                 Some(if self.is_ascii || string().is_ascii() {
-                    let lead = u8::from(style != Style::Plain);
+                    let lead = u8::from(style != YamlStyle::Plain);
                     Text::shared(
                         place,
                         lead,
@@ -435,7 +435,7 @@ impl Tree {
 
     /// Removes children from their lists and mappings if `goes` returns true. Returns what was removed from
     /// mappings: the mapping, the key and the value.
-    pub fn take_out(&mut self, goes: impl Fn(&Tree, NodeId) -> bool) -> Vec<(NodeId, NodeId, NodeId)> {
+    pub fn take_out(&mut self, goes: impl Fn(&YamlTree, NodeId) -> bool) -> Vec<(NodeId, NodeId, NodeId)> {
         let mut taken = Vec::new();
         for index in 0..u32::try_from(self.nodes.len()).unwrap_or(u32::MAX) {
             let id = NodeId(index);

@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::load::{Hidden, Loader, What, odd_characters};
-use super::{Problem, Tree, check};
+use super::load::{HiddenKind, HiddenSource, TreeBuilder, odd_characters};
+use super::{YamlProblem, YamlTree, check};
 use crate::hash::HashMap;
-use crate::sort::Order as _;
-use crate::source::{Content, FileId, Span};
+use crate::sort::StableSort as _;
+use crate::source::{FileContent, FileId, Span};
 use arcstr::ArcStr;
 use granit_parser::Parser;
 
@@ -20,9 +20,9 @@ pub fn count_events(source: &str) -> Option<usize> {
     Parser::new_from_str(source).try_fold(0, |n: usize, event| event.ok().map(|_| n + 1))
 }
 
-/// Parses `source`, which should be text, as YAML. It never fails: see [`Tree::problems`]. Looking for comments
-/// takes time even if there are none, so [`Tree::comments`] only has them `with_comments`.
-pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
+/// Parses `source`, which should be text, as YAML. It never fails: see [`YamlTree::problems`]. Looking for comments
+/// takes time even if there are none, so [`YamlTree::comments`] only has them `with_comments`.
+pub fn parse(file: FileId, source: &FileContent, with_comments: bool) -> YamlTree {
     if source.is_full_of_nuls() {
         return refused(file, 0..0, "it contains NUL bytes; probably UTF-16 without a byte order mark", true);
     }
@@ -40,18 +40,18 @@ pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
     tree
 }
 
-fn refused(file: FileId, place: Range<usize>, message: &str, stops_libyaml: bool) -> Tree {
-    let problem = Problem::Syntax {
+fn refused(file: FileId, place: Range<usize>, message: &str, stops_libyaml: bool) -> YamlTree {
+    let problem = YamlProblem::Syntax {
         span: Span::new(file, place),
         message: message.to_owned(),
         inside: None,
         stops_libyaml,
     };
-    Tree { problems: vec![problem], ..empty(file, "".into()) }
+    YamlTree { problems: vec![problem], ..empty(file, "".into()) }
 }
 
-fn empty(file: FileId, source: ArcStr) -> Tree {
-    Tree {
+fn empty(file: FileId, source: ArcStr) -> YamlTree {
+    YamlTree {
         file,
         nodes: Vec::with_capacity(source.len() / 10),
         items: Vec::with_capacity(16),
@@ -71,14 +71,14 @@ fn empty(file: FileId, source: ArcStr) -> Tree {
 /// The parser is stricter than go-yaml about a few things that occur in real files. When it stops at one of
 /// them, it starts again with a harmless replacement of the same length. All spans stay valid, and strings are
 /// decoded from the real source.
-fn load(source: &str, with_comments: bool, tree: &mut Tree) {
+fn load(source: &str, with_comments: bool, tree: &mut YamlTree) {
     let is_ascii = tree.is_ascii;
     let mut seen = odd_characters(source, is_ascii);
     let has_odd = matches!(seen, Cow::Owned(_));
-    let mut hidden: Vec<Hidden> = Vec::new();
+    let mut hidden: Vec<HiddenSource> = Vec::new();
     let mut again = (READ_AGAIN / source.len().max(1) + 2).min(256);
     while let Some(next) =
-        Loader::new(source, is_ascii, has_odd, &hidden, tree).run(&seen, with_comments, again > 0)
+        TreeBuilder::new(source, is_ascii, has_odd, &hidden, tree).run(&seen, with_comments, again > 0)
     {
         again = again.saturating_sub(1);
         let mut bytes = seen.into_owned().into_bytes();
@@ -88,7 +88,7 @@ fn load(source: &str, with_comments: bool, tree: &mut Tree) {
         hidden.push(next);
         *tree = empty(tree.file, tree.source.clone());
     }
-    let comments = hidden.into_iter().filter(|h| with_comments && h.what == What::Comment);
+    let comments = hidden.into_iter().filter(|h| with_comments && h.what == HiddenKind::Comment);
     tree.comments.extend(comments.map(|h| Span::new(tree.file, h.range)));
     check::leading_end(tree, source);
 }

@@ -1,11 +1,11 @@
 //! The type that go-yaml gives to an unquoted scalar. It mixes YAML 1.1 and 1.2: `0o17` and `017` are both
 //! numbers, `yes` is a string.
 
-use super::Style;
+use super::YamlStyle;
 
 /// The type of a scalar in go-yaml.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Plain {
+pub enum ScalarType {
     /// Text.
     String,
     /// `~`, `null` or nothing.
@@ -24,37 +24,37 @@ pub enum Plain {
 
 /// The type of an unquoted, untagged scalar.
 #[inline]
-pub fn plain(text: &str) -> Plain {
+pub fn plain(text: &str) -> ScalarType {
     match text.bytes().next() {
-        None => Plain::Null,
+        None => ScalarType::Null,
         Some(b'~' | b'n' | b'N' | b't' | b'T' | b'f' | b'F' | b'<') => match text {
-            "~" | "null" | "Null" | "NULL" => Plain::Null,
-            "true" | "True" | "TRUE" | "false" | "False" | "FALSE" => Plain::Bool,
-            "<<" => Plain::Merge,
-            _ => Plain::String,
+            "~" | "null" | "Null" | "NULL" => ScalarType::Null,
+            "true" | "True" | "TRUE" | "false" | "False" | "FALSE" => ScalarType::Bool,
+            "<<" => ScalarType::Merge,
+            _ => ScalarType::String,
         },
         Some(b'.') if matches!(text, ".nan" | ".NaN" | ".NAN") || is_infinity(text) || is_go_float(text) => {
-            Plain::Float
+            ScalarType::Float
         }
         Some(b'0'..=b'9' | b'+' | b'-') => number(text),
-        Some(_) => Plain::String,
+        Some(_) => ScalarType::String,
     }
 }
 
 /// The type of a scalar without a tag.
 #[inline]
-pub(super) fn untagged(style: Style, text: &str) -> Plain {
-    if style == Style::Plain { plain(text) } else { Plain::String }
+pub(super) fn untagged(style: YamlStyle, text: &str) -> ScalarType {
+    if style == YamlStyle::Plain { plain(text) } else { ScalarType::String }
 }
 
 fn is_infinity(text: &str) -> bool {
     matches!(text, ".inf" | ".Inf" | ".INF")
 }
 
-fn number(text: &str) -> Plain {
+fn number(text: &str) -> ScalarType {
     // A port, an id, a size.
     if text.len() < 19 && !text.starts_with('0') && text.bytes().all(|b| b.is_ascii_digit()) {
-        return Plain::Integer;
+        return ScalarType::Integer;
     }
     // Numbers and dates have no other characters: `10s` and `1@host` are strings.
     let of_number = |b: u8| {
@@ -62,28 +62,28 @@ fn number(text: &str) -> Plain {
             || matches!(b.to_ascii_lowercase(), b'a'..=b'f' | b'x' | b'o' | b'i' | b'n' | b't' | b'z')
     };
     if !text.bytes().all(of_number) {
-        return Plain::String;
+        return ScalarType::String;
     }
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     if is_infinity(unsigned) {
-        return Plain::Float;
+        return ScalarType::Float;
     }
     if is_timestamp(text) {
-        return Plain::Timestamp;
+        return ScalarType::Timestamp;
     }
     // Only dates contain these; most values with them are lists of addresses.
     if text.contains([':', ',', ' ']) {
-        return Plain::String;
+        return ScalarType::String;
     }
     let digits = unsigned.replace('_', "");
     // Without the underscores, a sign may come first, as in `_-1`, but then the text is a string.
     if text.starts_with("-0") && matches!(text, "-0" | "-0.0") {
-        return Plain::Float;
+        return ScalarType::Float;
     }
     match integer(&digits, text.starts_with('-'), text.starts_with('+')) {
-        true => Plain::Integer,
-        false if is_yaml_float(&digits) => Plain::Float,
-        false => Plain::String,
+        true => ScalarType::Integer,
+        false if is_yaml_float(&digits) => ScalarType::Float,
+        false => ScalarType::String,
     }
 }
 

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use kraftlint_checks::diagnostic::{Diagnostic, HelpPart};
 use kraftlint_checks::report::Report;
-use kraftlint_knowledge::kafka::setting::{Origin, Setting};
+use kraftlint_knowledge::kafka::setting::{Setting, SettingOrigin};
 use kraftlint_model::{Model, Node};
 use kraftlint_reading::source::{MemoryFiles, Sources, Span};
 
@@ -171,7 +171,7 @@ fn as_property(line: String) -> String {
 fn written<'m>(node: &'m Node, sources: &Sources) -> impl Iterator<Item = &'m Setting> {
     let all = node.id_setting().into_iter().chain(node.settings.iter());
     all.filter(|setting| {
-        setting.origin != Origin::Image && sources.text(setting.name.span()) == setting.name.as_str()
+        setting.origin != SettingOrigin::Image && sources.text(setting.name.span()) == setting.name.as_str()
     })
 }
 
@@ -187,7 +187,7 @@ fn add(lines: &[String], node: &Node, model: &Model, sources: &Sources) -> Optio
     let is_variable = name_in(&lines[0]).starts_with(char::is_uppercase);
     let mut alike =
         Vec::from_iter(written(node, sources).filter(|setting| setting.mapped.is_some() == is_variable));
-    alike.sort_by_key(|setting| !matches!(setting.origin, Origin::File | Origin::Environment));
+    alike.sort_by_key(|setting| !matches!(setting.origin, SettingOrigin::File | SettingOrigin::Environment));
     if let Some(setting) = alike.first() {
         return Some(Entry::of(setting, sources).insert(lines));
     }

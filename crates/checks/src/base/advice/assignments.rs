@@ -1,6 +1,6 @@
 //! Values that advice gives to the settings of a node: as lines to paste into its file, and as a fix.
 
-use super::new_lines::{self, Sample, name_beside, written};
+use super::new_lines::{self, SampleEntry, name_beside, written};
 use crate::base::finding::advice::{MovedPort, NewValues};
 use crate::base::prelude::*;
 use kraftlint_knowledge::spelling::is_near;
@@ -23,38 +23,38 @@ const DEFAULTS_OF_IMAGE: [&str; 13] = [
 ];
 
 /// The settings that a node should get.
-pub(crate) struct Assignments<'m> {
+pub(crate) struct SettingAssignments<'m> {
     node: &'m Node,
     values: Vec<(String, String)>,
     /// A value has a part that the user must fill in.
     has_blank: bool,
     /// A published port that must lead to this port of the container instead.
-    moved: Option<(&'m Port, u16)>,
+    moved: Option<(&'m PortMapping, u16)>,
 }
 
-impl<'m> Assignments<'m> {
+impl<'m> SettingAssignments<'m> {
     /// Starts empty, unless the first variable would discard the image's defaults. Then it starts with those.
-    pub(crate) fn of(node: &'m Node) -> Assignments<'m> {
+    pub(crate) fn of(node: &'m Node) -> SettingAssignments<'m> {
         let is_stock = node.image.facts.default_file.is_some()
             && !new_lines::starts_with_sample(node)
-            && node.settings.iter().all(|setting| setting.origin == Origin::Image);
+            && node.settings.iter().all(|setting| setting.origin == SettingOrigin::Image);
 
         let keys: &[&str] = if is_stock { &DEFAULTS_OF_IMAGE } else { &[] };
         let kept = keys.iter().filter_map(|key| node.settings.get(key));
         let values = kept.map(|s| (s.key().to_owned(), s.value.as_str().to_owned())).collect();
-        Assignments { node, values, has_blank: false, moved: None }
+        SettingAssignments { node, values, has_blank: false, moved: None }
     }
 
     /// The same number for each of `keys`.
-    pub(crate) fn numbers(node: &'m Node, keys: &[&str], number: impl ToString) -> Assignments<'m> {
-        let mut all = Assignments::of(node);
+    pub(crate) fn numbers(node: &'m Node, keys: &[&str], number: impl ToString) -> SettingAssignments<'m> {
+        let mut all = SettingAssignments::of(node);
         keys.iter().for_each(|key| all.set(key, number.to_string()));
         all
     }
 
     /// One value for one key.
-    pub(crate) fn one(node: &'m Node, key: &str, value: impl ToString) -> Assignments<'m> {
-        let mut all = Assignments::of(node);
+    pub(crate) fn one(node: &'m Node, key: &str, value: impl ToString) -> SettingAssignments<'m> {
+        let mut all = SettingAssignments::of(node);
         all.set(key, value.to_string());
         all
     }
@@ -78,7 +78,7 @@ impl<'m> Assignments<'m> {
     }
 
     /// Lets a published port lead to `target`.
-    pub(crate) fn move_port(&mut self, published: &'m Port, target: u16) {
+    pub(crate) fn move_port(&mut self, published: &'m PortMapping, target: u16) {
         self.moved = Some((published, target));
     }
 
@@ -89,7 +89,7 @@ impl<'m> Assignments<'m> {
             .settings
             .iter()
             .map(Setting::key)
-            .filter(|own| catalog::defs(Scope::Server, own).is_empty());
+            .filter(|own| catalog::defs(ConfigScope::Server, own).is_empty());
         unknown.any(|own| is_near(own, key) || own.ends_with(key))
     }
 
@@ -118,7 +118,7 @@ impl<'m> Assignments<'m> {
             return None;
         }
 
-        let sample = Sample::of_node(cx, self.node);
+        let sample = SampleEntry::of_node(cx, self.node);
         let (mut edits, mut new) = (Vec::new(), Vec::new());
         for (key, value) in &self.values {
             match written(self.node, key) {
@@ -158,11 +158,11 @@ impl<'m> Assignments<'m> {
         if changed.any(|setting| new_lines::sharing(cx, self.node, setting).next().is_some()) {
             return None;
         }
-        Assignments::fix_all(cx, std::slice::from_ref(self))
+        SettingAssignments::fix_all(cx, std::slice::from_ref(self))
     }
 
     /// One fix for several nodes, which may share their lines.
-    pub(crate) fn fix_all(cx: &Context<'_>, all: &[Assignments<'_>]) -> Option<Fix> {
+    pub(crate) fn fix_all(cx: &Context<'_>, all: &[SettingAssignments<'_>]) -> Option<Fix> {
         let edits: Vec<Vec<Edit>> = all.iter().map(|one| one.edits(cx)).collect::<Option<_>>()?;
         let keys = all.iter().flat_map(|one| &one.values).map(|(key, _)| key.as_str());
         let mut seen = HashSet::default();
@@ -177,7 +177,7 @@ impl<'m> Assignments<'m> {
         keys: &[&str],
         number: impl ToString + Copy,
     ) -> Option<Fix> {
-        let all = nodes.into_iter().map(|node| Assignments::numbers(node, keys, number));
-        Assignments::fix_all(cx, &Vec::from_iter(all))
+        let all = nodes.into_iter().map(|node| SettingAssignments::numbers(node, keys, number));
+        SettingAssignments::fix_all(cx, &Vec::from_iter(all))
     }
 }

@@ -1,26 +1,26 @@
 //! What to do first if the cluster has data. A help describes the right configuration, but the way there can lose messages.
 
-use crate::base::diagnostic::traits::Precaution;
+use crate::base::diagnostic::traits::DataPrecaution;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::variable::without_prefix;
-use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
 
 const OLD_VOTERS_STAY: &str = "If the cluster has data, keep the voters that it has been running with: empty controllers can outvote \
      the others and erase all topics. To change the voters safely, see `kraftlint explain KL116`.";
-pub(crate) const KEEP_VOTERS: Caution = Caution::procedure(
+pub(crate) const KEEP_VOTERS: DataCaution = DataCaution::procedure(
     "If this is already deployed, changing the voters can erase data",
     Some(Code::KL116),
     OLD_VOTERS_STAY,
 );
 /// For a help that has the line to write.
-pub(crate) const NO_FIX_FOR_VOTERS: Caution = Caution::procedure(
+pub(crate) const NO_FIX_FOR_VOTERS: DataCaution = DataCaution::procedure(
     "There is no automatic fix, because changing the voters can erase existing data",
     Some(Code::KL116),
     OLD_VOTERS_STAY,
 );
 const KEEP_IDS_AND_VOTERS: &str =
     "If the cluster has data, keep its current node ids and voters (`kraftlint explain KL116` says why).";
-pub(crate) const COPY_DATA: Caution = Caution::procedure(
+pub(crate) const COPY_DATA: DataCaution = DataCaution::procedure(
     "If the node already has data, this change can lose that data",
     None,
     "If the node has data, first stop it (without removing it) and copy the data to the new location. \
@@ -31,7 +31,7 @@ const MAY_MOVE: &str = "If this change moves a directory that has data, first st
 const MIGRATE: &str = "If the broker has data from ZooKeeper mode, first migrate it with Kafka 3.9: otherwise it loses all topics.";
 pub(crate) const KEEP_NODE_ID: &str = "If the node already has data, check its meta.properties first: it only starts with the id that is recorded there.";
 const KEEP_CLUSTER_ID: &str = "If a node already has data, use the cluster.id from its meta.properties.";
-pub(crate) const SHARED_NODE_ID: Caution = Caution::procedure(
+pub(crate) const SHARED_NODE_ID: DataCaution = DataCaution::procedure(
     "If this is already deployed, restarting a node can lose data",
     Some(Code::KL101),
     "A node that was added to a running cluster can take over the id and erase the messages of replicated \
@@ -41,14 +41,14 @@ pub(crate) const SHARED_NODE_ID: Caution = Caution::procedure(
 /// The same for a change that brings the second node, which then has not run with that id.
 pub(crate) const NEW_SHARED_NODE_ID: &str = "Correct this before you apply the change: a second node with the same id can erase the messages of \
      replicated topics.";
-pub(crate) const OTHER_CLUSTER_ID: Caution = Caution::procedure(
+pub(crate) const OTHER_CLUSTER_ID: DataCaution = DataCaution::procedure(
     "If this is already deployed, reformatting a node can lose data",
     Some(Code::KL130),
     "If the cluster has data, use the cluster.id from the meta.properties of the nodes that serve that \
      data. A directory with another id must be moved aside; `kraftlint explain KL975` shows how to do that \
      without losing messages.",
 );
-pub(crate) const OLD_FIRST_VOTERS: Caution = Caution::procedure(
+pub(crate) const OLD_FIRST_VOTERS: DataCaution = DataCaution::procedure(
     "A data directory that is already formatted keeps its old voters, and emptying it can lose data",
     Some(Code::KL126),
     "A data directory that is already formatted keeps its old voters. If the quorum has never had a \
@@ -57,7 +57,7 @@ pub(crate) const OLD_FIRST_VOTERS: Caution = Caution::procedure(
 );
 const KEEP_QUORUM: &str =
     "If the cluster has data, keep the kind of quorum (static or dynamic) that it was formatted with.";
-const SAVE_TOPICS: Caution = Caution::procedure(
+const SAVE_TOPICS: DataCaution = DataCaution::procedure(
     "If the nodes already have data, starting or restarting one can erase another node's topics",
     Some(Code::KL975),
     "If the nodes already have data, do not start or restart any of them yet: quorums cannot be merged, \
@@ -68,40 +68,45 @@ pub(crate) const CHECK_RETENTION: &str = "If the cluster has data, check the val
     effect, Kafka may permanently delete older messages.";
 
 /// The precaution on the page of its rule. If only some need one, their check adds it.
-pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<Caution> {
+pub(crate) fn precaution(model: &Model, finding: &Finding) -> Option<DataCaution> {
     let uses_zookeeper =
         || finding.nodes.iter().filter_map(|at| model.node(*at)).any(|node| !node.is_kraft());
     let is_about_node = !finding.nodes.is_empty();
     Some(match finding.code.meta().precaution {
-        Precaution::SharedNodeId if !uses_zookeeper() => SHARED_NODE_ID,
-        Precaution::SharedNodeId | Precaution::KeepNodeId => KEEP_NODE_ID.into(),
-        Precaution::KeepVoters => KEEP_VOTERS,
-        Precaution::KeepIdsAndVoters => KEEP_IDS_AND_VOTERS.into(),
-        Precaution::KeepQuorum => KEEP_QUORUM.into(),
-        Precaution::KeepClusterId => KEEP_CLUSTER_ID.into(),
-        Precaution::SaveTopics => SAVE_TOPICS,
-        Precaution::LeaveToOwner => {
+        DataPrecaution::SharedNodeId if !uses_zookeeper() => SHARED_NODE_ID,
+        DataPrecaution::SharedNodeId | DataPrecaution::KeepNodeId => KEEP_NODE_ID.into(),
+        DataPrecaution::KeepVoters => KEEP_VOTERS,
+        DataPrecaution::KeepIdsAndVoters => KEEP_IDS_AND_VOTERS.into(),
+        DataPrecaution::KeepQuorum => KEEP_QUORUM.into(),
+        DataPrecaution::KeepClusterId => KEEP_CLUSTER_ID.into(),
+        DataPrecaution::SaveTopics => SAVE_TOPICS,
+        DataPrecaution::LeaveToOwner => {
             "If the shared directory has data, keep it for the node whose id is in its meta.properties."
                 .into()
         }
-        Precaution::CopyData => COPY_DATA,
-        Precaution::MayMove if is_about_node => MAY_MOVE.into(),
-        Precaution::Reassign => {
+        DataPrecaution::CopyData => COPY_DATA,
+        DataPrecaution::MayMove if is_about_node => MAY_MOVE.into(),
+        DataPrecaution::Reassign => {
             "Before you remove a directory that has data, reassign its partitions.".into()
         }
-        Precaution::CheckSegments => {
+        DataPrecaution::CheckSegments => {
             "If the broker has data, check the limit first: smaller segments are deleted sooner.".into()
         }
-        Precaution::CheckFile if is_about_node => {
+        DataPrecaution::CheckFile if is_about_node => {
             "If the node has data, first check the ids, log.dirs and retention in the file.".into()
         }
-        Precaution::Migrate => MIGRATE.into(),
-        Precaution::ByKeyUnlessHint if !finding.is_serious() => return None,
-        Precaution::ByKey | Precaution::ByKeyUnlessHint => by_key(finding)?,
-        Precaution::IfRetention if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => {
+        DataPrecaution::Migrate => MIGRATE.into(),
+        DataPrecaution::ByKeyUnlessHint if !finding.is_serious() => return None,
+        DataPrecaution::ByKey | DataPrecaution::ByKeyUnlessHint => by_key(finding)?,
+        DataPrecaution::IfRetention
+            if finding.keys.iter().any(|key| stake(key) == Some(DataAtStake::Retention)) =>
+        {
             CHECK_RETENTION.into()
         }
-        Precaution::None | Precaution::MayMove | Precaution::CheckFile | Precaution::IfRetention => {
+        DataPrecaution::None
+        | DataPrecaution::MayMove
+        | DataPrecaution::CheckFile
+        | DataPrecaution::IfRetention => {
             return None;
         }
     })
@@ -118,32 +123,32 @@ pub(crate) fn already_formatted(nodes: &[&Node], what: &str) -> Option<String> {
         .then(|| format!("{} {are} already formatted with {what}.", join_nodes(nodes.iter().map(with_dirs))))
 }
 
-fn by_key(finding: &Finding) -> Option<Caution> {
+fn by_key(finding: &Finding) -> Option<DataCaution> {
     if finding.client.is_some() {
         return None;
     }
     match finding.keys.iter().filter_map(|key| stake_of(key)).min()? {
-        Stake::Directory => Some(MAY_MOVE.into()),
-        Stake::Retention => Some(CHECK_RETENTION.into()),
-        Stake::Identity => Some(KEEP_NODE_ID.into()),
-        Stake::Voters => Some(KEEP_VOTERS),
-        Stake::Election => None,
+        DataAtStake::Directory => Some(MAY_MOVE.into()),
+        DataAtStake::Retention => Some(CHECK_RETENTION.into()),
+        DataAtStake::Identity => Some(KEEP_NODE_ID.into()),
+        DataAtStake::Voters => Some(KEEP_VOTERS),
+        DataAtStake::Election => None,
     }
 }
 
 /// Does this precaution ask the user to stop the node?
-pub(crate) fn stops_node(precaution: &Caution) -> bool {
+pub(crate) fn stops_node(precaution: &DataCaution) -> bool {
     [COPY_DATA, MAY_MOVE.into()].contains(precaution)
 }
 
 /// What a key decides, which may be misspelt or a variable.
-fn stake_of(written: &str) -> Option<Stake> {
+fn stake_of(written: &str) -> Option<DataAtStake> {
     let mut name = written;
     while let Some(rest) = without_prefix(name) {
         name = rest;
     }
 
     let key = name.to_ascii_lowercase().replace('_', ".");
-    let meant = || stake(catalog::nearest(&[Scope::Server], &key, catalog::all_releases())?.key);
+    let meant = || stake(catalog::nearest(&[ConfigScope::Server], &key, catalog::all_releases())?.key);
     stake(&key).or_else(meant)
 }

@@ -1,12 +1,12 @@
 //! The settings for a cluster that has fewer brokers than replicas.
 
-use super::assignments::Assignments;
+use super::assignments::SettingAssignments;
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 
 /// Lowers the keys that are `too_high`, and with them the number of replicas that must be in sync.
-pub(crate) fn for_brokers<'m>(node: &'m Node, too_high: &[&str], brokers: u32) -> Assignments<'m> {
-    let mut lowered = Assignments::numbers(node, too_high, brokers);
+pub(crate) fn for_brokers<'m>(node: &'m Node, too_high: &[&str], brokers: u32) -> SettingAssignments<'m> {
+    let mut lowered = SettingAssignments::numbers(node, too_high, brokers);
 
     // Writes would otherwise stop with the first broker, or up to 3.6 never work (KAFKA-15583).
     let in_sync = (i64::from(brokers) - 1).max(1);

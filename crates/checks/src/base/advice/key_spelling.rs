@@ -1,7 +1,7 @@
 //! How advice spells a key for a node: as a property, or as a variable of its image.
 
 use kraftlint_knowledge::image::style;
-use kraftlint_knowledge::kafka::setting::Origin;
+use kraftlint_knowledge::kafka::setting::SettingOrigin;
 use kraftlint_model::Node;
 
 /// How the user of a node sets `key`: with a variable of its image, or under its own name.
@@ -20,7 +20,8 @@ pub(crate) fn spelled(node: &Node, key: &str) -> String {
 /// The variable for `key`, if the user's own script makes keys of the variables with some prefix.
 pub(crate) fn for_own_script(node: &Node, key: &str) -> Option<String> {
     let in_capitals = |key: &str| key.to_uppercase().replace('.', "_");
-    let mut by_script = node.settings.iter().filter(|s| s.origin == Origin::File && s.mapped.is_some());
+    let mut by_script =
+        node.settings.iter().filter(|s| s.origin == SettingOrigin::File && s.mapped.is_some());
     let prefix = by_script.find_map(|s| s.name.as_str().strip_suffix(&in_capitals(s.key())))?;
     Some(format!("{prefix}{}", in_capitals(key)))
 }

@@ -1,38 +1,41 @@
 //! The listeners that advice gives a node, with everything that must change along with them: ports, the protocol map and the voters.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::protocols::{self, MAP};
 use crate::base::prelude::*;
 use crate::base::wording::form::is_compose_service;
-use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS};
+use kraftlint_knowledge::kafka::listener::{ListenerList, PROTOCOLS};
 
 /// One entry of `listeners` or `advertised.listeners`.
 #[derive(Clone)]
-pub(crate) struct Entry {
+pub(crate) struct ListenerEntry {
     pub(crate) name: String,
     pub(crate) host: String,
     pub(crate) port: u16,
 }
 
-impl Entry {
-    pub(crate) fn new(name: &str, host: &str, port: u16) -> Entry {
-        Entry { name: name.to_owned(), host: host.to_owned(), port }
+impl ListenerEntry {
+    pub(crate) fn new(name: &str, host: &str, port: u16) -> ListenerEntry {
+        ListenerEntry { name: name.to_owned(), host: host.to_owned(), port }
     }
 
     /// `None` if a part of the list is unknown or invalid.
-    fn all(listeners: &Listeners<'_>) -> Option<Vec<Entry>> {
+    fn all(listeners: &ListenerList<'_>) -> Option<Vec<ListenerEntry>> {
         if listeners.incomplete || !listeners.faults.is_empty() {
             return None;
         }
 
-        let entry =
-            |listener: Listener<'_>| Some(Entry::new(listener.name, listener.host()?, listener.port()?));
+        let entry = |listener: Listener<'_>| {
+            Some(ListenerEntry::new(listener.name, listener.host()?, listener.port()?))
+        };
         listeners.iter().map(entry).collect()
     }
 }
 
-fn written(entries: &[Entry]) -> String {
-    let one = |Entry { name, host, port }: &Entry| match host.contains(':') && !host.starts_with('[') {
+fn written(entries: &[ListenerEntry]) -> String {
+    let one = |ListenerEntry { name, host, port }: &ListenerEntry| match host.contains(':')
+        && !host.starts_with('[')
+    {
         true => format!("{name}://[{host}]:{port}"),
         false => format!("{name}://{host}:{port}"),
     };
@@ -43,31 +46,35 @@ fn written(entries: &[Entry]) -> String {
 pub(crate) struct ListenerPlan<'c, 'm> {
     cx: &'c Context<'m>,
     node: &'m Node,
-    pub(crate) opened: Vec<Entry>,
+    pub(crate) opened: Vec<ListenerEntry>,
     /// `None` if the node advertises what it opens.
-    pub(crate) advertised: Option<Vec<Entry>>,
+    pub(crate) advertised: Option<Vec<ListenerEntry>>,
     /// The protocols of listeners that the plan adds.
     pub(crate) protocols: Vec<(String, &'static str)>,
     /// A published port, and the new listener's port to which it must lead.
-    moved: Option<(&'m Port, u16)>,
+    moved: Option<(&'m PortMapping, u16)>,
 }
 
 impl<'c, 'm> ListenerPlan<'c, 'm> {
     /// What the node has today. If the user has not written `listeners`, a container opens the ports to which its advertised ones lead.
     pub(crate) fn of(cx: &'c Context<'m>, node: &'m Node) -> Option<ListenerPlan<'c, 'm>> {
         let advertised = match node.advertised() {
-            Some((_, advertised)) => Some(Entry::all(&advertised)?),
+            Some((_, advertised)) => Some(ListenerEntry::all(&advertised)?),
             None => None,
         };
-        let own = node.listeners().filter(|(setting, _)| setting.origin != Origin::Image);
+        let own = node.listeners().filter(|(setting, _)| setting.origin != SettingOrigin::Image);
         let opened = match (own, &advertised) {
-            (None, Some(advertised)) if node.advertised().is_some_and(|(s, _)| s.origin != Origin::Image) => {
-                let inner = |e: &Entry| Entry::new(&e.name, "", inner_port(cx, node, &e.host, e.port));
+            (None, Some(advertised))
+                if node.advertised().is_some_and(|(s, _)| s.origin != SettingOrigin::Image) =>
+            {
+                let inner = |e: &ListenerEntry| {
+                    ListenerEntry::new(&e.name, "", inner_port(cx, node, &e.host, e.port))
+                };
                 advertised.iter().map(inner).collect()
             }
             _ => match node.listeners() {
-                Some((_, listeners)) => Entry::all(&listeners)?,
-                None => vec![Entry::new("PLAINTEXT", "", 9092)],
+                Some((_, listeners)) => ListenerEntry::all(&listeners)?,
+                None => vec![ListenerEntry::new("PLAINTEXT", "", 9092)],
             },
         };
         Some(ListenerPlan { cx, node, opened, advertised, protocols: Vec::new(), moved: None })
@@ -85,7 +92,8 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         for name in ["JMX_PORT", "KAFKA_JMX_PORT"] {
             taken.extend(node.variable(name).and_then(|(_, value)| value.number::<u16>()));
         }
-        if node.stack == Stack::SomeHost || (node.stack == Stack::Container && cx.model.alone_in_stack(node))
+        if node.stack == NetworkStack::SomeHost
+            || (node.stack == NetworkStack::Container && cx.model.alone_in_stack(node))
         {
             return taken;
         }
@@ -104,10 +112,10 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
     pub(crate) fn open_controller(&mut self, name: &str, wanted: Option<u16>) -> u16 {
         let names = self.node.controller_names().map(|(_, names)| names).unwrap_or_default();
         let is_for_quorum =
-            |entry: &Entry| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(&entry.name));
+            |entry: &ListenerEntry| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(&entry.name));
         let is_only_controller = self.node.is_controller() && !self.node.is_broker();
         // A listener on the port of the voter that nobody is sent to is the controller listener under a wrong name.
-        let is_misnamed = |entry: &Entry| {
+        let is_misnamed = |entry: &ListenerEntry| {
             Some(entry.port) == wanted
                 && match &self.advertised {
                     Some(advertised) => advertised.iter().all(|a| a.name != entry.name),
@@ -122,7 +130,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         }
         let port =
             wanted.filter(|port| !self.taken_ports().contains(port)).unwrap_or_else(|| self.free_port(9093));
-        self.opened.push(Entry::new(name, "", port));
+        self.opened.push(ListenerEntry::new(name, "", port));
         port
     }
 
@@ -135,7 +143,7 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         }
         let own = opened.port;
         let old = self.advertised.as_mut()?.iter_mut().find(|entry| entry.name == name)?;
-        let old = std::mem::replace(old, Entry::new(name, host, own));
+        let old = std::mem::replace(old, ListenerEntry::new(name, host, own));
 
         let Some(process) = self.cx.process_of(self.node).filter(|process| process.is_called(host)) else {
             return Some(());
@@ -151,7 +159,13 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
 
     /// Lets the `published` port of the listener `name` lead to a new one, which advertises `host` and `host_port`.
     /// `None` if that would need settings of its own.
-    fn add_for_host(&mut self, name: &str, published: &'m Port, host: &str, host_port: u16) -> Option<()> {
+    fn add_for_host(
+        &mut self,
+        name: &str,
+        published: &'m PortMapping,
+        host: &str,
+        host_port: u16,
+    ) -> Option<()> {
         let own = self.opened.iter().find(|entry| entry.name == name)?.port;
         let is_plain = self.node.protocol_of(name).unwrap_or(name) == "PLAINTEXT";
         if !is_plain || published.target.start != own {
@@ -161,15 +175,15 @@ impl<'c, 'm> ListenerPlan<'c, 'm> {
         let mut names = ["HOST", "LOCAL"].into_iter();
         let new = names.find(|new| self.opened.iter().all(|entry| entry.name != *new))?;
         let port = self.free_port(29092);
-        self.opened.push(Entry::new(new, "", port));
-        self.advertised.as_mut()?.push(Entry::new(new, host, host_port));
+        self.opened.push(ListenerEntry::new(new, "", port));
+        self.advertised.as_mut()?.push(ListenerEntry::new(new, host, host_port));
         self.protocols.push((new.to_owned(), "PLAINTEXT"));
         self.moved = Some((published, port));
         Some(())
     }
 
     /// Sets the listeners, and the protocol map if Kafka needs it.
-    pub(crate) fn assign(&self, all: &mut Assignments<'m>) {
+    pub(crate) fn assign(&self, all: &mut SettingAssignments<'m>) {
         if let Some((published, target)) = self.moved {
             all.move_port(published, target);
         }
@@ -215,7 +229,7 @@ pub(crate) fn second_listener<'m>(
     cx: &Context<'m>,
     node: &'m Node,
     name: &str,
-    published: &'m Port,
+    published: &'m PortMapping,
     port: u16,
 ) -> Advice {
     let text = format!(
@@ -233,7 +247,7 @@ pub(crate) fn second_listener<'m>(
         return text.into();
     }
 
-    let mut all = Assignments::of(node);
+    let mut all = SettingAssignments::of(node);
     plan.assign(&mut all);
     Advice::from("Add a second listener for these clients.").then(all.advice())
 }
@@ -270,7 +284,9 @@ fn is_asked_for(cx: &Context<'_>, node: &Node, port: u16) -> bool {
 /// The port in the container to which `host:port` leads.
 fn inner_port(cx: &Context<'_>, node: &Node, host: &str, port: u16) -> u16 {
     match cx.model.through(node, port) {
-        Through::To(_, target) if !cx.process_of(node).is_some_and(|process| process.is_called(host)) => {
+        HostPortTarget::To(_, target)
+            if !cx.process_of(node).is_some_and(|process| process.is_called(host)) =>
+        {
             target
         }
         _ => port,

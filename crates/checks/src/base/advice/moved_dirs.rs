@@ -1,6 +1,6 @@
 //! The settings that give directories of a node other paths.
 
-use super::assignments::Assignments;
+use super::assignments::SettingAssignments;
 use super::new_lines::written;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
@@ -20,7 +20,7 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
         return move_parent(node, lead, old, &new);
     }
 
-    let mut settings = Assignments::of(node);
+    let mut settings = SettingAssignments::of(node);
     if dirs.iter().any(|dir| new_path(dir.path).is_some()) {
         let paths = dirs.iter().map(|dir| new_path(dir.path).unwrap_or_else(|| dir.path.to_owned()));
         let list = Vec::from_iter(paths).join(",");

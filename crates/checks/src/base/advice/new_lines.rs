@@ -1,7 +1,7 @@
 //! The lines that fixes add or remove: a setting of a node, a variable or a port of its container.
 
 use crate::base::advice::key_spelling::for_own_script;
-use crate::base::advice::notation::Notation;
+use crate::base::advice::notation::EntryNotation;
 use crate::base::platform::containers::only_takes_strings;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
@@ -10,8 +10,8 @@ use kraftlint_reading::source::{File, MARK};
 const QUOTES: [char; 2] = ['"', '\''];
 
 /// An entry that the user has written. New ones look the same, and go before it.
-pub(crate) struct Sample<'s> {
-    pub(crate) notation: Notation,
+pub(crate) struct SampleEntry<'s> {
+    pub(crate) notation: EntryNotation,
     pub(crate) is_variable: bool,
     file: &'s File,
     /// Its name, with the quote before it.
@@ -20,33 +20,38 @@ pub(crate) struct Sample<'s> {
     line: Line,
 }
 
-impl<'s> Sample<'s> {
+impl<'s> SampleEntry<'s> {
     /// Where `node` gets new settings: in its property file if it has one, and beside its id, which it shares with no other node.
-    pub(crate) fn of_node(cx: &Context<'s>, node: &Node) -> Option<Sample<'s>> {
+    pub(crate) fn of_node(cx: &Context<'s>, node: &Node) -> Option<SampleEntry<'s>> {
         let all = || node.id_setting().into_iter().chain(node.settings.iter());
-        let in_file = all().filter(|s| s.origin == Origin::File && s.mapped.is_none());
+        let in_file = all().filter(|s| s.origin == SettingOrigin::File && s.mapped.is_none());
         let variables = all().filter(|s| {
-            matches!(s.origin, Origin::Environment | Origin::EnvFile)
-                || s.origin == Origin::File && s.mapped.is_some()
+            matches!(s.origin, SettingOrigin::Environment | SettingOrigin::EnvFile)
+                || s.origin == SettingOrigin::File && s.mapped.is_some()
         });
-        let sample = in_file.chain(variables).find_map(|setting| Sample::of_setting(cx, node, setting));
-        sample.or_else(|| Sample::of_container(cx, node).filter(|_| !starts_with_sample(node)))
+        let sample = in_file.chain(variables).find_map(|setting| SampleEntry::of_setting(cx, node, setting));
+        sample.or_else(|| SampleEntry::of_container(cx, node).filter(|_| !starts_with_sample(node)))
     }
 
-    pub(crate) fn of_setting(cx: &Context<'s>, node: &Node, setting: &Setting) -> Option<Sample<'s>> {
-        Sample::of(cx, node, &setting.name, setting.mapped.is_some())
+    pub(crate) fn of_setting(cx: &Context<'s>, node: &Node, setting: &Setting) -> Option<SampleEntry<'s>> {
+        SampleEntry::of(cx, node, &setting.name, setting.mapped.is_some())
     }
 
     /// The first variable of its container. Services may share it, so several nodes may need the same edit.
-    pub(crate) fn of_container(cx: &Context<'s>, node: &Node) -> Option<Sample<'s>> {
+    pub(crate) fn of_container(cx: &Context<'s>, node: &Node) -> Option<SampleEntry<'s>> {
         let process = cx.process_of(node)?;
         let first =
             process.environment.iter().min_by_key(|v| (v.from_file, v.name.file() != process.file))?;
-        Sample::of(cx, node, &first.name, true)
+        SampleEntry::of(cx, node, &first.name, true)
     }
 
     /// `None` if the name is not written out, as in a sample file that a script only names.
-    pub(crate) fn of(cx: &Context<'s>, node: &Node, name: &Text, is_variable: bool) -> Option<Sample<'s>> {
+    pub(crate) fn of(
+        cx: &Context<'s>,
+        node: &Node,
+        name: &Text,
+        is_variable: bool,
+    ) -> Option<SampleEntry<'s>> {
         let (span, file) = (name.span(), cx.sources.file(name.file()));
         if file.text(span.range()) != name.as_str() {
             return None;
@@ -56,24 +61,31 @@ impl<'s> Sample<'s> {
         line.before.truncate(line.before.len() - usize::from(quote.is_some()));
         let rest = file.text(span.range().end..line.end(file).max(span.range().end));
         let notation = if line.before.trim_end().ends_with("name:") {
-            Notation::Object
+            EntryNotation::Object
         } else if rest.trim_start_matches(QUOTES).starts_with(':') {
             let id = node.id_setting().map(|id| id.value.place());
             let is_quoted = |place: Span| cx.sources.text(place).starts_with(QUOTES);
-            Notation::Mapping {
+            EntryNotation::Mapping {
                 quotes_numbers: is_variable
                     && (only_takes_strings(cx.model, node) || id.is_some_and(is_quoted)),
             }
         } else {
-            Notation::assignment(&line.before, quote)
+            EntryNotation::assignment(&line.before, quote)
         };
         let at = span.range().start - usize::from(quote.is_some());
-        Some(Sample { notation, is_variable, file, start: Span::new(span.file, at..at), name: span, line })
+        Some(SampleEntry {
+            notation,
+            is_variable,
+            file,
+            start: Span::new(span.file, at..at),
+            name: span,
+            line,
+        })
     }
 
     /// Is it in a mapping such as `{a: 1, b: 2}`?
     pub(crate) fn is_in_braces(&self) -> bool {
-        matches!(self.notation, Notation::Mapping { .. }) && self.line.before.contains(": {")
+        matches!(self.notation, EntryNotation::Mapping { .. }) && self.line.before.contains(": {")
     }
 
     /// Does its block have a line for `name` that does not reach the node? A second one would not either.
@@ -111,16 +123,18 @@ impl<'s> Sample<'s> {
         let as_sample =
             |name: &str, value: &str| format!("{indent}{}{end}", self.notation.write(name, value));
         match self.notation {
-            Notation::Object if word == "- name: " => {
+            EntryNotation::Object if word == "- name: " => {
                 lines(&|name, value| format!("{before}{name}\n{indent}  value: \"{value}\"\n"))
             }
-            Notation::Object if word.replace(' ', "") == "-{name:" => lines(&as_sample),
-            Notation::Mapping { .. } if word.is_empty() => lines(&as_sample),
-            Notation::Assignment { after, .. } if word == after => lines(&as_sample),
-            Notation::Mapping { .. } if word.contains('{') => {
+            EntryNotation::Object if word.replace(' ', "") == "-{name:" => lines(&as_sample),
+            EntryNotation::Mapping { .. } if word.is_empty() => lines(&as_sample),
+            EntryNotation::Assignment { after, .. } if word == after => lines(&as_sample),
+            EntryNotation::Mapping { .. } if word.contains('{') => {
                 in_line(&|name, value| format!("{name}: \"{value}\", "))
             }
-            Notation::Assignment { .. } if word.contains('[') && word.trim_end().ends_with(['[', ',']) => {
+            EntryNotation::Assignment { .. }
+                if word.contains('[') && word.trim_end().ends_with(['[', ',']) =>
+            {
                 in_line(&|name, value| format!("\"{name}={value}\", "))
             }
             _ => None,
@@ -135,11 +149,11 @@ pub(super) fn starts_with_sample(node: &Node) -> bool {
 
 /// The setting of `node` for `key`, unless it comes from its image.
 pub(crate) fn written<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
-    node.settings.get(key).filter(|setting| setting.origin != Origin::Image)
+    node.settings.get(key).filter(|setting| setting.origin != SettingOrigin::Image)
 }
 
 /// The name under which `node` gets `key` in the place of `sample`.
-pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&Sample<'_>>) -> Option<String> {
+pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&SampleEntry<'_>>) -> Option<String> {
     if sample.map_or(node.entry.is_none(), |sample| !sample.is_variable) {
         return Some(key.to_owned());
     }
@@ -152,7 +166,7 @@ pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&Sample<'_>>) -
 
 /// Gives the container of `node` a variable that it does not have.
 pub(crate) fn variable(cx: &Context<'_>, node: &Node, name: &str, value: &str) -> Option<Edit> {
-    Sample::of_container(cx, node)?.insert(&[(name.to_owned(), value)])
+    SampleEntry::of_container(cx, node)?.insert(&[(name.to_owned(), value)])
 }
 
 /// The line with `new` in place of `part`, if that is all that a variable has: `PORT=9093`.
@@ -193,9 +207,9 @@ pub(crate) fn sharing<'m>(
 
 /// The fix that removes the line of a setting. There is none if a node with other roles needs it, or if an overridden value would count then.
 pub(crate) fn removal(cx: &Context<'_>, node: &Node, setting: &Setting) -> Option<Fix> {
-    let Sample { notation, file, line, .. } = Sample::of_setting(cx, node, setting)?;
+    let SampleEntry { notation, file, line, .. } = SampleEntry::of_setting(cx, node, setting)?;
     let end = line.end(file);
-    let is_alone = notation != Notation::Object
+    let is_alone = notation != EntryNotation::Object
         && !line.is_shared()
         && !line.is_continued(file)
         && setting.value.file() == setting.name.file()

@@ -2,7 +2,7 @@
 
 /// How one entry is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Notation {
+pub(crate) enum EntryNotation {
     /// `key=value`, after a word such as the dash of a list, and perhaps in quotes.
     Assignment { after: &'static str, quote: Option<char> },
     /// `key: value`. Most readers of YAML but Compose want numbers in quotes.
@@ -21,16 +21,16 @@ const WORDS: [(&str, bool); 6] = [
     ("Environment=", true),
 ];
 
-impl Notation {
+impl EntryNotation {
     /// A line of a property file.
-    pub(crate) const PROPERTY: Notation = Notation::Assignment { after: "", quote: None };
+    pub(crate) const PROPERTY: EntryNotation = EntryNotation::Assignment { after: "", quote: None };
 
     /// That of an assignment with the text `before` it on its line.
-    pub(crate) fn assignment(before: &str, quote: Option<char>) -> Notation {
+    pub(crate) fn assignment(before: &str, quote: Option<char>) -> EntryNotation {
         let word = WORDS.iter().map(|(word, _)| *word).find(|word| before.ends_with(word));
         match word.or(before.contains('[').then_some("- ")) {
-            Some(after) => Notation::Assignment { after, quote },
-            None => Notation::PROPERTY,
+            Some(after) => EntryNotation::Assignment { after, quote },
+            None => EntryNotation::PROPERTY,
         }
     }
 
@@ -38,7 +38,7 @@ impl Notation {
     pub(crate) fn write(self, name: &str, value: &str) -> String {
         let mark = if value.contains('"') { '\'' } else { '"' };
         match self {
-            Notation::Assignment { after, quote } => {
+            EntryNotation::Assignment { after, quote } => {
                 let needs_quotes = WORDS.contains(&(after, true)) && value.contains([' ', '"', ';']);
                 match quote {
                     None if !needs_quotes => format!("{after}{name}={value}"),
@@ -46,11 +46,11 @@ impl Notation {
                     Some(mark) => format!("{after}{mark}{name}={value}{mark}"),
                 }
             }
-            Notation::Mapping { quotes_numbers: true } if value.parse::<i64>().is_ok() => {
+            EntryNotation::Mapping { quotes_numbers: true } if value.parse::<i64>().is_ok() => {
                 format!("{name}: \"{value}\"")
             }
-            Notation::Mapping { .. } => format!("{name}: {value}"),
-            Notation::Object => format!("- {{name: {name}, value: {mark}{value}{mark}}}"),
+            EntryNotation::Mapping { .. } => format!("{name}: {value}"),
+            EntryNotation::Object => format!("- {{name: {name}, value: {mark}{value}{mark}}}"),
         }
     }
 }
@@ -62,16 +62,16 @@ mod tests {
     #[test]
     fn values_get_the_quotes_that_they_need() {
         for (notation, value, written) in [
-            (Notation::PROPERTY, "a b;", "K=a b;"),
-            (Notation::assignment("  - ", None), "a b;", "- K=a b;"),
-            (Notation::assignment("  - ", Some('"')), "u=\"a\"", "- 'K=u=\"a\"'"),
-            (Notation::assignment("environment: [", Some('\'')), "1", "- 'K=1'"),
-            (Notation::assignment("docker run -e ", None), "1", "-e K=1"),
-            (Notation::assignment("export ", None), "u=\"a\";", "export 'K=u=\"a\";'"),
-            (Notation::assignment("echo ", Some('"')), "1", "K=1"),
-            (Notation::Mapping { quotes_numbers: true }, "1", "K: \"1\""),
-            (Notation::Mapping { quotes_numbers: false }, "1", "K: 1"),
-            (Notation::Object, "1", "- {name: K, value: \"1\"}"),
+            (EntryNotation::PROPERTY, "a b;", "K=a b;"),
+            (EntryNotation::assignment("  - ", None), "a b;", "- K=a b;"),
+            (EntryNotation::assignment("  - ", Some('"')), "u=\"a\"", "- 'K=u=\"a\"'"),
+            (EntryNotation::assignment("environment: [", Some('\'')), "1", "- 'K=1'"),
+            (EntryNotation::assignment("docker run -e ", None), "1", "-e K=1"),
+            (EntryNotation::assignment("export ", None), "u=\"a\";", "export 'K=u=\"a\";'"),
+            (EntryNotation::assignment("echo ", Some('"')), "1", "K=1"),
+            (EntryNotation::Mapping { quotes_numbers: true }, "1", "K: \"1\""),
+            (EntryNotation::Mapping { quotes_numbers: false }, "1", "K: 1"),
+            (EntryNotation::Object, "1", "- {name: K, value: \"1\"}"),
         ] {
             assert_eq!(notation.write("K", value), written);
         }

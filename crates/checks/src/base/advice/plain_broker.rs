@@ -1,6 +1,6 @@
 //! The advice to make a plain broker of a copied host. That needs no change to the quorum.
 
-use super::assignments::Assignments;
+use super::assignments::SettingAssignments;
 use crate::base::lookups::extra_controller::is_extra;
 use crate::base::lookups::outliers::reference;
 use crate::base::lookups::outliers::saved::id_on_disk;
@@ -31,7 +31,7 @@ pub(crate) fn advise(cx: &Context<'_>, node: &Node, peers: &[&Node]) -> Option<A
         format!("{lead} give it {}, without changing the lines that other nodes use too.", join_names(&lines))
             .into()
     } else {
-        let mut lines = Assignments::of(node);
+        let mut lines = SettingAssignments::of(node);
         values.into_iter().for_each(|(setting, value)| lines.set(setting.key(), value));
         lines.advice_after(lead)
     };

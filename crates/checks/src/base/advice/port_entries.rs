@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use kraftlint_model::is_local;
 
 /// The `entry` if it leads to `target` in the container. Its address and its variables stay as they are written.
-pub(crate) fn leading_to(cx: &Context<'_>, entry: &Port, target: u16) -> Option<String> {
+pub(crate) fn leading_to(cx: &Context<'_>, entry: &PortMapping, target: u16) -> Option<String> {
     let written = written_before(cx, entry, &format!(":{}", entry.target.start));
     if let Some(host_side) = written {
         return Some(format!("{host_side}:{target}"));
@@ -14,7 +14,7 @@ pub(crate) fn leading_to(cx: &Context<'_>, entry: &Port, target: u16) -> Option<
 }
 
 /// The `entry` if it publishes `target` as `published` for other hosts, which do not reach a loopback address.
-pub(crate) fn for_other_hosts(cx: &Context<'_>, entry: &Port, published: u16, target: u16) -> String {
+pub(crate) fn for_other_hosts(cx: &Context<'_>, entry: &PortMapping, published: u16, target: u16) -> String {
     if is_local(entry) {
         return format!("{published}:{target}");
     }
@@ -26,13 +26,13 @@ pub(crate) fn for_other_hosts(cx: &Context<'_>, entry: &Port, published: u16, ta
 }
 
 /// What a short entry has before `end`, with its variables.
-fn written_before(cx: &Context<'_>, entry: &Port, end: &str) -> Option<String> {
+fn written_before(cx: &Context<'_>, entry: &PortMapping, end: &str) -> Option<String> {
     let written = new_lines::as_written(cx, &entry.text).filter(|_| entry.long.is_none())?;
     Some(written.trim_end_matches("/tcp").strip_suffix(end)?.to_owned())
 }
 
 /// An entry that publishes `target` as `published`, on the address of another `entry`.
-pub(crate) fn on_same_address(entry: &Port, published: u16, target: u16) -> String {
+pub(crate) fn on_same_address(entry: &PortMapping, published: u16, target: u16) -> String {
     match entry.host_ip.as_deref() {
         Some(address) if address.contains(':') => format!("[{address}]:{published}:{target}"),
         Some(address) => format!("{address}:{published}:{target}"),

@@ -1,9 +1,9 @@
 //! The entries that the protocol map lacks, as advice and as a fix.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS};
+use kraftlint_knowledge::kafka::listener::{ListenerList, PROTOCOLS};
 use kraftlint_model::InterBroker;
 
 pub(crate) const MAP: &str = "listener.security.protocol.map";
@@ -18,7 +18,7 @@ fn unmapped(node: &Node, added: &[&str]) -> Option<Vec<String>> {
         return None;
     }
     let named = [node.listeners(), node.advertised()].into_iter().flatten();
-    let named = named.flat_map(|(_, listeners): (_, Listeners<'_>)| listeners.names());
+    let named = named.flat_map(|(_, listeners): (_, ListenerList<'_>)| listeners.names());
     let controllers = node.controller_names().map(|(_, names)| names).unwrap_or_default();
     let between = match node.inter_broker()? {
         InterBroker::Named(_, name) => Some(name),
@@ -54,7 +54,7 @@ fn completed(cx: &Context<'_>, node: &Node, added: &[&str]) -> Option<String> {
 }
 
 /// Completes the map of a node whose `new` settings name the `added` listeners.
-pub(crate) fn assign(cx: &Context<'_>, node: &Node, added: &[&str], new: &mut Assignments<'_>) {
+pub(crate) fn assign(cx: &Context<'_>, node: &Node, added: &[&str], new: &mut SettingAssignments<'_>) {
     match completed(cx, node, added) {
         Some(map) if map.contains(UNKNOWN) => new.sketch(MAP, map),
         Some(map) => new.set(MAP, map),
@@ -66,7 +66,7 @@ pub(crate) fn assign(cx: &Context<'_>, node: &Node, added: &[&str], new: &mut As
 pub(crate) fn advice(cx: &Context<'_>, node: &Node, name: &str) -> Advice {
     const CHOICE: &str = "The protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.";
     let (advice, value) = match completed(cx, node, &[]) {
-        Some(map) => (Assignments::one(node, MAP, &map).advice(), map),
+        Some(map) => (SettingAssignments::one(node, MAP, &map).advice(), map),
         None => {
             let entry = format!("{name}:{}", likely(cx, node, name).unwrap_or(UNKNOWN));
             (format!("Add {entry} to {}.", spelled(node, MAP)).into(), entry)
@@ -96,7 +96,7 @@ pub(crate) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {
     let edit = match node.protocols().and_then(|(_, map)| map.iter().last()) {
         Some(last) => last.entry.text().edit(last.entry.bounds(), &format!("{},{entries}", last.entry))?,
         None if node.settings.get(MAP).is_some() => return None,
-        None => Assignments::one(node, MAP, &entries).edits(cx)?.pop()?,
+        None => SettingAssignments::one(node, MAP, &entries).edits(cx)?.pop()?,
     };
     let message = format!("add {entries} to {MAP}");
     Some(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })

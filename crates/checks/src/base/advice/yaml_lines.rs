@@ -2,24 +2,24 @@
 
 use crate::base::prelude::*;
 use kraftlint_reading::source::Sources;
-use kraftlint_reading::yaml::{self, Kind, NodeId, Style, Tree};
+use kraftlint_reading::yaml::{self, NodeId, YamlKind, YamlStyle, YamlTree};
 
 /// A value, and the keys that lead to it.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Entry {
+pub(crate) struct YamlEntry {
     pub(crate) keys: Vec<String>,
     /// As it is to be written.
     pub(crate) value: String,
 }
 
-impl Entry {
-    pub(crate) fn new<'k>(keys: impl IntoIterator<Item = &'k str>, value: impl Into<String>) -> Entry {
-        Entry { keys: keys.into_iter().map(str::to_owned).collect(), value: value.into() }
+impl YamlEntry {
+    pub(crate) fn new<'k>(keys: impl IntoIterator<Item = &'k str>, value: impl Into<String>) -> YamlEntry {
+        YamlEntry { keys: keys.into_iter().map(str::to_owned).collect(), value: value.into() }
     }
 }
 
 /// The lines of a mapping with these entries.
-pub(crate) fn nested(entries: &[Entry]) -> Vec<String> {
+pub(crate) fn nested(entries: &[YamlEntry]) -> Vec<String> {
     let mut entries =
         Vec::from_iter(entries.iter().filter_map(|one| Some((one.keys.split_last()?, &one.value))));
     entries.order_by_key(|((_, parents), _)| *parents);
@@ -49,7 +49,7 @@ pub(crate) fn scalar(value: &str) -> String {
 }
 
 /// A scalar in a file.
-pub(crate) struct Scalar {
+pub(crate) struct YamlScalar {
     /// The keys and the positions in lists that lead to it.
     pub(crate) path: Vec<String>,
     pub(crate) is_in_list: bool,
@@ -61,7 +61,7 @@ pub(crate) struct Scalar {
     text: String,
 }
 
-impl Scalar {
+impl YamlScalar {
     /// Its text with `new` in place of `part`. `None` if it has escapes or several lines.
     pub(crate) fn with(&self, part: Span, new: &str) -> Option<String> {
         let quote = usize::from(self.is_quoted);
@@ -87,7 +87,7 @@ pub(crate) struct FirstEntry {
 
 /// A file with one valid document.
 pub(crate) struct YamlFile {
-    tree: Tree,
+    tree: YamlTree,
     root: NodeId,
 }
 
@@ -99,30 +99,37 @@ impl YamlFile {
     }
 
     /// The scalar in which `place` starts.
-    pub(crate) fn scalar_at(&self, place: Span) -> Option<Scalar> {
+    pub(crate) fn scalar_at(&self, place: Span) -> Option<YamlScalar> {
         let has_it = |node: NodeId| self.tree.span(node).range().contains(&place.range().start);
         let (mut node, mut path) = (self.root, Vec::new());
         let (mut is_in_list, mut is_key) = (false, false);
         loop {
             match self.tree.kind(node) {
-                Kind::Mapping(entries) => {
+                YamlKind::Mapping(entries) => {
                     let &(key, value) = entries.iter().find(|(key, value)| has_it(*key) || has_it(*value))?;
                     path.push(self.tree.str(key)?.to_owned());
                     is_key = has_it(key);
                     node = if is_key { key } else { value };
                 }
-                Kind::Sequence(items) => {
+                YamlKind::Sequence(items) => {
                     let (position, item) = items.iter().enumerate().find(|(_, item)| has_it(**item))?;
                     path.push(position.to_string());
                     is_in_list = true;
                     node = *item;
                 }
-                Kind::Scalar(text) => {
-                    let is_quoted = self.tree.style(node) != Some(Style::Plain);
+                YamlKind::Scalar(text) => {
+                    let is_quoted = self.tree.style(node) != Some(YamlStyle::Plain);
                     let span = self.tree.span(node);
-                    return Some(Scalar { path, is_in_list, is_key, is_quoted, span, text: text.to_owned() });
+                    return Some(YamlScalar {
+                        path,
+                        is_in_list,
+                        is_key,
+                        is_quoted,
+                        span,
+                        text: text.to_owned(),
+                    });
                 }
-                Kind::Alias(_) => return None,
+                YamlKind::Alias(_) => return None,
             }
         }
     }
@@ -130,7 +137,7 @@ impl YamlFile {
     fn node(&self, keys: &[impl AsRef<str>]) -> Option<NodeId> {
         let mut node = self.root;
         for wanted in keys {
-            let Kind::Mapping(entries) = self.tree.kind(node) else { return None };
+            let YamlKind::Mapping(entries) = self.tree.kind(node) else { return None };
             node = entries.iter().find(|(key, _)| self.tree.str(*key) == Some(wanted.as_ref()))?.1;
         }
         Some(node)
@@ -148,9 +155,9 @@ impl YamlFile {
     /// `None` unless a mapping or a list is written out at `keys`.
     pub(crate) fn first_entry(&self, keys: &[&str]) -> Option<FirstEntry> {
         let (node, is_in_list) = match self.tree.kind(self.node(keys)?) {
-            Kind::Mapping(entries) => (entries.first()?.0, false),
-            Kind::Sequence(items) => (*items.first()?, true),
-            Kind::Scalar(_) | Kind::Alias(_) => return None,
+            YamlKind::Mapping(entries) => (entries.first()?.0, false),
+            YamlKind::Sequence(items) => (*items.first()?, true),
+            YamlKind::Scalar(_) | YamlKind::Alias(_) => return None,
         };
         Some(FirstEntry { place: self.tree.span(node), is_in_list })
     }
@@ -160,7 +167,7 @@ impl YamlFile {
     }
 
     /// Adds `entries` to the deepest mapping that they share. `None` if that has one of their keys.
-    pub(crate) fn add(&self, entries: &[Entry]) -> Option<Edit> {
+    pub(crate) fn add(&self, entries: &[YamlEntry]) -> Option<Edit> {
         let first = &entries.first()?.keys;
         let mut parents = (0..first.len()).rev().filter_map(|depth| first.get(..depth));
         let parent =
@@ -171,7 +178,10 @@ impl YamlFile {
             if self.has(entry.keys.get(..=parent.len())?) {
                 return None;
             }
-            below.push(Entry { keys: entry.keys.get(parent.len()..)?.to_vec(), value: entry.value.clone() });
+            below.push(YamlEntry {
+                keys: entry.keys.get(parent.len()..)?.to_vec(),
+                value: entry.value.clone(),
+            });
         }
         self.append(parent, &nested(&below))
     }
@@ -179,7 +189,9 @@ impl YamlFile {
     /// Adds `lines` to the end of the mapping or the list at `keys`, unless that is in brackets.
     pub(crate) fn append(&self, keys: &[impl AsRef<str>], lines: &[String]) -> Option<Edit> {
         let node = self.node(keys)?;
-        if self.tree.is_flow(node) || !matches!(self.tree.kind(node), Kind::Mapping(_) | Kind::Sequence(_)) {
+        if self.tree.is_flow(node)
+            || !matches!(self.tree.kind(node), YamlKind::Mapping(_) | YamlKind::Sequence(_))
+        {
             return None;
         }
         let (source, block) = (self.tree.source(), self.tree.span(node).range());

@@ -6,7 +6,7 @@ use kraftlint_reading::hash::HashSet;
 
 /// The order in which the nodes get a change.
 #[derive(Debug)]
-pub enum Order<'m> {
+pub enum RolloutOrder<'m> {
     /// Half or more of several voters get another metadata directory. Only the disks show which directories hold the
     /// cluster, and every fixed order damages data in some situation.
     Undecided(Vec<MovedLog<'m>>),
@@ -16,10 +16,10 @@ pub enum Order<'m> {
     NodeByNode(SpecialNodes),
 }
 
-impl Order<'_> {
+impl RolloutOrder<'_> {
     /// Whether a node of the later revision restarts before the others.
     pub fn goes_first(&self, new: &Node) -> bool {
-        let Order::NodeByNode(special) = self else { return false };
+        let RolloutOrder::NodeByNode(special) = self else { return false };
         special.repaired.contains(&new.at) || special.losing_vote.contains(&new.at)
     }
 }

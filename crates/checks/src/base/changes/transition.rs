@@ -3,11 +3,11 @@
 use crate::base::context::revision::Revision;
 use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::{Model, Node};
-use kraftlint_reading::state::State;
+use kraftlint_reading::state::ClusterState;
 
 /// One cluster on its way from one revision to the next.
 #[derive(Debug, Clone, Copy)]
-pub struct Transition<'m> {
+pub struct ClusterTransition<'m> {
     /// The earlier revision.
     pub before: &'m Revision,
     /// What the later one defines.
@@ -15,12 +15,12 @@ pub struct Transition<'m> {
     /// All nodes of the cluster.
     pub nodes: &'m [NodeChange<'m>],
     /// What Kafka's tools have said about it.
-    pub state: Option<&'m State>,
+    pub state: Option<&'m ClusterState>,
 }
 
 /// What to do with nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Action {
+pub enum RolloutAction {
     /// Stop them.
     Stop,
     /// Stop them, and start them with the later files.
@@ -33,14 +33,14 @@ pub enum Action {
 
 /// One step. Its nodes do not wait for each other.
 #[derive(Debug)]
-pub struct Step<'m> {
+pub struct RolloutStep<'m> {
     /// What happens.
-    pub action: Action,
+    pub action: RolloutAction,
     /// To whom.
     pub nodes: Vec<NodeChange<'m>>,
 }
 
-impl<'m> Transition<'m> {
+impl<'m> ClusterTransition<'m> {
     /// Its nodes before the change.
     pub fn earlier(self) -> impl Iterator<Item = &'m Node> {
         self.nodes.iter().filter_map(|node| node.before)
@@ -58,14 +58,14 @@ impl<'m> Transition<'m> {
     }
 }
 
-impl<'m> Step<'m> {
+impl<'m> RolloutStep<'m> {
     /// The ids of the nodes that are down meanwhile, as far as they are known.
     pub fn down(&self) -> Vec<i32> {
         match self.action {
-            Action::Stop | Action::Restart => {
+            RolloutAction::Stop | RolloutAction::Restart => {
                 self.nodes.iter().filter_map(|node| node.before?.id()).collect()
             }
-            Action::Start | Action::Scale => Vec::new(),
+            RolloutAction::Start | RolloutAction::Scale => Vec::new(),
         }
     }
 

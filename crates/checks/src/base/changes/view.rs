@@ -2,15 +2,15 @@
 
 use std::ops::Deref;
 
-use super::transition::Transition;
+use super::transition::ClusterTransition;
 use crate::base::context::Context;
-use crate::base::context::health::Health;
+use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::platform::operators::operator_keeps_claims;
 use kraftlint_model::diff::change::{ClusterChange, NodeChange};
 use kraftlint_model::storage::disks::DataDir;
 use kraftlint_model::{Cluster, Clusters, Model, Node};
-use kraftlint_reading::state::State;
+use kraftlint_reading::state::ClusterState;
 
 /// A cluster that has nodes before and after the change.
 ///
@@ -20,7 +20,7 @@ pub(crate) struct OneChange<'m> {
     /// The earlier revision. Its spans and refs mean nothing in the later one.
     pub(crate) before: &'m Revision,
     /// What is wrong in the later one.
-    pub(crate) health: &'m Health,
+    pub(crate) health: &'m ProblemCounts,
     pub(crate) nodes: &'m [NodeChange<'m>],
     pub(crate) old_cluster: &'m Cluster,
     pub(crate) cluster: &'m Cluster,
@@ -28,7 +28,7 @@ pub(crate) struct OneChange<'m> {
 
 /// A node that both revisions have.
 #[derive(Clone, Copy)]
-pub(crate) struct Pair<'m> {
+pub(crate) struct NodePair<'m> {
     pub(crate) old: &'m Node,
     pub(crate) new: &'m Node,
 }
@@ -44,7 +44,7 @@ impl<'m> OneChange<'m> {
     pub(crate) fn new(
         context: &'m Context<'m>,
         before: &'m Revision,
-        health: &'m Health,
+        health: &'m ProblemCounts,
         clusters: &'m Clusters,
         change: &'m ClusterChange<'m>,
     ) -> Option<OneChange<'m>> {
@@ -54,12 +54,12 @@ impl<'m> OneChange<'m> {
     }
 
     /// What Kafka's tools have said about it, with `--state`. Its spans are those of the later revision.
-    pub(crate) fn state(&self) -> Option<&'m State> {
+    pub(crate) fn state(&self) -> Option<&'m ClusterState> {
         self.cluster.state.as_deref()
     }
 
-    pub(crate) fn transition(&self) -> Transition<'m> {
-        Transition { before: self.before, model: self.model, nodes: self.nodes, state: self.state() }
+    pub(crate) fn transition(&self) -> ClusterTransition<'m> {
+        ClusterTransition { before: self.before, model: self.model, nodes: self.nodes, state: self.state() }
     }
 
     /// Its nodes before the change.
@@ -73,17 +73,17 @@ impl<'m> OneChange<'m> {
     }
 
     /// The nodes that stay.
-    pub(crate) fn pairs(&self) -> impl Iterator<Item = Pair<'m>> + use<'m> {
+    pub(crate) fn pairs(&self) -> impl Iterator<Item = NodePair<'m>> + use<'m> {
         self.transition().pairs()
     }
 
     /// The nodes that stay and have data.
-    pub(crate) fn pairs_with_data(&self) -> impl Iterator<Item = Pair<'m>> {
+    pub(crate) fn pairs_with_data(&self) -> impl Iterator<Item = NodePair<'m>> {
         self.pairs().filter(|pair| self.has_data(pair.old))
     }
 
     /// The brokers that stay and have data, including those in ZooKeeper mode.
-    pub(crate) fn brokers_with_data(&self) -> impl Iterator<Item = Pair<'m>> {
+    pub(crate) fn brokers_with_data(&self) -> impl Iterator<Item = NodePair<'m>> {
         self.pairs_with_data().filter(|pair| has_partitions(pair.old) && has_partitions(pair.new))
     }
 
@@ -92,12 +92,12 @@ impl<'m> OneChange<'m> {
         may_have_data(&self.before.model, old)
     }
 
-    pub(crate) fn changed_dirs(&self, pair: Pair<'m>) -> ChangedDirs<'m> {
+    pub(crate) fn changed_dirs(&self, pair: NodePair<'m>) -> ChangedDirs<'m> {
         self.transition().changed_dirs(pair)
     }
 
     /// A directory that the node has in both revisions, as it is in the later one.
-    pub(crate) fn kept_dir(&self, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
+    pub(crate) fn kept_dir(&self, NodePair { old, new }: NodePair<'m>) -> Option<DataDir<'m>> {
         let old_dirs = self.before.model.data_dirs(old);
         let keeps_claims = operator_keeps_claims(old) && operator_keeps_claims(new);
         let is_same = |was: &DataDir<'_>, is: &DataDir<'_>| {
@@ -108,13 +108,13 @@ impl<'m> OneChange<'m> {
     }
 }
 
-impl<'m> Transition<'m> {
+impl<'m> ClusterTransition<'m> {
     /// The nodes that stay.
-    pub(crate) fn pairs(self) -> impl Iterator<Item = Pair<'m>> {
-        self.nodes.iter().filter_map(|node| Some(Pair { old: node.before?, new: node.after? }))
+    pub(crate) fn pairs(self) -> impl Iterator<Item = NodePair<'m>> {
+        self.nodes.iter().filter_map(|node| Some(NodePair { old: node.before?, new: node.after? }))
     }
 
-    pub(crate) fn changed_dirs(self, Pair { old, new }: Pair<'m>) -> ChangedDirs<'m> {
+    pub(crate) fn changed_dirs(self, NodePair { old, new }: NodePair<'m>) -> ChangedDirs<'m> {
         let old_dirs = self.before.model.data_dirs(old);
         let new_dirs = self.model.data_dirs(new);
         ChangedDirs { lost: missing_from(&new_dirs, &old_dirs), added: missing_from(&old_dirs, &new_dirs) }
@@ -129,7 +129,7 @@ impl<'m> Deref for OneChange<'m> {
     }
 }
 
-impl Pair<'_> {
+impl NodePair<'_> {
     /// Is it in KRaft mode in both revisions?
     pub(crate) fn is_kraft(self) -> bool {
         self.old.is_kraft() && self.new.is_kraft()

@@ -3,9 +3,9 @@
 use std::ops::Deref;
 
 use crate::base::context::Context;
-use crate::base::context::health::Health;
+use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::{Code, Deletion};
+use crate::base::diagnostic::{Code, DeletedItem};
 use crate::base::finding::Finding;
 use kraftlint_model::Variant;
 use kraftlint_model::diff::change::ClusterChange;
@@ -29,7 +29,7 @@ impl<'m> WholeChange<'m> {
         context: &'m Context<'m>,
         before: &'m Revision,
         clusters: &'m [ClusterChange<'m>],
-        health: &'m Health,
+        health: &'m ProblemCounts,
     ) -> WholeChange<'m> {
         let (mut unread, mut above_new_unread) = (HashSet::default(), HashSet::default());
         for file in health.unread_since(&before.health) {
@@ -69,7 +69,7 @@ impl<'m> WholeChange<'m> {
         message: String,
     ) -> Finding {
         let mut finding = Finding::new(code, place, message).label("was here before the change");
-        let deletion = Deletion::new(code, &path::child(folder, name), &self.model.deletions);
+        let deletion = DeletedItem::new(code, &path::child(folder, name), &self.model.deletions);
         finding.deletion = Some(Box::new(deletion));
         finding
     }

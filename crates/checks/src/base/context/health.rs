@@ -13,7 +13,7 @@ type Counts = BTreeMap<(Severity, Code, String), usize>;
 
 /// What a node must be able to do to serve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Ability {
+pub(crate) enum NodeAbility {
     /// Start, and follow the quorum.
     Join,
     /// Exchange data with the other brokers.
@@ -21,23 +21,23 @@ pub(crate) enum Ability {
 }
 
 /// For each node, how many findings of each rule may take an ability from it, according to the verdict.
-pub(crate) type Hindrances = HashMap<NodeRef, BTreeMap<(Ability, Code), usize>>;
+pub(crate) type NodeHindrances = HashMap<NodeRef, BTreeMap<(NodeAbility, Code), usize>>;
 
 /// What a later revision needs to know about a finding, to tell whether it has become worse.
 #[derive(Debug)]
-pub(crate) struct Problem {
+pub(crate) struct TrackedProblem {
     pub(crate) code: Code,
     pub(crate) key: Option<String>,
-    pub(crate) subjects: Vec<Subject>,
+    pub(crate) subjects: Vec<ProblemSubject>,
     pub(crate) cluster: Option<ClusterRef>,
     pub(crate) severity: Severity,
     pub(crate) effect: Effect,
     pub(crate) differing_voters: Vec<i32>,
 }
 
-/// What has a [`Problem`].
+/// What has a [`TrackedProblem`].
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) enum Subject {
+pub(crate) enum ProblemSubject {
     Node(NodeRef),
     /// The name of the file, for a problem of no node.
     File(String),
@@ -45,7 +45,7 @@ pub(crate) enum Subject {
 
 /// The errors and warnings of a run, before the user's settings and comments hide any.
 #[derive(Debug, Default)]
-pub struct Health {
+pub struct ProblemCounts {
     all: Counts,
     /// Without those that follow from another one.
     causes: Counts,
@@ -62,18 +62,18 @@ pub struct Health {
     /// How many findings say that a file is broken or was not read.
     unread: HashMap<String, usize>,
     /// Empty until the clusters have their verdicts.
-    pub(crate) hindrances: Hindrances,
+    pub(crate) hindrances: NodeHindrances,
     /// The errors and warnings about the files. Only recorded when two revisions are compared.
-    pub(crate) problems: Vec<Problem>,
+    pub(crate) problems: Vec<TrackedProblem>,
     /// The files that are not valid YAML.
     pub(crate) unparsed: Vec<String>,
     /// The rule of each error and warning that only an assumed plain start has.
     pub(crate) faults_of_plain_starts: Vec<Code>,
 }
 
-impl Health {
-    pub(crate) fn of(found: &[Finding], model: &Model, sources: &Sources) -> Health {
-        let mut health = Health { all: count(found.iter(), sources), ..Health::default() };
+impl ProblemCounts {
+    pub(crate) fn of(found: &[Finding], model: &Model, sources: &Sources) -> ProblemCounts {
+        let mut health = ProblemCounts { all: count(found.iter(), sources), ..ProblemCounts::default() };
         for d in found.iter().filter(|d| d.current_severity() >= Severity::Warning) {
             health.rules.extend(d.nodes.iter().map(|node| (*node, d.code)));
             if d.impact.effect == Effect::RefusesStart {
@@ -118,14 +118,14 @@ impl Health {
     }
 
     /// The files of which less was read than `before`.
-    pub(crate) fn unread_since<'h>(&'h self, before: &'h Health) -> impl Iterator<Item = &'h str> {
+    pub(crate) fn unread_since<'h>(&'h self, before: &'h ProblemCounts) -> impl Iterator<Item = &'h str> {
         let new = self.unread.iter().filter(|(file, count)| before.unread.get(*file) < Some(*count));
         new.map(|(file, _)| file.as_str())
     }
 
     /// Records what is left of the findings without the consequences.
-    pub(crate) fn with_causes(self, found: &[Finding], sources: &Sources) -> Health {
-        Health { causes: count(found.iter().filter(|one| !one.is_consequence()), sources), ..self }
+    pub(crate) fn with_causes(self, found: &[Finding], sources: &Sources) -> ProblemCounts {
+        ProblemCounts { causes: count(found.iter().filter(|one| !one.is_consequence()), sources), ..self }
     }
 
     /// Records the findings about the change since an earlier revision.
@@ -137,12 +137,17 @@ impl Health {
     }
 
     /// The nodes that had an id of their disk `before`, and now have another one.
-    pub fn lost_ids<'h>(&'h self, before: &'h Health) -> impl Iterator<Item = &'h str> {
+    pub fn lost_ids<'h>(&'h self, before: &'h ProblemCounts) -> impl Iterator<Item = &'h str> {
         self.wrong_ids.difference(&before.wrong_ids).map(|(node, _)| node.as_str())
     }
 
     /// The abilities that fewer findings take from `node` than they took from the same node, `old`, `before`.
-    pub(crate) fn regained(&self, node: NodeRef, before: &Health, old: NodeRef) -> BTreeSet<Ability> {
+    pub(crate) fn regained(
+        &self,
+        node: NodeRef,
+        before: &ProblemCounts,
+        old: NodeRef,
+    ) -> BTreeSet<NodeAbility> {
         let left = self.hindrances.get(&node);
         let mut regained = BTreeSet::new();
         for (hindrance @ (ability, _), count) in before.hindrances.get(&old).into_iter().flatten() {
@@ -154,7 +159,7 @@ impl Health {
     }
 
     /// A rule that has more findings of at least this severity in some file than it had `before`.
-    pub fn new_since(&self, before: &Health, least: Severity) -> Option<Code> {
+    pub fn new_since(&self, before: &ProblemCounts, least: Severity) -> Option<Code> {
         let mut serious = self.causes.iter().rev().filter(|((severity, ..), _)| *severity >= least);
         let new = serious.find(|(place, count)| before.all.get(*place).is_none_or(|old| *count > old));
         new.map(|((_, code, _), _)| *code)

@@ -10,23 +10,23 @@ use std::cell::OnceCell;
 use std::ops::Deref;
 
 use crate::base::finding::Finding;
-use crate::base::lookups::calls::{self, Call, Side};
+use crate::base::lookups::calls::{self, CalledRole, NodeCall};
 use crate::base::lookups::links;
-use crate::base::lookups::voter_lists::{self, Listed};
+use crate::base::lookups::voter_lists::{self, NodeWithVoters};
 use crate::base::nested;
 use crate::base::settings::Settings;
-use crate::base::wording::container::{Wording, wording};
+use crate::base::wording::container::{PlatformWording, wording};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::files::config_scope;
-use kraftlint_model::network::connections::{self, Connection};
-use kraftlint_model::network::links::Links;
+use kraftlint_model::network::connections::{self, ClientConnection};
+use kraftlint_model::network::links::ClusterLinks;
 use kraftlint_model::{
-    Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
-    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of,
+    Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, DoubtAspect, LoadedModel, Model,
+    Neighbour, Node, NodeRef, Process, ProcessRef, PropertyFile, Table, Topic, cluster_of,
 };
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Sources, Span};
-use kraftlint_reading::state::State;
+use kraftlint_reading::state::ClusterState;
 use kraftlint_reading::text::Text;
 use revision::Revision;
 
@@ -45,8 +45,8 @@ pub(crate) struct Context<'m> {
 }
 
 impl<'m> Context<'m> {
-    pub(crate) fn new(loaded: &'m Loaded, settings: &'m Settings) -> Context<'m> {
-        let Loaded { sources, model, clusters, .. } = loaded;
+    pub(crate) fn new(loaded: &'m LoadedModel, settings: &'m Settings) -> Context<'m> {
+        let LoadedModel { sources, model, clusters, .. } = loaded;
         let cluster_of = cluster_of(clusters, model);
         let mut cx = Context {
             sources,
@@ -137,7 +137,7 @@ impl<'m> Context<'m> {
     }
 
     /// How the platform of a process says things.
-    pub(crate) fn wording(&self, at: impl Into<Option<ProcessRef>>) -> &'static Wording {
+    pub(crate) fn wording(&self, at: impl Into<Option<ProcessRef>>) -> &'static PlatformWording {
         wording(self.model.platform(at))
     }
 
@@ -220,7 +220,7 @@ pub(crate) struct WholeRun<'m> {
 }
 
 impl<'m> WholeRun<'m> {
-    pub(crate) fn new(context: &'m Context<'m>, loaded: &'m Loaded) -> WholeRun<'m> {
+    pub(crate) fn new(context: &'m Context<'m>, loaded: &'m LoadedModel) -> WholeRun<'m> {
         WholeRun { context, clusters: &loaded.clusters }
     }
 
@@ -235,11 +235,11 @@ pub(crate) struct OneCluster<'m> {
     context: &'m Context<'m>,
     pub(crate) at: ClusterRef,
     pub(crate) cluster: &'m Cluster,
-    listed: Vec<Listed<'m>>,
+    listed: Vec<NodeWithVoters<'m>>,
     /// What happens when its nodes connect to each other.
-    pub(crate) links: Links<'m>,
-    connections: Vec<Connection<'m>>,
-    calls: [Vec<Call<'m>>; 2],
+    pub(crate) links: ClusterLinks<'m>,
+    connections: Vec<ClientConnection<'m>>,
+    calls: [Vec<NodeCall<'m>>; 2],
     has_application: OnceCell<bool>,
     /// For `lookups::object_storage`, which many rules ask.
     pub(crate) replaces_replicas: OnceCell<bool>,
@@ -254,16 +254,17 @@ impl<'m> OneCluster<'m> {
             at,
             cluster,
             listed,
-            links: Links::of(context.model, cluster),
+            links: ClusterLinks::of(context.model, cluster),
             connections,
-            calls: [Side::Controllers, Side::Brokers].map(|side| calls::calls(context.nodes(cluster), side)),
+            calls: [CalledRole::Controllers, CalledRole::Brokers]
+                .map(|side| calls::calls(context.nodes(cluster), side)),
             has_application: OnceCell::new(),
             replaces_replicas: OnceCell::new(),
         }
     }
 
     /// Its nodes that have a static voter list, with the list.
-    pub(crate) fn listed(&self) -> &[Listed<'m>] {
+    pub(crate) fn listed(&self) -> &[NodeWithVoters<'m>] {
         &self.listed
     }
 
@@ -273,7 +274,7 @@ impl<'m> OneCluster<'m> {
     }
 
     /// What Kafka's tools have said about it, with `--state`.
-    pub(crate) fn state(&self) -> Option<&'m State> {
+    pub(crate) fn state(&self) -> Option<&'m ClusterState> {
         self.cluster.state.as_deref()
     }
 
@@ -303,7 +304,7 @@ impl<'m> OneCluster<'m> {
     }
 
     /// Every connection to it.
-    pub(crate) fn connections(&self) -> &[Connection<'m>] {
+    pub(crate) fn connections(&self) -> &[ClientConnection<'m>] {
         &self.connections
     }
 
@@ -318,13 +319,17 @@ impl<'m> OneCluster<'m> {
     }
 
     /// How its nodes connect to the controllers or to the brokers, as far as that is known.
-    pub(crate) fn calls(&self, side: Side) -> &[Call<'m>] {
+    pub(crate) fn calls(&self, side: CalledRole) -> &[NodeCall<'m>] {
         let [controllers, brokers] = &self.calls;
-        if side == Side::Controllers { controllers } else { brokers }
+        if side == CalledRole::Controllers { controllers } else { brokers }
     }
 
     /// May this subject differ from the files for one of its nodes? See [`Model::is_in_doubt`].
-    pub(crate) fn is_in_doubt<'s>(&self, about: Aspect, subject: impl Into<Option<&'s str>> + Copy) -> bool {
+    pub(crate) fn is_in_doubt<'s>(
+        &self,
+        about: DoubtAspect,
+        subject: impl Into<Option<&'s str>> + Copy,
+    ) -> bool {
         self.nodes(self.cluster).any(|node| self.model.is_in_doubt(node, about, subject))
     }
 
@@ -381,11 +386,11 @@ impl<'m> OneDeployment<'m> {
 /// One properties file.
 pub(crate) struct OneFile<'m> {
     context: &'m Context<'m>,
-    pub(crate) document: &'m Document,
+    pub(crate) document: &'m PropertyFile,
 }
 
 impl<'m> OneFile<'m> {
-    pub(crate) fn new(context: &'m Context<'m>, document: &'m Document) -> OneFile<'m> {
+    pub(crate) fn new(context: &'m Context<'m>, document: &'m PropertyFile) -> OneFile<'m> {
         OneFile { context, document }
     }
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::context::health::Health;
+use crate::base::context::health::ProblemCounts;
 use crate::base::diagnostic::{Code, Diagnostic};
 use crate::base::report::Report;
-use kraftlint_model::diff::change::Side;
+use kraftlint_model::diff::change::RevisionModel;
 use kraftlint_model::{Clusters, Model};
 use kraftlint_reading::source::Span;
 
@@ -19,7 +19,7 @@ pub struct Revision {
     /// Which nodes belong together.
     pub clusters: Clusters,
     /// What is wrong, whether it is reported or not.
-    pub health: Health,
+    pub health: ProblemCounts,
     /// The findings about the change that a comment accepts.
     pub accepted: Vec<Diagnostic>,
     /// The rules with an error or a warning that the settings hide, or turn into a hint.
@@ -30,8 +30,8 @@ pub struct Revision {
 
 impl Revision {
     /// Its side of a [comparison](kraftlint_model::diff::change::compare).
-    pub fn side(&self) -> Side<'_> {
-        Side { model: &self.model, clusters: &self.clusters }
+    pub fn side(&self) -> RevisionModel<'_> {
+        RevisionModel { model: &self.model, clusters: &self.clusters }
     }
 
     /// Whether an assumed plain start has an error or a warning of its own that it did not have `before`. If not, the run is better off

@@ -8,13 +8,13 @@ use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::snapshots::cluster_state::address_of;
 use kraftlint_model::{Cluster, Node, NodeRef};
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::state::{Broker, State};
+use kraftlint_reading::state::{BrokerState, ClusterState};
 
 pub(crate) struct OneState<'m> {
     context: &'m Context<'m>,
     pub(crate) cluster: &'m Cluster,
-    pub(crate) state: &'m State,
-    pub(crate) members: Vec<Member<'m>>,
+    pub(crate) state: &'m ClusterState,
+    pub(crate) members: Vec<RunningNode<'m>>,
     /// The nodes that a change removes.
     pub(crate) removed: Vec<&'m Node>,
     /// The id of the broker with each address; `None` if several have it.
@@ -25,7 +25,7 @@ pub(crate) struct OneState<'m> {
 
 /// A node that may run with its earlier files or, if the roll-out has begun, with its later ones.
 #[derive(Clone, Copy)]
-pub(crate) struct Member<'m> {
+pub(crate) struct RunningNode<'m> {
     /// `None` if a change adds it. Without a change, this is the same node.
     pub(crate) old: Option<&'m Node>,
     pub(crate) new: &'m Node,
@@ -55,11 +55,11 @@ impl<'m> OneState<'m> {
 
         let (mut members, mut removed) = (Vec::new(), Vec::new());
         if change.is_none() {
-            members.extend(context.nodes(cluster).map(|node| Member { old: Some(node), new: node }));
+            members.extend(context.nodes(cluster).map(|node| RunningNode { old: Some(node), new: node }));
         }
         for node in change.iter().flat_map(|change| &change.nodes) {
             match node.after {
-                Some(new) => members.push(Member { old: node.before, new }),
+                Some(new) => members.push(RunningNode { old: node.before, new }),
                 None => removed.extend(node.before),
             }
         }
@@ -90,7 +90,7 @@ impl<'m> OneState<'m> {
         matched
     }
 
-    fn claimed_id(&self, member: Member<'_>, claim: Claim) -> Option<i32> {
+    fn claimed_id(&self, member: RunningNode<'_>, claim: Claim) -> Option<i32> {
         if claim == Claim::Id {
             return self.id_of(member.old?);
         }
@@ -109,16 +109,16 @@ impl<'m> OneState<'m> {
     }
 
     /// The id with which a node runs.
-    pub(crate) fn real_id(&self, member: Member<'_>) -> Option<i32> {
+    pub(crate) fn real_id(&self, member: RunningNode<'_>) -> Option<i32> {
         self.real_ids.get(&member.new.at).copied()
     }
 
-    pub(crate) fn broker(&self, member: Member<'_>) -> Option<&'m Broker> {
+    pub(crate) fn broker(&self, member: RunningNode<'_>) -> Option<&'m BrokerState> {
         self.state.brokers.get(&self.real_id(member)?)
     }
 }
 
-impl<'m> Member<'m> {
+impl<'m> RunningNode<'m> {
     pub(crate) fn revisions(self) -> impl Iterator<Item = &'m Node> {
         self.old.into_iter().chain([self.new])
     }

@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::concerned::{Kind, Party};
+use super::concerned::{ConcernedParty, PartyKind};
 use super::mask::HIDDEN;
 use super::own_commands::CREATE_BASELINE;
 use super::{Code, Diagnostic, Effect, Severity};
@@ -16,7 +16,7 @@ use crate::base::path_base::PathBase;
 use kraftlint_model::compose::stage::BASE_ALONE;
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::{Sources, path};
 use serde::{Deserialize, Serialize};
 
@@ -63,7 +63,7 @@ struct Subject {
 }
 
 /// A series, and a topic or client in it.
-type PartyKey = (String, Kind, String);
+type PartyKey = (String, PartyKind, String);
 
 /// An entry of the file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,8 +107,8 @@ struct Known {
 
 impl Known {
     fn parties(&self) -> impl Iterator<Item = PartyKey> {
-        let topics = self.topics.iter().map(|name| (Kind::Topic, name));
-        let all = topics.chain(self.clients.iter().map(|name| (Kind::Client, name)));
+        let topics = self.topics.iter().map(|name| (PartyKind::Topic, name));
+        let all = topics.chain(self.clients.iter().map(|name| (PartyKind::Client, name)));
         all.filter_map(|(kind, name)| Some((self.series.clone()?, kind, name.clone())))
     }
 
@@ -124,8 +124,8 @@ impl Known {
         self.key.is_none() && rules.iter().any(|rule| self.code == rule.id())
     }
 
-    fn names(&self, party: &Party) -> bool {
-        if party.kind == Kind::Topic { &self.topics } else { &self.clients }.contains(&party.name)
+    fn names(&self, party: &ConcernedParty) -> bool {
+        if party.kind == PartyKind::Topic { &self.topics } else { &self.clients }.contains(&party.name)
     }
 
     /// Hints of KL008 and KL226, and of KL401 for a producer that compresses, have become warnings, although the user's
@@ -220,7 +220,7 @@ fn workloads_at_fault(finding: &Diagnostic) -> Vec<&str> {
     distinct(all.filter(|(node, _)| at_fault.contains(node.as_str())).map(|(_, workload)| workload.as_str()))
 }
 
-fn names_of(finding: &Diagnostic, kind: Kind) -> BTreeSet<String> {
+fn names_of(finding: &Diagnostic, kind: PartyKind) -> BTreeSet<String> {
     finding.parties.all.iter().filter(|party| party.kind == kind).map(|party| party.name.clone()).collect()
 }
 
@@ -292,8 +292,8 @@ impl Baseline {
             all_stages_checked: d.identity.added_stages.has_any,
             severity: Some(d.severity.name().to_owned()),
             effect: Some(d.effect.name().to_owned()),
-            topics: names_of(d, Kind::Topic),
-            clients: names_of(d, Kind::Client),
+            topics: names_of(d, PartyKind::Topic),
+            clients: names_of(d, PartyKind::Client),
             series: d.identity.series.map(hex),
             fingerprint: hex(d.fingerprint),
         };
@@ -391,7 +391,7 @@ impl Baseline {
         entry.stages.as_ref().map(|own| remaining.unwrap_or_else(|| own.clone()))
     }
 
-    fn has_party(&self, finding: &Diagnostic, party: &Party) -> bool {
+    fn has_party(&self, finding: &Diagnostic, party: &ConcernedParty) -> bool {
         let Some(series) = finding.identity.series else { return false };
         let mut names = [&party.name].into_iter().chain(&party.unmasked_name);
         let fingerprint = names.find_map(|name| self.by_party.get(&(hex(series), party.kind, name.clone())));

@@ -6,7 +6,7 @@ use kraftlint_reading::source::Span;
 
 /// The mistakes that a finding follows from.
 #[derive(Debug, Clone)]
-pub(crate) struct Blamed {
+pub(crate) struct BlamedMistakes {
     pub(crate) causes: Vec<Span>,
     /// The nodes to change.
     pub(crate) nodes: Vec<String>,

@@ -1,7 +1,7 @@
 //! The rules' names and metadata, from the pages under `rules/`. `cargo run -p codegen` writes their table.
 
 use super::grades::{Effect, RefusedBy, Safety, Severity};
-use super::traits::{About, FoundingCheck, Harm, Mistake, Precaution};
+use super::traits::{ClusterHarm, DataPrecaution, FoundingCheck, OutlierMistake, RuleTopic};
 
 macro_rules! rules {
     ($(
@@ -29,12 +29,12 @@ macro_rules! rules {
             fix: $fix,
             since: $since,
             log: &$log,
-            hidden_by: &[$(Cause { code: Code::$cause, near: Near::$near, why: $why }),*],
-            harm: Harm::$harm,
-            precaution: Precaution::$precaution,
-            about: &[$(About::$about),*],
+            hidden_by: &[$(HidingRule { code: Code::$cause, near: HidingCondition::$near, why: $why }),*],
+            harm: ClusterHarm::$harm,
+            precaution: DataPrecaution::$precaution,
+            about: &[$(RuleTopic::$about),*],
             breaks: &[$(FoundingCheck::$check),*],
-            follows_from: &[$(Mistake::$mistake),*],
+            follows_from: &[$(OutlierMistake::$mistake),*],
             signs: &$signs,
         },)*];
     };
@@ -68,12 +68,12 @@ pub struct Meta {
     /// What a log shows, as the page has it; `…` is any text.
     pub(crate) log: &'static [&'static str],
     /// The findings that explain this one, so that it is not reported.
-    pub(crate) hidden_by: &'static [Cause],
+    pub(crate) hidden_by: &'static [HidingRule],
     /// The slips on one node that can lead to its findings.
-    pub(crate) follows_from: &'static [Mistake],
-    pub(crate) harm: Harm,
-    pub(crate) precaution: Precaution,
-    pub(crate) about: &'static [About],
+    pub(crate) follows_from: &'static [OutlierMistake],
+    pub(crate) harm: ClusterHarm,
+    pub(crate) precaution: DataPrecaution,
+    pub(crate) about: &'static [RuleTopic],
     pub(crate) breaks: &'static [FoundingCheck],
     /// The names of the shared log lines that it causes.
     pub(crate) signs: &'static [&'static str],
@@ -81,16 +81,16 @@ pub struct Meta {
 
 /// A finding that hides another one.
 #[derive(Debug)]
-pub(crate) struct Cause {
+pub(crate) struct HidingRule {
     pub(crate) code: Code,
-    pub(crate) near: Near,
+    pub(crate) near: HidingCondition,
     /// `KL105 on the same node: the roles are set, but not valid`
     why: &'static str,
 }
 
 /// What it must have in common with the hidden one.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Near {
+pub(crate) enum HidingCondition {
     Node,
     /// The first node of the hidden one; it only compares the others with that.
     Subject,
@@ -115,7 +115,7 @@ impl Code {
     }
 
     /// Does the rule's page list this subject under `about`?
-    pub fn is_about(self, about: About) -> bool {
+    pub fn is_about(self, about: RuleTopic) -> bool {
         self.meta().about.contains(&about)
     }
 

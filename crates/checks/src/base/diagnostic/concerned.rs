@@ -4,15 +4,15 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Kind {
+pub(crate) enum PartyKind {
     Topic,
     Client,
 }
 
 /// A topic or a client.
 #[derive(Debug, Clone)]
-pub(crate) struct Party {
-    pub(crate) kind: Kind,
+pub(crate) struct ConcernedParty {
+    pub(crate) kind: PartyKind,
     /// A client in another folder than the finding has the way there, too.
     pub(crate) name: String,
     /// Its own line, if the primary label may be elsewhere.
@@ -23,16 +23,16 @@ pub(crate) struct Party {
     pub(crate) unmasked_name: Option<String>,
 }
 
-impl Party {
-    pub(crate) fn new(kind: Kind, name: String, place: Option<Span>) -> Party {
-        Party { kind, name, place, name_parts: Vec::new(), unmasked_name: None }
+impl ConcernedParty {
+    pub(crate) fn new(kind: PartyKind, name: String, place: Option<Span>) -> ConcernedParty {
+        ConcernedParty { kind, name, place, name_parts: Vec::new(), unmasked_name: None }
     }
 }
 
 /// Those of one finding.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Parties {
-    pub(crate) all: Vec<Party>,
+pub(crate) struct ConcernedParties {
+    pub(crate) all: Vec<ConcernedParty>,
     /// Older baselines know it as a part of the first finding at its place.
     pub(crate) is_split_off: bool,
     pub(crate) cause: Option<Box<SharedCause>>,
@@ -47,9 +47,9 @@ pub(crate) struct SharedCause {
     pub(crate) setting: Option<(Span, String)>,
 }
 
-impl Parties {
+impl ConcernedParties {
     /// For two findings that become one.
-    pub(crate) fn absorb(&mut self, other: &mut Parties) {
+    pub(crate) fn absorb(&mut self, other: &mut ConcernedParties) {
         self.is_split_off &= other.is_split_off;
         self.all.append(&mut other.all);
     }

@@ -2,7 +2,7 @@
 
 use super::code::Code;
 use kraftlint_model::ClusterRef;
-use kraftlint_model::diff::accepted_deletions::{Deletions, LIST};
+use kraftlint_model::diff::accepted_deletions::{AcceptedDeletions, LIST};
 use kraftlint_reading::source::{File, path};
 
 /// Ends the name of a file that is shown as it was before the change. Its lines are not those of today.
@@ -15,7 +15,7 @@ pub fn real_name(file: &File) -> &str {
 
 /// Something that only the earlier files have. A line in a list accepts that, in place of a comment.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Deletion {
+pub struct DeletedItem {
     /// The path of that list, which may not exist yet.
     pub list: String,
     /// The cluster of the earlier revision, if all of it is gone.
@@ -27,13 +27,13 @@ pub struct Deletion {
     pub(crate) in_all_stages: Option<String>,
 }
 
-impl Deletion {
+impl DeletedItem {
     /// `subject` is the folder of what is deleted, with its name.
-    pub(crate) fn new(code: Code, subject: &str, lists: &Deletions) -> Deletion {
+    pub(crate) fn new(code: Code, subject: &str, lists: &AcceptedDeletions) -> DeletedItem {
         let folder = lists.folders.iter().find(|folder| path::is_below(subject, folder));
         let below = folder.and_then(|folder| subject.strip_prefix(folder.as_str()));
         let name = below.map_or(subject, |below| below.trim_start_matches('/'));
-        Deletion {
+        DeletedItem {
             list: path::child(folder.map_or("", String::as_str), LIST),
             cluster: None,
             in_all_stages: None,

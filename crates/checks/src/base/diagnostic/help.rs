@@ -72,7 +72,7 @@ pub enum ProgramOption {
 
 /// What depends on the unset variable that a finding is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum VariableUse {
+pub enum UnsetVariableUse {
     /// A setting of a node or a client. The variable is the key of the finding.
     Setting,
     /// Only the tag of a known image.

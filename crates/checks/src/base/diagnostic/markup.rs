@@ -8,16 +8,16 @@ use kraftlint_reading::hash::HashMap;
 
 /// What outputs need to lay out the texts of a finding.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Markup {
+pub(crate) struct DiagnosticMarkup {
     /// The parts of the help text, with their mentions. Empty for a single piece of prose.
     pub(super) help_parts: Vec<HelpPart>,
     /// The texts that have mentions, by their plain form.
     marked: HashMap<String, String>,
 }
 
-impl Markup {
-    pub(crate) fn new(help_parts: Vec<HelpPart>) -> Markup {
-        Markup { help_parts, marked: HashMap::default() }
+impl DiagnosticMarkup {
+    pub(crate) fn new(help_parts: Vec<HelpPart>) -> DiagnosticMarkup {
+        DiagnosticMarkup { help_parts, marked: HashMap::default() }
     }
 }
 

@@ -27,26 +27,26 @@ use std::cmp::Ordering;
 use crate::base::path_base::PathBase;
 pub use baseline::Baseline;
 pub(crate) use baseline::{PLAIN_START, is_plain_start};
-pub(crate) use blamed::Blamed;
+pub(crate) use blamed::BlamedMistakes;
 pub use code::{Code, Meta};
-use concerned::Parties;
-pub use deletion::{Deletion, real_name};
+use concerned::ConcernedParties;
+pub use deletion::{DeletedItem, real_name};
 pub(crate) use fingerprints::Fingerprints;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
-pub use help::{HelpPart, ProgramOption, VariableUse, paragraphs};
+pub use help::{HelpPart, ProgramOption, UnsetVariableUse, paragraphs};
 pub(crate) use identity::{AddedStages, BaselineIdentity};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::ClusterRef;
 use kraftlint_model::mention::unmarked;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Sources, Span, path};
 pub use kraftlint_reading::text::Edit;
 use kraftlint_reading::text::Slice;
-pub(crate) use markup::Markup;
+pub(crate) use markup::DiagnosticMarkup;
 pub use secrets::Secrets;
 pub(crate) use secrets::hide_earlier_remarks;
-pub use traits::About;
+pub use traits::RuleTopic;
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.
@@ -157,11 +157,11 @@ pub struct Diagnostic {
     /// A stable identity: a hash of its rule, file, node and key.
     pub fingerprint: u64,
     /// How to accept it, if it is about something that only the earlier files have.
-    pub deletion: Option<Box<Deletion>>,
+    pub deletion: Option<Box<DeletedItem>>,
     /// The other findings that follow from the same mistake.
     pub notes: Vec<Diagnostic>,
     /// What would close the gap that the finding reports. With `None`, all of its help text says that.
-    pub variable_use: Option<VariableUse>,
+    pub variable_use: Option<UnsetVariableUse>,
     /// What could not be checked, if the finding is about that.
     pub gap: Option<gap::GapKind>,
     /// Whether the finding had a fix that cannot be written where its file came from.
@@ -174,11 +174,11 @@ pub struct Diagnostic {
     pub(crate) workloads: Vec<String>,
     /// The last of `nodes`, which only repeat the others in further stages.
     pub(crate) in_other_stages: Vec<String>,
-    pub(crate) parties: Parties,
+    pub(crate) parties: ConcernedParties,
     /// Whether the change has made this problem worse, so that nothing from before the change hides it.
     pub(crate) is_worsened: bool,
-    pub(crate) blamed: Option<Box<Blamed>>,
-    pub(crate) markup: Markup,
+    pub(crate) blamed: Option<Box<BlamedMistakes>>,
+    pub(crate) markup: DiagnosticMarkup,
     pub(crate) identity: BaselineIdentity,
 }
 
@@ -213,10 +213,10 @@ impl Diagnostic {
             trail: HashSet::default(),
             workloads: Vec::new(),
             in_other_stages: Vec::new(),
-            parties: Parties::default(),
+            parties: ConcernedParties::default(),
             is_worsened: false,
             blamed: None,
-            markup: Markup::default(),
+            markup: DiagnosticMarkup::default(),
             identity: BaselineIdentity::default(),
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! A *party* is a topic or client that a finding is about. Baselines and `--since` tell findings apart by their parties.
 
-use super::concerned::{Kind, Party, SharedCause};
+use super::concerned::{ConcernedParty, PartyKind, SharedCause};
 use super::{Diagnostic, HelpPart, Label};
 use crate::base::english::join_all;
 use kraftlint_reading::hash::HashSet;
@@ -13,7 +13,7 @@ const MOST_NAMED: usize = 30;
 
 /// What the findings of a rule have in common if one mistake causes them.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub struct Cause<'d>(Basis<'d>);
+pub struct CommonFactor<'d>(Basis<'d>);
 
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Basis<'d> {
@@ -39,10 +39,12 @@ impl Diagnostic {
     }
 
     /// `None` unless the finding is about a topic or a client.
-    pub fn shared_cause(&self) -> Option<Cause<'_>> {
+    pub fn shared_cause(&self) -> Option<CommonFactor<'_>> {
         self.parties.all.first()?;
         let shared = self.parties.cause.as_deref();
-        Some(Cause(shared.map_or(Basis::Label(self.primary.span, &self.primary.message), Basis::Shared)))
+        Some(CommonFactor(
+            shared.map_or(Basis::Label(self.primary.span, &self.primary.message), Basis::Shared),
+        ))
     }
 
     /// One finding for this one and the `others` with the same [cause](Diagnostic::shared_cause).
@@ -102,7 +104,7 @@ impl Diagnostic {
 }
 
 /// `the topics a and b`; clients need no such word.
-fn listed<'p>(parties: impl IntoIterator<Item = &'p Party>) -> String {
+fn listed<'p>(parties: impl IntoIterator<Item = &'p ConcernedParty>) -> String {
     let parties = Vec::from_iter(parties);
     let mut names = Vec::from_iter(
         parties.iter().take(MOST_NAMED).map(|party| party.name.trim_start_matches("../").to_owned()),
@@ -112,8 +114,8 @@ fn listed<'p>(parties: impl IntoIterator<Item = &'p Party>) -> String {
     }
 
     let what = match parties.as_slice() {
-        [Party { kind: Kind::Topic, .. }] => "the topic ",
-        [Party { kind: Kind::Topic, .. }, ..] => "the topics ",
+        [ConcernedParty { kind: PartyKind::Topic, .. }] => "the topic ",
+        [ConcernedParty { kind: PartyKind::Topic, .. }, ..] => "the topics ",
         _ => "",
     };
     format!("{what}{}", join_all(&names))

@@ -7,12 +7,12 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use super::{Diagnostic, HelpPart, VariableUse, mask};
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use super::{Diagnostic, HelpPart, UnsetVariableUse, mask};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_model::Model;
 use kraftlint_model::mention::unmarked;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::{FileId, Sources, Span, stand_in};
 use kraftlint_reading::text::{HOLE, Text};
 
@@ -96,8 +96,8 @@ impl<'s> Secrets<'s> {
     }
 
     /// The secrets that a text about these places may quote.
-    pub fn near(&self, places: impl IntoIterator<Item = Span>) -> Near {
-        let mut near = Near::default();
+    pub fn near(&self, places: impl IntoIterator<Item = Span>) -> NearbySecrets {
+        let mut near = NearbySecrets::default();
         let (mut outside, mut users) = (Vec::new(), Vec::new());
         for span in places {
             let file = self.sources.file(span.file);
@@ -212,7 +212,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 /// The secrets near the places of one finding.
 #[derive(Debug, Default)]
-pub struct Near {
+pub struct NearbySecrets {
     /// Hidden where they are quoted and, if they are long enough, everywhere.
     whole: Vec<String>,
     /// The words of the secrets that contain a label: a text with one of these words is about the secret
@@ -224,7 +224,7 @@ pub struct Near {
     remarks: Vec<(String, String)>,
 }
 
-impl Near {
+impl NearbySecrets {
     fn add_remark(&mut self, written: &str, shown: &str) {
         self.remarks.extend(spellings(written).map(|quoted| (quoted, shown.to_owned())));
         if shown != mask::HIDDEN_COMMENT {
@@ -407,23 +407,24 @@ pub(crate) fn hide_earlier_remarks<'d>(
         return;
     }
 
-    let Near { whole, remarks, .. } = Secrets::new(sources).near(places);
-    let near = Near { whole, remarks, ..Near::default() };
+    let NearbySecrets { whole, remarks, .. } = Secrets::new(sources).near(places);
+    let near = NearbySecrets { whole, remarks, ..NearbySecrets::default() };
     findings.filter(|finding| finding.code.is_about_change()).for_each(|finding| clean_texts(finding, &near));
 }
 
-fn clean_texts(d: &mut Diagnostic, near: &Near) {
+fn clean_texts(d: &mut Diagnostic, near: &NearbySecrets) {
     let names: Vec<String> = d.keys.iter().chain(&d.nodes).filter(|n| n.len() > 1).cloned().collect();
     let clean = |text: &str, instead: &str| near.clean_marked(text, &names, instead);
     let meta = d.code.meta();
-    let instead = match d.keys.first().filter(|key| !catalog::defs(Scope::Server, key).is_empty()) {
+    let instead = match d.keys.first().filter(|key| !catalog::defs(ConfigScope::Server, key).is_empty()) {
         Some(key) => format!("{key}: {}", meta.summary),
         None => meta.summary.to_owned(),
     };
     if let Some(message) = clean(&d.message, &instead) {
         d.message = message;
         // The name of the variable may be what was hidden.
-        d.variable_use.take_if(|usage| matches!(usage, VariableUse::Setting | VariableUse::ImageTag));
+        d.variable_use
+            .take_if(|usage| matches!(usage, UnsetVariableUse::Setting | UnsetVariableUse::ImageTag));
     }
     let help = || {
         format!(

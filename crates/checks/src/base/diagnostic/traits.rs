@@ -2,7 +2,7 @@
 
 /// What the findings of a rule do to their cluster, as long as they have the effect on its page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Harm {
+pub(crate) enum ClusterHarm {
     None,
     /// Its nodes do not start.
     StopsNode,
@@ -38,16 +38,22 @@ pub(crate) enum Harm {
     NoTopics,
 }
 
-impl Harm {
+impl ClusterHarm {
     /// Do the nodes start and join, on a host that can write a log at all?
     pub(crate) fn lets_nodes_run(self) -> bool {
-        matches!(self, Harm::NoImage | Harm::NoReplication | Harm::UnreachableBroker | Harm::NoTopics)
+        matches!(
+            self,
+            ClusterHarm::NoImage
+                | ClusterHarm::NoReplication
+                | ClusterHarm::UnreachableBroker
+                | ClusterHarm::NoTopics
+        )
     }
 }
 
 /// What to do first if the cluster has data; `base/advice/existing_data.rs` has the words.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Precaution {
+pub(crate) enum DataPrecaution {
     None,
     KeepNodeId,
     SharedNodeId,
@@ -72,7 +78,7 @@ pub(crate) enum Precaution {
 
 /// What a rule is about, where other parts of the program need to know.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum About {
+pub enum RuleTopic {
     /// It only matters if the cluster is to outlast the loss of a node, or to run for long.
     Durability,
     /// A client, or another program beside Kafka.
@@ -89,7 +95,7 @@ pub enum About {
 
 /// What is wrong about an outlier.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Mistake {
+pub(crate) enum OutlierMistake {
     Id,
     Voters,
     BootstrapServers,

@@ -2,14 +2,14 @@
 
 use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::prelude::*;
-use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::dirs::StorageDir;
 use kraftlint_model::storage::mounts::is_at_or_below;
 use kraftlint_reading::container::MountKind;
 
 pub(crate) const HELP: &str = "A broker fails to start if a log directory contains a subdirectory that is not a partition: \"… is \
      not in the form of topic-partition\".";
 
-pub(crate) fn judge(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
+pub(crate) fn judge(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<Finding> {
     nested(node, dirs)
         .or_else(|| mounted_inside(cx, node, dirs))
         .or_else(|| own_logs(cx, node, dirs))
@@ -27,7 +27,7 @@ fn foreign<'p>(path: &'p str, dir: &str) -> Option<&'p str> {
 }
 
 /// One directory inside another: `metadata.log.dir=/data/metadata` with `log.dirs=/data`.
-fn nested(node: &Node, dirs: &[Dir]) -> Option<Finding> {
+fn nested(node: &Node, dirs: &[StorageDir]) -> Option<Finding> {
     let (outer, inner, name) = dirs.iter().find_map(|outer| {
         dirs.iter().find_map(|inner| Some((outer, inner, foreign(inner.path, outer.path)?)))
     })?;
@@ -49,7 +49,7 @@ fn nested(node: &Node, dirs: &[Dir]) -> Option<Finding> {
 }
 
 /// Another volume or folder mounted below a log directory.
-fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
+fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<Finding> {
     let process = cx.process_of(node)?;
     let (mount, dir, name) = process.mounts.iter().find_map(|mount| {
         let is_folder = match &mount.source {
@@ -86,7 +86,7 @@ fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding
 }
 
 /// `LOG_DIR`, the folder for the log files of the process, which its start script makes.
-fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
+fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<Finding> {
     let commands = node
         .starts
         .iter()
@@ -115,7 +115,7 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
 }
 
 /// A volume that is a whole file system with `lost+found` in its root.
-fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Finding> {
+fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[StorageDir]) -> Option<Finding> {
     let disk_at = |path: &str| {
         let volume = cx.model.volume_at(node, path)?;
         (volume.path() == path && is_ext(volume.file_system?.as_str())).then_some(volume)

@@ -25,7 +25,7 @@ pub(crate) fn judge(
 fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: bool) -> Option<&'m str> {
     let host = host.known().filter(|host| host.len() > 2 && !host.contains(['.', ':']))?;
     let process = match node.process {
-        Some(at) if is_together && node.stack == Stack::Container => cx.model.process(at),
+        Some(at) if is_together && node.stack == NetworkStack::Container => cx.model.process(at),
         _ => None,
     };
     let own = process.into_iter().flat_map(|process| {
@@ -35,5 +35,5 @@ fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: boo
     let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_slip(host, name))?;
 
     let is_free = node.process.is_none_or(|at| cx.model.is_nobodys(at.deployment, host));
-    (is_free && matches!(cx.model.resolve(node, host), Resolved::Outside(_))).then_some(right)
+    (is_free && matches!(cx.model.resolve(node, host), ResolvedHost::Outside(_))).then_some(right)
 }

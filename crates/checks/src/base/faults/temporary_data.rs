@@ -12,7 +12,7 @@ const NOT_PRODUCTION: &str = "This is only a hint because the cluster is not mar
 
 /// What the settings and the files say about how much a cluster's data matters.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum ClusterPurpose {
     /// `deployment` is `prod`.
     Production,
     /// The cluster spans several hosts or pods, and is named prod or production.
@@ -23,39 +23,39 @@ pub(crate) enum Purpose {
     Trial,
 }
 
-impl Purpose {
-    pub(crate) fn of<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Purpose {
+impl ClusterPurpose {
+    pub(crate) fn of<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> ClusterPurpose {
         if cx.is_production(cluster) {
-            return Purpose::Production;
+            return ClusterPurpose::Production;
         }
         if !cx.model.spans_machines(cluster) {
-            return Purpose::Trial;
+            return ClusterPurpose::Trial;
         }
         let is_development = cx.nodes(cluster).any(|node| cx.settings_of(node).development);
         if !is_development && is_named_production(cx, cluster) {
-            return Purpose::NamedProduction;
+            return ClusterPurpose::NamedProduction;
         }
-        Purpose::SeveralMachines
+        ClusterPurpose::SeveralMachines
     }
 
     /// The purpose of the cluster that `node` is in.
-    pub(crate) fn of_node(cx: &Context<'_>, node: &Node) -> Purpose {
+    pub(crate) fn of_node(cx: &Context<'_>, node: &Node) -> ClusterPurpose {
         match cx.cluster_of(node).and_then(|at| cx.cluster_at(at)) {
-            Some(cluster) => Purpose::of(cx, cluster),
-            None if cx.settings_of(node).production => Purpose::Production,
-            None => Purpose::Trial,
+            Some(cluster) => ClusterPurpose::of(cx, cluster),
+            None if cx.settings_of(node).production => ClusterPurpose::Production,
+            None => ClusterPurpose::Trial,
         }
     }
 
     /// Sets the severity of a finding about data that does not last, and says how `deployment` changes it.
     pub(crate) fn grade(self, mut finding: Finding) -> Finding {
         let (severity, reason) = match self {
-            Purpose::Production => return finding.severity(Severity::Warning),
-            Purpose::Trial => return finding.severity(Severity::Info),
-            Purpose::NamedProduction => (Severity::Warning, NAMED_PRODUCTION),
-            Purpose::SeveralMachines => (Severity::Info, NOT_PRODUCTION),
+            ClusterPurpose::Production => return finding.severity(Severity::Warning),
+            ClusterPurpose::Trial => return finding.severity(Severity::Info),
+            ClusterPurpose::NamedProduction => (Severity::Warning, NAMED_PRODUCTION),
+            ClusterPurpose::SeveralMachines => (Severity::Info, NOT_PRODUCTION),
         };
-        finding.identity.is_hint_in_old_baselines = self == Purpose::NamedProduction;
+        finding.identity.is_hint_in_old_baselines = self == ClusterPurpose::NamedProduction;
         finding.options.push(ProgramOption::Deployment);
         finding.severity(severity).advise(reason)
     }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
 const WHY: &str = "The other nodes only contact a controller at its address in the voter list. They cannot request this \
      controller's vote, and if it becomes the leader, brokers cannot register.";
@@ -15,7 +15,7 @@ const PUBLISH: &str =
     "Publish the port of the controller listener, and use the published port in the entry on every node.";
 
 /// What is wrong with an address, and the values that show it.
-pub(crate) struct Fault<'m> {
+pub(crate) struct VoterAddressFault<'m> {
     pub(crate) message: String,
     pub(crate) evidence: Vec<(Slice<'m>, String)>,
     pub(crate) key: &'static str,
@@ -23,15 +23,15 @@ pub(crate) struct Fault<'m> {
     pub(crate) severity: Severity,
 }
 
-impl<'m> Fault<'m> {
+impl<'m> VoterAddressFault<'m> {
     /// `None` if the link has no barrier, or one that another rule reports.
-    pub(crate) fn of(link: &Link<'m>) -> Option<Fault<'m>> {
+    pub(crate) fn of(link: &NodeLink<'m>) -> Option<VoterAddressFault<'m>> {
         let (barrier, node, id) = (link.barrier()?, link.to?, link.asked.id?);
         let (host, port) = (link.asked.host()?, link.asked.port()?);
         let listeners = node.controller_listeners().filter(|all| !all.is_empty())?;
         let its_id = || Some(node.id_setting()?.value.slice().trim());
 
-        let mut fault = Fault {
+        let mut fault = VoterAddressFault {
             message: String::new(),
             evidence: Vec::new(),
             key: if barrier.is_about_host() { "node.id" } else { "listeners" },
@@ -39,13 +39,13 @@ impl<'m> Fault<'m> {
             severity: Severity::Error,
         };
         let wrong = match barrier {
-            Barrier::OtherNode(other) => {
+            LinkBarrier::OtherNode(other) => {
                 fault.show(its_id()?, format!("node {id} is here"));
                 fault.message =
                     format!("voter {id}@{host} points to {}, but id {id} belongs to {node}", other.title());
                 return Some(fault);
             }
-            Barrier::AtOtherVoter(voter, own) => {
+            LinkBarrier::AtOtherVoter(voter, own) => {
                 fault.show(own.entry, format!("node {id} is at {}", own.host));
                 fault.show(its_id()?, format!("this is node {id}"));
                 fault.advice = ID_OR_ADDRESS.into();
@@ -54,13 +54,13 @@ impl<'m> Fault<'m> {
                     own.host, voter.id_text
                 )
             }
-            Barrier::AtOtherAddress(own) => {
+            LinkBarrier::AtOtherAddress(own) => {
                 fault.show(own.entry, format!("node {id} is at {}", own.host));
                 fault.severity = Severity::Warning;
                 fault.advice = "Use the same address in both places, unless the machine has both.".into();
                 format!("at {host}, but {node} is at {}", own.host)
             }
-            Barrier::WrongPort { through: Some((entry, target)), listener } => {
+            LinkBarrier::WrongPort { through: Some((entry, target)), listener } => {
                 fault.show(entry.text.slice(), format!("maps to container port {target}"));
                 fault.show_listeners(id, &listeners);
                 fault.advice = PUBLISH.into();
@@ -69,7 +69,7 @@ impl<'m> Fault<'m> {
                     there(listener, "nothing listens on that port")
                 )
             }
-            Barrier::WrongPort { through: None, listener } => {
+            LinkBarrier::WrongPort { through: None, listener } => {
                 fault.show_listeners(id, &listeners);
                 if let Some(other) = listener {
                     fault.show(other.entry, "a broker listener, not the controller listener");
@@ -81,7 +81,7 @@ impl<'m> Fault<'m> {
                     ports?.join(", ")
                 )
             }
-            Barrier::BoundToLoopback(own) => {
+            LinkBarrier::BoundToLoopback(own) => {
                 fault.show(own.entry, "bound to loopback");
                 fault.advice = unbind(&own);
                 format!(
@@ -89,7 +89,7 @@ impl<'m> Fault<'m> {
                     own.host
                 )
             }
-            Barrier::BoundElsewhere(own) => {
+            LinkBarrier::BoundElsewhere(own) => {
                 fault.show(own.entry, "bound to another address");
                 fault.severity = Severity::Warning;
                 fault.advice =
@@ -129,8 +129,8 @@ fn unbind(listener: &Listener<'_>) -> Cow<'static, str> {
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 
 /// For the entries that several lists have for one voter.
-pub(crate) fn finding(entries: &[&Link<'_>]) -> Option<Finding> {
-    let fault = entries.iter().find_map(|link| Fault::of(link))?;
+pub(crate) fn finding(entries: &[&NodeLink<'_>]) -> Option<Finding> {
+    let fault = entries.iter().find_map(|link| VoterAddressFault::of(link))?;
     let shown = entries.iter().find(|link| Some(link.from) == link.to).or(entries.first())?;
 
     let mut finding = Finding::at(Code::KL117, shown.asked.entry, fault.message)

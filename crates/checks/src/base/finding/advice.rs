@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use super::task::{Apply, ToolRun};
+use super::task::{ApplyStep, ToolRun};
 use kraftlint_model::deployments::health_check::CheckKind;
-use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::dirs::StorageDir;
 use kraftlint_model::{Node, NodeRef};
 use kraftlint_reading::container::Mount;
 
@@ -28,14 +28,14 @@ pub(crate) enum Advice {
     /// Run one of Kafka's tools, or change a topic. `Tools::run` makes it.
     Run(Box<ToolRun>),
     /// Bring changed files into effect, on the platform of this node.
-    Apply(NodeRef, Apply),
+    Apply(NodeRef, ApplyStep),
     /// Several parts in a row.
     All(Vec<Advice>),
 }
 
 impl Advice {
     /// Lets the data in `dirs` last. `volume` is the mount that was meant for it.
-    pub(crate) fn keep_disk(node: &Node, dirs: &[Dir<'_>], volume: Option<&Mount>) -> Advice {
+    pub(crate) fn keep_disk(node: &Node, dirs: &[StorageDir<'_>], volume: Option<&Mount>) -> Advice {
         Advice::KeepDisk(KeepDisk::new(node, dirs, volume))
     }
 
@@ -84,7 +84,7 @@ pub(crate) struct KeepDisk {
 }
 
 impl KeepDisk {
-    pub(crate) fn new(node: &Node, dirs: &[Dir<'_>], volume: Option<&Mount>) -> KeepDisk {
+    pub(crate) fn new(node: &Node, dirs: &[StorageDir<'_>], volume: Option<&Mount>) -> KeepDisk {
         KeepDisk {
             node: node.at,
             dirs: dirs.iter().map(|dir| dir.path.to_owned()).collect(),

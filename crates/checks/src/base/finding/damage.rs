@@ -1,12 +1,12 @@
 //! What one finding does to its cluster, where that depends on the case.
 
-use crate::base::diagnostic::traits::Harm;
+use crate::base::diagnostic::traits::ClusterHarm;
 use kraftlint_model::NodeRef;
 
 #[derive(Debug, Clone)]
-pub(crate) enum Damage {
+pub(crate) enum ClusterDamage {
     /// As if its page said so.
-    Like(Harm),
+    Like(ClusterHarm),
     /// These nodes do not run, whichever the finding names.
     Stops(Vec<NodeRef>),
     /// The server turns the caller away for its protocol or its login.
@@ -19,15 +19,18 @@ pub(crate) enum Damage {
     UnusableIfOnAll(&'static str),
 }
 
-impl Damage {
+impl ClusterDamage {
     /// Does it hold for a model with other nodes, too?
     pub(crate) fn names_no_node(&self) -> bool {
-        matches!(self, Damage::Like(_) | Damage::Unusable(_) | Damage::UnusableIfOnAll(_))
+        matches!(
+            self,
+            ClusterDamage::Like(_) | ClusterDamage::Unusable(_) | ClusterDamage::UnusableIfOnAll(_)
+        )
     }
 }
 
-impl From<Harm> for Damage {
-    fn from(harm: Harm) -> Damage {
-        Damage::Like(harm)
+impl From<ClusterHarm> for ClusterDamage {
+    fn from(harm: ClusterHarm) -> ClusterDamage {
+        ClusterDamage::Like(harm)
     }
 }

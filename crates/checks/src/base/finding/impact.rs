@@ -1,11 +1,11 @@
 //! What the problem of a finding does to its nodes and its cluster.
 
-use super::{Correction, Damage, Finding, Meant};
-use crate::base::diagnostic::traits::{FoundingCheck, Harm};
+use super::{ClusterDamage, Correction, Finding, IntendedValue};
+use crate::base::diagnostic::traits::{ClusterHarm, FoundingCheck};
 use crate::base::diagnostic::{Effect, Meta, RefusedBy};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::Node;
-use kraftlint_model::network::connections::audience::Audience;
+use kraftlint_model::network::connections::audience::ListenerAudience;
 use kraftlint_reading::source::Span;
 
 /// The consequences of a problem. They start as those on the rule's page, and the rule refines them.
@@ -17,7 +17,7 @@ pub(crate) struct FindingImpact {
     pub(crate) refused_by: Option<RefusedBy>,
     pub(crate) refused_in: VersionSet,
     /// Overrides the `harm` on the rule's page.
-    pub(crate) own_harm: Option<Damage>,
+    pub(crate) own_harm: Option<ClusterDamage>,
     /// Overrides the `breaks` on the rule's page.
     pub(crate) own_breaks: Option<&'static [FoundingCheck]>,
     /// What the finding assumes although it is an error, as a clause for the verdict: `the nodes share one file system`.
@@ -30,7 +30,7 @@ pub(crate) struct FindingImpact {
     /// warning.
     pub(crate) why_only_warning: Option<&'static str>,
     /// What Kafka misreads because of this problem. Other findings about the misread settings are consequences of this one.
-    pub(crate) garbles: Option<Garbled>,
+    pub(crate) garbles: Option<GarbledPart>,
     /// What correcting the line would do, if the rule knows that.
     pub(crate) correction: Option<Correction>,
     /// For a voter list that differs from the others: the ids of the voters in which it differs.
@@ -58,7 +58,7 @@ impl FindingImpact {
 
 /// What a syntax mistake makes unreadable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Garbled {
+pub(crate) enum GarbledPart {
     /// One wrong character makes the values of the finding's keys invalid.
     Values,
     /// The line at this span is joined to the next, or cut short. That affects the finding's keys, and everything else on the line.
@@ -74,26 +74,26 @@ impl Finding {
     }
 
     /// Sets what the problem does to its cluster, instead of the `harm` on the rule's page.
-    pub(crate) fn harm(mut self, harm: impl Into<Damage>) -> Finding {
+    pub(crate) fn harm(mut self, harm: impl Into<ClusterDamage>) -> Finding {
         self.impact.own_harm = Some(harm.into());
         self
     }
 
     /// What the problem does to its cluster. If the finding has another effect than the rule's page, the harm follows from that effect.
-    pub(crate) fn damage(&self) -> Damage {
+    pub(crate) fn damage(&self) -> ClusterDamage {
         if let Some(own) = &self.impact.own_harm {
             return own.clone();
         }
         let page = self.code.meta();
         // Mismatched message sizes do not keep a node from joining.
         let is_about_forming = self.broken_checks().iter().any(|check| *check != FoundingCheck::MessageSizes);
-        Damage::Like(match self.impact.effect {
-            effect if effect == page.effect && page.harm != Harm::None => page.harm,
-            Effect::RefusesStart => Harm::StopsNode,
-            Effect::CannotJoin => Harm::Unclear,
-            _ if is_about_forming => Harm::Unclear,
+        ClusterDamage::Like(match self.impact.effect {
+            effect if effect == page.effect && page.harm != ClusterHarm::None => page.harm,
+            Effect::RefusesStart => ClusterHarm::StopsNode,
+            Effect::CannotJoin => ClusterHarm::Unclear,
+            _ if is_about_forming => ClusterHarm::Unclear,
             _ if page.harm.lets_nodes_run() => page.harm,
-            _ => Harm::None,
+            _ => ClusterHarm::None,
         })
     }
 
@@ -127,13 +127,13 @@ impl Finding {
     }
 
     /// Records what the line was meant to set. If those values are in effect anyway, `run/passes/harmless.rs` turns a warning into a hint.
-    pub(crate) fn meant(mut self, settings: impl IntoIterator<Item = Meant>) -> Finding {
+    pub(crate) fn meant(mut self, settings: impl IntoIterator<Item = IntendedValue>) -> Finding {
         self.impact.correction = Some(Correction::Sets(Vec::from_iter(settings)));
         self
     }
 
     /// Records which listeners advertise the wrong address, and for which clients that address still works.
-    pub(crate) fn advertised(mut self, listeners: &[&str], works_for: Audience) -> Finding {
+    pub(crate) fn advertised(mut self, listeners: &[&str], works_for: ListenerAudience) -> Finding {
         let listeners = listeners.iter().map(|name| (*name).to_owned()).collect();
         self.impact.correction = Some(Correction::Advertises { listeners, works_for });
         self
@@ -149,11 +149,11 @@ impl Finding {
 
     /// Marks the finding as a typo: one wrong character makes the values of its keys invalid.
     pub(crate) fn typo(mut self) -> Finding {
-        self.impact.garbles = Some(Garbled::Values);
+        self.impact.garbles = Some(GarbledPart::Values);
         self
     }
 
     pub(crate) fn is_typo(&self) -> bool {
-        self.impact.garbles == Some(Garbled::Values)
+        self.impact.garbles == Some(GarbledPart::Values)
     }
 }

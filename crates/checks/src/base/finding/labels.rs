@@ -9,30 +9,30 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 
 /// What a label can point at.
-pub(crate) trait Place {
+pub(crate) trait LabelTarget {
     /// Adds a related label here.
     fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding;
 }
 
-impl Place for Span {
+impl LabelTarget for Span {
     fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
         finding.related(self, message)
     }
 }
 
-impl Place for Slice<'_> {
+impl LabelTarget for Slice<'_> {
     fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
         finding.related_value(self, message)
     }
 }
 
-impl Place for &Text {
+impl LabelTarget for &Text {
     fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
         finding.related_text(self, message)
     }
 }
 
-impl Place for &Setting {
+impl LabelTarget for &Setting {
     fn add_to(self, finding: Finding, message: Cow<'static, str>) -> Finding {
         finding.related_value(self.place(), message)
     }
@@ -70,7 +70,7 @@ impl Finding {
     /// Adds evidence at `place`, if there is one.
     pub(crate) fn related_if(
         self,
-        place: Option<impl Place>,
+        place: Option<impl LabelTarget>,
         message: impl Into<Cow<'static, str>>,
     ) -> Finding {
         match place {

@@ -2,11 +2,11 @@
 
 /// The message of a finding.
 #[derive(Debug, Clone)]
-pub(crate) struct Message(String);
+pub(crate) struct FindingMessage(String);
 
-impl Message {
-    pub(crate) fn new(words: String) -> Message {
-        Message(words)
+impl FindingMessage {
+    pub(crate) fn new(words: String) -> FindingMessage {
+        FindingMessage(words)
     }
 
     /// Only for `run/report/print/`.

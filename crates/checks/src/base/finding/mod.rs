@@ -21,25 +21,25 @@ pub(crate) mod task;
 
 use std::borrow::Cow;
 
-use crate::base::diagnostic::concerned::Parties;
+use crate::base::diagnostic::concerned::ConcernedParties;
 use crate::base::diagnostic::gap::GapKind;
-use crate::base::diagnostic::{Code, Deletion, Fix, Label, ProgramOption, Severity, VariableUse};
+use crate::base::diagnostic::{Code, DeletedItem, Fix, Label, ProgramOption, Severity, UnsetVariableUse};
 pub(crate) use advice::Advice;
 use assessment::Assessment;
 pub(crate) use blame::Blame;
-pub(crate) use caller::Caller;
-pub(crate) use caution::Caution;
-pub(crate) use correction::{Correction, Meant};
-pub(crate) use damage::Damage;
+pub(crate) use caller::CallingClient;
+pub(crate) use caution::DataCaution;
+pub(crate) use correction::{Correction, IntendedValue};
+pub(crate) use damage::ClusterDamage;
 use identity::IdentityOverrides;
 use impact::FindingImpact;
-pub(crate) use impact::Garbled;
+pub(crate) use impact::GarbledPart;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{ClusterRef, NodeRef};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Slice;
-pub(crate) use message::Message;
+pub(crate) use message::FindingMessage;
 
 /// The list to which checks add their findings.
 pub(crate) type Sink = Vec<Finding>;
@@ -57,17 +57,17 @@ pub(crate) struct Finding {
     pub(crate) impact: FindingImpact,
     pub(crate) assessment: Assessment,
     pub(crate) identity: IdentityOverrides,
-    pub(crate) message: Message,
+    pub(crate) message: FindingMessage,
     /// The parts of the help text: why the problem matters, then what to do.
     pub(crate) advice: Vec<Advice>,
     /// What to do first if the node has data. With `None`, `existing_data` chooses the rule's usual precaution.
-    pub(crate) precaution: Option<Caution>,
+    pub(crate) precaution: Option<DataCaution>,
     pub(crate) primary: Label,
     pub(crate) related: Vec<Label>,
     /// The spans of the related labels that only show where a value comes from, such as the use of a variable.
     pub(crate) trail: HashSet<Span>,
     /// What would close the gap that the finding reports.
-    pub(crate) variable_use: Option<VariableUse>,
+    pub(crate) variable_use: Option<UnsetVariableUse>,
     /// What could not be checked, if the finding is about that.
     pub(crate) gap: Option<GapKind>,
     /// The command-line options that the advice mentions.
@@ -78,9 +78,9 @@ pub(crate) struct Finding {
     /// The name that settings and baselines use if the finding has no node: that of a client, or of a node that was removed.
     pub(crate) program: Option<String>,
     /// The topics and clients that the finding is about, so that a baseline can tell it from similar findings.
-    pub(crate) parties: Parties,
+    pub(crate) parties: ConcernedParties,
     /// The clients that the finding is about. They are added to `parties` when the finding is printed.
-    pub(crate) callers: Vec<Caller>,
+    pub(crate) callers: Vec<CallingClient>,
     /// The span of the related label that marks the line to change, if no fix shows that line.
     pub(crate) to_change: Option<Span>,
     pub(crate) compared: Vec<(NodeRef, Span)>,
@@ -90,7 +90,7 @@ pub(crate) struct Finding {
     pub(crate) unfilled_parts: Vec<Span>,
     pub(crate) fixes: Vec<Fix>,
     /// Set if the finding is about something that was deleted. Its only label then points into the earlier revision.
-    pub(crate) deletion: Option<Box<Deletion>>,
+    pub(crate) deletion: Option<Box<DeletedItem>>,
 }
 
 impl Finding {
@@ -103,7 +103,7 @@ impl Finding {
             impact: FindingImpact::of_page(meta),
             assessment: Assessment::default(),
             identity: IdentityOverrides::default(),
-            message: Message::new(message.into()),
+            message: FindingMessage::new(message.into()),
             advice: Vec::new(),
             precaution: None,
             primary: Label { span, message: Cow::Borrowed("") },
@@ -116,7 +116,7 @@ impl Finding {
             client: None,
             nodes: Vec::new(),
             program: None,
-            parties: Parties::default(),
+            parties: ConcernedParties::default(),
             callers: Vec::new(),
             to_change: None,
             compared: Vec::new(),
@@ -164,7 +164,7 @@ impl Finding {
     }
 
     /// Ends the help text with what to do first if the node has data, instead of the rule's usual precaution.
-    pub(crate) fn precaution(mut self, precaution: impl Into<Caution>) -> Finding {
+    pub(crate) fn precaution(mut self, precaution: impl Into<DataCaution>) -> Finding {
         self.precaution = Some(precaution.into());
         self
     }

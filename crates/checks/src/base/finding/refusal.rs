@@ -8,7 +8,7 @@ use crate::base::finding::Finding;
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::{Client, Model, Node};
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// A finding that stops the releases in `refusing`: an error if the node can only run these, a warning if it may run others too, and `None`
 /// if it cannot run any of them.

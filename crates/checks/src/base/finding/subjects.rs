@@ -1,8 +1,8 @@
 //! The keys, nodes, topics and clients that a finding is about.
 
-use super::{Caller, Finding};
+use super::{CallingClient, Finding};
 use crate::base::diagnostic::MOST_COMPARED;
-use crate::base::diagnostic::concerned::{Kind, Party, SharedCause};
+use crate::base::diagnostic::concerned::{ConcernedParty, PartyKind, SharedCause};
 use kraftlint_model::{ClusterRef, Node, NodeRef};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
@@ -63,8 +63,8 @@ impl Finding {
     /// Like [`Finding::topic`] for several topics, each with the span of its problem.
     pub(crate) fn topics<'n>(mut self, all: impl IntoIterator<Item = (&'n Text, Span)>) -> Finding {
         for (name, place) in all {
-            let party = Party::new(Kind::Topic, name.as_str().replace(HOLE, "*"), Some(place));
-            self.parties.all.push(Party { name_parts: name.slice().spans(), ..party });
+            let party = ConcernedParty::new(PartyKind::Topic, name.as_str().replace(HOLE, "*"), Some(place));
+            self.parties.all.push(ConcernedParty { name_parts: name.slice().spans(), ..party });
         }
         self
     }
@@ -72,13 +72,13 @@ impl Finding {
     /// Like [`Finding::topics`] for topics that a running cluster has listed.
     pub(crate) fn listed_topics<'n>(mut self, all: impl IntoIterator<Item = (&'n str, Span)>) -> Finding {
         for (name, place) in all {
-            self.parties.all.push(Party::new(Kind::Topic, name.to_owned(), Some(place)));
+            self.parties.all.push(ConcernedParty::new(PartyKind::Topic, name.to_owned(), Some(place)));
         }
         self
     }
 
     /// Records the client that the finding is about, for baselines. A finding on the client's own line does not need this.
-    pub(crate) fn caller(mut self, caller: Caller) -> Finding {
+    pub(crate) fn caller(mut self, caller: CallingClient) -> Finding {
         self.callers.push(caller);
         self
     }

@@ -5,15 +5,15 @@ use kraftlint_model::Operator;
 /// A task for Kafka's tools, and where to find them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ToolRun {
-    pub(crate) tools: Tools,
+    pub(crate) tools: KafkaTools,
     /// The start of the sentence, such as `For each topic,`. It may be empty.
     pub(crate) lead: &'static str,
-    pub(crate) task: Task,
+    pub(crate) task: AdminTask,
 }
 
 /// What to do with Kafka's tools. An operator does some of it through its resources instead.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Task {
+pub(crate) enum AdminTask {
     /// Any tool that asks a broker. `tool` is `features` for `kafka-features.sh`.
     Command {
         tool: &'static str,
@@ -46,9 +46,9 @@ pub(crate) enum Task {
     },
 }
 
-impl Task {
-    pub(crate) fn command(tool: &'static str, arguments: impl Into<String>) -> Task {
-        Task::Command { tool, arguments: arguments.into() }
+impl AdminTask {
+    pub(crate) fn command(tool: &'static str, arguments: impl Into<String>) -> AdminTask {
+        AdminTask::Command { tool, arguments: arguments.into() }
     }
 }
 
@@ -56,8 +56,8 @@ impl Task {
 ///
 /// This does not refer to the node, because the cluster that runs may be that of an earlier revision.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Tools {
-    pub(crate) shell: Shell,
+pub(crate) struct KafkaTools {
+    pub(crate) shell: CommandLocation,
     /// With a slash at the end; empty if the tools are in `PATH`, or their folder is unknown.
     pub(crate) folder: String,
     /// `.sh`, except in Confluent's packages.
@@ -73,7 +73,7 @@ pub(crate) struct Tools {
 
 /// Where one types a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Shell {
+pub(crate) enum CommandLocation {
     Host,
     /// The container of this node.
     Container(String),
@@ -84,7 +84,7 @@ pub(crate) enum Shell {
 
 /// A step in bringing changed files into effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Apply {
+pub(crate) enum ApplyStep {
     /// Apply them so that old and new nodes never run together.
     AllAtOnce,
     /// Apply a change for which no node has to restart, such as another number of replicas.

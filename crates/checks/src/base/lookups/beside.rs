@@ -4,7 +4,7 @@ use crate::base::lookups::links::clusters_at;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::Link;
+use kraftlint_model::NeighbourConnection;
 
 /// The programs beside the brokers of a cluster.
 pub(crate) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
@@ -29,7 +29,7 @@ pub(crate) fn servers(neighbour: &Neighbour) -> Option<&str> {
 }
 
 /// Does a connection lead to this cluster?
-pub(crate) fn leads_to(cx: &OneCluster<'_>, neighbour: &Neighbour, link: &Link<'_>) -> bool {
+pub(crate) fn leads_to(cx: &OneCluster<'_>, neighbour: &Neighbour, link: &NeighbourConnection<'_>) -> bool {
     clusters_at(cx.model, neighbour, link, |node| cx.cluster_of(node)).contains(&cx.at)
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn may_get_elsewhere(cx: &Context<'_>, application: &Neighbour, key: 
     let is_in_setup = |other: &Neighbour| setup.is_empty() || path::is_below(&other.folder, setup);
     let mut others = cx.model.neighbours.iter().filter(|n| n.program.name == SPRING && is_in_setup(n));
     others.any(|other| other.settings.iter().any(|s| bare(s.key()).ends_with(&wanted)))
-        || cx.model.is_in_doubt(application, Aspect::Settings, key)
+        || cx.model.is_in_doubt(application, DoubtAspect::Settings, key)
 }
 
 /// May its container get variables that the files do not show?

@@ -1,22 +1,22 @@
 //! How a node connects to the controllers or to other brokers: listener, protocol and login.
 
-use crate::base::diagnostic::traits::Harm;
-use crate::base::finding::Damage;
+use crate::base::diagnostic::traits::ClusterHarm;
+use crate::base::finding::ClusterDamage;
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_model::{Model, Node, OwnLogin};
 use kraftlint_reading::text::Slice;
 
 /// The other side of a connection between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Side {
+pub(crate) enum CalledRole {
     Controllers,
     Brokers,
 }
 
 /// How a node connects to the controllers, or a broker to the other brokers.
-pub(crate) struct Call<'n> {
+pub(crate) struct NodeCall<'n> {
     pub(crate) node: &'n Node,
-    pub(crate) side: Side,
+    pub(crate) side: CalledRole,
     /// The listener's name on this node, in upper case.
     pub(crate) listener: String,
     pub(crate) protocol: &'static str,
@@ -26,24 +26,24 @@ pub(crate) struct Call<'n> {
     pub(crate) key: &'n str,
 }
 
-impl<'n> Call<'n> {
+impl<'n> NodeCall<'n> {
     /// What follows if `server` turns it away.
-    pub(crate) fn refused_by(&self, server: &Node) -> Damage {
+    pub(crate) fn refused_by(&self, server: &Node) -> ClusterDamage {
         match self.side {
-            Side::Controllers => Damage::Refuses { caller: self.node.at, server: server.at },
-            Side::Brokers => Harm::NoReplication.into(),
+            CalledRole::Controllers => ClusterDamage::Refuses { caller: self.node.at, server: server.at },
+            CalledRole::Brokers => ClusterHarm::NoReplication.into(),
         }
     }
 
     /// `None` if a part of it is unknown.
-    pub(crate) fn of(side: Side, node: &'n Node) -> Option<Call<'n>> {
+    pub(crate) fn of(side: CalledRole, node: &'n Node) -> Option<NodeCall<'n>> {
         let (listener, named) = match side {
-            Side::Controllers => {
+            CalledRole::Controllers => {
                 let (setting, names) = node.controller_names()?;
                 let name = names.iter().next()?;
                 (name.known()?.to_uppercase(), Some((name, setting.key())))
             }
-            Side::Brokers => {
+            CalledRole::Brokers => {
                 let listener = node.inter_broker()?.name().to_owned();
                 let (setting, listeners) = node.listeners()?;
                 let place = listeners.named(&listener).map(|l| (l.entry, setting.key()));
@@ -52,14 +52,14 @@ impl<'n> Call<'n> {
         };
         let mapped = node.protocols().and_then(|(s, map)| Some((map.get(&listener)?.entry, s.key())));
         let (place, key) = mapped.or(named)?;
-        Some(Call { node, side, protocol: node.protocol_of(&listener)?, listener, place, key })
+        Some(NodeCall { node, side, protocol: node.protocol_of(&listener)?, listener, place, key })
     }
 
     /// Whether this node also answers such calls.
     pub(crate) fn is_answered(&self) -> bool {
         match self.side {
-            Side::Controllers => self.node.is_controller(),
-            Side::Brokers => self.node.is_broker(),
+            CalledRole::Controllers => self.node.is_controller(),
+            CalledRole::Brokers => self.node.is_broker(),
         }
     }
 
@@ -69,8 +69,8 @@ impl<'n> Call<'n> {
             return None;
         }
         let lookup = self.node.lookup(match self.side {
-            Side::Controllers => "sasl.mechanism.controller.protocol",
-            Side::Brokers => "sasl.mechanism.inter.broker.protocol",
+            CalledRole::Controllers => "sasl.mechanism.controller.protocol",
+            CalledRole::Brokers => "sasl.mechanism.inter.broker.protocol",
         });
         Some((lookup.known()?, lookup.set()))
     }
@@ -82,10 +82,10 @@ impl<'n> Call<'n> {
     }
 
     /// Whether it goes to the node of `other`: both run at the same time and are not two versions of one node.
-    pub(crate) fn reaches(&self, model: &Model, other: &Call<'_>) -> bool {
+    pub(crate) fn reaches(&self, model: &Model, other: &NodeCall<'_>) -> bool {
         if self.node == other.node {
             // A broker also connects to the controller in its own process, but a controller not to itself.
-            return self.side == Side::Controllers && other.node.is_broker();
+            return self.side == CalledRole::Controllers && other.node.is_broker();
         }
         let ids = self.node.id().zip(other.node.id());
         ids.is_some_and(|(a, b)| a != b) && model.together(self.node, other.node)
@@ -94,8 +94,8 @@ impl<'n> Call<'n> {
     /// The listeners of this node for calls to this side, with their protocols. `None` if a part is unknown.
     pub(crate) fn listeners(&self) -> Option<Vec<(String, &'static str)>> {
         let listeners = match self.side {
-            Side::Controllers => self.node.controller_listeners()?,
-            Side::Brokers => self.node.advertised_listeners().iter().map(|a| a.opened).collect(),
+            CalledRole::Controllers => self.node.controller_listeners()?,
+            CalledRole::Brokers => self.node.advertised_listeners().iter().map(|a| a.opened).collect(),
         };
         let all = listeners.iter().map(|l| Some((l.name.to_owned(), self.node.protocol_of(l.name)?)));
         all.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())
@@ -108,7 +108,7 @@ impl<'n> Call<'n> {
 }
 
 /// The calls of these nodes, as far as they are known.
-pub(crate) fn calls<'n>(nodes: impl Iterator<Item = &'n Node>, side: Side) -> Vec<Call<'n>> {
-    let nodes = nodes.filter(|n| side == Side::Controllers || n.is_broker());
-    nodes.filter_map(|node| Call::of(side, node)).collect()
+pub(crate) fn calls<'n>(nodes: impl Iterator<Item = &'n Node>, side: CalledRole) -> Vec<NodeCall<'n>> {
+    let nodes = nodes.filter(|n| side == CalledRole::Controllers || n.is_broker());
+    nodes.filter_map(|node| NodeCall::of(side, node)).collect()
 }

@@ -15,12 +15,12 @@ pub(crate) const DEFAULT_REQUEST: i64 = 1_048_576;
 pub(crate) const DEFAULT_BUFFER: i64 = 33_554_432;
 
 /// The producer or the consumer of a client.
-pub(crate) struct Side<'m> {
+pub(crate) struct ClientRole<'m> {
     pub(crate) name: &'m str,
     settings: &'m KafkaSettings,
 }
 
-impl<'m> Side<'m> {
+impl<'m> ClientRole<'m> {
     /// The known text of a key.
     pub(crate) fn text(&self, key: &str) -> Option<&'m str> {
         Some(self.settings.get(key)?.value.known()?.trim())
@@ -31,9 +31,9 @@ pub(crate) fn clients<'m>(
     cx: &Context<'m>,
     cluster: &'m Cluster,
     kind: ClientKind,
-) -> impl Iterator<Item = Side<'m>> + use<'m> {
+) -> impl Iterator<Item = ClientRole<'m>> + use<'m> {
     let model = cx.model;
-    let side = |client: &'m Client, settings| Side { name: client.name.as_str(), settings };
+    let side = |client: &'m Client, settings| ClientRole { name: client.name.as_str(), settings };
     cluster
         .clients
         .iter()
@@ -45,16 +45,16 @@ pub(crate) fn clients<'m>(
 pub(crate) fn workers<'m>(
     cx: &Context<'m>,
     cluster: &'m Cluster,
-) -> impl Iterator<Item = Side<'m>> + use<'m> {
+) -> impl Iterator<Item = ClientRole<'m>> + use<'m> {
     let model = cx.model;
     let neighbours = cluster.neighbours.iter().filter_map(|n| model.neighbours.get(*n));
     neighbours
         .filter(|n| connect::is_worker(n.program) && n.get("config.storage.topic").is_some())
-        .map(|n| Side { name: &n.name, settings: &n.settings })
+        .map(|n| ClientRole { name: &n.name, settings: &n.settings })
 }
 
 /// The value that a client sets for a key.
-pub(crate) fn written<'m>(client: &Side<'m>, key: &str) -> Option<(i64, &'m Setting)> {
+pub(crate) fn written<'m>(client: &ClientRole<'m>, key: &str) -> Option<(i64, &'m Setting)> {
     let setting = client.settings.get(key)?;
     Some((number(setting.value.known()?)?, setting))
 }
@@ -66,7 +66,7 @@ pub(crate) fn may_set_limit(cx: &Context<'_>, client: &Client) -> bool {
         return true;
     }
 
-    let mut doubts = cx.model.doubts_about(client, Aspect::Settings);
+    let mut doubts = cx.model.doubts_about(client, DoubtAspect::Settings);
     if doubts.any(|doubt| doubt.subject.as_deref().is_none_or(is_message_size_limit)) {
         return true;
     }

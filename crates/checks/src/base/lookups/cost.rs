@@ -79,7 +79,7 @@ pub(crate) fn matters_in_chart(path: &str) -> bool {
 
 /// Is it one of Kafka's keys that do not matter? Nothing is known about those of other programs.
 pub(crate) fn is_tuning(key: &str) -> bool {
-    Scope::ALL.into_iter().any(|scope| !catalog::defs(scope, key).is_empty()) && !matters(key)
+    ConfigScope::ALL.into_iter().any(|scope| !catalog::defs(scope, key).is_empty()) && !matters(key)
 }
 
 /// Is it costly that `key` has its `actual` value, and not the `wanted` one?
@@ -89,7 +89,7 @@ pub(crate) fn is_costly(key: &str, wanted: &str, actual: Option<&str>) -> bool {
     }
 
     // Whatever applies, a default that is written out asks for nothing special.
-    let default = || Scope::ALL.into_iter().find_map(|scope| catalog::defs(scope, key).last());
+    let default = || ConfigScope::ALL.into_iter().find_map(|scope| catalog::defs(scope, key).last());
     let Some(actual) = actual.or_else(|| default()?.default.value()) else { return true };
     let (wanted, actual) = (wanted.trim(), actual.trim());
     if LIMITS.contains(&key) { may_exceed(wanted, actual) } else { !wanted.eq_ignore_ascii_case(actual) }

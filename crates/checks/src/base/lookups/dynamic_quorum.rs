@@ -2,8 +2,8 @@
 
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::Formatting;
-use kraftlint_model::network::links::{Barrier, Link, Source, Way};
+use kraftlint_knowledge::image::EntrypointFormatting;
+use kraftlint_model::network::links::{AddressSource, LinkBarrier, LinkOutcome, NodeLink};
 
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 
@@ -25,7 +25,7 @@ pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
 
 /// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
 pub(crate) fn image_needs_voters(node: &Node) -> bool {
-    if node.image.facts.formatting != Formatting::Plain || !node.formats.is_empty() {
+    if node.image.facts.formatting != EntrypointFormatting::Plain || !node.formats.is_empty() {
         return false;
     }
     // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
@@ -35,8 +35,9 @@ pub(crate) fn image_needs_voters(node: &Node) -> bool {
 }
 
 /// Does the controller list itself with another port than this bootstrap server has, and is that port open?
-pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
-    let (Some(to), Source::BootstrapServer, true) = (link.to, link.asked.source, link.is_identified) else {
+pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
+    let (Some(to), AddressSource::BootstrapServer, true) = (link.to, link.asked.source, link.is_identified)
+    else {
         return false;
     };
     let mut own = cx
@@ -46,6 +47,10 @@ pub(crate) fn has_other_port(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
         .filter(|own| own.to == link.to && own.asked.host() == link.asked.host());
     own.any(|own| {
         own.asked.port() != link.asked.port()
-            && matches!(own.way, Way::Reaches(..) | Way::Blocked(Barrier::WrongPort { through: Some(_), .. }))
+            && matches!(
+                own.way,
+                LinkOutcome::Reaches(..)
+                    | LinkOutcome::Blocked(LinkBarrier::WrongPort { through: Some(_), .. })
+            )
     })
 }

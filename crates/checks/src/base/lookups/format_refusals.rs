@@ -1,29 +1,35 @@
 //! What `kafka-storage format` refuses, release by release.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
-use kraftlint_knowledge::script::Format;
-use kraftlint_model::Meta;
+use kraftlint_knowledge::kafka::storage_tool::{
+    self, FormatError, FormatErrorKind, LogDirectory, StorageToolInput, StorageToolSetting,
+    StoredMetaProperties,
+};
+use kraftlint_knowledge::script::FormatCall;
+use kraftlint_model::MetaProperties;
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.
 pub(crate) fn notices(node: &Node) -> VersionSet {
     let (mut on, formats) = (VersionSet::NONE, node.formats.iter().filter(|f| !f.looks_for_meta));
     for (fault, releases) in formats.flat_map(|f| faults(node, f).0) {
-        if matches!(fault.kind, Kind::Directory(_)) && fault.at.is_some() {
+        if matches!(fault.kind, FormatErrorKind::Directory(_)) && fault.at.is_some() {
             on = on.or(releases);
         }
     }
     on
 }
 
-pub(crate) fn faults<'n>(node: &'n Node, format: &Format) -> (Vec<(Fault, VersionSet)>, Vec<&'n Meta>) {
+pub(crate) fn faults<'n>(
+    node: &'n Node,
+    format: &FormatCall,
+) -> (Vec<(FormatError, VersionSet)>, Vec<&'n MetaProperties>) {
     let (dirs, metas) = directories(node);
     let setting = |key: &str| match node.settings.get(key) {
-        Some(setting) => setting.value.known().map_or(Setting::Unknown, Setting::Known),
-        None if node.incomplete.is_some() => Setting::Unknown,
-        None => Setting::Unset,
+        Some(setting) => setting.value.known().map_or(StorageToolSetting::Unknown, StorageToolSetting::Known),
+        None if node.incomplete.is_some() => StorageToolSetting::Unknown,
+        None => StorageToolSetting::Unset,
     };
-    let server = Server {
+    let server = StorageToolInput {
         roles: node.roles(),
         id: node.id(),
         has_voters: node.has_static_voters(),
@@ -52,7 +58,7 @@ pub(crate) fn log_dirs(node: &Node) -> Vec<&str> {
 }
 
 /// The log directories, and the `meta.properties` found for some of them.
-fn directories(node: &Node) -> (Vec<Directory<'_>>, Vec<&Meta>) {
+fn directories(node: &Node) -> (Vec<LogDirectory<'_>>, Vec<&MetaProperties>) {
     let mut paths = log_dirs(node);
     let metadata = node.settings.get("metadata.log.dir").and_then(|s| s.value.known());
     paths.extend(metadata.map(str::trim));
@@ -71,14 +77,14 @@ fn directories(node: &Node) -> (Vec<Directory<'_>>, Vec<&Meta>) {
         }
         metas.extend(meta);
 
-        let stored = meta.map(|m| Stored {
+        let stored = meta.map(|m| StoredMetaProperties {
             version: m.version.as_ref(),
             cluster_id: m.cluster_id.as_ref(),
             node_id: m.node_id.as_ref(),
             broker_id: m.broker_id.as_ref(),
             directory_id: m.directory_id.as_ref(),
         });
-        directories.push(Directory { path: dir, meta: stored });
+        directories.push(LogDirectory { path: dir, meta: stored });
     }
     (directories, metas)
 }

@@ -52,5 +52,5 @@ pub(crate) fn spread(
 
 /// Grades a slip that the first election makes up for: the leader tells all nodes who votes, and where.
 pub(crate) fn outlived(finding: Finding) -> Finding {
-    finding.severity(Severity::Warning).effect(Effect::Misbehaves, None).harm(Harm::None).breaks(&[])
+    finding.severity(Severity::Warning).effect(Effect::Misbehaves, None).harm(ClusterHarm::None).breaks(&[])
 }

@@ -1,6 +1,6 @@
 //! The command of a health check: which Kafka tools it may use, and what decides its result.
 
-use kraftlint_reading::container::Words;
+use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::text::{HOLE, Text};
 
 /// The Kafka tools that health checks use, without `.sh`.
@@ -20,7 +20,7 @@ pub(crate) const TOOLS: [&str; 11] = [
 
 /// Does one command alone decide the result of a health check? There may also be an alternative, another command, a pipe or a background
 /// job.
-pub(crate) fn is_one_command(test: &Words) -> bool {
+pub(crate) fn is_one_command(test: &CommandWords) -> bool {
     let is_plain = |text: &str| {
         let substitutes = text.contains('$') && text.contains("$(");
         !substitutes && !text.contains(['|', ';', '&', '`', '\n', '!', HOLE])
@@ -32,7 +32,7 @@ pub(crate) fn is_one_command(test: &Words) -> bool {
 }
 
 /// The text of a health check without what does not change its result: `|| exit 1` with any code but 0, and `2>&1`.
-pub(crate) fn without_exit(test: &Words) -> String {
+pub(crate) fn without_exit(test: &CommandWords) -> String {
     let text = test.words.iter().map(Text::as_str).collect::<Vec<_>>().join(" ").replace("2>&1", "");
     let fails = |end: &str| {
         let code = end.trim().trim_end_matches(';').strip_prefix("exit ");

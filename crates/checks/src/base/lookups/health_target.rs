@@ -5,7 +5,7 @@ use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::voter;
 
 /// The command without whose success the check fails.
-pub(crate) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {
+pub(crate) fn deciding<'s>(test: &CommandWords, script: &'s Script) -> Option<&'s Command> {
     if is_one_command(test) {
         return only(script);
     }
@@ -67,23 +67,23 @@ pub(crate) fn tool(command: &Command) -> Option<&str> {
 }
 
 /// An address that the check connects to.
-pub(crate) struct Asked<'c> {
+pub(crate) struct HealthCheckTarget<'c> {
     pub(crate) place: Slice<'c>,
     pub(crate) host: &'c str,
     pub(crate) port: u16,
 }
 
 /// The addresses after `--bootstrap-server`, or those that `nc`, `/dev/tcp` and `cub kafka-ready` get.
-pub(crate) fn asked(command: &Command) -> Option<Vec<Asked<'_>>> {
+pub(crate) fn asked(command: &Command) -> Option<Vec<HealthCheckTarget<'_>>> {
     let words: Vec<&Text> = command.words.iter().map(|w| &w.text).collect();
     if path::file_name(words.first()?.as_str()) == "nc" {
         let [.., host, port] = words.as_slice() else { return None };
         let port = port.known()?.parse().ok()?;
-        return Some(vec![Asked { place: host.slice(), host: host.known()?, port }]);
+        return Some(vec![HealthCheckTarget { place: host.slice(), host: host.known()?, port }]);
     }
     if let Some(file) = command.writes.iter().find(|file| file.as_str().starts_with("/dev/tcp/")) {
         let (host, port) = file.known()?.strip_prefix("/dev/tcp/")?.split_once('/')?;
-        return Some(vec![Asked { place: file.slice(), host, port: port.parse().ok()? }]);
+        return Some(vec![HealthCheckTarget { place: file.slice(), host, port: port.parse().ok()? }]);
     }
     let is_cub = words.get(1).is_some_and(|word| word.as_str() == "kafka-ready");
     if !is_cub {
@@ -95,7 +95,7 @@ pub(crate) fn asked(command: &Command) -> Option<Vec<Asked<'_>>> {
     let read = voter::bootstrap_servers(value);
     let servers = read.iter().map(|server| {
         let address = server.address.as_ref()?;
-        Some(Asked { place: server.entry, host: address.host.known()?, port: address.port()? })
+        Some(HealthCheckTarget { place: server.entry, host: address.host.known()?, port: address.port()? })
     });
     servers.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())
 }

@@ -1,7 +1,7 @@
 //! The size of a Java heap.
 
 use crate::base::prelude::*;
-use kraftlint_reading::size::Units;
+use kraftlint_reading::size::SizeNotation;
 
 pub(crate) const MEBIBYTE: u64 = 1 << 20;
 
@@ -29,7 +29,7 @@ pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
 pub(crate) fn heap(options: &str) -> Option<u64> {
     let mut sizes =
         options.split_whitespace().filter_map(|o| o.trim_matches(['"', '\'']).strip_prefix("-Xmx"));
-    Units::Docker.bytes(sizes.next_back()?)
+    SizeNotation::Docker.bytes(sizes.next_back()?)
 }
 
 /// `1.5 GiB`, `768 MiB`.

@@ -13,7 +13,7 @@ pub(crate) const VARIABLES: [&str; 7] = [
 ];
 
 /// What opens the port.
-pub(crate) enum Opener {
+pub(crate) enum PortOpener {
     Jmx,
     /// With its port, if the options show one.
     Agent(Option<u16>),
@@ -21,13 +21,13 @@ pub(crate) enum Opener {
 }
 
 /// What one of the [`VARIABLES`] starts with this value.
-pub(crate) fn opener(name: &str, value: &str) -> Option<Opener> {
+pub(crate) fn opener(name: &str, value: &str) -> Option<PortOpener> {
     match name {
         _ if value.trim().is_empty() => None,
-        "JMX_PORT" => Some(Opener::Jmx),
-        "KAFKA_DEBUG" => Some(Opener::Debugger),
-        _ if value.contains("jmxremote.port=") => Some(Opener::Jmx),
-        _ if value.contains("-javaagent:") => Some(Opener::Agent(agent_port(value))),
+        "JMX_PORT" => Some(PortOpener::Jmx),
+        "KAFKA_DEBUG" => Some(PortOpener::Debugger),
+        _ if value.contains("jmxremote.port=") => Some(PortOpener::Jmx),
+        _ if value.contains("-javaagent:") => Some(PortOpener::Agent(agent_port(value))),
         _ => None,
     }
 }

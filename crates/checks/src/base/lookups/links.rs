@@ -1,7 +1,9 @@
 //! Which clusters the connections of a neighbour lead to.
 
 use kraftlint_knowledge::neighbour::mirror_maker;
-use kraftlint_model::{Client, ClusterRef, Link, Model, Neighbour, Node, ProcessRef, Resolved};
+use kraftlint_model::{
+    Client, ClusterRef, Model, Neighbour, NeighbourConnection, Node, ProcessRef, ResolvedHost,
+};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::path;
 
@@ -16,7 +18,7 @@ pub(crate) fn hosts(servers: &kraftlint_reading::text::Text) -> impl Iterator<It
 pub(crate) fn clusters_at(
     model: &Model,
     neighbour: &Neighbour,
-    link: &Link<'_>,
+    link: &NeighbourConnection<'_>,
     cluster_of: impl Fn(&Node) -> Option<ClusterRef>,
 ) -> Vec<ClusterRef> {
     // Many clusters have a node called `kafka`. Without containers, folders side by side are often machines.
@@ -31,8 +33,8 @@ pub(crate) fn clusters_at(
     };
     let from = neighbour.process.or_else(|| container_of_mirror(model, neighbour, link));
     let nodes = |host: String| match model.resolve_from(from, &host) {
-        Resolved::Node(node) => vec![node],
-        Resolved::Outside(host) => {
+        ResolvedHost::Node(node) => vec![node],
+        ResolvedHost::Outside(host) => {
             let claimed = model.claimed(&host).iter().filter_map(|n| model.node(*n));
             let mut found: Vec<&Node> =
                 claimed.filter(|node| host.contains(['.', ':']) || is_near(node)).collect();
@@ -48,7 +50,11 @@ pub(crate) fn clusters_at(
 }
 
 /// The container that runs with the file of a MirrorMaker. It may reach clusters of other projects.
-fn container_of_mirror(model: &Model, neighbour: &Neighbour, link: &Link<'_>) -> Option<ProcessRef> {
+fn container_of_mirror(
+    model: &Model,
+    neighbour: &Neighbour,
+    link: &NeighbourConnection<'_>,
+) -> Option<ProcessRef> {
     if neighbour.program.name != mirror_maker::PROGRAM.name {
         return None;
     }

@@ -17,7 +17,7 @@ fn runs_automq(cx: &Context<'_>, node: &Node) -> bool {
 
     match node.built.as_ref().map(|built| &built.base).or(cx.image_of(node)) {
         // Its own configuration files turn the switch on.
-        Some(image) if Reference::parse(image.as_str()).name.starts_with("automq") => !says("false"),
+        Some(image) if ImageReference::parse(image.as_str()).name.starts_with("automq") => !says("false"),
         // Kafka ignores the key.
         Some(_) if node.image_known && node.built.is_none() => false,
         _ => says("true"),

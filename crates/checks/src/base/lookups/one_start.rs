@@ -49,7 +49,7 @@ fn names_several_hosts(cx: &OneCluster<'_>) -> bool {
     for link in &cx.links.listed {
         let host = link.asked.address.host;
         let is_container =
-            |name| matches!(cx.model.resolve(link.from, name), Resolved::Own | Resolved::Node(_));
+            |name| matches!(cx.model.resolve(link.from, name), ResolvedHost::Own | ResolvedHost::Node(_));
         if !host.known().is_some_and(is_container) {
             hosts.insert(with_variables(cx.model, host));
         }

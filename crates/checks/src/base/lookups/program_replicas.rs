@@ -2,21 +2,21 @@
 
 use super::beside::leads_to;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::{Created, Topic};
+use kraftlint_knowledge::neighbour::{ProgramTopic, TopicCreationTime};
 
 /// The replication factor that the program asks for; `None` if it is unknown or does not matter here.
 pub(crate) fn factor<'n>(
     cx: &OneCluster<'_>,
     neighbour: &'n Neighbour,
-    topic: &Topic,
+    topic: &ProgramTopic,
 ) -> Option<(u32, Option<&'n Setting>)> {
     let is_created = match topic.created {
-        Created::Always | Created::Capped => true,
-        Created::With(key) => {
+        TopicCreationTime::Always | TopicCreationTime::Capped => true,
+        TopicCreationTime::With(key) => {
             neighbour.get(key).is_some_and(|s| !s.value.as_str().trim().eq_ignore_ascii_case("false"))
         }
-        Created::AtSource => is_source(cx, neighbour),
-        Created::AtTarget => is_target(cx, neighbour),
+        TopicCreationTime::AtSource => is_source(cx, neighbour),
+        TopicCreationTime::AtTarget => is_target(cx, neighbour),
     };
     // A single cluster or flow may have a value of its own. `heartbeats.topic.replication.factor` is another topic's.
     let is_other = |key: &str| {

@@ -3,21 +3,21 @@
 use crate::base::prelude::*;
 
 /// The projects that the nodes of one kind belong to.
-pub(crate) struct Projects<'m> {
+pub(crate) struct NodeProjects<'m> {
     /// Two nodes of different projects.
     two: Option<[&'m Node; 2]>,
 }
 
-impl<'m> Projects<'m> {
+impl<'m> NodeProjects<'m> {
     pub(crate) fn new(
         cx: &Context<'m>,
         cluster: &'m Cluster,
         wanted: impl Fn(&Node) -> bool,
-    ) -> Projects<'m> {
+    ) -> NodeProjects<'m> {
         let mut nodes = cx.model.placed_nodes(cluster).filter(|n| wanted(n));
         let first = nodes.next();
         let second = first.and_then(|a| nodes.find(|b| a.project() != b.project()));
-        Projects { two: first.zip(second).map(|(a, b)| [a, b]) }
+        NodeProjects { two: first.zip(second).map(|(a, b)| [a, b]) }
     }
 
     /// A node of another project than `node`'s.

@@ -6,19 +6,19 @@ use kraftlint_knowledge::script::ScramUser;
 
 /// How a user is created differently from its login.
 #[derive(Clone, Copy)]
-pub(crate) enum Difference {
+pub(crate) enum ScramUserDifference {
     Password,
     Mechanism,
 }
 
-impl Difference {
+impl ScramUserDifference {
     /// What follows "is created", and the advice.
     pub(crate) fn words(self, mechanism: &str) -> (String, &'static str) {
         match self {
-            Difference::Password => {
+            ScramUserDifference::Password => {
                 ("with a different password".to_owned(), "Use the same password in both places.")
             }
-            Difference::Mechanism => {
+            ScramUserDifference::Mechanism => {
                 (format!("without a password for {mechanism}"), "Create the user for this mechanism, too.")
             }
         }
@@ -36,7 +36,7 @@ pub(crate) fn difference(
     user: &str,
     mechanism: &str,
     password: Option<&str>,
-) -> Option<(Span, Difference)> {
+) -> Option<(Span, ScramUserDifference)> {
     let password = password.filter(|p| !p.contains('$') && !placeholder::is_in(p));
     let fitting = || creating(cx, user).filter(|u| may_be(&u.mechanism, mechanism));
     if fitting().any(|u| password.is_none_or(|password| may_be(&u.password, password))) {
@@ -44,20 +44,20 @@ pub(crate) fn difference(
     }
     let is_here = |u: &&ScramUser| u.name.is_some() && !u.password.as_deref().is_some_and(placeholder::is_in);
     match fitting().next() {
-        Some(_) => Some((fitting().find(is_here)?.span, Difference::Password)),
-        None => Some((creating(cx, user).find(is_here)?.span, Difference::Mechanism)),
+        Some(_) => Some((fitting().find(is_here)?.span, ScramUserDifference::Password)),
+        None => Some((creating(cx, user).find(is_here)?.span, ScramUserDifference::Mechanism)),
     }
 }
 
 /// Stores a password in a cluster that runs. The user fills in what is unknown, or not safe to paste.
-pub(crate) fn create(mechanism: Option<&str>, user: Option<&str>) -> Task {
+pub(crate) fn create(mechanism: Option<&str>, user: Option<&str>) -> AdminTask {
     let is_plain = |word: &&str| word.chars().all(|c| c.is_alphanumeric() || "-_.@".contains(c));
     let mechanism = mechanism.filter(is_plain).unwrap_or("MECHANISM");
     let user = user.filter(is_plain).unwrap_or("USER");
 
     let alter =
         format!("--alter --entity-type users --entity-name {user} --add-config '{mechanism}=[password=…]'");
-    Task::command("configs", alter)
+    AdminTask::command("configs", alter)
 }
 
 fn may_be(part: &Option<String>, value: &str) -> bool {

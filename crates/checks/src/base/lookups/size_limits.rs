@@ -16,22 +16,22 @@ pub(crate) const DEFAULT_SOCKET_REQUEST: i64 = 104_857_600;
 
 /// A limit in bytes, and what set it.
 #[derive(Clone, Copy)]
-pub(crate) struct Limit<'m> {
+pub(crate) struct ByteLimit<'m> {
     pub(crate) bytes: i64,
     /// The setting, when it is written.
     pub(crate) setting: Option<&'m Setting>,
 }
 
 /// A broker's value of a key, set or by default.
-pub(crate) fn limit<'m>(node: &'m Node, key: &str) -> Option<Limit<'m>> {
+pub(crate) fn limit<'m>(node: &'m Node, key: &str) -> Option<ByteLimit<'m>> {
     let lookup = match node.lookup(key) {
         // Assume that the image keeps Kafka's default. The engine names that guess.
-        Lookup::Unknown(None) if node.unknown_image.is_some() => {
-            Lookup::default_of(Scope::Server, key, node.versions)
+        SettingLookup::Unknown(None) if node.unknown_image.is_some() => {
+            SettingLookup::default_of(ConfigScope::Server, key, node.versions)
         }
         lookup => lookup,
     };
-    Some(Limit { bytes: number(lookup.known()?)?, setting: lookup.set() })
+    Some(ByteLimit { bytes: number(lookup.known()?)?, setting: lookup.set() })
 }
 
 pub(crate) fn number(text: &str) -> Option<i64> {
@@ -63,7 +63,7 @@ pub(crate) struct BrokerLimit<'m> {
 
 impl<'m> BrokerLimit<'m> {
     pub(crate) fn set_by_user(&self) -> Option<&'m Setting> {
-        self.setting.filter(|setting| setting.origin != Origin::Image)
+        self.setting.filter(|setting| setting.origin != SettingOrigin::Image)
     }
 }
 
@@ -71,7 +71,7 @@ impl<'m> BrokerLimit<'m> {
 pub(crate) fn broker_limits<'m>(brokers: &[&'m Node], key: &str) -> Vec<BrokerLimit<'m>> {
     let mut limits = Vec::new();
     for node in brokers {
-        if let Some(Limit { bytes, setting }) = limit(node, key) {
+        if let Some(ByteLimit { bytes, setting }) = limit(node, key) {
             limits.push(BrokerLimit { node, bytes, setting });
         }
     }
@@ -106,7 +106,7 @@ pub(crate) fn topic_limits<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<To
 }
 
 /// The smallest limit among brokers.
-pub(crate) fn smallest<'m>(brokers: &[&'m Node], key: &str) -> Option<(&'m Node, Limit<'m>)> {
+pub(crate) fn smallest<'m>(brokers: &[&'m Node], key: &str) -> Option<(&'m Node, ByteLimit<'m>)> {
     let limits = brokers.iter().filter_map(|n| Some((*n, limit(n, key)?)));
     limits.min_by_key(|(_, l)| l.bytes)
 }

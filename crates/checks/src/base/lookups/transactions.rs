@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::KSQLDB;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::Feature;
+use kraftlint_model::ClientFeature;
 
 /// The place at which a program asks for them.
 pub(crate) fn user(cx: &OneCluster<'_>) -> Option<Span> {
@@ -29,8 +29,8 @@ pub(crate) fn user(cx: &OneCluster<'_>) -> Option<Span> {
     setting
         .map(|setting| setting.place().span())
         .or_else(|| in_variable(cx))
-        .or_else(|| in_code(cx, Feature::FlinkSink))
-        .or_else(|| in_code(cx, Feature::Transactions))
+        .or_else(|| in_code(cx, ClientFeature::FlinkSink))
+        .or_else(|| in_code(cx, ClientFeature::Transactions))
 }
 
 fn clients<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Client> + use<'m> {
@@ -47,7 +47,7 @@ fn in_variable(cx: &OneCluster<'_>) -> Option<Span> {
 }
 
 /// The place at which the code of a program asks for a feature.
-pub(crate) fn in_code(cx: &OneCluster<'_>, wanted: Feature) -> Option<Span> {
+pub(crate) fn in_code(cx: &OneCluster<'_>, wanted: ClientFeature) -> Option<Span> {
     let mut all = clients(cx).flat_map(|client| &client.application.features);
     all.find(|(feature, _)| *feature == wanted).map(|(_, place)| *place)
 }

@@ -2,19 +2,19 @@
 
 use kraftlint_knowledge::kafka::address::is_loopback;
 use kraftlint_knowledge::kafka::setting::Setting;
-use kraftlint_knowledge::kafka::voter::{Voter, Voters};
-use kraftlint_model::kafka::quorum::Address;
-use kraftlint_model::{Model, Node, Resolved, Through};
+use kraftlint_knowledge::kafka::voter::{Voter, VoterList};
+use kraftlint_model::kafka::quorum::ControllerAddress;
+use kraftlint_model::{HostPortTarget, Model, Node, ResolvedHost};
 use kraftlint_reading::hash::HashSet;
 
 /// A node with its voter list.
-pub(crate) struct Listed<'m> {
+pub(crate) struct NodeWithVoters<'m> {
     pub(crate) node: &'m Node,
     pub(crate) setting: &'m Setting,
-    pub(crate) voters: Voters<'m>,
+    pub(crate) voters: VoterList<'m>,
 }
 
-impl<'m> Listed<'m> {
+impl<'m> NodeWithVoters<'m> {
     pub(crate) fn node(&self) -> &'m Node {
         self.node
     }
@@ -35,19 +35,19 @@ impl<'m> Listed<'m> {
 }
 
 /// Those of the nodes that have a static voter list.
-pub(crate) fn listed<'m>(nodes: impl Iterator<Item = &'m Node>) -> Vec<Listed<'m>> {
+pub(crate) fn listed<'m>(nodes: impl Iterator<Item = &'m Node>) -> Vec<NodeWithVoters<'m>> {
     let listed = nodes.filter(|node| node.needs_controllers()).filter_map(|node| {
         let (setting, voters) = node.voters()?;
-        (!voters.is_empty()).then_some(Listed { node, setting, voters })
+        (!voters.is_empty()).then_some(NodeWithVoters { node, setting, voters })
     });
     listed.collect()
 }
 
 /// What the address of a voter resolves to on the node that lists it.
-pub(crate) fn leads_to<'m, 'h>(model: &'m Model, from: &Node, voter: &Voter<'h>) -> Resolved<'m, 'h> {
+pub(crate) fn leads_to<'m, 'h>(model: &'m Model, from: &Node, voter: &Voter<'h>) -> ResolvedHost<'m, 'h> {
     match voter.host() {
         Some(host) => model.resolve(from, host),
-        None => Resolved::Unknown,
+        None => ResolvedHost::Unknown,
     }
 }
 
@@ -63,9 +63,9 @@ pub(crate) fn is_own_address(model: &Model, node: &Node, voter: &Voter<'_>) -> b
 /// The same for any host in its settings.
 pub(crate) fn is_own_host(model: &Model, node: &Node, host: &str) -> bool {
     match model.resolve(node, host) {
-        Resolved::Own => !is_loopback(host),
-        Resolved::Outside(host) => model.claims(node, &host),
-        Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
+        ResolvedHost::Own => !is_loopback(host),
+        ResolvedHost::Outside(host) => model.claims(node, &host),
+        ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     }
 }
 
@@ -80,16 +80,19 @@ pub(crate) fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option
 /// Does its list of controllers have the node itself, at the port of a controller listener that it opens?
 pub(crate) fn is_listed_as_controller(model: &Model, node: &Node) -> bool {
     let ports = node.controller_listeners().unwrap_or_default();
-    let is_own = |entry: &Address<'_>| match model.resolve(node, &entry.host) {
-        Resolved::Own => true,
-        Resolved::Outside(host) => {
+    let is_own = |entry: &ControllerAddress<'_>| match model.resolve(node, &entry.host) {
+        ResolvedHost::Own => true,
+        ResolvedHost::Outside(host) => {
             model.claims(node, &host) || entry.id.is_some() && model.claimed(&host).is_empty()
         }
-        Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
+        ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };
-    let is_at_port = |entry: &Address<'_>| {
-        let inner =
-            if let Through::To(_, target) = model.through(node, entry.port) { target } else { entry.port };
+    let is_at_port = |entry: &ControllerAddress<'_>| {
+        let inner = if let HostPortTarget::To(_, target) = model.through(node, entry.port) {
+            target
+        } else {
+            entry.port
+        };
         ports.iter().any(|listener| [Some(entry.port), Some(inner)].contains(&listener.port()))
     };
 

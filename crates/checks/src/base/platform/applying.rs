@@ -5,32 +5,32 @@
 
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_knowledge::strimzi;
-use kraftlint_model::diff::node_inputs::Takes;
+use kraftlint_model::diff::node_inputs::TakesEffect;
 
 /// What becomes of a node, the least first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Applying {
+pub enum ApplyEffect {
     /// It keeps running, and needs no restart.
     ChangesLive,
     /// It keeps running as it was, until somebody restarts it.
-    Ignores(Because),
+    Ignores(NotAppliedReason),
     /// It restarts with the change.
     Recreates,
 }
 
-impl Applying {
+impl ApplyEffect {
     /// Does the node restart while the change is rolled out, by itself or by hand?
     pub fn restarts(self) -> bool {
-        !matches!(self, Applying::ChangesLive | Applying::Ignores(Because::Partition))
+        !matches!(self, ApplyEffect::ChangesLive | ApplyEffect::Ignores(NotAppliedReason::Partition))
     }
 }
 
 /// Why a node does not get a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Because {
+pub enum NotAppliedReason {
     /// Only the content of a mounted file, a ConfigMap or a Secret differs.
     Unnoticed,
     /// Its StatefulSet has the update strategy `OnDelete`.
@@ -43,7 +43,7 @@ pub enum Because {
 
 /// One difference of a node that Kafka itself would only get at a restart.
 #[derive(Debug)]
-pub struct Update<'u> {
+pub struct StaticUpdate<'u> {
     /// The later revision.
     pub model: &'u Model,
     /// The node before the change.
@@ -53,49 +53,55 @@ pub struct Update<'u> {
     /// The key, if it is a setting that differs.
     pub setting: Option<&'u str>,
     /// The most that the changed inputs of the node take.
-    pub takes: Takes,
+    pub takes: TakesEffect,
 }
 
-impl Update<'_> {
+impl StaticUpdate<'_> {
     /// What the platform of the node does with it.
-    pub fn applying(&self) -> Applying {
-        match Form::in_revision(self.model, self.new) {
-            Form::Compose | Form::DockerRun | Form::Workflow | Form::Host | Form::Ansible => self.by_inputs(),
-            Form::CpAnsible => self.with_cp_ansible(),
-            Form::Manifests | Form::Overlay | Form::Chart | Form::BitnamiValues => self.on_kubernetes(),
-            Form::Strimzi => self.with_strimzi(),
-            Form::ConfluentOperator => self.with_confluents_operator(),
+    pub fn applying(&self) -> ApplyEffect {
+        match ConfigForm::in_revision(self.model, self.new) {
+            ConfigForm::Compose
+            | ConfigForm::DockerRun
+            | ConfigForm::Workflow
+            | ConfigForm::Host
+            | ConfigForm::Ansible => self.by_inputs(),
+            ConfigForm::CpAnsible => self.with_cp_ansible(),
+            ConfigForm::Manifests | ConfigForm::Overlay | ConfigForm::Chart | ConfigForm::BitnamiValues => {
+                self.on_kubernetes()
+            }
+            ConfigForm::Strimzi => self.with_strimzi(),
+            ConfigForm::ConfluentOperator => self.with_confluents_operator(),
         }
     }
 
     /// Compose and Kubernetes compare how a container is described, and not the files that it gets.
-    fn by_inputs(&self) -> Applying {
+    fn by_inputs(&self) -> ApplyEffect {
         match self.takes {
-            Takes::ManualRestart => Applying::Ignores(Because::Unnoticed),
-            Takes::NoRestart | Takes::Restart => Applying::Recreates,
+            TakesEffect::ManualRestart => ApplyEffect::Ignores(NotAppliedReason::Unnoticed),
+            TakesEffect::NoRestart | TakesEffect::Restart => ApplyEffect::Recreates,
         }
     }
 
     /// Source: the handlers of its roles `kafka_broker` and `kafka_controller`.
-    fn with_cp_ansible(&self) -> Applying {
+    fn with_cp_ansible(&self) -> ApplyEffect {
         if self.new.handling.is_on_hold {
-            return Applying::Ignores(Because::SkipsRestarts);
+            return ApplyEffect::Ignores(NotAppliedReason::SkipsRestarts);
         }
-        Applying::Recreates
+        ApplyEffect::Recreates
     }
 
-    fn on_kubernetes(&self) -> Applying {
+    fn on_kubernetes(&self) -> ApplyEffect {
         if self.model.pod(self.new).is_some_and(|pod| pod.waits_for_deletion) {
-            return Applying::Ignores(Because::OnDelete);
+            return ApplyEffect::Ignores(NotAppliedReason::OnDelete);
         }
         if self.model.is_held_back(self.new) {
-            return Applying::Ignores(Because::Partition);
+            return ApplyEffect::Ignores(NotAppliedReason::Partition);
         }
         self.by_inputs()
     }
 
     /// Source: `KafkaRoller.java` and `KafkaConfigurationDiff.java`.
-    fn with_strimzi(&self) -> Applying {
+    fn with_strimzi(&self) -> ApplyEffect {
         let Some(key) = self.setting else { return self.by_inputs() };
 
         let group = synonyms::GROUPS.iter().find(|group| group.iter().any(|(own, _)| *own == key));
@@ -103,12 +109,13 @@ impl Update<'_> {
         keys.retain(|key| written(self.old, key) != written(self.new, key));
 
         let is_live = !keys.is_empty() && keys.iter().all(|key| self.strimzi_keeps_running(key));
-        if is_live { Applying::ChangesLive } else { Applying::Recreates }
+        if is_live { ApplyEffect::ChangesLive } else { ApplyEffect::Recreates }
     }
 
     fn strimzi_keeps_running(&self, key: &str) -> bool {
         // For the key of a plugin, it restarts all nodes.
-        let versions = self.new.versions.and(VersionSet::from_bits(catalog::known_in(Scope::Server, key)));
+        let versions =
+            self.new.versions.and(VersionSet::from_bits(catalog::known_in(ConfigScope::Server, key)));
         if versions.is_empty() {
             return false;
         }
@@ -132,7 +139,7 @@ impl Update<'_> {
     }
 
     /// Source: `kraft/dynamic-quorum/README.md` in confluentinc/confluent-kubernetes-examples.
-    fn with_confluents_operator(&self) -> Applying {
+    fn with_confluents_operator(&self) -> ApplyEffect {
         const SERVERS: &str = "controller.quorum.bootstrap.servers";
         let release = self.new.handling.operator_release.as_deref();
         let lists = self.old.settings.get(SERVERS).zip(self.new.settings.get(SERVERS));
@@ -142,7 +149,7 @@ impl Update<'_> {
             && grows
             && release.and_then(MinorRelease::parse) >= Some(MinorRelease::new(3, 3))
         {
-            return Applying::ChangesLive;
+            return ApplyEffect::ChangesLive;
         }
         self.by_inputs()
     }
@@ -150,6 +157,6 @@ impl Update<'_> {
 
 /// The value that the user gives a key; `None` if an operator does.
 fn written<'n>(node: &'n Node, key: &str) -> Option<&'n str> {
-    let setting = node.settings.get(key).filter(|setting| setting.origin != Origin::Image)?;
+    let setting = node.settings.get(key).filter(|setting| setting.origin != SettingOrigin::Image)?;
     Some(setting.value.as_str())
 }

@@ -4,10 +4,10 @@
 
 use super::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_knowledge::bitnami_chart::ChartVersion;
 
 /// Two lists that the scripts pair by position.
-pub(crate) struct Logins {
+pub(crate) struct BitnamiLogins {
     names: &'static str,
     default_name: &'static str,
     names_in_chart: &'static str,
@@ -17,7 +17,7 @@ pub(crate) struct Logins {
     pub(crate) mechanisms: &'static str,
 }
 
-pub(crate) const OF_CLIENTS: Logins = Logins {
+pub(crate) const OF_CLIENTS: BitnamiLogins = BitnamiLogins {
     names: "KAFKA_CLIENT_USERS",
     default_name: "user",
     names_in_chart: "sasl.client.users",
@@ -26,7 +26,7 @@ pub(crate) const OF_CLIENTS: Logins = Logins {
     mechanisms: "sasl.enabled.mechanisms",
 };
 
-pub(crate) const OF_BROKERS: Logins = Logins {
+pub(crate) const OF_BROKERS: BitnamiLogins = BitnamiLogins {
     names: "KAFKA_INTER_BROKER_USER",
     default_name: "user",
     names_in_chart: "sasl.interbroker.user",
@@ -35,7 +35,7 @@ pub(crate) const OF_BROKERS: Logins = Logins {
     mechanisms: "sasl.mechanism.inter.broker.protocol",
 };
 
-pub(crate) const OF_CONTROLLERS: Logins = Logins {
+pub(crate) const OF_CONTROLLERS: BitnamiLogins = BitnamiLogins {
     names: "KAFKA_CONTROLLER_USER",
     default_name: "controller_user",
     names_in_chart: "sasl.controller.user",
@@ -45,21 +45,21 @@ pub(crate) const OF_CONTROLLERS: Logins = Logins {
 };
 
 /// Names or passwords, and where they are set.
-pub(crate) struct List<'m> {
+pub(crate) struct LoginList<'m> {
     pub(crate) key: &'static str,
     pub(crate) place: Span,
     /// `None` is unknown.
     pub(crate) words: Vec<Option<&'m str>>,
 }
 
-impl<'m> List<'m> {
+impl<'m> LoginList<'m> {
     pub(crate) fn at(&self, position: usize) -> Option<&'m str> {
         *self.words.get(position)?
     }
 }
 
-impl Logins {
-    pub(crate) fn names<'m>(&self, model: &'m Model, node: &'m Node) -> List<'m> {
+impl BitnamiLogins {
+    pub(crate) fn names<'m>(&self, model: &'m Model, node: &'m Node) -> LoginList<'m> {
         let release = match release_of(model, node) {
             Some(release) if node.variable(self.names).is_none() => release,
             _ => return in_variable(node, self.names, self.default_name),
@@ -68,12 +68,16 @@ impl Logins {
         let key = self.names_in_chart;
         let Some(own) = release.get(key) else {
             let default = release.has_all_values().then_some(self.default_name_in_chart);
-            return List { key, place: node.anchor, words: vec![default] };
+            return LoginList { key, place: node.anchor, words: vec![default] };
         };
-        List { key, place: own.key, words: own.items.iter().chain(&own.value).map(Text::known).collect() }
+        LoginList {
+            key,
+            place: own.key,
+            words: own.items.iter().chain(&own.value).map(Text::known).collect(),
+        }
     }
 
-    pub(crate) fn passwords<'m>(&self, node: &'m Node) -> List<'m> {
+    pub(crate) fn passwords<'m>(&self, node: &'m Node) -> LoginList<'m> {
         in_variable(node, self.passwords, "bitnami")
     }
 }
@@ -100,16 +104,16 @@ pub(crate) fn are_generated(model: &Model, node: &Node) -> bool {
     release.has_all_values() && !is_set("sasl.existingSecret") && !is_set("sasl.client.passwords")
 }
 
-fn in_variable<'m>(node: &'m Node, key: &'static str, default: &'static str) -> List<'m> {
+fn in_variable<'m>(node: &'m Node, key: &'static str, default: &'static str) -> LoginList<'m> {
     if let Some((_, file)) = node.variable(&format!("{key}_FILE")) {
-        return List { key, place: file.span(), words: vec![None] };
+        return LoginList { key, place: file.span(), words: vec![None] };
     }
     let Some((_, value)) = node.variable(key) else {
-        return List { key, place: node.anchor, words: vec![Some(default)] };
+        return LoginList { key, place: node.anchor, words: vec![Some(default)] };
     };
 
     let words = value.as_str().split([',', ';', ' ']).filter(|word| !word.is_empty());
-    List {
+    LoginList {
         key,
         place: value.span(),
         words: words.map(|word| (!word.contains(HOLE)).then_some(word)).collect(),
@@ -122,7 +126,7 @@ fn in_variable<'m>(node: &'m Node, key: &'static str, default: &'static str) -> 
 pub(crate) fn source_of_mechanisms(cx: &Context<'_>, node: &Node) -> Option<String> {
     if let Some(release) = release_of(cx.model, node) {
         let has_sasl = node.settings.get("listener.security.protocol.map")?.value.as_str().contains(":SASL_");
-        let creates_users = has_sasl && *release.versions.first()? >= Version::WITH_ROLES;
+        let creates_users = has_sasl && *release.versions.first()? >= ChartVersion::WITH_ROLES;
         return creates_users.then(|| key(release, "sasl.enabledMechanisms"));
     }
 

@@ -1,7 +1,7 @@
 //! Whether advice can single out one node.
 
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 
 /// Can it be changed and stopped by itself? The pods of a workload or an operator only do that together.
 pub(crate) fn stands_alone(model: &Model, node: &Node) -> bool {
@@ -15,5 +15,5 @@ pub(crate) fn is_container(model: &Model, node: &Node) -> bool {
 
 /// Returns `true` for a service of a CI job, which starts without any data in each run.
 pub(crate) fn is_new_in_each_run(model: &Model, node: &Node) -> bool {
-    Form::in_revision(model, node) == Form::Workflow
+    ConfigForm::in_revision(model, node) == ConfigForm::Workflow
 }

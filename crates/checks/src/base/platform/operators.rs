@@ -3,8 +3,8 @@
 //! Source: strimzi-kafka-operator `KafkaRoller.java` and `KafkaConfigurationDiff.java`.
 
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_model::{Member, Model, Node, Operator};
-use kraftlint_reading::state::State;
+use kraftlint_model::{Model, Node, Operator, OperatorMember};
+use kraftlint_reading::state::ClusterState;
 
 /// Does the node get an image although its files name none?
 pub(crate) fn operator_chooses_image(node: &Node) -> bool {
@@ -31,7 +31,7 @@ pub(crate) fn operator_keeps_claims(node: &Node) -> bool {
 
 /// The id of a broker from the same pool, which advertises the name of its pod. The nodes of a pool have the
 /// same settings, so their order does not matter.
-pub(crate) fn id_in_pool(state: &State, node: &Node) -> Option<i32> {
+pub(crate) fn id_in_pool(state: &ClusterState, node: &Node) -> Option<i32> {
     let member = of_strimzi(node)?;
     let start = format!("://{}-{}-", member.object.name.known()?, member.pool);
 
@@ -56,6 +56,6 @@ pub(crate) fn names_of_resource(model: &Model, node: &Node) -> Vec<String> {
     [resource.name.to_string()].into_iter().chain(resource.namespace.clone()).collect()
 }
 
-fn of_strimzi(node: &Node) -> Option<&Member> {
+fn of_strimzi(node: &Node) -> Option<&OperatorMember> {
     node.member.as_deref().filter(|member| member.operator == Operator::Strimzi)
 }

@@ -1,11 +1,11 @@
 //! Who restarts the nodes, the user or the platform, and in which order the platform does it.
 
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use kraftlint_knowledge::image::LogDirs;
 use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::storage::disks::{DataDir, Disk};
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_reading::container::MountKind;
 
 /// Nobody takes care to keep a node running if a restart loses its data anyway.
@@ -51,12 +51,13 @@ fn uses_image_volume(model: &Model, node: &Node) -> bool {
     model
         .data_dirs(node)
         .iter()
-        .any(|dir| dir.lasts() && matches!(node.keeper(process, dir.path), Keeper::Image))
+        .any(|dir| dir.lasts() && matches!(node.keeper(process, dir.path), DirectoryKeeper::Image))
 }
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
 fn dirs_in_container<'m>(model: &'m Model, node: &'m Node) -> Vec<DataDir<'m>> {
-    if node.image.facts.log_dirs == LogDirs::ChosenAtStart || Form::in_revision(model, node) == Form::Workflow
+    if node.image.facts.log_dirs == LogDirs::ChosenAtStart
+        || ConfigForm::in_revision(model, node) == ConfigForm::Workflow
     {
         return Vec::new();
     }
@@ -73,16 +74,20 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     let Some(process) = model.process_of(node) else { return false };
 
     // `docker compose up` passes unnamed volumes on to the new container.
-    let loses_unnamed_volumes = match Form::in_revision(model, node) {
+    let loses_unnamed_volumes = match ConfigForm::in_revision(model, node) {
         _ if model.is_pod(node) => return true,
-        Form::DockerRun => true,
+        ConfigForm::DockerRun => true,
         _ => model.is_in_swarm(node),
     };
     match node.keeper(process, dir.path) {
-        Keeper::Anonymous | Keeper::Image => loses_unnamed_volumes,
+        DirectoryKeeper::Anonymous | DirectoryKeeper::Image => loses_unnamed_volumes,
         // An unknown image may declare a volume.
-        Keeper::Container => loses_unnamed_volumes || node.image_known && node.image.facts.is_kafka(),
-        Keeper::Named | Keeper::Other => dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs),
+        DirectoryKeeper::Container => {
+            loses_unnamed_volumes || node.image_known && node.image.facts.is_kafka()
+        }
+        DirectoryKeeper::Named | DirectoryKeeper::Other => {
+            dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs)
+        }
     }
 }
 
@@ -118,7 +123,8 @@ pub(crate) fn roll_together(model: &Model, nodes: &[&Node]) -> bool {
         let with_role = nodes.iter().filter(|node| has_role(node));
         with_role.map(|node| workload(model, node)).collect::<HashSet<_>>().len() > 1
     };
-    let are_manifests = nodes.iter().all(|node| Form::in_revision(model, node) == Form::Manifests);
+    let are_manifests =
+        nodes.iter().all(|node| ConfigForm::in_revision(model, node) == ConfigForm::Manifests);
     !(are_manifests && (is_shared(Node::is_controller) || is_shared(Node::serves_clients)))
 }
 
@@ -130,7 +136,7 @@ pub(crate) fn workload(model: &Model, node: &Node) -> Option<String> {
 
 /// What Compose finds a container by: its project and its service.
 pub(crate) fn compose_name<'m>(model: &'m Model, node: &Node) -> Option<(Option<&'m str>, &'m str)> {
-    if Form::in_revision(model, node) != Form::Compose {
+    if ConfigForm::in_revision(model, node) != ConfigForm::Compose {
         return None;
     }
     Some((model.likeliest_project_name(node), model.process_of(node)?.name.as_str()))

@@ -8,7 +8,7 @@ use kraftlint_model::kubernetes::deployer::Deployer;
 use kraftlint_reading::source::Sources;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Applier<'m> {
+pub(super) enum ApplyTool<'m> {
     Kubectl,
     /// With the folder of the kustomization, if there is only one.
     Kustomize(Option<&'m str>),
@@ -17,37 +17,37 @@ pub(super) enum Applier<'m> {
     Deployer(&'static str),
 }
 
-impl<'m> Applier<'m> {
+impl<'m> ApplyTool<'m> {
     /// An operator's resources may come from a chart, too.
-    pub(super) fn of(model: &'m Model, sources: &'m Sources, node: &Node) -> Applier<'m> {
+    pub(super) fn of(model: &'m Model, sources: &'m Sources, node: &Node) -> ApplyTool<'m> {
         match model.deployer_of(node) {
-            Some(Deployer::Flux) => return Applier::Deployer("Flux"),
-            Some(Deployer::Argo) => return Applier::Deployer("Argo CD"),
+            Some(Deployer::Flux) => return ApplyTool::Deployer("Flux"),
+            Some(Deployer::Argo) => return ApplyTool::Deployer("Argo CD"),
             None => {}
         }
 
         let is_template = sources.name(node.anchor.file).split('/').any(|folder| folder == "templates");
         let variant = model.variant_of(node).map(|variant| (variant.kind, sources.name(variant.file)));
         match (variant, kustomizations(model, sources, node).as_slice()) {
-            (Some((VariantKind::Overlay, file)), _) => Applier::Kustomize(Some(path::parent(file))),
-            (Some((VariantKind::Chart | VariantKind::BitnamiValues, _)), _) => Applier::Helm,
-            _ if is_template => Applier::Helm,
-            (_, []) => Applier::Kubectl,
-            (_, [only]) => Applier::Kustomize(Some(only)),
-            _ => Applier::Kustomize(None),
+            (Some((VariantKind::Overlay, file)), _) => ApplyTool::Kustomize(Some(path::parent(file))),
+            (Some((VariantKind::Chart | VariantKind::BitnamiValues, _)), _) => ApplyTool::Helm,
+            _ if is_template => ApplyTool::Helm,
+            (_, []) => ApplyTool::Kubectl,
+            (_, [only]) => ApplyTool::Kustomize(Some(only)),
+            _ => ApplyTool::Kustomize(None),
         }
     }
 
     /// The start of a sentence, in lower case.
     pub(super) fn apply(self) -> String {
         match self {
-            Applier::Kubectl => {
+            ApplyTool::Kubectl => {
                 "apply this change: run `kubectl apply -f MANIFEST` with your usual options".to_owned()
             }
-            Applier::Kustomize(_) => "apply this change: run `kubectl apply -k FOLDER`".to_owned(),
+            ApplyTool::Kustomize(_) => "apply this change: run `kubectl apply -k FOLDER`".to_owned(),
             // A command that lacks one of the user's values would reset it.
-            Applier::Helm => "apply this change with your usual `helm upgrade`".to_owned(),
-            Applier::Deployer(name) => format!("merge this change so that {name} applies it"),
+            ApplyTool::Helm => "apply this change with your usual `helm upgrade`".to_owned(),
+            ApplyTool::Deployer(name) => format!("merge this change so that {name} applies it"),
         }
     }
 }

@@ -10,22 +10,22 @@
 //! - Ansible: "Controlling playbook execution" and "Patterns: targeting hosts and groups" in its manual.
 //! - cp-ansible and the operators: the pages in `manuals`.
 
-use super::applier::Applier;
+use super::applier::ApplyTool;
 use super::command::{argument, explained};
-use super::form::Form;
+use super::form::ConfigForm;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
 use super::stack::{STOP_SERVICE, deploy_stack};
 use super::start_variables::NodeStarts;
-use super::target::{AS_STARTED, ComposeCall, option_words, scale_to_zero};
+use super::target::{AS_STARTED, ComposeInvocation, option_words, scale_to_zero};
 use crate::base::context::revision::Revision;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
 use kraftlint_reading::source::Sources;
 
-pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
+pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: ApplyStep) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };
-    let is_for_one_workload = matches!(step, Apply::StopNode | Apply::StartNode)
-        || step != Apply::AllAtOnce && cx.model.is_pod(node);
+    let is_for_one_workload = matches!(step, ApplyStep::StopNode | ApplyStep::StartNode)
+        || step != ApplyStep::AllAtOnce && cx.model.is_pod(node);
     let nodes = if is_for_one_workload { vec![node] } else { cx.cluster_around(node) };
     if uses_compose(cx.model, node) {
         return explained(with_compose(cx.model, cx.sources, cx.running, node, &nodes, step));
@@ -39,28 +39,30 @@ pub(super) fn in_revision(
     sources: &Sources,
     node: &Node,
     nodes: &[&Node],
-    step: Apply,
+    step: ApplyStep,
 ) -> String {
-    let applier = Applier::of(model, sources, node);
-    match Form::in_revision(model, node) {
-        Form::Compose if model.is_in_swarm(node) => with_swarm(&deploy_stack(model, sources, node), step),
-        Form::Compose => with_compose(model, sources, None, node, nodes, step),
-        Form::DockerRun | Form::Workflow => with_docker(model, node, step),
-        Form::Host => on_hosts(node, step),
-        Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode) => {
+    let applier = ApplyTool::of(model, sources, node);
+    match ConfigForm::in_revision(model, node) {
+        ConfigForm::Compose if model.is_in_swarm(node) => {
+            with_swarm(&deploy_stack(model, sources, node), step)
+        }
+        ConfigForm::Compose => with_compose(model, sources, None, node, nodes, step),
+        ConfigForm::DockerRun | ConfigForm::Workflow => with_docker(model, node, step),
+        ConfigForm::Host => on_hosts(node, step),
+        ConfigForm::CpAnsible if !matches!(step, ApplyStep::AllAtOnce | ApplyStep::StopNode) => {
             with_cp_ansible(&["controller", "broker"], node.handling.is_on_hold)
         }
-        Form::Ansible | Form::CpAnsible => with_ansible(node, step),
-        Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => {
+        ConfigForm::Ansible | ConfigForm::CpAnsible => with_ansible(node, step),
+        ConfigForm::BitnamiValues | ConfigForm::Manifests | ConfigForm::Overlay | ConfigForm::Chart => {
             on_kubernetes(step, applier, &scale_to_zero(model, nodes))
         }
-        Form::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
-        Form::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
+        ConfigForm::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
+        ConfigForm::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
     }
 }
 
 pub(super) fn uses_compose(model: &Model, node: &Node) -> bool {
-    Form::in_revision(model, node) == Form::Compose && !model.is_in_swarm(node)
+    ConfigForm::in_revision(model, node) == ConfigForm::Compose && !model.is_in_swarm(node)
 }
 
 /// The options for Compose, or a blank if they differ between the nodes.
@@ -92,70 +94,72 @@ fn with_compose(
     running: Option<&Revision>,
     node: &Node,
     nodes: &[&Node],
-    step: Apply,
+    step: ApplyStep,
 ) -> String {
     let service = argument(model.process_of(node).map_or("", |process| process.name.as_str()), "SERVICE");
     let (options, starts) = (shared_options(model, sources, nodes), NodeStarts::new(model, sources, nodes));
     let earlier = running.and_then(|running| earlier_starts(running, model, nodes));
-    let ComposeCall { command: old, reminder: for_old } =
-        ComposeCall::new(&options, earlier.as_ref().unwrap_or(&starts));
-    let ComposeCall { command: new, reminder: for_new } = ComposeCall::new(&options, &starts);
+    let ComposeInvocation { command: old, reminder: for_old } =
+        ComposeInvocation::new(&options, earlier.as_ref().unwrap_or(&starts));
+    let ComposeInvocation { command: new, reminder: for_new } = ComposeInvocation::new(&options, &starts);
     match step {
-        Apply::AllAtOnce => format!(
+        ApplyStep::AllAtOnce => format!(
             "Stop all nodes. On each host, run `{old} stop` {AS_STARTED}{for_old}. When all have stopped, run \
              `{new} up -d` in the same way{for_new}."
         ),
-        Apply::WithoutRestart => {
+        ApplyStep::WithoutRestart => {
             format!("Apply this change: run `{new} up -d --no-deps SERVICE` {AS_STARTED}{for_new}.")
         }
-        Apply::StopNode => format!("Stop {node}: run `{old} stop {service}` {AS_STARTED}{for_old}."),
-        Apply::StartNode => format!(
+        ApplyStep::StopNode => format!("Stop {node}: run `{old} stop {service}` {AS_STARTED}{for_old}."),
+        ApplyStep::StartNode => format!(
             "Start {node} from the new files: run `{new} up -d --no-deps {service}` {AS_STARTED}{for_new}."
         ),
     }
 }
 
-fn with_swarm(deploy: &str, step: Apply) -> String {
+fn with_swarm(deploy: &str, step: ApplyStep) -> String {
     match step {
-        Apply::AllAtOnce => format!("Stop all nodes: for each, run {STOP_SERVICE}. Then {deploy}."),
-        Apply::WithoutRestart => format!("Apply this change: {deploy}."),
-        Apply::StopNode => format!("Stop the node: run {STOP_SERVICE}."),
-        Apply::StartNode => format!("Apply this change: {deploy}. Then scale the service back up."),
+        ApplyStep::AllAtOnce => format!("Stop all nodes: for each, run {STOP_SERVICE}. Then {deploy}."),
+        ApplyStep::WithoutRestart => format!("Apply this change: {deploy}."),
+        ApplyStep::StopNode => format!("Stop the node: run {STOP_SERVICE}."),
+        ApplyStep::StartNode => format!("Apply this change: {deploy}. Then scale the service back up."),
     }
 }
 
-fn with_docker(model: &Model, node: &Node, step: Apply) -> String {
+fn with_docker(model: &Model, node: &Node, step: ApplyStep) -> String {
     let name = model.process_of(node).and_then(|process| process.instance.container_name());
     let container = argument(name.map_or("", Text::as_str), "CONTAINER");
     match step {
-        Apply::AllAtOnce => {
+        ApplyStep::AllAtOnce => {
             "Stop and remove all containers before you start any with the new `docker run`.".to_owned()
         }
-        Apply::WithoutRestart => {
+        ApplyStep::WithoutRestart => {
             "Start the new containers, and stop those that are no longer in the files.".to_owned()
         }
-        Apply::StopNode => format!("Stop {node}: run `docker stop {container}`."),
-        Apply::StartNode => format!("Remove the old container, and start {node} with the new `docker run`."),
+        ApplyStep::StopNode => format!("Stop {node}: run `docker stop {container}`."),
+        ApplyStep::StartNode => {
+            format!("Remove the old container, and start {node} with the new `docker run`.")
+        }
     }
 }
 
-fn on_hosts(node: &Node, step: Apply) -> String {
+fn on_hosts(node: &Node, step: ApplyStep) -> String {
     match step {
-        Apply::AllAtOnce => "Stop all nodes, install the new files, and only then start them.".to_owned(),
-        Apply::WithoutRestart => "Install the new files.".to_owned(),
-        Apply::StopNode => format!("Stop Kafka on the host of {node}."),
-        Apply::StartNode => format!("Install the new files of {node}, and start it."),
+        ApplyStep::AllAtOnce => "Stop all nodes, install the new files, and only then start them.".to_owned(),
+        ApplyStep::WithoutRestart => "Install the new files.".to_owned(),
+        ApplyStep::StopNode => format!("Stop Kafka on the host of {node}."),
+        ApplyStep::StartNode => format!("Install the new files of {node}, and start it."),
     }
 }
 
-fn with_ansible(node: &Node, step: Apply) -> String {
+fn with_ansible(node: &Node, step: ApplyStep) -> String {
     match step {
-        Apply::AllAtOnce => {
+        ApplyStep::AllAtOnce => {
             "Stop Kafka on all hosts, and then run the playbook for all of them at once.".to_owned()
         }
-        Apply::WithoutRestart => "Run the playbook.".to_owned(),
-        Apply::StopNode => on_hosts(node, step),
-        Apply::StartNode => {
+        ApplyStep::WithoutRestart => "Run the playbook.".to_owned(),
+        ApplyStep::StopNode => on_hosts(node, step),
+        ApplyStep::StartNode => {
             let host = argument(node.host.as_ref().map_or("", |host| &host.name), "HOST");
             format!("Run the playbook with `--limit {host}`, and check that the node starts.")
         }
@@ -181,7 +185,7 @@ pub(super) fn with_cp_ansible(roles: &[&str], skips_restarts: bool) -> String {
 }
 
 /// The two halves of a full stop on Kubernetes, in sentences.
-pub(super) fn stop_and_start_pods(applier: Applier<'_>, scale: &str) -> (String, String) {
+pub(super) fn stop_and_start_pods(applier: ApplyTool<'_>, scale: &str) -> (String, String) {
     let (stop, apply_stopped) = verbs_for_stopped_pods(applier);
     (
         capitalized(&format!("{stop} all pods: run `{scale}`.")),
@@ -190,9 +194,9 @@ pub(super) fn stop_and_start_pods(applier: Applier<'_>, scale: &str) -> (String,
 }
 
 /// The words for stopping pods, and for applying a change while they are stopped.
-fn verbs_for_stopped_pods(applier: Applier<'_>) -> (String, String) {
+fn verbs_for_stopped_pods(applier: ApplyTool<'_>) -> (String, String) {
     match applier {
-        Applier::Deployer(name) => (
+        ApplyTool::Deployer(name) => (
             format!("pause {name} for this cluster, or it may start the pods again. Stop"),
             format!("merge this change, and resume {name}"),
         ),
@@ -200,32 +204,32 @@ fn verbs_for_stopped_pods(applier: Applier<'_>) -> (String, String) {
     }
 }
 
-fn on_kubernetes(step: Apply, applier: Applier<'_>, scale: &str) -> String {
+fn on_kubernetes(step: ApplyStep, applier: ApplyTool<'_>, scale: &str) -> String {
     let (stop, apply_stopped) = verbs_for_stopped_pods(applier);
     capitalized(&match step {
-        Apply::AllAtOnce => {
+        ApplyStep::AllAtOnce => {
             let (stop, start) = stop_and_start_pods(applier, scale);
             format!("{stop} {start}")
         }
         // Kubernetes replaces a single pod that is stopped.
-        Apply::StopNode => format!(
+        ApplyStep::StopNode => format!(
             "{stop} all pods of the workload: run `{scale}`. Reach the volumes of each from \
              a temporary pod."
         ),
-        Apply::StartNode => format!("{apply_stopped}. Then scale the workload back up."),
-        Apply::WithoutRestart => format!("{}.", applier.apply()),
+        ApplyStep::StartNode => format!("{apply_stopped}. Then scale the workload back up."),
+        ApplyStep::WithoutRestart => format!("{}.", applier.apply()),
     })
 }
 
 /// No operator was run, so this only says what must happen.
-fn with_operator(step: Apply, applier: Applier<'_>, manual: &str) -> String {
+fn with_operator(step: ApplyStep, applier: ApplyTool<'_>, manual: &str) -> String {
     let apply = applier.apply();
     capitalized(&match step {
-        Apply::StartNode => {
+        ApplyStep::StartNode => {
             format!("{apply}. Wait until the operator has rolled it out.")
         }
-        Apply::WithoutRestart => format!("{apply}."),
-        Apply::AllAtOnce | Apply::StopNode => format!(
+        ApplyStep::WithoutRestart => format!("{apply}."),
+        ApplyStep::AllAtOnce | ApplyStep::StopNode => format!(
             "all pods must stop before any starts with this change. The operator does not do that by itself, \
              and kraftlint has no tested way (see {manual})."
         ),

@@ -1,13 +1,13 @@
 //! The values that give Bitnami's chart a setting of Kafka, or another image.
 
-use super::form::Form;
-use crate::base::advice::yaml_lines::{Entry, nested, quoted, scalar};
+use super::form::ConfigForm;
+use crate::base::advice::yaml_lines::{YamlEntry, nested, quoted, scalar};
 use crate::base::diagnostic::HelpPart;
 use crate::base::english::sentence;
 use crate::base::finding::advice::NewValues;
 use crate::base::platform::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
 use kraftlint_model::BitnamiRelease;
 
 pub(crate) fn word(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> {
@@ -41,16 +41,16 @@ pub(crate) fn word(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPa
     parts
 }
 
-fn lines(release: &BitnamiRelease, version: Version, settings: &[(&str, &str)]) -> Vec<String> {
+fn lines(release: &BitnamiRelease, version: ChartVersion, settings: &[(&str, &str)]) -> Vec<String> {
     let parent = bitnami_chart::settings_key(version);
     let keys = || release.parent_key.as_deref().into_iter().chain([parent]);
-    if version >= Version::WITH_KAFKA_4 {
-        let entries = settings.iter().map(|(key, value)| Entry::new(keys().chain([*key]), scalar(value)));
+    if version >= ChartVersion::WITH_KAFKA_4 {
+        let entries = settings.iter().map(|(key, value)| YamlEntry::new(keys().chain([*key]), scalar(value)));
         return nested(&Vec::from_iter(entries));
     }
 
     let is_text = parent == "extraConfig";
-    let mut lines = nested(&[Entry::new(keys(), if is_text { "|" } else { "" })]);
+    let mut lines = nested(&[YamlEntry::new(keys(), if is_text { "|" } else { "" })]);
     let indent = "  ".repeat(lines.len());
     for (key, value) in settings {
         lines.push(if is_text {
@@ -69,9 +69,9 @@ pub(crate) fn legacy_image(cx: &Context<'_>, node: &Node, other_tag: Option<&str
     let release = release_of(cx.model, node)?;
     let image = |name| release.parent_key.as_deref().into_iter().chain(["image", name]);
 
-    let mut entries = vec![Entry::new(image("repository"), "bitnamilegacy/kafka")];
-    entries.extend(other_tag.map(|tag| Entry::new(image("tag"), quoted(tag))));
-    entries.push(Entry::new(["global", "security", "allowInsecureImages"], "true"));
+    let mut entries = vec![YamlEntry::new(image("repository"), "bitnamilegacy/kafka")];
+    entries.extend(other_tag.map(|tag| YamlEntry::new(image("tag"), quoted(tag))));
+    entries.push(YamlEntry::new(["global", "security", "allowInsecureImages"], "true"));
 
     let text = format!(
         "The old images are still available as bitnamilegacy/kafka, but get no more fixes. To use them, \
@@ -93,7 +93,7 @@ fn values_of(cx: &Context<'_>, node: &Node) -> String {
 
 /// The chart's server.properties is no file that its user can edit.
 pub(crate) fn instead_of_variables(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
-    (Form::of(cx, node) == Form::BitnamiValues).then_some(
+    (ConfigForm::of(cx, node) == ConfigForm::BitnamiValues).then_some(
         "Kafka never sees these variables, because the chart mounts a file that it generates from its \
          values. Write them as server.properties lines instead.",
     )

@@ -2,7 +2,7 @@
 
 use crate::base::platform::bitnami_release::{key, release_of};
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
 use kraftlint_model::BitnamiRelease;
 
 /// The sentence for a finding whose advice is only prose. The platform words all other advice itself.
@@ -47,9 +47,9 @@ fn advice(node: &Node, release: &BitnamiRelease, setting: &str) -> Option<String
         }
         (Some(own), _) if is_written(own) => None,
         (Some(_), Some(source)) => Some(format!("In {values}, the chart takes {setting} from {source}.")),
-        _ if catalog::defs(Scope::Server, setting).is_empty() => None,
-        _ if release.versions.iter().any(|version| *version < Version::WITH_KAFKA_4)
-            && version >= Version::WITH_KAFKA_4 =>
+        _ if catalog::defs(ConfigScope::Server, setting).is_empty() => None,
+        _ if release.versions.iter().any(|version| *version < ChartVersion::WITH_KAFKA_4)
+            && version >= ChartVersion::WITH_KAFKA_4 =>
         {
             Some(format!(
                 "In {values}, use the key overrideConfiguration for Kafka settings with chart version 32 or later, and extraConfig with older charts."

@@ -1,11 +1,11 @@
 //! How each platform says things, for the advice of checks that do not know the platform.
 
-use crate::base::advice::notation::Notation;
+use crate::base::advice::notation::EntryNotation;
 use crate::base::english::join_names;
 use kraftlint_model::{Node, Operator, Platform};
 
 /// The words of one platform.
-pub(crate) struct Wording {
+pub(crate) struct PlatformWording {
     /// Where the variables of a container are set.
     pub(crate) variables: &'static str,
     /// The name under which other containers reach it.
@@ -23,7 +23,7 @@ pub(crate) struct Wording {
     /// Who starts its command.
     pub(crate) starter: &'static str,
     /// How its first variable is written.
-    pub(crate) notation: Notation,
+    pub(crate) notation: EntryNotation,
     /// The lines that choose its user, seen from the first of them.
     pub(crate) user_lines: &'static str,
     /// How a single file is mounted.
@@ -36,7 +36,7 @@ pub(crate) struct Wording {
 
 const DOLLAR_IN_SHELL: &str = "In a script, keep it in single quotes.";
 
-const COMPOSE: Wording = Wording {
+const COMPOSE: PlatformWording = PlatformWording {
     variables: "under `environment`",
     own_name: "its service name",
     alias: "`hostname` or a network alias",
@@ -45,7 +45,7 @@ const COMPOSE: Wording = Wording {
     memory_limit: "mem_limit",
     dollar: "In a compose file, write $$ for the $.",
     starter: "Compose",
-    notation: Notation::Mapping { quotes_numbers: false },
+    notation: EntryNotation::Mapping { quotes_numbers: false },
     user_lines: "this line",
     single_file: "at its own path",
     writable: |folders| {
@@ -58,7 +58,7 @@ const COMPOSE: Wording = Wording {
     with_option: |words| format!("Give the service this command: {words:?}."),
 };
 
-const WORKFLOW: Wording = Wording {
+const WORKFLOW: PlatformWording = PlatformWording {
     variables: "under `env`",
     alias: "--network-alias",
     host_network: "`--network host`",
@@ -68,15 +68,15 @@ const WORKFLOW: Wording = Wording {
     ..COMPOSE
 };
 
-const DOCKER_RUN: Wording = Wording {
+const DOCKER_RUN: PlatformWording = PlatformWording {
     variables: "for the container",
     own_name: "the name of its container",
     own_addresses: "start each with its own value",
-    notation: Notation::Assignment { after: "-e ", quote: None },
+    notation: EntryNotation::Assignment { after: "-e ", quote: None },
     ..WORKFLOW
 };
 
-const KUBERNETES: Wording = Wording {
+const KUBERNETES: PlatformWording = PlatformWording {
     variables: "under `env`",
     own_name: "the name of its Service",
     alias: "a Service",
@@ -85,7 +85,7 @@ const KUBERNETES: Wording = Wording {
     memory_limit: "resources.limits.memory",
     dollar: DOLLAR_IN_SHELL,
     starter: "Kubernetes",
-    notation: Notation::Object,
+    notation: EntryNotation::Object,
     user_lines: "runAsUser and runAsGroup",
     single_file: "with subPath",
     writable: |folders| format!("mount an emptyDir at {}", join_names(folders)),
@@ -93,7 +93,7 @@ const KUBERNETES: Wording = Wording {
 };
 
 /// Without a container, only a few of the words are ever asked for.
-const HOST: Wording = Wording {
+const HOST: PlatformWording = PlatformWording {
     variables: "where the process is started",
     own_name: "its host name or IP address",
     dollar: DOLLAR_IN_SHELL,
@@ -101,7 +101,7 @@ const HOST: Wording = Wording {
 };
 
 /// The words of a platform.
-pub(crate) fn wording(platform: &Platform) -> &'static Wording {
+pub(crate) fn wording(platform: &Platform) -> &'static PlatformWording {
     match platform {
         Platform::Compose => &COMPOSE,
         Platform::Host => &HOST,
@@ -116,20 +116,20 @@ pub(crate) struct OperatorWording {
     /// Where its resource has the settings of Kafka.
     pub(crate) settings: &'static str,
     /// How they are written there.
-    pub(crate) notation: Notation,
+    pub(crate) notation: EntryNotation,
     /// How a listener gets a login.
     pub(crate) login: &'static str,
 }
 
 const STRIMZI: OperatorWording = OperatorWording {
     settings: "spec.kafka.config",
-    notation: Notation::Mapping { quotes_numbers: false },
+    notation: EntryNotation::Mapping { quotes_numbers: false },
     login: "Give the listener `tls: true` and `authentication: {type: scram-sha-512}`, and each client a KafkaUser.",
 };
 
 const CONFLUENT: OperatorWording = OperatorWording {
     settings: "spec.configOverrides.server",
-    notation: Notation::Assignment { after: "- ", quote: None },
+    notation: EntryNotation::Assignment { after: "- ", quote: None },
     login: "Set `tls` and `authentication` for it under spec.listeners.",
 };
 

@@ -5,7 +5,7 @@ use kraftlint_model::{Model, Node, Operator, Platform, Variant, VariantKind};
 
 /// What the user edits to change a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Form {
+pub(crate) enum ConfigForm {
     Compose,
     /// `docker run`, or only a Dockerfile.
     DockerRun,
@@ -26,43 +26,43 @@ pub(crate) enum Form {
 
 /// Whether the user changes this node, and its published ports, in a compose file.
 pub(crate) fn is_compose_service(cx: &Context<'_>, node: &Node) -> bool {
-    Form::of(cx, node) == Form::Compose
+    ConfigForm::of(cx, node) == ConfigForm::Compose
 }
 
-impl Form {
-    pub(crate) fn of(cx: &Context<'_>, node: &Node) -> Form {
-        Form::in_revision(cx.model, node)
+impl ConfigForm {
+    pub(crate) fn of(cx: &Context<'_>, node: &Node) -> ConfigForm {
+        ConfigForm::in_revision(cx.model, node)
     }
 
     /// The same for a node of any revision.
-    pub(crate) fn in_revision(model: &Model, node: &Node) -> Form {
+    pub(crate) fn in_revision(model: &Model, node: &Node) -> ConfigForm {
         if let Some(member) = &node.member {
             return match member.operator {
-                Operator::Strimzi => Form::Strimzi,
-                Operator::Confluent => Form::ConfluentOperator,
+                Operator::Strimzi => ConfigForm::Strimzi,
+                Operator::Confluent => ConfigForm::ConfluentOperator,
             };
         }
         if let Some(variant) = model.variant_of(node) {
-            return Form::of_variant(variant);
+            return ConfigForm::of_variant(variant);
         }
 
         match model.platform(node.process) {
-            Platform::Compose => Form::Compose,
-            Platform::DockerRun | Platform::Dockerfile => Form::DockerRun,
-            Platform::GitHubJob | Platform::GitLabJob => Form::Workflow,
-            Platform::Ansible => Form::Ansible,
-            Platform::Host => Form::Host,
-            Platform::Kubernetes(_) => Form::Manifests,
+            Platform::Compose => ConfigForm::Compose,
+            Platform::DockerRun | Platform::Dockerfile => ConfigForm::DockerRun,
+            Platform::GitHubJob | Platform::GitLabJob => ConfigForm::Workflow,
+            Platform::Ansible => ConfigForm::Ansible,
+            Platform::Host => ConfigForm::Host,
+            Platform::Kubernetes(_) => ConfigForm::Manifests,
         }
     }
 
-    fn of_variant(variant: &Variant) -> Form {
+    fn of_variant(variant: &Variant) -> ConfigForm {
         match variant.kind {
-            VariantKind::Overlay => Form::Overlay,
-            VariantKind::Chart => Form::Chart,
-            VariantKind::BitnamiValues => Form::BitnamiValues,
-            VariantKind::CpAnsible => Form::CpAnsible,
-            _ => Form::Ansible,
+            VariantKind::Overlay => ConfigForm::Overlay,
+            VariantKind::Chart => ConfigForm::Chart,
+            VariantKind::BitnamiValues => ConfigForm::BitnamiValues,
+            VariantKind::CpAnsible => ConfigForm::CpAnsible,
+            _ => ConfigForm::Ansible,
         }
     }
 }

@@ -1,15 +1,15 @@
 //! What a chart, a collection or an operator writes for the user. Advice must name the input, not the result.
 
-use super::form::Form;
+use super::form::ConfigForm;
 use super::manuals::CONFLUENT_QUORUM;
 use crate::base::platform::bitnami_release::release_of;
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::{self, Version};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
 use kraftlint_model::BitnamiRelease;
 
 /// A part of a node that its platform may write.
 #[derive(Clone, Copy)]
-pub(crate) enum Part {
+pub(crate) enum GeneratedPart {
     NodeId,
     ClusterId,
     Voters,
@@ -20,26 +20,37 @@ pub(crate) enum Part {
 
 /// What the user edits to change `part`, such as `broker.minId in the values`. `None` if it is the part
 /// itself.
-pub(crate) fn input_of(cx: &Context<'_>, node: &Node, part: Part) -> Option<String> {
-    let input = match (Form::of(cx, node), part) {
-        (Form::BitnamiValues, _) => return in_values(release_of(cx.model, node)?, node, part),
-        (Form::CpAnsible, Part::NodeId) => "node_id, broker_id and the order of the hosts in the inventory",
-        (Form::CpAnsible, Part::Voters) => "the hosts of the group kafka_controller",
-        (Form::CpAnsible, Part::ControllerListener) => "the controllers' port and protocol in the inventory",
-        (Form::ConfluentOperator, Part::NodeId) => "the annotation platform.confluent.io/broker-id-offset",
-        (Form::ConfluentOperator, Part::ClusterId) => "spec.clusterID",
-        (Form::ConfluentOperator, Part::Voters) => "spec.replicas of the KRaftController",
-        (Form::ConfluentOperator, Part::ControllerListener | Part::InterBrokerListener) => "spec.listeners",
+pub(crate) fn input_of(cx: &Context<'_>, node: &Node, part: GeneratedPart) -> Option<String> {
+    let input = match (ConfigForm::of(cx, node), part) {
+        (ConfigForm::BitnamiValues, _) => return in_values(release_of(cx.model, node)?, node, part),
+        (ConfigForm::CpAnsible, GeneratedPart::NodeId) => {
+            "node_id, broker_id and the order of the hosts in the inventory"
+        }
+        (ConfigForm::CpAnsible, GeneratedPart::Voters) => "the hosts of the group kafka_controller",
+        (ConfigForm::CpAnsible, GeneratedPart::ControllerListener) => {
+            "the controllers' port and protocol in the inventory"
+        }
+        (ConfigForm::ConfluentOperator, GeneratedPart::NodeId) => {
+            "the annotation platform.confluent.io/broker-id-offset"
+        }
+        (ConfigForm::ConfluentOperator, GeneratedPart::ClusterId) => "spec.clusterID",
+        (ConfigForm::ConfluentOperator, GeneratedPart::Voters) => "spec.replicas of the KRaftController",
+        (
+            ConfigForm::ConfluentOperator,
+            GeneratedPart::ControllerListener | GeneratedPart::InterBrokerListener,
+        ) => "spec.listeners",
         // These only differ if the cluster has run without Strimzi so far.
-        (Form::Strimzi, Part::ControllerListener | Part::InterBrokerListener) => "the old deployment",
+        (ConfigForm::Strimzi, GeneratedPart::ControllerListener | GeneratedPart::InterBrokerListener) => {
+            "the old deployment"
+        }
         _ => return None,
     };
     Some(input.to_owned())
 }
 
-fn in_values(release: &BitnamiRelease, node: &Node, part: Part) -> Option<String> {
+fn in_values(release: &BitnamiRelease, node: &Node, part: GeneratedPart) -> Option<String> {
     let version = *release.versions.last()?;
-    let has_roles = version >= Version::WITH_ROLES;
+    let has_roles = version >= ChartVersion::WITH_ROLES;
     let role = match has_roles {
         true if node.is_controller() => "controller.",
         true => "broker.",
@@ -50,16 +61,18 @@ fn in_values(release: &BitnamiRelease, node: &Node, part: Part) -> Option<String
         .find(|key| release.get(key).is_some());
 
     let key = match part {
-        Part::NodeId => format!("{role}minId"),
-        Part::ClusterId => bitnami_chart::source_of("cluster.id", version)?.to_owned(),
-        Part::Voters => match written_voters {
+        GeneratedPart::NodeId => format!("{role}minId"),
+        GeneratedPart::ClusterId => bitnami_chart::source_of("cluster.id", version)?.to_owned(),
+        GeneratedPart::Voters => match written_voters {
             Some(list) => format!("{role}replicaCount and {list}"),
             None => format!("{role}replicaCount"),
         },
-        Part::ControllerListener if has_roles => "listeners.controller".to_owned(),
-        Part::InterBrokerListener if has_roles => "listeners.interbroker".to_owned(),
-        Part::ControllerListener | Part::InterBrokerListener => "containerPorts and auth".to_owned(),
-        Part::Disk => format!("{role}persistence"),
+        GeneratedPart::ControllerListener if has_roles => "listeners.controller".to_owned(),
+        GeneratedPart::InterBrokerListener if has_roles => "listeners.interbroker".to_owned(),
+        GeneratedPart::ControllerListener | GeneratedPart::InterBrokerListener => {
+            "containerPorts and auth".to_owned()
+        }
+        GeneratedPart::Disk => format!("{role}persistence"),
     };
     Some(format!("{key} in {}", values(release)))
 }
@@ -73,7 +86,7 @@ fn values(release: &BitnamiRelease) -> String {
 
 /// How to choose a static (0) or a dynamic (1) quorum, if the user does not write its keys.
 pub(crate) fn choose_quorum(cx: &Context<'_>, node: &Node, kraft_version: u8) -> Option<String> {
-    if Form::of(cx, node) == Form::ConfluentOperator {
+    if ConfigForm::of(cx, node) == ConfigForm::ConfluentOperator {
         return Some(format!(
             "Leave dynamicQuorumConfig unchanged, or migrate as Confluent describes (see {CONFLUENT_QUORUM})."
         ));
@@ -90,15 +103,15 @@ pub(crate) fn choose_quorum(cx: &Context<'_>, node: &Node, kraft_version: u8) ->
 ///
 /// Sources: `roles/kafka_controller/tasks/get_meta_properties.yml` of cp-ansible; `CONFLUENT_QUORUM`.
 pub(crate) fn fixed_quorum(cx: &Context<'_>, node: &Node, grows: bool) -> Option<&'static str> {
-    match Form::of(cx, node) {
-        Form::CpAnsible if grows => Some(
+    match ConfigForm::of(cx, node) {
+        ConfigForm::CpAnsible if grows => Some(
             "cp-ansible formats a new controller with a new random cluster id, so it cannot join, but the \
              others need its vote.",
         ),
-        Form::ConfluentOperator if node.voters().is_some() => {
+        ConfigForm::ConfluentOperator if node.voters().is_some() => {
             Some("Confluent's operator cannot add or remove the controllers of a static quorum.")
         }
-        Form::ConfluentOperator if !grows => {
+        ConfigForm::ConfluentOperator if !grows => {
             Some("Confluent's operator rejects scaling down a KRaftController.")
         }
         _ => None,
@@ -107,11 +120,11 @@ pub(crate) fn fixed_quorum(cx: &Context<'_>, node: &Node, grows: bool) -> Option
 
 /// What gives the StatefulSet of a node its name, and so its claims.
 pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
-    match Form::of(cx, node) {
-        Form::BitnamiValues => "the name of the release, and any nameOverride or fullnameOverride",
-        Form::Chart => "the name of the release, and the values that name the StatefulSet",
-        Form::Overlay => "the name of the StatefulSet, and any namePrefix or nameSuffix",
-        Form::Strimzi | Form::ConfluentOperator => "the name of the resource",
+    match ConfigForm::of(cx, node) {
+        ConfigForm::BitnamiValues => "the name of the release, and any nameOverride or fullnameOverride",
+        ConfigForm::Chart => "the name of the release, and the values that name the StatefulSet",
+        ConfigForm::Overlay => "the name of the StatefulSet, and any namePrefix or nameSuffix",
+        ConfigForm::Strimzi | ConfigForm::ConfluentOperator => "the name of the resource",
         _ => "the name of the StatefulSet",
     }
 }
@@ -120,6 +133,6 @@ pub(crate) fn workload_name(cx: &Context<'_>, node: &Node) -> &'static str {
 pub(crate) fn is_only_modelled(cx: &Context<'_>, node: &Node, setting: Option<&Setting>) -> bool {
     let is_generated = node.member.is_some() || cx.model.is_from_values(node) || !node.never_added.is_empty();
     let Some(setting) = setting else { return is_generated };
-    (is_generated && setting.origin == Origin::Image)
+    (is_generated && setting.origin == SettingOrigin::Image)
         || super::tools::is_made_up(cx.model, node, setting.value.as_str())
 }

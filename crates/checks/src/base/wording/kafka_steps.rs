@@ -4,11 +4,11 @@
 
 use super::command::argument;
 use super::downgrade::pinned_metadata_version;
-use super::form::Form;
+use super::form::ConfigForm;
 use super::repair_page::{LONE_VOTER, ONE_STARTS_EMPTY, REAL_VOTERS};
 use super::run_tool;
-use crate::base::changes::order::Order;
-use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::changes::order::RolloutOrder;
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
 use crate::base::finding::task::ToolRun;
 use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, bootstrap_servers, image_needs_voters};
 use crate::base::lookups::minor_release::MinorRelease;
@@ -16,7 +16,7 @@ use crate::base::lookups::voter_lists::lone_voter;
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::storage::disks::DataDir;
 
@@ -27,31 +27,32 @@ const NO_WAY_BACK: &str = "After that, you cannot downgrade to an older release.
 
 /// Gives the lines that go around those of the platform.
 pub(super) struct KafkaSteps<'s, 'm> {
-    cluster: Transition<'m>,
-    steps: &'s [Step<'m>],
-    order: &'s Order<'s>,
+    cluster: ClusterTransition<'m>,
+    steps: &'s [RolloutStep<'m>],
+    order: &'s RolloutOrder<'s>,
     /// The user starts each node, and the brokers answer meanwhile.
     can_add_voters_between: bool,
     /// The first steps that restart a broker and a controller, if it is up to the user to wait for them.
-    first_broker: Option<&'s Step<'m>>,
-    first_controller: Option<&'s Step<'m>>,
+    first_broker: Option<&'s RolloutStep<'m>>,
+    first_controller: Option<&'s RolloutStep<'m>>,
 }
 
 impl<'s, 'm> KafkaSteps<'s, 'm> {
     pub(super) fn new(
-        cluster: Transition<'m>,
-        steps: &'s [Step<'m>],
-        order: &'s Order<'s>,
+        cluster: ClusterTransition<'m>,
+        steps: &'s [RolloutStep<'m>],
+        order: &'s RolloutOrder<'s>,
         are_by_hand: bool,
     ) -> Self {
-        let restarts = Vec::from_iter(steps.iter().filter(|step| step.action == Action::Restart));
-        let runs_once = cluster.later().any(|new| Form::in_revision(cluster.model, new) == Form::Workflow);
+        let restarts = Vec::from_iter(steps.iter().filter(|step| step.action == RolloutAction::Restart));
+        let runs_once =
+            cluster.later().any(|new| ConfigForm::in_revision(cluster.model, new) == ConfigForm::Workflow);
         let must_wait = are_by_hand && restarts.len() > 1 && !runs_once;
         let first_with = |has_role: fn(&Node) -> bool| {
             restarts.iter().copied().find(|step| must_wait && step.latest().any(has_role))
         };
 
-        let is_full_stop = steps.first().is_some_and(|step| step.action == Action::Stop);
+        let is_full_stop = steps.first().is_some_and(|step| step.action == RolloutAction::Stop);
         let has_pods = cluster.later().any(|new| cluster.model.is_pod(new));
         KafkaSteps {
             cluster,
@@ -86,8 +87,11 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     /// The files do not show who votes in a dynamic quorum.
     fn check_voters(&self) -> Option<String> {
         let began_alone = |node: &Node| node.formats.iter().any(|format| format.standalone.is_some());
-        let mut restarts =
-            self.steps.iter().filter(|step| step.action == Action::Restart).flat_map(Step::latest);
+        let mut restarts = self
+            .steps
+            .iter()
+            .filter(|step| step.action == RolloutAction::Restart)
+            .flat_map(RolloutStep::latest);
         let knows_voters = self.cluster.state.is_some_and(|state| state.quorum.is_some());
         if knows_voters || !self.cluster.has_voters_in_log() || !restarts.any(began_alone) {
             return None;
@@ -95,7 +99,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
         let tools = tools_among(&self.cluster.before.model, self.cluster.earlier())?;
         let lead = "This quorum began with one voter. To check that the other controllers vote too,";
-        let describe = tool_sentence(&tools, lead, Task::command("metadata-quorum", "describe --status"));
+        let describe =
+            tool_sentence(&tools, lead, AdminTask::command("metadata-quorum", "describe --status"));
         let moved = Vec::from_iter(self.steps.iter().flat_map(|step| self.losing_vote(step)));
         let do_not = if moved.is_empty() {
             "Do not".to_owned()
@@ -117,7 +122,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     /// Before the platform's lines for `step`.
-    pub(super) fn before(&self, step: &Step<'m>) -> Vec<String> {
+    pub(super) fn before(&self, step: &RolloutStep<'m>) -> Vec<String> {
         let empty = step.nodes.iter().filter(|node| node.before.is_none());
         let voters = empty.filter_map(|node| self.new_voter(node));
         let mut lines = Vec::from_iter(voters.filter_map(|new| self.format_voter(new)));
@@ -128,8 +133,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     /// After them. How to wait is only said once, in words that also fit further up.
-    pub(super) fn after(&self, step: &Step<'m>) -> Vec<String> {
-        let is_this = |first: Option<&Step<'m>>| first.is_some_and(|first| std::ptr::eq(first, step));
+    pub(super) fn after(&self, step: &RolloutStep<'m>) -> Vec<String> {
+        let is_this = |first: Option<&RolloutStep<'m>>| first.is_some_and(|first| std::ptr::eq(first, step));
 
         let mut lines = Vec::new();
         if is_this(self.first_controller) {
@@ -161,7 +166,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         if self.steps.iter().any(|step| !self.losing_vote(step).is_empty()) {
             return None;
         }
-        let are_all = |has_role: fn(&Node) -> bool| self.steps.iter().flat_map(Step::latest).all(has_role);
+        let are_all =
+            |has_role: fn(&Node) -> bool| self.steps.iter().flat_map(RolloutStep::latest).all(has_role);
         let for_controller = match are_all(Node::is_controller) {
             true => "Wait until it has started, and",
             false => "If it is a controller, wait until it has started, and",
@@ -200,46 +206,46 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     }
 
     /// The tools of a broker that runs when all steps are done.
-    fn tools_at_end(&self) -> Option<Tools> {
+    fn tools_at_end(&self) -> Option<KafkaTools> {
         tools_among(self.cluster.model, self.cluster.later())
     }
 
     /// The tools for a check between the steps. The plan updates nodes that are down out of turn, so the broker that is
     /// asked may have either revision.
-    fn tools_after(&self, done: &Step<'m>) -> Option<Tools> {
-        let Transition { before, model, .. } = self.cluster;
+    fn tools_after(&self, done: &RolloutStep<'m>) -> Option<KafkaTools> {
+        let ClusterTransition { before, model, .. } = self.cluster;
         let updated = self.first_updated_broker(done);
         let brokers =
             self.cluster.pairs().filter(|pair| pair.old.serves_clients() && pair.new.serves_clients());
         let asked = brokers.min_by_key(|pair| Some(pair.new) != updated);
 
-        asked.and_then(|pair| Tools::in_both_revisions(&before.model, model, pair)).or_else(
-            || match updated {
-                Some(new) => Some(Tools::in_revision(model, new)),
+        asked.and_then(|pair| KafkaTools::in_both_revisions(&before.model, model, pair)).or_else(|| {
+            match updated {
+                Some(new) => Some(KafkaTools::in_revision(model, new)),
                 None => tools_among(&before.model, self.cluster.earlier()),
-            },
-        )
+            }
+        })
     }
 
     /// The first broker that restarts in the steps up to and including `done`.
-    fn first_updated_broker(&self, done: &Step<'m>) -> Option<&'m Node> {
+    fn first_updated_broker(&self, done: &RolloutStep<'m>) -> Option<&'m Node> {
         let last = self.steps.iter().position(|step| std::ptr::eq(step, done))?;
-        let restarts = self.steps.iter().take(last + 1).filter(|step| step.action == Action::Restart);
-        restarts.flat_map(Step::latest).find(|new| new.serves_clients())
+        let restarts = self.steps.iter().take(last + 1).filter(|step| step.action == RolloutAction::Restart);
+        restarts.flat_map(RolloutStep::latest).find(|new| new.serves_clients())
     }
 
     /// What to do if the waits use a listener that their broker only gets with this change. The plan already warns that a
     /// repaired broker may be unreachable until then.
-    fn if_not_updated_yet(&self, done: &Step<'m>) -> Option<String> {
+    fn if_not_updated_yet(&self, done: &RolloutStep<'m>) -> Option<String> {
         let new = self.first_updated_broker(done).filter(|new| !self.order.goes_first(new))?;
         let pair = self.cluster.pairs().find(|pair| pair.new == new)?;
         let has_lasting_listener =
-            Tools::in_both_revisions(&self.cluster.before.model, self.cluster.model, pair).is_some();
+            KafkaTools::in_both_revisions(&self.cluster.before.model, self.cluster.model, pair).is_some();
         (!has_lasting_listener)
             .then(|| format!("If {new} has not been updated yet, ask a broker that has, at its own address."))
     }
 
-    fn wait_for_broker(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
+    fn wait_for_broker(&self, step: &RolloutStep<'m>, lead: &'static str) -> Option<String> {
         let tools = self.tools_after(step)?;
         // A partition without a leader stays in the list.
         let parts = [
@@ -250,7 +256,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         Some(Vec::from_iter(parts.into_iter().flatten()).join(" "))
     }
 
-    fn wait_for_controller(&self, step: &Step<'m>, lead: &'static str) -> Option<String> {
+    fn wait_for_controller(&self, step: &RolloutStep<'m>, lead: &'static str) -> Option<String> {
         if lacks_quorum_tool(self.cluster) {
             return None;
         }
@@ -276,13 +282,13 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         }
 
         let (model, title) = (self.cluster.model, new.title());
-        if new.formats.iter().any(Format::makes_voters) {
+        if new.formats.iter().any(FormatCall::makes_voters) {
             return Some(format!(
                 "The quorum exists already, so let the format command of {title} use {WITHOUT_VOTERS}, and \
                  neither --standalone nor --initial-controllers."
             ));
         }
-        if !new.formats.is_empty() || Form::in_revision(model, new) != Form::Host {
+        if !new.formats.is_empty() || ConfigForm::in_revision(model, new) != ConfigForm::Host {
             return Some(format!(
                 "Only go on if {title} gets formatted with {WITHOUT_VOTERS}, which the files do not show. \
                  Otherwise it may start a quorum of its own."
@@ -294,12 +300,12 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     fn format_command(&self, new: &Node, options: &str) -> String {
         let id = self.cluster_id().map_or("CLUSTER_ID".into(), |id| argument(id, "CLUSTER_ID"));
-        run_tool::format_storage(&Tools::in_revision(self.cluster.model, new), options, &id)
+        run_tool::format_storage(&KafkaTools::in_revision(self.cluster.model, new), options, &id)
     }
 
     /// The voters that `step` restarts on a disk which a dynamic quorum may not know.
-    fn losing_vote(&self, step: &Step<'m>) -> Vec<&'m Node> {
-        let (Order::NodeByNode(special), Action::Restart) = (self.order, step.action) else {
+    fn losing_vote(&self, step: &RolloutStep<'m>) -> Vec<&'m Node> {
+        let (RolloutOrder::NodeByNode(special), RolloutAction::Restart) = (self.order, step.action) else {
             return Vec::new();
         };
         step.latest().filter(|new| special.losing_vote.contains(&new.at) && !self.is_managed(new)).collect()
@@ -319,7 +325,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         ))
     }
 
-    fn vote_again(&self, new: &Node, step: &Step<'m>) -> Option<String> {
+    fn vote_again(&self, new: &Node, step: &RolloutStep<'m>) -> Option<String> {
         Some(format!(
             "On another disk, {new} may only be an observer, so that the next failure could lose the \
              quorum. {} Repeat it until {new} has a row with a Lag of 0. If that row says Observer, make \
@@ -336,7 +342,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         if let [only] = distinct(ids).as_slice() { *only } else { None }
     }
 
-    fn add_voters(&self, nodes: &[NodeChange<'m>], done: Option<&Step<'m>>) -> Vec<String> {
+    fn add_voters(&self, nodes: &[NodeChange<'m>], done: Option<&RolloutStep<'m>>) -> Vec<String> {
         let voters = nodes.iter().filter_map(|node| self.new_voter(node));
         let titles = Vec::from_iter(voters.filter(|new| !joins_by_itself(new)).map(Node::title));
         if titles.is_empty() {
@@ -346,7 +352,10 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         let Some(tools) = tools else { return Vec::new() };
 
         let lead = "A new controller does not vote yet. For one at a time,";
-        vec![wait_for_lag(&tools, "", &join_names(&titles)), tool_sentence(&tools, lead, Task::AddController)]
+        vec![
+            wait_for_lag(&tools, "", &join_names(&titles)),
+            tool_sentence(&tools, lead, AdminTask::AddController),
+        ]
     }
 
     /// A quorum ignores a longer voter list if finalizing an upgrade has made it dynamic.
@@ -361,21 +370,21 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         }
 
         let tools = self.tools_at_end()?;
-        let describe = tool_sentence(&tools, "", Task::command("metadata-quorum", "describe --status"));
-        Some(format!("{describe} {}", tool_sentence(&tools, IF_NOT_A_VOTER, Task::AddController)))
+        let describe = tool_sentence(&tools, "", AdminTask::command("metadata-quorum", "describe --status"));
+        Some(format!("{describe} {}", tool_sentence(&tools, IF_NOT_A_VOTER, AdminTask::AddController)))
     }
 
     /// These vendors have procedures of their own for voters.
     fn is_managed(&self, new: &Node) -> bool {
-        new.member.is_some() || Form::in_revision(self.cluster.model, new) == Form::CpAnsible
+        new.member.is_some() || ConfigForm::in_revision(self.cluster.model, new) == ConfigForm::CpAnsible
     }
 
     /// A broker may report its other directory too late for the election at its start.
-    fn elect_leaders(&self, tools: &Tools) -> Option<String> {
+    fn elect_leaders(&self, tools: &KafkaTools) -> Option<String> {
         if !self.cluster.nodes.iter().any(|node| self.replaces_directory(node)) {
             return None;
         }
-        let elect = Task::command("leader-election", "--election-type preferred --all-topic-partitions");
+        let elect = AdminTask::command("leader-election", "--election-type preferred --all-topic-partitions");
         Some(tool_sentence(tools, "If a partition of a broker with another directory has no leader,", elect))
     }
 
@@ -401,7 +410,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
                 "{STAYS_EMPTY} Reassign some, unless automatic rebalancing is switched on."
             ));
         }
-        let reassign = Task::Reassign { plan: "that includes it".to_owned() };
+        let reassign = AdminTask::Reassign { plan: "that includes it".to_owned() };
         Some(format!("{STAYS_EMPTY} {}", tool_sentence(&self.tools_at_end()?, "To give it some,", reassign)))
     }
 
@@ -420,7 +429,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
         }
 
         let (model, new) = (self.cluster.model, self.cluster.later().next()?);
-        let how = if Form::in_revision(model, new) == Form::Strimzi {
+        let how = if ConfigForm::in_revision(model, new) == ConfigForm::Strimzi {
             if strimzis_metadata_version(model, new)? >= release {
                 return None;
             }
@@ -438,7 +447,7 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     /// The commands are those of "Upgrading" in Kafka's manual (`getting-started/upgrade`), for 3.x and 4.x.
     fn upgrade_features(&self, release: MinorRelease) -> Option<String> {
         let option = if release.major < 4 { "--metadata" } else { "--release-version" };
-        let upgrade = Task::command("features", format!("upgrade {option} {release}"));
+        let upgrade = AdminTask::command("features", format!("upgrade {option} {release}"));
         let upgrade = tool_sentence(&self.tools_at_end()?, "", upgrade);
 
         // The command raises all features, including kraft.version.
@@ -469,8 +478,8 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     fn is_confluent_server(&self, node: &Node) -> bool {
         node.image.family() == Family::ConfluentServer
             || matches!(
-                Form::in_revision(self.cluster.model, node),
-                Form::CpAnsible | Form::ConfluentOperator
+                ConfigForm::in_revision(self.cluster.model, node),
+                ConfigForm::CpAnsible | ConfigForm::ConfluentOperator
             )
     }
 }
@@ -486,30 +495,30 @@ fn joins_by_itself(new: &Node) -> bool {
         && setting.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
 }
 
-pub(super) fn tool_sentence(tools: &Tools, lead: &'static str, task: Task) -> String {
+pub(super) fn tool_sentence(tools: &KafkaTools, lead: &'static str, task: AdminTask) -> String {
     run_tool::word(&ToolRun { tools: tools.clone(), lead, task })
 }
 
-pub(super) fn lacks_quorum_tool(cluster: Transition<'_>) -> bool {
+pub(super) fn lacks_quorum_tool(cluster: ClusterTransition<'_>) -> bool {
     cluster.earlier().any(|old| old.versions.within(VersionSet::before((3, 3, 0))))
 }
 
-pub(super) fn list_lags(tools: &Tools, lead: &'static str) -> String {
-    tool_sentence(tools, lead, Task::command("metadata-quorum", "describe --replication"))
+pub(super) fn list_lags(tools: &KafkaTools, lead: &'static str) -> String {
+    tool_sentence(tools, lead, AdminTask::command("metadata-quorum", "describe --replication"))
 }
 
-fn wait_for_lag(tools: &Tools, lead: &'static str, whom: &str) -> String {
+fn wait_for_lag(tools: &KafkaTools, lead: &'static str, whom: &str) -> String {
     format!("{} Only go on when it lists {whom} with a Lag of 0.", list_lags(tools, lead))
 }
 
-fn wait_for_replicas(tools: &Tools, lead: &'static str) -> String {
-    let list = Task::command("topics", "--describe --under-replicated-partitions");
+fn wait_for_replicas(tools: &KafkaTools, lead: &'static str) -> String {
+    let list = AdminTask::command("topics", "--describe --under-replicated-partitions");
     format!("{} Only go on when it lists no partition.", tool_sentence(tools, lead, list))
 }
 
 /// Those of the first broker, or else of the first node.
-pub(super) fn tools_among<'m>(model: &Model, nodes: impl Iterator<Item = &'m Node>) -> Option<Tools> {
-    Some(Tools::in_revision(model, nodes.min_by_key(|node| !node.serves_clients())?))
+pub(super) fn tools_among<'m>(model: &Model, nodes: impl Iterator<Item = &'m Node>) -> Option<KafkaTools> {
+    Some(KafkaTools::in_revision(model, nodes.min_by_key(|node| !node.serves_clients())?))
 }
 
 /// The oldest release among the nodes, if all are in KRaft mode and their releases are known.

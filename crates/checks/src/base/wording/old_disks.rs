@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::form::Form;
+use super::form::ConfigForm;
 use crate::base::prelude::*;
 
 /// Says so if they are deleted when the node's workload is.
@@ -40,9 +40,9 @@ pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &
         }
 
         is_certain |= set.deletes_claims_with_pods;
-        places.insert(match Form::in_revision(model, node) {
-            Form::BitnamiValues if node.is_controller() => format!("controller.{POLICY}"),
-            Form::BitnamiValues => format!("broker.{POLICY}"),
+        places.insert(match ConfigForm::in_revision(model, node) {
+            ConfigForm::BitnamiValues if node.is_controller() => format!("controller.{POLICY}"),
+            ConfigForm::BitnamiValues => format!("broker.{POLICY}"),
             _ => format!("{POLICY} of the StatefulSet {}", set.object.name),
         });
     }
@@ -67,8 +67,8 @@ pub(crate) fn lift_partition<'m>(model: &Model, nodes: impl IntoIterator<Item = 
 
 /// Where the data is if the files do not say that it is deleted.
 pub(crate) fn left_behind(model: &Model, node: &Node) -> &'static str {
-    match Form::in_revision(model, node) {
-        Form::ConfluentOperator => "The operator may delete the claims and their data.",
+    match ConfigForm::in_revision(model, node) {
+        ConfigForm::ConfluentOperator => "The operator may delete the claims and their data.",
         _ if model.is_pod(node) => {
             "The data stays behind in the old claims, until they or their namespace are deleted."
         }

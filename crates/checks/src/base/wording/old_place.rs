@@ -1,17 +1,17 @@
 //! How each platform gives a node the directory back that it had.
 
-use super::form::Form;
-use super::generated::{Part, input_of, workload_name};
+use super::form::ConfigForm;
+use super::generated::{GeneratedPart, input_of, workload_name};
 use super::target::seen_from;
-use crate::base::advice::assignments::Assignments;
-use crate::base::changes::view::Pair;
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::changes::view::NodePair;
 use crate::base::english::sentence;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::LogDirs;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 
 /// The edits that lead the later node to `from` again. Their first sentence starts with `lead`, which may be empty.
-pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {
+pub(crate) fn keep(cx: &OneChange<'_>, pair: NodePair<'_>, from: &DataDir<'_>, lead: &str) -> Advice {
     let now = cx.model.dir_at(pair.new, from.path);
     if from.is_same(&now) == Some(true) {
         return old_paths(cx, pair, &sentence(lead, "to keep the old directory,"));
@@ -22,7 +22,7 @@ pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead:
     {
         return sentence(lead, &names).into();
     }
-    if let Some(input) = input_of(cx, pair.new, Part::Disk) {
+    if let Some(input) = input_of(cx, pair.new, GeneratedPart::Disk) {
         return sentence(lead, &format!("keep the old directory, and leave {input} unchanged.")).into();
     }
 
@@ -31,7 +31,7 @@ pub(crate) fn keep(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, lead:
 }
 
 /// Empty if the node has these paths already.
-fn old_paths(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, lead: &str) -> Advice {
+fn old_paths(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>, lead: &str) -> Advice {
     let (was, is) = (cx.before.model.data_dirs(old), cx.model.data_dirs(new));
     let list = |dirs: &[DataDir<'_>]| {
         Vec::from_iter(dirs.iter().filter(|dir| dir.has_partitions).map(|dir| dir.path)).join(",")
@@ -53,7 +53,7 @@ fn old_paths(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, lead: &str) -> Adv
         return Advice::All(Vec::new());
     }
 
-    let mut settings = Assignments::of(new);
+    let mut settings = SettingAssignments::of(new);
     for (key, value) in values {
         settings.set(key, value);
     }
@@ -61,7 +61,12 @@ fn old_paths(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, lead: &str) -> Adv
 }
 
 /// `now` is what the later node has at the path of `from`.
-fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataDir<'_>) -> Option<String> {
+fn old_mount(
+    cx: &OneChange<'_>,
+    pair: NodePair<'_>,
+    from: &DataDir<'_>,
+    now: &DataDir<'_>,
+) -> Option<String> {
     if let Some(pod) = cx.before.model.pod(pair.old) {
         let volume = pod.volume_at(from.path)?;
         let part = match volume.folder.as_str() {
@@ -78,7 +83,7 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
         ));
     }
 
-    let (mount, is_compose) = (from.mount?, Form::of(cx, pair.new) == Form::Compose);
+    let (mount, is_compose) = (from.mount?, ConfigForm::of(cx, pair.new) == ConfigForm::Compose);
     let target = mount.path();
     let is_mounted = matches!(now.disk, Disk::Volume(_)) && from.inside == now.inside;
     let is_guess = cx.before.model.has_guessed_name(pair.old, from);
@@ -120,7 +125,7 @@ fn old_mount(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, now: &DataD
 }
 
 /// The advice if a claim, written as `namespace/name`, only changes because something else is renamed.
-fn keep_names(cx: &OneChange<'_>, pair: Pair<'_>, old_claim: &str, new_claim: &str) -> Option<String> {
+fn keep_names(cx: &OneChange<'_>, pair: NodePair<'_>, old_claim: &str, new_claim: &str) -> Option<String> {
     let mut sentences = Vec::new();
 
     let old_workload = cx.before.model.process_of(pair.old)?.name.as_str();
@@ -154,7 +159,7 @@ pub(crate) fn without_guess(model: &Model, node: &Node, dir: &DataDir<'_>) -> St
 }
 
 /// Does the project stay as it is, so that the old `key` leads to the old volume whatever that is called?
-fn only_leaves_key(cx: &OneChange<'_>, pair: Pair<'_>, key: &Text, now: &DataDir<'_>) -> bool {
+fn only_leaves_key(cx: &OneChange<'_>, pair: NodePair<'_>, key: &Text, now: &DataDir<'_>) -> bool {
     let projects = cx.before.model.project_name(pair.old).zip(cx.model.project_name(pair.new));
     let has_key = matches!(now.mount.map(|mount| &mount.source), Some(MountSource::Volume(own)) if own.as_str() == key.as_str());
     let written_name = |model: &Model, node: &Node| {
@@ -179,7 +184,7 @@ fn look_up_volume(new: &Node, key: &Text, target: &str, is_mounted: bool) -> Str
 /// The compose file may have moved, and a checkout does not take the data along.
 fn relative_mount(
     cx: &OneChange<'_>,
-    pair: Pair<'_>,
+    pair: NodePair<'_>,
     written: &str,
     found: &str,
     target: &str,

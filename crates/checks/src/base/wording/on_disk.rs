@@ -5,14 +5,14 @@
 //! unnamed ones, and works if the node has exited or its image has no shell.
 
 use super::command::{argument, explained};
-use super::form::Form;
+use super::form::ConfigForm;
 use super::start_variables::NodeStarts;
-use super::target::{AS_STARTED, ComposeCall, option_words};
+use super::target::{AS_STARTED, ComposeInvocation, option_words};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use kraftlint_model::storage::disks::DataDir;
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.
 const WITH_MESSAGES: &str = "-name '*.log' -size +0 ! -path '*/__cluster_metadata-0/*'";
@@ -26,11 +26,11 @@ struct Access<'m> {
     dirs: Vec<String>,
     /// The one with the metadata log, or the first if the node has none.
     metadata_dir: String,
-    container: Option<Container<'m>>,
+    container: Option<EarlierContainer<'m>>,
 }
 
 /// The container of an earlier node.
-pub(super) struct Container<'m> {
+pub(super) struct EarlierContainer<'m> {
     pub(super) name: &'m str,
     /// What `docker` finds it by.
     pub(super) argument: String,
@@ -136,10 +136,16 @@ impl<'m> Access<'m> {
         let Some(process) = before.model.process_of(node) else {
             return Some(Access { dirs, metadata_dir, container: None });
         };
-        if all.iter().any(|dir| matches!(node.keeper(process, dir.path), Keeper::Container | Keeper::Other)) {
+        if all.iter().any(|dir| {
+            matches!(node.keeper(process, dir.path), DirectoryKeeper::Container | DirectoryKeeper::Other)
+        }) {
             return None;
         }
-        Some(Access { dirs, metadata_dir, container: Some(Container::of_node(before, node, process)?) })
+        Some(Access {
+            dirs,
+            metadata_dir,
+            container: Some(EarlierContainer::of_node(before, node, process)?),
+        })
     }
 
     fn run(&self, options: &str, command: &str) -> String {
@@ -167,15 +173,19 @@ impl<'m> Access<'m> {
     }
 }
 
-impl<'m> Container<'m> {
-    pub(super) fn of_node(before: &Revision, node: &Node, process: &'m Process) -> Option<Container<'m>> {
+impl<'m> EarlierContainer<'m> {
+    pub(super) fn of_node(
+        before: &Revision,
+        node: &Node,
+        process: &'m Process,
+    ) -> Option<EarlierContainer<'m>> {
         let model = &before.model;
         if model.is_pod(node) || model.is_in_swarm(node) || model.copies(node) != Some(1) {
             return None;
         }
         let plain = |name: &'m Text| name.known().filter(|name| argument(name, "") == *name);
         if let Some(name) = process.instance.container_name().and_then(plain) {
-            return Some(Container {
+            return Some(EarlierContainer {
                 name,
                 argument: name.to_owned(),
                 needs_options: false,
@@ -183,12 +193,13 @@ impl<'m> Container<'m> {
             });
         }
 
-        let name = plain(&process.name).filter(|_| Form::in_revision(model, node) == Form::Compose)?;
+        let name =
+            plain(&process.name).filter(|_| ConfigForm::in_revision(model, node) == ConfigForm::Compose)?;
         let options = option_words(model, &before.report.sources, node)?;
-        let ComposeCall { command, reminder } =
-            ComposeCall::new(&options, &NodeStarts::earlier(before, &[node]));
+        let ComposeInvocation { command, reminder } =
+            ComposeInvocation::new(&options, &NodeStarts::earlier(before, &[node]));
         let argument = format!("\"$({command} ps -aq {name})\"");
-        Some(Container { name, argument, needs_options: true, reminder })
+        Some(EarlierContainer { name, argument, needs_options: true, reminder })
     }
 
     /// Runs `command` in a second container, which has the volumes of this one.

@@ -1,6 +1,6 @@
 //! How each platform writes a health check.
 
-use super::form::Form;
+use super::form::ConfigForm;
 use crate::base::diagnostic::HelpPart;
 use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::prelude::*;
@@ -9,7 +9,7 @@ use kraftlint_model::deployments::health_check::CheckKind;
 const DEFAULT_PORT: u16 = 9092;
 
 /// How findings speak of a check.
-pub(crate) struct Terms {
+pub(crate) struct ProbeTerms {
     pub(crate) name: &'static str,
     /// The sentence for one that always fails.
     pub(crate) fails: &'static str,
@@ -19,14 +19,14 @@ pub(crate) struct Terms {
     pub(crate) use_shell: &'static str,
 }
 
-pub(crate) fn terms(kind: CheckKind) -> Terms {
-    let container = |use_shell| Terms {
+pub(crate) fn terms(kind: CheckKind) -> ProbeTerms {
+    let container = |use_shell| ProbeTerms {
         name: "the health check",
         fails: "The container never becomes healthy.",
         timeout: "timeout",
         use_shell,
     };
-    let probe = |fails| Terms {
+    let probe = |fails| ProbeTerms {
         name: "a probe",
         fails,
         timeout: "timeoutSeconds",
@@ -54,19 +54,19 @@ enum Syntax {
 }
 
 impl Syntax {
-    fn of(form: Form, kind: CheckKind) -> Syntax {
+    fn of(form: ConfigForm, kind: CheckKind) -> Syntax {
         if kind == CheckKind::Dockerfile {
             return Syntax::Dockerfile;
         }
         match form {
-            Form::Compose | Form::Ansible | Form::CpAnsible => Syntax::Keys,
-            Form::DockerRun | Form::Workflow | Form::Host => Syntax::Options,
-            Form::Manifests
-            | Form::Overlay
-            | Form::Chart
-            | Form::BitnamiValues
-            | Form::Strimzi
-            | Form::ConfluentOperator => Syntax::Probe,
+            ConfigForm::Compose | ConfigForm::Ansible | ConfigForm::CpAnsible => Syntax::Keys,
+            ConfigForm::DockerRun | ConfigForm::Workflow | ConfigForm::Host => Syntax::Options,
+            ConfigForm::Manifests
+            | ConfigForm::Overlay
+            | ConfigForm::Chart
+            | ConfigForm::BitnamiValues
+            | ConfigForm::Strimzi
+            | ConfigForm::ConfluentOperator => Syntax::Probe,
         }
     }
 
@@ -83,7 +83,7 @@ impl Syntax {
 
 pub(super) fn word(cx: &Context<'_>, new: &NewProbe) -> Vec<HelpPart> {
     let Some(node) = cx.model.node(new.node) else { return Vec::new() };
-    let form = Form::of(cx, node);
+    let form = ConfigForm::of(cx, node);
     let syntax = Syntax::of(form, new.kind);
 
     let text = match (&new.change, syntax) {
@@ -114,7 +114,7 @@ pub(super) fn word(cx: &Context<'_>, new: &NewProbe) -> Vec<HelpPart> {
 }
 
 /// A line that connects to a listener from inside. The images of Kafka have bash, but many lack `nc`.
-fn open_port(form: Form, node: &Node, syntax: Syntax, wanted: Option<u16>) -> String {
+fn open_port(form: ConfigForm, node: &Node, syntax: Syntax, wanted: Option<u16>) -> String {
     let listener = candidates(node, wanted).into_iter().next();
     let port = listener.and_then(|listener| listener.port()).unwrap_or(DEFAULT_PORT);
     let bound = listener.and_then(|listener| listener.host()).filter(|host| !address::is_wildcard(host));
@@ -123,14 +123,14 @@ fn open_port(form: Form, node: &Node, syntax: Syntax, wanted: Option<u16>) -> St
     let host = match (bound, form, syntax) {
         (Some(host), ..) => host,
         _ if !needs_name => "localhost",
-        (_, Form::Compose, Syntax::Keys) => "$$HOSTNAME",
-        (_, Form::DockerRun, Syntax::Options) => "\\$HOSTNAME",
+        (_, ConfigForm::Compose, Syntax::Keys) => "$$HOSTNAME",
+        (_, ConfigForm::DockerRun, Syntax::Options) => "\\$HOSTNAME",
         _ => "$HOSTNAME",
     };
     format!("bash -c '</dev/tcp/{host}/{port}'")
 }
 
-fn tcp_socket(form: Form, old: OldTest, port: u16) -> String {
+fn tcp_socket(form: ConfigForm, old: OldTest, port: u16) -> String {
     let old = match old {
         OldTest::Command => "exec",
         OldTest::Request => "httpGet",
@@ -142,8 +142,8 @@ fn tcp_socket(form: Form, old: OldTest, port: u16) -> String {
     );
     match form {
         // A probe with two actions is refused.
-        Form::Overlay => format!("{advice}, and add `{old}: null` if you do that in a patch."),
-        Form::Chart | Form::BitnamiValues => {
+        ConfigForm::Overlay => format!("{advice}, and add `{old}: null` if you do that in a patch."),
+        ConfigForm::Chart | ConfigForm::BitnamiValues => {
             format!("{advice}, and add `{old}: null` if you override the chart's own values.")
         }
         _ => format!("{advice}."),

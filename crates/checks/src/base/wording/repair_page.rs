@@ -4,18 +4,18 @@ use std::fmt;
 
 /// A section of the page, by its heading. It prints as `"Heading" in` and the command that shows the page.
 #[derive(Clone, Copy)]
-pub(crate) struct Section(pub(crate) &'static str);
+pub(crate) struct RepairSection(pub(crate) &'static str);
 
-pub(crate) const REAL_VOTERS: Section = Section("Start the real voters");
-pub(crate) const CUT_OFF: Section = Section("Copy from a separate quorum");
-pub(crate) const KEEPS_THE_ID: Section = Section("Which node keeps the id");
-pub(crate) const TWINS: Section = Section("Two nodes with one id");
-pub(crate) const ONE_STARTS_EMPTY: Section = Section("One node starts empty");
-pub(crate) const ONE_QUORUM: Section = Section("One quorum or several");
-pub(crate) const LONE_VOTER: Section = Section("A voter that lists only itself");
-pub(crate) const ALL_START_EMPTY: Section = Section("All nodes start empty");
+pub(crate) const REAL_VOTERS: RepairSection = RepairSection("Start the real voters");
+pub(crate) const CUT_OFF: RepairSection = RepairSection("Copy from a separate quorum");
+pub(crate) const KEEPS_THE_ID: RepairSection = RepairSection("Which node keeps the id");
+pub(crate) const TWINS: RepairSection = RepairSection("Two nodes with one id");
+pub(crate) const ONE_STARTS_EMPTY: RepairSection = RepairSection("One node starts empty");
+pub(crate) const ONE_QUORUM: RepairSection = RepairSection("One quorum or several");
+pub(crate) const LONE_VOTER: RepairSection = RepairSection("A voter that lists only itself");
+pub(crate) const ALL_START_EMPTY: RepairSection = RepairSection("All nodes start empty");
 
-impl fmt::Display for Section {
+impl fmt::Display for RepairSection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "\"{}\" in `kraftlint explain KL975`", self.0)
     }

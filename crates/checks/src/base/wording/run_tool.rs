@@ -10,7 +10,7 @@
 use super::command::{argument, explained};
 use super::save_state::preamble::is_name;
 use crate::base::english::capitalized;
-use crate::base::finding::task::{Shell, Task, ToolRun, Tools};
+use crate::base::finding::task::{AdminTask, CommandLocation, KafkaTools, ToolRun};
 use crate::base::shell_word::quoted;
 use kraftlint_model::Operator;
 use kraftlint_reading::source::path;
@@ -24,7 +24,7 @@ pub(super) fn word(ToolRun { tools, lead, task }: &ToolRun) -> String {
     if lead.is_empty() { capitalized(&words) } else { format!("{lead} {words}") }
 }
 
-fn with_strimzi(tools: &Tools, task: &Task) -> String {
+fn with_strimzi(tools: &KafkaTools, task: &AdminTask) -> String {
     let in_topic = |line: String, parent: &str| {
         format!(
             "set `{line}` under {parent} of its KafkaTopic, apply only that, and wait until it is Ready. If \
@@ -32,25 +32,25 @@ fn with_strimzi(tools: &Tools, task: &Task) -> String {
         )
     };
     match task {
-        Task::SetTopic { key, value } => in_topic(format!("{key}: {value}"), "spec.config"),
-        Task::SetPartitions(count) => in_topic(format!("partitions: {count}"), "spec"),
-        Task::SetReplicas(count) => {
+        AdminTask::SetTopic { key, value } => in_topic(format!("{key}: {value}"), "spec.config"),
+        AdminTask::SetPartitions(count) => in_topic(format!("partitions: {count}"), "spec"),
+        AdminTask::SetReplicas(count) => {
             format!(
                 "{} If a topic has a KafkaTopic, then set `replicas: {count}` there.",
                 with_tools(tools, task)
             )
         }
-        Task::GrantRights { user } if user != "ANONYMOUS" => {
+        AdminTask::GrantRights { user } if user != "ANONYMOUS" => {
             "list the topics and groups under spec.authorization.acls of its KafkaUser.".to_owned()
         }
         _ => with_tools(tools, task),
     }
 }
 
-fn with_confluents_operator(tools: &Tools, task: &Task) -> String {
+fn with_confluents_operator(tools: &KafkaTools, task: &AdminTask) -> String {
     let by_hand = with_tools(tools, task);
     match task {
-        Task::SetTopic { key, value } => format!(
+        AdminTask::SetTopic { key, value } => format!(
             "set `{key}: \"{value}\"` under spec.configs of its KafkaTopic, and apply only that. If it has \
              no KafkaTopic, {by_hand}"
         ),
@@ -58,32 +58,34 @@ fn with_confluents_operator(tools: &Tools, task: &Task) -> String {
     }
 }
 
-fn with_tools(tools: &Tools, task: &Task) -> String {
+fn with_tools(tools: &KafkaTools, task: &AdminTask) -> String {
     match task {
-        Task::Command { tool, arguments } => ask_broker(tools, tool, arguments),
-        Task::SetTopic { key, value } => {
+        AdminTask::Command { tool, arguments } => ask_broker(tools, tool, arguments),
+        AdminTask::SetTopic { key, value } => {
             let value = quoted(value);
             let arguments =
                 format!("--alter --entity-type topics --entity-name TOPIC --add-config {key}={value}");
             ask_broker(tools, "configs", &arguments)
         }
-        Task::SetPartitions(count) => {
+        AdminTask::SetPartitions(count) => {
             ask_broker(tools, "topics", &format!("--alter --topic TOPIC --partitions {count}"))
         }
-        Task::SetReplicas(1) => reassign(tools, "with 1 replica for each partition"),
-        Task::SetReplicas(count) => reassign(tools, &format!("with {count} replicas for each partition")),
-        Task::Reassign { plan } => reassign(tools, plan),
-        Task::GrantRights { user } => {
+        AdminTask::SetReplicas(1) => reassign(tools, "with 1 replica for each partition"),
+        AdminTask::SetReplicas(count) => {
+            reassign(tools, &format!("with {count} replicas for each partition"))
+        }
+        AdminTask::Reassign { plan } => reassign(tools, plan),
+        AdminTask::GrantRights { user } => {
             let user = argument(user, "USER");
             let rights = "--producer --consumer --topic TOPIC --group GROUP";
             ask_broker(tools, "acls", &format!("--add --allow-principal User:{user} {rights}"))
         }
         // This tool takes its action first, and 4.1 still refuses `--command-config` for it.
-        Task::Unregister { id } => {
+        AdminTask::Unregister { id } => {
             run(tools, "cluster", &format!("unregister {} --id {id}", connection(tools, "--config")))
         }
-        Task::AddController => add_controller(tools),
-        Task::Format { option, cluster_id } => explained(format_storage(
+        AdminTask::AddController => add_controller(tools),
+        AdminTask::Format { option, cluster_id } => explained(format_storage(
             tools,
             option,
             &argument(cluster_id.as_deref().unwrap_or(""), "CLUSTER_ID"),
@@ -91,7 +93,7 @@ fn with_tools(tools: &Tools, task: &Task) -> String {
     }
 }
 
-fn reassign(tools: &Tools, plan: &str) -> String {
+fn reassign(tools: &KafkaTools, plan: &str) -> String {
     let run = ask_broker(tools, "reassign-partitions", "--reassignment-json-file /tmp/plan.json --execute");
     format!(
         "write a reassignment plan, /tmp/plan.json, {plan}, and {run} Repeat it with `--verify` in place of `--execute` until it is complete."
@@ -100,7 +102,7 @@ fn reassign(tools: &Tools, plan: &str) -> String {
 
 /// The tool reads the id and the directory of the controller from the file that also has the login.
 /// It times out if the listener there has no host.
-fn add_controller(tools: &Tools) -> String {
+fn add_controller(tools: &KafkaTools) -> String {
     // A broker is not at the controller's localhost.
     let address = match tools.address.strip_prefix("localhost:") {
         Some(port) => format!("BROKER:{port}"),
@@ -118,12 +120,12 @@ fn add_controller(tools: &Tools) -> String {
     ))
 }
 
-pub(super) fn format_storage(tools: &Tools, option: &str, cluster_id: &str) -> String {
+pub(super) fn format_storage(tools: &KafkaTools, option: &str, cluster_id: &str) -> String {
     let place = match tools.shell {
-        Shell::Host => "on its host, as Kafka's user",
-        Shell::Container(_) => "in a temporary container with its image and volumes",
-        Shell::Pod => "in a temporary pod with its image and volumes",
-        Shell::Beside(_) => "in a temporary container of apache/kafka with its volumes",
+        CommandLocation::Host => "on its host, as Kafka's user",
+        CommandLocation::Container(_) => "in a temporary container with its image and volumes",
+        CommandLocation::Pod => "in a temporary pod with its image and volumes",
+        CommandLocation::Beside(_) => "in a temporary container of apache/kafka with its volumes",
     };
     let program = path_of(tools, "storage");
     format!(
@@ -131,24 +133,26 @@ pub(super) fn format_storage(tools: &Tools, option: &str, cluster_id: &str) -> S
     )
 }
 
-fn ask_broker(tools: &Tools, tool: &str, arguments: &str) -> String {
+fn ask_broker(tools: &KafkaTools, tool: &str, arguments: &str) -> String {
     run(tools, tool, &format!("{} {arguments}", connection(tools, "--command-config")))
 }
 
 /// The options that lead a tool to the cluster.
-fn connection(tools: &Tools, file_option: &str) -> String {
+fn connection(tools: &KafkaTools, file_option: &str) -> String {
     match tools.protocol {
         Some("PLAINTEXT") => format!("--bootstrap-server {}", bootstrap_server(tools)),
         _ => format!("--bootstrap-server {} {file_option} FILE", bootstrap_server(tools)),
     }
 }
 
-fn run(tools: &Tools, tool: &str, arguments: &str) -> String {
+fn run(tools: &KafkaTools, tool: &str, arguments: &str) -> String {
     let place = match &tools.shell {
-        Shell::Host => "on a broker's host".to_owned(),
-        Shell::Container(node) => format!("in the container of {node}"),
-        Shell::Pod => "in a broker's pod".to_owned(),
-        Shell::Beside(node) => format!("in a container of apache/kafka that shares the network of {node}"),
+        CommandLocation::Host => "on a broker's host".to_owned(),
+        CommandLocation::Container(node) => format!("in the container of {node}"),
+        CommandLocation::Pod => "in a broker's pod".to_owned(),
+        CommandLocation::Beside(node) => {
+            format!("in a container of apache/kafka that shares the network of {node}")
+        }
     };
     let file = match tools.protocol {
         Some("PLAINTEXT") => String::new(),
@@ -165,23 +169,23 @@ fn run(tools: &Tools, tool: &str, arguments: &str) -> String {
 }
 
 /// `JMX_PORT= kafka-topics.sh`
-fn program(tools: &Tools, tool: &str) -> String {
+fn program(tools: &KafkaTools, tool: &str) -> String {
     let mut words: Vec<String> = tools.cleared.iter().map(|name| format!("{name}=")).collect();
     words.push(path_of(tools, tool));
     words.join(" ")
 }
 
 /// Only its name, if its folder cannot be printed.
-fn path_of(tools: &Tools, tool: &str) -> String {
+fn path_of(tools: &KafkaTools, tool: &str) -> String {
     let program = tools.program(tool);
     argument(&program, path::file_name(&program)).into_owned()
 }
 
 /// What is not a plain address may have a login in it.
-fn bootstrap_server(tools: &Tools) -> String {
+fn bootstrap_server(tools: &KafkaTools) -> String {
     if is_name(&tools.address) { quoted(&tools.address).into_owned() } else { "HOST:PORT".to_owned() }
 }
 
-fn secure_protocol(tools: &Tools) -> Option<&str> {
+fn secure_protocol(tools: &KafkaTools) -> Option<&str> {
     tools.protocol.filter(|protocol| *protocol != "PLAINTEXT")
 }

@@ -2,12 +2,12 @@
 
 use super::bitnami;
 use super::container::of_operator;
-use super::form::Form;
+use super::form::ConfigForm;
 use crate::base::advice::key_spelling::spelled;
-use crate::base::advice::new_lines::{Sample, name_beside, written};
-use crate::base::advice::notation::Notation;
+use crate::base::advice::new_lines::{SampleEntry, name_beside, written};
+use crate::base::advice::notation::EntryNotation;
 use crate::base::advice::port_entries;
-use crate::base::advice::yaml_lines::{Entry, nested, quoted};
+use crate::base::advice::yaml_lines::{YamlEntry, nested, quoted};
 use crate::base::diagnostic::HelpPart;
 use crate::base::english::{sentence, these_lines};
 use crate::base::finding::advice::{MovedPort, NewValues};
@@ -20,36 +20,36 @@ pub(super) fn word(cx: &Context<'_>, new: &NewValues) -> Vec<HelpPart> {
     }
 
     let is_written_out = new.values.iter().all(|(key, _)| own_line(cx, node, key).is_some());
-    match Form::of(cx, node) {
-        Form::BitnamiValues if !is_written_out => bitnami::word(cx, node, new),
-        Form::CpAnsible => in_custom_properties(node, new),
+    match ConfigForm::of(cx, node) {
+        ConfigForm::BitnamiValues if !is_written_out => bitnami::word(cx, node, new),
+        ConfigForm::CpAnsible => in_custom_properties(node, new),
         _ if new.values.iter().all(|(key, _)| is_written_by_sed(cx, node, key)) => in_sed(new),
         _ => in_own_file(cx, node, new),
     }
 }
 
 /// How a node's file writes one key.
-pub(crate) struct Spelling {
+pub(crate) struct KeySpelling {
     pub(crate) name: String,
-    pub(crate) notation: Notation,
+    pub(crate) notation: EntryNotation,
 }
 
-impl Spelling {
+impl KeySpelling {
     /// That of its line for `key`, or else that of its other settings.
-    pub(crate) fn of(cx: &Context<'_>, node: &Node, key: &str) -> Spelling {
+    pub(crate) fn of(cx: &Context<'_>, node: &Node, key: &str) -> KeySpelling {
         if let Some(own) = own_line(cx, node, key) {
             return own;
         }
 
-        let sample = Sample::of_node(cx, node);
+        let sample = SampleEntry::of_node(cx, node);
         let notation = match (&sample, of_operator(node)) {
             (Some(sample), _) => sample.notation,
             (None, _) if node.entry.is_some() => cx.wording(node.process).notation,
             (None, Some(operator)) => operator.notation,
-            (None, None) => Notation::PROPERTY,
+            (None, None) => EntryNotation::PROPERTY,
         };
         let name = name_beside(node, key, sample.as_ref()).unwrap_or_else(|| spelled(node, key));
-        Spelling { name, notation }
+        KeySpelling { name, notation }
     }
 
     pub(crate) fn line(&self, value: &str) -> String {
@@ -57,32 +57,33 @@ impl Spelling {
     }
 }
 
-fn own_line(cx: &Context<'_>, node: &Node, key: &str) -> Option<Spelling> {
+fn own_line(cx: &Context<'_>, node: &Node, key: &str) -> Option<KeySpelling> {
     let setting = written(node, key)?;
     if let Some(name) = variable_behind(cx, node, setting) {
-        return Some(Spelling {
+        return Some(KeySpelling {
             name: name.to_string(),
-            notation: Sample::of(cx, node, name, true)?.notation,
+            notation: SampleEntry::of(cx, node, name, true)?.notation,
         });
     }
-    let notation = Sample::of_setting(cx, node, setting)?.notation;
-    Some(Spelling { name: setting.name.as_str().to_owned(), notation })
+    let notation = SampleEntry::of_setting(cx, node, setting)?.notation;
+    Some(KeySpelling { name: setting.name.as_str().to_owned(), notation })
 }
 
 /// The variable of its container that a script writes as the whole value: `LIMIT` for `message.max.bytes=$LIMIT`.
 fn variable_behind<'m>(cx: &Context<'m>, node: &Node, setting: &Setting) -> Option<&'m Text> {
     let is_it =
         |value: &Text| value.span() == setting.value.span() && value.as_str() == setting.value.as_str();
-    let mut variables = cx.process_of(node).filter(|_| setting.origin == Origin::File)?.environment.iter();
+    let mut variables =
+        cx.process_of(node).filter(|_| setting.origin == SettingOrigin::File)?.environment.iter();
     Some(&variables.find(|variable| variable.value.as_ref().is_some_and(is_it))?.name)
 }
 
 fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> {
-    let is_for_helm = Form::of(cx, node) == Form::BitnamiValues;
+    let is_for_helm = ConfigForm::of(cx, node) == ConfigForm::BitnamiValues;
     let (mut lines, mut home) = (Vec::new(), "");
     for (key, value) in &new.values {
-        let mut spelling = Spelling::of(cx, node, key);
-        if let Notation::Mapping { quotes_numbers } = &mut spelling.notation {
+        let mut spelling = KeySpelling::of(cx, node, key);
+        if let EntryNotation::Mapping { quotes_numbers } = &mut spelling.notation {
             *quotes_numbers |= is_for_helm;
         }
         lines.push(spelling.line(value));
@@ -99,7 +100,8 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
     let mut what = with_moved_port(cx, new, format!("{verb} {}", these_lines(&lines)));
     if let Some(operator) = of_operator(node) {
         what = format!("{what} under {}", operator.settings);
-        if changed < lines.len() && Sample::of_node(cx, node).is_some_and(|sample| sample.is_in_braces()) {
+        if changed < lines.len() && SampleEntry::of_node(cx, node).is_some_and(|sample| sample.is_in_braces())
+        {
             what.push_str(", inside its braces and with a comma between the entries");
         }
     } else if changed == 0 {
@@ -125,13 +127,13 @@ fn moved_entries(cx: &Context<'_>, new: &NewValues) -> Option<(String, String)> 
 }
 
 /// Empty where a line of this shape has only one place to go.
-fn where_to_add(cx: &Context<'_>, node: &Node, key: &str, spelling: &Spelling) -> &'static str {
+fn where_to_add(cx: &Context<'_>, node: &Node, key: &str, spelling: &KeySpelling) -> &'static str {
     match spelling.notation {
-        Notation::Object => " to the container's `env`",
-        Notation::PROPERTY if node.process.is_some() && spelling.name == key => {
+        EntryNotation::Object => " to the container's `env`",
+        EntryNotation::PROPERTY if node.process.is_some() && spelling.name == key => {
             " to the node's properties file"
         }
-        Notation::Mapping { .. } if Form::of(cx, node) == Form::Manifests => {
+        EntryNotation::Mapping { .. } if ConfigForm::of(cx, node) == ConfigForm::Manifests => {
             " to the ConfigMap or Secret with its other variables"
         }
         _ => "",
@@ -163,7 +165,7 @@ fn in_sed(new: &NewValues) -> Vec<HelpPart> {
 fn in_custom_properties(node: &Node, new: &NewValues) -> Vec<HelpPart> {
     let group = if node.is_broker() { "kafka_broker" } else { "kafka_controller" };
     let variable = format!("{group}_custom_properties");
-    let entry = |(key, value): &(String, String)| Entry::new([variable.as_str(), key], quoted(value));
+    let entry = |(key, value): &(String, String)| YamlEntry::new([variable.as_str(), key], quoted(value));
 
     vec![
         HelpPart::Text(sentence(&new.lead, "merge these lines into the variables of the inventory:")),

@@ -1,11 +1,11 @@
 //! Chooses the kind of gap for a value that kraftlint does not know, and says when supplying it is not up to the owner.
 
-use super::form::Form;
+use super::form::ConfigForm;
 use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
-use kraftlint_model::{BitnamiRelease, Lack};
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_model::{BitnamiRelease, MissingReleaseInput};
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::jinja;
 
 /// Why a setting is not known.
@@ -46,17 +46,18 @@ pub(crate) fn value(cx: &Context<'_>, node: &Node, setting: &Setting) -> GapKind
 }
 
 fn release_without_version<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m BitnamiRelease> {
-    if Form::of(cx, node) != Form::BitnamiValues {
+    if ConfigForm::of(cx, node) != ConfigForm::BitnamiValues {
         return None;
     }
     let file = cx.sources.origin(node.anchor).file;
     let mut releases = cx.model.bitnami_releases.iter();
-    releases.find(|release| release.lack == Some(Lack::Version) && release.files.contains(&file))
+    releases
+        .find(|release| release.lack == Some(MissingReleaseInput::Version) && release.files.contains(&file))
 }
 
 /// The kind of gap for a node that may have more settings than the files show.
 pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> GapKind {
-    if lacks_image(cx, node) && Form::of(cx, node) == Form::Compose {
+    if lacks_image(cx, node) && ConfigForm::of(cx, node) == ConfigForm::Compose {
         return GapKind::MissingBaseFile;
     }
     if node.unknown_image.is_some() && node.incomplete.is_none() {
@@ -68,7 +69,7 @@ pub(crate) fn settings(cx: &Context<'_>, node: &Node) -> GapKind {
 
     let own = match &node.incomplete {
         // A script creates that file, or it is outside the folder.
-        Some(Gap { cause: GapCause::MissingMount(_), .. }) => GapKind::SettingsElsewhere,
+        Some(InputGap { cause: GapCause::MissingMount(_), .. }) => GapKind::SettingsElsewhere,
         Some(gap) => of_gap(gap),
         None if node.is_written_by_script => GapKind::Placeholder(None),
         None => GapKind::SettingsElsewhere,
@@ -123,7 +124,7 @@ fn without_tag(image: &str) -> &str {
 }
 
 /// The kind for what a reader could not read.
-pub(crate) fn of_gap(gap: &Gap) -> GapKind {
+pub(crate) fn of_gap(gap: &InputGap) -> GapKind {
     match &gap.cause {
         GapCause::MissingEnvFile(path) | GapCause::MissingMount(path) => missing_file(path),
         GapCause::UnfilledTemplate | GapCause::UnknownLines | GapCause::Placeholder => {
@@ -155,7 +156,7 @@ pub(crate) fn chart_version(cx: &Context<'_>, release: &BitnamiRelease) -> GapKi
 }
 
 /// Returns the gap of a node that starts with a mounted script or property file that does not exist.
-pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<Gap> {
+pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<InputGap> {
     let process = cx.process_of(node).filter(|_| !cx.is_picked(node.anchor.file))?;
     let of_settings = node.incomplete.as_ref().filter(|gap| matches!(gap.cause, GapCause::MissingMount(_)));
     for mount in &process.mounts {
@@ -171,7 +172,7 @@ pub(crate) fn missing_mount(cx: &Context<'_>, node: &Node) -> Option<Gap> {
             return Some(gap.clone());
         }
         if absent.is_some() && is_start_script(process, mount.target.as_str()) {
-            return Some(Gap::missing_mount(place, source));
+            return Some(InputGap::missing_mount(place, source));
         }
     }
     None
@@ -192,14 +193,15 @@ pub(crate) fn lacks_image(cx: &Context<'_>, node: &Node) -> bool {
 /// Whether a container gets its roles, its id and its listeners from a mounted property file.
 pub(crate) fn has_mounted_settings(node: &Node) -> bool {
     let is_from_file =
-        |key: &&str| node.settings.get(key).is_some_and(|setting| setting.origin == Origin::File);
+        |key: &&str| node.settings.get(key).is_some_and(|setting| setting.origin == SettingOrigin::File);
     let needed = ["process.roles", "node.id", "listeners", "controller.listener.names"];
     node.process.is_some() && !node.mounted_files.is_empty() && needed.iter().all(is_from_file)
 }
 
 /// The kind of gap for the ports that a container publishes, which are in no property file.
 pub(crate) fn ports(cx: &Context<'_>, node: &Node) -> GapKind {
-    let has_variables = Form::of(cx, node) == Form::Compose && unset_variables(cx, node).next().is_some();
+    let has_variables =
+        ConfigForm::of(cx, node) == ConfigForm::Compose && unset_variables(cx, node).next().is_some();
     if has_variables { GapKind::UnsetVariables(Vec::new()) } else { GapKind::UnknownPorts }
 }
 
@@ -211,7 +213,7 @@ fn of_whole_node(cx: &Context<'_>, node: &Node) -> Option<GapKind> {
     if node.member.is_some() && node.owners_gap().is_some() && !has_operator_defaults(cx, node) {
         return Some(GapKind::MadeByOperator);
     }
-    let is_open = |own: &Setting| own.origin == Origin::Override && own.value.known().is_none();
+    let is_open = |own: &Setting| own.origin == SettingOrigin::Override && own.value.known().is_none();
     node.settings.iter().any(is_open).then_some(GapKind::PlaceholderInOverride)
 }
 
@@ -241,7 +243,7 @@ pub(crate) fn variable_at(cx: &Context<'_>, node: &Node, place: Span) -> Option<
 
 /// Whether Compose fills in nothing there. With `${NAME:?}`, it would refuse to start instead.
 pub(crate) fn becomes_empty(cx: &Context<'_>, node: &Node, place: Span) -> bool {
-    let is_there = |problem: &Problem| matches!(problem, Problem::Unset { span, .. } if place.contains(*span) || span.contains(place));
+    let is_there = |problem: &ComposeProblem| matches!(problem, ComposeProblem::Unset { span, .. } if place.contains(*span) || span.contains(place));
     cx.model.deployment_of(node.process).is_some_and(|project| project.problems.iter().any(is_there))
 }
 
@@ -254,7 +256,7 @@ pub(crate) fn unset_variable_at<'m>(cx: &Context<'m>, node: &Node, place: Span) 
 fn unset_variables<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = (Span, &'m str)> + use<'m> {
     let problems = cx.model.deployment_of(node.process).map_or(&[][..], |deployment| &deployment.problems);
     problems.iter().filter_map(|problem| match problem {
-        Problem::Unset { span, name, .. } | Problem::Required { span, name, .. } => {
+        ComposeProblem::Unset { span, name, .. } | ComposeProblem::Required { span, name, .. } => {
             Some((*span, name.as_str()))
         }
         _ => None,
@@ -267,12 +269,13 @@ pub(crate) fn holes(value: &Text) -> impl Iterator<Item = Span> {
 }
 
 pub(crate) fn is_left_to_operator(node: &Node, key: &str) -> bool {
-    node.member.is_some() && node.settings.get(key).is_none_or(|setting| setting.origin == Origin::Image)
+    node.member.is_some()
+        && node.settings.get(key).is_none_or(|setting| setting.origin == SettingOrigin::Image)
 }
 
 /// Are the settings that the files do not show those that its operator adds?
 pub(crate) fn has_operator_defaults(cx: &Context<'_>, node: &Node) -> bool {
-    Form::of(cx, node) == Form::ConfluentOperator
+    ConfigForm::of(cx, node) == ConfigForm::ConfluentOperator
 }
 
 /// Is this a voter list with all ids and ports, whose addresses only the hosts themselves know?
@@ -287,10 +290,12 @@ pub(crate) fn lacks_only_facts(node: &Node, setting: &Setting) -> bool {
 
 /// Says so if something else than the user gives all nodes one cluster id.
 pub(crate) fn cluster_id(cx: &Context<'_>, node: &Node) -> Option<&'static str> {
-    match Form::of(cx, node) {
-        Form::Strimzi | Form::ConfluentOperator => Some("the operator gives all nodes the same id"),
-        Form::BitnamiValues => Some("the chart gives all nodes the same id"),
-        Form::CpAnsible => Some("cp-ansible gives all nodes the same id"),
+    match ConfigForm::of(cx, node) {
+        ConfigForm::Strimzi | ConfigForm::ConfluentOperator => {
+            Some("the operator gives all nodes the same id")
+        }
+        ConfigForm::BitnamiValues => Some("the chart gives all nodes the same id"),
+        ConfigForm::CpAnsible => Some("cp-ansible gives all nodes the same id"),
         _ => None,
     }
 }

@@ -4,25 +4,25 @@ use super::command::{kubectl, object_name, path_or};
 use super::start_variables::{NodeStarts, StartVariables};
 use crate::base::platform::rolling::workload;
 use crate::base::prelude::*;
-use kraftlint_reading::compose::{self, Basis};
+use kraftlint_reading::compose::{self, StartEvidence};
 use kraftlint_reading::source::Sources;
 
 /// Goes with all commands of Compose. With other options, a node may get other, empty disks.
 pub(super) const AS_STARTED: &str = "with the options that the cluster was started with";
 
 /// `docker compose` with all that leads it to the right project and stage.
-pub(super) struct ComposeCall {
+pub(super) struct ComposeInvocation {
     /// `DIR=prod docker compose -p shop`
     pub(super) command: String,
     /// The end of its sentence: `, after you export TOKEN (deploy.sh:3)`. Empty if the command has everything.
     pub(super) reminder: String,
 }
 
-impl ComposeCall {
-    pub(super) fn new(options: &str, starts: &NodeStarts<'_>) -> ComposeCall {
+impl ComposeInvocation {
+    pub(super) fn new(options: &str, starts: &NodeStarts<'_>) -> ComposeInvocation {
         let StartVariables { assignments, profiles, to_export } =
             starts.variables(|option| options.split(' ').any(|word| word == option));
-        ComposeCall {
+        ComposeInvocation {
             command: format!("{assignments}docker compose{options}{profiles}"),
             reminder: to_export.map(|what| format!(", after you export {what}")).unwrap_or_default(),
         }
@@ -33,7 +33,7 @@ impl ComposeCall {
 /// project. Each has a space before it.
 pub(super) fn option_words(model: &Model, sources: &Sources, node: &Node) -> Option<String> {
     // No command is known for it, and one without the variables of the others may move their data.
-    if model.stage_of(node.process).is_some_and(|stage| stage.basis == Basis::Plain) {
+    if model.stage_of(node.process).is_some_and(|stage| stage.basis == StartEvidence::Plain) {
         return None;
     }
     let project = model.deployment_of(node.process)?;
@@ -102,14 +102,14 @@ pub(super) fn compose_options(
 }
 
 /// The start whose files a command gets. A project may stand for several, and nobody runs all of their files at once.
-fn start_of<'m>(model: &'m Model, node: &Node) -> Option<&'m compose::Start> {
+fn start_of<'m>(model: &'m Model, node: &Node) -> Option<&'m compose::ComposeStart> {
     let (project, service) = (model.deployment_of(node.process)?, model.process_of(node)?);
     let starts = model.compose.stages.starts.get(&node.process?.deployment)?;
     let is_included = !project.files.contains(&service.file);
     let with_node = starts.all.iter().filter(|start| is_included || start.files.contains(&service.file));
-    with_node
-        .rev()
-        .max_by_key(|start| (start.basis.is_proved(), start.basis != Basis::BaseAlone, start.files.len()))
+    with_node.rev().max_by_key(|start| {
+        (start.basis.is_proved(), start.basis != StartEvidence::BaseAlone, start.files.len())
+    })
 }
 
 /// The path that leads from `folder` to `target`, also if they have no folder in common.

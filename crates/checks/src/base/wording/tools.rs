@@ -2,29 +2,29 @@
 //!
 //! Sources: the build files of the images; apache/kafka `bin/kafka-run-class.sh`.
 
-use super::form::Form;
-use crate::base::changes::view::Pair;
-use crate::base::finding::task::{Shell, ToolRun};
+use super::form::ConfigForm;
+use crate::base::changes::view::NodePair;
+use crate::base::finding::task::{CommandLocation, ToolRun};
 use crate::base::lookups::inherited_ports::{VARIABLES, opener};
 use crate::base::prelude::*;
 use kraftlint_model::Operator;
 
 const HEAP: &str = "KAFKA_HEAP_OPTS";
 
-impl Tools {
+impl KafkaTools {
     /// The tools of `node`. It must be a broker, or they have no listener to ask.
-    pub(crate) fn of(cx: &Context<'_>, node: &Node) -> Tools {
-        Tools::in_revision(cx.model, node)
+    pub(crate) fn of(cx: &Context<'_>, node: &Node) -> KafkaTools {
+        KafkaTools::in_revision(cx.model, node)
     }
 
     /// The tools of the first broker of a cluster, or else those of `node`.
-    pub(crate) fn of_cluster(cx: &OneCluster<'_>, node: &Node) -> Tools {
-        Tools::of(cx, cx.members().find(|member| member.is_broker()).unwrap_or(node))
+    pub(crate) fn of_cluster(cx: &OneCluster<'_>, node: &Node) -> KafkaTools {
+        KafkaTools::of(cx, cx.members().find(|member| member.is_broker()).unwrap_or(node))
     }
 
     /// The tools of a node of any revision.
-    pub(crate) fn in_revision(model: &Model, node: &Node) -> Tools {
-        Tools::with_listener(model, node, best_listener(node, |_| true))
+    pub(crate) fn in_revision(model: &Model, node: &Node) -> KafkaTools {
+        KafkaTools::with_listener(model, node, best_listener(node, |_| true))
     }
 
     /// The tools of a later node, with a listener that answers whether or not the node has been updated yet.
@@ -32,8 +32,8 @@ impl Tools {
     pub(super) fn in_both_revisions(
         before: &Model,
         model: &Model,
-        Pair { old, new }: Pair<'_>,
-    ) -> Option<Tools> {
+        NodePair { old, new }: NodePair<'_>,
+    ) -> Option<KafkaTools> {
         let endpoint = |model: &Model, node: &Node, one: &AdvertisedListener<'_>| {
             (one.opened.name.to_owned(), address_of(model, node, one), node.protocol_of(one.opened.name))
         };
@@ -42,17 +42,17 @@ impl Tools {
             is_reachable_inside(new, one) && earlier.contains(&endpoint(model, new, one))
         };
         if let Some(listener) = best_listener(new, is_kept) {
-            return Some(Tools::with_listener(model, new, Some(listener)));
+            return Some(KafkaTools::with_listener(model, new, Some(listener)));
         }
 
         // One of the revisions may only have the default listener, or unknown ones.
-        let (was, is) = (Tools::in_revision(before, old), Tools::in_revision(model, new));
+        let (was, is) = (KafkaTools::in_revision(before, old), KafkaTools::in_revision(model, new));
         (was.address == is.address && was.protocol == is.protocol).then_some(is)
     }
 
-    fn with_listener(model: &Model, node: &Node, listener: Option<AdvertisedListener<'_>>) -> Tools {
-        let form = Form::in_revision(model, node);
-        let mut tools = Tools {
+    fn with_listener(model: &Model, node: &Node, listener: Option<AdvertisedListener<'_>>) -> KafkaTools {
+        let form = ConfigForm::in_revision(model, node);
+        let mut tools = KafkaTools {
             shell: shell(model, node),
             folder: folder(model, form, node).to_owned(),
             suffix: suffix(form, node),
@@ -73,12 +73,12 @@ impl Tools {
     }
 
     /// The advice to do `task` with them.
-    pub(crate) fn run(&self, task: Task) -> Advice {
+    pub(crate) fn run(&self, task: AdminTask) -> Advice {
         self.run_after("", task)
     }
 
     /// The same as the end of a sentence that starts with `lead`: `For each topic,`.
-    pub(crate) fn run_after(&self, lead: &'static str, task: Task) -> Advice {
+    pub(crate) fn run_after(&self, lead: &'static str, task: AdminTask) -> Advice {
         Advice::Run(Box::new(ToolRun { tools: self.clone(), lead, task }))
     }
 
@@ -88,20 +88,20 @@ impl Tools {
     }
 }
 
-fn shell(model: &Model, node: &Node) -> Shell {
+fn shell(model: &Model, node: &Node) -> CommandLocation {
     if node.image.facts.is_native {
-        Shell::Beside(node.to_string())
+        CommandLocation::Beside(node.to_string())
     } else if model.is_pod(node) {
-        Shell::Pod
+        CommandLocation::Pod
     } else if node.process.is_some() {
-        Shell::Container(node.to_string())
+        CommandLocation::Container(node.to_string())
     } else {
-        Shell::Host
+        CommandLocation::Host
     }
 }
 
-fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
-    if form == Form::Strimzi {
+fn folder<'m>(model: &'m Model, form: ConfigForm, node: &'m Node) -> &'m str {
+    if form == ConfigForm::Strimzi {
         return "/opt/kafka/bin/";
     }
     if let Some(folder) = node.image.facts.tools.folder {
@@ -117,8 +117,8 @@ fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
     }
 }
 
-fn suffix(form: Form, node: &Node) -> &'static str {
-    let is_confluents = matches!(form, Form::CpAnsible | Form::ConfluentOperator)
+fn suffix(form: ConfigForm, node: &Node) -> &'static str {
+    let is_confluents = matches!(form, ConfigForm::CpAnsible | ConfigForm::ConfluentOperator)
         || matches!(start_script(node), Some((_, "")));
     if is_confluents { "" } else { node.image.facts.tools.suffix }
 }
@@ -140,8 +140,8 @@ fn cleared(model: &Model, node: &Node) -> Vec<&'static str> {
     names.retain(|name| opener(name, value(name)).is_some());
 
     // The limit may have no room for a second heap of that size. Strimzi makes the variable of `jvmOptions`.
-    let shares_heap = match Form::in_revision(model, node) {
-        Form::Strimzi => process.memory.is_some() || node.variable(HEAP).is_some(),
+    let shares_heap = match ConfigForm::in_revision(model, node) {
+        ConfigForm::Strimzi => process.memory.is_some() || node.variable(HEAP).is_some(),
         _ => process.memory.is_some() && !value(HEAP).is_empty(),
     };
     if shares_heap && !names.contains(&HEAP) {

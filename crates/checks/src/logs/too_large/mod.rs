@@ -8,34 +8,34 @@ use crate::base::lookups::size_limits::{
 };
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::rules::sizes::in_files::{self, BUFFER_MEMORY, Level, SizeLimit};
-use kraftlint_model::Loaded;
+use crate::rules::sizes::in_files::{self, BUFFER_MEMORY, LimitLevel, SizeLimit};
+use kraftlint_model::LoadedModel;
 use kraftlint_reading::source::Sources;
-pub(super) use rejection::Rejection;
-use rejection::Side;
+pub(super) use rejection::LoggedRejection;
+use rejection::RejectedBy;
 
 /// The message size limits in the user's files. Empty if the files are not available.
 #[derive(Default)]
-pub struct SizeLimits {
+pub struct ConfiguredLimits {
     /// The files that the places of the limits refer to.
     pub sources: Sources,
     all: Vec<SizeLimit>,
 }
 
-impl SizeLimits {
+impl ConfiguredLimits {
     /// Collects the limits of all clusters.
-    pub fn of(loaded: Loaded, settings: &Settings) -> SizeLimits {
+    pub fn of(loaded: LoadedModel, settings: &Settings) -> ConfiguredLimits {
         let cx = Context::new(&loaded, settings);
         let mut all = Vec::new();
         for (at, cluster) in loaded.clusters.entries() {
             all.extend(in_files::limits(&OneCluster::new(&cx, at, cluster)));
         }
-        SizeLimits { sources: loaded.sources, all }
+        ConfiguredLimits { sources: loaded.sources, all }
     }
 }
 
 /// An error in a log about a message that was too large.
-pub struct TooLarge(Rejection);
+pub struct TooLarge(LoggedRejection);
 
 /// What the files add to a [`TooLarge`].
 pub struct SizeAdvice {
@@ -51,32 +51,32 @@ impl TooLarge {
         if !line.rules.contains(&Code::KL401) {
             return None;
         }
-        Rejection::at(&Vec::from_iter(log.lines()), line.number).map(TooLarge)
+        LoggedRejection::at(&Vec::from_iter(log.lines()), line.number).map(TooLarge)
     }
 
     /// Whether the log shows if the producer or a broker rejected the message.
     pub fn shows_side(&self) -> bool {
-        !matches!(self.0.side, Side::Unknown(_))
+        !matches!(self.0.side, RejectedBy::Unknown(_))
     }
 
     /// Who rejected the message, and because of which limit.
     pub fn meaning(&self) -> String {
         let (text, default) = match self.0.side {
-            Side::Producer(key) => (
+            RejectedBy::Producer(key) => (
                 format!(
                     "The producer itself rejected this message, so it never reached a broker. The message is \
                      larger than the producer's {key}."
                 ),
                 (key == MAX_REQUEST_SIZE).then_some(DEFAULT_REQUEST),
             ),
-            Side::Broker => (
+            RejectedBy::Broker => (
                 format!(
                     "A broker rejected this message. The limit is the topic's {MAX_MESSAGE_BYTES} or, if the \
                      topic does not set one, the broker's {MESSAGE_MAX_BYTES}."
                 ),
                 Some(DEFAULT_LIMIT),
             ),
-            Side::Unknown(_) => (
+            RejectedBy::Unknown(_) => (
                 "A message was too large. This line does not say whether the producer or a broker rejected it."
                     .to_owned(),
                 None,
@@ -88,16 +88,16 @@ impl TooLarge {
     }
 
     /// Compares the error with the `limits` in the files.
-    pub fn advice(&self, limits: &SizeLimits) -> SizeAdvice {
+    pub fn advice(&self, limits: &ConfiguredLimits) -> SizeAdvice {
         let (shown, help) = match self.0.side {
-            Side::Producer(key) => self.for_producer(key, &limits.all),
-            Side::Broker => self.for_broker(&limits.all),
-            Side::Unknown(key) => {
+            RejectedBy::Producer(key) => self.for_producer(key, &limits.all),
+            RejectedBy::Broker => self.for_broker(&limits.all),
+            RejectedBy::Unknown(key) => {
                 let help = format!(
                     "Raise every limit that is below your largest message: the producer's {key}, the broker's \
                      {MESSAGE_MAX_BYTES}, and the topic's {MAX_MESSAGE_BYTES} if it sets one."
                 );
-                (Vec::from_iter(limits.all.iter().filter(|limit| limit.level != Level::Buffer)), help)
+                (Vec::from_iter(limits.all.iter().filter(|limit| limit.level != LimitLevel::Buffer)), help)
             }
         };
 
@@ -113,7 +113,7 @@ impl TooLarge {
 
     fn for_producer<'l>(&self, key: &str, all: &'l [SizeLimit]) -> (Vec<&'l SizeLimit>, String) {
         let is_java = matches!(key, MAX_REQUEST_SIZE | BUFFER_MEMORY);
-        let level = if key.starts_with("buffer") { Level::Buffer } else { Level::Request };
+        let level = if key.starts_with("buffer") { LimitLevel::Buffer } else { LimitLevel::Request };
         let own = all.iter().filter(|limit| limit.level == level && (is_java || limit.is_by_name));
         let (exceeded, mut others): (Vec<_>, Vec<_>) = own.partition(|limit| self.fits(limit, self.0.size));
         others.retain(|limit| !limit.is_default);
@@ -188,7 +188,7 @@ impl TooLarge {
     fn for_broker<'l>(&self, all: &'l [SizeLimit]) -> (Vec<&'l SizeLimit>, String) {
         // The message has passed its producer, so it is no larger than the highest limit of a producer.
         let producers =
-            Vec::from_iter(all.iter().filter(|own| own.level == Level::Request && !own.is_default));
+            Vec::from_iter(all.iter().filter(|own| own.level == LimitLevel::Request && !own.is_default));
         let most_sent = producers.iter().map(|limit| limit.bytes.unwrap_or(i64::MAX)).max();
         let sent = self.0.size.or(most_sent.map(|bytes| bytes.max(DEFAULT_REQUEST)));
 
@@ -257,13 +257,13 @@ impl TooLarge {
     /// The limits of brokers and topics that may apply to the topic of the message.
     fn accepted<'l>(&self, all: &'l [SizeLimit]) -> Vec<&'l SizeLimit> {
         let topic = self.0.topic.as_ref();
-        let is_own = |limit: &SizeLimit| topic.is_some() && limit.level == Level::Topic(topic.cloned());
+        let is_own = |limit: &SizeLimit| topic.is_some() && limit.level == LimitLevel::Topic(topic.cloned());
         let has_own = all.iter().any(is_own);
         Vec::from_iter(all.iter().filter(|limit| match &limit.level {
-            Level::Request | Level::Buffer => false,
+            LimitLevel::Request | LimitLevel::Buffer => false,
             _ if has_own => is_own(limit),
-            Level::Topic(name) => topic.is_none() || name.is_none(),
-            Level::Broker => true,
+            LimitLevel::Topic(name) => topic.is_none() || name.is_none(),
+            LimitLevel::Broker => true,
         }))
     }
 
@@ -286,7 +286,7 @@ impl TooLarge {
 }
 
 fn is_topic(limit: &SizeLimit) -> bool {
-    matches!(limit.level, Level::Topic(_))
+    matches!(limit.level, LimitLevel::Topic(_))
 }
 
 fn keys(limits: &[&SizeLimit]) -> String {

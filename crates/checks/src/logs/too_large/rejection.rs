@@ -14,7 +14,7 @@ const MOST_LINES: usize = 4;
 
 /// Who rejected the message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Side {
+pub(super) enum RejectedBy {
     /// The producer, because of the setting with this name.
     Producer(&'static str),
     Broker,
@@ -29,20 +29,20 @@ const OF_FRANZ_GO: &str = "ProducerBatchMaxBytes";
 const UNCOMPRESSED: &str = "(uncompressed_bytes=";
 
 /// The phrases that show the side, in lower case and without spaces.
-const PHRASES: [(&str, Side); 13] = [
-    ("max.request.sizeconfiguration", Side::Producer(MAX_REQUEST_SIZE)),
-    ("buffer.memoryconfiguration", Side::Producer(BUFFER_MEMORY)),
-    ("max_request_sizeconfiguration", Side::Producer("max_request_size")),
-    ("buffer_memoryconfiguration", Side::Producer("buffer_memory")),
-    ("configuredproducer.maxmessagebytes", Side::Producer("Producer.MaxMessageBytes")),
-    ("largerthanthemaxmessagesize", Side::Broker),
-    ("messagewastoolarge,serverrejected", Side::Unknown("Producer.MaxMessageBytes")),
-    ("messagesizetoolarge:theserverhas", Side::Unknown("BatchBytes")),
-    ("message_too_large:therequestincluded", Side::Unknown(OF_FRANZ_GO)),
-    ("message_too_large", Side::Broker),
-    ("whichexceedsthemaximumconfigured", Side::Broker),
-    ("recordbatchsizeintheappendto", Side::Broker),
-    ("messagebatchsizeis", Side::Broker),
+const PHRASES: [(&str, RejectedBy); 13] = [
+    ("max.request.sizeconfiguration", RejectedBy::Producer(MAX_REQUEST_SIZE)),
+    ("buffer.memoryconfiguration", RejectedBy::Producer(BUFFER_MEMORY)),
+    ("max_request_sizeconfiguration", RejectedBy::Producer("max_request_size")),
+    ("buffer_memoryconfiguration", RejectedBy::Producer("buffer_memory")),
+    ("configuredproducer.maxmessagebytes", RejectedBy::Producer("Producer.MaxMessageBytes")),
+    ("largerthanthemaxmessagesize", RejectedBy::Broker),
+    ("messagewastoolarge,serverrejected", RejectedBy::Unknown("Producer.MaxMessageBytes")),
+    ("messagesizetoolarge:theserverhas", RejectedBy::Unknown("BatchBytes")),
+    ("message_too_large:therequestincluded", RejectedBy::Unknown(OF_FRANZ_GO)),
+    ("message_too_large", RejectedBy::Broker),
+    ("whichexceedsthemaximumconfigured", RejectedBy::Broker),
+    ("recordbatchsizeintheappendto", RejectedBy::Broker),
+    ("messagebatchsizeis", RejectedBy::Broker),
 ];
 
 /// The names of errors that either side may raise.
@@ -59,8 +59,8 @@ const BEFORE_LIMIT: [&str; 4] =
     ["whichislargerthan", "configuredvalueof", "configuredsizeof", "configuredmessagesizeof"];
 
 #[derive(Debug, PartialEq, Eq)]
-pub(in crate::logs) struct Rejection {
-    pub(super) side: Side,
+pub(in crate::logs) struct LoggedRejection {
+    pub(super) side: RejectedBy,
     /// The size of the message, in bytes.
     pub(super) size: Option<i64>,
     /// The limit that was in effect, in bytes.
@@ -68,9 +68,9 @@ pub(in crate::logs) struct Rejection {
     pub(super) topic: Option<String>,
 }
 
-impl Rejection {
+impl LoggedRejection {
     /// Reads the error that starts in the line with this `number`. `None` if that error is not about a size.
-    pub(in crate::logs) fn at(lines: &[&str], number: usize) -> Option<Rejection> {
+    pub(in crate::logs) fn at(lines: &[&str], number: usize) -> Option<LoggedRejection> {
         let own = joined(lines.get(number..)?.iter().take(MOST_LINES));
         let text = own.to_ascii_lowercase().replace(char::is_whitespace, "");
         if text.contains(OF_CONSUMER) {
@@ -86,13 +86,13 @@ impl Rejection {
         let size = BEFORE_SIZE.iter().find_map(|mark| number_after(text, mark));
         let limit = BEFORE_LIMIT.iter().find_map(|mark| number_after(text, mark));
 
-        let mut rejection = Rejection { side, size, limit, topic: topic_at(lines, number) };
+        let mut rejection = LoggedRejection { side, size, limit, topic: topic_at(lines, number) };
         match side {
-            Side::Producer(_) => {
+            RejectedBy::Producer(_) => {
                 rejection.limit = limit.or_else(|| number_after(text, &format!(":{}>", size?)));
             }
-            Side::Broker => rejection.size = size.or_else(|| number_before(text, "byteswhichexceeds")),
-            Side::Unknown(_) => (rejection.size, rejection.limit) = (None, None),
+            RejectedBy::Broker => rejection.size = size.or_else(|| number_before(text, "byteswhichexceeds")),
+            RejectedBy::Unknown(_) => (rejection.size, rejection.limit) = (None, None),
         }
         Some(rejection)
     }
@@ -101,9 +101,9 @@ impl Rejection {
     pub(in crate::logs) fn rules_out(&self, rule: Code) -> bool {
         let may_be_offsets = self.topic.as_deref().is_none_or(|topic| topic == "__consumer_offsets");
         match self.side {
-            Side::Producer(_) => matches!(rule, Code::KL613 | Code::KL963),
-            Side::Broker => rule == Code::KL876 || (rule == Code::KL613 && !may_be_offsets),
-            Side::Unknown(_) => false,
+            RejectedBy::Producer(_) => matches!(rule, Code::KL613 | Code::KL963),
+            RejectedBy::Broker => rule == Code::KL876 || (rule == Code::KL613 && !may_be_offsets),
+            RejectedBy::Unknown(_) => false,
         }
     }
 }
@@ -119,24 +119,27 @@ fn joined<'l>(lines: impl Iterator<Item = &'l &'l str>) -> String {
 }
 
 /// The side that the first phrase in `text` shows, and the position of that phrase.
-fn side_in(text: &str) -> Option<(Side, usize)> {
+fn side_in(text: &str) -> Option<(RejectedBy, usize)> {
     let found = PHRASES.iter().filter_map(|(phrase, side)| Some((*side, text.find(phrase)?)));
     match found.min_by_key(|(_, at)| *at) {
-        Some((Side::Unknown(OF_FRANZ_GO), at)) => return Some((side_for_franz_go(text), at)),
+        Some((RejectedBy::Unknown(OF_FRANZ_GO), at)) => return Some((side_for_franz_go(text), at)),
         Some(first) => return Some(first),
         None => {}
     }
     if text.contains(SERIALIZED) {
         let key = if text.contains("totalmemorybuffer") { BUFFER_MEMORY } else { MAX_REQUEST_SIZE };
-        return Some((Side::Producer(key), text.len()));
+        return Some((RejectedBy::Producer(key), text.len()));
     }
-    ERRORS.iter().any(|error| text.contains(error)).then_some((Side::Unknown(OF_ANY_PRODUCER), text.len()))
+    ERRORS
+        .iter()
+        .any(|error| text.contains(error))
+        .then_some((RejectedBy::Unknown(OF_ANY_PRODUCER), text.len()))
 }
 
-fn side_for_franz_go(text: &str) -> Side {
-    let Some((_, sizes)) = text.split_once(UNCOMPRESSED) else { return Side::Unknown(OF_FRANZ_GO) };
+fn side_for_franz_go(text: &str) -> RejectedBy {
+    let Some((_, sizes)) = text.split_once(UNCOMPRESSED) else { return RejectedBy::Unknown(OF_FRANZ_GO) };
     let has_one_size = sizes.trim_start_matches(|sign: char| sign.is_ascii_digit()).starts_with(')');
-    if has_one_size { Side::Producer(OF_FRANZ_GO) } else { Side::Broker }
+    if has_one_size { RejectedBy::Producer(OF_FRANZ_GO) } else { RejectedBy::Broker }
 }
 
 fn number_after(text: &str, mark: &str) -> Option<i64> {
@@ -180,8 +183,9 @@ fn topic_in(text: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn read(log: &str) -> (Side, Option<i64>, Option<i64>, Option<String>) {
-        let Rejection { side, size, limit, topic } = Rejection::at(&Vec::from_iter(log.lines()), 0).unwrap();
+    fn read(log: &str) -> (RejectedBy, Option<i64>, Option<i64>, Option<String>) {
+        let LoggedRejection { side, size, limit, topic } =
+            LoggedRejection::at(&Vec::from_iter(log.lines()), 0).unwrap();
         (side, size, limit, topic)
     }
 
@@ -189,19 +193,19 @@ mod tests {
     fn a_wrapped_error_is_read_as_a_whole() {
         let log = "app-1 | The message is 900 bytes when serialized which is larger th\n\
                    app-1 | an 800, which is the value of the max.request.size configuration.";
-        assert_eq!(read(log), (Side::Producer(MAX_REQUEST_SIZE), Some(900), Some(800), None));
+        assert_eq!(read(log), (RejectedBy::Producer(MAX_REQUEST_SIZE), Some(900), Some(800), None));
     }
 
     #[test]
     fn the_log_of_a_broker_names_the_topic() {
         let log = "The record batch size in the append to raw-scans-12 is 900 bytes which exceeds the maximum configured value of 800).";
-        assert_eq!(read(log), (Side::Broker, Some(900), Some(800), Some("raw-scans".to_owned())));
+        assert_eq!(read(log), (RejectedBy::Broker, Some(900), Some(800), Some("raw-scans".to_owned())));
     }
 
     #[test]
     fn the_next_error_is_not_mixed_in() {
         let log = "The request included a message larger than the max message size the server will accept.\n\
                    RecordTooLargeException: The message is 900 bytes when serialized which is larger than 800";
-        assert_eq!(read(log), (Side::Broker, None, None, None));
+        assert_eq!(read(log), (RejectedBy::Broker, None, None, None));
     }
 }

@@ -3,7 +3,7 @@
 use super::firewall;
 use crate::base::finding::alike;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
 const WHY: &str =
     "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated.";
@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let about_brokers = out.iter().filter(|finding| {
         finding.is_serious()
-            && matches!(finding.code.meta().harm, Harm::UnreachableBroker | Harm::NoReplication)
+            && matches!(finding.code.meta().harm, ClusterHarm::UnreachableBroker | ClusterHarm::NoReplication)
     });
     let reported = HashSet::from_iter(about_brokers.flat_map(|finding| finding.nodes.iter().copied()));
 
@@ -25,13 +25,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         };
         match link.barrier() {
-            Some(Barrier::Firewall(wall)) => {
+            Some(LinkBarrier::Firewall(wall)) => {
                 let finding = firewall::before_broker(to, port, wall)
                     .related_value(link.asked.entry, "other brokers connect here");
                 if to.host.is_none() { in_scripts.push(finding) } else { out.push(finding) }
             }
-            Some(Barrier::NoSharedNetwork) => out.push(without_network(link, to)),
-            Some(Barrier::WrongPort { through: None, listener: Some(listener) }) => {
+            Some(LinkBarrier::NoSharedNetwork) => out.push(without_network(link, to)),
+            Some(LinkBarrier::WrongPort { through: None, listener: Some(listener) }) => {
                 out.extend(at_controller(cx, link, to, listener))
             }
             _ => {}
@@ -40,7 +40,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(alike::once_per_place(in_scripts));
 }
 
-fn without_network(link: &Link<'_>, to: &Node) -> Finding {
+fn without_network(link: &NodeLink<'_>, to: &Node) -> Finding {
     let (from, host) = (link.from, link.asked.address.host);
     let message = format!(
         "{to} advertises {host} to the other brokers, but that name does not resolve on any network of \
@@ -49,7 +49,7 @@ fn without_network(link: &Link<'_>, to: &Node) -> Finding {
     Finding::at(Code::KL227, host, message)
         .severity(Severity::Error)
         .effect(Effect::DataAtRisk, None)
-        .harm(Harm::NoReplication)
+        .harm(ClusterHarm::NoReplication)
         .label("not all brokers can resolve this name")
         .related(from.anchor, "a broker that connects to it")
         .help(WHY)
@@ -62,7 +62,7 @@ fn without_network(link: &Link<'_>, to: &Node) -> Finding {
 /// If the nodes reach the controller at the same address, nothing forwards it to the broker.
 fn at_controller(
     cx: &OneCluster<'_>,
-    link: &Link<'_>,
+    link: &NodeLink<'_>,
     to: &Node,
     controller: Listener<'_>,
 ) -> Option<Finding> {

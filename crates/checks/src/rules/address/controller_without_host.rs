@@ -3,7 +3,7 @@
 //! Source: `KafkaConfig.effectiveAdvertisedControllerListeners`. From 4.2.1 on, it takes the address in a
 //! static voter list instead (KAFKA-20380).
 
-use crate::base::lookups::health_target::{Asked, asked};
+use crate::base::lookups::health_target::{HealthCheckTarget, asked};
 use crate::base::platform::containers::is_named_by_id;
 use crate::base::prelude::*;
 use kraftlint_model::network::links::asked;
@@ -22,7 +22,7 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// Each address after `--bootstrap-controller`, unless the command runs in a container.
-fn asked_by_tools<'m>(cx: &Context<'m>) -> Vec<Asked<'m>> {
+fn asked_by_tools<'m>(cx: &Context<'m>) -> Vec<HealthCheckTarget<'m>> {
     let mut servers = Vec::new();
     for command in cx.model.scripts.iter().flat_map(|script| &script.actions.commands) {
         if !command.delegates && command.hosts.is_empty() && command.mentions("--bootstrap-controller") {
@@ -32,7 +32,7 @@ fn asked_by_tools<'m>(cx: &Context<'m>) -> Vec<Asked<'m>> {
     servers
 }
 
-fn judge<'m>(cx: &Context<'m>, cluster: &'m Cluster, servers: &[Asked<'_>]) -> Option<Finding> {
+fn judge<'m>(cx: &Context<'m>, cluster: &'m Cluster, servers: &[HealthCheckTarget<'_>]) -> Option<Finding> {
     let all = Vec::from_iter(cx.nodes(cluster).filter_map(|node| nameless(cx, node)));
     let (first, others) = all.split_first()?;
     let (place, who) = match node_outside(cx, cluster, first.node) {
@@ -64,7 +64,7 @@ fn judge<'m>(cx: &Context<'m>, cluster: &'m Cluster, servers: &[Asked<'_>]) -> O
 
 fn nameless<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Nameless<'m>> {
     let instance = &cx.process_of(node)?.instance;
-    if node.stack != Stack::Container
+    if node.stack != NetworkStack::Container
         || !is_named_by_id(cx.model, node)
         || !node.is_controller()
         || !node.is_complete()
@@ -107,8 +107,12 @@ fn node_outside<'m>(cx: &Context<'m>, cluster: &'m Cluster, controller: &Node) -
 }
 
 /// Does this address lead to the controller through its published port?
-fn leads_in(cx: &Context<'_>, server: &Asked<'_>, Nameless { node, listener }: &Nameless<'_>) -> bool {
-    let Through::To(_, inner) = cx.model.through(node, server.port) else { return false };
+fn leads_in(
+    cx: &Context<'_>,
+    server: &HealthCheckTarget<'_>,
+    Nameless { node, listener }: &Nameless<'_>,
+) -> bool {
+    let HostPortTarget::To(_, inner) = cx.model.through(node, server.port) else { return false };
     if listener.port() != Some(inner) || !cx.concerns(server.place.span().file, node) {
         return false;
     }
@@ -124,7 +128,7 @@ fn quorum_machines(cx: &Context<'_>, node: &Node) -> Vec<String> {
     let mut machines = Vec::new();
     for one in asked::all(node).into_iter().flatten() {
         if let Some(host) = one.address.host.known()
-            && let Resolved::Outside(host) = cx.model.resolve(node, host)
+            && let ResolvedHost::Outside(host) = cx.model.resolve(node, host)
             && (address::is_ip(&host) || !cx.model.on_shared_network(node))
         {
             machines.push(host.into_owned());

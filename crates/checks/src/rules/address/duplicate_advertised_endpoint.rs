@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::network::connections::audience::Audience;
+use kraftlint_model::network::connections::audience::ListenerAudience;
 
 /// A broker that advertises a certain address.
 struct Advertiser<'m> {
@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut endpoints = Groups::default();
     for node in cx.members().filter(|n| n.is_broker()) {
         for advertised in
-            node.advertised_listeners().into_iter().filter(|t| t.setting.origin != Origin::Image)
+            node.advertised_listeners().into_iter().filter(|t| t.setting.origin != SettingOrigin::Image)
         {
             let (Some(host), Some(port)) =
                 (host_of(cx, node, &advertised.listener), advertised.listener.port())
@@ -99,10 +99,11 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
 fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) -> bool {
     let own = broker.advertised.opened.port();
     match cx.model.through(broker.node, port) {
-        Through::To(_, target) => own == Some(target),
-        Through::Direct => own == Some(port),
-        Through::No | Through::Unknown => {
-            let is_name = !address::is_loopback(host) && cx.model.resolve(broker.node, host) == Resolved::Own;
+        HostPortTarget::To(_, target) => own == Some(target),
+        HostPortTarget::Direct => own == Some(port),
+        HostPortTarget::No | HostPortTarget::Unknown => {
+            let is_name =
+                !address::is_loopback(host) && cx.model.resolve(broker.node, host) == ResolvedHost::Own;
             is_name && own == Some(port)
         }
     }
@@ -151,7 +152,7 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Finding>
     }
 
     let listeners = distinct(shared.iter().flatten().map(|rival| rival.advertised.listener.name));
-    Some(finding.advertised(&listeners, Audience::Itself))
+    Some(finding.advertised(&listeners, ListenerAudience::Itself))
 }
 
 /// The pods of one workload have one text, so no address that is written out can be right for all.

@@ -2,26 +2,35 @@
 
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use kraftlint_model::network::firewall::{Action, Loss, Manager, Wall};
+use kraftlint_model::network::firewall::{
+    FirewallAction, FirewallBlock, FirewallManager, IneffectiveRuleReason,
+};
 
-pub(super) fn before_controller(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
+pub(super) fn before_controller(node: &Node, port: u16, wall: FirewallBlock<'_>) -> Finding {
     let why = "Nodes on other hosts cannot connect to this controller, and without a majority of controllers \
                the cluster does not form.";
     finding(Code::KL240, node, ("controller", port), wall, why)
         .related_if(controller_port(node).map(|(_, place)| place), "the controller listener")
 }
 
-pub(super) fn before_broker(node: &Node, port: u16, wall: Wall<'_>) -> Finding {
+pub(super) fn before_broker(node: &Node, port: u16, wall: FirewallBlock<'_>) -> Finding {
     let why = "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated.";
     finding(Code::KL241, node, ("inter-broker", port), wall, why)
 }
 
-fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, why: &'static str) -> Finding {
-    let Wall { rule, firewall, caller, .. } = wall;
+fn finding(
+    code: Code,
+    node: &Node,
+    (kind, port): (&str, u16),
+    wall: FirewallBlock<'_>,
+    why: &'static str,
+) -> Finding {
+    let FirewallBlock { rule, firewall, caller, .. } = wall;
     let mut for_port = firewall.incoming.iter().filter(|rule| rule.ports.contains(&port));
     let callers = match caller {
         Some(address)
-            if for_port.any(|rule| rule.callers.is_some() && !matches!(rule.action, Action::Lost(_))) =>
+            if for_port
+                .any(|rule| rule.callers.is_some() && !matches!(rule.action, FirewallAction::Lost(_))) =>
         {
             address.to_string()
         }
@@ -30,24 +39,32 @@ fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, w
     let message = format!("the firewall of {node} blocks {callers} from reaching the {kind} port {port}");
 
     let label = match (rule.action, firewall.manager) {
-        (Action::Deny, _) => "blocks the port",
-        (Action::Lost(Loss::Inactive), _) => "needs --permanent, followed by a reload",
-        (Action::Lost(Loss::Removed), _) => "removes the rule that allows it",
-        (Action::Lost(Loss::SourcePort), _) => "matches the source port, not the destination port",
-        (Action::Lost(Loss::Refused), Manager::Ufw) => "ufw rejects this rule as invalid",
-        (Action::Lost(Loss::Refused), Manager::Firewalld) => "firewalld rejects this rule as invalid",
-        (Action::DenyRest | Action::Allow, _) => "blocks everything that no rule allows",
+        (FirewallAction::Deny, _) => "blocks the port",
+        (FirewallAction::Lost(IneffectiveRuleReason::Inactive), _) => {
+            "needs --permanent, followed by a reload"
+        }
+        (FirewallAction::Lost(IneffectiveRuleReason::Removed), _) => "removes the rule that allows it",
+        (FirewallAction::Lost(IneffectiveRuleReason::SourcePort), _) => {
+            "matches the source port, not the destination port"
+        }
+        (FirewallAction::Lost(IneffectiveRuleReason::Refused), FirewallManager::Ufw) => {
+            "ufw rejects this rule as invalid"
+        }
+        (FirewallAction::Lost(IneffectiveRuleReason::Refused), FirewallManager::Firewalld) => {
+            "firewalld rejects this rule as invalid"
+        }
+        (FirewallAction::DenyRest | FirewallAction::Allow, _) => "blocks everything that no rule allows",
     };
 
     let is_task = node.host.as_ref().is_some_and(|host| host.place.is_some());
     let (noun, line) = if is_task { ("task", task(port, wall)) } else { ("command", command(port, wall)) };
     let edit = match rule.action {
-        Action::Lost(Loss::Refused) => {
+        FirewallAction::Lost(IneffectiveRuleReason::Refused) => {
             format!("replace the rule with a {noun} like this for each of its ports")
         }
-        Action::Lost(Loss::Removed) => format!("add this {noun} after it"),
+        FirewallAction::Lost(IneffectiveRuleReason::Removed) => format!("add this {noun} after it"),
         // firewalld blocks before it accepts, and ufw does not insert a second rule for the same network.
-        Action::Deny if firewall.manager == Manager::Firewalld || rule.callers.is_some() => {
+        FirewallAction::Deny if firewall.manager == FirewallManager::Firewalld || rule.callers.is_some() => {
             format!("remove the rule, also on the host, and add this {noun}")
         }
         _ => format!("add this {noun}"),
@@ -67,29 +84,29 @@ fn finding(code: Code, node: &Node, (kind, port): (&str, u16), wall: Wall<'_>, w
         .key("firewall")
 }
 
-fn command(port: u16, wall: Wall<'_>) -> String {
+fn command(port: u16, wall: FirewallBlock<'_>) -> String {
     match wall.firewall.manager {
-        Manager::Ufw => {
-            let position = if wall.rule.action == Action::Deny { "prepend " } else { "" };
+        FirewallManager::Ufw => {
+            let position = if wall.rule.action == FirewallAction::Deny { "prepend " } else { "" };
             format!("ufw {position}allow from <network of the nodes> to any port {port} proto tcp")
         }
-        Manager::Firewalld => format!(
+        FirewallManager::Firewalld => format!(
             "firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=<network of the nodes> \
              port port={port} protocol=tcp accept' && firewall-cmd --reload"
         ),
     }
 }
 
-fn task(port: u16, wall: Wall<'_>) -> String {
+fn task(port: u16, wall: FirewallBlock<'_>) -> String {
     match wall.firewall.manager {
-        Manager::Ufw => {
-            let position = if wall.rule.action == Action::Deny { ", insert: 1" } else { "" };
+        FirewallManager::Ufw => {
+            let position = if wall.rule.action == FirewallAction::Deny { ", insert: 1" } else { "" };
             format!(
                 "community.general.ufw: {{rule: allow, port: \"{port}\", proto: tcp, \
                  src: <network of the nodes>{position}}}"
             )
         }
-        Manager::Firewalld => format!(
+        FirewallManager::Firewalld => format!(
             "ansible.posix.firewalld: {{rich_rule: \"rule family=ipv4 \
              source address=<network of the nodes> port port={port} protocol=tcp accept\", \
              state: enabled, permanent: true, immediate: true}}"

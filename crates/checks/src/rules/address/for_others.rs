@@ -1,7 +1,7 @@
 //! The advice of KL221: a listener that advertises localhost gets an address that others can reach, and the host keeps its own.
 
-use crate::base::advice::assignments::Assignments;
-use crate::base::advice::listener_plan::{Entry, ListenerPlan};
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::advice::listener_plan::{ListenerEntry, ListenerPlan};
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
 
@@ -19,17 +19,17 @@ pub(super) fn advice<'m>(
     let mut plan = ListenerPlan::of(cx, node)?;
     if plan.advertised.is_none() {
         let entry = |a: &AdvertisedListener<'_>| {
-            Some(Entry::new(a.listener.name, a.listener.host()?, a.listener.port()?))
+            Some(ListenerEntry::new(a.listener.name, a.listener.host()?, a.listener.port()?))
         };
         plan.advertised = Some(node.advertised_listeners().iter().map(entry).collect::<Option<_>>()?);
     }
     plan.advertise(advertised.listener.name, host)?;
-    let mut all = Assignments::of(node);
+    let mut all = SettingAssignments::of(node);
     plan.assign(&mut all);
 
     // The node starts with a sample file of Kafka, which is not among the user's files.
     let is_in_image =
-        node.built.is_some() && node.entry.is_none() && advertised.setting.origin == Origin::Image;
+        node.built.is_some() && node.entry.is_none() && advertised.setting.origin == SettingOrigin::Image;
     let lead = if is_in_image { "At the end of the properties file in its image," } else { "" };
     Some((all.advice_after(lead), all.fix(cx)))
 }

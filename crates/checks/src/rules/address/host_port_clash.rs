@@ -100,7 +100,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                     continue;
                 }
                 // Swarm may put each service on another machine, which then has the port to itself.
-                let is_apart = |port: &&Port| cx.model.swarm_evidence(at).is_some() && is_in_host_mode(port);
+                let is_apart =
+                    |port: &&PortMapping| cx.model.swarm_evidence(at).is_some() && is_in_host_mode(port);
                 for port in process.instance.ports.iter().filter(|port| !is_apart(port)) {
                     publishes(&mut ports, port, who, leads.is_none());
                 }
@@ -108,7 +109,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             Networking::Host(_) => {
                 // The services of a stack may be on different machines, so `on_machines` compares them.
                 if let Some(node) =
-                    node.filter(|node| !matches!(node.stack, Stack::SomeHost | Stack::Host(_)))
+                    node.filter(|node| !matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_)))
                 {
                     listens(&mut ports, node, who);
                 }
@@ -120,7 +121,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 }
 
 /// Skips ranges: one for a single container port means any free port of it, and long ones are not expanded.
-fn publishes<'m>(ports: &mut Ports<'m>, port: &'m Port, who: Who<'m>, unsure: bool) {
+fn publishes<'m>(ports: &mut Ports<'m>, port: &'m PortMapping, who: Who<'m>, unsure: bool) {
     let Some(published) = port.published.filter(|r| r.start == r.end && !port.host_ip_unknown) else {
         return;
     };
@@ -136,7 +137,7 @@ fn publishes<'m>(ports: &mut Ports<'m>, port: &'m Port, who: Who<'m>, unsure: bo
     ports.entry((published.start, port.protocol.as_str())).or_default().push(claim);
 }
 
-fn is_in_host_mode(port: &Port) -> bool {
+fn is_in_host_mode(port: &PortMapping) -> bool {
     port.long
         .as_ref()
         .and_then(|long| long.mode.as_ref())

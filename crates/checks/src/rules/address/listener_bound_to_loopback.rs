@@ -2,14 +2,14 @@
 //!
 //! If the voter list has another address for it, KL117 reports that; if the list says loopback too, KL120 does.
 
-use super::sent_astray::Callers;
+use super::sent_astray::CallersByListener;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link, Peers};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink, PeerIndex};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
-    let members = Peers::new(cx.model, cluster, |n| n.is_controller() || n.is_broker());
-    let callers = Callers::new(cx);
+    let members = PeerIndex::new(cx.model, cluster, |n| n.is_controller() || n.is_broker());
+    let callers = CallersByListener::new(cx);
     for node in cx.nodes(cluster) {
         let bound = |l: &Listener<'_>| l.host().is_some_and(address::is_loopback);
         let quorum = if node.is_controller() { node.controller_listeners() } else { None };
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
                 .related(peer.anchor, "connects to it from elsewhere")
                 .severity(Severity::Error)
-                .effect(Effect::CannotJoin, None).harm(Harm::BlocksLink).breaks(&[FoundingCheck::ControllerPort])
+                .effect(Effect::CannotJoin, None).harm(ClusterHarm::BlocksLink).breaks(&[FoundingCheck::ControllerPort])
 .help("The controller starts, but no other node can reach a listener on loopback.")
 .advise("Bind it to all interfaces (CONTROLLER://:9093), or to an address that the other nodes can \
                      reach.");
@@ -78,11 +78,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// In a dynamic quorum: a node that looks for this controller at an address which it does not have itself.
 fn at_other_address<'m>(cx: &OneCluster<'m>, controller: &Node) -> Option<&'m Node> {
-    let is_remote = |link: &&Link<'m>| {
+    let is_remote = |link: &&NodeLink<'m>| {
         link.asked.id.is_none()
             && link.is_identified
             && link.to == Some(controller)
-            && matches!(link.barrier(), Some(Barrier::BoundToLoopback(_)))
+            && matches!(link.barrier(), Some(LinkBarrier::BoundToLoopback(_)))
             && link.from.says_where_it_is()
             && link.asked.host().is_some_and(|host| !cx.model.claims(link.from, &address::lower(host)))
     };
@@ -96,10 +96,10 @@ fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Finding {
 }
 
 /// The name of a container leads to its address on the network, even from inside.
-fn is_own_name(cx: &Context<'_>, link: &Link<'_>) -> bool {
-    matches!(link.barrier(), Some(Barrier::BoundToLoopback(_)))
-        && link.from.stack == Stack::Container
-        && link.asked.host().is_some_and(|host| cx.model.resolve(link.from, host) == Resolved::Own)
+fn is_own_name(cx: &Context<'_>, link: &NodeLink<'_>) -> bool {
+    matches!(link.barrier(), Some(LinkBarrier::BoundToLoopback(_)))
+        && link.from.stack == NetworkStack::Container
+        && link.asked.host().is_some_and(|host| cx.model.resolve(link.from, host) == ResolvedHost::Own)
 }
 
 /// What a node outside of containers advertises for a listener, if that is the same port at an address of the network.
@@ -119,7 +119,7 @@ fn for_other_machines<'m>(
     let is_astray = node.process.is_none()
         && advertised.port()? == listener.port()?
         && !ends_with_any(host, &LOCAL)
-        && !cx.model.is_in_doubt(node, Aspect::Ports, listener.port_text.as_str());
+        && !cx.model.is_in_doubt(node, DoubtAspect::Ports, listener.port_text.as_str());
     is_astray.then_some(advertised)
 }
 
@@ -129,8 +129,8 @@ fn is_used_by_peers(cx: &OneCluster<'_>, node: &Node, host: &str) -> bool {
 }
 
 /// The `ports` entry that publishes a container's listener.
-fn published<'m>(cx: &Context<'m>, node: &Node, listener: &Listener<'_>) -> Option<&'m Port> {
-    if node.stack != Stack::Container {
+fn published<'m>(cx: &Context<'m>, node: &Node, listener: &Listener<'_>) -> Option<&'m PortMapping> {
+    if node.stack != NetworkStack::Container {
         return None;
     }
 

@@ -5,11 +5,11 @@
 
 use crate::base::lookups::outliers::outlier::may_be_one_host;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::Peers;
+use kraftlint_model::network::links::PeerIndex;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));
-    let peers = Peers::new(cx.model, cx.cluster, |n| n.is_controller() || n.is_broker());
+    let peers = PeerIndex::new(cx.model, cx.cluster, |n| n.is_controller() || n.is_broker());
     let mut found: Option<Finding> = None;
     for node in cx.members().filter(|n| n.is_controller() && n.versions.meets(sends)) {
         let (Some((_, names)), Some((setting, advertised))) = (node.controller_names(), node.advertised())

@@ -1,7 +1,7 @@
 //! KL226: an advertised address with the port of another listener, or with the name of another node.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Route, on_port};
+use kraftlint_model::network::connections::{AddressTarget, on_port};
 
 /// The node's own name, with the port of a listener that is of no use to these clients.
 pub(super) fn other_listener(
@@ -21,7 +21,7 @@ pub(super) fn other_listener(
         format!("uses {speaks}")
     } else {
         let next = node.advertised()?.1.named(other.name)?.host()?;
-        (node.stack == Stack::Container && address::is_loopback(next))
+        (node.stack == NetworkStack::Container && address::is_loopback(next))
             .then(|| format!("advertises {next}"))?
     };
     let entry = advertised.listener.entry;
@@ -48,9 +48,9 @@ pub(super) fn other_node(
         theirs.listener.entry.as_str() == advertised.listener.entry.as_str()
     };
     let label = match on_port(other, port) {
-        Route::NoListener(_) => "nothing listens on this port",
+        AddressTarget::NoListener(_) => "nothing listens on this port",
         // If both advertise it, KL225 says so.
-        Route::Broker(_)
+        AddressTarget::Broker(_)
             if other.advertised().is_some() && !other.advertised_listeners().iter().any(is_same) =>
         {
             "another broker answers there"
@@ -79,5 +79,5 @@ pub(super) fn other_node(
 
 /// Does the port lead to the listener for programs on the host, which may know any name?
 fn is_for_host(cx: &Context<'_>, node: &Node, port: u16, own: u16) -> bool {
-    matches!(cx.model.through(node, port), Through::To(_, target) if target == own)
+    matches!(cx.model.through(node, port), HostPortTarget::To(_, target) if target == own)
 }

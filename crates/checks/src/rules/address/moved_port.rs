@@ -1,21 +1,21 @@
 //! KL226: a listener that is published under another port, but advertises the name and the port of its container. An entry in `/etc/hosts`
 //! does not help here.
 
-use super::sent_astray::Callers;
+use super::sent_astray::CallersByListener;
 use crate::base::advice::listener_plan::second_listener;
 use crate::base::prelude::*;
 
 pub(super) fn judge<'m>(
     cx: &Context<'m>,
-    callers: &Callers<'_, 'm>,
+    callers: &CallersByListener<'_, 'm>,
     node: &'m Node,
     advertised: &AdvertisedListener<'m>,
 ) -> Option<Finding> {
     let (listener, own) = (&advertised.listener, advertised.opened.port()?);
     let is_only = node.broker_listeners().is_some_and(|all| all.len() == 1);
     if !is_only
-        || node.stack != Stack::Container
-        || !matches!(cx.model.through_to_broker(node, listener.port()?), Through::No)
+        || node.stack != NetworkStack::Container
+        || !matches!(cx.model.through_to_broker(node, listener.port()?), HostPortTarget::No)
     {
         return None;
     }

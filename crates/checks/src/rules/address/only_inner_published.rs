@@ -20,8 +20,9 @@ pub(super) fn judge<'m>(
         return None;
     }
 
-    let may_know_name =
-        name.contains('.') || address::is_loopback(name) || cx.model.is_in_doubt(node, Aspect::Names, name);
+    let may_know_name = name.contains('.')
+        || address::is_loopback(name)
+        || cx.model.is_in_doubt(node, DoubtAspect::Names, name);
     let may_serve_host = may_know_name && inner.port().is_none_or(|port| entry.publishes(port));
 
     let message =

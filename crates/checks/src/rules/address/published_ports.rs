@@ -29,23 +29,24 @@ fn exposes_plaintext(cx: &Context<'_>, node: &Node) -> bool {
 
 /// The container of a node, if its published ports lead into it.
 fn behind_published_ports<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
-    let at =
-        node.process.filter(|at| node.stack == Stack::Container && cx.model.maps_ports(*at) != Some(false));
+    let at = node
+        .process
+        .filter(|at| node.stack == NetworkStack::Container && cx.model.maps_ports(*at) != Some(false));
     cx.model.process(at?)
 }
 
 /// The published ports as they are written. Compose turns a range into one entry per port.
-fn entries(process: &Process) -> impl Iterator<Item = &[Port]> {
+fn entries(process: &Process) -> impl Iterator<Item = &[PortMapping]> {
     process.instance.ports.chunk_by(|a, b| a.text.span() == b.text.span())
 }
 
 /// Does the entry lead to the listener?
-fn covers(entry: &[Port], listener: &Listener<'_>) -> bool {
+fn covers(entry: &[PortMapping], listener: &Listener<'_>) -> bool {
     listener.port().is_some_and(|number| entry.iter().any(|p| p.target.covers(number)))
 }
 
 /// KL243. Only for a port that looks like Kafka's, in a container that certainly runs nothing else.
-fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Option<Finding> {
+fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[PortMapping]) -> Option<Finding> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     let target = port.target.start;
     let plain = node.image.facts.opens_only_kafkas_ports;
@@ -112,7 +113,7 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
 }
 
 /// Whether the node advertises the port that this entry opens on the host.
-fn is_host_port_advertised(node: &Node, port: &Port) -> bool {
+fn is_host_port_advertised(node: &Node, port: &PortMapping) -> bool {
     let mut advertised = node.advertised_listeners().into_iter().filter_map(|one| one.listener.port());
     port.published.is_some_and(|range| advertised.any(|number| range.covers(number)))
 }
@@ -133,19 +134,23 @@ fn are_clients_let_in(node: &Node, process: &Process) -> bool {
 /// Do all nodes of the cluster reach each other on networks of one project, by names that exist only there?
 fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
     in_one_project(cx, cluster)
-        && cx.nodes(cluster).all(|n| n.stack == Stack::Container && n.process.is_some())
+        && cx.nodes(cluster).all(|n| n.stack == NetworkStack::Container && n.process.is_some())
         && !cx.listed().is_empty()
         && cx.listed().iter().all(|list| {
             list.voters().all(|v| {
                 v.host().is_some_and(|h| {
-                    matches!(cx.model.resolve(list.node(), h), Resolved::Own | Resolved::Node(_))
+                    matches!(cx.model.resolve(list.node(), h), ResolvedHost::Own | ResolvedHost::Node(_))
                 })
             })
         })
 }
 
 /// The controller listener that the entry opens to other hosts.
-fn exposed_controller_listener<'m>(cx: &Context<'_>, node: &'m Node, entry: &[Port]) -> Option<Listener<'m>> {
+fn exposed_controller_listener<'m>(
+    cx: &Context<'_>,
+    node: &'m Node,
+    entry: &[PortMapping],
+) -> Option<Listener<'m>> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     // Swarm ignores the address, also in a file that Compose starts as well.
     let is_stack = node.process.is_some_and(|at| cx.model.stack_deploy(at.deployment).is_some());
@@ -156,7 +161,7 @@ fn exposed_controller_listener<'m>(cx: &Context<'_>, node: &'m Node, entry: &[Po
 }
 
 /// KL244.
-fn overexposed(cx: &Context<'_>, node: &Node, entry: &[Port]) -> Option<Finding> {
+fn overexposed(cx: &Context<'_>, node: &Node, entry: &[PortMapping]) -> Option<Finding> {
     let (port, listener) = (entry.first()?, exposed_controller_listener(cx, node, entry)?);
     let number = listener.port_text.as_str();
     let message = format!(

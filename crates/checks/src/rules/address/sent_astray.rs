@@ -1,9 +1,9 @@
 //! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
 
 use super::for_others;
-use crate::base::finding::Caller;
+use crate::base::finding::CallingClient;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Onward, Place};
+use kraftlint_model::network::connections::{AdvertisedTarget, CallerLocation};
 
 const ONLY_FIRST: &str =
     "Clients switch to the advertised address after their first connection, and then fail.";
@@ -16,32 +16,32 @@ const MOST_PROGRAMS: usize = 100;
 const MOST_LABELS: usize = 3;
 
 /// The connections to a cluster, by the listener that answers. A program that reaches one broker is sent on to all of them.
-pub(super) struct Callers<'c, 'm> {
-    by_listener: HashMap<&'m str, Vec<&'c Connection<'m>>>,
-    all: &'c [Connection<'m>],
+pub(super) struct CallersByListener<'c, 'm> {
+    by_listener: HashMap<&'m str, Vec<&'c ClientConnection<'m>>>,
+    all: &'c [ClientConnection<'m>],
 }
 
 /// A program that is sent to an address which does not work for it.
 struct Astray<'c, 'm> {
-    caller: &'c Connection<'m>,
-    onward: Onward,
+    caller: &'c ClientConnection<'m>,
+    onward: AdvertisedTarget,
     /// It has further addresses for this listener.
     asks_again: bool,
 }
 
-impl<'c, 'm> Callers<'c, 'm> {
-    pub(super) fn new(cx: &'c OneCluster<'m>) -> Callers<'c, 'm> {
-        let mut by_listener: HashMap<&str, Vec<&Connection<'_>>> = HashMap::default();
+impl<'c, 'm> CallersByListener<'c, 'm> {
+    pub(super) fn new(cx: &'c OneCluster<'m>) -> CallersByListener<'c, 'm> {
+        let mut by_listener: HashMap<&str, Vec<&ClientConnection<'_>>> = HashMap::default();
         for connection in cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.goes_on)) {
             if let Some(answer) = connection.answer() {
                 by_listener.entry(answer.listener.name).or_default().push(connection);
             }
         }
-        Callers { by_listener, all: cx.connections() }
+        CallersByListener { by_listener, all: cx.connections() }
     }
 
     /// An application outside of containers that asks this port of its own machine.
-    pub(super) fn on_host(&self, port: u16) -> Option<&'c Connection<'m>> {
+    pub(super) fn on_host(&self, port: u16) -> Option<&'c ClientConnection<'m>> {
         self.all.iter().find(|caller| {
             let asked = address::host_port(caller.asked);
             caller.client.is_some_and(|client| client.process.is_none() && client.kind.scope().is_none())
@@ -50,15 +50,20 @@ impl<'c, 'm> Callers<'c, 'm> {
     }
 
     /// A program in another container that asks this listener.
-    pub(super) fn in_containers(&self, node: &Node, listener: &str) -> Option<&'c Connection<'m>> {
+    pub(super) fn in_containers(&self, node: &Node, listener: &str) -> Option<&'c ClientConnection<'m>> {
         self.by_listener.get(listener)?.iter().copied().find(|caller| {
             let asks_it = caller.answer().is_some_and(|answer| answer.node == node);
-            asks_it && matches!(caller.place, Place::Container(at) if node.process != Some(at))
+            asks_it && matches!(caller.place, CallerLocation::Container(at) if node.process != Some(at))
         })
     }
 
     /// The address of another listener with the same protocol that is meant for the place of the caller.
-    fn better_address(&self, cx: &Context<'m>, broker: &'m Node, caller: &Connection<'m>) -> Option<String> {
+    fn better_address(
+        &self,
+        cx: &Context<'m>,
+        broker: &'m Node,
+        caller: &ClientConnection<'m>,
+    ) -> Option<String> {
         let used = caller.answer()?.listener.name;
         let mut others = broker.advertised_listeners().into_iter().filter(|other| {
             other.listener.name != used && broker.protocol_of(other.listener.name) == broker.protocol_of(used)
@@ -66,14 +71,14 @@ impl<'c, 'm> Callers<'c, 'm> {
         others.find_map(|other| {
             let (host, port, own) = (other.listener.host()?, other.listener.port()?, other.opened.port()?);
             let fits = match caller.place {
-                Place::Container(at) => {
-                    port == own && cx.model.resolve_from(Some(at), host) == Resolved::Node(broker)
+                CallerLocation::Container(at) => {
+                    port == own && cx.model.resolve_from(Some(at), host) == ResolvedHost::Node(broker)
                 }
-                Place::Host => {
+                CallerLocation::Host => {
                     address::is_loopback(host)
-                        && matches!(cx.model.through(broker, port), Through::To(_, target) if target == own)
+                        && matches!(cx.model.through(broker, port), HostPortTarget::To(_, target) if target == own)
                 }
-                Place::Elsewhere | Place::Unknown => false,
+                CallerLocation::Elsewhere | CallerLocation::Unknown => false,
             };
             fits.then(|| format!("{host}:{port}"))
         })
@@ -107,7 +112,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 let label = format!("{} has the same problem", caller_of(program.caller));
                 first.push_related(program.caller.asked.span(), label);
             }
-            first.callers.push(Caller::of(program.caller));
+            first.callers.push(CallingClient::of(program.caller));
         }
         found
     }
@@ -127,7 +132,10 @@ impl<'c, 'm> Callers<'c, 'm> {
             let (_, onward) = *last.get_or_insert_with(follow);
             if !matches!(
                 onward,
-                Onward::Itself | Onward::UnknownName | Onward::OutOfReach | Onward::NoListener
+                AdvertisedTarget::Itself
+                    | AdvertisedTarget::UnknownName
+                    | AdvertisedTarget::OutOfReach
+                    | AdvertisedTarget::NoListener
             ) {
                 continue;
             }
@@ -152,29 +160,30 @@ impl<'c, 'm> Callers<'c, 'm> {
         let (name, told) = (&caller_of(caller), advertised.listener.entry.as_str());
         let address = address::without_scheme(told);
         let host = advertised.listener.host.as_str();
-        let on_host = caller.place != Place::Elsewhere && !matches!(caller.place, Place::Container(_));
+        let on_host = caller.place != CallerLocation::Elsewhere
+            && !matches!(caller.place, CallerLocation::Container(_));
         // A connector's file is no program: its worker runs it. A tool runs in the container of a service.
         let process = match (caller.client, caller.place) {
             (Some(client), _) => {
                 client.process.and_then(|at| cx.model.process(at)).filter(|s| s.name.span() != client.anchor)
             }
-            (None, Place::Container(at)) => cx.model.process(at),
+            (None, CallerLocation::Container(at)) => cx.model.process(at),
             (None, _) => None,
         };
         let runner = process.map(|process| process.name.as_str());
 
         let (code, end, label) = match onward {
-            Onward::Itself => (
+            AdvertisedTarget::Itself => (
                 Code::KL221,
                 format!("which points back to {} itself", runner.unwrap_or(name)),
                 "points back to the client".to_owned(),
             ),
-            Onward::UnknownName if on_host => (
+            AdvertisedTarget::UnknownName if on_host => (
                 Code::KL227,
                 "which cannot be resolved on the host".to_owned(),
                 "only containers can resolve this name".to_owned(),
             ),
-            Onward::UnknownName | Onward::OutOfReach => (
+            AdvertisedTarget::UnknownName | AdvertisedTarget::OutOfReach => (
                 Code::KL227,
                 format!("which {name} cannot resolve"),
                 "does not resolve for this client".to_owned(),
@@ -192,24 +201,28 @@ impl<'c, 'm> Callers<'c, 'm> {
             .label(label)
             .related_value(caller.asked, format!("the bootstrap address of {name}"))
             .related_value(advertised.opened.entry, "the listener on that port")
-            .caller(Caller::of(caller));
+            .caller(CallingClient::of(caller));
 
         // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
-        let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
+        let is_far = |other: &&ClientConnection<'_>| {
+            other.place == CallerLocation::Elsewhere || other.client.is_none()
+        };
         let mut callers = self.by_listener.get(advertised.listener.name).into_iter().flatten();
-        if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.all(is_far)) {
+        if caller.place == CallerLocation::Elsewhere
+            && !(onward == AdvertisedTarget::UnknownName && callers.all(is_far))
+        {
             finding = finding.severity(Severity::Info);
         }
 
-        if let Place::Container(at) = caller.place
-            && onward == Onward::UnknownName
+        if let CallerLocation::Container(at) = caller.place
+            && onward == AdvertisedTarget::UnknownName
             && let Some(space) = cx.model.missing_namespace(at, broker, host)
         {
             return finding
                 .help("A short Service name only resolves within its own namespace.")
                 .advise(format!("Advertise {host}.{space} instead."));
         }
-        if onward == Onward::OutOfReach {
+        if onward == AdvertisedTarget::OutOfReach {
             return finding.help(ONLY_FIRST).advise(format!(
                 "Put {} on a network where {host} resolves to {broker}.",
                 runner.unwrap_or(name)
@@ -219,9 +232,10 @@ impl<'c, 'm> Callers<'c, 'm> {
         let own = advertised.opened.port().map_or(String::new(), |port| port.to_string());
         if let Some(other) = self.better_address(cx, broker, caller) {
             // The finding stays as long as another of its addresses leads there, and becomes KL226 if the listener is of no use on the host either.
-            let is_published = |port| matches!(cx.model.through(broker, port), Through::To(_, target) if Some(target) == advertised.opened.port());
+            let is_published = |port| matches!(cx.model.through(broker, port), HostPortTarget::To(_, target) if Some(target) == advertised.opened.port());
             let is_enough = !asks_again
-                && (onward != Onward::Itself || advertised.listener.port().is_some_and(is_published));
+                && (onward != AdvertisedTarget::Itself
+                    || advertised.listener.port().is_some_and(is_published));
             let can_fix = is_enough && !caller.asked.as_str().contains('/');
             let fix = if can_fix { Fix::replace(caller.asked, &other) } else { None };
             finding.to_change = Some(caller.asked.span());
@@ -229,10 +243,10 @@ impl<'c, 'm> Callers<'c, 'm> {
             return finding.help(ONLY_FIRST).advise(advice).fix_if(fix);
         }
 
-        if let Place::Container(at) = caller.place
-            && onward == Onward::Itself
+        if let CallerLocation::Container(at) = caller.place
+            && onward == AdvertisedTarget::Itself
             && let Some(service) = cx.model.default_host(broker).and_then(Text::known)
-            && cx.model.resolve_from(Some(at), service) == Resolved::Node(broker)
+            && cx.model.resolve_from(Some(at), service) == ResolvedHost::Node(broker)
             && let Some((lines, fix)) = for_others::advice(cx, broker, advertised, service)
         {
             // Each broker needs the same listeners, but has a finding of its own.
@@ -240,7 +254,7 @@ impl<'c, 'm> Callers<'c, 'm> {
             let is_direct = caller.asked.as_str().ends_with(&format!(":{own}"))
                 && matches!(
                     cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())),
-                    Resolved::Node(_)
+                    ResolvedHost::Node(_)
                 );
             let then =
                 if is_direct { String::new() } else { format!("Then point {name} at {service}:{own}.") };
@@ -249,9 +263,9 @@ impl<'c, 'm> Callers<'c, 'm> {
         }
 
         let is_shut = advertised.opened.host().is_some_and(address::is_loopback);
-        let asks_it = matches!(caller.place, Place::Container(at)
-            if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == Resolved::Node(broker));
-        if is_shut && asks_it && onward == Onward::Itself {
+        let asks_it = matches!(caller.place, CallerLocation::Container(at)
+            if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == ResolvedHost::Node(broker));
+        if is_shut && asks_it && onward == AdvertisedTarget::Itself {
             let listener = advertised.listener.name;
             return finding
                 .help("The listener is also bound to loopback, so even the first connection is refused.")
@@ -262,15 +276,15 @@ impl<'c, 'm> Callers<'c, 'm> {
         }
 
         finding.help(ONLY_FIRST).advise(match caller.place {
-            Place::Container(_) => format!(
+            CallerLocation::Container(_) => format!(
                 "Add a listener that advertises {} with the listener's own port, and point {name} at that \
                  listener.",
                 cx.wording(broker.process).own_name
             ),
-            Place::Elsewhere => {
+            CallerLocation::Elsewhere => {
                 "Advertise the name or IP address under which other machines reach this host.".to_owned()
             }
-            Place::Host | Place::Unknown => ADD_ONE_FOR_HOST.to_owned(),
+            CallerLocation::Host | CallerLocation::Unknown => ADD_ONE_FOR_HOST.to_owned(),
         })
     }
 }

@@ -1,8 +1,8 @@
 //! KL247: a published port, or the address that a client asks, that leads to a listener that the broker does not advertise.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::Answer;
+use kraftlint_model::network::connections::AnsweringListener;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();
@@ -38,7 +38,7 @@ fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
     let is_whole = !advertised.incomplete
         && advertised.faults.is_empty()
         && !advertised.is_empty()
-        && matches!(node.lookup("advertised.listeners"), Lookup::Set(_));
+        && matches!(node.lookup("advertised.listeners"), SettingLookup::Set(_));
     // Kafka refuses to start without the one between brokers.
     let is_optional = !node.is_between_brokers(listener.name);
     (is_whole && is_optional && advertised.iter().all(|a| a.name != listener.name)).then_some(setting)
@@ -51,14 +51,14 @@ fn advertise(node: &Node, advertised: &Setting, entry: &str) -> Advice {
     match advertised.value.known() {
         Some(old) if !has_variables => {
             let old = old.trim().trim_end_matches(',');
-            Assignments::one(node, advertised.key(), format!("{old},{entry}")).advice()
+            SettingAssignments::one(node, advertised.key(), format!("{old},{entry}")).advice()
         }
         _ => format!("Add {entry} to {}.", advertised.name).into(),
     }
 }
 
-fn asked(connection: &Connection<'_>) -> Option<Finding> {
-    let Answer { node, listener } = connection.answer()?;
+fn asked(connection: &ClientConnection<'_>) -> Option<Finding> {
+    let AnsweringListener { node, listener } = connection.answer()?;
     let (setting, name) = (lacking(node, &listener)?, listener.name);
     let asked = connection.asked.as_str();
     let address = address::without_scheme(asked);
@@ -80,7 +80,7 @@ fn asked(connection: &Connection<'_>) -> Option<Finding> {
 
 fn published(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if node.stack != Stack::Container {
+    if node.stack != NetworkStack::Container {
         return;
     }
     for listener in node.broker_listeners().unwrap_or_default() {

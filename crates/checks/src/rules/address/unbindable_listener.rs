@@ -4,11 +4,11 @@ use std::net::Ipv4Addr;
 
 use crate::base::faults::foreign_address::finding;
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Network;
+use kraftlint_reading::compose::ComposeNetwork;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if node.stack != Stack::Container {
+    if node.stack != NetworkStack::Container {
         return;
     }
 
@@ -47,12 +47,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             }
             _ if is_own_name(process, host) => None,
             _ => match cx.model.resolve(node, host) {
-                Resolved::Node(other) => {
+                ResolvedHost::Node(other) => {
                     let finding = finding(node, &listener, "this is the name of another container");
                     Some(finding.related(other.anchor, "this one"))
                 }
                 // Its DNS only has its own names for it, so any other name leads elsewhere or nowhere.
-                Resolved::Outside(name) if !address::is_ip(&name) && is_private(deployment, process) => {
+                ResolvedHost::Outside(name) if !address::is_ip(&name) && is_private(deployment, process) => {
                     let label = "not a name of this container";
                     // A name with a dot may be one of those that public DNS resolves to loopback.
                     let severity =
@@ -156,7 +156,7 @@ fn lacks(deployment: &Deployment, process: &Process, address: Ipv4Addr) -> bool 
 }
 
 /// Is the address certainly not on this network?
-fn is_outside(network: &Network, address: Ipv4Addr) -> bool {
+fn is_outside(network: &ComposeNetwork, address: Ipv4Addr) -> bool {
     // Another project may have created it with any subnet. A driver such as macvlan gives addresses of the host's own network.
     if network.maps_ports.is_none() || network.is_overlay || network.maps_ports == Some(false) {
         return false;

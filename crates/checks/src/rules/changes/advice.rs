@@ -14,14 +14,14 @@ pub(crate) const TO_MOVE: &str = "If you want to move the data, see `kraftlint e
 /// The tools for a step before the change, when the cluster still has its old image and listeners.
 ///
 /// They are those of the first broker, or else those of `old`.
-pub(crate) fn tools_before(cx: &OneChange<'_>, old: &Node) -> Tools {
+pub(crate) fn tools_before(cx: &OneChange<'_>, old: &Node) -> KafkaTools {
     let broker = cx.earlier().find(|node| has_partitions(node)).unwrap_or(old);
-    Tools::in_revision(&cx.before.model, broker)
+    KafkaTools::in_revision(&cx.before.model, broker)
 }
 
 /// The tools for a step after the change.
-pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
-    Tools::of(cx, cx.later().find(|node| has_partitions(node)).unwrap_or(new))
+pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> KafkaTools {
+    KafkaTools::of(cx, cx.later().find(|node| has_partitions(node)).unwrap_or(new))
 }
 
 /// Only the plan knows the order of the restarts, and what to wait for.
@@ -31,21 +31,21 @@ pub(super) fn roll_out() -> Advice {
 
 /// Stop all nodes, and start them with the change.
 pub(super) fn full_stop(new: &Node) -> Advice {
-    Advice::Apply(new.at, Apply::AllAtOnce)
+    Advice::Apply(new.at, ApplyStep::AllAtOnce)
 }
 
-pub(super) fn remove_voter(tools: &Tools, lead: &'static str) -> Advice {
+pub(super) fn remove_voter(tools: &KafkaTools, lead: &'static str) -> Advice {
     let arguments = "remove-controller --controller-id ID --controller-directory-id DIRECTORY_ID";
-    let remove = tools.run_after(lead, Task::command("metadata-quorum", arguments));
+    let remove = tools.run_after(lead, AdminTask::command("metadata-quorum", arguments));
     remove.then("`describe --status` shows both ids.")
 }
 
 /// Lets the cluster forget the brokers that were removed.
-pub(super) fn unregister(tools: &Tools, brokers: &[&Node]) -> Advice {
+pub(super) fn unregister(tools: &KafkaTools, brokers: &[&Node]) -> Advice {
     if let [only] = brokers
         && let Some(id) = only.id()
     {
-        return tools.run(Task::Unregister { id: id.to_string() });
+        return tools.run(AdminTask::Unregister { id: id.to_string() });
     }
-    tools.run_after("For each removed broker,", Task::Unregister { id: "ID".to_owned() })
+    tools.run_after("For each removed broker,", AdminTask::Unregister { id: "ID".to_owned() })
 }

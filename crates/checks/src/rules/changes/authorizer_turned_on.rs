@@ -2,8 +2,8 @@
 
 use super::advice::{roll_out, tools_after};
 use super::together::once;
-use crate::base::advice::assignments::Assignments;
-use crate::base::changes::view::Pair;
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 const AUTHORIZER: &str = "authorizer.class.name";
@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.brokers_with_data(), |pair| judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let authorizer = new.settings.get(AUTHORIZER)?;
     if authorizer.value.as_str().trim().is_empty() || !lacks_authorizer(old) || !denies_by_default(new) {
         return None;
@@ -44,10 +44,10 @@ fn denies_by_default(node: &Node) -> bool {
 }
 
 fn grant_rights_first(cx: &OneChange<'_>, new: &Node) -> Advice {
-    let mut allow_everyone = Assignments::of(new);
+    let mut allow_everyone = SettingAssignments::of(new);
     allow_everyone.set(ALLOW_EVERYONE, "true");
     let grant =
-        tools_after(cx, new).run_after("For each user,", Task::GrantRights { user: "USER".to_owned() });
+        tools_after(cx, new).run_after("For each user,", AdminTask::GrantRights { user: "USER".to_owned() });
 
     Advice::Steps(vec![
         allow_everyone.advice_after("For every node with the authorizer,"),

@@ -2,7 +2,7 @@
 
 use super::advice::{roll_out, tools_after, tools_before, unregister};
 use super::what_is_left;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let stopped = cx.later().filter(|new| cx.model.replicas(new) == Some(0));
     let stopped = HashSet::from_iter(stopped.filter_map(|new| Some(cx.process_of(new)?.name.as_str())));
 
-    let loses_role = |pair: &Pair<'_>| pair.old.serves_clients() && !pair.new.serves_clients();
+    let loses_role = |pair: &NodePair<'_>| pair.old.serves_clients() && !pair.new.serves_clients();
     let others = Others {
         lose_role: cx.pairs().filter(loses_role).map(|pair| pair.old).collect(),
         has_new_broker: cx
@@ -42,8 +42,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
     for old in cx.earlier().filter(|old| old.serves_clients() && cx.has_data(old)) {
         let removal = match successors.get(&old.at) {
-            Some(new) if new.is_controller() && !new.is_broker() => role_removed(Pair { old, new }),
-            Some(new) => fewer_copies(cx, Pair { old, new }),
+            Some(new) if new.is_controller() && !new.is_broker() => role_removed(NodePair { old, new }),
+            Some(new) => fewer_copies(cx, NodePair { old, new }),
             None if cx
                 .before
                 .model
@@ -74,7 +74,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 /// The broker that already had the id of `old`, and keeps it.
 fn twin_that_stays<'m>(cx: &OneChange<'m>, old: &Node) -> Option<&'m Node> {
     let id = Some(old.id()?);
-    let is_twin = |pair: &Pair<'_>| pair.old != old && pair.old.id() == id && pair.new.id() == id;
+    let is_twin = |pair: &NodePair<'_>| pair.old != old && pair.old.id() == id && pair.new.id() == id;
     cx.pairs().find(is_twin).map(|pair| pair.new).filter(|twin| twin.serves_clients())
 }
 
@@ -86,7 +86,7 @@ fn help_for_twin(old: &Node, twin: &Node) -> String {
     )
 }
 
-fn role_removed(Pair { old, new }: Pair<'_>) -> Option<Removal<'_>> {
+fn role_removed(NodePair { old, new }: NodePair<'_>) -> Option<Removal<'_>> {
     let roles = new.settings.get("process.roles")?;
 
     let message = format!("{} is no longer a broker, but it holds partitions", new.title());
@@ -98,7 +98,7 @@ fn role_removed(Pair { old, new }: Pair<'_>) -> Option<Removal<'_>> {
 }
 
 /// One node stands for all copies of its workload.
-fn fewer_copies<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<Removal<'m>> {
+fn fewer_copies<'m>(cx: &OneChange<'m>, NodePair { old, new }: NodePair<'m>) -> Option<Removal<'m>> {
     let (was, is) = (cx.before.model.copies(old)?, cx.model.copies(new)?);
     if is >= was {
         return None;
@@ -182,7 +182,7 @@ fn with_help(
     } else if others.has_new_broker {
         steps.push("Add the new brokers as a separate change, and wait until they are up.".into());
     }
-    steps.push(tools_before(cx, old).run(Task::Reassign { plan }));
+    steps.push(tools_before(cx, old).run(AdminTask::Reassign { plan }));
     steps.push(roll_out());
     if old.is_kraft() {
         steps.push(unregister(&tools_after(cx, survivor), &brokers));

@@ -2,18 +2,18 @@
 
 use super::cluster_ids::{DiskId, disk_id, format_id, intended_id, place_of_intended_id};
 use super::own_disk::{self, pairs_with_disk, stored_ids};
-use super::repairs::Repairs;
-use super::together::{Found, once_per_value};
+use super::repairs::RepairedNodes;
+use super::together::{NodeFinding, once_per_value};
 use super::undo::accept_if_disk_has;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use crate::base::wording::generated::{Part, input_of};
-use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource};
+use crate::base::wording::generated::{GeneratedPart, input_of};
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, NodeClusterId};
 use kraftlint_model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    let repairs = Repairs::of(cx);
+    let repairs = RepairedNodes::of(cx);
     let pairs = pairs_with_disk(cx).filter(|pair| !repairs.cluster_ids.contains(&pair.new.at));
     for finding in once_per_value(pairs, |pair| judge(cx, pair)) {
         let is_unseen = |at: &NodeRef| cx.model.node(*at).is_some_and(|node| node.metas.is_empty());
@@ -26,8 +26,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
-    let Pair { old, new } = pair;
+fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<Option<String>>> {
+    let NodePair { old, new } = pair;
     if !pair.is_kraft() {
         return None;
     }
@@ -64,7 +64,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
     if cx.before.health.has_any(old.at, &[Code::KL130]) {
         finding = finding.advise("Give that id to the other nodes, too.");
     }
-    Some(Found { was: stored, finding })
+    Some(NodeFinding { was: stored, finding })
 }
 
 fn fits_disk(new: &Node, id: &str, old_id: &DiskId<'_>) -> bool {
@@ -80,13 +80,13 @@ fn comparing_releases(node: &Node) -> VersionSet {
     node.versions.without(cluster_id::checking_releases())
 }
 
-fn compares_at_each_start(node: &Node, id: &ClusterId) -> bool {
+fn compares_at_each_start(node: &Node, id: &NodeClusterId) -> bool {
     let always_formats = id.source != IdSource::Format
         || node.formats.iter().any(|format| format.is_final && !format.looks_for_meta);
     always_formats && comparing_releases(node) == node.versions
 }
 
-fn message(Pair { old, new }: Pair<'_>, id: &str, old_id: &DiskId<'_>, dir: &DataDir<'_>) -> String {
+fn message(NodePair { old, new }: NodePair<'_>, id: &str, old_id: &DiskId<'_>, dir: &DataDir<'_>) -> String {
     match old_id {
         DiskId::Known { written, stored } if *written == id => format!(
             "Kafka {} stored the cluster id {id} as {stored}, and {} no longer treats the two as the same id",
@@ -113,8 +113,14 @@ fn with_outcome(finding: Finding, certainly_stops: bool) -> Finding {
 }
 
 /// `on_disk` is certain, and `was` only what the earlier files suggest.
-fn advice(cx: &OneChange<'_>, pair: Pair<'_>, id: &str, on_disk: Option<&str>, was: Option<&str>) -> String {
-    let restore = |id: &str| match input_of(cx, pair.new, Part::ClusterId) {
+fn advice(
+    cx: &OneChange<'_>,
+    pair: NodePair<'_>,
+    id: &str,
+    on_disk: Option<&str>,
+    was: Option<&str>,
+) -> String {
+    let restore = |id: &str| match input_of(cx, pair.new, GeneratedPart::ClusterId) {
         Some(input) => format!("set {input} to {id}: a cluster keeps its id for life."),
         None => format!("write {id}: a cluster keeps its id for life."),
     };

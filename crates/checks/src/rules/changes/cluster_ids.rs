@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::MissingId;
-use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::placeholder;
 
 /// The id that a disk was formatted with.
@@ -16,7 +16,7 @@ pub(super) enum DiskId<'m> {
 }
 
 /// The id that the node is formatted with, or else the one that a command gives its whole cluster.
-pub(super) fn format_id<'m>(node: &'m Node, cluster: &'m Cluster) -> Option<&'m ClusterId> {
+pub(super) fn format_id<'m>(node: &'m Node, cluster: &'m Cluster) -> Option<&'m NodeClusterId> {
     node.cluster_ids.iter().chain(&cluster.ids).find(|id| id.source != IdSource::Meta)
 }
 

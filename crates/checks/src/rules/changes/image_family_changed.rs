@@ -1,6 +1,6 @@
 //! KL955: an image of another family gets the disk, but has another user or expects the data elsewhere.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::base::wording::old_place::without_guess;
 use kraftlint_model::storage::disks::{DataDir, Disk};
@@ -12,8 +12,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(cx.pairs_with_data().filter_map(|pair| judge(cx, pair)));
 }
 
-pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old, new } = pair;
+pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NodePair { old, new } = pair;
     if old.image.facts == new.image.facts {
         return None;
     }

@@ -1,8 +1,8 @@
 //! KL953: Kafka looks for the metadata log in another directory, and still reads the one that has it.
 
 use super::undo::accept_if_log_is_in;
-use crate::base::advice::assignments::Assignments;
-use crate::base::changes::view::Pair;
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 const METADATA_DIR: &str = "metadata.log.dir";
@@ -11,8 +11,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(cx.pairs_with_data().filter_map(|pair| judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old, new } = pair;
+fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NodePair { old, new } = pair;
     let old_dir = cx.before.model.data_dirs(old).into_iter().find(|dir| dir.has_metadata)?;
     let dirs = cx.model.data_dirs(new);
     let from = dirs.iter().find(|dir| old_dir.is_same(dir) == Some(true))?.path;
@@ -27,7 +27,8 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .help("Kafka finds the log in the old directory, and does not start.")
         .advise(accept_if_log_is_in(cx, old, &old_dir, to))
         .advise(
-            Assignments::one(new, METADATA_DIR, from).advice_after("Otherwise, to keep the log where it is,"),
+            SettingAssignments::one(new, METADATA_DIR, from)
+                .advice_after("Otherwise, to keep the log where it is,"),
         )
         .advise("If you want a dedicated disk for the log, see `kraftlint explain KL953`.")
         .node(new)

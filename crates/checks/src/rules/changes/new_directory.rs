@@ -1,9 +1,9 @@
 //! KL954: a node gets one more log directory, which nothing formats.
 
-use crate::base::changes::view::{ChangedDirs, Pair};
+use crate::base::changes::view::{ChangedDirs, NodePair};
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::Formatting;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::image::EntrypointFormatting;
+use kraftlint_knowledge::script::FormatCall;
 
 /// What the format step of a node does if only some of its directories are formatted.
 enum FormatStep {
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(cx.pairs_with_data().filter_map(|pair| judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     // KL952 reports a lost directory, and KL953 a new one for the metadata log.
     let ChangedDirs { lost, added } = cx.changed_dirs(pair);
     if !pair.is_kraft() || !lost.is_empty() || added.iter().any(|dir| dir.has_metadata) {
@@ -44,20 +44,21 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 fn format_step(node: &Node, cluster: &Cluster) -> FormatStep {
-    let commands: Vec<&Format> = node.formats.iter().chain(&cluster.formats).collect();
+    let commands: Vec<&FormatCall> = node.formats.iter().chain(&cluster.formats).collect();
     if commands.iter().copied().any(may_skip_formatted_dirs) {
         return FormatStep::MayFormatTheRest;
     }
 
-    let formatting = if node.entry.is_some() { node.image.facts.formatting } else { Formatting::Unknown };
+    let formatting =
+        if node.entry.is_some() { node.image.facts.formatting } else { EntrypointFormatting::Unknown };
     match formatting {
-        Formatting::SkipsFormatted => FormatStep::MayFormatTheRest,
-        Formatting::Unknown if commands.is_empty() => FormatStep::NotInFiles,
+        EntrypointFormatting::SkipsFormatted => FormatStep::MayFormatTheRest,
+        EntrypointFormatting::Unknown if commands.is_empty() => FormatStep::NotInFiles,
         _ => FormatStep::Stops,
     }
 }
 
 /// A script that looks for meta.properties does not run the command again.
-fn may_skip_formatted_dirs(command: &Format) -> bool {
+fn may_skip_formatted_dirs(command: &FormatCall) -> bool {
     command.open || (command.ignore_formatted.is_some() && !command.looks_for_meta)
 }

@@ -2,25 +2,25 @@
 
 use super::advice::NEW_CLUSTER;
 use super::own_disk::{self, pairs_with_disk, stored_ids};
-use super::repairs::Repairs;
+use super::repairs::RepairedNodes;
 use super::undo::accept_if_disk_has;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::english::capitalized;
 use crate::base::prelude::*;
-use crate::base::wording::generated::{Part, input_of};
+use crate::base::wording::generated::{GeneratedPart, input_of};
 use kraftlint_model::storage::disks::DataDir;
 
 const WHY: &str = "Kafka only starts with the id that is in its meta.properties.";
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    let repairs = Repairs::of(cx);
+    let repairs = RepairedNodes::of(cx);
     let pairs = pairs_with_disk(cx).filter(|pair| !repairs.node_ids.contains(&pair.new.at));
     out.extend(pairs.filter_map(|pair| judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old, new } = pair;
+fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NodePair { old, new } = pair;
     let (was, is) = (old.id()?, new.id()?);
     let stored = stored_ids(cx, pair).map(|ids| ids.node);
     // With a negative id, Kafka has chosen one itself.
@@ -57,7 +57,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 
 fn disk_of_another_node(
     cx: &OneChange<'_>,
-    Pair { old, new }: Pair<'_>,
+    NodePair { old, new }: NodePair<'_>,
     dir: &DataDir<'_>,
     id: &Setting,
     own_id: i32,
@@ -79,8 +79,8 @@ fn disk_of_another_node(
 }
 
 /// What to do if the disk has the id `was`. It starts in the middle of a sentence.
-fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32) -> String {
-    if let Some(input) = input_of(cx, new, Part::NodeId) {
+fn keep_or_replace(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>, was: i32) -> String {
+    if let Some(input) = input_of(cx, new, GeneratedPart::NodeId) {
         if cx.earlier().any(|other| cx.before.health.has_any(other.at, &[Code::KL101, Code::KL115])) {
             return format!(
                 "{NEW_CLUSTER} With the old ids, other nodes cannot join. If this one has never run, accept the \

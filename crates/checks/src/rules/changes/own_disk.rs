@@ -3,12 +3,12 @@
 //! The earlier files only suggest those ids: they may be the mistake that the change undoes.
 
 use super::cluster_ids::known_id;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::platform::rolling::{compose_name, is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
 use kraftlint_model::storage::disks::DataDir;
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_reading::source::Sources;
 
 /// What the `meta.properties` of a node says.
@@ -18,17 +18,20 @@ pub(super) struct StoredIds<'m> {
 }
 
 /// The nodes that stay and may have been formatted, even if only in an unnamed volume.
-pub(super) fn pairs_with_disk<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pair<'m>> {
+pub(super) fn pairs_with_disk<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = NodePair<'m>> {
     cx.pairs().filter(|pair| cx.has_data(pair.old) || unnamed_volume(cx, *pair).is_some())
 }
 
 /// A directory whose `meta.properties` the node finds again.
-pub(super) fn kept<'m>(cx: &OneChange<'m>, pair: Pair<'m>) -> Option<DataDir<'m>> {
+pub(super) fn kept<'m>(cx: &OneChange<'m>, pair: NodePair<'m>) -> Option<DataDir<'m>> {
     cx.kept_dir(pair).or_else(|| unnamed_volume(cx, pair))
 }
 
 /// A directory in an unnamed volume, which `docker compose up` passes on to the new container.
-pub(super) fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
+pub(super) fn unnamed_volume<'m>(
+    cx: &OneChange<'m>,
+    NodePair { old, new }: NodePair<'m>,
+) -> Option<DataDir<'m>> {
     let before = &cx.before.model;
     compose_name(before, old)?;
     if is_erased_by_restart(before, old) || leaves_container_data(before, old, cx.model, new) {
@@ -37,7 +40,7 @@ pub(super) fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>
 
     let is_unnamed = |model: &Model, node: &Node, path: &str| {
         let keeper = model.process_of(node).map(|process| node.keeper(process, path));
-        matches!(keeper, Some(Keeper::Anonymous | Keeper::Image))
+        matches!(keeper, Some(DirectoryKeeper::Anonymous | DirectoryKeeper::Image))
     };
     let mut dirs = cx.model.data_dirs(new).into_iter();
     dirs.find(|dir| is_unnamed(before, old, dir.path) && is_unnamed(cx.model, new, dir.path))
@@ -45,7 +48,10 @@ pub(super) fn unnamed_volume<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>
 
 /// `None` unless the node has the same `meta.properties` in both revisions. One that the change adds or edits may
 /// only be what its author expects.
-pub(super) fn stored_ids<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'m>) -> Option<StoredIds<'m>> {
+pub(super) fn stored_ids<'m>(
+    cx: &OneChange<'m>,
+    NodePair { old, new }: NodePair<'m>,
+) -> Option<StoredIds<'m>> {
     if originals(&cx.before.report.sources, old)? != originals(cx.sources, new)? {
         return None;
     }
@@ -68,7 +74,7 @@ fn originals<'n>(sources: &Sources, node: &'n Node) -> Option<Vec<Option<&'n str
 }
 
 /// Does its disk already have the ids of the later files?
-pub(super) fn has_new_ids(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
+pub(super) fn has_new_ids(cx: &OneChange<'_>, pair: NodePair<'_>) -> bool {
     let Some(ids) = stored_ids(cx, pair) else { return false };
     pair.new.id() == Some(ids.node) && known_id(pair.new, cx.cluster).is_none_or(|id| id == ids.cluster)
 }

@@ -1,18 +1,18 @@
 //! KL957: a controller goes from a static quorum to a dynamic one, or back, but its disk decides the kind.
 
 use super::quorum::{MAKE_DYNAMIC, NEEDS_OWN_COMMAND, can_be_dynamic, static_voters};
-use super::repairs::Repairs;
+use super::repairs::RepairedNodes;
 use super::together::once;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::lookups::dynamic_quorum::{SERVERS, VOTERS, bootstrap_servers};
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use crate::base::wording::generated::choose_quorum;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    let repairs = Repairs::of(cx);
-    let controllers: Vec<Pair<'_>> = cx
+    let repairs = RepairedNodes::of(cx);
+    let controllers: Vec<NodePair<'_>> = cx
         .pairs_with_data()
         .filter(|pair| pair.old.is_controller() && pair.new.is_controller() && cx.kept_dir(*pair).is_some())
         .filter(|pair| !repairs.stored_voters.contains(&pair.new.at))
@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(controllers.iter().copied(), |pair| to_static(cx, pair)));
 }
 
-fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn to_dynamic(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let servers = bootstrap_servers(new)?;
     if static_voters(old).is_none() || old.formats.iter().any(is_for_dynamic_quorum) {
         return None;
@@ -68,13 +68,13 @@ fn already_dynamic(cx: &OneChange<'_>, servers: &Setting) -> Option<Finding> {
     Some(finding.key(SERVERS))
 }
 
-fn is_for_dynamic_quorum(format: &Format) -> bool {
+fn is_for_dynamic_quorum(format: &FormatCall) -> bool {
     format.standalone.is_some()
         || format.initial_controllers.is_some()
         || format.no_initial_controllers.is_some()
 }
 
-fn to_static(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn to_static(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let (Some(_), Some(voters)) = (bootstrap_servers(old), static_voters(new)) else { return None };
 
     let message = "a static voter list replaces the bootstrap servers, but the disks have a dynamic quorum \

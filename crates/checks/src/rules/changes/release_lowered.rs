@@ -1,8 +1,8 @@
 //! KL960: a node goes back to an earlier minor release, which may not know the cluster's metadata.version.
 
 use super::advice::tools_before;
-use super::together::{Found, once_per_value};
-use crate::base::changes::view::Pair;
+use super::together::{NodeFinding, once_per_value};
+use crate::base::changes::view::NodePair;
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
 use crate::base::wording::downgrade;
@@ -19,13 +19,13 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// The cluster may have been upgraded by hand, so any restart can bring an older release back.
-fn lacks_feature(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Found<String>> {
+fn lacks_feature(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<NodeFinding<String>> {
     let finding = too_old(Code::KL960, cx.state()?, new)?;
-    restarts(cx, old, new).then(|| Found { was: new.describe_release(), finding })
+    restarts(cx, old, new).then(|| NodeFinding { was: new.describe_release(), finding })
 }
 
-fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
-    let Pair { old, new } = pair;
+fn lowered(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<String>> {
+    let NodePair { old, new } = pair;
     let release = MinorRelease::of(new)?;
     if release >= MinorRelease::of(old)? || !pair.is_kraft() || !cx.has_data(old) || !keeps_disk(cx, pair) {
         return None;
@@ -36,7 +36,7 @@ fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
     }
 
     let MinorRelease { major, minor } = release;
-    let describe = tools_before(cx, old).run(Task::command("features", "describe"));
+    let describe = tools_before(cx, old).run(AdminTask::command("features", "describe"));
     let decide = format!(
         "Only downgrade if the finalized metadata.version is {major}.{minor} or lower. It can rarely be lowered."
     );
@@ -52,10 +52,10 @@ fn lowered(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<String>> {
         Some(version) => finding.severity(Severity::Info).related(version.span, "the older release has this"),
         None => finding,
     };
-    Some(Found { was, finding })
+    Some(NodeFinding { was, finding })
 }
 
 /// The claims that an operator makes are not in the files, so it is enough that none is known to be lost.
-fn keeps_disk(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
+fn keeps_disk(cx: &OneChange<'_>, pair: NodePair<'_>) -> bool {
     cx.kept_dir(pair).is_some() || (cx.model.keeps_data(pair.new) && cx.changed_dirs(pair).lost.is_empty())
 }

@@ -6,7 +6,7 @@
 use super::cluster_ids::{DiskId, intended_id};
 use super::own_disk::{has_new_ids, pairs_with_disk};
 use super::quorum::static_voters;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::diagnostic::Code::*;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::lookups::founders;
@@ -21,7 +21,7 @@ const SPLIT: [Code; 2] = [KL127, KL128];
 
 /// The repaired nodes, by their refs in the later revision.
 #[derive(Default)]
-pub(super) struct Repairs {
+pub(super) struct RepairedNodes {
     pub(super) node_ids: HashSet<NodeRef>,
     pub(super) cluster_ids: HashSet<NodeRef>,
     /// Controllers whose disks have the wrong kind of quorum, or up to Kafka 3.7 a wrong voter list.
@@ -34,9 +34,9 @@ pub(super) struct Repairs {
     pub(super) has_voters: bool,
 }
 
-impl Repairs {
-    pub(super) fn of(cx: &OneChange<'_>) -> Repairs {
-        let mut repairs = Repairs::default();
+impl RepairedNodes {
+    pub(super) fn of(cx: &OneChange<'_>) -> RepairedNodes {
+        let mut repairs = RepairedNodes::default();
         repairs.add_first_voters(cx);
         if !cx.earlier().any(|old| cx.before.health.has_any(old.at, &FAULTS)) {
             return repairs;
@@ -57,11 +57,11 @@ impl Repairs {
         [&self.node_ids, &self.cluster_ids, &self.stored_voters].iter().any(|nodes| nodes.contains(&new.at))
     }
 
-    fn add_node_ids(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+    fn add_node_ids(&mut self, cx: &OneChange<'_>, pairs: &[NodePair<'_>]) {
         let unchanged = cx.pairs().filter(|pair| pair.old.id() == pair.new.id());
         let kept_ids: HashSet<i32> = unchanged.filter_map(|pair| pair.old.id()).collect();
 
-        for &Pair { old, new } in pairs {
+        for &NodePair { old, new } in pairs {
             let (Some(was), Some(is)) = (old.id(), new.id()) else { continue };
             if was == is || cx.health.has_any(new.at, &[KL101, KL114, KL115, KL117, KL608]) {
                 continue;
@@ -75,12 +75,12 @@ impl Repairs {
         }
     }
 
-    fn add_cluster_ids(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+    fn add_cluster_ids(&mut self, cx: &OneChange<'_>, pairs: &[NodePair<'_>]) {
         let before = ClusterIds::of(cx.earlier().collect(), cx.old_cluster);
         let after = ClusterIds::of(cx.later().collect(), cx.cluster);
         let running = cx.state().and_then(|state| state.cluster_id.as_ref()?.known());
 
-        for &Pair { old, new } in pairs {
+        for &NodePair { old, new } in pairs {
             let Some(DiskId::Known { stored: is, written }) = intended_id(new, cx.cluster) else { continue };
             let was_wrong = match intended_id(old, cx.old_cluster) {
                 Some(DiskId::Known { stored, written: was }) => {
@@ -98,13 +98,13 @@ impl Repairs {
         }
     }
 
-    fn add_voters(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+    fn add_voters(&mut self, cx: &OneChange<'_>, pairs: &[NodePair<'_>]) {
         let controllers =
             Vec::from_iter(cx.earlier().filter(|old| old.is_controller() && !was_refused(cx, old)));
         let lists: HashSet<Vec<i32>> = controllers.iter().filter_map(|old| old.voter_ids()).collect();
         let ids: HashSet<i32> = controllers.iter().filter_map(|old| old.id()).collect();
 
-        for &Pair { old, new } in pairs.iter().filter(|pair| pair.old.is_controller()) {
+        for &NodePair { old, new } in pairs.iter().filter(|pair| pair.old.is_controller()) {
             let (Some(was), Some(is)) = (old.voter_ids(), new.voter_ids()) else { continue };
             let was_wrong = lists.len() > 1 || (was.len() == 1 && controllers.len() > 1);
             if was == is || !was_wrong || cx.health.has_any(new.at, &[KL114, KL116]) {
@@ -131,7 +131,7 @@ impl Repairs {
             return;
         }
 
-        for Pair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
+        for NodePair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
             let (was, is) = (first_voters(old), first_voters(new));
             if was.is_some() && was != is && !cx.before.health.fails(&old.name) {
                 self.first_voters.insert(new.at);
@@ -147,7 +147,7 @@ impl Repairs {
             return;
         }
 
-        for Pair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
+        for NodePair { old, new } in pairs_with_disk(cx).filter(|pair| pair.old.is_controller()) {
             let has_same_hosts = voter_hosts(old).is_some_and(|hosts| Some(hosts) == voter_hosts(new));
             if !has_same_hosts || old.voter_ids() == new.voter_ids() {
                 continue;
@@ -161,13 +161,13 @@ impl Repairs {
     }
 
     /// A controller had no voter list, while most of them had one.
-    fn add_quorum_kinds(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+    fn add_quorum_kinds(&mut self, cx: &OneChange<'_>, pairs: &[NodePair<'_>]) {
         let controllers = Vec::from_iter(cx.earlier().filter(|old| old.is_controller()));
         if controllers.iter().filter(|old| static_voters(old).is_some()).count() * 2 <= controllers.len() {
             return;
         }
 
-        for &Pair { old, new } in pairs {
+        for &NodePair { old, new } in pairs {
             if old.is_controller() && bootstrap_servers(old).is_some() && static_voters(new).is_some() {
                 self.stored_voters.insert(new.at);
             }
@@ -191,7 +191,7 @@ fn voter_hosts(node: &Node) -> Option<Vec<&str>> {
 }
 
 /// A healthy node that comes from another cluster is not repaired, but moved.
-fn may_be_repaired(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
+fn may_be_repaired(cx: &OneChange<'_>, pair: NodePair<'_>) -> bool {
     pair.is_kraft() && cx.before.health.has_any(pair.old.at, &FAULTS) && !was_refused(cx, pair.old)
 }
 

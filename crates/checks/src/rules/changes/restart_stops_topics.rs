@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::advice::tools_before;
-use super::rollout::partitions::{Partitions, Replica, Stopped};
-use crate::base::changes::view::{Pair, has_partitions};
+use super::rollout::partitions::{InSyncPartitions, Replica, StoppedTopics};
+use crate::base::changes::view::{NodePair, has_partitions};
 use crate::base::prelude::*;
 
 /// The restarts that stop topics for one reason.
 struct Restarts<'m> {
-    first: Pair<'m>,
+    first: NodePair<'m>,
     example: Replica<'m>,
     brokers: BTreeSet<i32>,
-    stopped: Stopped<'m>,
+    stopped: StoppedTopics<'m>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
     let mut all: BTreeMap<Reason, Restarts<'_>> = BTreeMap::new();
     for (id, pair) in restarting(cx, &partitions) {
-        let Stopped { offline, below_minimum } = partitions.without(&[id]);
+        let StoppedTopics { offline, below_minimum } = partitions.without(&[id]);
         for (topic, replica) in offline {
             record(&mut all, id, pair, replica).offline.insert(topic, replica);
         }
@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// An operator may choose the ids, but they do not matter if all brokers restart.
-fn restarting<'m>(cx: &OneChange<'m>, partitions: &Partitions<'_>) -> Vec<(i32, Pair<'m>)> {
+fn restarting<'m>(cx: &OneChange<'m>, partitions: &InSyncPartitions<'_>) -> Vec<(i32, NodePair<'m>)> {
     let brokers = cx.pairs().filter(|pair| has_partitions(pair.old));
     let (restart, stay): (Vec<_>, Vec<_>) =
         brokers.partition(|pair| cx.settings.run.restarts.contains(&pair.new.name));
@@ -56,13 +56,13 @@ fn restarting<'m>(cx: &OneChange<'m>, partitions: &Partitions<'_>) -> Vec<(i32, 
 fn record<'a, 'm>(
     all: &'a mut BTreeMap<Reason, Restarts<'m>>,
     id: i32,
-    first: Pair<'m>,
+    first: NodePair<'m>,
     example: Replica<'m>,
-) -> &'a mut Stopped<'m> {
+) -> &'a mut StoppedTopics<'m> {
     let has_enough = example.partition.replicas.len() > example.needed;
     let reason = if has_enough { Reason::OutOfSync } else { Reason::TooFewReplicas };
 
-    let new = Restarts { first, example, brokers: BTreeSet::new(), stopped: Stopped::default() };
+    let new = Restarts { first, example, brokers: BTreeSet::new(), stopped: StoppedTopics::default() };
     let restarts = all.entry(reason).or_insert(new);
     restarts.brokers.insert(id);
     &mut restarts.stopped
@@ -93,7 +93,12 @@ fn finding(cx: &OneChange<'_>, reason: Reason, restarts: &Restarts<'_>) -> Optio
     })
 }
 
-fn with_more_replicas(cx: &OneChange<'_>, finding: Finding, tools: &Tools, stopped: &Stopped<'_>) -> Finding {
+fn with_more_replicas(
+    cx: &OneChange<'_>,
+    finding: Finding,
+    tools: &KafkaTools,
+    stopped: &StoppedTopics<'_>,
+) -> Finding {
     let replicas = stopped.offline.values().chain(stopped.below_minimum.values());
     let needed = replicas.map(|replica| replica.needed + 1).fold(3, usize::max);
 
@@ -106,10 +111,10 @@ fn with_more_replicas(cx: &OneChange<'_>, finding: Finding, tools: &Tools, stopp
     finding
         .key("replication.factor")
         .help("These partitions cannot afford to lose a replica.")
-        .advise(tools.run_after(lead, Task::SetReplicas(i64::try_from(needed).unwrap_or(3))))
+        .advise(tools.run_after(lead, AdminTask::SetReplicas(i64::try_from(needed).unwrap_or(3))))
 }
 
-fn with_catching_up(finding: Finding, tools: &Tools, stopped: &Stopped<'_>) -> Finding {
+fn with_catching_up(finding: Finding, tools: &KafkaTools, stopped: &StoppedTopics<'_>) -> Finding {
     let mut behind = BTreeSet::new();
     for Replica { partition, .. } in stopped.offline.values().chain(stopped.below_minimum.values()) {
         behind.extend(partition.replicas.iter().copied().filter(|id| !partition.in_sync.contains(id)));
@@ -121,10 +126,8 @@ fn with_catching_up(finding: Finding, tools: &Tools, stopped: &Stopped<'_>) -> F
         .help(format!(
             "The replicas on {behind} are not in sync. Wait until they are, and save the state again."
         ))
-        .advise(
-            tools.run_after(
-                "If a broker is permanently gone,",
-                Task::Reassign { plan: "without it".to_owned() },
-            ),
-        )
+        .advise(tools.run_after(
+            "If a broker is permanently gone,",
+            AdminTask::Reassign { plan: "without it".to_owned() },
+        ))
 }

@@ -1,23 +1,23 @@
 //! KL962: the brokers keep less than they did, so they delete what they have.
 
 use super::advice::{roll_out, tools_before};
-use super::together::{Found, once_per_value};
+use super::together::{NodeFinding, once_per_value};
 use super::values::{ChangedNumber, OldNumber};
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 const POLICY: &str = "log.cleanup.policy";
 const MINUTE: i64 = 60_000;
 
 /// A key that limits what the brokers keep. Below zero, there is no limit.
-pub(crate) struct Limit {
+pub(crate) struct RetentionLimit {
     pub(crate) key: &'static str,
     /// The key with which a topic overrides it. Committed offsets have none.
     pub(crate) topic_key: Option<&'static str>,
     with_unit: fn(i64) -> String,
 }
 
-impl Limit {
+impl RetentionLimit {
     /// Both values in words, if the second keeps less.
     pub(crate) fn lowered(&self, was: i64, is: i64) -> Option<(String, String)> {
         let words = |value| if value < 0 { "no limit".to_owned() } else { (self.with_unit)(value) };
@@ -25,10 +25,10 @@ impl Limit {
     }
 }
 
-pub(crate) const LIMITS: [Limit; 3] = [
-    Limit { key: "log.retention.ms", topic_key: Some("retention.ms"), with_unit: duration },
-    Limit { key: "log.retention.bytes", topic_key: Some("retention.bytes"), with_unit: size },
-    Limit {
+pub(crate) const LIMITS: [RetentionLimit; 3] = [
+    RetentionLimit { key: "log.retention.ms", topic_key: Some("retention.ms"), with_unit: duration },
+    RetentionLimit { key: "log.retention.bytes", topic_key: Some("retention.bytes"), with_unit: size },
+    RetentionLimit {
         key: "offsets.retention.minutes",
         topic_key: None,
         with_unit: |minutes| duration(minutes.saturating_mul(MINUTE)),
@@ -42,7 +42,11 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once_per_value(cx.brokers_with_data(), |pair| stricter_policy(cx, pair)));
 }
 
-fn lower_limit(cx: &OneChange<'_>, pair: Pair<'_>, limit: &Limit) -> Option<Found<OldNumber>> {
+fn lower_limit(
+    cx: &OneChange<'_>,
+    pair: NodePair<'_>,
+    limit: &RetentionLimit,
+) -> Option<NodeFinding<OldNumber>> {
     let change = ChangedNumber::of(pair, limit.key)?;
     let (was, is) = limit.lowered(change.was, change.is)?;
 
@@ -74,8 +78,8 @@ pub(crate) fn lost_by_policy(was: &str, is: &str) -> Option<&'static str> {
     gains("compact").then_some("all but the last message of each key")
 }
 
-fn stricter_policy<'m>(cx: &OneChange<'_>, pair: Pair<'m>) -> Option<Found<&'m str>> {
-    let Pair { old, new } = pair;
+fn stricter_policy<'m>(cx: &OneChange<'_>, pair: NodePair<'m>) -> Option<NodeFinding<&'m str>> {
+    let NodePair { old, new } = pair;
     let (was, is) = (old.lookup(POLICY).known()?, new.lookup(POLICY).known()?);
     let lost = lost_by_policy(was, is)?;
 
@@ -86,7 +90,7 @@ fn stricter_policy<'m>(cx: &OneChange<'_>, pair: Pair<'m>) -> Option<Found<&'m s
         .help(kafka_deletes(lost))
         .advise(protect_topics(cx, pair, "cleanup.policy", was.to_owned()))
         .key(POLICY);
-    Some(Found { was, finding })
+    Some(NodeFinding { was, finding })
 }
 
 fn kafka_deletes(lost: &str) -> String {
@@ -96,10 +100,10 @@ fn kafka_deletes(lost: &str) -> String {
 }
 
 /// Gives topics the old value as their own, before the brokers get the new one.
-fn protect_topics(cx: &OneChange<'_>, pair: Pair<'_>, key: &'static str, value: String) -> Advice {
+fn protect_topics(cx: &OneChange<'_>, pair: NodePair<'_>, key: &'static str, value: String) -> Advice {
     let tools = tools_before(cx, pair.old);
     Advice::Steps(vec![
-        tools.run_after("For each topic that must keep its messages,", Task::SetTopic { key, value }),
+        tools.run_after("For each topic that must keep its messages,", AdminTask::SetTopic { key, value }),
         roll_out(),
     ])
 }

@@ -1,7 +1,7 @@
 //! The advice to save data before a step that would erase it.
 
 use super::erases_data::restart::erased_by_restart;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 /// What must be done before a step that deletes all pods at once, if that would lose data.
@@ -9,7 +9,7 @@ pub(crate) fn before_deleting_pods(cx: &OneChange<'_>) -> Option<String> {
     save_data(&erased_by_restart(cx))
 }
 
-pub(crate) fn save_data(lost: &[Pair<'_>]) -> Option<String> {
+pub(crate) fn save_data(lost: &[NodePair<'_>]) -> Option<String> {
     if lost.is_empty() {
         return None;
     }

@@ -2,23 +2,23 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::finding::Finding;
 
 /// The finding about one node, with the value that the node had.
-pub(super) struct Found<V> {
+pub(super) struct NodeFinding<V> {
     pub(super) was: V,
     pub(super) finding: Finding,
 }
 
 /// Judges each node. Those that had the same value share one finding, with a label for each.
 pub(super) fn once_per_value<'m, V: Ord>(
-    pairs: impl Iterator<Item = Pair<'m>>,
-    judge: impl Fn(Pair<'m>) -> Option<Found<V>>,
+    pairs: impl Iterator<Item = NodePair<'m>>,
+    judge: impl Fn(NodePair<'m>) -> Option<NodeFinding<V>>,
 ) -> Vec<Finding> {
     let mut groups: BTreeMap<_, Finding> = BTreeMap::new();
     for pair in pairs {
-        let Some(Found { was, finding }) = judge(pair) else { continue };
+        let Some(NodeFinding { was, finding }) = judge(pair) else { continue };
 
         let group = (finding.current_severity(), was);
         let shared = match groups.remove(&group) {
@@ -34,10 +34,10 @@ pub(super) fn once_per_value<'m, V: Ord>(
 
 /// The same for a finding that names no earlier value.
 pub(super) fn once<'m>(
-    pairs: impl Iterator<Item = Pair<'m>>,
-    judge: impl Fn(Pair<'m>) -> Option<Finding>,
+    pairs: impl Iterator<Item = NodePair<'m>>,
+    judge: impl Fn(NodePair<'m>) -> Option<Finding>,
 ) -> Vec<Finding> {
-    once_per_value(pairs, |pair| Some(Found { was: (), finding: judge(pair)? }))
+    once_per_value(pairs, |pair| Some(NodeFinding { was: (), finding: judge(pair)? }))
 }
 
 /// One finding for each command, with all the nodes that it concerns.

@@ -1,21 +1,21 @@
 //! The number that a node works with before and after, whichever key and unit sets it.
 
-use super::together::Found;
-use crate::base::changes::view::Pair;
+use super::together::NodeFinding;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::synonyms;
 
 /// The number that is in effect for a key.
-pub(crate) struct Number<'m> {
+pub(crate) struct EffectiveNumber<'m> {
     /// In the unit of that key.
     pub(crate) value: i64,
     /// `None` for Kafka's default.
     setting: Option<&'m Setting>,
 }
 
-impl<'m> Number<'m> {
+impl<'m> EffectiveNumber<'m> {
     /// `None` if it is unknown.
-    pub(crate) fn of(node: &'m Node, key: &'static str) -> Option<Number<'m>> {
+    pub(crate) fn of(node: &'m Node, key: &'static str) -> Option<EffectiveNumber<'m>> {
         let alone = [(key, 1)];
         let (synonyms, wanted_unit) = match synonyms::of(key) {
             Some((synonyms, unit)) if unit > 0 => (synonyms, unit),
@@ -31,7 +31,7 @@ impl<'m> Number<'m> {
 
         let lookup = node.lookup(key);
         let value: i64 = lookup.known()?.parse().ok()?;
-        Some(Number { value: value.saturating_mul(unit / wanted_unit), setting: lookup.set() })
+        Some(EffectiveNumber { value: value.saturating_mul(unit / wanted_unit), setting: lookup.set() })
     }
 }
 
@@ -55,14 +55,14 @@ pub(super) struct OldNumber {
 
 impl<'m> ChangedNumber<'m> {
     /// `None` if the number stays the same, or is unknown in one revision.
-    pub(super) fn of(Pair { old, new }: Pair<'m>, key: &'static str) -> Option<ChangedNumber<'m>> {
-        let was = Number::of(old, key)?.value;
-        let Number { value: is, setting } = Number::of(new, key)?;
+    pub(super) fn of(NodePair { old, new }: NodePair<'m>, key: &'static str) -> Option<ChangedNumber<'m>> {
+        let was = EffectiveNumber::of(old, key)?.value;
+        let EffectiveNumber { value: is, setting } = EffectiveNumber::of(new, key)?;
         if was == is {
             return None;
         }
 
-        let line = setting.filter(|setting| setting.origin != Origin::Image);
+        let line = setting.filter(|setting| setting.origin != SettingOrigin::Image);
         Some(ChangedNumber { was, is, key: setting.map_or(key, Setting::key), node: new, line })
     }
 
@@ -77,9 +77,9 @@ impl<'m> ChangedNumber<'m> {
     }
 
     /// Prepares `finding` to be shared with the nodes that had the same number.
-    pub(super) fn found(&self, finding: Finding) -> Found<OldNumber> {
+    pub(super) fn found(&self, finding: Finding) -> NodeFinding<OldNumber> {
         // All negative numbers mean that there is no limit.
         let was = OldNumber { value: self.was.max(-1), still_has_line: self.line.is_some() };
-        Found { was, finding }
+        NodeFinding { was, finding }
     }
 }

@@ -2,11 +2,11 @@
 
 use super::advice::{NEW_CLUSTER, remove_voter, roll_out, tools_before};
 use super::quorum::{MAKE_DYNAMIC, NEEDS_OWN_COMMAND, can_be_dynamic};
-use super::repairs::{Repairs, stores_voters};
+use super::repairs::{RepairedNodes, stores_voters};
 use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
-use crate::base::wording::generated::{Part, fixed_quorum, input_of};
+use crate::base::wording::generated::{GeneratedPart, fixed_quorum, input_of};
 
 const PROMOTE_BROKERS: &str = "Keep the list for now, and start the new voters as brokers, so that they copy the \
     metadata first: `kraftlint explain KL956` has the steps.";
@@ -71,7 +71,7 @@ fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<i32>> 
 
 fn static_quorum(cx: &OneChange<'_>) -> Option<Finding> {
     let voters = Voters::of(cx)?;
-    if (!voters.gains_some() && !voters.loses_some()) || Repairs::of(cx).has_voters {
+    if (!voters.gains_some() && !voters.loses_some()) || RepairedNodes::of(cx).has_voters {
         return None;
     }
 
@@ -148,7 +148,7 @@ fn empty_majority(voters: &Voters) -> String {
 
 /// The advice if the platform writes the voters.
 fn keep_input(cx: &OneChange<'_>, new: &Node) -> Option<String> {
-    let input = input_of(cx, new, Part::Voters)?;
+    let input = input_of(cx, new, GeneratedPart::Voters)?;
     Some(format!("Leave {input} unchanged. If the cluster needs another quorum, {NEW_CLUSTER}"))
 }
 

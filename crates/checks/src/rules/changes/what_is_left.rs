@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::advice::{tools_after, tools_before, unregister};
-use crate::base::finding::Message;
+use crate::base::finding::FindingMessage;
 use crate::base::prelude::*;
 
 /// Names the topics in the `finding` about these `brokers`, or makes it a hint if they seem to be empty.
@@ -26,7 +26,7 @@ pub(super) fn weigh(mut finding: Finding, cx: &OneChange<'_>, brokers: &[&Node],
 
     if let Some((topic, place)) = topics.first_key_value() {
         let names = join_names(&Vec::from_iter(topics.keys()));
-        finding.message = Message::new(format!("{removed}, but {has} partitions of {names}"));
+        finding.message = FindingMessage::new(format!("{removed}, but {has} partitions of {names}"));
         if let Some(stops) = cx.transition().partitions().without(&ids).describe() {
             finding.advice.splice(..1, [format!("Afterwards, {stops}.").into()]);
         }
@@ -36,8 +36,8 @@ pub(super) fn weigh(mut finding: Finding, cx: &OneChange<'_>, brokers: &[&Node],
         return finding;
     }
 
-    finding.message = Message::new(format!("{removed}; the saved state shows no partition there"));
-    let describe = Task::command("log-dirs", format!("--describe --broker-list {}", listed.join(",")));
+    finding.message = FindingMessage::new(format!("{removed}; the saved state shows no partition there"));
+    let describe = AdminTask::command("log-dirs", format!("--describe --broker-list {}", listed.join(",")));
     let mut steps = vec![
         tools_before(cx, first).run(describe).then("It must list no partitions."),
         "Apply the change.".into(),

@@ -1,9 +1,9 @@
 //! KL963: the brokers refuse writes that they took before.
 
 use super::advice::{roll_out, tools_before};
-use super::together::{Found, once_per_value};
-use super::values::{ChangedNumber, Number, OldNumber};
-use crate::base::changes::view::Pair;
+use super::together::{NodeFinding, once_per_value};
+use super::values::{ChangedNumber, EffectiveNumber, OldNumber};
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 const MESSAGE_SIZE: &str = "message.max.bytes";
@@ -16,20 +16,20 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once_per_value(cx.brokers_with_data(), |pair| more_in_sync(cx, pair)));
 }
 
-fn lower_size(cx: &OneChange<'_>, pair: Pair<'_>, key: &'static str) -> Option<Found<OldNumber>> {
+fn lower_size(cx: &OneChange<'_>, pair: NodePair<'_>, key: &'static str) -> Option<NodeFinding<OldNumber>> {
     let change = ChangedNumber::of(pair, key)?;
     let (was, is) = (change.was, change.is);
     if is > was {
         return None;
     }
     // A request that is larger than any message only matters with many partitions.
-    if key == REQUEST_SIZE && is >= Number::of(pair.new, MESSAGE_SIZE)?.value {
+    if key == REQUEST_SIZE && is >= EffectiveNumber::of(pair.new, MESSAGE_SIZE)?.value {
         return None;
     }
 
     let mut steps = vec![format!("Set max.request.size of the producers to {is} or less.").into()];
     if key == MESSAGE_SIZE {
-        let keep_size = Task::SetTopic { key: "max.message.bytes", value: was.to_string() };
+        let keep_size = AdminTask::SetTopic { key: "max.message.bytes", value: was.to_string() };
         steps.push(tools_before(cx, pair.old).run_after("For each topic that needs larger ones,", keep_size));
     }
     steps.push(roll_out());
@@ -41,7 +41,7 @@ fn lower_size(cx: &OneChange<'_>, pair: Pair<'_>, key: &'static str) -> Option<F
     Some(change.found(finding))
 }
 
-fn more_in_sync(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNumber>> {
+fn more_in_sync(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<OldNumber>> {
     // Since 3.7, a topic never needs more replicas in sync than it has.
     if !pair.new.versions.within(VersionSet::before((3, 7, 0))) {
         return None;
@@ -55,7 +55,7 @@ fn more_in_sync(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNumber>> 
     }
 
     let topics = "For the topics with fewer replicas, including __consumer_offsets,";
-    let add_replicas = tools_before(cx, pair.old).run_after(topics, Task::SetReplicas(is));
+    let add_replicas = tools_before(cx, pair.old).run_after(topics, AdminTask::SetReplicas(is));
 
     let message = format!(
         "min.insync.replicas changes from {was} to {is}, but existing topics were created with a \
@@ -71,5 +71,5 @@ fn more_in_sync(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNumber>> 
 /// The lowest replication factor that the node gives to topics.
 fn fewest_replicas(node: &Node) -> Option<i64> {
     let keys = ["default.replication.factor", "offsets.topic.replication.factor"];
-    keys.into_iter().filter_map(|key| Some(Number::of(node, key)?.value)).min()
+    keys.into_iter().filter_map(|key| Some(EffectiveNumber::of(node, key)?.value)).min()
 }

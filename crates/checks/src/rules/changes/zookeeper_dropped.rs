@@ -2,7 +2,7 @@
 
 use super::image_family_changed;
 use super::together::once;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 const MIGRATION: &str = "zookeeper.metadata.migration.enable";
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.pairs_with_data(), |pair| too_late(cx, pair)));
 }
 
-fn to_zookeeper(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+fn to_zookeeper(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let connect = zookeeper_connect(pair.new)?;
     if !pair.old.is_broker() {
         return None;
@@ -34,7 +34,7 @@ fn to_zookeeper(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     Some(finding)
 }
 
-fn to_kraft(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+fn to_kraft(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     if zookeeper_connect(pair.old).is_none() || !pair.new.is_broker() {
         return None;
     }
@@ -61,8 +61,8 @@ fn to_kraft(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 /// Controllers record at their first start whether they take over from ZooKeeper.
-fn too_late(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old, new } = pair;
+fn too_late(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NodePair { old, new } = pair;
     let setting = new.settings.get(MIGRATION)?;
     let is_on = setting.value.known()?.trim().eq_ignore_ascii_case("true");
     let is_read = new.is_controller() && new.versions.meets(VersionSet::between((3, 5, 0), (4, 0, 0)));

@@ -1,11 +1,11 @@
 //! KL806: timeouts of clients that the brokers do not allow.
 
-use crate::base::lookups::client_limits::{Side, clients, workers, written};
-use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::client_limits::{ClientRole, clients, workers, written};
+use crate::base::lookups::numbers::{NumericSetting, number};
 use crate::base::lookups::size_limits::brokers;
 use crate::base::lookups::transactions;
 use crate::base::prelude::*;
-use kraftlint_model::Feature;
+use kraftlint_model::ClientFeature;
 
 /// A client's timeout, and a limit of the brokers.
 struct Rule {
@@ -63,14 +63,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Flink's sinks ask for an hour unless they are told otherwise (`KafkaSinkBuilder` of apache/flink-connector-kafka).
-fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) -> Option<Finding> {
+fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: NumericSetting<'_>) -> Option<Finding> {
     const HOUR: i64 = 3_600_000;
     if limit.value >= HOUR {
         return None;
     }
 
-    let sink = transactions::in_code(cx, Feature::FlinkSink)?;
-    if cx.model.is_in_doubt(node, Aspect::Settings, "transaction.timeout") {
+    let sink = transactions::in_code(cx, ClientFeature::FlinkSink)?;
+    if cx.model.is_in_doubt(node, DoubtAspect::Settings, "transaction.timeout") {
         return None;
     }
     let message = format!(
@@ -89,7 +89,7 @@ fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) ->
     Some(with_limit(finding, node, limit))
 }
 
-fn with_limit(finding: Finding, node: &Node, limit: Number<'_>) -> Finding {
+fn with_limit(finding: Finding, node: &Node, limit: NumericSetting<'_>) -> Finding {
     match limit.setting {
         Some(other) => finding.related_value(other.place(), format!("the limit of {node}")),
         None => finding.related(node.anchor, format!("{node} has Kafka's default")),
@@ -97,7 +97,7 @@ fn with_limit(finding: Finding, node: &Node, limit: Number<'_>) -> Finding {
     .node(node)
 }
 
-fn beyond(rule: &Rule, client: &Side<'_>, node: &Node, limit: Number<'_>) -> Option<Finding> {
+fn beyond(rule: &Rule, client: &ClientRole<'_>, node: &Node, limit: NumericSetting<'_>) -> Option<Finding> {
     // With the new protocol, the brokers choose the session timeout.
     if client.text("group.protocol").is_some_and(|p| p.eq_ignore_ascii_case("consumer")) {
         return None;

@@ -5,8 +5,8 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::jaas;
-use kraftlint_knowledge::neighbour::login::{Credentials, Login, Own, Used};
-use kraftlint_model::Link;
+use kraftlint_knowledge::neighbour::login::{ConnectionCredentials, LoginKeys, LoginPart, OwnLoginKeys};
+use kraftlint_model::NeighbourConnection;
 
 /// The modules of Kafka, and the mechanism to write with each.
 const MODULES: [(&str, &str); 3] = [
@@ -43,13 +43,13 @@ fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {
     let found = neighbour.links().filter_map(|link| {
         let uses = neighbour.credentials_of(&link);
         let prefixes = match &link.connection.login {
-            Login::Kafka(prefixes) => prefixes,
-            Login::Own(own) => return without_mechanism(neighbour, &link, own, &uses),
-            Login::Elsewhere(_) => return None,
+            LoginKeys::Kafka(prefixes) => prefixes,
+            LoginKeys::Own(own) => return without_mechanism(neighbour, &link, own, &uses),
+            LoginKeys::Elsewhere(_) => return None,
         };
         uses.protocol.known().filter(|protocol| protocol.to_ascii_uppercase().starts_with("SASL"))?;
         let jaas = jaas_config(&neighbour.settings, link.base, prefixes)?;
-        let mechanism = if let Used::Set(by) = &uses.mechanism { Some(by.setting) } else { None };
+        let mechanism = if let LoginPart::Set(by) = &uses.mechanism { Some(by.setting) } else { None };
         judge(&neighbour.title(), mechanism, uses.mechanism.known()?, jaas)
     });
     found.collect()
@@ -58,11 +58,11 @@ fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {
 /// A program with librdkafka inside has a user, but leaves the mechanism to the library.
 fn without_mechanism(
     neighbour: &Neighbour,
-    link: &Link<'_>,
-    own: &Own,
-    uses: &Credentials<'_>,
+    link: &NeighbourConnection<'_>,
+    own: &OwnLoginKeys,
+    uses: &ConnectionCredentials<'_>,
 ) -> Option<(Span, Finding)> {
-    if !matches!(uses.mechanism, Used::Default("GSSAPI")) {
+    if !matches!(uses.mechanism, LoginPart::Default("GSSAPI")) {
         return None;
     }
     let user = neighbour.get(&format!("{}{}", link.base, own.user))?;

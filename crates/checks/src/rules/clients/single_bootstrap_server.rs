@@ -15,7 +15,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let owners = LazyCell::new(|| owners(cx));
-    let is_one_list = |a: &Connection<'_>, b: &Connection<'_>| a.caller == b.caller && a.key == b.key;
+    let is_one_list =
+        |a: &ClientConnection<'_>, b: &ClientConnection<'_>| a.caller == b.caller && a.key == b.key;
     for list in cx.connections().chunk_by(is_one_list) {
         let [only] = list else { continue };
         let Some(answer) = only.answer() else { continue };
@@ -49,7 +50,7 @@ fn keeps_running(client: &Client) -> bool {
 }
 
 /// Does the address lead to one broker only? Several may share an alias or a load balancer, and a Service has all pods behind it.
-fn is_its_alone(cx: &OneCluster<'_>, owners: &Owners<'_>, connection: &Connection<'_>) -> bool {
+fn is_its_alone(cx: &OneCluster<'_>, owners: &Owners<'_>, connection: &ClientConnection<'_>) -> bool {
     let (Some(answer), Some(address)) = (connection.answer(), address::host_port(connection.asked)) else {
         return false;
     };

@@ -4,7 +4,7 @@ use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(built) = &cx.node.built else { return };
-    let base = Reference::parse(built.base.as_str());
+    let base = ImageReference::parse(built.base.as_str());
     let is_java = matches!(base.name, "eclipse-temurin" | "amazoncorretto" | "openjdk");
     let is_alpine = base.name == "alpine" || is_java && base.tag.is_some_and(|tag| tag.contains("alpine"));
 

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::health_command::{TOOLS, is_one_command};
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Dependency;
+use kraftlint_reading::compose::ServiceDependency;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(judge(cx));
@@ -59,10 +59,10 @@ fn judge(cx: &OneCluster<'_>) -> Option<Finding> {
 /// The reason why a service does not start yet.
 #[derive(Debug, Clone, Copy)]
 struct Wait<'m> {
-    asked: &'m Dependency,
+    asked: &'m ServiceDependency,
     /// The node that must be healthy first.
     on: &'m Process,
-    test: &'m Words,
+    test: &'m CommandWords,
 }
 
 /// The node that `at` waits for, directly or through other services.
@@ -90,7 +90,7 @@ fn waits<'m>(cx: &OneCluster<'m>, at: ProcessRef) -> Option<Wait<'m>> {
 }
 
 /// Does the result of the check depend on an answer from Kafka? An open port does not need a quorum.
-fn needs_quorum(test: &Words) -> bool {
+fn needs_quorum(test: &CommandWords) -> bool {
     let text: Vec<&str> = test.words.iter().map(|w| w.as_str()).collect();
     let text = text.join(" ");
     let asks = text.contains("--bootstrap") || text.contains("kafka-ready");

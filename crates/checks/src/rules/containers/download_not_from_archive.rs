@@ -3,7 +3,7 @@
 //! Source: the download page of Kafka (apache/kafka-site#194, #624, #638 and #809).
 
 use crate::base::prelude::*;
-use kraftlint_model::Download;
+use kraftlint_model::KafkaDownload;
 
 const ARCHIVE: &str = "archive.apache.org/dist/kafka/";
 
@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.scripts.downloads.iter().filter_map(judge));
 }
 
-fn judge(Download { address, releases }: &Download) -> Option<Finding> {
+fn judge(KafkaDownload { address, releases }: &KafkaDownload) -> Option<Finding> {
     // Without a release, it may look up the newest one.
     let (release, _) = releases.first()?;
     // The last release for ZooKeeper is kept longer.

@@ -4,12 +4,12 @@
 
 use crate::base::platform::containers::restarts_same_container;
 use crate::base::prelude::*;
-use kraftlint_knowledge::script::{ClusterId, Format};
+use kraftlint_knowledge::script::{FormatCall, FormatClusterId};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let fails =
-        |f: &&Format| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
+        |f: &&FormatCall| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
     let found = node.formats.iter().filter(fails).find_map(|format| match node.process {
         Some(_) if format.is_final => Some((format, severity(cx, node)?)),
         None if is_in_command(node, format) && !is_run_once(cx, node) || is_before_each_start(cx, format) => {
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     });
     let Some((format, severity)) = found else { return };
     let help = match format.cluster_id {
-        Some(ClusterId::Random(_)) => {
+        Some(FormatClusterId::Random(_)) => {
             "kafka-storage fails with \"already formatted\", and Kafka does not start. Run kafka-storage \
              random-uuid once, write its result into this command as a fixed id, and add \
              --ignore-formatted. If the node has data, use the cluster.id in its meta.properties instead."
@@ -44,7 +44,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// Is it in the `CMD` or `ENTRYPOINT` of the Dockerfile that copies the node's file?
-fn is_in_command(node: &Node, format: &Format) -> bool {
+fn is_in_command(node: &Node, format: &FormatCall) -> bool {
     let mut commands = node.built.iter().flat_map(|built| built.entrypoint.iter().chain(&built.command));
     format.is_final && commands.any(|words| words.span.contains(format.span))
 }
@@ -56,7 +56,7 @@ fn is_run_once(cx: &OneNode<'_>, node: &Node) -> bool {
 }
 
 /// Is the command in `ExecStartPre=` of a unit, where no `-` allows it to fail, or in a script that is called an entrypoint?
-fn is_before_each_start(cx: &OneNode<'_>, format: &Format) -> bool {
+fn is_before_each_start(cx: &OneNode<'_>, format: &FormatCall) -> bool {
     let Some(unit) = cx.model.scripts.get(format.span.file).filter(|script| !script.settings.is_empty())
     else {
         return format.is_final && path::file_name(cx.sources.name(format.span.file)).contains("entrypoint");

@@ -6,7 +6,7 @@ use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::ScriptFile;
-use kraftlint_reading::size::Units;
+use kraftlint_reading::size::SizeNotation;
 
 /// `-XX` options that no longer exist: the first Java release with long-term support that refuses them, and the start of their names.
 const REMOVED: [(u32, &[&str]); 2] = [
@@ -185,7 +185,7 @@ fn heap(name: &Text, value: &Text) -> Option<Finding> {
         let is_valid = text.len() - digits.len() <= 1
             && !digits.is_empty()
             && digits.bytes().all(|b| b.is_ascii_digit());
-        let is_tiny = is_valid && Units::Docker.bytes(text).is_some_and(|bytes| bytes < 2 << 20);
+        let is_tiny = is_valid && SizeNotation::Docker.bytes(text).is_some_and(|bytes| bytes < 2 << 20);
         if is_valid && !is_tiny {
             continue;
         }
@@ -201,7 +201,7 @@ fn heap(name: &Text, value: &Text) -> Option<Finding> {
         );
     }
     if let (Some(least), Some(most)) = (least, most) {
-        let size = |s: Slice<'_>| Units::Docker.bytes(s.as_str());
+        let size = |s: Slice<'_>| SizeNotation::Docker.bytes(s.as_str());
         if size(least)? > size(most)? {
             let message = format!(
                 "Java does not start, because its initial heap of {least} (-Xms) exceeds the maximum of \
@@ -239,7 +239,7 @@ fn half_heap(node: &Node) -> Option<Finding> {
 
     let is_known =
         node.is_complete() && node.variable("KAFKA_HEAP_OPTS").is_none() && value.known().is_some();
-    let is_less = Units::Docker.bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
+    let is_less = SizeNotation::Docker.bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
     if !is_known || !is_less {
         return None;
     }

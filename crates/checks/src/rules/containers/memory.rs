@@ -3,7 +3,7 @@
 use crate::base::lookups::heap_size::{MEBIBYTE, heap, heap_of, new_heap, shown};
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::{Parser, connect};
+use kraftlint_knowledge::neighbour::{PropertiesParser, connect};
 
 /// What Kafka's JVM needs besides the heap, at the very least: classes, threads, buffers and the collector's own data.
 const OVERHEAD: u64 = 192 * MEBIBYTE;
@@ -15,8 +15,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// Connect, Schema Registry and Confluent's other programs have a start script like Kafka's, with a variable of their own.
 pub(crate) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
-    let programs =
-        cx.model.neighbours.iter().filter(|n| n.is_started_by_image && n.program.parser == Parser::Java);
+    let programs = cx
+        .model
+        .neighbours
+        .iter()
+        .filter(|n| n.is_started_by_image && n.program.parser == PropertiesParser::Java);
     for program in programs {
         out.extend(of_program(cx, program));
     }

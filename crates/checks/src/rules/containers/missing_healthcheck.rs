@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             };
             let Some(at) = cx.model.process_named(cx.at, dependency.service.as_str()) else { continue };
             if let Some(mut finding) = reported.remove(&at) {
-                if let Some(Damage::Stops(nodes)) = &mut finding.impact.own_harm {
+                if let Some(ClusterDamage::Stops(nodes)) = &mut finding.impact.own_harm {
                     nodes.extend(stopped);
                 }
                 reported.insert(at, finding.related_text(condition, "also waits"));
@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                     "`docker compose up` fails with `dependency failed to start: container {name} has no \
                  healthcheck configured`. Add a healthcheck to {name}, or use condition: service_started."
                 ))
-                .harm(Damage::Stops(Vec::from_iter(stopped)))
+                .harm(ClusterDamage::Stops(Vec::from_iter(stopped)))
                 .key("depends_on");
             order.push(at);
             finding.cluster = node.and_then(|node| cx.cluster_of(node));
@@ -59,7 +59,7 @@ fn has_none(process: &Process, node: &Node) -> bool {
         (None, Some(_)) => return false,
         (None, None) => process.image.as_ref(),
     };
-    image.is_some_and(|image| Reference::parse(image.as_str()).is_official())
+    image.is_some_and(|image| ImageReference::parse(image.as_str()).is_official())
 }
 
 /// Unlike Confluent's image of Connect, that of Schema Registry has no health check (schema-registry-images `Dockerfile.ubi8`).
@@ -69,6 +69,6 @@ fn is_registry(process: &Process) -> bool {
     }
 
     let Some(image) = &process.image else { return false };
-    let image = Reference::parse(image.as_str());
+    let image = ImageReference::parse(image.as_str());
     (image.space, image.name) == ("confluentinc", "cp-schema-registry")
 }

@@ -3,7 +3,7 @@
 use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::prelude::*;
 use kraftlint_model::compose::launch::{IgnoredKey, IgnoredOption, StackDeploy};
-use kraftlint_reading::compose::{ComposeOnly, Feature, Starts};
+use kraftlint_reading::compose::{ComposeOnly, ComposeStarts, UnsupportedStackFeature};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for project in cx.model.deployments.refs() {
@@ -15,10 +15,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         found.extend(command.unedited_config.map(unedited_config));
         for finding in found.iter_mut().filter(|finding| finding.impact.effect == Effect::RefusesStart) {
             finding.cluster = cx.cluster_of(first);
-            finding.impact.own_harm = Some(Damage::Stops(nodes.iter().map(|node| node.at).collect()));
+            finding.impact.own_harm = Some(ClusterDamage::Stops(nodes.iter().map(|node| node.at).collect()));
         }
         found.extend(ignored_options(cx, project, command));
-        if cx.model.compose.stages.starts.get(&project).is_some_and(Starts::has_raw_env_files) {
+        if cx.model.compose.stages.starts.get(&project).is_some_and(ComposeStarts::has_raw_env_files) {
             found.extend(nodes.iter().flat_map(|node| raw_values(cx, node)));
         }
         out.extend(found.into_iter().map(|finding| finding.related(command.verb, "started like this")));
@@ -48,39 +48,39 @@ fn compose_only_parts(command: &StackDeploy) -> Vec<Finding> {
 
 fn compose_only_part(ComposeOnly { feature, key, span }: &ComposeOnly) -> Finding {
     let (problem, help) = match feature {
-        Feature::OldVersion => (
+        UnsupportedStackFeature::OldVersion => (
             "rejects a file with a version below 3".to_owned(),
             "Write version: \"3.8\". The command fails with \"unsupported Compose file version\".",
         ),
-        Feature::Key => (format!("rejects a file with {key}"), advice_for_key(key)),
-        Feature::Conditions => (
+        UnsupportedStackFeature::Key => (format!("rejects a file with {key}"), advice_for_key(key)),
+        UnsupportedStackFeature::Conditions => (
             "rejects a file with conditions in depends_on".to_owned(),
             "The command fails with \"depends_on must be a list\". Swarm starts everything at once: remove depends_on, \
              and let clients retry.",
         ),
-        Feature::EnvFileOptions => (
+        UnsupportedStackFeature::EnvFileOptions => (
             "rejects a file with options in env_file".to_owned(),
             "List only the path of each env file, without `path:` and its options. The file must exist.",
         ),
-        Feature::Unquoted => (
+        UnsupportedStackFeature::Unquoted => (
             format!("rejects the unquoted value of {key}"),
             "Put the value in quotes. The command fails with \"must be a string\".",
         ),
-        Feature::Quoted => (
+        UnsupportedStackFeature::Quoted => (
             format!("rejects a string as the value of {key}"),
             "Write one number, without quotes. Unlike Compose, the command does not convert a string.",
         ),
-        Feature::Interpolation => (
+        UnsupportedStackFeature::Interpolation => (
             format!("rejects a `$` in the value of {key}"),
             "Write `$$` for a dollar sign, and replace ${NAME:+text} with a variable that you export. The command fails \
              with \"invalid interpolation format\".",
         ),
-        Feature::NestedVariable => (
+        UnsupportedStackFeature::NestedVariable => (
             format!("does not expand the nested variable in the value of {key}"),
             "Write a fixed default, or compute the value in the script and export it. The command ends a variable at the \
              first `}`, and leaves the rest in the value.",
         ),
-        Feature::MergeTag => (
+        UnsupportedStackFeature::MergeTag => (
             format!("ignores the tag {key}"),
             "Remove the tag, and move the value that it should replace from the earlier file to a file that the stack \
              does not use. The command merges both values.",
@@ -91,7 +91,9 @@ fn compose_only_part(ComposeOnly { feature, key, span }: &ComposeOnly) -> Findin
         .help(help)
         .key(key.as_str());
     match feature {
-        Feature::NestedVariable | Feature::MergeTag => finding.effect(Effect::Misbehaves, None),
+        UnsupportedStackFeature::NestedVariable | UnsupportedStackFeature::MergeTag => {
+            finding.effect(Effect::Misbehaves, None)
+        }
         _ => finding,
     }
 }
@@ -212,20 +214,21 @@ fn unreachable_host(cx: &Context<'_>, node: &Node, option: &IgnoredOption) -> Op
     }
 
     let mut advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
-    let (place, advice, broken): (_, _, &[FoundingCheck]) =
-        match advertised.find(|listener| listener.host.known() == Some(host)) {
-            Some(listener) => (listener.host, format!("Advertise {process} instead."), &[]),
-            None => {
-                // KL119 reports a voter whose name does not exist at all.
-                let (_, voters) = node.voters().filter(|_| cx.model.resolve(node, host) == Resolved::Own)?;
-                let voter = voters.iter().find(|voter| voter.host() == Some(host))?;
-                (
-                    voter.address.host,
-                    "Use these in controller.quorum.voters on every node.".to_owned(),
-                    &[FoundingCheck::Voters],
-                )
-            }
-        };
+    let (place, advice, broken): (_, _, &[FoundingCheck]) = match advertised
+        .find(|listener| listener.host.known() == Some(host))
+    {
+        Some(listener) => (listener.host, format!("Advertise {process} instead."), &[]),
+        None => {
+            // KL119 reports a voter whose name does not exist at all.
+            let (_, voters) = node.voters().filter(|_| cx.model.resolve(node, host) == ResolvedHost::Own)?;
+            let voter = voters.iter().find(|voter| voter.host() == Some(host))?;
+            (
+                voter.address.host,
+                "Use these in controller.quorum.voters on every node.".to_owned(),
+                &[FoundingCheck::Voters],
+            )
+        }
+    };
     let (key, label) = match option.key {
         IgnoredKey::Address => ("ipv4_address", "the container gets another address"),
         _ => ("container_name", "other containers cannot resolve this name"),

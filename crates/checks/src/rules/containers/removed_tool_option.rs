@@ -5,11 +5,11 @@
 use crate::base::lookups::health_command::TOOLS;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_knowledge::kafka::version::VersionNumbers;
 use kraftlint_knowledge::spelling::is_near;
 
 /// The tools, the option, the first release without it, and what to write instead.
-type Row = (&'static [&'static str], &'static str, Parts, &'static str);
+type Row = (&'static [&'static str], &'static str, VersionNumbers, &'static str);
 
 const REMOVED: [Row; 3] = [
     (
@@ -33,7 +33,7 @@ const REMOVED: [Row; 3] = [
 ];
 
 /// Classes that people name for `kafka-run-class`, the first release without each, and its name below `org.apache.kafka.tools`.
-const MOVED: [(&str, Parts, &str); 5] = [
+const MOVED: [(&str, VersionNumbers, &str); 5] = [
     ("kafka.tools.GetOffsetShell", (3, 7, 0), "GetOffsetShell"),
     ("kafka.admin.TopicCommand", (3, 7, 0), "TopicCommand"),
     ("kafka.admin.ConsumerGroupCommand", (3, 8, 0), "consumer.group.ConsumerGroupCommand"),
@@ -166,7 +166,13 @@ fn is_option(word: &Text, option: &str) -> bool {
     word.as_str().strip_prefix(option).is_some_and(|rest| rest.is_empty() || rest.starts_with('='))
 }
 
-fn finding(tool: &str, word: Slice<'_>, option: &str, (major, minor, _): Parts, instead: &str) -> Finding {
+fn finding(
+    tool: &str,
+    word: Slice<'_>,
+    option: &str,
+    (major, minor, _): VersionNumbers,
+    instead: &str,
+) -> Finding {
     // There is no fix if the value must change too: the address of ZooKeeper is not that of a broker.
     let fix = if instead.contains(' ') { None } else { Fix::replace(word.range(0..option.len()), instead) };
 

@@ -3,7 +3,7 @@
 //! Source: compose-go `types/project.go` (profiles).
 
 use crate::base::prelude::*;
-use kraftlint_model::Start;
+use kraftlint_model::ComposeUpCall;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for start in cx.model.compose_starts().filter(|start| !start.is_stack) {
@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// A deployment, and the command that starts it.
 struct Started<'m> {
-    start: &'m Start,
+    start: &'m ComposeUpCall,
     deployment: &'m Deployment,
 }
 
@@ -69,7 +69,7 @@ impl<'m> Started<'m> {
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {profile}."))
                 .key("profiles");
-        Some(finding.harm(Damage::Stops(self.nodes(cx).map(|(node, _)| node.at).collect())))
+        Some(finding.harm(ClusterDamage::Stops(self.nodes(cx).map(|(node, _)| node.at).collect())))
     }
 
     /// KL637: too few voters are started for a majority.
@@ -107,6 +107,6 @@ impl<'m> Started<'m> {
                  Remove `profiles`, or start with --profile {profile}."
             ))
             .key("profiles");
-        Some(finding.harm(Damage::Stops(off.iter().map(|(node, _)| node.at).collect())))
+        Some(finding.harm(ClusterDamage::Stops(off.iter().map(|(node, _)| node.at).collect())))
     }
 }

@@ -3,11 +3,11 @@
 //! Sources: `docker compose run --help`; apache/kafka `bin/kafka-run-class.sh`, which reads the same variables for tools and for the server.
 
 use super::broken_healthcheck::address::only_on_host;
-use super::broken_healthcheck::inherited::{Taken, taken};
-use super::tool_not_in_image::{Misnamed, misnamed};
-use crate::base::lookups::health_target::{Asked, asked, tool};
+use super::broken_healthcheck::inherited::{TakenPort, taken};
+use super::tool_not_in_image::{MisnamedTool, misnamed};
+use crate::base::lookups::health_target::{HealthCheckTarget, asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Route, on_port};
+use kraftlint_model::network::connections::{AddressTarget, on_port};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
@@ -80,7 +80,7 @@ fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool
 /// A script may be for another image: `image: ${IMAGE:-apache/kafka}`, or that of a chart that was not read.
 fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
     let mut charts =
-        cx.model.unread.iter().filter(|unread| matches!(unread.form, kraftlint_model::Form::Chart(_)));
+        cx.model.unread.iter().filter(|unread| matches!(unread.form, kraftlint_model::UnreadKind::Chart(_)));
     if cx.model.is_pod(node) && charts.any(|chart| cx.concerns(chart.span.file, node)) {
         return true;
     }
@@ -111,7 +111,7 @@ fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
     };
     let mut found = cx.nodes_near(file).filter(is_it);
     let node = found.next()?;
-    if found.next().is_some() || node.stack != Stack::Container {
+    if found.next().is_some() || node.stack != NetworkStack::Container {
         return None;
     }
 
@@ -136,17 +136,17 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     let word = &command.words.first()?.text;
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
-    let Misnamed { label, help, right } = misnamed(node.image.facts, tool(command)?, program)?;
+    let MisnamedTool { label, help, right } = misnamed(node.image.facts, tool(command)?, program)?;
     let message = format!("a script runs {program} in {node}, but that command is not found in its image");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .label(label)
-        .harm(Harm::None)
+        .harm(ClusterHarm::None)
         .help(format!("The command fails with `executable file not found`. {help}"))
         .fix_if(right.and_then(|right| Fix::replace(word.slice(), right)));
     Some(finding)
 }
 
-fn own<'c>(command: &'c Command) -> Option<Asked<'c>> {
+fn own<'c>(command: &'c Command) -> Option<HealthCheckTarget<'c>> {
     let mut all = asked(command)?;
     let one = all.pop()?;
     if !all.is_empty() || !address::is_loopback(one.host) {
@@ -172,7 +172,7 @@ fn in_new_container(node: &Node, command: &Command) -> Option<Finding> {
 
 fn no_listener(node: &Node, command: &Command) -> Option<Finding> {
     let asked = own(command)?;
-    let Route::NoListener(_) = on_port(node, asked.port) else { return None };
+    let AddressTarget::NoListener(_) = on_port(node, asked.port) else { return None };
     let (setting, _) = node.listeners()?;
     let message =
         format!("the tool connects to port {} in the container of {node}, where nothing listens", asked.port);
@@ -197,9 +197,9 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Find
         asked.host, asked.port, advertised.port_text
     );
     let is_for_containers = |l: &Listener<'_>| {
-        l.host()
-            .is_some_and(|host| !address::is_loopback(host) && cx.model.resolve(node, host) == Resolved::Own)
-            && node.protocol_of(l.name) == node.protocol_of(advertised.name)
+        l.host().is_some_and(|host| {
+            !address::is_loopback(host) && cx.model.resolve(node, host) == ResolvedHost::Own
+        }) && node.protocol_of(l.name) == node.protocol_of(advertised.name)
     };
     let advice = match node.advertised_listeners().into_iter().map(|a| a.listener).find(is_for_containers) {
         Some(other) => format!("Connect to {}:{} instead.", other.host, other.port_text),
@@ -229,8 +229,8 @@ fn port_again(node: &Node, script: &Script, call: &Command, command: &Command) -
 }
 
 /// `how`: the command that clears a variable.
-fn inherits(node: &Node, command: &Command, place: Span, taken: &Taken, how: &str) -> Finding {
-    let Taken { name, value, what, stops } = taken;
+fn inherits(node: &Node, command: &Command, place: Span, taken: &TakenPort, how: &str) -> Finding {
+    let TakenPort { name, value, what, stops } = taken;
     let mut names = command.texts().map(path::file_name);
     let tool = names.find(|name| name.starts_with("kafka-")).unwrap_or(command.program());
     let message = format!("{tool} tries to open {what}, which {node} already uses");

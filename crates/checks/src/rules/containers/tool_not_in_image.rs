@@ -19,7 +19,7 @@ fn install(node: &Node) -> Option<Finding> {
     let facts = node.image.facts;
     let (own, user) = (facts.package_managers, facts.user_name?);
     let first = own.first()?;
-    if !Reference::parse(built.base.as_str()).is_official() {
+    if !ImageReference::parse(built.base.as_str()).is_official() {
         return None;
     }
     // From 8.3 on, Confluent's images have no package manager at all (confluentinc/common-docker `base-java-micro`).
@@ -79,11 +79,11 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
         return None;
     }
     let (command, word, name) = wrong_call(process, &process.started().script, facts)?;
-    let Misnamed { label: what, help, right } = misnamed(facts, &name, word.as_str())?;
+    let MisnamedTool { label: what, help, right } = misnamed(facts, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
     let message = format!("{process} runs {file}, which is not found in its image");
     // A copy of the image may have more, and a branch may be there for another image.
-    let is_certain = Reference::parse(image.as_str()).is_official() && !command.is_conditional;
+    let is_certain = ImageReference::parse(image.as_str()).is_official() && !command.is_conditional;
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(if is_certain { Severity::Error } else { Severity::Warning })
         .label(what)
@@ -119,7 +119,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
 }
 
 /// The first call of a tool under a wrong name: the command, its first word, and the name of the tool.
-fn wrong_call(process: &Process, script: &Script, facts: &Facts) -> Option<(Command, Text, String)> {
+fn wrong_call(process: &Process, script: &Script, facts: &ImageFacts) -> Option<(Command, Text, String)> {
     let sets_path = |name: &Text| name.as_str() == "PATH";
     if script.commands.iter().flat_map(|c| &c.assignments).any(|(name, _)| sets_path(name)) {
         return None;
@@ -158,7 +158,7 @@ fn is_looked_up(script: &Script, program: &str) -> bool {
 }
 
 /// Why an image does not find a tool, and what to do.
-pub(super) struct Misnamed {
+pub(super) struct MisnamedTool {
     pub(super) label: String,
     pub(super) help: String,
     /// What to write instead, if the image has the tool.
@@ -166,13 +166,13 @@ pub(super) struct Misnamed {
 }
 
 /// `None` if the image finds the tool `name` as `program`.
-pub(super) fn misnamed(facts: &Facts, name: &str, program: &str) -> Option<Misnamed> {
+pub(super) fn misnamed(facts: &ImageFacts, name: &str, program: &str) -> Option<MisnamedTool> {
     let tools = facts.tools;
     let title = tools.shared_title.unwrap_or(facts.title);
     if facts.is_native {
         let help = "Run the tool in apache/kafka instead. The current image only contains the Kafka server."
             .to_owned();
-        return Some(Misnamed { label: format!("{title} has no command-line tools"), help, right: None });
+        return Some(MisnamedTool { label: format!("{title} has no command-line tools"), help, right: None });
     }
     if !(tools.is_wrong)(program) {
         return None;
@@ -188,5 +188,5 @@ pub(super) fn misnamed(facts: &Facts, name: &str, program: &str) -> Option<Misna
         (None, _) => "In this image, tool names end in .sh, so use",
     };
     let right = format!("{}{name}{}", tools.folder.unwrap_or_default(), tools.suffix);
-    Some(Misnamed { label, help: format!("{advice} {right}."), right: Some(right) })
+    Some(MisnamedTool { label, help: format!("{advice} {right}."), right: Some(right) })
 }

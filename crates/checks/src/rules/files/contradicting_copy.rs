@@ -1,7 +1,7 @@
 //! KL101, KL116, KL117, KL130, KL216, KL401: a property file that has the address of a container, but another value.
 
 use crate::base::prelude::*;
-use kraftlint_model::files::selection::Contradiction;
+use kraftlint_model::files::selection::ContradictingCopy;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
@@ -24,8 +24,8 @@ fn rule_for(key: &str) -> Code {
     }
 }
 
-fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Option<Finding> {
-    let Contradiction { key, of_copy, of_container, container } = contradiction;
+fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &ContradictingCopy) -> Option<Finding> {
+    let ContradictingCopy { key, of_copy, of_container, container } = contradiction;
     let container = cx.model.node_of(*container)?;
     let file = cx.sources.name(of_copy.span().file);
     let (name, what) = (path::file_name(file), if *key == "listeners" { "controller port" } else { key });
@@ -37,7 +37,7 @@ fn finding(cx: &WholeRun<'_>, code: Code, contradiction: &Contradiction) -> Opti
         .severity(Severity::Warning)
         .effect(Effect::Misbehaves, None)
         // The container runs with its own values.
-        .harm(Damage::Like(Harm::None))
+        .harm(ClusterDamage::Like(ClusterHarm::None))
         .hiding_nothing()
         .label("in this file")
         .related_value(of_container.slice().trim(), format!("in the container {container}"))

@@ -25,7 +25,7 @@ fn setting(option: Slice<'_>) -> Option<&str> {
     let (key, _) = option.as_str().strip_prefix("-D")?.split_once('=')?;
     // The client for ZooKeeper reads system properties.
     let is_for_kafka = key.contains('.') && !key.starts_with("zookeeper.");
-    let is_known = key.starts_with("listener.name.") || !catalog::defs(Scope::Server, key).is_empty();
+    let is_known = key.starts_with("listener.name.") || !catalog::defs(ConfigScope::Server, key).is_empty();
     (is_for_kafka && is_known).then_some(key)
 }
 

@@ -18,13 +18,14 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
     let sets_kafka = |name: &str| {
         let key = node.image.facts.property(name, node.versions)?;
         // Applications read these from .env, too.
-        let is_of_client = [Scope::Producer, Scope::Consumer, Scope::Admin]
+        let is_of_client = [ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin]
             .iter()
             .any(|s| !catalog::defs(*s, &key).is_empty());
         if is_of_client {
             return None;
         }
-        (!catalog::defs(Scope::Server, &key).is_empty() && node.settings.get(&key).is_none()).then_some(key)
+        (!catalog::defs(ConfigScope::Server, &key).is_empty() && node.settings.get(&key).is_none())
+            .then_some(key)
     };
     let is_passed = |name: &str| {
         deployment.processes.iter().flat_map(|s| &s.environment).any(|v| v.name.as_str() == name)

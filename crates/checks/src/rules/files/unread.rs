@@ -3,8 +3,8 @@
 use crate::base::diagnostic::mask::message;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::{Form, Unread};
-use kraftlint_reading::gap::Gap;
+use kraftlint_model::{UnreadDeployment, UnreadKind};
+use kraftlint_reading::gap::InputGap;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for unread in &cx.model.unread {
@@ -15,11 +15,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.left_out.iter().map(beyond_limit));
 }
 
-fn option(cx: &WholeRun<'_>, unread: &Unread) -> Option<ProgramOption> {
+fn option(cx: &WholeRun<'_>, unread: &UnreadDeployment) -> Option<ProgramOption> {
     match unread.form {
-        Form::Settings if is_for_ansible(cx, unread.span) => None,
-        Form::Chart(_) | Form::Release | Form::Values | Form::Overlay => Some(ProgramOption::Render),
-        Form::ManySources(_) | Form::LargeSource(_) | Form::Settings => Some(ProgramOption::Exclude),
+        UnreadKind::Settings if is_for_ansible(cx, unread.span) => None,
+        UnreadKind::Chart(_) | UnreadKind::Release | UnreadKind::Values | UnreadKind::Overlay => {
+            Some(ProgramOption::Render)
+        }
+        UnreadKind::ManySources(_) | UnreadKind::LargeSource(_) | UnreadKind::Settings => {
+            Some(ProgramOption::Exclude)
+        }
         _ => None,
     }
 }
@@ -30,11 +34,11 @@ fn is_for_ansible(cx: &WholeRun<'_>, place: Span) -> bool {
     by_name::has_ansible_variables(name) && matches!(by_name::extension(name), "yml" | "yaml" | "")
 }
 
-fn beyond_limit(gap: &Gap) -> Finding {
+fn beyond_limit(gap: &InputGap) -> Finding {
     Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").gap(supply::of_gap(gap)).key("limit")
 }
 
-fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
+fn finding(cx: &WholeRun<'_>, UnreadDeployment { span, form }: &UnreadDeployment) -> Finding {
     let unread = |key: &str, message: &str, kind: GapKind| {
         Finding::new(Code::KL903, *span, message)
             .label("not checked")
@@ -42,7 +46,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             .key(key)
     };
     match form {
-        Form::BrokenManifest(why, inside) => {
+        UnreadKind::BrokenManifest(why, inside) => {
             let is_beside = cx.model.broken_beside_nodes.contains(&span.file);
             let finding = Finding::new(Code::KL002, *span, format!("kubectl cannot parse this YAML: {why}"))
                 .label("here")
@@ -56,12 +60,12 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 .iter()
                 .fold(finding, |finding, inside| finding.related(*inside, "in the block that starts here"))
         }
-        Form::Chart(values) if values.is_empty() => unread(
+        UnreadKind::Chart(values) if values.is_empty() => unread(
             "chart",
             "this Helm chart was not rendered, so the manifests that it produces were not checked",
             GapKind::UnrenderedChart,
         ),
-        Form::Chart(values) => unread(
+        UnreadKind::Chart(values) => unread(
             "chart",
             &format!(
                 "this Helm chart was not rendered, so the manifests that it produces with {} were not checked",
@@ -69,73 +73,73 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
             ),
             GapKind::UnrenderedChart,
         ),
-        Form::Release => unread(
+        UnreadKind::Release => unread(
             "chart",
             "the Helm chart that this line installs was not rendered, so it was not checked",
             GapKind::UnrenderedRelease,
         ),
-        Form::Values => unread(
+        UnreadKind::Values => unread(
             "values",
             "this looks like a Helm values file for Kafka, but it was not checked, because kraftlint cannot \
              tell which chart it belongs to",
             GapKind::ValuesWithoutChart,
         ),
-        Form::Overlay => unread(
+        UnreadKind::Overlay => unread(
             "overlay",
             "this Kustomize overlay was not rendered, so it was not checked",
             GapKind::UnrenderedOverlay,
         ),
-        Form::NotRendered { what: "condition", .. } => unread(
+        UnreadKind::NotRendered { what: "condition", .. } => unread(
             "chart",
             "the Kafka resources in this template were not rendered, because their condition queries the \
              Kubernetes cluster",
             GapKind::SettingsElsewhere,
         ),
-        Form::NotRendered { what: "installation", .. } => unread(
+        UnreadKind::NotRendered { what: "installation", .. } => unread(
             "chart",
             "this Helm release was not rendered, because some of its values are not known",
             GapKind::UnrenderedRelease,
         ),
-        Form::NotRendered { what: "play", reason, .. } => unread(
+        UnreadKind::NotRendered { what: "play", reason, .. } => unread(
             "inventory",
             &format!("kraftlint had to guess the hosts of this play, because {reason}"),
             GapKind::GuessedHosts,
         ),
-        Form::NotRendered { what: "Jinja template", reason, .. } => {
+        UnreadKind::NotRendered { what: "Jinja template", reason, .. } => {
             let message = format!("this template could not be rendered: {reason}");
             unread("template", &message, GapKind::UnrenderedTemplate(message.clone()))
         }
-        Form::NotRendered { what, reason, inputs } => {
+        UnreadKind::NotRendered { what, reason, inputs } => {
             let key = if *what == "overlay" { "overlay" } else { "chart" };
             let reason = message::of_tool(reason, cx.sources, inputs);
             let message = format!("this {what} was not rendered: {reason}");
             unread(key, &message, GapKind::RenderFailed(message.clone()))
         }
-        Form::Resource(kind) if kind == "KafkaNodePool" => unread(
+        UnreadKind::Resource(kind) if kind == "KafkaNodePool" => unread(
             "kind",
             "this KafkaNodePool was not checked, because kraftlint could not match it to a Kafka resource",
             GapKind::LoneNodePool,
         ),
-        Form::Resource(kind) if matches!(kind.as_str(), "ScaledObject" | "ScaledJob") => unread(
+        UnreadKind::Resource(kind) if matches!(kind.as_str(), "ScaledObject" | "ScaledJob") => unread(
             "kind",
             "kraftlint cannot tell which namespace KEDA connects from, and this broker advertises a short name that only \
              resolves in its own namespace",
             GapKind::UnknownNamespace,
         ),
-        Form::Resource(kind) => unread(
+        UnreadKind::Resource(kind) => unread(
             "kind",
             &format!(
                 "this {kind} was not checked, because kraftlint cannot tell which nodes its operator creates"
             ),
             GapKind::MadeByOperator,
         ),
-        Form::Pod => unread(
+        UnreadKind::Pod => unread(
             "image",
             "this looks like a Kafka node, but it was not checked: kraftlint does not know how this \
              container image configures Kafka",
             GapKind::UnknownImage(None),
         ),
-        Form::ManyPods(most) => {
+        UnreadKind::ManyPods(most) => {
             let checked = "The settings that all pods share were checked.";
             let message = format!(
                 "this StatefulSet has more than {most} pods, so their ids and addresses were not checked"
@@ -144,35 +148,35 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
                 GapKind::OverLimit(format!("kraftlint checks the ids and addresses of at most {most} pods"));
             unread("replicas", &message, kind.clone()).help(checked).gap(kind)
         }
-        Form::Inventory => unread(
+        UnreadKind::Inventory => unread(
             "inventory",
             "the hosts of this Ansible inventory were not checked: kraftlint could not determine their \
              Kafka settings from these files",
             GapKind::UnfollowedPlaybook,
         ),
-        Form::EnvFile => unread(
+        UnreadKind::EnvFile => unread(
             "env_file",
             "this env file has values for a Kafka node, but was not read",
             GapKind::UnreadEnvFile,
         ),
-        Form::Template => unread(
+        UnreadKind::Template => unread(
             "template",
             "the Kafka server settings in this template were not checked, because kraftlint could not fill \
              in its placeholders",
             GapKind::UnfilledTemplate,
         ),
-        Form::Settings => unread(
+        UnreadKind::Settings => unread(
             "settings",
             "this file seems to contain Kafka settings, but it was not checked, because kraftlint cannot tell \
              which nodes get them",
             if is_for_ansible(cx, *span) { GapKind::UnfollowedPlaybook } else { GapKind::SkippedFile },
         ),
-        Form::ManySources(most) => unread(
+        UnreadKind::ManySources(most) => unread(
             "sources",
             &format!("this source file and those after it were not read: kraftlint searches at most {most}"),
             GapKind::SkippedSourceFile,
         ),
-        Form::LargeSource(most) => unread(
+        UnreadKind::LargeSource(most) => unread(
             "sources",
             &format!("this source file was not read: it is larger than {} KiB", most / 1024),
             GapKind::SkippedSourceFile,

@@ -1,11 +1,11 @@
 //! The cluster id that a node ends up with, where it comes from, and how ids are compared.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::placeholder;
 
 /// Where the id comes from, as findings put it.
-pub(crate) fn source(id: &ClusterId) -> &'static str {
+pub(crate) fn source(id: &NodeClusterId) -> &'static str {
     match id.source {
         IdSource::Variable => "the environment",
         IdSource::Image => "the image's default",
@@ -15,7 +15,7 @@ pub(crate) fn source(id: &ClusterId) -> &'static str {
 }
 
 /// The id in the form in which it is compared.
-pub(crate) fn comparable(id: &ClusterId, versions: VersionSet) -> Option<String> {
+pub(crate) fn comparable(id: &NodeClusterId, versions: VersionSet) -> Option<String> {
     let IdValue::Known(text) = &id.value else { return None };
     let text = text.known()?.trim();
     // Demos really run with an id of zeros.
@@ -36,7 +36,7 @@ pub(crate) fn as_stored(id: &str, versions: VersionSet) -> String {
 }
 
 /// The id that the node ends up with: the one on its disk, else the one it is formatted with.
-pub(crate) fn effective(node: &Node) -> Option<&ClusterId> {
+pub(crate) fn effective(node: &Node) -> Option<&NodeClusterId> {
     if let Some(first) = node.first_id().filter(|first| matches!(first.id.value, IdValue::Known(_))) {
         return Some(&first.id);
     }
@@ -44,12 +44,12 @@ pub(crate) fn effective(node: &Node) -> Option<&ClusterId> {
 }
 
 /// The id with which the files format an empty disk of the node.
-pub(crate) fn configured(node: &Node) -> Option<&ClusterId> {
+pub(crate) fn configured(node: &Node) -> Option<&NodeClusterId> {
     [IdSource::Format, IdSource::Variable, IdSource::Image]
         .into_iter()
         .find_map(|source| from_source(node, source))
 }
 
-fn from_source(node: &Node, source: IdSource) -> Option<&ClusterId> {
+fn from_source(node: &Node, source: IdSource) -> Option<&NodeClusterId> {
     node.cluster_ids.iter().find(|id| id.source == source)
 }

@@ -1,7 +1,7 @@
 //! KL132: an id that is not a 16-byte UUID in URL-safe base64. `kafka-storage format` checks this up to 3.6.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::placeholder::is_blanked;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -72,7 +72,7 @@ fn left_placeholder(cx: &OneCluster<'_>, id: Slice<'_>, versions: VersionSet) ->
     Some(finding.severity(Severity::Warning).key("cluster.id"))
 }
 
-fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &ClusterId, out: &mut Sink) {
+fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &NodeClusterId, out: &mut Sink) {
     if !matches!(id.source, IdSource::Variable | IdSource::Format) {
         return;
     }

@@ -7,7 +7,7 @@ use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::MissingId;
-use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue, NodeClusterId};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         nodes
             .filter(|n| {
                 // An image that needs the variable does not look at other format commands.
-                let is_given = |id: &ClusterId| {
+                let is_given = |id: &NodeClusterId| {
                     id.source != IdSource::Format
                         || wanted == MissingId::Random
                         || wanted == MissingId::Empty && skips_format(cx, n)
@@ -141,7 +141,7 @@ fn skips_format(cx: &OneCluster<'_>, node: &Node) -> bool {
     runs("docker/launch") && !runs("docker/ensure") && !runs("docker/run")
 }
 
-fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
+fn formatted_twice(node: &Node, id: &NodeClusterId) -> Finding {
     let name = variable(node);
     Finding::new(
         Code::KL131,
@@ -156,7 +156,7 @@ fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
     ))
 }
 
-fn rejected(cx: &OneCluster<'_>, node: &Node, other: &Node, id: &ClusterId) -> Finding {
+fn rejected(cx: &OneCluster<'_>, node: &Node, other: &Node, id: &NodeClusterId) -> Finding {
     let name = variable(node);
     let advice =
         copy_from_others(cx, &[node]).unwrap_or_else(|| format!("Set {name} to the same id on every node."));

@@ -3,8 +3,8 @@
 use super::generated_ids::HELP;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
+use kraftlint_knowledge::script::FormatCall;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     in_own_commands(cx).or_else(|| in_shared_script(cx))
@@ -37,7 +37,7 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
 
 fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     let cluster = cx.cluster;
-    let is_random = |id: &&ClusterId| matches!(id.value, IdValue::Random);
+    let is_random = |id: &&NodeClusterId| matches!(id.value, IdValue::Random);
     let mut random: Vec<(Option<&Node>, Span)> = Vec::new();
     for node in cx.nodes(cluster) {
         // Whichever branch formats it, a node has one id.
@@ -81,7 +81,7 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
         return Some(finding);
     }
     // Most conditions are there to format only once.
-    let may_pass = |format: &Format| format.looks_for_meta || format.is_optional;
+    let may_pass = |format: &FormatCall| format.looks_for_meta || format.is_optional;
     let formats_again = |n: &&Node| !n.formats.iter().any(may_pass) && keeps_data(cx, n);
     let node = node.filter(formats_again)?;
     let message =

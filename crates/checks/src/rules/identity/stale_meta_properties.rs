@@ -6,7 +6,7 @@ use super::cluster_ids::source;
 use crate::base::lookups::format_refusals;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_model::Meta;
+use kraftlint_model::MetaProperties;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
 }
 
-fn is_v0(meta: &Meta) -> bool {
+fn is_v0(meta: &MetaProperties) -> bool {
     meta.version.as_ref().is_none_or(|v| v.as_str().trim() == "0")
 }
 
@@ -39,14 +39,14 @@ fn push(out: &mut Sink, node: &Node, refusing: VersionSet, finding: Finding) {
 }
 
 /// In a pasted text, the folder has no name.
-fn directory(cx: &Context<'_>, meta: &Meta) -> String {
+fn directory(cx: &Context<'_>, meta: &MetaProperties) -> String {
     match path::parent(cx.sources.name(meta.file)) {
         folder if folder.is_empty() || cx.is_picked(meta.file) => "this directory".to_owned(),
         folder => format!("the directory {folder}"),
     }
 }
 
-fn one(cx: &OneNode<'_>, meta: &Meta, out: &mut Sink) {
+fn one(cx: &OneNode<'_>, meta: &MetaProperties, out: &mut Sink) {
     let node = cx.node;
     if !node.is_kraft() {
         return;
@@ -172,7 +172,7 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
     push(out, node, VersionSet::all(), finding);
 }
 
-fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
+fn two(node: &Node, a: &MetaProperties, b: &MetaProperties, out: &mut Sink) {
     if let (Some(x), Some(y)) = (&a.cluster_id, &b.cluster_id)
         && let (Some(s), Some(t)) = (x.known(), y.known())
         && s.trim() != t.trim()

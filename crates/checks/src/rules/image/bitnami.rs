@@ -6,13 +6,13 @@
 use super::bitnami_2023;
 use super::node_settings::{has, is_blank};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::version::Parts;
-use kraftlint_model::Entry;
+use kraftlint_knowledge::kafka::version::VersionNumbers;
+use kraftlint_model::ImageEntrypoint;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // The scripts check nothing if a server.properties is mounted.
-    let is_plain = |e: &&Entry| e.pristine && e.file.is_none();
+    let is_plain = |e: &&ImageEntrypoint| e.pristine && e.file.is_none();
     let Some(entry) = node.entry.as_deref().filter(is_plain) else { return };
     if node.image.family() != Family::Bitnami || node.image.early {
         return;
@@ -37,9 +37,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// The address of ZooKeeper is left, and there is no migration.
 fn both_modes(node: &Node) -> Option<Finding> {
     let filled = |key: &str| {
-        node.settings
-            .get(key)
-            .filter(|s| s.origin != Origin::Image && s.value.known().is_some_and(|v| !v.trim().is_empty()))
+        node.settings.get(key).filter(|s| {
+            s.origin != SettingOrigin::Image && s.value.known().is_some_and(|v| !v.trim().is_empty())
+        })
     };
     let (zookeeper, roles) = filled("zookeeper.connect").zip(filled("process.roles"))?;
     let migration = node.settings.get("zookeeper.metadata.migration.enable");
@@ -99,7 +99,7 @@ fn store_type(node: &Node) -> Option<Finding> {
 }
 
 /// Both lists are split at commas, semicolons and spaces, and must have the same length.
-fn passwords(node: &Node, entry: &Entry) -> Option<Finding> {
+fn passwords(node: &Node, entry: &ImageEntrypoint) -> Option<Finding> {
     const LISTS: [&str; 2] = ["KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS"];
     const OTHERS: [&str; 4] = [
         "KAFKA_BROKER_USER",
@@ -236,7 +236,7 @@ fn old_id(node: &Node) -> Option<(VersionSet, Finding)> {
 }
 
 /// The releases from the first of each pair until before the second.
-fn union(ranges: &[(Parts, Parts)]) -> VersionSet {
+fn union(ranges: &[(VersionNumbers, VersionNumbers)]) -> VersionSet {
     ranges.iter().fold(VersionSet::NONE, |all, (from, until)| all.or(VersionSet::between(*from, *until)))
 }
 
@@ -248,7 +248,7 @@ fn is_yes(value: &Text) -> bool {
 fn initial_controllers(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     const NAME: &str = "KAFKA_INITIAL_CONTROLLERS";
     let image = cx.process_of(node)?.image.as_ref()?;
-    let image = Reference::parse(image.as_str());
+    let image = ImageReference::parse(image.as_str());
     let is_new = node.versions.within(VersionSet::since((4, 1, 0)))
         || image.space == "bitnamisecure" && image.is_latest();
     let is_set = |name: &str| node.variable(name).is_some();

@@ -4,15 +4,15 @@
 
 use super::node_settings::has;
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::bitnami_scripts::Scripts;
+use kraftlint_knowledge::image::bitnami_scripts::BitnamiModeSelection;
 
 const ID: &str = "KAFKA_CFG_NODE_ID";
 
 pub(super) fn missing(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let image = cx.image_of(node)?;
-    match Scripts::of(&Reference::parse(image.as_str()))? {
-        Scripts::KraftByDefault => switch(node, image).or_else(|| id(node, image)),
-        Scripts::WithoutDefaults => role_or_id(node, image),
+    match BitnamiModeSelection::of(&ImageReference::parse(image.as_str()))? {
+        BitnamiModeSelection::KraftByDefault => switch(node, image).or_else(|| id(node, image)),
+        BitnamiModeSelection::WithoutDefaults => role_or_id(node, image),
     }
 }
 
@@ -23,7 +23,7 @@ fn finding(node: &Node, image: &Text, name: &str) -> Finding {
 
 /// Earlier revisions take the id of a broker, and only a tag with a revision is sure not to mean one of them.
 fn without_id(node: &Node, image: &Text) -> Finding {
-    let has_revision = Reference::parse(image.as_str()).tag.is_some_and(|tag| tag.contains("-r"));
+    let has_revision = ImageReference::parse(image.as_str()).tag.is_some_and(|tag| tag.contains("-r"));
     if has_revision || !has(node, "broker.id") {
         return finding(node, image, ID).key("node.id");
     }

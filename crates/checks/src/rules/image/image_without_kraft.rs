@@ -12,14 +12,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
 
     let Some(image) = cx.image_of(node) else { return };
-    let reference = Reference::parse(image.as_str());
+    let reference = ImageReference::parse(image.as_str());
     let Some((what, help, severity)) = judge(node, &reference) else { return };
     out.push(finding(node, roles, what, help, severity, image));
 }
 
 type Judgement = (&'static str, &'static str, Severity);
 
-fn judge(node: &Node, reference: &Reference<'_>) -> Option<Judgement> {
+fn judge(node: &Node, reference: &ImageReference<'_>) -> Option<Judgement> {
     let numbers = reference.numbers();
     match node.image.family() {
         Family::Wurstmeister => Some((

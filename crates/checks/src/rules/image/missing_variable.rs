@@ -2,11 +2,11 @@
 
 use super::node_settings::{has, is_blank};
 use super::whole_node;
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::listener_plan::{ListenerPlan, own_voter_port};
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::demand::{Demand, When};
-use kraftlint_model::Entry;
+use kraftlint_knowledge::image::demand::{RequiredVariable, RequiredWhen};
+use kraftlint_model::ImageEntrypoint;
 
 /// What Confluent's images need in KRaft mode.
 const KRAFT: &str = "KAFKA_PROCESS_ROLES, KAFKA_NODE_ID, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_CONTROLLER_LISTENER_NAMES, \
@@ -18,7 +18,7 @@ const DERIVED: &str = "Without KAFKA_LISTENERS, images from 8.1 on derive an inv
 type Why = Option<(Span, &'static str)>;
 
 struct Missing<'d> {
-    demands: Vec<&'d Demand>,
+    demands: Vec<&'d RequiredVariable>,
     why: Why,
     versions: VersionSet,
 }
@@ -93,7 +93,7 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     Some(finding)
 }
 
-fn is_given(node: &Node, entry: &Entry, demand: &Demand) -> bool {
+fn is_given(node: &Node, entry: &ImageEntrypoint, demand: &RequiredVariable) -> bool {
     let given = |name: &str| match node.variable(name) {
         // Confluent's newer tool only checks that the variable exists. For apache/kafka, this is not certain.
         Some((_, value)) => {
@@ -108,38 +108,38 @@ fn is_given(node: &Node, entry: &Entry, demand: &Demand) -> bool {
 }
 
 /// Where the condition is met, and why the variable is required.
-fn applies(node: &Node, when: When) -> Option<Why> {
+fn applies(node: &Node, when: RequiredWhen) -> Option<Why> {
     let roles = || node.settings.get("process.roles").filter(|s| !is_blank(&s.value));
     let advertised = || node.variable("KAFKA_ADVERTISED_LISTENERS");
     match when {
-        When::Always => Some(None),
-        When::Roles => roles().map(|s| Some((s.value.span(), "KRaft mode is selected here"))),
-        When::Controller => {
+        RequiredWhen::Always => Some(None),
+        RequiredWhen::Roles => roles().map(|s| Some((s.value.span(), "KRaft mode is selected here"))),
+        RequiredWhen::Controller => {
             let roles = roles().filter(|s| s.value.as_str().contains("controller"))?;
             Some(Some((roles.value.span(), "this node is a controller")))
         }
-        When::NotController => {
+        RequiredWhen::NotController => {
             let roles = roles()?.value.known().filter(|r| *r != "controller")?;
             (roles.contains("broker") || has(node, "listeners")).then_some(None)
         }
-        When::Ssl => {
+        RequiredWhen::Ssl => {
             let (_, value) = advertised().filter(|(_, v)| v.as_str().contains("SSL://"))?;
             Some(Some((value.span(), "an SSL listener is advertised here")))
         }
-        When::SslClients => {
+        RequiredWhen::SslClients => {
             let (_, value) = advertised().filter(|(_, v)| v.as_str().contains("SSL://"))?;
             let (_, auth) = node.variable("KAFKA_SSL_CLIENT_AUTH")?;
             let asks = auth.as_str().contains("required") || auth.as_str().contains("requested");
             asks.then_some(Some((value.span(), "an SSL listener is advertised here")))
         }
-        When::ControllerSsl => {
+        RequiredWhen::ControllerSsl => {
             let (_, map) = node.variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?;
             let is_secured = contains_any(map.as_str(), &["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"]);
             let is_told = advertised().is_some_and(|(_, v)| v.as_str().contains("SSL://"));
             (is_secured && !is_told && roles().is_some())
                 .then_some(Some((map.span(), "the CONTROLLER listener uses TLS")))
         }
-        When::Sasl => {
+        RequiredWhen::Sasl => {
             let (_, value) = advertised()?;
             // The script's pattern: SASL_, and :// anywhere after it.
             let sasl = value.as_str().split_once("SASL_").is_some_and(|(_, rest)| rest.contains("://"));
@@ -158,7 +158,7 @@ fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Finding {
         n => format!("{n} variables are not set"),
     };
 
-    let zookeeper = |demand: &Demand| {
+    let zookeeper = |demand: &RequiredVariable| {
         let is_lost = demand.key == "process.roles" && demand.others.iter().all(|o| !o.contains("ZOOKEEPER"));
         if is_lost { node.settings.get("zookeeper.connect") } else { None }
     };
@@ -209,7 +209,7 @@ fn has_no_mode(node: &Node) -> bool {
 }
 
 /// A listener for each advertised one, and that of the controller.
-fn listeners<'m>(cx: &OneNode<'m>) -> Option<Assignments<'m>> {
+fn listeners<'m>(cx: &OneNode<'m>) -> Option<SettingAssignments<'m>> {
     let node = cx.node;
     let mut plan = ListenerPlan::of(cx, node)?;
     if node.is_controller() {
@@ -221,7 +221,7 @@ fn listeners<'m>(cx: &OneNode<'m>) -> Option<Assignments<'m>> {
         }
     }
 
-    let mut all = Assignments::of(node);
+    let mut all = SettingAssignments::of(node);
     plan.assign(&mut all);
     Some(all)
 }
@@ -259,7 +259,7 @@ fn no_zookeeper(family: Family) -> String {
     )
 }
 
-fn help(demand: &Demand) -> &'static str {
+fn help(demand: &RequiredVariable) -> &'static str {
     match demand.when {
         _ if demand.variable == "KAFKA_CFG_PROCESS_ROLES" => {
             "Set KAFKA_CFG_PROCESS_ROLES to the node's roles, such as controller,broker. Also set \
@@ -273,17 +273,17 @@ fn help(demand: &Demand) -> &'static str {
         _ if demand.variable.ends_with("_CONTROLLER_QUORUM_VOTERS") => {
             "Set the variable to the id, host and controller port of each controller, such as 1@kafka:9093."
         }
-        When::Ssl | When::SslClients => {
+        RequiredWhen::Ssl | RequiredWhen::SslClients => {
             "Set each missing variable to the name of a file in /etc/kafka/secrets. The image's start \
              script requires these variables when KAFKA_ADVERTISED_LISTENERS contains SSL://, even if you \
              set Kafka's ssl.* settings yourself."
         }
-        When::ControllerSsl => {
+        RequiredWhen::ControllerSsl => {
             "Set each missing variable to the name of a file in /etc/kafka/secrets. The image's start \
              script requires these variables when the CONTROLLER listener uses TLS, even if you set \
              Kafka's ssl.* settings yourself."
         }
-        When::Sasl => {
+        RequiredWhen::Sasl => {
             "Set KAFKA_OPTS to -Djava.security.auth.login.config=<file>. If the credentials are \
              configured elsewhere, any harmless option will do, such as -Djava.awt.headless=true. The \
              image's start script requires KAFKA_OPTS when KAFKA_ADVERTISED_LISTENERS contains SASL_."

@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     out.extend(pulled(cx).filter_map(|(_, image)| withdrawn(image)));
     for node in cx.model.nodes_of(cx.at) {
         if let Some(built) = &node.built {
-            let base = Reference::parse(built.base.as_str());
+            let base = ImageReference::parse(built.base.as_str());
             let family = image::recognise(&built.base, &cx.settings_of(node).images).family();
             if let Some(finding) = unavailable(cx, Some(node), family, &built.base, &base) {
                 out.push(cx.about(node, finding));
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         }
 
         let Some(text) = cx.model.stock_image(node) else { continue };
-        let reference = Reference::parse(text.as_str());
+        let reference = ImageReference::parse(text.as_str());
         if !node.image.facts.is_kafka() {
             continue;
         }
@@ -83,7 +83,7 @@ fn pulled_by_others<'m>(cx: &OneDeployment<'m>) -> impl Iterator<Item = (&'m Pro
 fn beside_nodes(cx: &OneDeployment<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (process, image) in pulled_by_others(cx).filter(|(process, _)| !process.workload().is_template) {
-        let (family, reference) = (image::identify(image, &[]).family, Reference::parse(image.as_str()));
+        let (family, reference) = (image::identify(image, &[]).family, ImageReference::parse(image.as_str()));
         let Some(mut finding) = unavailable(cx, None, family, image, &reference) else { continue };
 
         let is_in_same_pod = |node: &&Node| {
@@ -110,7 +110,7 @@ fn with_other_containers(cx: &OneDeployment<'_>, mut finding: Finding) -> Findin
 
 /// Keeps the registry and the tag. If `bitnamilegacy` lacks that, it takes the `other_tag`.
 fn rename_to_legacy(text: &Text, other_tag: Option<&str>) -> Option<Fix> {
-    let reference = Reference::parse(text.known()?);
+    let reference = ImageReference::parse(text.known()?);
     if reference.digest || !reference.is_of_docker_hub() || reference.space != "bitnami" {
         return None;
     }
@@ -131,7 +131,7 @@ fn is_among_others(cx: &OneDeployment<'_>, node: &Node) -> bool {
     others.any(|n| n.image.tagged && !n.versions.meets(node.versions))
 }
 
-fn unpinned(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
+fn unpinned(text: &Text, reference: &ImageReference<'_>) -> Option<Finding> {
     if reference.digest || text.as_str().has_hole() {
         return None;
     }
@@ -161,7 +161,7 @@ fn unavailable(
     node: Option<&Node>,
     family: Family,
     text: &Text,
-    reference: &Reference<'_>,
+    reference: &ImageReference<'_>,
 ) -> Option<Finding> {
     let tag = reference.tag.filter(|t| !t.is_empty() && !t.has_hole());
     if !reference.is_of_docker_hub() || reference.digest || text.as_str().starts_with(HOLE) {
@@ -231,7 +231,7 @@ fn unavailable(
 
 /// Bitnami's images of programs beside Kafka.
 fn withdrawn(text: &Text) -> Option<Finding> {
-    let reference = Reference::parse(text.known().filter(|image| image.contains("bitnami/"))?);
+    let reference = ImageReference::parse(text.known().filter(|image| image.contains("bitnami/"))?);
     let instead = match reference.name {
         "kafka-exporter" => "bitnami/kafka-exporter-archived",
         "schema-registry" => "bitnamilegacy/schema-registry",
@@ -244,7 +244,7 @@ fn withdrawn(text: &Text) -> Option<Finding> {
     (reference.is_of_docker_hub() && !reference.digest).then_some(finding)
 }
 
-fn broken(text: &Text, reference: &Reference<'_>) -> Option<Finding> {
+fn broken(text: &Text, reference: &ImageReference<'_>) -> Option<Finding> {
     // 3.7.0 without and with a suffix; 3.7.1 has the fix.
     let hit = reference.space == "apache" && reference.name == "kafka" && reference.numbers() == [3, 7, 0];
     hit.then(|| {

@@ -1,8 +1,8 @@
 //! The advice for a container that lacks most of its configuration: all that a single node needs.
 
 use super::node_settings::has;
-use crate::base::advice::assignments::Assignments;
-use crate::base::advice::listener_plan::{Entry, ListenerPlan};
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::advice::listener_plan::{ListenerEntry, ListenerPlan};
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 
@@ -14,7 +14,7 @@ const NUMBERS: [&str; 3] = [
 ];
 
 /// The settings that make `node` a cluster of its own. `None` if it may be meant as one of several.
-pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Assignments<'m>> {
+pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<SettingAssignments<'m>> {
     let voters: Vec<Voter<'_>> = node.voters().into_iter().flat_map(|(_, voters)| voters.iter()).collect();
     let is_alone = cx.model.nodes_of(node.process?.deployment).nth(1).is_none()
         && cx.model.copies(node) == Some(1)
@@ -48,7 +48,7 @@ pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Assignmen
         }
     }
 
-    let mut all = Assignments::of(node);
+    let mut all = SettingAssignments::of(node);
     for (key, value) in [
         ("node.id", id.to_string()),
         ("process.roles", "broker,controller".to_owned()),
@@ -67,18 +67,19 @@ pub(super) fn settings<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Assignmen
 }
 
 /// The address to advertise for a listener: that on the host if its port is published, and the name of the container otherwise.
-fn reachable(cx: &Context<'_>, node: &Node, opened: &Entry) -> Option<Entry> {
+fn reachable(cx: &Context<'_>, node: &Node, opened: &ListenerEntry) -> Option<ListenerEntry> {
     let instance = &cx.process_of(node)?.instance;
     let mut ports = instance.ports.iter().filter(|port| port.target.start == opened.port);
     match (ports.find_map(|port| port.published.filter(|range| range.start != 0)), own_name(cx, node)) {
         (None, _) if instance.ports_incomplete => None,
-        (Some(published), _) => Some(Entry::new(&opened.name, "localhost", published.start)),
-        (None, name) => Some(Entry::new(&opened.name, name.unwrap_or("localhost"), opened.port)),
+        (Some(published), _) => Some(ListenerEntry::new(&opened.name, "localhost", published.start)),
+        (None, name) => Some(ListenerEntry::new(&opened.name, name.unwrap_or("localhost"), opened.port)),
     }
 }
 
 /// The name under which other containers reach it.
 fn own_name<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m str> {
     let name = cx.process_of(node)?.name.known()?;
-    (node.stack == Stack::Container && cx.model.resolve(node, name) == Resolved::Own).then_some(name)
+    (node.stack == NetworkStack::Container && cx.model.resolve(node, name) == ResolvedHost::Own)
+        .then_some(name)
 }

@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_knowledge::spelling::is_slip;
-use kraftlint_model::Entry;
+use kraftlint_model::ImageEntrypoint;
 
 /// A variable that does not become the setting that its name suggests.
 struct Lost<'m> {
@@ -101,7 +101,7 @@ fn configured(node: &Node) -> Vec<Lost<'_>> {
 }
 
 /// `KAFKA_…` on an image with another prefix. The variables of its scripts are not Kafka keys, so [`lost`] leaves them out.
-fn plain<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
+fn plain<'m>(node: &'m Node, entry: &'m ImageEntrypoint, prefix: &str) -> Vec<Lost<'m>> {
     // Bitnami's scripts copy these to KAFKA_CFG_… too; the last one from 4.1 on.
     const COPIED: [&str; 2] = ["AUTO_CREATE_TOPICS_ENABLE", "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"];
     let is_copied = |name: &str| node.image.family() == Family::Bitnami && COPIED.contains(&name);
@@ -121,7 +121,7 @@ fn plain<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
 
 /// `kafka_cfg_listeners`, `KAFKA_CFG_NODE.ID`, `node.id`: the images only know names with their prefix, in
 /// capitals and with underscores.
-fn misspelt<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
+fn misspelt<'m>(node: &'m Node, entry: &'m ImageEntrypoint, prefix: &str) -> Vec<Lost<'m>> {
     let reads_variables = !entry.pristine || has(node, "config.providers");
     let lost = entry.rest.iter().filter_map(|v| {
         if is_property(v.name.as_str()) && !reads_variables {
@@ -141,7 +141,7 @@ fn misspelt<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>>
 
 /// Is it the name of a setting in `server.properties`?
 fn is_property(name: &str) -> bool {
-    !catalog::defs(Scope::Server, name).is_empty() || catalog::strip_listener_prefix(name).is_some()
+    !catalog::defs(ConfigScope::Server, name).is_empty() || catalog::strip_listener_prefix(name).is_some()
 }
 
 /// A variable whose name stands for a Kafka key, unless the right variable has the same value.
@@ -152,7 +152,7 @@ fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Opti
 }
 
 /// The keys without which this node certainly does not start.
-fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
+fn fatal(node: &Node, entry: &ImageEntrypoint) -> Vec<&'static str> {
     let sure = entry.pristine && entry.complete && !has(node, "zookeeper.connect");
     if sure && node.image.facts.has_no_kraft_defaults && node.incomplete.is_none() {
         return lacking(node);
@@ -241,7 +241,7 @@ fn with_fix(finding: Finding, lost: &[Lost<'_>]) -> Finding {
     }
 }
 
-fn help(image: &Facts) -> String {
+fn help(image: &ImageFacts) -> String {
     const OF_BITNAMI: &str = "Change the prefix to KAFKA_CFG_. The Bitnami image only accepts a fixed list of variables \
          without CFG_, and silently ignores the rest.";
     const USUAL: &str = "Remove CFG_ from the name. The KAFKA_CFG_ prefix only works in Bitnami's image; here, the \

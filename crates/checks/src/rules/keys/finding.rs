@@ -1,6 +1,6 @@
 //! The parts of a finding about a key: its place, its name in the text, and the edit that renames it.
 
-use super::owner::Owner;
+use super::owner::SettingsOwner;
 use crate::base::advice::key_spelling::for_own_script;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
@@ -20,7 +20,7 @@ pub(super) fn shown(setting: &Setting) -> String {
 }
 
 /// The edit that gives a setting another key, if there is one: to a property's key, or to a variable's name.
-pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<Edit> {
+pub(super) fn rename(owner: &SettingsOwner<'_>, setting: &Setting, key: &str) -> Option<Edit> {
     // It would not be read either.
     let is_overruled = key == "log.dir" && owner.settings.get("log.dirs").is_some();
     // One letter apart, but either may be meant.

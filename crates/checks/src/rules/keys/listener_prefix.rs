@@ -5,7 +5,7 @@
 
 use super::finding::{at, help_to_rename, rename, shown};
 use super::loss::meant_as;
-use super::owner::Owner;
+use super::owner::SettingsOwner;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 
@@ -14,7 +14,7 @@ const DOTTED: [(&str, &str); 2] =
     [("scram.sha.256.", "scram-sha-256."), ("scram.sha.512.", "scram-sha-512.")];
 
 /// The finding about a key with one of these prefixes, or `None` if nothing is wrong with it.
-pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     letter_case(owner, setting).or_else(|| underscores(owner, setting)).or_else(|| misspelt(owner, setting))
 }
 
@@ -30,7 +30,7 @@ fn parts(key: &str) -> (Option<&str>, Option<&str>, &str) {
     }
 }
 
-fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+fn letter_case(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();
     let upper = |name: Option<&str>| name.is_some_and(|n| n.chars().any(|c| c.is_ascii_uppercase()));
     let (listener, mechanism, own) = parts(key);
@@ -54,7 +54,7 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
 }
 
 /// A variable that writes an underscore or dash of a listener or mechanism name as a single underscore.
-fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+fn underscores(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let (node, key) = (owner.node?, setting.key());
     setting.mapped.as_ref()?;
     let mut right = key.to_owned();
@@ -79,7 +79,8 @@ fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         }
     }
     let (listener, _, own) = parts(&right);
-    let known = !catalog::defs(Scope::Server, own).is_empty() || catalog::is_of_mechanism(behind(&right));
+    let known =
+        !catalog::defs(ConfigScope::Server, own).is_empty() || catalog::is_of_mechanism(behind(&right));
     if right == key || !known {
         return None;
     }
@@ -109,18 +110,18 @@ fn behind(key: &str) -> &str {
 }
 
 /// Can a variable of this image stand for a key with underscores and dashes?
-fn has_escapes(image: &Facts, name: &str) -> bool {
+fn has_escapes(image: &ImageFacts, name: &str) -> bool {
     !image.lacks_escapes() && !name.starts_with("KAFKA_CFG_")
 }
 
 /// A misspelt key after the prefix of a listener.
-fn misspelt(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+fn misspelt(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();
     let (_, own) = catalog::strip_listener_prefix(key)?;
     if catalog::is_extra(own) {
         return None;
     }
-    let near = catalog::nearest(&[Scope::Server], own, owner.versions.bits());
+    let near = catalog::nearest(&[ConfigScope::Server], own, owner.versions.bits());
     let (near, only_case) = match near {
         // Kafka never looks for the lists of listeners behind the prefix of one.
         Some(near) if near.key.ends_with("listeners") => return None,

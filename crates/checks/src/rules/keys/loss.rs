@@ -1,13 +1,13 @@
 //! What a misplaced or unknown key was meant to do, and whether it is costly that this does not happen.
 
-use super::owner::Owner;
-use crate::base::finding::Meant;
+use super::owner::SettingsOwner;
+use crate::base::finding::IntendedValue;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::catalog::Nearest;
+use kraftlint_knowledge::kafka::catalog::NearestKey;
 
 /// What the program does instead of what the ignored setting asks for. `None` if that is harmless or unknown.
-pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
+pub(super) fn instead(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<String> {
     let wanted = setting.value.known().map(str::trim).filter(|v| !v.is_empty())?;
     let key = setting.key();
     if is_guarantee(key, wanted) {
@@ -15,8 +15,8 @@ pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
     }
     // A default that is written out asks for nothing special.
     let is_default =
-        |scope: Scope| catalog::defs(scope, key).iter().any(|def| def.default.value() == Some(wanted));
-    if Scope::ALL.into_iter().any(is_default) {
+        |scope: ConfigScope| catalog::defs(scope, key).iter().any(|def| def.default.value() == Some(wanted));
+    if ConfigScope::ALL.into_iter().any(is_default) {
         return None;
     }
     // A consumer gets every message, whatever this limit is, and it is set in the consumer's own configuration.
@@ -34,7 +34,7 @@ pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
 }
 
 /// Is it costly that Kafka does not know this key? `near` is the one that was probably meant.
-pub(super) fn by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> bool {
+pub(super) fn by_unknown(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestKey>) -> bool {
     // What people rely on, even if it is unclear which key they meant.
     const RELIED_ON: [&str; 8] =
         ["retention", "cleanup", "partitions", "dir", "dirs", "listeners", "voters", "acks"];
@@ -62,19 +62,23 @@ pub(super) fn by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nea
 }
 
 /// What the line with an unknown key was meant to set; nothing if that is unclear.
-pub(super) fn meant_by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Vec<Meant> {
+pub(super) fn meant_by_unknown(
+    owner: &SettingsOwner<'_>,
+    setting: &Setting,
+    near: Option<&NearestKey>,
+) -> Vec<IntendedValue> {
     if matches!(setting.key(), "controller.listeners" | "broker.listeners") {
         return meant_listeners(owner, setting).unwrap_or_default();
     }
     let applies =
-        |near: &&Nearest| owner.scopes.contains(&near.scope) || owner.settings.get(near.key).is_some();
+        |near: &&NearestKey| owner.scopes.contains(&near.scope) || owner.settings.get(near.key).is_some();
     Vec::from_iter(near.filter(applies).map(|near| meant_as(owner, setting, near.key)))
 }
 
 /// The value of `setting`, as one that was meant for `key`.
-pub(super) fn meant_as(owner: &Owner<'_>, setting: &Setting, key: &str) -> Meant {
+pub(super) fn meant_as(owner: &SettingsOwner<'_>, setting: &Setting, key: &str) -> IntendedValue {
     let source = if owner.settings.get(key).is_some() { key } else { inherited(key) };
-    Meant::new(key, setting.value.known(), actual(owner, source).as_deref())
+    IntendedValue::new(key, setting.value.known(), actual(owner, source).as_deref())
 }
 
 /// The key whose value applies if a listener has none of its own.
@@ -86,11 +90,15 @@ fn inherited(key: &str) -> &str {
 }
 
 /// Kafka has one list of listeners for both roles.
-fn meant_listeners(owner: &Owner<'_>, setting: &Setting) -> Option<Vec<Meant>> {
+fn meant_listeners(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Vec<IntendedValue>> {
     let all = actual(owner, "listeners")?;
     let opened: HashSet<&str> = all.split(',').map(str::trim).collect();
     let wanted = setting.value.known()?.split(',').map(str::trim);
-    Some(wanted.map(|entry| Meant::new("listeners", Some(entry), opened.get(entry).copied())).collect())
+    Some(
+        wanted
+            .map(|entry| IntendedValue::new("listeners", Some(entry), opened.get(entry).copied()))
+            .collect(),
+    )
 }
 
 /// Does the broker create these `topics` (`name:partitions:replicas`) in the same way when a client first asks for them?
@@ -117,15 +125,15 @@ fn is_size(key: &str) -> bool {
 }
 
 /// The key that has the same effect here as `key` has elsewhere.
-fn meant(owner: &Owner<'_>, key: &str) -> Option<&'static str> {
+fn meant(owner: &SettingsOwner<'_>, key: &str) -> Option<&'static str> {
     if owner.node.is_some() {
         return if is_size(key) { Some("message.max.bytes") } else { catalog::broker_default(key) };
     }
-    (key == "message.max.bytes" && owner.scopes == [Scope::Producer]).then_some("max.request.size")
+    (key == "message.max.bytes" && owner.scopes == [ConfigScope::Producer]).then_some("max.request.size")
 }
 
 /// The value that applies without the setting.
-fn actual(owner: &Owner<'_>, key: &str) -> Option<String> {
+fn actual(owner: &SettingsOwner<'_>, key: &str) -> Option<String> {
     let Some(node) = owner.node else {
         let set = owner.settings.get(key).map(|s| s.value.known());
         let default = || catalog::defs(*owner.scopes.first()?, key).last()?.default.value();

@@ -2,22 +2,22 @@
 
 use super::finding::{at, shown};
 use super::loss;
-use super::owner::Owner;
+use super::owner::SettingsOwner;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
 
-pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();
-    let known = |scope: Scope| !catalog::defs(scope, key).is_empty();
-    let scopes: Vec<Scope> = Scope::ALL.into_iter().filter(|s| known(*s)).collect();
+    let known = |scope: ConfigScope| !catalog::defs(scope, key).is_empty();
+    let scopes: Vec<ConfigScope> = ConfigScope::ALL.into_iter().filter(|s| known(*s)).collect();
     let kind = match scopes.as_slice() {
         [] => return None,
-        [Scope::Server] => "server",
-        [Scope::Topic] => "topic",
-        [Scope::Producer] => "producer",
-        [Scope::Consumer] => "consumer",
-        [Scope::Server, Scope::Topic] => "server or topic",
-        scopes if scopes.contains(&Scope::Server) => "server",
+        [ConfigScope::Server] => "server",
+        [ConfigScope::Topic] => "topic",
+        [ConfigScope::Producer] => "producer",
+        [ConfigScope::Consumer] => "consumer",
+        [ConfigScope::Server, ConfigScope::Topic] => "server or topic",
+        scopes if scopes.contains(&ConfigScope::Server) => "server",
         _ => "client",
     };
     let name = &setting.name;

@@ -2,7 +2,7 @@
 
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
-use kraftlint_model::Loaded;
+use kraftlint_model::LoadedModel;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_early());
@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Makes hints of the findings about clusters that were formatted with the `earlier` files, and are being upgraded.
-pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &Loaded) {
+pub(crate) fn allow_upgrades(found: &mut [Finding], earlier: &Model, now: &LoadedModel) {
     let pairs = std::cell::LazyCell::new(|| kraftlint_model::diff::change::pair(earlier, &now.model));
     for finding in found.iter_mut().filter(|finding| finding.code == Code::KL508) {
         let Some(cluster) = finding.cluster.and_then(|at| now.clusters.get(at)) else { continue };

@@ -3,9 +3,9 @@
 use crate::base::prelude::*;
 
 /// The program whose settings are checked.
-pub(super) struct Owner<'m> {
+pub(super) struct SettingsOwner<'m> {
     pub(super) what: &'static str,
-    pub(super) scopes: &'static [Scope],
+    pub(super) scopes: &'static [ConfigScope],
     pub(super) versions: VersionSet,
     pub(super) node: Option<&'m Node>,
     pub(super) settings: &'m KafkaSettings,
@@ -18,7 +18,7 @@ pub(super) struct Owner<'m> {
 /// True for a node that certainly runs in KRaft mode.
 pub(super) fn runs_kraft(node: &Node) -> bool {
     match node.lookup("process.roles") {
-        Lookup::Set(setting) => setting.value.known().is_some_and(|roles| !roles.trim().is_empty()),
+        SettingLookup::Set(setting) => setting.value.known().is_some_and(|roles| !roles.trim().is_empty()),
         _ => false,
     }
 }

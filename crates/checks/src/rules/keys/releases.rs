@@ -3,7 +3,7 @@
 //! The catalog says which releases know a key; the table of key changes says why it was removed and what replaces it.
 
 use super::finding::{at, rename, shown};
-use super::owner::{Owner, runs_kraft};
+use super::owner::{SettingsOwner, runs_kraft};
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::catalog::{ChangeKind, KeyChange};
@@ -11,7 +11,7 @@ use kraftlint_knowledge::kafka::catalog::{ChangeKind, KeyChange};
 /// What a server does with an unknown key.
 const IGNORED: &str = "Kafka silently ignores unknown keys.";
 
-pub(super) fn judge(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
+pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     let key = setting.key();
     if owner.versions.within(known) {
         return deprecated(owner, setting);
@@ -31,21 +31,21 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> 
 /// True for a key that was removed before the first release in the catalog.
 pub(super) fn is_ancient(key: &str) -> bool {
     // A prefix stands for keys that existed; this may not be one of them.
-    change(Scope::Server, key, ChangeKind::Gone).is_some_and(|change| change.key == key)
+    change(ConfigScope::Server, key, ChangeKind::Gone).is_some_and(|change| change.key == key)
 }
 
 /// The finding about such a key.
-pub(super) fn judge_ancient(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+pub(super) fn judge_ancient(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     // The scripts of an unknown image may read it.
     let unknown_image = owner.node.is_some_and(|n| n.image.facts.is_unknown() && n.process.is_some());
     if unknown_image || owner.versions.is_empty() { None } else { removed(owner, setting, VersionSet::NONE) }
 }
 
-fn change(scope: Scope, key: &str, kind: ChangeKind) -> Option<&'static KeyChange> {
+fn change(scope: ConfigScope, key: &str, kind: ChangeKind) -> Option<&'static KeyChange> {
     catalog::key_changes(scope, key).find(|change| change.kind == kind)
 }
 
-fn removed(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
+fn removed(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     let key = setting.key();
     let sure = !owner.versions.meets(known);
     // Without a value nothing is lost.
@@ -84,7 +84,7 @@ fn removed(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Fi
     Some(renamed(owner, setting, change, finding))
 }
 
-fn deprecated(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+fn deprecated(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();
     let in_kraft = owner.node.is_some_and(runs_kraft);
     let scope = *owner.scopes.iter().find(|scope| catalog::known_in(**scope, key) != 0)?;
@@ -106,7 +106,7 @@ fn deprecated(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     Some(renamed(owner, setting, change, finding))
 }
 
-fn not_yet(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
+fn not_yet(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> Option<Finding> {
     // Confluent Server gets some keys before Apache Kafka does.
     let ahead = owner.node.is_some_and(|n| n.image.facts.has_own_keys);
     let sure = !owner.versions.meets(known);
@@ -146,7 +146,12 @@ fn help(first: &str, change: Option<&KeyChange>) -> String {
     }
 }
 
-fn renamed(owner: &Owner<'_>, setting: &Setting, change: Option<&KeyChange>, finding: Finding) -> Finding {
+fn renamed(
+    owner: &SettingsOwner<'_>,
+    setting: &Setting,
+    change: Option<&KeyChange>,
+    finding: Finding,
+) -> Finding {
     let Some(key) = change.and_then(KeyChange::renamed) else { return finding };
     match rename(owner, setting, key) {
         Some(edit) => {

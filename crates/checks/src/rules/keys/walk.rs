@@ -3,15 +3,15 @@
 //!
 //! One walk over all settings, because the checks share the look-up. Keys of plugins and settings of the image are not reported.
 
-use super::owner::Owner;
+use super::owner::SettingsOwner;
 use super::{config_provider, listener_prefix, misplaced_key, releases, unknown_key, zookeeper_key};
 use crate::base::prelude::*;
 
 pub(super) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let owner = Owner {
+    let owner = SettingsOwner {
         what: "server",
-        scopes: &[Scope::Server],
+        scopes: &[ConfigScope::Server],
         // Before 3.0, Kafka still reads the keys that 3.0 removed.
         versions: if node.is_early() { VersionSet::NONE } else { node.versions },
         node: Some(node),
@@ -25,25 +25,30 @@ pub(super) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 /// What a client's keys mean does not depend on its cluster, so these findings name none.
 pub(super) fn of_clients(cx: &WholeRun<'_>, out: &mut Sink) {
     for client in &cx.model.clients {
-        let (what, scopes): (_, &[Scope]) = match client.kind {
-            ClientKind::Producer => ("producer", &[Scope::Producer]),
-            ClientKind::Consumer => ("consumer", &[Scope::Consumer]),
+        let (what, scopes): (_, &[ConfigScope]) = match client.kind {
+            ClientKind::Producer => ("producer", &[ConfigScope::Producer]),
+            ClientKind::Consumer => ("consumer", &[ConfigScope::Consumer]),
             // A file for command-line tools serves every kind of client.
-            ClientKind::Admin => ("client", &[Scope::Admin, Scope::Producer, Scope::Consumer]),
+            ClientKind::Admin => {
+                ("client", &[ConfigScope::Admin, ConfigScope::Producer, ConfigScope::Consumer])
+            }
             ClientKind::Service => continue,
         };
         let (settings, versions) = (&client.settings, VersionSet::all());
         let is_incomplete = client.incomplete.is_some();
-        walk(&Owner { what, scopes, versions, node: None, settings, is_incomplete, is_told: false }, out);
+        walk(
+            &SettingsOwner { what, scopes, versions, node: None, settings, is_incomplete, is_told: false },
+            out,
+        );
     }
 }
 
-fn walk(owner: &Owner<'_>, out: &mut Sink) {
+fn walk(owner: &SettingsOwner<'_>, out: &mut Sink) {
     let mut for_zookeeper = Vec::new();
     for setting in owner.settings.iter() {
         out.extend(config_provider::judge(owner, setting));
         let key = setting.key();
-        if key.is_empty() || key.has_hole() || setting.origin == Origin::Image {
+        if key.is_empty() || key.has_hole() || setting.origin == SettingOrigin::Image {
             continue;
         }
         let is_server = owner.node.is_some();

@@ -4,17 +4,17 @@
 //! KL104 and KL603 report that.
 
 use super::finding::{at, shown};
-use super::owner::{Owner, runs_kraft};
+use super::owner::{SettingsOwner, runs_kraft};
 use super::releases;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::catalog::ChangeKind;
 
 /// True for a key that KL507 reports.
 pub(super) fn is_one(key: &str) -> bool {
-    catalog::key_changes(Scope::Server, key).any(|change| change.kind == ChangeKind::ZooKeeper)
+    catalog::key_changes(ConfigScope::Server, key).any(|change| change.kind == ChangeKind::ZooKeeper)
 }
 
-pub(super) fn judge(owner: &Owner<'_>, settings: &[&Setting]) -> Option<Finding> {
+pub(super) fn judge(owner: &SettingsOwner<'_>, settings: &[&Setting]) -> Option<Finding> {
     let node = owner.node?;
     if settings.is_empty() || !ignores_zookeeper(node) {
         return None;
@@ -32,8 +32,8 @@ pub(super) fn judge(owner: &Owner<'_>, settings: &[&Setting]) -> Option<Finding>
         n => format!("{} and {} for ZooKeeper have no effect", shown(first), count(n, "more setting")),
     };
     let message = format!("{what}: a node in KRaft mode does not use ZooKeeper");
-    let why =
-        catalog::key_changes(Scope::Server, first.key()).find(|change| change.kind == ChangeKind::ZooKeeper);
+    let why = catalog::key_changes(ConfigScope::Server, first.key())
+        .find(|change| change.kind == ChangeKind::ZooKeeper);
     let why = why.map_or(String::new(), |change| format!("{}. ", releases::capital(change.why)));
     // A migration was asked for, but the node starts an empty cluster.
     let loses_migration = node.versions.within(VersionSet::since((4, 0, 0))) && migrates(node);
@@ -61,8 +61,10 @@ fn ignores_zookeeper(node: &Node) -> bool {
 /// True for a node that is, or may be, set to migrate.
 fn migrates(node: &Node) -> bool {
     match node.lookup("zookeeper.metadata.migration.enable") {
-        Lookup::Set(setting) => setting.value.known().is_none_or(|v| !v.trim().eq_ignore_ascii_case("false")),
-        Lookup::Unknown(gap) => gap.is_some(),
+        SettingLookup::Set(setting) => {
+            setting.value.known().is_none_or(|v| !v.trim().eq_ignore_ascii_case("false"))
+        }
+        SettingLookup::Unknown(gap) => gap.is_some(),
         _ => false,
     }
 }

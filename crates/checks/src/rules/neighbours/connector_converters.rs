@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // A ConfigMap or a script may set the URL.
         if let Some(lacking) = &neighbour.code.without_registry
-            && !cx.model.is_in_doubt(neighbour, Aspect::Settings, "schema.registry.url")
+            && !cx.model.is_in_doubt(neighbour, DoubtAspect::Settings, "schema.registry.url")
         {
             out.push(of_spring(lacking));
         }

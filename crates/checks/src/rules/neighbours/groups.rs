@@ -2,10 +2,10 @@
 
 use crate::base::lookups::beside::{beside, of_absent_brokers, servers};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::{Group, karapace};
+use kraftlint_knowledge::neighbour::{WorkerGroup, karapace};
 
 /// Two programs that can be members of one kind of group, if both run at the same time.
-pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Group); 2]> {
+pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static WorkerGroup); 2]> {
     let mut together = Groups::default();
     for neighbour in beside(cx).chain(of_absent_brokers(cx)).filter(|n| !is_proxy(cx, n)) {
         let Some(group) = &neighbour.program.group else { continue };

@@ -3,18 +3,20 @@
 use super::unread_login_setting::{is_misspelt, lookalike};
 use crate::base::lookups::beside::{may_get_elsewhere, may_get_more_variables};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::login::{Login, Own, Used};
-use kraftlint_knowledge::neighbour::{Scheme, connect, fits};
-use kraftlint_model::Link;
+use kraftlint_knowledge::neighbour::login::{LoginKeys, LoginPart, OwnLoginKeys};
+use kraftlint_knowledge::neighbour::{SchemeHandling, connect, fits};
+use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
             match &link.connection.login {
-                Login::Own(own) if !neighbour.has_other_files && !may_get_more_variables(cx, neighbour) => {
+                LoginKeys::Own(own)
+                    if !neighbour.has_other_files && !may_get_more_variables(cx, neighbour) =>
+                {
                     out.extend(switched_off(neighbour, &link, own))
                 }
-                Login::Kafka(prefixes) => {
+                LoginKeys::Kafka(prefixes) => {
                     out.extend(without_protocol(neighbour, &link, prefixes));
                     out.extend(without_login(cx, neighbour, &link, prefixes));
                     out.extend(
@@ -33,7 +35,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The program needs a switch, which is not set. If it is set to false, that is on purpose.
-fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Finding> {
+fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
     let is_unset = |key: &str| !key.is_empty() && neighbour.get(&format!("{}{key}", link.base)).is_none();
     // Vector's `librdkafka_options` can set the protocol instead of a switch.
     if neighbour.settings.iter().any(|s| {
@@ -77,13 +79,20 @@ fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Findin
     out
 }
 
-fn without(neighbour: &Neighbour, link: &Link<'_>, set: &Setting, switch: &str, effect: &str) -> Finding {
+fn without(
+    neighbour: &Neighbour,
+    link: &NeighbourConnection<'_>,
+    set: &Setting,
+    switch: &str,
+    effect: &str,
+) -> Finding {
     let switch = format!("{}{switch}", link.base);
-    let name = match set.mapped.is_some() && !neighbour.program.takes_options && set.origin != Origin::File {
-        true => neighbour.program.variable(&switch),
-        false if neighbour.program.takes_options => format!("--{switch}"),
-        false => switch,
-    };
+    let name =
+        match set.mapped.is_some() && !neighbour.program.takes_options && set.origin != SettingOrigin::File {
+            true => neighbour.program.variable(&switch),
+            false if neighbour.program.takes_options => format!("--{switch}"),
+            false => switch,
+        };
     let message = format!("{} {effect}, because {name} is not set", neighbour.title());
     let advice = if name.starts_with("--") {
         format!("Add {name}, without a value.")
@@ -97,9 +106,13 @@ fn without(neighbour: &Neighbour, link: &Link<'_>, set: &Setting, switch: &str, 
 }
 
 /// A Kafka client has a login, but uses PLAINTEXT, which is the default.
-fn without_protocol(neighbour: &Neighbour, link: &Link<'_>, prefixes: &[&str]) -> Option<Finding> {
+fn without_protocol(
+    neighbour: &Neighbour,
+    link: &NeighbourConnection<'_>,
+    prefixes: &[&str],
+) -> Option<Finding> {
     const LOGIN: [&str; 4] = ["sasl.jaas.config", "sasl.username", "sasl.plain.username", "sasl.password"];
-    if !matches!(neighbour.credentials_of(link).protocol, Used::Default(_)) {
+    if !matches!(neighbour.credentials_of(link).protocol, LoginPart::Default(_)) {
         return None;
     }
     let get =
@@ -148,16 +161,16 @@ fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding>
 fn without_login(
     cx: &WholeRun<'_>,
     neighbour: &Neighbour,
-    link: &Link<'_>,
+    link: &NeighbourConnection<'_>,
     prefixes: &[&str],
 ) -> Option<Finding> {
     let read = neighbour.program.java_options;
-    let Used::Set(protocol) = neighbour.credentials_of(link).protocol else { return None };
+    let LoginPart::Set(protocol) = neighbour.credentials_of(link).protocol else { return None };
     let key = |prefix: &str| format!("{}{prefix}sasl.jaas.config", link.base);
     let is_certain = neighbour.is_complete && neighbour.is_started_by_image;
     // Only Fluent Bit uses librdkafka, and Karapace a library for Python.
     let is_java = prefixes.iter().all(|prefix| !prefix.starts_with("rdkafka"))
-        && neighbour.program.scheme != Scheme::Unknown;
+        && neighbour.program.scheme != SchemeHandling::Unknown;
     if !is_certain
         || !is_java
         || neighbour.login_file.is_some()
@@ -206,13 +219,13 @@ fn without_login(
 }
 
 /// A worker with a whole login, and half of one for its producers or consumers. Each connector may bring the rest.
-fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Finding> {
+fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &NeighbourConnection<'_>) -> Option<Finding> {
     if !connect::is_worker(worker.program) || worker.credentials_of(main).user.known().is_none() {
         return None;
     }
 
     let found = worker.links().filter(|link| link.connection.who.is_some()).find_map(|link| {
-        let Login::Kafka(prefixes) = link.connection.login else { return None };
+        let LoginKeys::Kafka(prefixes) = link.connection.login else { return None };
         without_protocol(worker, &link, prefixes).or_else(|| without_login(cx, worker, &link, prefixes))
     })?;
     if worker.get("connector.client.config.override.policy").is_some()
@@ -231,8 +244,8 @@ fn is_overridden(cx: &WholeRun<'_>, worker: &Neighbour, part: &str) -> bool {
 }
 
 /// A worker has a login for its producers or its consumers, and runs a connector that needs the other one.
-fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Finding> {
-    let Used::Set(protocol) = worker.credentials_of(main).protocol else { return None };
+fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &NeighbourConnection<'_>) -> Option<Finding> {
+    let LoginPart::Set(protocol) = worker.credentials_of(main).protocol else { return None };
     if !connect::is_worker(worker.program) || protocol.value.eq_ignore_ascii_case("PLAINTEXT") {
         return None;
     }
@@ -273,14 +286,17 @@ fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Opti
 }
 
 /// The program itself logs in, but none of the clients inside it that have settings of their own.
-fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Option<Finding> {
+fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &NeighbourConnection<'_>) -> Option<Finding> {
     let own = neighbour.credentials_of(main);
-    let Used::Set(protocol) = &own.protocol else { return None };
+    let LoginPart::Set(protocol) = &own.protocol else { return None };
     if protocol.value.eq_ignore_ascii_case("PLAINTEXT") {
         return None;
     }
-    let inner: Vec<Link<'_>> = neighbour.links().filter(|link| link.connection.who.is_some()).collect();
-    let is_plain = |link: &Link<'_>| matches!(neighbour.credentials_of(link).protocol, Used::Default(_));
+    let inner: Vec<NeighbourConnection<'_>> =
+        neighbour.links().filter(|link| link.connection.who.is_some()).collect();
+    let is_plain = |link: &NeighbourConnection<'_>| {
+        matches!(neighbour.credentials_of(link).protocol, LoginPart::Default(_))
+    };
     // They may ask another listener, and each connector may have a login of its own.
     let asks_elsewhere = ["producer.bootstrap.servers", "consumer.bootstrap.servers"]
         .iter()
@@ -297,7 +313,7 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Opt
     let names: Vec<String> = inner
         .iter()
         .filter_map(|link| {
-            let Login::Kafka(prefixes) = &link.connection.login else { return None };
+            let LoginKeys::Kafka(prefixes) = &link.connection.login else { return None };
             let key = format!("{}security.protocol", prefixes.last()?);
             Some(if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key })
         })

@@ -4,7 +4,7 @@ use crate::base::lookups::beside::beside;
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::KAFKA_EXPORTER;
-use kraftlint_model::Scrape;
+use kraftlint_model::ScrapeTarget;
 
 /// A program that asks for metrics.
 struct Caller<'m> {
@@ -45,7 +45,7 @@ fn of_scrape<'m>(
     cx: &Context<'m>,
     at: ProcessRef,
     process: &'m Process,
-    scrape: &'m Scrape,
+    scrape: &'m ScrapeTarget,
 ) -> Option<Finding> {
     let (name, place) = (process.name.as_str(), scrape.address.slice());
     let (host, port) = place.as_str().rsplit_once(':')?;
@@ -53,8 +53,8 @@ fn of_scrape<'m>(
     let caller = Caller { name, process: at, place, key: "targets", port, is_http: scrape.is_http };
     let mut brokers = cx.nodes_near(process.file).filter(|n| n.is_broker() && n.process.is_some());
     let (mut found, node) = match cx.model.resolve_from(Some(at), host) {
-        Resolved::Node(node) => (finding(cx, &caller, node)?, node),
-        Resolved::Own if cx.model.has_own_container(at) => brokers
+        ResolvedHost::Node(node) => (finding(cx, &caller, node)?, node),
+        ResolvedHost::Own if cx.model.has_own_container(at) => brokers
             .find_map(|node| Some((itself(cx, name, place, port, node)?, node)))
             .or_else(|| exporter(cx, at, place, port).zip(cx.model.nodes_of(at.deployment).next()))?,
         _ => return None,
@@ -66,7 +66,7 @@ fn of_scrape<'m>(
 /// The program looks for the broker's metrics in its own container.
 fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node) -> Option<Finding> {
     let inside = match cx.model.through(node, port) {
-        Through::To(_, target) => target,
+        HostPortTarget::To(_, target) => target,
         _ => port,
     };
     let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
@@ -125,7 +125,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
             let host = place.as_str().trim();
             let (whose, effect) = match cx.model.resolve_from(Some(caller.process), host) {
                 _ if address::is_loopback(host) || host == "0.0.0.0" => (format!("{name} itself"), format!("There are no metrics: `Connection refused to host: {host}`.")),
-                Resolved::Node(other) if other.at != node.at && cx.process_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
+                ResolvedHost::Node(other) if other.at != node.at && cx.process_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
                 _ => return None,
             };
             Some(

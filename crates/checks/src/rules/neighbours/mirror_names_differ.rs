@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::neighbour::mirror_maker;
-use kraftlint_model::Link;
+use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
@@ -25,8 +25,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// A flow that is enabled: `a->b`.
 struct Flow<'n> {
-    from: Link<'n>,
-    to: Link<'n>,
+    from: NeighbourConnection<'n>,
+    to: NeighbourConnection<'n>,
 }
 
 fn flows(mirror: &Neighbour) -> Vec<Flow<'_>> {
@@ -36,7 +36,7 @@ fn flows(mirror: &Neighbour) -> Vec<Flow<'_>> {
     enabled.filter_map(|(from, to)| Some(Flow { from: link(from.trim())?, to: link(to.trim())? })).collect()
 }
 
-fn name<'n>(link: &Link<'n>) -> &'n str {
+fn name<'n>(link: &NeighbourConnection<'n>) -> &'n str {
     link.base.trim_end_matches('.')
 }
 
@@ -84,7 +84,7 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Fin
 }
 
 /// Do both connect to one cluster? A plain name such as `kafka` can be another host on each machine.
-fn is_same(a: &Link<'_>, b: &Link<'_>, is_near: bool) -> bool {
+fn is_same(a: &NeighbourConnection<'_>, b: &NeighbourConnection<'_>, is_near: bool) -> bool {
     let known = |text: &kraftlint_reading::text::Text| -> Vec<String> {
         let entries = list::filled(text.slice()).filter_map(|entry| {
             let address = address::host_port(entry)?;

@@ -8,11 +8,11 @@ use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::connect::{self, has_own_clients};
 
 /// Settings that people give to a worker for the sake of its connectors. Without a prefix, they only reach the worker's own topics.
-const FOR_CONNECTORS: [(Scope, &str); 4] = [
-    (Scope::Producer, "max.request.size"),
-    (Scope::Consumer, "max.poll.records"),
-    (Scope::Consumer, "max.poll.interval.ms"),
-    (Scope::Consumer, "auto.offset.reset"),
+const FOR_CONNECTORS: [(ConfigScope, &str); 4] = [
+    (ConfigScope::Producer, "max.request.size"),
+    (ConfigScope::Consumer, "max.poll.records"),
+    (ConfigScope::Consumer, "max.poll.interval.ms"),
+    (ConfigScope::Consumer, "auto.offset.reset"),
 ];
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn of_worker(worker: &Neighbour, kind: Scope, key: &str) -> Option<Finding> {
+fn of_worker(worker: &Neighbour, kind: ConfigScope, key: &str) -> Option<Finding> {
     let right = format!("{}.{key}", kind.name());
     let setting = worker.get(key)?;
     if worker.get(&right).is_some() || worker.has_other_files {
@@ -44,7 +44,8 @@ fn of_connector(connector: &Connector) -> Option<Finding> {
     connector.class.known().filter(|class| !has_own_clients(class))?;
     let mut ignored = connector.settings.members.iter().filter_map(|(key, _)| {
         let (prefix, rest) = key.as_str().split_once('.')?;
-        let kind = [Scope::Producer, Scope::Consumer].into_iter().find(|kind| kind.name() == prefix)?;
+        let kind =
+            [ConfigScope::Producer, ConfigScope::Consumer].into_iter().find(|kind| kind.name() == prefix)?;
         let right = format!("{prefix}.override.{rest}");
         let is_ignored = !catalog::defs(kind, rest).is_empty() && connector.settings.get(&right).is_none();
         is_ignored.then_some((key, right))

@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::jaas;
-use kraftlint_knowledge::neighbour::login::{Login, Used};
+use kraftlint_knowledge::neighbour::login::{LoginKeys, LoginPart};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.neighbours.iter().filter_map(of_program));
@@ -17,11 +17,12 @@ fn of_program(neighbour: &Neighbour) -> Option<Finding> {
     let file = neighbour.login_file.as_ref()?;
     // With a login of its own, the program does not need the file.
     let needs_it = neighbour.links().any(|link| {
-        let Login::Kafka(prefixes) = &link.connection.login else { return false };
+        let LoginKeys::Kafka(prefixes) = &link.connection.login else { return false };
         let has_own =
             prefixes.iter().any(|p| neighbour.get(&format!("{}{p}sasl.jaas.config", link.base)).is_some());
         let protocol = neighbour.credentials_of(&link).protocol;
-        !has_own && matches!(protocol, Used::Set(by) if by.value.to_ascii_uppercase().starts_with("SASL"))
+        !has_own
+            && matches!(protocol, LoginPart::Set(by) if by.value.to_ascii_uppercase().starts_with("SASL"))
     });
     let (names, at) = names(file)?;
     (needs_it && !names.iter().any(|name| name == "KafkaClient")).then(|| {

@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 beside.any(|n| n.get("spring.kafka.bootstrap-servers").is_some())
                     || cx.model.is_in_doubt(
                         client,
-                        Aspect::Settings,
+                        DoubtAspect::Settings,
                         "spring.kafka.properties.bootstrap.servers",
                     )
             };

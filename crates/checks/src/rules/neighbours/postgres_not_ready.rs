@@ -39,7 +39,7 @@ fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m
     }
 
     let image = database.image.as_ref()?;
-    let reference = Reference::parse(image.as_str());
+    let reference = ImageReference::parse(image.as_str());
     let is_official = reference.name == "postgres" && matches!(reference.space, "" | "library" | "docker.io");
     is_official.then_some((database, image))
 }
@@ -79,7 +79,8 @@ fn without_level(
     let is_set = texts.any(|text| contains_any(text.as_str(), &["wal_level", "wal-level", "config_file"]));
     if !is_plain
         || !is_off
-            && (is_set || cx.model.is_in_doubt(connector.worker?.deployment, Aspect::Settings, "wal_level"))
+            && (is_set
+                || cx.model.is_in_doubt(connector.worker?.deployment, DoubtAspect::Settings, "wal_level"))
     {
         return None;
     }

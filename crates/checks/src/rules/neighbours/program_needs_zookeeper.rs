@@ -3,7 +3,7 @@
 use crate::base::lookups::beside::beside;
 use crate::base::lookups::links::hosts;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::{Parser, ZooKeeper, login};
+use kraftlint_knowledge::neighbour::{PropertiesParser, ZooKeeper, login};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_kraft = |node: &kraftlint_model::Node| {
@@ -61,7 +61,7 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Fi
     };
 
     // The table's advice is about containers and variables, so it does not fit a file.
-    let is_file = neighbour.process.is_none() && neighbour.program.parser == Parser::Java;
+    let is_file = neighbour.process.is_none() && neighbour.program.parser == PropertiesParser::Java;
     let help = match neighbour.program.connections.first() {
         Some(connection) if is_file => format!(
             "A KRaft cluster has no ZooKeeper. Remove it, and set {} to the brokers' address.",
@@ -79,8 +79,8 @@ fn may_have_zookeeper(cx: &Context<'_>, neighbour: &Neighbour, setting: Option<&
     if let Some(setting) = setting {
         return hosts(&setting.value).any(|host| {
             match host.as_deref().map(|h| cx.model.resolve_from(neighbour.process, h)) {
-                Some(Resolved::Outside(host)) => host.contains(['.', ':']),
-                Some(Resolved::Node(_) | Resolved::Own) => false,
+                Some(ResolvedHost::Outside(host)) => host.contains(['.', ':']),
+                Some(ResolvedHost::Node(_) | ResolvedHost::Own) => false,
                 _ => true,
             }
         });

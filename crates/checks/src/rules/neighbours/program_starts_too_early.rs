@@ -1,7 +1,7 @@
 //! KL827: a program that ends if Kafka does not answer yet, beside a broker that starts at the same time.
 
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Dependency;
+use kraftlint_reading::compose::ServiceDependency;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen: HashSet<ProcessRef> = HashSet::default();
@@ -57,7 +57,8 @@ fn finding(
 
 /// Does nothing wait for the broker, and nothing start the program again?
 fn ends_for_good(process: &Process) -> bool {
-    let waits = |d: &Dependency| d.condition.as_ref().is_some_and(|c| c.known() != Some("service_started"));
+    let waits =
+        |d: &ServiceDependency| d.condition.as_ref().is_some_and(|c| c.known() != Some("service_started"));
     let script = process.actions();
     let restarts =
         process.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));

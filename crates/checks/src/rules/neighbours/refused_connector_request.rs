@@ -4,11 +4,11 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::connect;
-use kraftlint_knowledge::script::{Envelope, Request};
+use kraftlint_knowledge::script::{ConnectRequest, ConnectorJsonShape};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // `None` if several have the name.
-    let mut files: HashMap<&str, Option<Envelope>> = HashMap::default();
+    let mut files: HashMap<&str, Option<ConnectorJsonShape>> = HashMap::default();
     for connector in &cx.model.connectors {
         let name = path::file_name(cx.sources.name(connector.class.file()));
         files.entry(name).and_modify(|only| *only = None).or_insert(connector.envelope);
@@ -27,9 +27,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The body of the request, if it is a connector.
 fn body(
     sender: Option<&Process>,
-    request: &Request,
-    files: &HashMap<&str, Option<Envelope>>,
-) -> Option<Envelope> {
+    request: &ConnectRequest,
+    files: &HashMap<&str, Option<ConnectorJsonShape>>,
+) -> Option<ConnectorJsonShape> {
     let mounts = sender.iter().flat_map(|process| &process.mounts);
     // A mount may give the file another name.
     let on_host =
@@ -42,7 +42,7 @@ fn body(
     }
 }
 
-fn without_type(request: &Request) -> Option<Finding> {
+fn without_type(request: &ConnectRequest) -> Option<Finding> {
     request.lacks_type.then(|| {
         Finding::at(Code::KL881, request.url.slice(), "this request does not declare its body as JSON")
             .label("has no Content-Type")
@@ -51,7 +51,7 @@ fn without_type(request: &Request) -> Option<Finding> {
 }
 
 /// POST creates a connector from its name and `config`. PUT takes the settings alone.
-fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Finding> {
+fn wrong_form(request: &ConnectRequest, body: Option<ConnectorJsonShape>) -> Option<Finding> {
     const CREATE: &str = "POST to /connectors";
     const SET: &str = "PUT to /connectors/NAME/config";
     let method = request.method.as_ref().map_or(Some("POST"), |method| method.known())?;

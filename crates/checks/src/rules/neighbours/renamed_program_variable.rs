@@ -1,14 +1,14 @@
 //! KL823: a variable that this release of a program no longer reads, because it has another name.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::release::Releases;
-use kraftlint_knowledge::neighbour::{Renamed, connect};
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
+use kraftlint_knowledge::neighbour::{RenamedVariables, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let Some(process) = neighbour.process.and_then(|at| cx.model.process(at)) else { continue };
         out.extend(of_connector(cx, neighbour));
-        let gone = |renamed: &&Renamed| renamed.releases.has(&neighbour.release) == Some(true);
+        let gone = |renamed: &&RenamedVariables| renamed.releases.has(&neighbour.release) == Some(true);
         let renamed = neighbour.program.renamed.iter().filter(gone);
         out.extend(renamed.filter_map(|renamed| {
             finding(neighbour, process, renamed).or_else(|| in_file(neighbour, renamed))
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The settings of a connector that is written for release 1 of Debezium, but runs in a later one.
 fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
     let is_new = neighbour.program.name == connect::DEBEZIUM.name
-        && Releases::since(&[2]).has(&neighbour.release) == Some(true);
+        && ReleaseRange::since(&[2]).has(&neighbour.release) == Some(true);
     let own =
         cx.model.connectors.iter().filter(|c| is_new && c.worker.is_some() && c.worker == neighbour.process);
     let mut old = own.flat_map(Connector::old_settings);
@@ -39,10 +39,11 @@ fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
 }
 
 /// The same setting in the program's own file, where it stops the program.
-fn in_file(neighbour: &Neighbour, renamed: &Renamed) -> Option<Finding> {
+fn in_file(neighbour: &Neighbour, renamed: &RenamedVariables) -> Option<Finding> {
     let key = |name: &str| name.to_lowercase().replace('_', ".");
     let (from, to) = (key(renamed.from), key(renamed.to));
-    let is_old = |s: &&Setting| s.origin == Origin::File && s.key().starts_with(&from) && from.ends_with('.');
+    let is_old =
+        |s: &&Setting| s.origin == SettingOrigin::File && s.key().starts_with(&from) && from.ends_with('.');
     let old = neighbour.settings.iter().find(is_old)?;
     let message = format!("{} does not know {}", neighbour.title(), from.trim_end_matches('.'));
     let (when, other) = if is_ahead(renamed) { ("still", "a newer") } else { ("now", "an older") };
@@ -56,11 +57,11 @@ fn in_file(neighbour: &Neighbour, renamed: &Renamed) -> Option<Finding> {
 }
 
 /// Is it the name that only later releases read?
-fn is_ahead(renamed: &Renamed) -> bool {
+fn is_ahead(renamed: &RenamedVariables) -> bool {
     renamed.releases.has(&[u32::MAX]) == Some(false)
 }
 
-fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Option<Finding> {
+fn finding(neighbour: &Neighbour, process: &Process, renamed: &RenamedVariables) -> Option<Finding> {
     let new = |name: &str| match renamed.from.ends_with('_') {
         true => Some(format!("{}{}", renamed.to, name.strip_prefix(renamed.from)?)),
         false => (name == renamed.from).then(|| renamed.to.to_owned()),

@@ -1,8 +1,8 @@
 //! KL817: `PLAINTEXT://kafka:9092` for a program that does not accept a scheme there.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::Scheme;
-use kraftlint_model::Link;
+use kraftlint_knowledge::neighbour::SchemeHandling;
+use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
@@ -17,19 +17,24 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn judge(neighbour: &Neighbour, link: &Link<'_>, scheme: Slice<'_>, prefix: Slice<'_>) -> Option<Finding> {
+fn judge(
+    neighbour: &Neighbour,
+    link: &NeighbourConnection<'_>,
+    scheme: Slice<'_>,
+    prefix: Slice<'_>,
+) -> Option<Finding> {
     let (name, title) = (scheme.known()?, neighbour.title());
     let setting = link.servers.name.as_str();
     let (message, label, help) = match neighbour.program.scheme {
-        Scheme::Skipped | Scheme::Unknown => return None,
-        Scheme::Invalid => (
+        SchemeHandling::Skipped | SchemeHandling::Unknown => return None,
+        SchemeHandling::Invalid => (
             format!("{title} does not accept the scheme {name}:// in {setting}"),
             "only Kafka's own clients accept a scheme".to_owned(),
             "The client treats the scheme as part of the address, so it never connects. Write only host and \
              port, such as `kafka:9092`."
                 .to_owned(),
         ),
-        Scheme::MustMatch => {
+        SchemeHandling::MustMatch => {
             let credentials = neighbour.credentials_of(link);
             let protocol = credentials.protocol.known()?;
             // One address that it keeps is enough.
@@ -50,7 +55,7 @@ fn judge(neighbour: &Neighbour, link: &Link<'_>, scheme: Slice<'_>, prefix: Slic
     };
 
     let fix = match neighbour.program.scheme {
-        Scheme::Invalid => Fix::replace(prefix, ""),
+        SchemeHandling::Invalid => Fix::replace(prefix, ""),
         _ => None,
     };
     Some(Finding::at(Code::KL817, prefix, message).label(label).help(help).key(setting).fix_if(fix))

@@ -9,11 +9,13 @@ const AUTOMATIC: &str = "auto.create.topics.enable";
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
     let Some(first) = brokers.peek().copied() else { return };
-    let is_off = |lookup: Lookup<'_>| match lookup {
-        Lookup::Set(setting) => setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false")),
+    let is_off = |lookup: SettingLookup<'_>| match lookup {
+        SettingLookup::Set(setting) => {
+            setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false"))
+        }
         _ => false,
     };
-    if !brokers.all(|node| is_off(node.lookup(AUTOMATIC))) || cx.is_in_doubt(Aspect::Topics, None) {
+    if !brokers.all(|node| is_off(node.lookup(AUTOMATIC))) || cx.is_in_doubt(DoubtAspect::Topics, None) {
         return;
     }
     if cx.cluster.topics.is_empty()
@@ -94,7 +96,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Finding> {
         .label("no command creates it")
         .related_value(broker.settings.get(AUTOMATIC)?.place(), "topics are not created automatically")
         .help(format!("Brokers with {AUTOMATIC}=false do not create it either."))
-        .advise(Tools::of(cx, broker).run_after("First", Task::command("topics", create)))
+        .advise(KafkaTools::of(cx, broker).run_after("First", AdminTask::command("topics", create)))
         .key("--topic")
         .topic(topic);
     Some(finding)

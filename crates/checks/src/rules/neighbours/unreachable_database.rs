@@ -2,7 +2,7 @@
 
 use std::cell::LazyCell;
 
-use super::databases::{Asked, asked};
+use super::databases::{DatabaseAddress, asked};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -51,14 +51,14 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
 fn other_host(
     cx: &Context<'_>,
     worker: ProcessRef,
-    asked: &Asked<'_>,
+    asked: &DatabaseAddress<'_>,
     database: &Process,
 ) -> Option<Finding> {
     let (host, title, name) = (asked.host.as_str(), asked.kind.title, database.name.as_str());
     // A script or a person replaces `DB_HOST` and `change-me`.
     let is_meant = !host.contains(|c: char| c.is_ascii_uppercase())
         && (host.contains("db") || asked.kind.is_named_in(host));
-    let is_elsewhere = || cx.model.is_in_doubt(worker, Aspect::Names, host);
+    let is_elsewhere = || cx.model.is_in_doubt(worker, DoubtAspect::Names, host);
     let (why, label) = match address::is_loopback(host) {
         true => ("which is the container of its worker".to_owned(), "points to the container itself"),
         false if cx.model.is_unknown_to(worker, host) && is_meant && !is_elsewhere() => {
@@ -75,7 +75,7 @@ fn other_host(
 }
 
 /// The port under which the host knows the database.
-fn port_of_host(asked: &Asked<'_>, port: u16, database: &Process) -> Option<Finding> {
+fn port_of_host(asked: &DatabaseAddress<'_>, port: u16, database: &Process) -> Option<Finding> {
     let (own, name) = (asked.kind.port, database.name.as_str());
     let published = database.instance.ports.iter().find(|p| p.target_of(port) == Some(own))?;
     if port == own

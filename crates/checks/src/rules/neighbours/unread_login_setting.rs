@@ -2,12 +2,12 @@
 
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::login::{Login, Own};
+use kraftlint_knowledge::neighbour::login::{LoginKeys, OwnLoginKeys};
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::Link;
+use kraftlint_model::NeighbourConnection;
 
-const CLIENTS: [Scope; 3] = [Scope::Producer, Scope::Consumer, Scope::Admin];
+const CLIENTS: [ConfigScope; 3] = [ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin];
 
 /// The settings of Kafka's own client that librdkafka does not have, and its own.
 const OF_JAVA: [(&str, &str); 3] = [
@@ -34,11 +34,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for link in neighbour.links() {
             let found = match &link.connection.login {
-                Login::Own(own) => misspelt(neighbour, &link, own),
-                Login::Kafka(prefixes) => {
+                LoginKeys::Own(own) => misspelt(neighbour, &link, own),
+                LoginKeys::Kafka(prefixes) => {
                     prefixes.last().map_or_else(Vec::new, |p| unknown(neighbour, &link, p))
                 }
-                Login::Elsewhere(_) => Vec::new(),
+                LoginKeys::Elsewhere(_) => Vec::new(),
             };
             out.extend(found.into_iter().filter(|finding| seen.insert(finding.primary.span)));
         }
@@ -46,7 +46,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The setting that was probably meant to be `key`, which is not set: `usernname`, `user`.
-pub(super) fn lookalike<'n>(neighbour: &'n Neighbour, link: &Link<'_>, key: &str) -> Option<&'n Setting> {
+pub(super) fn lookalike<'n>(
+    neighbour: &'n Neighbour,
+    link: &NeighbourConnection<'_>,
+    key: &str,
+) -> Option<&'n Setting> {
     let key = format!("{}{key}", link.base);
     if key == link.base || neighbour.get(&key).is_some() {
         return None;
@@ -67,7 +71,7 @@ fn is_like(own: &str, name: &str) -> bool {
 }
 
 /// For a program with its own keys.
-fn misspelt(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Finding> {
+fn misspelt(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
     let keys = [own.user, own.password, own.mechanism.0, own.switch, own.tls_switch];
     let known = |s: &Setting| {
         let rest = s.key().strip_prefix(link.base).unwrap_or_default();
@@ -83,7 +87,7 @@ fn misspelt(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Finding> {
 }
 
 /// For a program that passes settings to a client library, below `prefix`.
-fn unknown(neighbour: &Neighbour, link: &Link<'_>, prefix: &str) -> Vec<Finding> {
+fn unknown(neighbour: &Neighbour, link: &NeighbourConnection<'_>, prefix: &str) -> Vec<Finding> {
     // Only Fluent Bit calls its library like this.
     let is_librdkafka = prefix.starts_with("rdkafka");
     let above = format!("{}{prefix}", link.base);
@@ -108,7 +112,12 @@ fn unknown(neighbour: &Neighbour, link: &Link<'_>, prefix: &str) -> Vec<Finding>
 }
 
 /// Is there a misspelt form of `key` below the prefix of a client library?
-pub(super) fn is_misspelt(neighbour: &Neighbour, link: &Link<'_>, prefix: &str, key: &str) -> bool {
+pub(super) fn is_misspelt(
+    neighbour: &Neighbour,
+    link: &NeighbourConnection<'_>,
+    prefix: &str,
+    key: &str,
+) -> bool {
     let above = format!("{}{prefix}", link.base);
     let mut keys = neighbour.settings.iter().filter_map(|s| s.key().strip_prefix(above.as_str()));
     keys.any(|own| nearest(own, false) == Some(key))

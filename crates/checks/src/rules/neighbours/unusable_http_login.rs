@@ -5,7 +5,7 @@
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::jaas;
 use kraftlint_knowledge::neighbour::connect;
-use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
 
 const OPTION: &str = "java.security.auth.login.config";
 
@@ -83,7 +83,7 @@ fn without_realm(program: &Neighbour, file: &Text) -> Option<Finding> {
 
 fn moved_class(cx: &WholeRun<'_>, program: &Neighbour, file: &Text) -> Option<Finding> {
     cx.model.process(program.process?).filter(|process| process.build.is_none())?;
-    let (wrong, right, releases) = match Releases::since(&[8]).has(&program.release)? {
+    let (wrong, right, releases) = match ReleaseRange::since(&[8]).has(&program.release)? {
         true => (OLD, NEW, "from 8.0 on"),
         false => (NEW, OLD, "before 8.0"),
     };

@@ -4,7 +4,7 @@
 //! value to a URL parser.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::PropertiesParser;
 use kraftlint_knowledge::neighbour::variables::bare;
 
 /// How the names of such settings end, in lower case and without `.`, `-` and `_`.
@@ -22,20 +22,20 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         // The other variables of an application are its own, and an env file may be for several programs.
         let is_read = |v: &&Variable| {
-            neighbour.program.parser != Parser::Framework && !v.from_file
+            neighbour.program.parser != PropertiesParser::Framework && !v.from_file
                 || neighbour.program.key(v.name.as_str()).is_some()
         };
         let variables = process.into_iter().flat_map(|s| &s.environment).filter(is_read);
         out.extend(variables.filter_map(|v| judge(&neighbour.title(), &v.name, v.value.as_ref()?)));
 
-        if neighbour.program.parser == Parser::Java
+        if neighbour.program.parser == PropertiesParser::Java
             && neighbour.program.web_port.is_some()
             && let Some(listeners) = neighbour.get("listeners")
         {
             out.extend(finding(&neighbour.title(), &listeners.name, &listeners.value));
         }
 
-        let in_files = neighbour.settings.iter().filter(|s| s.origin == Origin::File);
+        let in_files = neighbour.settings.iter().filter(|s| s.origin == SettingOrigin::File);
         out.extend(in_files.filter_map(|s| judge(&neighbour.title(), &s.name, &s.value)));
     }
     for client in cx.model.clients.iter().filter(|c| c.kind != ClientKind::Service) {

@@ -2,21 +2,21 @@
 //!
 //! The messages never contain the value, which is nearly always a password.
 
-use crate::base::finding::Meant;
+use crate::base::finding::IntendedValue;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::jaas;
-use kraftlint_knowledge::neighbour::login::{Login, is_on};
-use kraftlint_knowledge::neighbour::release::Releases;
-use kraftlint_knowledge::neighbour::{self, Change};
+use kraftlint_knowledge::neighbour::login::{LoginKeys, is_on};
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
+use kraftlint_knowledge::neighbour::{self, ValueRewrite};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for change in neighbour.program.changes {
             match change {
-                Change::CommaMakesList => out.extend(list(neighbour)),
-                Change::CommaInPassword(key) => out.extend(password(neighbour, key)),
-                Change::DollarInFile => out.extend(dollars(cx, neighbour)),
-                Change::Base64(key) => out.extend(plain(cx, neighbour, key)),
+                ValueRewrite::CommaMakesList => out.extend(list(neighbour)),
+                ValueRewrite::CommaInPassword(key) => out.extend(password(neighbour, key)),
+                ValueRewrite::DollarInFile => out.extend(dollars(cx, neighbour)),
+                ValueRewrite::Base64(key) => out.extend(plain(cx, neighbour, key)),
             }
         }
     }
@@ -30,9 +30,9 @@ fn finding(setting: &Setting, message: String, label: &'static str, help: String
 fn list(neighbour: &Neighbour) -> Vec<Finding> {
     let mut found = Vec::new();
     for link in neighbour.links() {
-        let Login::Own(own) = &link.connection.login else { continue };
+        let LoginKeys::Own(own) = &link.connection.login else { continue };
         let set = own.set_for_login(link.base, &neighbour.settings).into_iter();
-        for setting in set.filter(|s| s.origin != Origin::File && s.value.as_str().contains(',')) {
+        for setting in set.filter(|s| s.origin != SettingOrigin::File && s.value.as_str().contains(',')) {
             found.push(
                 finding(
                     setting,
@@ -75,14 +75,16 @@ fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Finding> {
     let variable = |name: &str| process.and_then(|s| s.environment.iter().find(|v| v.name.as_str() == name));
     let is_allowed = variable(ALLOW).and_then(|v| v.value.as_ref()).is_some_and(|v| is_on(v.as_str()));
     let Some(is_replaced) =
-        Releases::before(&[0, 57]).has(&neighbour.release).map(|is_old| is_old || is_allowed)
+        ReleaseRange::before(&[0, 57]).has(&neighbour.release).map(|is_old| is_old || is_allowed)
     else {
         return Vec::new();
     };
     let mut found = Vec::new();
     for link in neighbour.links() {
-        let own =
-            neighbour.settings.iter().filter(|s| s.origin == Origin::File && s.key().starts_with(link.base));
+        let own = neighbour
+            .settings
+            .iter()
+            .filter(|s| s.origin == SettingOrigin::File && s.key().starts_with(link.base));
         for setting in own.filter(|s| s.value.as_str().contains('$')) {
             let value = setting.value.as_str();
             if is_replaced {
@@ -154,7 +156,7 @@ fn plain(cx: &Context<'_>, neighbour: &Neighbour, key: &str) -> Option<Finding> 
 }
 
 /// What the lines of a text were meant to set. Kafdrop has variables of its own for two keys.
-fn meant_lines(cx: &Context<'_>, neighbour: &Neighbour, text: &str) -> Vec<Meant> {
+fn meant_lines(cx: &Context<'_>, neighbour: &Neighbour, text: &str) -> Vec<IntendedValue> {
     let process = neighbour.process.and_then(|at| cx.model.process(at));
     let in_effect = |key: &str| match key {
         "bootstrap.servers" => neighbour.links().next()?.servers.value.known(),
@@ -164,7 +166,7 @@ fn meant_lines(cx: &Context<'_>, neighbour: &Neighbour, text: &str) -> Vec<Meant
 
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     let settings = lines.map(|line| line.split_once('=').unwrap_or((line, "")));
-    settings.map(|(key, value)| Meant::new(key.trim(), Some(value), in_effect(key.trim()))).collect()
+    settings.map(|(key, value)| IntendedValue::new(key.trim(), Some(value), in_effect(key.trim()))).collect()
 }
 
 #[cfg(test)]

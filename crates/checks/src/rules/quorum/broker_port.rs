@@ -2,13 +2,13 @@
 //!
 //! That port is taken, so only the entry can be wrong. No peer is needed to see that.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
 /// Gives the finding about the `entries` for one voter the corrected list, and a fix for these entries.
-pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>], mut finding: Finding) -> Finding {
+pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&NodeLink<'_>], mut finding: Finding) -> Finding {
     let Some((link, port)) = entries.iter().find_map(|link| Some((link, right_port(cx, link)?))) else {
         return finding;
     };
@@ -30,8 +30,8 @@ pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&Link<'_>], mut find
 }
 
 /// The port that leads to the controller listener, in place of one that leads to the broker.
-pub(super) fn right_port(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<u16> {
-    let Barrier::WrongPort { through, listener: Some(of_broker) } = link.barrier()? else { return None };
+pub(super) fn right_port(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<u16> {
+    let LinkBarrier::WrongPort { through, listener: Some(of_broker) } = link.barrier()? else { return None };
     let node = link
         .to
         .filter(|node| node.is_controller() && link.asked.id.is_none_or(|id| node.id() == Some(id)))?;
@@ -50,7 +50,7 @@ pub(super) fn right_port(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<u16> {
 }
 
 /// The voters or bootstrap servers of a node, with the right ports. `None` unless its list is written out.
-pub(super) fn corrected_list<'m>(cx: &OneCluster<'_>, node: &'m Node) -> Option<Assignments<'m>> {
+pub(super) fn corrected_list<'m>(cx: &OneCluster<'_>, node: &'m Node) -> Option<SettingAssignments<'m>> {
     let setting = cx.links.listed_on(node).first()?.asked.setting;
     let mut list = setting.value.known()?.to_owned();
     for link in cx.links.listed_on(node).iter().rev() {
@@ -61,12 +61,12 @@ pub(super) fn corrected_list<'m>(cx: &OneCluster<'_>, node: &'m Node) -> Option<
 
     let mut seen = HashSet::default();
     let entries = Vec::from_iter(list.split(',').map(str::trim).filter(|entry| seen.insert(*entry)));
-    let line = Assignments::one(node, setting.key(), entries.join(","));
+    let line = SettingAssignments::one(node, setting.key(), entries.join(","));
     (line.edits(cx).is_some() && !trace::is_rendered(setting.value.span(), cx.sources)).then_some(line)
 }
 
 /// There is none for a port in a variable, which the broker listener may use too.
-fn fix(cx: &OneCluster<'_>, entries: &[&Link<'_>], port: u16) -> Option<Fix> {
+fn fix(cx: &OneCluster<'_>, entries: &[&NodeLink<'_>], port: u16) -> Option<Fix> {
     let mut edits = Vec::new();
     for link in entries {
         let written = link.asked.address.port;

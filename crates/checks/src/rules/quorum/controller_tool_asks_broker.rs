@@ -2,9 +2,9 @@
 //!
 //! Source: the tools of apache/kafka that have both options, such as `MetadataQuorumCommand`.
 
-use crate::base::lookups::health_target::{Asked, asked};
+use crate::base::lookups::health_target::{HealthCheckTarget, asked};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Route, on_port};
+use kraftlint_model::network::connections::{AddressTarget, on_port};
 
 const OPTION: &str = "--bootstrap-controller";
 
@@ -18,8 +18,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let has = |option: &str| command.words.iter().any(|w| w.text.as_str().starts_with(option));
             let servers = asked(command).unwrap_or_default();
             if has(OPTION) {
-                let is_known =
-                    |server: &&Asked<'_>| command.hosts.is_empty() || !address::is_loopback(server.host);
+                let is_known = |server: &&HealthCheckTarget<'_>| {
+                    command.hosts.is_empty() || !address::is_loopback(server.host)
+                };
                 out.extend(servers.iter().filter(is_known).find_map(|server| judge(cx, server)));
             }
             // Commands for topics or on a known host are among the connections, which have their own check.
@@ -35,7 +36,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// `--bootstrap-server` with the address of a voter.
-fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
+fn at_voter(cx: &Context<'_>, asked: &HealthCheckTarget<'_>) -> Option<Finding> {
     let nodes = || cx.model.nodes.iter();
     // Another cluster may have the same name, and this port for clients.
     if address::is_loopback(asked.host)
@@ -56,7 +57,7 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
     Some(finding)
 }
 
-fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
+fn judge(cx: &Context<'_>, asked: &HealthCheckTarget<'_>) -> Option<Finding> {
     let (host, port) = (asked.host.to_lowercase(), asked.port);
     let named = |node: &&Node| cx.process_of(node).is_some_and(|s| s.name.as_str() == host);
     let mut nodes: Vec<&Node> = cx.model.nodes.iter().filter(named).collect();
@@ -86,7 +87,7 @@ fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Finding> {
 }
 
 fn listener_for_clients(node: &Node, port: u16) -> Option<Listener<'_>> {
-    let Route::Broker(answer) = on_port(node, port) else { return None };
+    let AddressTarget::Broker(answer) = on_port(node, port) else { return None };
     Some(answer.listener)
 }
 

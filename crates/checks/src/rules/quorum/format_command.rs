@@ -8,9 +8,11 @@ use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::newer::NewerRelease;
-use kraftlint_knowledge::kafka::storage_tool::{self, Fault, Kind, Server, Setting};
-use kraftlint_knowledge::script::Format;
-use kraftlint_model::Meta;
+use kraftlint_knowledge::kafka::storage_tool::{
+    self, FormatError, FormatErrorKind, StorageToolInput, StorageToolSetting,
+};
+use kraftlint_knowledge::script::FormatCall;
+use kraftlint_model::MetaProperties;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -47,19 +49,21 @@ fn of_likely_format(node: &Node) -> Sink {
     if let Some(format) = &node.scripted.format {
         of_node(node, format, &mut found);
     }
-    found.retain(|finding| finding.has_key(key(Kind::Quorum)));
+    found.retain(|finding| finding.has_key(key(FormatErrorKind::Quorum)));
     found
 }
 
-fn of_node(node: &Node, format: &Format, out: &mut Sink) {
+fn of_node(node: &Node, format: &FormatCall, out: &mut Sink) {
     let (faults, metas) = faults(node, format);
     let faults = meant(faults, node.versions);
     for (fault, on) in faults {
         let on = match fault.kind {
-            Kind::NoRole => on.and(takes_no_role(node)),
-            Kind::Directory(_) if format.looks_for_meta || may_be_removed(node, format) => continue,
+            FormatErrorKind::NoRole => on.and(takes_no_role(node)),
+            FormatErrorKind::Directory(_) if format.looks_for_meta || may_be_removed(node, format) => {
+                continue;
+            }
             // The directory is only formatted already, so a script that goes on starts the node.
-            Kind::Directory(_) if format.is_optional && fault.at.is_none() => continue,
+            FormatErrorKind::Directory(_) if format.is_optional && fault.at.is_none() => continue,
             _ => on,
         };
         let finding = diagnostic(node, format, &fault, &metas);
@@ -71,8 +75,8 @@ fn of_node(node: &Node, format: &Format, out: &mut Sink) {
 /// Makes a hint of a finding about a release version or a feature that may have come with the `newer` release.
 fn allow_for_new_value(
     finding: Finding,
-    fault: &Fault,
-    format: &Format,
+    fault: &FormatError,
+    format: &FormatCall,
     newer: Option<NewerRelease>,
 ) -> Finding {
     match newer {
@@ -85,7 +89,7 @@ fn allow_for_new_value(
 }
 
 /// May the script remove a log directory before it formats? Where it runs is unknown, so only the last part of a path is compared.
-fn may_be_removed(node: &Node, format: &Format) -> bool {
+fn may_be_removed(node: &Node, format: &FormatCall) -> bool {
     format.removed.iter().any(|folder| {
         let name = path::file_name(folder.as_str().trim_end_matches("/*").trim_end_matches('/'));
         name.contains([HOLE, '*']) || log_dirs(node).iter().any(|dir| dir.split('/').any(|part| part == name))
@@ -94,32 +98,34 @@ fn may_be_removed(node: &Node, format: &Format) -> bool {
 
 /// If the release is unknown, the command itself is a hint: an option or value that only some releases accept was written for
 /// one of those.
-fn meant(mut faults: Vec<(Fault, VersionSet)>, versions: VersionSet) -> Vec<(Fault, VersionSet)> {
-    let lacking = faults.iter().filter(|(f, _)| f.kind == Kind::NotYet);
+fn meant(mut faults: Vec<(FormatError, VersionSet)>, versions: VersionSet) -> Vec<(FormatError, VersionSet)> {
+    let lacking = faults.iter().filter(|(f, _)| f.kind == FormatErrorKind::NotYet);
     let lacking = lacking.fold(VersionSet::NONE, |all, (_, on)| all.or(*on));
     let refusing = faults.iter().fold(VersionSet::NONE, |all, (_, on)| all.or(*on));
     let any_release = versions == VersionSet::all();
     for (fault, on) in &mut faults {
-        if fault.kind == Kind::Value && versions.within(on.or(lacking)) {
+        if fault.kind == FormatErrorKind::Value && versions.within(on.or(lacking)) {
             *on = on.or(lacking);
         }
     }
-    let others = faults.iter().any(|(f, on)| f.kind != Kind::NotYet && versions.within(*on));
+    let others = faults.iter().any(|(f, on)| f.kind != FormatErrorKind::NotYet && versions.within(*on));
     faults.retain(|(fault, on)| match fault.kind {
-        Kind::NotYet if others => false,
-        Kind::NotYet | Kind::Value => !any_release || versions.within(refusing) || versions.within(*on),
+        FormatErrorKind::NotYet if others => false,
+        FormatErrorKind::NotYet | FormatErrorKind::Value => {
+            !any_release || versions.within(refusing) || versions.within(*on)
+        }
         _ => true,
     });
     faults
 }
 
 /// For a command whose node is unknown: only faults that no configuration could fix.
-fn of_unknown_node(versions: VersionSet, newer: Option<NewerRelease>, format: &Format, out: &mut Sink) {
-    let server = Server {
+fn of_unknown_node(versions: VersionSet, newer: Option<NewerRelease>, format: &FormatCall, out: &mut Sink) {
+    let server = StorageToolInput {
         roles: None,
         id: None,
         has_voters: None,
-        setting: &|_| Setting::Unknown,
+        setting: &|_| StorageToolSetting::Unknown,
         controller_listener: None,
         log_dirs: 0,
         directories: Vec::new(),
@@ -146,30 +152,30 @@ fn takes_no_role(node: &Node) -> VersionSet {
     }
 }
 
-fn code(kind: Kind) -> Code {
+fn code(kind: FormatErrorKind) -> Code {
     match kind {
-        Kind::NoClusterId => Code::KL131,
-        Kind::Value | Kind::Protocol => Code::KL505,
-        Kind::StaticVoters => Code::KL127,
-        Kind::NoRole => Code::KL104,
-        Kind::Directory(_) => Code::KL134,
-        Kind::NotYet | Kind::CommandLine | Kind::Quorum => Code::KL126,
+        FormatErrorKind::NoClusterId => Code::KL131,
+        FormatErrorKind::Value | FormatErrorKind::Protocol => Code::KL505,
+        FormatErrorKind::StaticVoters => Code::KL127,
+        FormatErrorKind::NoRole => Code::KL104,
+        FormatErrorKind::Directory(_) => Code::KL134,
+        FormatErrorKind::NotYet | FormatErrorKind::CommandLine | FormatErrorKind::Quorum => Code::KL126,
     }
 }
 
-fn key(kind: Kind) -> &'static str {
+fn key(kind: FormatErrorKind) -> &'static str {
     match kind {
-        Kind::NoClusterId => "cluster.id",
-        Kind::Protocol => "inter.broker.protocol.version",
-        Kind::StaticVoters | Kind::Quorum => "controller.quorum.voters",
-        Kind::NoRole => "process.roles",
-        Kind::Directory(_) => "log.dirs",
-        Kind::Value | Kind::NotYet | Kind::CommandLine => "",
+        FormatErrorKind::NoClusterId => "cluster.id",
+        FormatErrorKind::Protocol => "inter.broker.protocol.version",
+        FormatErrorKind::StaticVoters | FormatErrorKind::Quorum => "controller.quorum.voters",
+        FormatErrorKind::NoRole => "process.roles",
+        FormatErrorKind::Directory(_) => "log.dirs",
+        FormatErrorKind::Value | FormatErrorKind::NotYet | FormatErrorKind::CommandLine => "",
     }
 }
 
 /// The finding, at the faulty argument if there is one, else at the command.
-fn place(format: &Format, fault: &Fault) -> Finding {
+fn place(format: &FormatCall, fault: &FormatError) -> Finding {
     let code = code(fault.kind);
     let finding = match &fault.at {
         Some(text) if text.slice().is_empty() => Finding::new(code, text.place(), fault.message.clone()),
@@ -187,13 +193,13 @@ fn place(format: &Format, fault: &Fault) -> Finding {
     if key.is_empty() { finding } else { finding.key(key) }
 }
 
-fn diagnostic(node: &Node, format: &Format, fault: &Fault, metas: &[&Meta]) -> Finding {
+fn diagnostic(node: &Node, format: &FormatCall, fault: &FormatError, metas: &[&MetaProperties]) -> Finding {
     let mut finding = place(format, fault);
     let related = |finding: Finding, key: &str, message: &'static str| {
         finding.related_if(node.settings.get(key), message)
     };
     match fault.kind {
-        Kind::Directory(_) => {
+        FormatErrorKind::Directory(_) => {
             finding = finding.related(format.tool, "this command formats it");
             for meta in metas {
                 let start = Span { file: meta.file, start: 0, end: 0 };
@@ -204,7 +210,7 @@ fn diagnostic(node: &Node, format: &Format, fault: &Fault, metas: &[&Meta]) -> F
             }
             finding
         }
-        Kind::Protocol => {
+        FormatErrorKind::Protocol => {
             let Some(setting) = node.settings.get("inter.broker.protocol.version") else { return finding };
             Finding::at(Code::KL505, setting.place(), fault.message.clone())
                 .label("the format command uses this as its --release-version")
@@ -212,12 +218,12 @@ fn diagnostic(node: &Node, format: &Format, fault: &Fault, metas: &[&Meta]) -> F
                 .key("inter.broker.protocol.version")
                 .related(format.tool, "the format command")
         }
-        Kind::StaticVoters => related(finding, "controller.quorum.voters", "the static voters"),
-        Kind::Quorum => {
+        FormatErrorKind::StaticVoters => related(finding, "controller.quorum.voters", "the static voters"),
+        FormatErrorKind::Quorum => {
             let finding = related(finding, "controller.quorum.bootstrap.servers", "a dynamic quorum");
             related(finding, "controller.quorum.voters", "the static voters")
         }
-        Kind::NoRole => related(finding, "zookeeper.connect", "a ZooKeeper-mode setting"),
+        FormatErrorKind::NoRole => related(finding, "zookeeper.connect", "a ZooKeeper-mode setting"),
         _ => finding,
     }
 }

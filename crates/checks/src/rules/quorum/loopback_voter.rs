@@ -1,14 +1,14 @@
 //! KL120: localhost in the voter list of nodes that do not share a network stack.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link, Peers, Source};
+use kraftlint_model::network::links::{AddressSource, LinkBarrier, NodeLink, PeerIndex};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut hits = Vec::from_iter(cx.links.listed.iter().filter(|link| is_loopback_voter(link)));
     if hits.is_empty() {
         return;
     }
-    let on_loopback = Peers::new(cx.model, cx.cluster, |node| lists_only_loopback(cx, node));
+    let on_loopback = PeerIndex::new(cx.model, cx.cluster, |node| lists_only_loopback(cx, node));
     hits.retain(|link| is_elsewhere(cx, link, &on_loopback));
     hits.dedup_by_key(|link| link.from.at);
 
@@ -38,8 +38,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.push(finding);
 }
 
-fn is_loopback_voter(link: &Link<'_>) -> bool {
-    link.asked.source == Source::Voter && link.asked.host().is_some_and(address::is_loopback)
+fn is_loopback_voter(link: &NodeLink<'_>) -> bool {
+    link.asked.source == AddressSource::Voter && link.asked.host().is_some_and(address::is_loopback)
 }
 
 fn lists_only_loopback(cx: &OneCluster<'_>, node: &Node) -> bool {
@@ -48,9 +48,9 @@ fn lists_only_loopback(cx: &OneCluster<'_>, node: &Node) -> bool {
 }
 
 /// `on_loopback` has the nodes whose voters are all on loopback.
-fn is_elsewhere(cx: &OneCluster<'_>, link: &Link<'_>, on_loopback: &Peers<'_>) -> bool {
+fn is_elsewhere(cx: &OneCluster<'_>, link: &NodeLink<'_>, on_loopback: &PeerIndex<'_>) -> bool {
     let (node, list) = (link.from, cx.links.listed_on(link.from));
-    if link.is_identified && matches!(link.barrier(), Some(Barrier::Localhost)) {
+    if link.is_identified && matches!(link.barrier(), Some(LinkBarrier::Localhost)) {
         return true;
     }
 

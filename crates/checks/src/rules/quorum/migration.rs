@@ -2,7 +2,7 @@
 //!
 //! Source: real migrations on 3.6.2 and 3.9.2.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::protocols;
 use crate::base::prelude::*;
@@ -11,7 +11,7 @@ use kraftlint_model::InterBroker;
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 
 /// Otherwise they stop: "Should not have ZK migrations enabled on a cluster that was created in KRaft mode".
-const FORMAT_AGAIN: Caution = Caution::procedure(
+const FORMAT_AGAIN: DataCaution = DataCaution::procedure(
     "Controllers that have run without it must be formatted again, which erases any topics",
     Some(Code::KL850),
     "If the controllers first ran without it, they refuse it now: empty their directories and format them again \
@@ -101,7 +101,7 @@ fn without_flag(cx: &Context<'_>, node: &Node, broker: &Node, flag: &Setting) ->
             .advise("A migration needs controllers that are not brokers, so start new nodes for it.");
     }
 
-    let mut new = Assignments::one(node, FLAG, true);
+    let mut new = SettingAssignments::one(node, FLAG, true);
     copy_missing(&mut new, node, broker, "zookeeper.connect");
     if let (Some(InterBroker::Default), Some(InterBroker::Named(_, name))) =
         (node.inter_broker(), broker.inter_broker())
@@ -115,7 +115,7 @@ fn without_flag(cx: &Context<'_>, node: &Node, broker: &Node, flag: &Setting) ->
 fn left_behind(cx: &Context<'_>, node: &Node, controller: &Node, flag: &Setting) -> Finding {
     let message = format!("{} still uses ZooKeeper and is not set to migrate with the others", node.title());
 
-    let mut new = Assignments::one(node, FLAG, true);
+    let mut new = SettingAssignments::one(node, FLAG, true);
     let is_dynamic = controller.voters().is_none();
     let quorum = if is_dynamic { "controller.quorum.bootstrap.servers" } else { "controller.quorum.voters" };
     copy_missing(&mut new, node, controller, quorum);
@@ -132,7 +132,7 @@ fn left_behind(cx: &Context<'_>, node: &Node, controller: &Node, flag: &Setting)
 }
 
 /// Gives `node` the value that `other` has for `key`, unless it has one itself.
-fn copy_missing(new: &mut Assignments<'_>, node: &Node, other: &Node, key: &str) {
+fn copy_missing(new: &mut SettingAssignments<'_>, node: &Node, other: &Node, key: &str) {
     if node.settings.get(key).is_some() {
         return;
     }

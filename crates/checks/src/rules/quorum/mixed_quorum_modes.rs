@@ -3,7 +3,7 @@
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 
 const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
@@ -39,8 +39,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Directories that were formatted for a dynamic quorum count more than a leftover list.
 fn is_formatted_as_dynamic(cx: &OneCluster<'_>, nodes: &[&Node]) -> bool {
     let formats = || nodes.iter().flat_map(|n| &n.formats).chain(&cx.cluster.formats);
-    let founds = |format: &Format| format.standalone.is_some() || format.initial_controllers.is_some();
-    let joins = |format: &Format| format.no_initial_controllers.is_some();
+    let founds = |format: &FormatCall| format.standalone.is_some() || format.initial_controllers.is_some();
+    let joins = |format: &FormatCall| format.no_initial_controllers.is_some();
     // A node that waits to join only suggests a dynamic quorum. The commands of the listed voters know better.
     let is_static =
         |n: &&Node| n.is_controller() && n.has_static_voters() == Some(true) && !n.formats.iter().all(joins);
@@ -63,7 +63,7 @@ fn lacks_voters((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Finding 
              controller.quorum.voters, with the same value as on the controllers.",
         )
         .node(node)
-        .node(controller).harm(Damage::Stops(vec![node.at]))
+        .node(controller).harm(ClusterDamage::Stops(vec![node.at]))
         .keys([SERVERS, "controller.quorum.voters"])
 }
 

@@ -1,6 +1,6 @@
 //! KL114 without ids: one workload or template has more controllers than its list has voters.
 
-use crate::base::lookups::voter_lists::Listed;
+use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// With a known id, Kafka's own check names the node that is missing.
-fn is_countable(cx: &Context<'_>, list: &Listed<'_>) -> bool {
+fn is_countable(cx: &Context<'_>, list: &NodeWithVoters<'_>) -> bool {
     let node = list.node;
     let is_certain = node.is_controller() && node.image_known && node.incomplete.is_none();
     is_certain
@@ -28,10 +28,10 @@ fn is_countable(cx: &Context<'_>, list: &Listed<'_>) -> bool {
         && list.voters.faults().len() == 0
         && node.voter_ids().is_some()
         && list.voters.iter().all(|voter| voter.port().is_some())
-        && !cx.model.is_in_doubt(node, Aspect::Count, None)
+        && !cx.model.is_in_doubt(node, DoubtAspect::Count, None)
 }
 
-fn finding(cx: &Context<'_>, name: &str, controllers: u32, list: &Listed<'_>) -> Finding {
+fn finding(cx: &Context<'_>, name: &str, controllers: u32, list: &NodeWithVoters<'_>) -> Finding {
     let voters = count(list.voters.len(), "voter");
     let replicas = cx.process_of(list.node).and_then(|process| process.workload().count.as_ref());
 

@@ -1,7 +1,7 @@
 //! KL117 and KL124 without hosts or ids: a controller that an entry means does not have its port.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The checks that know more come first.
@@ -12,8 +12,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(cx.links.listed.iter().find_map(|link| finding(cx, link)));
 }
 
-fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
-    let Barrier::WrongPort { through, .. } = link.barrier()? else { return None };
+fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Finding> {
+    let LinkBarrier::WrongPort { through, .. } = link.barrier()? else { return None };
     let (from, asked, first) = (link.from, link.asked, link.to?);
     let port = asked.port()?;
 
@@ -26,7 +26,7 @@ fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
             || cx.model.is_on_unlisted_hosts(first)
             || controllers >= cx.links.listed_on(from).len()
     };
-    if is_judged || !are_all_here() || cx.is_in_doubt(Aspect::Ports, port.to_string().as_str()) {
+    if is_judged || !are_all_here() || cx.is_in_doubt(DoubtAspect::Ports, port.to_string().as_str()) {
         return None;
     }
 

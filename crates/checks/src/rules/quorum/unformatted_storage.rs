@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::scripts::uses_entrypoint;
-use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::dirs::StorageDir;
 use kraftlint_model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             "In KRaft mode, Kafka only starts with formatted log directories. First run `{storage} format -t \
              ID -c FILE`, with Kafka's properties file and one ID for all nodes from `{storage} \
              random-uuid`.",
-            storage = Tools::of(cx, node).program("storage")
+            storage = KafkaTools::of(cx, node).program("storage")
         ));
         out.push(cx.about(node, finding));
     }
@@ -79,7 +79,7 @@ fn in_stock_image(cx: &WholeRun<'_>, node: &Node) -> Option<Finding> {
     }
 
     let is_mounted =
-        |dir: &Dir<'_>| process.mounts.iter().any(|mount| path::is_below(dir.path, mount.path()));
+        |dir: &StorageDir<'_>| process.mounts.iter().any(|mount| path::is_below(dir.path, mount.path()));
     if !node.data_dirs()?.iter().any(is_mounted) || has_only_empty_volumes(cx, node, process) {
         return Some(in_container(cx, node, &start));
     }
@@ -139,7 +139,7 @@ fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
     let finding = Finding::at(Code::KL137, start.slice(), message).label("starts Kafka").help(format!(
         "In KRaft mode, Kafka only starts with formatted log directories. Make the container run `{} \
          format --ignore-formatted -t ID -c FILE` before it starts Kafka.",
-        Tools::of(cx, node).program("storage")
+        KafkaTools::of(cx, node).program("storage")
     ));
     cx.about(node, finding.summary(format!("nothing formats the storage of {node}")))
 }
@@ -147,8 +147,8 @@ fn in_container(cx: &WholeRun<'_>, node: &Node, start: &Text) -> Finding {
 /// Does anything format the node, or another one in the setup of `file`? One command may serve several of them.
 fn may_format(cx: &WholeRun<'_>, node: &Node, file: FileId) -> bool {
     cx.nodes_near(file).chain([node]).any(|node| !node.formats.is_empty())
-        || cx.model.is_in_doubt(node, Aspect::Files, "meta.properties")
-        || cx.model.is_in_doubt(cx.sources.name(file), Aspect::Files, "meta.properties")
+        || cx.model.is_in_doubt(node, DoubtAspect::Files, "meta.properties")
+        || cx.model.is_in_doubt(cx.sources.name(file), DoubtAspect::Files, "meta.properties")
 }
 
 /// Does the command replace the release of a Kafka that runs already, with formatted storage?

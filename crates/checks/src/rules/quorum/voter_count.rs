@@ -1,7 +1,7 @@
 //! KL121, KL141: an even number of voters, or a single one for several brokers.
 
 use crate::base::lookups::outliers::reference;
-use crate::base::lookups::voter_lists::Listed;
+use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The first one with the number of voters that was meant, if possible that of a controller.
-fn usual_list<'c, 'm>(cx: &'c OneCluster<'m>) -> Option<&'c Listed<'m>> {
+fn usual_list<'c, 'm>(cx: &'c OneCluster<'m>) -> Option<&'c NodeWithVoters<'m>> {
     let mut lists = Vec::from_iter(cx.listed());
     if let Some(meant) = reference::choose(cx, &lists) {
         lists.retain(|list| list.voters.len() == meant.voters.len());
@@ -27,7 +27,7 @@ fn usual_list<'c, 'm>(cx: &'c OneCluster<'m>) -> Option<&'c Listed<'m>> {
     lists.into_iter().min_by_key(|list| !list.node.is_controller())
 }
 
-fn even(list: &Listed<'_>, count: usize, matters: bool) -> Finding {
+fn even(list: &NodeWithVoters<'_>, count: usize, matters: bool) -> Finding {
     let finding = Finding::at(
         Code::KL121,
         list.setting.place(),
@@ -63,7 +63,7 @@ fn spans_machines(cx: &OneCluster<'_>) -> bool {
     })
 }
 
-fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Finding> {
+fn single(cx: &OneCluster<'_>, list: &NodeWithVoters<'_>) -> Option<Finding> {
     let brokers = cx.members().filter(|n| n.is_broker()).count();
     if brokers < 2 || !(cx.cluster.complete || cx.cluster.declared) {
         return None;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::lookups::outliers;
 use crate::base::lookups::voter_lists::leads_to;
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -92,7 +92,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     for problem in &cx.model.problems {
         // Only a whole file has no place of its own.
-        if let Problem::NotSeen(gap) = problem
+        if let ComposeProblem::NotSeen(gap) = problem
             && gap.span.is_empty()
         {
             let message =
@@ -156,15 +156,15 @@ impl Controllers {
         self.is_replicated
             || self.ids.contains(&voter.id)
             || match leads_to(cx.model, from, voter) {
-                Resolved::Node(n) => is_here(n),
-                Resolved::Outside(host) => {
+                ResolvedHost::Node(n) => is_here(n),
+                ResolvedHost::Outside(host) => {
                     let mut claimed = cx.model.claimed(&host).iter().filter_map(|n| cx.model.node(*n));
                     self.ids.contains(&None) && claimed.any(|n| is_here(n) && n.id().is_none())
                 }
-                Resolved::Unknown => self.ids.contains(&None),
+                ResolvedHost::Unknown => self.ids.contains(&None),
                 // The node itself, if its id is what is missing.
-                Resolved::Own => from.id().is_none(),
-                Resolved::OtherService => false,
+                ResolvedHost::Own => from.id().is_none(),
+                ResolvedHost::OtherService => false,
             }
     }
 }

@@ -1,8 +1,8 @@
 //! KL314, KL317: settings of brokers in whose place the dedicated controllers use their own.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
-use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::numbers::{NumericSetting, number};
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::prelude::*;
 
@@ -27,7 +27,7 @@ fn lost(cx: &OneCluster<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]
     let wanted: Vec<(&Setting, i64)> =
         brokers.iter().filter_map(|n| n.settings.get(key).zip(number(n, key).map(|n| n.value))).collect();
     let (setting, value) = wanted.iter().copied().min_by_key(|w| w.1)?;
-    let own: Option<Vec<(&Node, Number<'_>)>> =
+    let own: Option<Vec<(&Node, NumericSetting<'_>)>> =
         controllers.iter().map(|n| Some((*n, number(n, key)?))).collect();
     let (controller, has) = own?.into_iter().min_by_key(|(_, n)| n.value)?;
     if value <= has.value {
@@ -84,7 +84,7 @@ fn lost(cx: &OneCluster<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]
         .label("only set on the brokers")
         .severity(severity)
         .help(help)
-        .fix_if(Assignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))
+        .fix_if(SettingAssignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))
         .key(key);
     finding.identity.is_hint_in_old_baselines = leaves_one_replica;
     for node in brokers.iter().filter(|n| n.settings.get(key).is_some()) {

@@ -1,6 +1,6 @@
 //! KL313: a cluster of several brokers that keeps a single copy of Kafka's own topics.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::lookups::numbers::number;
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::lookups::transactions;
@@ -48,7 +48,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
     let keys: Vec<&str> = found.iter().map(|(key, ..)| *key).collect();
     let factor = all.min(3);
     let raised = |node: &'m Node| {
-        let mut all = Assignments::numbers(node, &keys, factor);
+        let mut all = SettingAssignments::numbers(node, &keys, factor);
         // With two replicas, the default would demand both.
         if factor == 2 && keys.iter().any(|key| key.starts_with("transaction.")) {
             all.set("transaction.state.log.min.isr", "1");
@@ -59,8 +59,8 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
     let message = format!("{} {verb} 1, although the cluster has {all} brokers", join_names(&keys));
     let samples: HashSet<Span> = brokers.iter().filter_map(|node| node.sample).collect();
     let by = |setting: &Setting| match setting.origin {
-        Origin::Image if samples.contains(&setting.place().span()) => "set to 1",
-        Origin::Image => "set to 1 by the image",
+        SettingOrigin::Image if samples.contains(&setting.place().span()) => "set to 1",
+        SettingOrigin::Image => "set to 1 by the image",
         _ => "set to 1",
     };
     let mut finding = Finding::at(Code::KL313, setting.place(), message)
@@ -68,7 +68,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         .help(effect.to_string())
         .advise(raised(first).advice_after("On every broker,"))
         .precaution(reassignment(cx, first, factor))
-        .fix_if(Assignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
+        .fix_if(SettingAssignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
     let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
     if is_for_transactions && !cx.is_production(cx.cluster) && transactions::user(cx).is_none() {
         finding = finding.severity(Severity::Info);
@@ -82,10 +82,10 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
     out.push(finding);
 }
 
-fn reassignment(cx: &Context<'_>, broker: &Node, factor: u64) -> Caution {
+fn reassignment(cx: &Context<'_>, broker: &Node, factor: u64) -> DataCaution {
     let lead = "If the cluster has already created its internal topics,";
-    let steps = Tools::of(cx, broker).run_after(lead, Task::SetReplicas(factor.cast_signed()));
-    Caution::Procedure {
+    let steps = KafkaTools::of(cx, broker).run_after(lead, AdminTask::SetReplicas(factor.cast_signed()));
+    DataCaution::Procedure {
         stake: "If the internal topics already exist, this change adds no replicas to them",
         page: None,
         steps,

@@ -1,6 +1,6 @@
 //! KL318: topics with a single replica: by a command in a cluster that has brokers for more, or in production by default.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::lookups::brokers::Brokers;
 use crate::base::lookups::numbers::number;
 use crate::base::lookups::object_storage::replaces_replicas;
@@ -50,7 +50,7 @@ fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Finding> {
     );
     let factor = count.map_or(3, |count| count.min(3));
     let raised = |node: &'m Node| {
-        let mut all = Assignments::numbers(node, &[FACTOR], if factor == 1 { 3 } else { factor });
+        let mut all = SettingAssignments::numbers(node, &[FACTOR], if factor == 1 { 3 } else { factor });
         if factor != 2 {
             all.set(IN_SYNC, "2");
         }
@@ -60,12 +60,12 @@ fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Finding> {
         }
         all
     };
-    let add_replicas = Task::SetReplicas(if factor == 2 { 2 } else { 3 });
+    let add_replicas = AdminTask::SetReplicas(if factor == 2 { 2 } else { 3 });
     let who = if factor == 1 { "Run three brokers, and on every node" } else { "On every node" };
     let help = Advice::from(LOST).then(raised(first).advice_after(format!("{who},")));
-    let steps = Tools::of_cluster(cx, first).run_after("If the cluster has data, first", add_replicas);
-    let finding = finding.precaution(Caution::Procedure { stake: EXISTING, page: None, steps });
-    let fix = || Assignments::fix_all(cx, &Vec::from_iter(cx.members().map(raised)));
+    let steps = KafkaTools::of_cluster(cx, first).run_after("If the cluster has data, first", add_replicas);
+    let finding = finding.precaution(DataCaution::Procedure { stake: EXISTING, page: None, steps });
+    let fix = || SettingAssignments::fix_all(cx, &Vec::from_iter(cx.members().map(raised)));
     Some(finding.help(help).fix_if(count.filter(|count| *count > 1).and_then(|_| fix())))
 }
 

@@ -3,7 +3,7 @@
 use crate::base::advice::authorization::standard_authorizer;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_knowledge::script::Call;
+use kraftlint_knowledge::script::BrokerToolCall;
 
 const KEY: &str = "authorizer.class.name";
 const OPTION: &str = "--allow-principal";
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Who runs the command, the address that it asks, and the node there.
 type Adding<'m> = (&'m str, Span, &'m Node);
 
-fn adds(call: &Call) -> bool {
+fn adds(call: &BrokerToolCall) -> bool {
     !call.is_conditional && call.task.contains(OPTION)
 }
 

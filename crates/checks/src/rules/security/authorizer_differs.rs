@@ -4,7 +4,7 @@
 
 use super::node_not_authorized::{guard, user_of};
 use crate::base::advice::authorization::add_super_user;
-use crate::base::lookups::calls::Side;
+use crate::base::lookups::calls::CalledRole;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::principal;
 
@@ -50,8 +50,8 @@ fn super_user(cx: &OneCluster<'_>) -> Option<Finding> {
     let call = |side| cx.calls(side).iter().find(|call| call.node == broker);
     // KL711 reports the first of these. The second only needs rights on the brokers.
     let own = [
-        call(Side::Controllers).and_then(|call| user_of(call, controller)),
-        call(Side::Brokers)
+        call(CalledRole::Controllers).and_then(|call| user_of(call, controller)),
+        call(CalledRole::Brokers)
             .and_then(|call| call.login())
             .map(|login| login.user)
             .filter(|user| user != "admin"),

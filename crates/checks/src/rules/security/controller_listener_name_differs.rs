@@ -3,13 +3,13 @@
 //! Source: booted clusters of 3.6.2, 3.8.1, 3.9.2 and 4.3.1. Brokers with another name work with static voters.
 
 use super::majority::by_count;
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let looks_up = VersionSet::since((3, 9, 0));
-    let calls: Vec<&Call<'_>> = cx
-        .calls(Side::Controllers)
+    let calls: Vec<&NodeCall<'_>> = cx
+        .calls(CalledRole::Controllers)
         .iter()
         .filter(|c| c.node.versions.meets(looks_up))
         .filter(|c| c.node.is_controller() || c.node.voters().is_none_or(|(_, voters)| voters.is_empty()))
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         (!names.is_empty()).then_some((c, names))
     });
     let found = by_count(controllers, |(_, names)| names.clone()).into_iter().find_map(|(leader, names)| {
-        let wrong = |c: &&&Call<'_>| !names.contains(&c.listener) && c.node != leader.node;
+        let wrong = |c: &&&NodeCall<'_>| !names.contains(&c.listener) && c.node != leader.node;
         Some((calls.iter().find(|c| wrong(c) && c.reaches(cx.model, leader))?, leader))
     });
     let Some((call, leader)) = found else { return };
@@ -50,7 +50,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         )
         .node(call.node)
         .node(leader.node)
-        .harm(Damage::Misnames { caller: call.node.at, server: leader.node.at })
+        .harm(ClusterDamage::Misnames { caller: call.node.at, server: leader.node.at })
         .key(setting.key());
     out.push(finding);
 }

@@ -3,16 +3,16 @@
 //! Source: booted clusters of 3.6.2, 3.9.2 and 4.3.1.
 
 use super::majority::by_count;
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let calls = cx.calls(Side::Controllers);
+    let calls = cx.calls(CalledRole::Controllers);
     let controllers = calls.iter().filter(|c| c.is_answered()).filter_map(|c| Some((c, c.protocols()?)));
     // With the most common kind of controller first, the finding points at the odd one out.
     let found = by_count(controllers, |(_, protocols)| protocols.clone()).into_iter().find_map(|known| {
         let (controller, protocols) = known;
-        let wrong = |c: &&Call<'_>| !protocols.contains(&c.protocol) && c.reaches(cx.model, controller);
+        let wrong = |c: &&NodeCall<'_>| !protocols.contains(&c.protocol) && c.reaches(cx.model, controller);
         Some((calls.iter().find(wrong)?, controller, protocols))
     });
     let Some((call, controller, protocols)) = found else {
@@ -45,7 +45,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Two nodes that speak TLS, but allow different versions of it.
-fn no_common_version(cx: &OneCluster<'_>, calls: &[Call<'_>]) -> Option<Finding> {
+fn no_common_version(cx: &OneCluster<'_>, calls: &[NodeCall<'_>]) -> Option<Finding> {
     let limited: Vec<_> = calls.iter().filter_map(|c| Some((c, tls_versions(c)?))).collect();
     let (call, own, controller, theirs) = limited.iter().find_map(|(call, (own, versions))| {
         let (controller, (theirs, _)) = limited.iter().find(|(c, (_, others))| {
@@ -72,7 +72,7 @@ fn no_common_version(cx: &OneCluster<'_>, calls: &[Call<'_>]) -> Option<Finding>
 }
 
 /// The versions of TLS that a node allows for this listener, if it limits them.
-fn tls_versions<'n>(call: &Call<'n>) -> Option<(&'n Setting, Vec<&'n str>)> {
+fn tls_versions<'n>(call: &NodeCall<'n>) -> Option<(&'n Setting, Vec<&'n str>)> {
     if !call.protocol.ends_with("SSL") {
         return None;
     }

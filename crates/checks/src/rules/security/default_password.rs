@@ -1,6 +1,6 @@
 //! KL709: passwords that everybody knows, from an image or an example.
 
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::prelude::*;
 
 /// From the documentation of Kafka and its images, and common placeholders.
@@ -26,8 +26,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.is_plaintext() {
         return;
     }
-    for side in [Side::Controllers, Side::Brokers] {
-        let Some(call) = Call::of(side, node) else { continue };
+    for side in [CalledRole::Controllers, CalledRole::Brokers] {
+        let Some(call) = NodeCall::of(side, node) else { continue };
         let Some(login) =
             call.mechanism().and_then(|(mechanism, _)| node.own_login(&call.listener, mechanism))
         else {

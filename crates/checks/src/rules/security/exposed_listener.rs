@@ -47,7 +47,7 @@ fn without_login(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Finding> {
         false if has_neighbours(cx) => "every container on its network",
         false => return None,
     };
-    let or = match node.stack == Stack::Container && !has_neighbours(cx) {
+    let or = match node.stack == NetworkStack::Container && !has_neighbours(cx) {
         true => " If only this host needs the port, publish it on 127.0.0.1.",
         false => "",
     };

@@ -3,11 +3,11 @@
 //! Different names are fine if every broker has all of them. Source: booted clusters of 3.6.2 and 4.3.1.
 
 use super::majority::by_count;
-use crate::base::lookups::calls::Side;
+use crate::base::lookups::calls::CalledRole;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let calls = cx.calls(Side::Brokers).iter().filter_map(|c| {
+    let calls = cx.calls(CalledRole::Brokers).iter().filter_map(|c| {
         let listeners = c.listeners()?;
         Some((c, listeners))
     });

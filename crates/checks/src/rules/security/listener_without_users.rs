@@ -4,7 +4,7 @@
 //! shows to others. The class of a module registers its mechanism when Java loads it; tried on nodes of 4.1.2.
 
 use crate::base::prelude::*;
-use kraftlint_model::Module;
+use kraftlint_model::LoginModule;
 
 const ENABLED: &str = "sasl.enabled.mechanisms";
 
@@ -64,11 +64,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// Does the listener offer this mechanism?
 pub(super) fn enables(node: &Node, listener: &str, mechanism: &str) -> bool {
     let own = node.lookup(&format!("listener.name.{}.{ENABLED}", listener.to_lowercase()));
-    let enabled = if let Lookup::Set(_) = own { own } else { node.lookup(ENABLED) };
+    let enabled = if let SettingLookup::Set(_) = own { own } else { node.lookup(ENABLED) };
     enabled.known().is_some_and(|all| all.split(',').any(|m| m.trim() == mechanism))
 }
 
-fn finding(node: &Node, listener: &Listener<'_>, module: &Module<'_>) -> Finding {
+fn finding(node: &Node, listener: &Listener<'_>, module: &LoginModule<'_>) -> Finding {
     let message = format!(
         "no client can authenticate on the listener {} of {node}: its login module has no users",
         listener.name

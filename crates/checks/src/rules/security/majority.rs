@@ -1,6 +1,6 @@
 //! Sorts nodes into kinds, to tell the usual ones from those that differ.
 
-use kraftlint_reading::sort::{Groups, Order as _};
+use kraftlint_reading::sort::{Groups, StableSort as _};
 
 /// The most common kind first: one item with each key. Nearly always, all nodes are alike.
 pub(super) fn by_count<T, K: Ord>(items: impl Iterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {

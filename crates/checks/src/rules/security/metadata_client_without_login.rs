@@ -24,7 +24,7 @@ fn finding(node: &Node) -> Option<Finding> {
     let name = listener.value.known()?.trim().to_uppercase();
     let protocol = node.protocol_of(&name).filter(|p| p.starts_with("SASL_"))?;
     let prefix = match node.lookup("remote.log.metadata.manager.impl.prefix") {
-        Lookup::Set(setting) => setting.value.known()?.trim(),
+        SettingLookup::Set(setting) => setting.value.known()?.trim(),
         _ => "rlmm.config.",
     };
     // The settings of all its clients, or of the producer and the consumer.

@@ -1,10 +1,10 @@
 //! KL712, and KL232 and KL233 for mechanisms: a node logs in at another one that does not accept it.
 
 use super::majority::by_count;
-use crate::base::advice::assignments::Assignments;
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::prelude::*;
-use kraftlint_model::{Answer, Login, Misfit, Refusal};
+use kraftlint_model::{LoginRefusal, LoginResult, RejectedLoginPart, SaslLogin};
 
 const TO_CONTROLLERS: &str = "sasl.mechanism.controller.protocol";
 
@@ -24,8 +24,8 @@ pub(super) fn hide_behind_default_mechanism(cx: &Context<'_>, found: &mut [Findi
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut first = None;
-    for side in [Side::Controllers, Side::Brokers] {
-        let calls: Vec<&Call<'_>> =
+    for side in [CalledRole::Controllers, CalledRole::Brokers] {
+        let calls: Vec<&NodeCall<'_>> =
             cx.calls(side).iter().filter(|c| c.protocol.starts_with("SASL_")).collect();
         let servers = calls.iter().filter(|c| c.is_answered());
         let servers = by_count(servers, |c| {
@@ -50,13 +50,13 @@ fn decides_who_gets_in(setting: &Setting) -> bool {
         && (!key.ends_with("sasl.jaas.config") || setting.value.as_str().contains("PlainLoginModule"))
 }
 
-fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
+fn refused(call: &NodeCall<'_>, server: &NodeCall<'_>) -> Option<Finding> {
     let (mechanism, by) = call.mechanism()?;
     // The listener where the call arrives: the one with the same name, or else the only one for controllers.
     let listeners = server.listeners()?;
     let listener = match listeners.iter().find(|(name, _)| *name == call.listener) {
         Some(found) => found,
-        None if call.side == Side::Controllers && listeners.len() == 1 => listeners.first()?,
+        None if call.side == CalledRole::Controllers && listeners.len() == 1 => listeners.first()?,
         None => return None,
     };
     if listener.1 != call.protocol {
@@ -66,34 +66,37 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
         return Some(finding);
     }
     let own = call.login();
-    let login = Login {
+    let login = SaslLogin {
         mechanism,
         user: own.as_ref().map_or("", |l| l.user.as_str()),
         password: own.as_ref().and_then(|l| l.password.as_deref()),
     };
-    let Answer::Refused(Refusal { why, place, key }) = server.node.answer(&listener.0, &login) else {
+    let LoginResult::Refused(LoginRefusal { why, place, key }) = server.node.answer(&listener.0, &login)
+    else {
         return None;
     };
     let (node, other) = (call.node.title(), server.node.title());
     let itself = call.node == server.node;
     let at = match (call.side, itself) {
         (_, true) => "its own controller".to_owned(),
-        (Side::Controllers, _) => format!("the controller {other}"),
-        (Side::Brokers, _) => format!("the broker {other}"),
+        (CalledRole::Controllers, _) => format!("the controller {other}"),
+        (CalledRole::Brokers, _) => format!("the broker {other}"),
     };
     let (effect, result) = match call.side {
-        Side::Controllers => (Effect::CannotJoin, "The node never registers or takes part in elections."),
-        Side::Brokers => {
+        CalledRole::Controllers => {
+            (Effect::CannotJoin, "The node never registers or takes part in elections.")
+        }
+        CalledRole::Brokers => {
             (Effect::Misbehaves, "The brokers cannot fetch from each other, so nothing is replicated.")
         }
     };
     let finding = match why {
         // KL702 finds a node that has no login for the default mechanism.
-        Misfit::Mechanism(_) if itself && by.is_none() => return None,
-        Misfit::Mechanism(enabled) => {
+        RejectedLoginPart::Mechanism(_) if itself && by.is_none() => return None,
+        RejectedLoginPart::Mechanism(enabled) => {
             let (code, mechanism_key) = match call.side {
-                Side::Controllers => (Code::KL233, TO_CONTROLLERS),
-                Side::Brokers => (Code::KL232, "sasl.mechanism.inter.broker.protocol"),
+                CalledRole::Controllers => (Code::KL233, TO_CONTROLLERS),
+                CalledRole::Brokers => (Code::KL232, "sasl.mechanism.inter.broker.protocol"),
             };
             let message = format!(
                 "{node} authenticates with {mechanism}, but {at} only accepts {}",
@@ -107,16 +110,16 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
             };
             let advice = match (by, enabled.as_slice()) {
                 (None, [only]) if code != Code::KL233 || !only.starts_with("SCRAM") => {
-                    Assignments::one(call.node, mechanism_key, only).advice_after("On every node,")
+                    SettingAssignments::one(call.node, mechanism_key, only).advice_after("On every node,")
                 }
                 _ => "Use the same mechanism on every node, and list it in sasl.enabled.mechanisms.".into(),
             };
             finding.related_value(place, "the enabled mechanisms").help(result).advise(advice)
         }
-        Misfit::User | Misfit::Password => {
+        RejectedLoginPart::User | RejectedLoginPart::Password => {
             let own = own.as_ref()?;
             let (message, advice) = match why {
-                Misfit::User => (
+                RejectedLoginPart::User => (
                     format!(
                         "{node} authenticates to {at} as {}, but that user does not exist there",
                         own.user
@@ -129,10 +132,10 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
                         own.user
                     ),
                     match (server.node.has_bitnami_users(&listener.0), call.side) {
-                        (true, Side::Controllers) => {
+                        (true, CalledRole::Controllers) => {
                             "Give KAFKA_CONTROLLER_PASSWORD the same value on every node.".to_owned()
                         }
-                        (true, Side::Brokers) => {
+                        (true, CalledRole::Brokers) => {
                             "Give KAFKA_INTER_BROKER_PASSWORD the same value on every broker.".to_owned()
                         }
                         (false, _) => format!("The password must be the same as in user_{} there.", own.user),
@@ -142,7 +145,7 @@ fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Finding> {
             let mut finding = Finding::at(Code::KL712, own.place, message)
                 .label("this node's credentials")
                 .related_value(place, format!("the users of {other}"));
-            if matches!(why, Misfit::Password) {
+            if matches!(why, RejectedLoginPart::Password) {
                 let expected = password_elsewhere(place, &format!("user_{}=", own.user));
                 finding = finding
                     .related_if(password_elsewhere(own.place, "password="), format!("the password of {node}"))
@@ -165,7 +168,7 @@ fn password_elsewhere<'t>(login: Slice<'t>, option: &str) -> Option<Slice<'t>> {
 }
 
 /// A module that only lists the users of others.
-fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Finding> {
+fn without_user(call: &NodeCall<'_>, mechanism: &str) -> Option<Finding> {
     let node = call.node;
     let module = node.module(&call.listener, mechanism)?;
     if !node.is_complete() {
@@ -187,7 +190,8 @@ fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Finding> {
     let help = "Options that begin with user_ only define who may authenticate on this listener. Add the options \
          username and password for the node itself.";
     let finding = Finding::at(Code::KL712, module.place, message).label("incomplete").help(help);
-    let effect = if call.side == Side::Controllers { Effect::CannotJoin } else { Effect::Misbehaves };
-    let harm = if call.side == Side::Controllers { Harm::Refuses } else { Harm::NoReplication };
+    let effect = if call.side == CalledRole::Controllers { Effect::CannotJoin } else { Effect::Misbehaves };
+    let harm =
+        if call.side == CalledRole::Controllers { ClusterHarm::Refuses } else { ClusterHarm::NoReplication };
     Some(finding.effect(effect, None).harm(harm).node(node).key(module.key.unwrap_or("sasl.jaas.config")))
 }

@@ -6,7 +6,7 @@ use super::authorizer::standard_authorizer;
 use super::invalid_super_users::{commas, joined_users};
 use super::majority::by_count;
 use crate::base::advice::authorization::add_super_user;
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::{placeholder, principal};
 
@@ -17,21 +17,21 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let mut reported: Vec<String> = Vec::new();
-    for side in [Side::Controllers, Side::Brokers] {
+    for side in [CalledRole::Controllers, CalledRole::Brokers] {
         let calls = cx.calls(side);
         let guarded = calls
             .iter()
             .filter(|c| c.is_answered() && shows_rights(cx, c.node))
             .filter_map(|c| Some((c, at_start(c.node)?)));
-        let guarded =
-            guarded.filter(|(c, guard)| !guard.is_open || side == Side::Controllers && needs_votes(c.node));
+        let guarded = guarded
+            .filter(|(c, guard)| !guard.is_open || side == CalledRole::Controllers && needs_votes(c.node));
         for (server, guard) in
             by_count(guarded, |(_, guard)| (guard.is_open, guard.users.map(|s| s.value.as_str())))
         {
-            let is_early = |call: &Call<'_>| call.node.is_controller() && call.node != server.node;
+            let is_early = |call: &NodeCall<'_>| call.node.is_controller() && call.node != server.node;
             // Voters whose files are not here have no login either.
             let is_anonymous =
-                side == Side::Controllers && server.protocol == "PLAINTEXT" && needs_votes(server.node);
+                side == CalledRole::Controllers && server.protocol == "PLAINTEXT" && needs_votes(server.node);
             let found = calls
                 .iter()
                 .filter(|c| (!guard.is_open || is_early(c)) && c.reaches(cx.model, server))
@@ -52,11 +52,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// A template or a pod may get more settings, but hardly these, unless some file has them.
 fn shows_rights(cx: &OneCluster<'_>, node: &Node) -> bool {
-    let is_unseen =
-        |key: &str| node.settings.get(key).is_none() && cx.model.is_in_doubt(node, Aspect::Settings, key);
+    let is_unseen = |key: &str| {
+        node.settings.get(key).is_none() && cx.model.is_in_doubt(node, DoubtAspect::Settings, key)
+    };
     node.is_complete()
         || node.settings.get(SUPER).is_some()
-            && !cx.model.is_in_doubt(node, Aspect::Settings, SUPER)
+            && !cx.model.is_in_doubt(node, DoubtAspect::Settings, SUPER)
             && ![
                 "allow.everyone.if.no.acl.found",
                 "principal.builder.class",
@@ -68,7 +69,7 @@ fn shows_rights(cx: &OneCluster<'_>, node: &Node) -> bool {
 }
 
 /// An authorizer with its super users.
-pub(crate) struct Guard<'n> {
+pub(crate) struct Authorizer<'n> {
     pub(super) authorizer: &'n Setting,
     pub(super) users: Option<&'n Setting>,
     /// Once it has read the ACLs, it may let everybody in.
@@ -78,7 +79,7 @@ pub(crate) struct Guard<'n> {
 /// A user in a certificate that is not here. Without mapping rules, its name is the whole subject.
 const SUBJECT: &str = "<subject>";
 
-impl Guard<'_> {
+impl Authorizer<'_> {
     pub(crate) fn lets_in(&self, name: &str) -> bool {
         self.users.is_some_and(|users| match name {
             SUBJECT => users.value.as_str().contains('='),
@@ -88,7 +89,7 @@ impl Guard<'_> {
 }
 
 /// The authorizer of a node. `None` if it may let everybody in.
-pub(crate) fn guard(node: &Node) -> Option<Guard<'_>> {
+pub(crate) fn guard(node: &Node) -> Option<Authorizer<'_>> {
     at_start(node).filter(|guard| !guard.is_open && node.is_complete())
 }
 
@@ -98,10 +99,12 @@ fn needs_votes(node: &Node) -> bool {
 }
 
 /// The authorizer of a node until it has read the ACLs, when it lets in only super users.
-fn at_start(node: &Node) -> Option<Guard<'_>> {
+fn at_start(node: &Node) -> Option<Authorizer<'_>> {
     let authorizer = standard_authorizer(node)?;
     let is_open = match node.lookup("allow.everyone.if.no.acl.found") {
-        Lookup::Set(setting) => setting.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true")),
+        SettingLookup::Set(setting) => {
+            setting.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true"))
+        }
         _ => false,
     };
     if node.settings.iter().any(|s| s.key().ends_with("principal.builder.class")) {
@@ -110,11 +113,11 @@ fn at_start(node: &Node) -> Option<Guard<'_>> {
     let users = node.settings.get(SUPER);
     let is_known = users
         .is_none_or(|s| s.value.known().is_some_and(|v| !v.contains("${") && !placeholder::is_blanked(v)));
-    is_known.then_some(Guard { authorizer, users, is_open })
+    is_known.then_some(Authorizer { authorizer, users, is_open })
 }
 
 /// The user that `server` sees when the call arrives.
-pub(crate) fn user_of(call: &Call<'_>, server: &Node) -> Option<String> {
+pub(crate) fn user_of(call: &NodeCall<'_>, server: &Node) -> Option<String> {
     match call.protocol {
         "PLAINTEXT" => Some("ANONYMOUS".to_owned()),
         // With client certificates, the user is in the certificate.
@@ -133,7 +136,7 @@ pub(crate) fn user_of(call: &Call<'_>, server: &Node) -> Option<String> {
 }
 
 /// KL705 with the weight of `refused`, if only a comma keeps `user` from being a super user.
-fn cause(refused: &Finding, server: &Node, guard: &Guard<'_>, user: &str) -> Option<Finding> {
+fn cause(refused: &Finding, server: &Node, guard: &Authorizer<'_>, user: &str) -> Option<Finding> {
     let has_user =
         |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
     let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
@@ -144,7 +147,7 @@ fn cause(refused: &Finding, server: &Node, guard: &Guard<'_>, user: &str) -> Opt
     )))
 }
 
-fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) -> Finding {
+fn finding(call: &NodeCall<'_>, server: &NodeCall<'_>, guard: &Authorizer<'_>, user: &str) -> Finding {
     let who = match call.node == server.node {
         true if guard.is_open || !server.node.is_broker() => "another voter".to_owned(),
         true => "its own broker".to_owned(),
@@ -169,12 +172,14 @@ fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) ->
         ),
     };
     let result = match call.side {
-        Side::Controllers if guard.is_open => {
+        CalledRole::Controllers if guard.is_open => {
             "The controllers never elect a leader, because allow.everyone.if.no.acl.found only takes effect \
              once there is a leader."
         }
-        Side::Controllers => "The controllers refuse its requests, and it shuts down or never registers.",
-        Side::Brokers => {
+        CalledRole::Controllers => {
+            "The controllers refuse its requests, and it shuts down or never registers."
+        }
+        CalledRole::Brokers => {
             finding = finding.severity(Severity::Warning).effect(Effect::Misbehaves, None);
             "Unless an ACL allows it, brokers cannot fetch from each other, and nothing is replicated."
         }

@@ -2,11 +2,11 @@
 //!
 //! Source: `SslFactory` and `DefaultSslEngineFactory` (3.0 … 4.4): without a key store, a client has no certificate to show.
 
-use crate::base::lookups::calls::Side;
+use crate::base::lookups::calls::CalledRole;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for side in [Side::Controllers, Side::Brokers] {
+    for side in [CalledRole::Controllers, CalledRole::Brokers] {
         let calls = cx.calls(side);
         let found = calls.iter().filter(|c| c.protocol == "SSL" && has_no_key(c.node, &c.listener)).find_map(
             |call| {
@@ -20,10 +20,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         );
         let Some((call, server, required)) = found else { continue };
         let (effect, result) = match side {
-            Side::Controllers => {
+            CalledRole::Controllers => {
                 (Effect::CannotJoin, "The TLS handshake fails, so the node never registers.")
             }
-            Side::Brokers => (
+            CalledRole::Brokers => (
                 Effect::Misbehaves,
                 "The TLS handshake fails, so the brokers cannot replicate from each other.",
             ),
@@ -55,8 +55,8 @@ pub(crate) fn has_no_key(node: &Node, listener: &str) -> bool {
     ];
     let own = format!("listener.name.{}.", listener.to_lowercase());
     let is_unset = |key: &str| match node.lookup(key) {
-        Lookup::Set(_) | Lookup::Unknown(_) => false,
-        Lookup::Default(_) | Lookup::Unset => true,
+        SettingLookup::Set(_) | SettingLookup::Unknown(_) => false,
+        SettingLookup::Default(_) | SettingLookup::Unset => true,
     };
     node.is_complete()
         && KEYS.iter().all(|key| is_unset(key) && node.settings.get(&format!("{own}{key}")).is_none())

@@ -99,7 +99,7 @@ let facts = image.facts;
             && image.versions.within(VersionSet::since((4, 0, 0)))
             && handler.value.as_str().trim().starts_with("org.apache.kafka.")
             && !jvm::VARIABLES.iter().any(may_allow)
-            && !cx.model.is_in_doubt(tool.process()?, Aspect::Settings, PROPERTY);
+            && !cx.model.is_in_doubt(tool.process()?, DoubtAspect::Settings, PROPERTY);
         is_refused.then(|| {
             let message = format!("{} cannot fetch a token from {address}, because {PROPERTY} does not allow it", cx.model.runner(tool));
             Finding::at(Code::KL714, setting.place(), message)

@@ -3,11 +3,11 @@
 //! Seen on real clusters (`oracle/kafka/boot`), with 3.9.2 and 4.3.1: each controller refuses the others until it has
 //! read the users from the metadata, which it only does once a leader is elected.
 
-use crate::base::lookups::calls::Side;
+use crate::base::lookups::calls::CalledRole;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut calls = cx.calls(Side::Controllers).iter().filter(|call| call.is_answered());
+    let mut calls = cx.calls(CalledRole::Controllers).iter().filter(|call| call.is_answered());
     let ids: HashSet<i32> = calls.clone().filter_map(|call| call.node.id()).collect();
     let found = calls.find_map(|call| {
         let (mechanism, by) = call.mechanism().filter(|(m, _)| m.starts_with("SCRAM-"))?;

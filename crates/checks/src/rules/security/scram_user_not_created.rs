@@ -2,17 +2,17 @@
 //!
 //! Source: KIP-900. The users are in the cluster's metadata, so those of the nodes must exist before the first start.
 
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::lookups::scram_users;
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::Formatting;
+use kraftlint_knowledge::image::EntrypointFormatting;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::formatted_users;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for side in [Side::Controllers, Side::Brokers] {
+    for side in [CalledRole::Controllers, CalledRole::Brokers] {
         let several = cx.members().filter(|n| n.is_broker()).count() > 1;
-        if side == Side::Brokers && !several {
+        if side == CalledRole::Brokers && !several {
             continue;
         }
 
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             None if formats_itself(call.node) => call.node.anchor,
             _ => continue,
         };
-        if !cx.cluster.scram_users.is_empty() || cx.is_in_doubt(Aspect::Settings, mechanism) {
+        if !cx.cluster.scram_users.is_empty() || cx.is_in_doubt(DoubtAspect::Settings, mechanism) {
             continue;
         }
 
@@ -57,9 +57,9 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let several = cx.members().filter(|n| n.is_broker()).count() > 1;
-    let mut found = cx.calls(Side::Controllers).iter().find_map(|call| refused(cx, call));
+    let mut found = cx.calls(CalledRole::Controllers).iter().find_map(|call| refused(cx, call));
     if found.is_none() && several {
-        let calls = cx.calls(Side::Brokers);
+        let calls = cx.calls(CalledRole::Brokers);
         found =
             calls.iter().find_map(|call| refused(cx, call)).or_else(|| only_on_brokers(cx, calls.first()?));
     }
@@ -67,14 +67,14 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The first leader takes the users from its own directory. What a broker is formatted with is never read.
-fn only_on_brokers(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
+fn only_on_brokers(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> {
     let (mechanism, by) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
     let (controllers, brokers): (Vec<&Node>, Vec<&Node>) =
         cx.members().partition(|node| node.may_be_controller());
     let is_known = |node: &&Node| !node.formats.is_empty() && node.formats.iter().all(|format| !format.open);
     if !cx.cluster.complete
         || !controllers.iter().all(is_known)
-        || cx.is_in_doubt(Aspect::Settings, mechanism)
+        || cx.is_in_doubt(DoubtAspect::Settings, mechanism)
     {
         return None;
     }
@@ -99,7 +99,7 @@ fn only_on_brokers(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
         )
         .advise(format_with_user(mechanism, Some(&user)))
         .precaution(create_user(cx, call.node, mechanism, Some(&user)))
-        .harm(Harm::NoReplication);
+        .harm(ClusterHarm::NoReplication);
     Some(finding.node(controller).key(by?.key()))
 }
 
@@ -109,7 +109,7 @@ fn formatted_in(nodes: &[&Node]) -> HashSet<Span> {
     formats.flat_map(formatted_users).map(|user| user.span).collect()
 }
 
-fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
+fn refused(cx: &OneCluster<'_>, call: &NodeCall<'_>) -> Option<Finding> {
     let (mechanism, _) = call.mechanism()?;
     if !mechanism.starts_with("SCRAM-") || call.node.image.facts.creates_scram_users {
         return None;
@@ -134,12 +134,12 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
                     command,
                     "creates the user",
                     advice.to_owned(),
-                    Caution::NONE,
+                    DataCaution::NONE,
                 )
             }
             // A file that is no script may create it, too.
             None if scram_users::creating(cx, user).next().is_some()
-                || cx.is_in_doubt(Aspect::Settings, mechanism) =>
+                || cx.is_in_doubt(DoubtAspect::Settings, mechanism) =>
             {
                 return None;
             }
@@ -170,14 +170,18 @@ fn format_with_user(mechanism: &str, user: Option<&str>) -> String {
     )
 }
 
-fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&str>) -> Caution {
+fn create_user(cx: &OneCluster<'_>, node: &Node, mechanism: &str, user: Option<&str>) -> DataCaution {
     let lead = "If the cluster has data, first create the user: while the nodes still use their previous \
          credentials,";
-    let steps = Tools::of_cluster(cx, node).run_after(lead, scram_users::create(Some(mechanism), user));
-    Caution::Procedure { stake: "If the cluster has data, reformatting would erase it", page: None, steps }
+    let steps = KafkaTools::of_cluster(cx, node).run_after(lead, scram_users::create(Some(mechanism), user));
+    DataCaution::Procedure {
+        stake: "If the cluster has data, reformatting would erase it",
+        page: None,
+        steps,
+    }
 }
 
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
-    node.image.facts.formatting == Formatting::Plain && node.entry.is_some()
+    node.image.facts.formatting == EntrypointFormatting::Plain && node.entry.is_some()
 }

@@ -2,14 +2,14 @@
 //!
 //! Source: `StandardAuthorizer`: without an ACL, only super users may use a resource.
 
-use super::node_not_authorized::{Guard, guard};
-use crate::base::advice::assignments::Assignments;
+use super::node_not_authorized::{Authorizer, guard};
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut reported = HashSet::default();
     let found = Vec::from_iter(cx.connections().iter().filter_map(|one| finding(cx, one, &mut reported)));
-    if !found.is_empty() && !cx.is_in_doubt(Aspect::Rights, None) {
+    if !found.is_empty() && !cx.is_in_doubt(DoubtAspect::Rights, None) {
         out.extend(found);
     }
     out.extend(cx.members().find_map(|node| without_certificates(cx, node)));
@@ -34,7 +34,7 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
         listener.name,
         node.title()
     );
-    (!cx.model.is_in_doubt(node, Aspect::Rights, "ANONYMOUS")).then(|| {
+    (!cx.model.is_in_doubt(node, DoubtAspect::Rights, "ANONYMOUS")).then(|| {
         Finding::at(Code::KL719, listener.entry, message)
             .label(format!("{KEY} is none"))
             .related_value(users.place(), "users are named after their certificates")
@@ -43,8 +43,12 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
                  TopicAuthorizationException.",
             )
             .advise(
-                Assignments::one(node, setting_for(listener.name).map_or(KEY, Setting::key), "required")
-                    .advice(),
+                SettingAssignments::one(
+                    node,
+                    setting_for(listener.name).map_or(KEY, Setting::key),
+                    "required",
+                )
+                .advice(),
             )
             .node(node)
             .key(KEY)
@@ -54,11 +58,11 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 /// One for each caller and user.
 fn finding<'m>(
     cx: &OneCluster<'_>,
-    connection: &Connection<'m>,
+    connection: &ClientConnection<'m>,
     reported: &mut HashSet<(&'m str, String)>,
 ) -> Option<Finding> {
     let answer = connection.answer()?;
-    let guard: Guard<'_> = guard(answer.node)?;
+    let guard: Authorizer<'_> = guard(answer.node)?;
     let protocol = answer.node.protocol_of(answer.listener.name)?;
     let own = connection.credentials(cx.model, cx.cluster);
     let (user, setting) = match protocol {
@@ -69,7 +73,7 @@ fn finding<'m>(
     if guard.lets_in(user) || !reported.insert((connection.caller, user.to_owned())) {
         return None;
     }
-    let grant = Task::GrantRights { user: user.to_owned() };
+    let grant = AdminTask::GrantRights { user: user.to_owned() };
     let name = caller_of(connection);
     let message = format!(
         "{name} connects as User:{user}, but nothing in these files grants that user any permissions"
@@ -83,7 +87,7 @@ fn finding<'m>(
             "Requests fail with TopicAuthorizationException or GroupAuthorizationException, unless ACLs \
              exist already.",
         )
-        .advise(Tools::of(cx, answer.node).run_after("To grant the user permissions,", grant))
+        .advise(KafkaTools::of(cx, answer.node).run_after("To grant the user permissions,", grant))
         .node(answer.node)
         .key(setting.map_or(connection.key, |s| s.key()));
     Some(finding)

@@ -11,7 +11,7 @@ use crate::base::lookups::size_limits::{
 use crate::base::prelude::*;
 use kraftlint_knowledge::script::DynamicSetting;
 use kraftlint_model::{Topic, TopicFile};
-use kraftlint_reading::state::{self, State};
+use kraftlint_reading::state::{self, ClusterState};
 
 /// Stands for a limit that is not known, which may be high enough for anything.
 pub(super) const UNKNOWN: i64 = i64::MAX;
@@ -21,15 +21,15 @@ const ANY_TOPIC: &str = "";
 
 /// A limit that a message meets.
 #[derive(Clone, Copy)]
-pub(super) struct Cap<'m> {
+pub(super) struct AppliedLimit<'m> {
     pub(super) bytes: i64,
-    pub(super) holder: Holder<'m>,
-    pub(super) source: Source<'m>,
+    pub(super) holder: LimitHolder<'m>,
+    pub(super) source: LimitSource<'m>,
 }
 
 /// Who has a limit, and so how it is changed.
 #[derive(Clone, Copy)]
-pub(super) enum Holder<'m> {
+pub(super) enum LimitHolder<'m> {
     Topic(&'m str),
     /// A topic, if someone applies its property file.
     TopicFile,
@@ -42,74 +42,80 @@ pub(super) enum Holder<'m> {
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Source<'m> {
+pub(super) enum LimitSource<'m> {
     Written(Slice<'m>),
     /// Kafka's default, at the place of the broker.
     Default(Span),
     State(Span),
 }
 
-impl Cap<'_> {
+impl AppliedLimit<'_> {
     pub(super) fn place(&self) -> Span {
         match self.source {
-            Source::Written(value) => value.span(),
-            Source::Default(place) | Source::State(place) => place,
+            LimitSource::Written(value) => value.span(),
+            LimitSource::Default(place) | LimitSource::State(place) => place,
         }
     }
 
     pub(super) fn is_from_state(&self) -> bool {
-        matches!(self.source, Source::State(_))
+        matches!(self.source, LimitSource::State(_))
     }
 
     pub(super) fn is_of_topic(&self) -> bool {
-        matches!(self.holder, Holder::Topic(_) | Holder::TopicFile)
+        matches!(self.holder, LimitHolder::Topic(_) | LimitHolder::TopicFile)
     }
 
     pub(super) fn is_of_topic_file(&self) -> bool {
-        matches!(self.holder, Holder::TopicFile)
+        matches!(self.holder, LimitHolder::TopicFile)
     }
 
     pub(super) fn is_dynamic(&self) -> bool {
-        matches!(self.holder, Holder::OneBroker(_) | Holder::AllBrokers)
+        matches!(self.holder, LimitHolder::OneBroker(_) | LimitHolder::AllBrokers)
     }
 
     /// Adds a label that points to it.
     pub(super) fn show(&self, finding: Finding) -> Finding {
         let bytes = size(self.bytes);
         let label = match (self.holder, self.source) {
-            (Holder::Topic(name), _) => format!("topic {name} accepts {bytes}"),
-            (Holder::TopicFile, _) => format!("a topic with these settings accepts {bytes}"),
-            (Holder::OneBroker(node), _) => format!("the dynamic limit of {node}"),
-            (Holder::AllBrokers, _) => "the dynamic limit of all brokers".to_owned(),
-            (Holder::File(node), Source::Default(_)) => format!("{node} uses Kafka's default limit"),
-            (Holder::File(node), _) => format!("the limit of {node}"),
+            (LimitHolder::Topic(name), _) => format!("topic {name} accepts {bytes}"),
+            (LimitHolder::TopicFile, _) => format!("a topic with these settings accepts {bytes}"),
+            (LimitHolder::OneBroker(node), _) => format!("the dynamic limit of {node}"),
+            (LimitHolder::AllBrokers, _) => "the dynamic limit of all brokers".to_owned(),
+            (LimitHolder::File(node), LimitSource::Default(_)) => {
+                format!("{node} uses Kafka's default limit")
+            }
+            (LimitHolder::File(node), _) => format!("the limit of {node}"),
         };
         match self.source {
-            Source::Written(value) => finding.related_value(value, label),
+            LimitSource::Written(value) => finding.related_value(value, label),
             _ => finding.related(self.place(), label),
         }
     }
 }
 
 /// The limits of one cluster.
-pub(super) struct Accepted<'m> {
+pub(super) struct AcceptedSizes<'m> {
     /// Those of the brokers for which one is known.
-    pub(super) brokers: Vec<(&'m Node, Cap<'m>)>,
+    pub(super) brokers: Vec<(&'m Node, AppliedLimit<'m>)>,
     /// The lowest of them, because each broker may be the leader.
-    pub(super) inherited: Option<Cap<'m>>,
+    pub(super) inherited: Option<AppliedLimit<'m>>,
     /// The topics by name; `None` for one that has no limit of its own.
-    topics: BTreeMap<&'m str, Option<Cap<'m>>>,
+    topics: BTreeMap<&'m str, Option<AppliedLimit<'m>>>,
     /// The highest limit of a topic whose name is not known.
-    unnamed: Option<Cap<'m>>,
+    unnamed: Option<AppliedLimit<'m>>,
     /// The highest limit of any topic.
-    pub(super) highest: Option<Cap<'m>>,
+    pub(super) highest: Option<AppliedLimit<'m>>,
     /// There are topics, and each has a limit of its own.
     pub(super) all_override: bool,
 }
 
-impl<'m> Accepted<'m> {
+impl<'m> AcceptedSizes<'m> {
     /// By the files, and by `state` wherever that has an answer.
-    pub(super) fn new(cx: &Context<'m>, cluster: &'m Cluster, state: Option<&'m State>) -> Accepted<'m> {
+    pub(super) fn new(
+        cx: &Context<'m>,
+        cluster: &'m Cluster,
+        state: Option<&'m ClusterState>,
+    ) -> AcceptedSizes<'m> {
         let brokers = of_brokers(cx, cluster, state);
         let inherited = brokers.iter().map(|(_, cap)| *cap).min_by_key(|cap| cap.bytes);
 
@@ -134,39 +140,40 @@ impl<'m> Accepted<'m> {
         }
 
         let has_list = !declared.is_empty() || !files.is_empty() || is_listed;
-        let mut all = Accepted { brokers, inherited, topics, unnamed, highest: None, all_override: false };
+        let mut all =
+            AcceptedSizes { brokers, inherited, topics, unnamed, highest: None, all_override: false };
         all.highest = highest(all.of_users().flatten());
         all.all_override = has_list && all.highest.is_some() && all.of_users().all(|own| own.is_some());
         all
     }
 
     /// The own limit of each topic that is not internal.
-    pub(super) fn of_users(&self) -> impl Iterator<Item = Option<Cap<'m>>> {
+    pub(super) fn of_users(&self) -> impl Iterator<Item = Option<AppliedLimit<'m>>> {
         self.topics.iter().filter(|(name, _)| !is_internal(name)).map(|(_, own)| *own)
     }
 
-    pub(super) fn of_topic(&self, name: &str) -> Option<Cap<'m>> {
+    pub(super) fn of_topic(&self, name: &str) -> Option<AppliedLimit<'m>> {
         self.topics.get(name).or(self.topics.get(ANY_TOPIC)).copied().flatten().or(self.inherited)
     }
 
     /// `topic scans accepts` or `the brokers accept`
-    pub(super) fn who_accepts(&self, cap: Cap<'_>) -> String {
+    pub(super) fn who_accepts(&self, cap: AppliedLimit<'_>) -> String {
         let is_common = self.brokers.len() > 1 && self.brokers.iter().all(|(_, own)| own.bytes == cap.bytes);
         match cap.holder {
-            Holder::Topic(name) if !name.has_hole() => format!("topic {name} accepts"),
-            Holder::Topic(_) | Holder::TopicFile => "the topic accepts".to_owned(),
-            Holder::File(node) | Holder::OneBroker(node) if !is_common => format!("{node} accepts"),
+            LimitHolder::Topic(name) if !name.has_hole() => format!("topic {name} accepts"),
+            LimitHolder::Topic(_) | LimitHolder::TopicFile => "the topic accepts".to_owned(),
+            LimitHolder::File(node) | LimitHolder::OneBroker(node) if !is_common => format!("{node} accepts"),
             _ => "the brokers accept".to_owned(),
         }
     }
 
     /// Who accepts how much. The limit of a topic comes with that of the brokers.
-    pub(super) fn describe(&self, cap: Cap<'_>) -> String {
+    pub(super) fn describe(&self, cap: AppliedLimit<'_>) -> String {
         format!("{} {}{}", self.who_accepts(cap), size(cap.bytes), self.for_other_topics(cap))
     }
 
     /// What goes after the limit of a topic. Empty for that of a broker.
-    pub(super) fn for_other_topics(&self, cap: Cap<'_>) -> String {
+    pub(super) fn for_other_topics(&self, cap: AppliedLimit<'_>) -> String {
         match self.inherited.filter(|inherited| cap.is_of_topic() && inherited.bytes != UNKNOWN) {
             Some(own) => format!(
                 ", and {} {} for topics without their own limit",
@@ -179,7 +186,7 @@ impl<'m> Accepted<'m> {
 
     /// The most that one of these topics accepts, because the large messages may go to just that one. Without
     /// names, it may be any topic.
-    pub(super) fn most(&self, names: &[&str]) -> Option<Cap<'m>> {
+    pub(super) fn most(&self, names: &[&str]) -> Option<AppliedLimit<'m>> {
         if names.is_empty() {
             let inherited = if self.all_override { None } else { self.inherited };
             return highest(inherited.into_iter().chain(self.highest));
@@ -198,21 +205,21 @@ pub(super) fn is_internal(topic: &str) -> bool {
     topic.starts_with("__") || topic.starts_with("_confluent") || topic == "_schemas"
 }
 
-fn highest<'m>(caps: impl Iterator<Item = Cap<'m>>) -> Option<Cap<'m>> {
+fn highest<'m>(caps: impl Iterator<Item = AppliedLimit<'m>>) -> Option<AppliedLimit<'m>> {
     caps.max_by_key(|cap| cap.bytes)
 }
 
-fn written<'m>(holder: Holder<'m>, value: &'m Text) -> Cap<'m> {
+fn written<'m>(holder: LimitHolder<'m>, value: &'m Text) -> AppliedLimit<'m> {
     let bytes = value.known().and_then(number).unwrap_or(UNKNOWN);
-    Cap { bytes, holder, source: Source::Written(value.slice()) }
+    AppliedLimit { bytes, holder, source: LimitSource::Written(value.slice()) }
 }
 
-fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<Cap<'m>>> {
+fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<AppliedLimit<'m>>> {
     let mut topics = BTreeMap::new();
     let mut files = HashMap::default();
     for topic in declared {
         let name = topic.name.as_str();
-        let earlier: &mut Option<Cap<'_>> = topics.entry(name).or_default();
+        let earlier: &mut Option<AppliedLimit<'_>> = topics.entry(name).or_default();
         let Some(own) = of_declared(topic) else { continue };
 
         // Only the commands of one file have an order.
@@ -239,17 +246,17 @@ fn is_in_loop_over_files(topic: &Topic) -> bool {
 }
 
 /// Nothing shows that a file is applied, so it only replaces a lower limit of the same topic.
-fn add_files<'m>(topics: &mut BTreeMap<&'m str, Option<Cap<'m>>>, files: &'m [TopicFile]) {
+fn add_files<'m>(topics: &mut BTreeMap<&'m str, Option<AppliedLimit<'m>>>, files: &'m [TopicFile]) {
     let only = if topics.len() == 1 { topics.keys().next().copied() } else { None };
     for file in files {
-        let own = file.limit.as_ref().map(|limit| written(Holder::TopicFile, limit));
+        let own = file.limit.as_ref().map(|limit| written(LimitHolder::TopicFile, limit));
         let known = topics.entry(file.name.as_deref().or(only).unwrap_or(ANY_TOPIC)).or_default();
         *known = highest(own.into_iter().chain(*known));
     }
 }
 
-fn of_declared(topic: &Topic) -> Option<Cap<'_>> {
-    let holder = Holder::Topic(topic.name.as_str());
+fn of_declared(topic: &Topic) -> Option<AppliedLimit<'_>> {
+    let holder = LimitHolder::Topic(topic.name.as_str());
     if let Some((key, _)) = topic.configs.iter().find(|(key, _)| key.slice().has_hole()) {
         return Some(written(holder, key));
     }
@@ -257,19 +264,23 @@ fn of_declared(topic: &Topic) -> Option<Cap<'_>> {
     Some(written(holder, value))
 }
 
-fn of_saved<'m>(state: &State, name: &'m str, topic: &state::Topic) -> Option<Cap<'m>> {
+fn of_saved<'m>(state: &ClusterState, name: &'m str, topic: &state::TopicState) -> Option<AppliedLimit<'m>> {
     let own = topic.own.and_then(|settings| settings.max_bytes);
     let shown = topic.in_effect.and_then(|settings| settings.max_bytes);
     let limit = own.or(shown.filter(|limit| !state.inherited_limits.contains(&limit.value)))?;
-    Some(Cap { bytes: limit.value, holder: Holder::Topic(name), source: Source::State(limit.span) })
+    Some(AppliedLimit {
+        bytes: limit.value,
+        holder: LimitHolder::Topic(name),
+        source: LimitSource::State(limit.span),
+    })
 }
 
 /// The limit in effect on each broker for which one is known.
 pub(super) fn of_brokers<'m>(
     cx: &Context<'m>,
     cluster: &'m Cluster,
-    state: Option<&State>,
-) -> Vec<(&'m Node, Cap<'m>)> {
+    state: Option<&ClusterState>,
+) -> Vec<(&'m Node, AppliedLimit<'m>)> {
     let stored = cx.model.dynamic_settings().iter();
     let commands = Vec::from_iter(stored.filter(|stored| stored.key.as_str() == MESSAGE_MAX_BYTES));
 
@@ -284,26 +295,30 @@ pub(super) fn of_brokers<'m>(
     all
 }
 
-fn in_state<'m>(state: &State, node: &'m Node) -> Option<Cap<'m>> {
+fn in_state<'m>(state: &ClusterState, node: &'m Node) -> Option<AppliedLimit<'m>> {
     let value = state.dynamic(node.id(), MESSAGE_MAX_BYTES)?;
     let is_for_all = state.defaults.get(MESSAGE_MAX_BYTES).is_some_and(|all| all.span == value.span);
-    Some(Cap {
+    Some(AppliedLimit {
         bytes: value.number().map_or(UNKNOWN, |limit| limit.value),
-        holder: if is_for_all { Holder::AllBrokers } else { Holder::OneBroker(node) },
-        source: Source::State(value.span),
+        holder: if is_for_all { LimitHolder::AllBrokers } else { LimitHolder::OneBroker(node) },
+        source: LimitSource::State(value.span),
     })
 }
 
-fn in_commands<'m>(cx: &Context<'_>, commands: &[&'m DynamicSetting], node: &'m Node) -> Option<Cap<'m>> {
+fn in_commands<'m>(
+    cx: &Context<'_>,
+    commands: &[&'m DynamicSetting],
+    node: &'m Node,
+) -> Option<AppliedLimit<'m>> {
     let (mut own, mut for_all) = (Vec::new(), Vec::new());
     for command in commands.iter().filter(|command| cx.concerns(command.key.file(), node)) {
         // A command that deletes it may be the way back, which nobody has taken.
         let Some(value) = &command.value else { continue };
         match &command.broker {
-            None => for_all.push(written(Holder::AllBrokers, value)),
+            None => for_all.push(written(LimitHolder::AllBrokers, value)),
             // An unknown id is usually that of a loop over all brokers.
             Some(id) if id.known().is_none() || id.number() == node.id() => {
-                own.push(written(Holder::OneBroker(node), value));
+                own.push(written(LimitHolder::OneBroker(node), value));
             }
             Some(_) => {}
         }
@@ -311,8 +326,9 @@ fn in_commands<'m>(cx: &Context<'_>, commands: &[&'m DynamicSetting], node: &'m 
     highest(own.into_iter()).or(highest(for_all.into_iter()))
 }
 
-fn in_file(node: &Node) -> Option<Cap<'_>> {
+fn in_file(node: &Node) -> Option<AppliedLimit<'_>> {
     let limit = limit(node, MESSAGE_MAX_BYTES)?;
-    let source = limit.setting.map_or(Source::Default(node.anchor), |own| Source::Written(own.place()));
-    Some(Cap { bytes: limit.bytes, holder: Holder::File(node), source })
+    let source =
+        limit.setting.map_or(LimitSource::Default(node.anchor), |own| LimitSource::Written(own.place()));
+    Some(AppliedLimit { bytes: limit.bytes, holder: LimitHolder::File(node), source })
 }

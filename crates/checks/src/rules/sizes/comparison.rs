@@ -3,11 +3,11 @@
 //! A producer measures a record before it compresses it. The broker measures the request and the batch as they
 //! arrive (`oracle/kafka/boot/limits.py`).
 
-use super::accepted::{Accepted, Cap, UNKNOWN};
-use super::producers::{Basis, Producer};
-use crate::base::lookups::size_limits::{Limit, brokers, smallest};
+use super::accepted::{AcceptedSizes, AppliedLimit, UNKNOWN};
+use super::producers::{LimitBasis, Producer};
+use crate::base::lookups::size_limits::{ByteLimit, brokers, smallest};
 use crate::base::prelude::*;
-use kraftlint_model::clients::size_limits::{LikelyTopic, NearbyLimits, Reach, Unsure};
+use kraftlint_model::clients::size_limits::{LikelyTopic, NearbyLimits, ProducerDoubt, ProducerReach};
 
 pub(super) const SOCKET_LIMIT: &str = "socket.request.max.bytes";
 
@@ -15,19 +15,19 @@ pub(super) const SOCKET_LIMIT: &str = "socket.request.max.bytes";
 const PLAUSIBLE_SHRINKING: i64 = 10;
 
 /// What becomes of the largest message of a producer.
-pub(super) struct Comparison<'m> {
+pub(super) struct SizeComparison<'m> {
     pub(super) producer: &'m Producer<'m>,
     /// The broker that takes no request of this size.
-    pub(super) socket: Option<(&'m Node, Limit<'m>)>,
-    pub(super) fit: Fit<'m>,
+    pub(super) socket: Option<(&'m Node, ByteLimit<'m>)>,
+    pub(super) fit: MessageFit<'m>,
     /// Why it may never get here. Then nothing is reported.
-    pub(super) unsure: Option<Unsure>,
+    pub(super) unsure: Option<ProducerDoubt>,
 }
 
-impl Comparison<'_> {
+impl SizeComparison<'_> {
     /// The lowest limit that rejects it.
     pub(super) fn bottleneck(&self) -> Option<i64> {
-        let of_topics = if let Fit::Nowhere { cap, .. } = self.fit { Some(cap.bytes) } else { None };
+        let of_topics = if let MessageFit::Nowhere { cap, .. } = self.fit { Some(cap.bytes) } else { None };
         of_topics.into_iter().chain(self.socket.map(|(_, limit)| limit.bytes)).min()
     }
 
@@ -55,47 +55,47 @@ impl Comparison<'_> {
 }
 
 /// Where the largest message of a producer is accepted.
-pub(super) enum Fit<'m> {
+pub(super) enum MessageFit<'m> {
     Everywhere,
     /// Some topics reject it, but nothing shows that it is sent to one of those.
     Partly,
     /// Only in a topic to which code or another tool gives a higher limit than `cap`.
     IfRaised {
         topic: &'m LikelyTopic,
-        cap: Cap<'m>,
+        cap: AppliedLimit<'m>,
     },
     /// The saved state accepts it, and the files do not.
     OnlyInState {
         /// The limits of its own topics in the files and in the state, if it is those that differ.
-        own: Option<(Cap<'m>, Cap<'m>)>,
+        own: Option<(AppliedLimit<'m>, AppliedLimit<'m>)>,
     },
     Nowhere {
         /// The highest limit that it can meet.
-        cap: Cap<'m>,
+        cap: AppliedLimit<'m>,
         /// The same by the files alone, if that is too low as well.
-        in_files: Option<Cap<'m>>,
+        in_files: Option<AppliedLimit<'m>>,
     },
 }
 
 /// All that limits the messages of one cluster.
-pub(super) struct Limits<'m> {
-    pub(super) files: Accepted<'m>,
-    with_state: Option<Accepted<'m>>,
+pub(super) struct ClusterLimits<'m> {
+    pub(super) files: AcceptedSizes<'m>,
+    with_state: Option<AcceptedSizes<'m>>,
     pub(super) nearby: NearbyLimits,
     likely_topics: &'m [LikelyTopic],
-    socket: Option<(&'m Node, Limit<'m>)>,
+    socket: Option<(&'m Node, ByteLimit<'m>)>,
     /// The lowest limit of any topic.
-    pub(super) strictest: Option<Cap<'m>>,
+    pub(super) strictest: Option<AppliedLimit<'m>>,
     lowest_in_files: i64,
 }
 
-impl<'m> Limits<'m> {
-    pub(super) fn of(cx: &Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> Limits<'m> {
+impl<'m> ClusterLimits<'m> {
+    pub(super) fn of(cx: &Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> ClusterLimits<'m> {
         let found = &cx.model.size_limits;
-        let files = Accepted::new(cx, cluster, None);
-        let with_state = cluster.state.as_deref().map(|state| Accepted::new(cx, cluster, Some(state)));
+        let files = AcceptedSizes::new(cx, cluster, None);
+        let with_state = cluster.state.as_deref().map(|state| AcceptedSizes::new(cx, cluster, Some(state)));
         let in_files = strictest(cx, cluster, &files);
-        Limits {
+        ClusterLimits {
             nearby: found.nearby.get(&at).copied().unwrap_or_default(),
             likely_topics: found.topics.get(&at).map_or(&[], Vec::as_slice),
             socket: smallest(&brokers(cx, cluster), SOCKET_LIMIT),
@@ -112,57 +112,61 @@ impl<'m> Limits<'m> {
 
     /// Who has the lowest limit, and what it is.
     pub(super) fn describe_lowest(&self) -> String {
-        match self.strictest.filter(Cap::is_of_topic) {
+        match self.strictest.filter(AppliedLimit::is_of_topic) {
             Some(cap) => self.running().describe(cap),
             None => format!("the cluster accepts {}", size(self.lowest())),
         }
     }
 
     /// By the saved state wherever that has an answer.
-    pub(super) fn running(&self) -> &Accepted<'m> {
+    pub(super) fn running(&self) -> &AcceptedSizes<'m> {
         self.with_state.as_ref().unwrap_or(&self.files)
     }
 
-    pub(super) fn compare(&self, cx: &Context<'m>, producer: &'m Producer<'m>) -> Comparison<'m> {
+    pub(super) fn compare(&self, cx: &Context<'m>, producer: &'m Producer<'m>) -> SizeComparison<'m> {
         let here = self.follow(producer);
         let is_better = |at: &ClusterRef| {
             cx.cluster_at(*at)
-                .is_some_and(|other| Limits::of(cx, *at, other).follow(producer).harm() < here.harm())
+                .is_some_and(|other| ClusterLimits::of(cx, *at, other).follow(producer).harm() < here.harm())
         };
         let unsure = match producer.reach {
-            Reach::Likely | Reach::SameAddress => None,
-            Reach::OrOneOf(others) => others.iter().any(is_better).then_some(Unsure::SeveralClusters),
-            Reach::Unsure(reason) => Some(*reason),
+            ProducerReach::Likely | ProducerReach::SameAddress => None,
+            ProducerReach::OrOneOf(others) => {
+                others.iter().any(is_better).then_some(ProducerDoubt::SeveralClusters)
+            }
+            ProducerReach::Unsure(reason) => Some(*reason),
         };
-        Comparison { unsure, ..here }
+        SizeComparison { unsure, ..here }
     }
 
-    fn follow(&self, producer: &'m Producer<'m>) -> Comparison<'m> {
+    fn follow(&self, producer: &'m Producer<'m>) -> SizeComparison<'m> {
         let socket =
             self.socket.filter(|(_, limit)| producer.value.is_some() && limit.bytes < producer.bytes);
-        Comparison { producer, socket, fit: self.fit(producer), unsure: None }
+        SizeComparison { producer, socket, fit: self.fit(producer), unsure: None }
     }
 
-    fn fit(&self, producer: &Producer<'_>) -> Fit<'m> {
+    fn fit(&self, producer: &Producer<'_>) -> MessageFit<'m> {
         let topics = producer.topic_names();
-        let rejects = |cap: &Cap<'_>| cap.bytes < producer.bytes && contradicts(producer, cap);
+        let rejects = |cap: &AppliedLimit<'_>| cap.bytes < producer.bytes && contradicts(producer, cap);
         let in_files = self.files.most(&topics).filter(rejects);
         let real = self.running().most(&topics).filter(|cap| cap.bytes != UNKNOWN);
 
         if let Some(cap) = real.or(in_files).filter(rejects) {
             return match self.topic_with_room(producer, &topics) {
-                Some(topic) if in_files.is_some() && !cap.is_from_state() => Fit::IfRaised { topic, cap },
-                _ => Fit::Nowhere { cap, in_files },
+                Some(topic) if in_files.is_some() && !cap.is_from_state() => {
+                    MessageFit::IfRaised { topic, cap }
+                }
+                _ => MessageFit::Nowhere { cap, in_files },
             };
         }
 
         if in_files.is_none() && producer.bytes > self.lowest() {
-            return Fit::Partly;
+            return MessageFit::Partly;
         }
         if in_files.is_some() || producer.bytes > self.lowest_in_files {
-            return Fit::OnlyInState { own: in_files.zip(real) };
+            return MessageFit::OnlyInState { own: in_files.zip(real) };
         }
-        Fit::Everywhere
+        MessageFit::Everywhere
     }
 
     /// One that code or Terraform creates, and that may be among the producer's `own`.
@@ -179,16 +183,20 @@ impl<'m> Limits<'m> {
 }
 
 /// Whoever lowers a limit in the files, beside a producer that sets none, knows what that one sends.
-fn contradicts(producer: &Producer<'_>, lower: &Cap<'_>) -> bool {
+fn contradicts(producer: &Producer<'_>, lower: &AppliedLimit<'_>) -> bool {
     match producer.basis {
-        Basis::Setting | Basis::Name => true,
-        Basis::Default => lower.is_from_state(),
-        Basis::LikelyDefault => false,
+        LimitBasis::Setting | LimitBasis::Name => true,
+        LimitBasis::Default => lower.is_from_state(),
+        LimitBasis::LikelyDefault => false,
     }
 }
 
 /// A producer may write to more topics than its settings name.
-fn strictest<'m>(cx: &Context<'_>, cluster: &Cluster, accepted: &Accepted<'m>) -> Option<Cap<'m>> {
+fn strictest<'m>(
+    cx: &Context<'_>,
+    cluster: &Cluster,
+    accepted: &AcceptedSizes<'m>,
+) -> Option<AppliedLimit<'m>> {
     let clients = cluster.clients.iter().filter_map(|at| cx.model.clients.get(*at));
     let named = clients.flat_map(|client| &client.output.topics).map(|name| accepted.of_topic(name.as_str()));
 

@@ -1,6 +1,6 @@
 //! KL402: fetch sizes below the largest message. Fetching still works, with one batch per fetch (KIP-74).
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::lookups::client_limits::{clients, written};
 use crate::base::lookups::size_limits::{brokers, limit, smallest, topic_limits};
 use crate::base::prelude::*;
@@ -91,5 +91,5 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn raise_fetch_sizes(node: &Node, largest: i64) -> Advice {
     let is_small = |key: &&str| limit(node, key).is_some_and(|fetch| fetch.bytes < largest);
     let small = Vec::from_iter(FETCH_SIZES.into_iter().filter(is_small));
-    Assignments::numbers(node, &small, largest).advice()
+    SettingAssignments::numbers(node, &small, largest).advice()
 }

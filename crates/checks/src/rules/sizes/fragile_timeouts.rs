@@ -1,7 +1,7 @@
 //! KL405: timeouts that Kafka accepts, but with which nodes or clients are thrown out again and again.
 
 use crate::base::lookups::client_limits::{clients, written};
-use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::numbers::{NumericSetting, number};
 use crate::base::lookups::size_limits::brokers;
 use crate::base::prelude::*;
 
@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }));
 }
 
-fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Finding> {
+fn heartbeat(node: &Node, controller: &Node, session: NumericSetting<'_>) -> Option<Finding> {
     let beat = number(node, BEAT)?;
     if beat.value.saturating_mul(2) <= session.value {
         return None;

@@ -1,7 +1,7 @@
 //! Every message size limit of a cluster, with the key that changes it. `kraftlint explain` compares them with a log.
 
-use super::accepted::{Accepted, Cap, Holder, Source, UNKNOWN};
-use super::producers::{Basis, Producers, Unknown};
+use super::accepted::{AcceptedSizes, AppliedLimit, LimitHolder, LimitSource, UNKNOWN};
+use super::producers::{LimitBasis, Producers, UnknownLimitReason};
 use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number, possible_brokers};
@@ -13,7 +13,7 @@ pub(crate) const BUFFER_MEMORY: &str = "buffer.memory";
 
 /// What a limit applies to.
 #[derive(Clone, PartialEq)]
-pub(crate) enum Level {
+pub(crate) enum LimitLevel {
     /// A request of a producer.
     Request,
     /// The buffer of a producer.
@@ -27,7 +27,7 @@ pub(crate) enum Level {
 /// A limit that the files set, or leave at its default.
 pub(crate) struct SizeLimit {
     pub(crate) cluster: ClusterRef,
-    pub(crate) level: Level,
+    pub(crate) level: LimitLevel,
     /// The producer, brokers or topic that the limit belongs to.
     pub(crate) owner: String,
     /// The key as the owner's file spells it.
@@ -44,7 +44,7 @@ pub(crate) struct SizeLimit {
 
 impl SizeLimit {
     /// A limit whose value is not known.
-    fn new(cx: &OneCluster<'_>, level: Level, owner: &str, key: &str, place: Span) -> SizeLimit {
+    fn new(cx: &OneCluster<'_>, level: LimitLevel, owner: &str, key: &str, place: Span) -> SizeLimit {
         SizeLimit {
             cluster: cx.at,
             level,
@@ -66,15 +66,20 @@ impl SizeLimit {
         SizeLimit { bytes: setting.value.known().and_then(number), place: setting.value.span(), ..self }
     }
 
-    fn with_cap(self, cap: Cap<'_>) -> SizeLimit {
+    fn with_cap(self, cap: AppliedLimit<'_>) -> SizeLimit {
         let bytes = (cap.bytes != UNKNOWN).then_some(cap.bytes);
-        SizeLimit { bytes, is_default: matches!(cap.source, Source::Default(_)), place: cap.place(), ..self }
+        SizeLimit {
+            bytes,
+            is_default: matches!(cap.source, LimitSource::Default(_)),
+            place: cap.place(),
+            ..self
+        }
     }
 }
 
 /// The limits of the cluster's producers, brokers and topics, in this order.
 pub(crate) fn limits(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
-    let mut requests = of_java_producers(cx, &Level::Request, MAX_REQUEST_SIZE, DEFAULT_REQUEST);
+    let mut requests = of_java_producers(cx, &LimitLevel::Request, MAX_REQUEST_SIZE, DEFAULT_REQUEST);
     let mut all = set_by_producers(cx);
     // Both may find the same line. `requests` has the full key there, but KL401 can work out more values.
     for limit in &mut all {
@@ -84,9 +89,9 @@ pub(crate) fn limits(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
         }
     }
     all.extend(requests);
-    all.extend(of_java_producers(cx, &Level::Buffer, BUFFER_MEMORY, DEFAULT_BUFFER));
+    all.extend(of_java_producers(cx, &LimitLevel::Buffer, BUFFER_MEMORY, DEFAULT_BUFFER));
 
-    let accepted = Accepted::new(cx, cx.cluster, cx.state());
+    let accepted = AcceptedSizes::new(cx, cx.cluster, cx.state());
     all.extend(of_brokers(cx, &accepted));
     all.extend(of_topics(cx, &accepted));
     all
@@ -95,19 +100,19 @@ pub(crate) fn limits(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
 /// The limits that KL401 compares, and the default of a producer in code.
 fn set_by_producers(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
     let producers = Producers::of(cx);
-    let new = |owner: &str, key: &str, place| SizeLimit::new(cx, Level::Request, owner, key, place);
+    let new = |owner: &str, key: &str, place| SizeLimit::new(cx, LimitLevel::Request, owner, key, place);
 
     let mut all = Vec::new();
     for producer in producers.known.iter().filter(|producer| producer.value.is_some()) {
         let limit = new(&join_names(&producer.names), producer.key, producer.place());
         all.push(SizeLimit {
             bytes: Some(producer.bytes),
-            is_by_name: producer.basis == Basis::Name,
+            is_by_name: producer.basis == LimitBasis::Name,
             ..limit
         });
     }
     for (name, unknown) in &producers.unknown {
-        if let Unknown::Value(value) = unknown {
+        if let UnknownLimitReason::Value(value) = unknown {
             all.push(new(name, MAX_REQUEST_SIZE, value.span()));
         }
     }
@@ -119,7 +124,7 @@ fn set_by_producers(cx: &OneCluster<'_>) -> Vec<SizeLimit> {
 }
 
 /// The value of `key` in each property file of a producer, Spring Boot application and Connect worker.
-fn of_java_producers(cx: &OneCluster<'_>, level: &Level, key: &str, default: i64) -> Vec<SizeLimit> {
+fn of_java_producers(cx: &OneCluster<'_>, level: &LimitLevel, key: &str, default: i64) -> Vec<SizeLimit> {
     let mut all = Vec::new();
     for client in cx.clients().filter(|client| client.kind == ClientKind::Producer) {
         let limit = SizeLimit::new(cx, level.clone(), &client.name, key, client.anchor);
@@ -176,7 +181,7 @@ fn setting_of<'m>(program: &'m Neighbour, name: &str) -> Option<&'m Setting> {
 }
 
 /// One entry for all brokers that have the same limit.
-fn of_brokers(cx: &OneCluster<'_>, accepted: &Accepted<'_>) -> Vec<SizeLimit> {
+fn of_brokers(cx: &OneCluster<'_>, accepted: &AcceptedSizes<'_>) -> Vec<SizeLimit> {
     let mut groups: Vec<(SizeLimit, Vec<&Node>)> = Vec::new();
     for node in possible_brokers(cx, cx.cluster) {
         let cap = accepted.brokers.iter().find(|(own, _)| *own == node).map(|(_, cap)| *cap);
@@ -192,8 +197,8 @@ fn of_brokers(cx: &OneCluster<'_>, accepted: &Accepted<'_>) -> Vec<SizeLimit> {
     Vec::from_iter(groups.into_iter().map(|(limit, nodes)| SizeLimit { owner: join_nodes(nodes), ..limit }))
 }
 
-fn of_broker(cx: &OneCluster<'_>, node: &Node, cap: Option<Cap<'_>>) -> SizeLimit {
-    let setting = node.settings.get(MESSAGE_MAX_BYTES).filter(|own| own.origin != Origin::Image);
+fn of_broker(cx: &OneCluster<'_>, node: &Node, cap: Option<AppliedLimit<'_>>) -> SizeLimit {
+    let setting = node.settings.get(MESSAGE_MAX_BYTES).filter(|own| own.origin != SettingOrigin::Image);
     let key = match setting {
         _ if cap.is_some_and(|cap| cap.is_dynamic()) => format!("the dynamic {MESSAGE_MAX_BYTES}"),
         Some(setting) => setting.name.as_str().to_owned(),
@@ -201,7 +206,7 @@ fn of_broker(cx: &OneCluster<'_>, node: &Node, cap: Option<Cap<'_>>) -> SizeLimi
     };
 
     let place = setting.map_or(node.anchor, |setting| setting.value.span());
-    let mut limit = SizeLimit::new(cx, Level::Broker, &node.name, &key, place);
+    let mut limit = SizeLimit::new(cx, LimitLevel::Broker, &node.name, &key, place);
     limit.ignored_key = node.settings.get(MAX_MESSAGE_BYTES).map(|own| own.name.as_str().to_owned());
     match cap {
         Some(cap) => limit.with_cap(cap),
@@ -209,16 +214,16 @@ fn of_broker(cx: &OneCluster<'_>, node: &Node, cap: Option<Cap<'_>>) -> SizeLimi
     }
 }
 
-fn of_topics(cx: &OneCluster<'_>, accepted: &Accepted<'_>) -> Vec<SizeLimit> {
+fn of_topics(cx: &OneCluster<'_>, accepted: &AcceptedSizes<'_>) -> Vec<SizeLimit> {
     let new = |name: Option<&str>, place| {
         let owner = name.map_or("a topic".to_owned(), |name| format!("topic {name}"));
-        SizeLimit::new(cx, Level::Topic(name.map(str::to_owned)), &owner, MAX_MESSAGE_BYTES, place)
+        SizeLimit::new(cx, LimitLevel::Topic(name.map(str::to_owned)), &owner, MAX_MESSAGE_BYTES, place)
     };
 
     let mut all = Vec::new();
     for cap in accepted.of_users().flatten() {
         let name = match cap.holder {
-            Holder::Topic(name) if !name.has_hole() => Some(name),
+            LimitHolder::Topic(name) if !name.has_hole() => Some(name),
             _ => None,
         };
         all.push(new(name, cap.place()).with_cap(cap));

@@ -1,6 +1,6 @@
 //! KL412: limits of a broker that reject clients with default settings.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 
@@ -63,7 +63,7 @@ fn finding(cx: &OneNode<'_>, limit: &Limit) -> Option<Finding> {
     let finding = Finding::at(Code::KL412, setting.place(), message)
         .label(format!("{} is {} by default", limit.client, limit.default))
         .help(limit.effect)
-        .advise(Assignments::one(node, limit.key, limit.default).advice())
+        .advise(SettingAssignments::one(node, limit.key, limit.default).advice())
         .key(limit.key);
 
     // Whoever sets it in a client here knows about the limit.

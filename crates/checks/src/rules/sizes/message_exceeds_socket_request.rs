@@ -1,7 +1,9 @@
 //! KL403: message limits above the limit of a request or of a log segment.
 
-use super::comparison::Comparison;
-use crate::base::lookups::size_limits::{Limit, TopicLimit, brokers, limit, number, smallest, topic_limits};
+use super::comparison::SizeComparison;
+use crate::base::lookups::size_limits::{
+    ByteLimit, TopicLimit, brokers, limit, number, smallest, topic_limits,
+};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -41,7 +43,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let own = topic.configs.iter().rev().find(|(k, _)| k.as_str() == "segment.bytes").map(|(_, v)| v);
         let segment = match (own, segment) {
             (Some(v), Some((node, _))) => {
-                v.known().and_then(number).map(|bytes| (node, Limit { bytes, setting: None }))
+                v.known().and_then(number).map(|bytes| (node, ByteLimit { bytes, setting: None }))
             }
             (_, segment) => segment,
         };
@@ -56,7 +58,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The check of the message sizes has compared the producers.
-pub(super) fn of_producer(compared: &Comparison<'_>) -> Option<Finding> {
+pub(super) fn of_producer(compared: &SizeComparison<'_>) -> Option<Finding> {
     let (producer, (node, cap)) = (compared.producer, compared.socket?);
     // librdkafka has its own name for it.
     let key = if producer.key == "message.max.bytes" { producer.key } else { "max.request.size" };
@@ -93,7 +95,7 @@ fn finding(
     key: &str,
     name: &str,
     bytes: i64,
-    cap: Limit<'_>,
+    cap: ByteLimit<'_>,
     what: &Cap,
 ) -> Finding {
     let message =
@@ -106,7 +108,7 @@ fn with_message(
     at: Slice<'_>,
     key: &str,
     message: String,
-    cap: Limit<'_>,
+    cap: ByteLimit<'_>,
     what: &Cap,
 ) -> Finding {
     let finding = Finding::at(Code::KL403, at, &message)
@@ -116,7 +118,7 @@ fn with_message(
         .node(node)
         .key(key)
         .key(what.key);
-    let Some(lower) = cap.setting.filter(|s| s.origin != Origin::Image) else {
+    let Some(lower) = cap.setting.filter(|s| s.origin != SettingOrigin::Image) else {
         // This limit is a default, and nearly every message is far below it.
         return finding.severity(Severity::Info);
     };

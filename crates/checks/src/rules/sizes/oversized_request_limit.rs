@@ -1,6 +1,6 @@
 //! KL411: a request limit so high that a TLS client at a plaintext port makes the broker reserve hundreds of megabytes.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::channels;
 use crate::base::lookups::size_limits::{DEFAULT_SOCKET_REQUEST, limit};
@@ -29,7 +29,7 @@ fn oversized(node: &Node) -> Option<Finding> {
 
     let advice =
         if limit(node, "message.max.bytes").is_some_and(|message| message.bytes < DEFAULT_SOCKET_REQUEST) {
-            Assignments::one(node, KEY, DEFAULT_SOCKET_REQUEST).advice()
+            SettingAssignments::one(node, KEY, DEFAULT_SOCKET_REQUEST).advice()
         } else {
             format!("Set {KEY} below that size, and keep {} below {KEY}.", spelled(node, "message.max.bytes"))
                 .into()

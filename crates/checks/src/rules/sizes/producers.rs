@@ -4,13 +4,13 @@ use crate::base::lookups::client_limits::{DEFAULT_BUFFER, DEFAULT_REQUEST, MAX_R
 use crate::base::lookups::size_limits::number;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::clients::size_limits::{LikelyProducer, LimitUse, Reach};
+use kraftlint_model::clients::size_limits::{LikelyProducer, LimitUse, ProducerReach};
 
 /// One producer, or several that share the line with their limit.
 pub(super) struct Producer<'m> {
     pub(super) names: Vec<&'m str>,
     pub(super) bytes: i64,
-    pub(super) basis: Basis,
+    pub(super) basis: LimitBasis,
     /// What it calls its limit.
     pub(super) key: &'m str,
     /// `None` for Kafka's default.
@@ -24,12 +24,12 @@ pub(super) struct Producer<'m> {
     pub(super) topics: Vec<&'m Text>,
     /// Only calls in code name them, so code that was not read may add more.
     pub(super) has_topics_from_code: bool,
-    pub(super) reach: &'m Reach,
+    pub(super) reach: &'m ProducerReach,
 }
 
 /// How the limit of a producer is known.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Basis {
+pub(super) enum LimitBasis {
     /// It is a setting of one of the cluster's clients.
     Setting,
     /// Loading has found it by its name, and guesses that it is for this cluster.
@@ -40,7 +40,7 @@ pub(super) enum Basis {
 }
 
 /// Why the limit of a producer is not known.
-pub(super) enum Unknown<'m> {
+pub(super) enum UnknownLimitReason<'m> {
     Value(&'m Text),
     /// It may have more settings.
     Settings(Span),
@@ -49,7 +49,7 @@ pub(super) enum Unknown<'m> {
 #[derive(Default)]
 pub(super) struct Producers<'m> {
     pub(super) known: Vec<Producer<'m>>,
-    pub(super) unknown: Vec<(&'m str, Unknown<'m>)>,
+    pub(super) unknown: Vec<(&'m str, UnknownLimitReason<'m>)>,
     /// The position in `known` of the limit at each place.
     positions: HashMap<Span, usize>,
 }
@@ -78,8 +78,8 @@ impl<'m> Producers<'m> {
         let use_of = |place| found.use_of(cx.sources, cx.at, place);
         self.known.retain(|producer| use_of(producer.place()) != LimitUse::Replaced);
         self.unknown.retain(|(_, unknown)| match unknown {
-            Unknown::Value(value) => use_of(value.span()) != LimitUse::Replaced,
-            Unknown::Settings(_) => true,
+            UnknownLimitReason::Value(value) => use_of(value.span()) != LimitUse::Replaced,
+            UnknownLimitReason::Settings(_) => true,
         });
 
         for producer in &mut self.known {
@@ -111,12 +111,12 @@ impl<'m> Producers<'m> {
             buffer: None,
             topics: topics(cx, client, consoles),
             has_topics_from_code: false,
-            reach: &Reach::Likely,
+            reach: &ProducerReach::Likely,
         };
 
         let mut parts = client.producer_settings();
         if cx.state().is_some() && keeps_default(cx, client) {
-            return self.add(with_default(Basis::Default, parts.any(compresses)));
+            return self.add(with_default(LimitBasis::Default, parts.any(compresses)));
         }
 
         let worked_out = &cx.model.size_limits.worked_out;
@@ -128,15 +128,17 @@ impl<'m> Producers<'m> {
                         key: setting.name.as_str(),
                         value: Some(setting.place()),
                         buffer: buffer(cx, setting, settings),
-                        ..with_default(Basis::Setting, compresses(settings))
+                        ..with_default(LimitBasis::Setting, compresses(settings))
                     }),
                     None if worked_out.contains(&setting.value.span()) => {}
-                    None => self.unknown.push((&client.name, Unknown::Value(&setting.value))),
+                    None => self.unknown.push((&client.name, UnknownLimitReason::Value(&setting.value))),
                 },
                 // Its code may set a limit, or it may not produce at all.
                 (None, _) if client.kind != ClientKind::Producer => {}
-                (None, Some(gap)) => self.unknown.push((&client.name, Unknown::Settings(gap.span))),
-                (None, None) => self.add(with_default(Basis::LikelyDefault, compresses(settings))),
+                (None, Some(gap)) => {
+                    self.unknown.push((&client.name, UnknownLimitReason::Settings(gap.span)))
+                }
+                (None, None) => self.add(with_default(LimitBasis::LikelyDefault, compresses(settings))),
             }
         }
     }
@@ -147,7 +149,7 @@ impl<'m> Producer<'m> {
         Producer {
             names: vec![&found.name],
             bytes: found.bytes,
-            basis: Basis::Name,
+            basis: LimitBasis::Name,
             key: &found.key,
             value: Some(found.value.slice()),
             anchor: found.value.span(),

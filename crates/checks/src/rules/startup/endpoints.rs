@@ -9,17 +9,17 @@
 use std::net::{Ipv4Addr, Ipv6Addr};
 use std::sync::LazyLock;
 
-use super::listeners::Found;
+use super::listeners::ListenerRefusals;
 use super::{listeners as say, partly_known};
 use crate::base::advice::{new_lines, protocols};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
+use kraftlint_knowledge::kafka::listener::{ListenerList, PROTOCOLS, ProtocolMap};
 use kraftlint_knowledge::kafka::role::Roles;
-use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_knowledge::kafka::version::VersionNumbers;
 use kraftlint_model::InterBroker;
 
 /// The releases in which the way Kafka reads listeners changed.
-const BOUNDARIES: [Parts; 12] = [
+const BOUNDARIES: [VersionNumbers; 12] = [
     (3, 0, 0),
     (3, 1, 0),
     (3, 3, 0),
@@ -35,14 +35,14 @@ const BOUNDARIES: [Parts; 12] = [
 ];
 
 /// The releases from each of them to the next.
-static ERAS: LazyLock<Vec<(Parts, VersionSet)>> = LazyLock::new(|| {
+static ERAS: LazyLock<Vec<(VersionNumbers, VersionSet)>> = LazyLock::new(|| {
     let pairs = BOUNDARIES.iter().zip(BOUNDARIES.iter().skip(1));
     pairs.map(|(since, end)| (*since, VersionSet::between(*since, *end))).collect()
 });
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let mut found: Found = Vec::new();
+    let mut found: ListenerRefusals = Vec::new();
     let written = Written::of(cx, node);
     if let Some(written) = &written {
         for (since, releases) in ERAS.iter() {
@@ -82,7 +82,7 @@ fn superfluous<'n>(node: &'n Node, finding: &Finding) -> Option<&'n Setting> {
 }
 
 /// Adds a finding, or adds `releases` to the same finding of other releases.
-fn add(found: &mut Found, releases: VersionSet, finding: Finding) {
+fn add(found: &mut ListenerRefusals, releases: VersionSet, finding: Finding) {
     let same = |(_, d): &&mut (VersionSet, Finding)| {
         d.code == finding.code
             && d.primary.span == finding.primary.span
@@ -99,8 +99,8 @@ struct Written<'n> {
     cx: &'n Context<'n>,
     node: &'n Node,
     roles: Roles,
-    listeners: Option<Listeners<'n>>,
-    advertised: Option<Option<Listeners<'n>>>,
+    listeners: Option<ListenerList<'n>>,
+    advertised: Option<Option<ListenerList<'n>>>,
     names: Option<Slice<'n>>,
     map: Option<Option<ProtocolMap<'n>>>,
 }
@@ -116,7 +116,7 @@ impl<'n> Written<'n> {
         if !complete && (listeners.is_none() || names.is_none()) || names.is_some_and(Slice::has_hole) {
             return None;
         }
-        let readable = |l: &Listeners<'n>| l.names_known() && l.faults.is_empty();
+        let readable = |l: &ListenerList<'n>| l.names_known() && l.faults.is_empty();
         let listeners = match listeners {
             Some((_, listeners)) => Some(Some(listeners).filter(readable)?),
             None => None,
@@ -141,7 +141,7 @@ impl<'n> Written<'n> {
 /// How the releases of one era read the settings.
 struct Era<'w, 'n> {
     written: &'w Written<'n>,
-    since: Parts,
+    since: VersionNumbers,
     /// `controller.listener.names`, in the form in which they are compared.
     controllers: Vec<Slice<'n>>,
     /// The names of the listeners that the node opens, in order.
@@ -153,7 +153,7 @@ struct Era<'w, 'n> {
 }
 
 impl<'w, 'n> Era<'w, 'n> {
-    fn of(written: &'w Written<'n>, since: Parts) -> Era<'w, 'n> {
+    fn of(written: &'w Written<'n>, since: VersionNumbers) -> Era<'w, 'n> {
         let mut controllers: Vec<Slice<'n>> = match written.names {
             None => Vec::new(),
             Some(names) if since >= (4, 1, 0) => list::filled(names).collect(),
@@ -215,7 +215,7 @@ impl<'w, 'n> Era<'w, 'n> {
 }
 
 /// The listeners of a list. From 4.2 on, identical entries count once.
-fn kept<'n>(since: Parts, listeners: &Listeners<'n>) -> Vec<Listener<'n>> {
+fn kept<'n>(since: VersionNumbers, listeners: &ListenerList<'n>) -> Vec<Listener<'n>> {
     let all = listeners.iter().collect();
     if since >= (4, 2, 0) { once(all, |l| l.entry.as_str()) } else { all }
 }
@@ -226,7 +226,7 @@ fn once<'n, T>(all: Vec<T>, text: impl Fn(&T) -> &'n str) -> Vec<T> {
     all.into_iter().filter(|each| seen.insert(text(each))).collect()
 }
 
-fn ask(written: &Written<'_>, since: Parts, releases: VersionSet, found: &mut Found) {
+fn ask(written: &Written<'_>, since: VersionNumbers, releases: VersionSet, found: &mut ListenerRefusals) {
     let era = Era::of(written, since);
     let (node, roles) = (written.node, written.roles);
     let mut say = |finding: Finding| add(found, releases, finding);
@@ -297,7 +297,7 @@ fn has_twins<T: Ord>(all: impl Iterator<Item = T>) -> bool {
 }
 
 /// KL203.
-fn names(era: &Era<'_, '_>, key: &'static str, listeners: &Listeners<'_>, say: &mut impl FnMut(Finding)) {
+fn names(era: &Era<'_, '_>, key: &'static str, listeners: &ListenerList<'_>, say: &mut impl FnMut(Finding)) {
     if !has_twins(listeners.names()) {
         return;
     }
@@ -311,7 +311,7 @@ fn names(era: &Era<'_, '_>, key: &'static str, listeners: &Listeners<'_>, say: &
 }
 
 /// KL204.
-fn ports(era: &Era<'_, '_>, listeners: &Listeners<'_>, say: &mut impl FnMut(Finding)) {
+fn ports(era: &Era<'_, '_>, listeners: &ListenerList<'_>, say: &mut impl FnMut(Finding)) {
     if !has_twins(listeners.iter().filter_map(|l| l.number())) {
         return;
     }
@@ -375,7 +375,7 @@ fn brokers_controllers(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
         return;
     }
     let node = era.written.node;
-    let listeners = era.written.listeners.iter().flat_map(Listeners::iter);
+    let listeners = era.written.listeners.iter().flat_map(ListenerList::iter);
     if let Some(listener) = listeners.into_iter().find(|l| era.is_controller(l.name)) {
         say(say::opens_controllers(era.written.cx, node, &listener));
     }
@@ -392,7 +392,7 @@ fn brokers_controllers(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
 fn controller_only(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let node = era.written.node;
     if era.since < (3, 1, 0) {
-        let mut advertised = era.written.advertised.iter().flatten().flat_map(Listeners::iter);
+        let mut advertised = era.written.advertised.iter().flatten().flat_map(ListenerList::iter);
         if let Some(listener) = advertised.find(|l| era.repeated(l)) {
             say(say::advertises_controllers(node, &listener));
         }
@@ -401,7 +401,7 @@ fn controller_only(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
 
     let opened = &era.opened;
     let own = |name: &&str| era.controllers.iter().any(|c| c.as_str().trim().eq_ignore_ascii_case(name));
-    let mut listeners = era.written.listeners.iter().flat_map(Listeners::iter);
+    let mut listeners = era.written.listeners.iter().flat_map(ListenerList::iter);
     let opens_controller = opened.iter().any(|name| era.is_controller(name));
     let foreign = if opens_controller { listeners.find(|l| !own(&l.name)) } else { None };
     match foreign {
@@ -434,7 +434,7 @@ fn broker(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     if apart {
         offered.retain(|n| !era.is_controller(n));
     }
-    for listener in advertised.iter().flat_map(Listeners::iter) {
+    for listener in advertised.iter().flat_map(ListenerList::iter) {
         let controller = era.is_controller(listener.name);
         if controller && apart {
             continue;
@@ -474,7 +474,7 @@ fn unroutable(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
     let only_controller = written.roles.controller && !written.roles.broker;
     // From 3.1 to 3.8 a controller must not advertise at all.
     if !(only_controller && era.since >= (3, 1, 0) && era.since < (3, 9, 0)) {
-        let listeners = advertised.iter().flat_map(Listeners::iter);
+        let listeners = advertised.iter().flat_map(ListenerList::iter);
         listeners.filter(wild).for_each(|listener| say(say::advertises_wildcard(node, &listener)));
     }
     // By default, a node advertises the listeners that it opens. For controller listeners, only 3.9.0 inherits the host too.
@@ -486,7 +486,7 @@ fn unroutable(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
             advertised.is_none() && (!only_controller || era.since < (3, 1, 0))
         }
     };
-    let listeners = written.listeners.iter().flat_map(Listeners::iter);
+    let listeners = written.listeners.iter().flat_map(ListenerList::iter);
     if let Some(listener) = listeners.filter(wild).find(inherits) {
         let finding = match era.is_controller(listener.name) {
             true => say::inherits_wildcard_of_controller(node, &listener),
@@ -528,7 +528,7 @@ fn legacy(era: &Era<'_, '_>, say: &mut impl FnMut(Finding)) {
 }
 
 /// KL201, KL206, KL207, KL231: faults in the settings that do not depend on the era.
-fn written_wrong(node: &Node, out: &mut Found) {
+fn written_wrong(node: &Node, out: &mut ListenerRefusals) {
     for (setting, listeners) in [node.listeners(), node.advertised()].into_iter().flatten() {
         let key = setting.key();
         for fault in listeners.faults.iter() {

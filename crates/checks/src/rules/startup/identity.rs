@@ -6,7 +6,7 @@
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::voter::Voters;
+use kraftlint_knowledge::kafka::voter::VoterList;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -148,11 +148,11 @@ fn wanted_id(cx: &OneNode<'_>) -> String {
 }
 
 /// The id of the one entry whose host is this node. Replicas share their settings, so no number fits them all.
-fn own_voter(cx: &OneNode<'_>, voters: &Voters<'_>) -> Option<i32> {
+fn own_voter(cx: &OneNode<'_>, voters: &VoterList<'_>) -> Option<i32> {
     let advertised = cx.node.advertised_listeners();
     let is_own = |host: &str| match cx.model.resolve(cx.node, host) {
-        Resolved::Own => true,
-        Resolved::Outside(_) => advertised.iter().any(|one| one.listener.host() == Some(host)),
+        ResolvedHost::Own => true,
+        ResolvedHost::Outside(_) => advertised.iter().any(|one| one.listener.host() == Some(host)),
         _ => false,
     };
     let mut own = voters.iter().filter(|voter| voter.host().is_some_and(is_own));
@@ -246,7 +246,9 @@ fn quorum(node: &Node) -> Option<Finding> {
     }
 
     let set = |key: &str| match node.lookup(key) {
-        Lookup::Set(s) => Some(list::filled(s.value.slice()).next().is_some() || s.value.slice().has_hole()),
+        SettingLookup::Set(s) => {
+            Some(list::filled(s.value.slice()).next().is_some() || s.value.slice().has_hole())
+        }
         _ if !node.is_complete() => None,
         _ => Some(false),
     };

@@ -1,6 +1,6 @@
 //! The findings about listeners, one function each. `endpoints` decides when to report them.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::listener_plan::{ListenerPlan, meant_for_controllers, own_voter_port};
 use crate::base::advice::protocols;
@@ -10,7 +10,7 @@ use kraftlint_knowledge::kafka::listener::{PROTOCOLS, ProtocolMap};
 use kraftlint_model::InterBroker;
 
 /// Findings, each with the releases that refuse the setting.
-pub(super) type Found = Vec<(VersionSet, Finding)>;
+pub(super) type ListenerRefusals = Vec<(VersionSet, Finding)>;
 
 const LISTENERS: &str = "listeners";
 const ADVERTISED: &str = "advertised.listeners";
@@ -195,9 +195,9 @@ pub(super) fn no_controller_names(cx: &Context<'_>, node: &Node) -> Finding {
 }
 
 /// How `node` names the controller listener, with what else it needs for that.
-fn naming<'m>(cx: &Context<'m>, node: &'m Node) -> Assignments<'m> {
+fn naming<'m>(cx: &Context<'m>, node: &'m Node) -> SettingAssignments<'m> {
     let name = meant_for_controllers(cx, node);
-    let mut new = Assignments::one(node, CONTROLLERS, &name);
+    let mut new = SettingAssignments::one(node, CONTROLLERS, &name);
 
     let is_opened = node.listeners().is_some_and(|(_, all)| all.named(&name).is_some());
     if node.is_controller()
@@ -249,7 +249,7 @@ pub(super) fn not_opened(cx: &Context<'_>, node: &Node, name: Slice<'_>) -> Find
 /// How `node` opens the controller listener `name`.
 fn opening(cx: &Context<'_>, node: &Node, name: &str) -> Option<(Advice, Option<Fix>)> {
     let mut plan = ListenerPlan::of(cx, node)?;
-    let mut all = Assignments::of(node);
+    let mut all = SettingAssignments::of(node);
     let is_first = node.controller_names()?.1.iter().next()?.as_str() == name;
     let upper = name.to_ascii_uppercase();
     let wanted = if is_first { own_voter_port(cx, node) } else { None };
@@ -462,7 +462,7 @@ fn choose_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&str]) -
         }
         // Any other protocol needs a login or a trust store too.
         (_, [only]) if node.protocol_of(only) == Some("PLAINTEXT") => {
-            Assignments::one(node, KEY, only).advice()
+            SettingAssignments::one(node, KEY, only).advice()
         }
         _ => format!("Set {name} to {WHICH}.").into(),
     }
@@ -560,7 +560,7 @@ const MAP_FORM: &str = "Kafka refuses to start. Write listener.security.protocol
                         in PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT.";
 
 /// KL206.
-pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut Found) {
+pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut ListenerRefusals) {
     for fault in map.faults.iter() {
         let value = if fault.is_empty() { setting.value.slice().trim() } else { fault };
         let message = if fault.is_empty() {

@@ -1,9 +1,9 @@
 //! KL205, KL220, KL224 for a node of which some listener settings are unknown: the faults that no value of those can put right.
 
 use super::listeners as say;
-use super::listeners::Found;
+use super::listeners::ListenerRefusals;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::listener::{Listeners, PROTOCOLS};
+use kraftlint_knowledge::kafka::listener::{ListenerList, PROTOCOLS};
 use kraftlint_knowledge::kafka::role::Roles;
 
 /// The roles of a node. If they are unknown, the only ones with which Kafka accepts its listeners.
@@ -18,8 +18,8 @@ pub(super) fn roles(node: &Node) -> Option<Roles> {
     })
 }
 
-pub(super) fn faults(cx: &Context<'_>, node: &Node) -> Found {
-    let mut found = Found::new();
+pub(super) fn faults(cx: &Context<'_>, node: &Node) -> ListenerRefusals {
+    let mut found = ListenerRefusals::new();
     let (opened, advertised) = (readable(node.listeners()), readable(node.advertised()));
     let mut lists = [("listeners", opened), ("advertised.listeners", advertised)].into_iter();
     if let Some((key, listener)) =
@@ -51,7 +51,7 @@ fn offered(node: &Node) -> Vec<Listener<'_>> {
     advertised.iter().filter(|listener| !may_be_for_controllers(node, listener.name)).collect()
 }
 
-fn readable<'n>(list: Option<(&Setting, Listeners<'n>)>) -> Option<Listeners<'n>> {
+fn readable<'n>(list: Option<(&Setting, ListenerList<'n>)>) -> Option<ListenerList<'n>> {
     list.map(|(_, all)| all).filter(|all| all.names_known() && all.faults.is_empty())
 }
 

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use super::values::unsound;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::version::{Parts, Release};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionNumbers};
 
 /// A relation that must hold between the numbers of two keys.
 #[derive(Clone)]
@@ -16,7 +16,7 @@ struct Relation {
     other: String,
     /// How the first must relate to the other.
     must: Must,
-    since: Parts,
+    since: VersionNumbers,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -35,9 +35,9 @@ enum Must {
     BufferPerThread,
 }
 
-const EVER: Parts = (3, 0, 0);
+const EVER: VersionNumbers = (3, 0, 0);
 
-fn row(key: &str, must: Must, other: &str, since: Parts) -> Vec<Relation> {
+fn row(key: &str, must: Must, other: &str, since: VersionNumbers) -> Vec<Relation> {
     vec![Relation { key: key.to_owned(), other: other.to_owned(), must, since }]
 }
 
@@ -47,12 +47,12 @@ fn limits(key: &str) -> [String; 2] {
     ["min", "max"].map(|end| format!("group.{kind}.{end}.{name}"))
 }
 
-fn limits_in_order(key: &str, since: Parts) -> Vec<Relation> {
+fn limits_in_order(key: &str, since: VersionNumbers) -> Vec<Relation> {
     let [min, max] = limits(key);
     row(&max, Must::NoLess, &min, since)
 }
 
-fn within_limits(key: &str, since: Parts) -> Vec<Relation> {
+fn within_limits(key: &str, since: VersionNumbers) -> Vec<Relation> {
     let [min, max] = limits(key);
     [row(key, Must::NoLess, &min, since), row(key, Must::NoMore, &max, since)].concat()
 }
@@ -291,8 +291,8 @@ impl Must {
 
 /// The number of a key in one release: the one that is set, else the default. `None` if the release does not have the key, or the
 /// value is unknown.
-fn number(setting: Option<&Setting>, key: &str, release: Release) -> Option<i64> {
-    let def = catalog::def_at(Scope::Server, key, release.index())?;
+fn number(setting: Option<&Setting>, key: &str, release: KafkaRelease) -> Option<i64> {
+    let def = catalog::def_at(ConfigScope::Server, key, release.index())?;
     match setting {
         Some(setting) => setting.value.number(),
         None => def.default.value()?.parse().ok(),

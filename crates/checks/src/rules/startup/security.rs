@@ -3,7 +3,7 @@
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4. It checks every role, controllers too.
 
 use super::values;
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
 
@@ -62,8 +62,8 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
     const KEY: &str = "sasl.mechanism.inter.broker.protocol";
     const ENABLED: &str = "sasl.enabled.mechanisms";
     let wanted = match node.lookup(KEY) {
-        Lookup::Set(setting) => setting.value.known()?.trim(),
-        Lookup::Default(value) => value,
+        SettingLookup::Set(setting) => setting.value.known()?.trim(),
+        SettingLookup::Default(value) => value,
         _ => return None,
     };
     let own = format!("listener.name.{}.{ENABLED}", listener.to_lowercase());
@@ -87,7 +87,7 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Finding>
     let listed_in =
         enabled.map_or_else(|| spelled(node, ENABLED), |setting| setting.name.as_str().to_owned());
     let advice = match (enabled, list.as_slice()) {
-        (Some(_), [only]) => Assignments::one(node, KEY, only).advice_after(format!(
+        (Some(_), [only]) => SettingAssignments::one(node, KEY, only).advice_after(format!(
             "You can add {wanted} to {listed_in} and add its JAAS configuration. Otherwise,"
         )),
         _ => format!(

@@ -2,7 +2,7 @@
 //!
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -30,7 +30,7 @@ fn no_directory(node: &Node) -> Option<Finding> {
     )
     .label("no directory")
     .help("Kafka refuses to start without a directory for its data, and does not fall back to a default.")
-    .advise(Assignments::one(node, setting.key(), "<directory>").advice())
+    .advise(SettingAssignments::one(node, setting.key(), "<directory>").advice())
     .key(setting.key());
     refusal(node, VersionSet::all(), RefusedBy::Config, finding)
 }
@@ -59,7 +59,7 @@ fn empty_metadata_dir(node: &Node) -> Option<Finding> {
     let setting = node
         .settings
         .get("metadata.log.dir")
-        .filter(|s| s.origin == Origin::File && s.value.as_str().trim().is_empty())?;
+        .filter(|s| s.origin == SettingOrigin::File && s.value.as_str().trim().is_empty())?;
     let message = format!("metadata.log.dir of {node} is empty, which means Kafka's working directory");
     let finding = Finding::at(Code::KL301, setting.place(), message)
         .label("does not fall back to log.dirs")

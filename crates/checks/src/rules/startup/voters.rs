@@ -2,13 +2,13 @@
 //!
 //! Sources: `QuorumConfig.parseVoterConnections`, `KafkaConfig.validateValues` (3.0 and later).
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::existing_data::KEEP_VOTERS;
 use crate::base::advice::plain_broker;
 use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::voter::{Fault, Voters};
+use kraftlint_knowledge::kafka::voter::{VoterError, VoterList};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// KL113. From 3.8 on the server refuses to start. From 4.2.1 on the configuration class of a controller already refuses, unless the
 /// controller's own listener names a host (`AbstractKafkaConfig`, `QuorumConfig.parseVoterConnections`).
-fn unroutable(node: &Node, voters: &Voters<'_>, out: &mut Sink) {
+fn unroutable(node: &Node, voters: &VoterList<'_>, out: &mut Sink) {
     let Some(voter) = voters.iter().find(|v| v.host() == Some("0.0.0.0")) else { return };
     let finding = || {
         Finding::at(Code::KL113, voter.entry, "a voter has the address 0.0.0.0, where no node can reach it")
@@ -55,27 +55,27 @@ fn by_configuration(node: &Node) -> bool {
     !is_advertised && host.is_some_and(|h| h.is_empty() || h == "0.0.0.0")
 }
 
-fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) {
+fn entries(node: &Node, setting: &Setting, voters: &VoterList<'_>, out: &mut Sink) {
     for (entry, fault) in voters.faults() {
         let text = entry.as_str();
         let (message, label) = match fault {
-            Fault::Empty => ("the voter list has an empty entry".to_owned(), "remove the extra comma"),
+            VoterError::Empty => ("the voter list has an empty entry".to_owned(), "remove the extra comma"),
             _ if text.contains(';') => {
                 (format!("`{text}` is not a valid voter"), "separate voters by commas, not semicolons")
             }
-            Fault::NoAt => (
+            VoterError::NoAt => (
                 format!("`{text}` is not a valid voter: it must have the form id@host:port"),
                 "needs exactly one @",
             ),
-            Fault::Id => (
+            VoterError::Id => (
                 format!("`{text}` is not a valid voter: the id before the @ is not a number"),
                 "the id must be a whole number",
             ),
-            Fault::Address => (
+            VoterError::Address => (
                 format!("`{text}` is not a valid voter: the part after the @ is not host:port"),
                 "needs host:port",
             ),
-            Fault::Port => {
+            VoterError::Port => {
                 (format!("`{text}` is not a valid voter: its port is above 65535"), "port above 65535")
             }
         };
@@ -137,7 +137,7 @@ fn for_unlisted(cx: &Context<'_>, node: &Node) -> Advice {
     }
 }
 
-fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) {
+fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &VoterList<'_>, out: &mut Sink) {
     let (Some(id), Some(roles)) = (node.id(), node.roles()) else { return };
     if voters.incomplete || voters.is_empty() || voters.iter().any(|v| v.id.is_none()) {
         return;
@@ -174,7 +174,7 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
         let meant = if has_no_clients { "controller" } else { "broker,controller" };
         let is_stray = !lacks_role && owner.is_none() && is_only_in_own_list(cx, node, voters, id);
         let advice = match lacks_role {
-            true => Assignments::one(node, "process.roles", meant)
+            true => SettingAssignments::one(node, "process.roles", meant)
                 .advice_after("Its address and its controller listener show that this node is meant to be that voter, so"),
             false if owner.is_some() => "Give it an unused id.".into(),
             false if is_stray => format!(
@@ -203,7 +203,7 @@ fn membership(cx: &Context<'_>, node: &Node, setting: &Setting, voters: &Voters<
 }
 
 /// Whether the other nodes, a controller among them, agree on `voters` except for the entry with the `id` of `broker`.
-fn is_only_in_own_list(cx: &Context<'_>, broker: &Node, voters: &Voters<'_>, id: i32) -> bool {
+fn is_only_in_own_list(cx: &Context<'_>, broker: &Node, voters: &VoterList<'_>, id: i32) -> bool {
     let peers = Vec::from_iter(cx.some_peers(broker));
     let has_the_rest = |peer: &&Node| {
         peer.voters().is_some_and(|(_, theirs)| {

@@ -3,7 +3,7 @@
 //!
 //! Source: `KafkaConfig.validateValues` of 3.0 … 3.9, with the real class run.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::accepted_values::version_rank;
 use kraftlint_knowledge::kafka::role::Roles;
@@ -235,7 +235,7 @@ fn broker_id(node: &Node, out: &mut Found) {
             .help(
                 "Kafka reserves higher ids for brokers that get theirs from ZooKeeper, and refuses to start.",
             )
-            .advise(Assignments::one(node, "broker.id.generation.enable", false).advice())
+            .advise(SettingAssignments::one(node, "broker.id.generation.enable", false).advice())
             .keys([setting.key(), "reserved.broker.max.id"]);
         out.push((all, finding));
     }
@@ -291,7 +291,7 @@ fn protocol(node: &Node, out: &mut Found) {
 /// The releases in which the version that `setting` names is known, and older than `least`.
 fn below(node: &Node, setting: &Setting, least: &str) -> VersionSet {
     let Some(value) = setting.value.known() else { return VersionSet::NONE };
-    catalog::defs(Scope::Server, setting.key())
+    catalog::defs(ConfigScope::Server, setting.key())
         .iter()
         .filter(|def| VersionSet::from_bits(def.releases).meets(node.versions))
         .filter(|def| match (version_rank(def, value), version_rank(def, least)) {

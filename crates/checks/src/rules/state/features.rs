@@ -5,7 +5,7 @@
 
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
-use kraftlint_reading::state::{State, Value};
+use kraftlint_reading::state::{ClusterState, StateValue};
 
 const METADATA: &str = "metadata.version";
 /// Confluent Server finalizes this one instead.
@@ -14,12 +14,12 @@ const CONFLUENT_METADATA: &str = "confluent.metadata.version";
 /// A feature that is switched on.
 struct Feature<'s> {
     name: &'s str,
-    level: &'s Value,
+    level: &'s StateValue,
     /// The first release with this level; `None` if that is unknown.
     since: Option<MinorRelease>,
 }
 
-fn finalized(state: &State) -> Vec<Feature<'_>> {
+fn finalized(state: &ClusterState) -> Vec<Feature<'_>> {
     let mut features = Vec::new();
     for (name, level) in &state.features {
         let since = match (name.as_str(), level.known().unwrap_or_default()) {
@@ -40,7 +40,7 @@ fn finalized(state: &State) -> Vec<Feature<'_>> {
 }
 
 /// The saved `metadata.version`, if the release has it, and also all other features that are switched on.
-pub(crate) fn fitting_version(state: &State, release: MinorRelease) -> Option<&Value> {
+pub(crate) fn fitting_version(state: &ClusterState, release: MinorRelease) -> Option<&StateValue> {
     let features = finalized(state);
     if !features.iter().all(|feature| feature.since.is_some_and(|since| since <= release)) {
         return None;
@@ -49,7 +49,7 @@ pub(crate) fn fitting_version(state: &State, release: MinorRelease) -> Option<&V
 }
 
 /// The finding for a node whose release lacks a feature of its cluster.
-pub(crate) fn too_old(rule: Code, state: &State, node: &Node) -> Option<Finding> {
+pub(crate) fn too_old(rule: Code, state: &ClusterState, node: &Node) -> Option<Finding> {
     // The newest known release also stands for later ones.
     if !node.is_kraft() || node.versions.newest()?.parts() == VersionSet::all().newest()?.parts() {
         return None;

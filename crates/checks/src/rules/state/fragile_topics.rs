@@ -3,7 +3,7 @@
 use crate::base::lookups::numbers::number;
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::prelude::*;
-use kraftlint_reading::state::Number;
+use kraftlint_reading::state::StateNumber;
 
 /// Kafka's own topics, with the key for their replicas and with what needs them.
 const INTERNAL: [(&str, &str, &str); 2] = [
@@ -16,13 +16,13 @@ struct Fragile<'m> {
     name: &'m str,
     replicas: i64,
     place: Span,
-    minimum: Option<Number>,
+    minimum: Option<StateNumber>,
 }
 
 struct Brokers<'m> {
     first: &'m Node,
     count: i64,
-    tools: Tools,
+    tools: KafkaTools,
 }
 
 pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -33,7 +33,7 @@ pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(first) = cx.members().find(|node| node.serves_clients()) else { return };
     let count =
         cx.members().filter(|node| node.serves_clients()).map(|node| cx.model.copies(node).unwrap_or(1));
-    let brokers = Brokers { first, count: count.map(i64::from).sum(), tools: Tools::of(cx, first) };
+    let brokers = Brokers { first, count: count.map(i64::from).sum(), tools: KafkaTools::of(cx, first) };
 
     let (mut single, mut all_needed) = (Vec::new(), Vec::new());
     for (name, topic) in &state.topics {
@@ -74,7 +74,7 @@ fn need_all_replicas(topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Fi
         .label(format!("{} has {} replicas", first.name, first.replicas))
         .related(first.minimum?.span, "must be in sync")
         .help("Writes with acks=all fail while one of these brokers is down.")
-        .advise(brokers.tools.run_after(lead, Task::SetReplicas(needed)));
+        .advise(brokers.tools.run_after(lead, AdminTask::SetReplicas(needed)));
     Some(
         finding
             .key("min.insync.replicas")
@@ -95,7 +95,7 @@ fn internal(topic: &Fragile<'_>, brokers: &Brokers<'_>) -> Option<Finding> {
         .label("only one replica")
         .related_if(written.and_then(|factor| factor.setting), "only applies when the topic is created")
         .help(format!("{users} stop while one broker is down."))
-        .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
+        .advise(brokers.tools.run(AdminTask::SetReplicas(brokers.count.min(3))));
     Some(finding.key(*key))
 }
 
@@ -106,7 +106,7 @@ fn unreplicated(cx: &OneCluster<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'
         .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
         .label("only one replica")
         .help("A partition is offline while its broker is down, and lost with that broker's disk.")
-        .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
+        .advise(brokers.tools.run(AdminTask::SetReplicas(brokers.count.min(3))));
     let cause = format!("the cluster has {} brokers, but keeps only a single replica of", brokers.count);
     let finding =
         finding.listed_topics(topics.iter().map(|topic| (topic.name, topic.place))).shared_cause(cause, None);

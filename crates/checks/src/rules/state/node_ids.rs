@@ -1,7 +1,7 @@
 //! KL101, KL940: the ids of the nodes that run are not those in the files.
 
-use crate::base::advice::assignments::Assignments;
-use crate::base::context::state::{Member, OneState};
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::context::state::{OneState, RunningNode};
 use crate::base::prelude::*;
 
 pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
@@ -11,7 +11,7 @@ pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
 }
 
 /// The broker at the address of this node has another id.
-fn other_id(cx: &OneState<'_>, member: Member<'_>) -> Option<Finding> {
+fn other_id(cx: &OneState<'_>, member: RunningNode<'_>) -> Option<Finding> {
     let (node, real) = (member.new, cx.real_id(member)?);
     let (id, setting) = (node.id()?, node.id_setting()?);
     let mut earlier = member.old.iter().chain(&cx.removed);
@@ -24,7 +24,7 @@ fn other_id(cx: &OneState<'_>, member: Member<'_>) -> Option<Finding> {
         .label("in the files")
         .related(cx.broker(member)?.span, "this broker has the same listeners")
         .help("A node fails to start if its id differs from the one on its disk.")
-        .advise(Assignments::one(node, setting.key(), real).advice());
+        .advise(SettingAssignments::one(node, setting.key(), real).advice());
     Some(finding.node(node).key(setting.key()).breaks(&[FoundingCheck::NodeIds]))
 }
 

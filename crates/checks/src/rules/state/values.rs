@@ -4,7 +4,7 @@ use crate::base::diagnostic::mask;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::spelling::normalise;
 use kraftlint_knowledge::kafka::synonyms;
-use kraftlint_reading::state::{Broker, State, Value};
+use kraftlint_reading::state::{BrokerState, ClusterState, StateValue};
 
 /// A longer value is only shown in its line.
 const LONGEST_QUOTE: usize = 160;
@@ -32,16 +32,16 @@ pub(crate) fn setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
 }
 
 /// The same in the file that a broker was started with.
-pub(crate) fn real_setting<'b>(broker: &'b Broker, key: &str) -> Option<(&'b String, &'b Value)> {
+pub(crate) fn real_setting<'b>(broker: &'b BrokerState, key: &str) -> Option<(&'b String, &'b StateValue)> {
     family(key).into_iter().find_map(|key| broker.from_file.get_key_value(key))
 }
 
 /// The dynamic value that wins over that file, and its key.
 pub(crate) fn dynamic_setting<'s, 'k>(
-    state: &'s State,
+    state: &'s ClusterState,
     id: Option<i32>,
     key: &'k str,
-) -> Option<(&'k str, &'s Value)> {
+) -> Option<(&'k str, &'s StateValue)> {
     family(key).into_iter().find_map(|key| Some((key, state.dynamic(id, key)?)))
 }
 
@@ -55,7 +55,7 @@ pub(crate) fn in_files(node: &Node, key: &str) -> Option<String> {
 }
 
 /// What the broker of `node` has from its file. Kafka leaves some keys out, and those are unknown.
-pub(crate) fn in_state(broker: &Broker, node: &Node, key: &str) -> Option<String> {
+pub(crate) fn in_state(broker: &BrokerState, node: &Node, key: &str) -> Option<String> {
     match real_setting(broker, key) {
         Some((key, value)) => Some(canonical(key, value.known()?)),
         None if family(key).iter().any(|key| broker.listed.contains_key(*key)) => default(node, key),
@@ -65,9 +65,9 @@ pub(crate) fn in_state(broker: &Broker, node: &Node, key: &str) -> Option<String
 
 fn default(node: &Node, key: &str) -> Option<String> {
     let weakest = family(key).pop()?;
-    match Lookup::default_of(Scope::Server, weakest, node.versions) {
-        Lookup::Default(value) => Some(canonical(weakest, value)),
-        Lookup::Unset => Some(String::new()),
+    match SettingLookup::default_of(ConfigScope::Server, weakest, node.versions) {
+        SettingLookup::Default(value) => Some(canonical(weakest, value)),
+        SettingLookup::Unset => Some(String::new()),
         _ => None,
     }
 }

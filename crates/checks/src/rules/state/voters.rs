@@ -2,11 +2,11 @@
 
 use super::values::in_state;
 use crate::base::advice::existing_data::KEEP_VOTERS;
-use crate::base::context::state::{Member, OneState};
+use crate::base::context::state::{OneState, RunningNode};
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
-use kraftlint_reading::state::{Quorum, Value};
+use kraftlint_reading::state::{QuorumState, StateValue};
 
 const VOTERS: &str = "controller.quorum.voters";
 
@@ -24,7 +24,7 @@ fn describe<'i>(ids: impl IntoIterator<Item = &'i i32>) -> String {
     format!("the {} {}", if ids.len() == 1 { "voter" } else { "voters" }, join_all(&ids))
 }
 
-fn other_ids(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
+fn other_ids(cx: &OneState<'_>, quorum: &QuorumState) -> Option<Finding> {
     // KL956 judges a change away from the real voters.
     let differs = |node: &Node| node.voter_ids().is_some_and(|ids| !ids.iter().eq(quorum.voters.keys()));
     let wrong = cx.members.iter().filter(|member| member.old.is_some_and(differs) && differs(member.new));
@@ -47,7 +47,7 @@ fn other_ids(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
 }
 
 /// The state has the addresses that the leader uses. Other nodes may have other ways to the same voters.
-fn other_port(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
+fn other_port(cx: &OneState<'_>, quorum: &QuorumState) -> Option<Finding> {
     let leader =
         *cx.members.iter().find(|member| quorum.leader.is_some() && member.new.id() == quorum.leader)?;
     let (setting, voters) = leader.new.voters()?;
@@ -75,11 +75,11 @@ fn other_port(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
 }
 
 /// The real address of a voter, if no revision has its port.
-fn moved<'q>(leader: Member<'_>, id: i32, quorum: &'q Quorum) -> Option<&'q Value> {
+fn moved<'q>(leader: RunningNode<'_>, id: i32, quorum: &'q QuorumState) -> Option<&'q StateValue> {
     let addresses = &quorum.voters.get(&id)?.addresses;
     for node in leader.revisions() {
         let port = format!(":{}", node.voters()?.1.get(id)?.port()?);
-        if addresses.iter().filter_map(Value::known).any(|address| address.ends_with(&port)) {
+        if addresses.iter().filter_map(StateValue::known).any(|address| address.ends_with(&port)) {
             return None;
         }
     }
@@ -90,7 +90,7 @@ fn is_dynamic_controller(node: &Node) -> bool {
     node.is_controller() && node.voters().is_none_or(|(_, voters)| voters.is_empty())
 }
 
-fn without_vote(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
+fn without_vote(cx: &OneState<'_>, quorum: &QuorumState) -> Option<Finding> {
     let observes = |node: &Node| {
         is_dynamic_controller(node) && node.id().is_some_and(|id| !quorum.voters.contains_key(&id))
     };
@@ -117,13 +117,14 @@ fn without_vote(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
         .key("node.id")
         .help(danger)
         .advise(
-            Tools::of(cx, broker).run_after("Once such a controller has caught up,", Task::AddController),
+            KafkaTools::of(cx, broker)
+                .run_after("Once such a controller has caught up,", AdminTask::AddController),
         );
     Some(observers.iter().copied().fold(finding.keeps_data(), Finding::node))
 }
 
 /// A dynamic quorum keeps a voter until somebody removes it.
-fn not_in_files(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
+fn not_in_files(cx: &OneState<'_>, quorum: &QuorumState) -> Option<Finding> {
     let first = cx.nodes(cx.cluster).find(|node| is_dynamic_controller(node))?;
     if !cx.cluster.complete && !cx.cluster.declared {
         return None;

@@ -1,16 +1,16 @@
 //! KL611: a cluster node whose data is neither in a named volume nor in a claim.
 
-use crate::base::faults::temporary_data::Purpose;
+use crate::base::faults::temporary_data::ClusterPurpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use kraftlint_knowledge::image::LogDirs;
-use kraftlint_model::storage::dirs::Dir;
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::dirs::StorageDir;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 
 /// A node whose data goes with its container.
 struct Lost<'m> {
     node: &'m Node,
-    dirs: Vec<Dir<'m>>,
+    dirs: Vec<StorageDir<'m>>,
     /// Where the first of them is.
     place: &'static str,
 }
@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let kept = cx.members().find(|node| keeps_all(cx, node));
-    let purpose = Purpose::of(cx, cx.cluster);
+    let purpose = ClusterPurpose::of(cx, cx.cluster);
 
     if cx.cluster.nodes.len() < 2 && !cx.model.spans_machines(cx.cluster) {
         // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
     } else if kept.is_some() {
         out.extend(finding(cx, &lost, kept));
-    } else if purpose != Purpose::Trial {
+    } else if purpose != ClusterPurpose::Trial {
         out.extend(finding(cx, &lost, kept).map(|finding| purpose.grade(finding)));
     }
 }
@@ -53,14 +53,14 @@ fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
 
 fn keeps_all(cx: &Context<'_>, node: &Node) -> bool {
     let (Some(process), Some(dirs)) = (container(cx, node), node.data_dirs()) else { return false };
-    dirs.iter().all(|dir| matches!(node.keeper(process, dir.path), Keeper::Named))
+    dirs.iter().all(|dir| matches!(node.keeper(process, dir.path), DirectoryKeeper::Named))
 }
 
 fn lost<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Lost<'m>> {
     let process = container(cx, node)?;
     let dirs = node.lost_dirs(process)?;
     let place = match node.keeper(process, dirs.first()?.path) {
-        Keeper::Container => "in the container itself",
+        DirectoryKeeper::Container => "in the container itself",
         _ => terms(cx, node).unnamed,
     };
     Some(Lost { node, dirs, place })

@@ -4,7 +4,7 @@
 
 use crate::base::faults::folder_in_log_dirs::{HELP, full, is_ext, judge, use_subfolders};
 use crate::base::prelude::*;
-use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::dirs::StorageDir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -27,7 +27,7 @@ pub(crate) fn on_new_disks(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The same on a machine, where a script makes and mounts the disk.
-fn whole_disk(node: &Node, dirs: &[Dir], disks: &[(String, Span)]) -> Option<Finding> {
+fn whole_disk(node: &Node, dirs: &[StorageDir], disks: &[(String, Span)]) -> Option<Finding> {
     if node.process.is_some() {
         return None;
     }

@@ -7,7 +7,7 @@ struct Harmful {
     is_harmful: fn(&str, &Node) -> bool,
     severity: Severity,
     effect: Effect,
-    harm: Damage,
+    harm: ClusterDamage,
     help: &'static str,
 }
 
@@ -17,7 +17,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|time| (1..1000).contains(&time)),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
-        harm: Damage::Like(Harm::None),
+        harm: ClusterDamage::Like(ClusterHarm::None),
         help: "The unit is milliseconds, so nearly every write starts a new segment, until the broker runs \
              out of open files. For an hour, use 3600000.",
     },
@@ -27,7 +27,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|bytes| (0..=61).contains(&bytes)),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
-        harm: Damage::Unusable("no message fits into message.max.bytes"),
+        harm: ClusterDamage::Unusable("no message fits into message.max.bytes"),
         help: "The unit is bytes, and even an empty message is larger, so every write fails \
              (RecordTooLargeException). For 10 MiB, use 10485760.",
     },
@@ -37,7 +37,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|factor| factor < 1),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
-        harm: Damage::Unusable("new topics have no valid replication factor"),
+        harm: ClusterDamage::Unusable("new topics have no valid replication factor"),
         help: "Kafka cannot create topics that use the default replication factor \
             (InvalidReplicationFactorException). Set it to 1 or more.",
     },
@@ -47,7 +47,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, node| value == "0" && node.versions.within(VersionSet::before((4, 2, 0))),
         severity: Severity::Error,
         effect: Effect::Misbehaves,
-        harm: Damage::Like(Harm::None),
+        harm: ClusterDamage::Like(ClusterHarm::None),
         help: "The broker never replicates messages from the leaders, so none of its replicas gets in sync. \
              Remove the setting.",
     },
@@ -56,7 +56,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.eq_ignore_ascii_case("false"),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
-        harm: Damage::Like(Harm::None),
+        harm: ClusterDamage::Like(ClusterHarm::None),
         help: "Compacted topics grow without limit, including __consumer_offsets, which the broker reads on \
              startup. Remove the setting.",
     },
@@ -65,7 +65,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.split(',').any(|policy| policy.trim() == "compact"),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
-        harm: Damage::Like(Harm::None),
+        harm: ClusterDamage::Like(ClusterHarm::None),
         help: "By default, all topics then reject messages without a key (InvalidRecordException). First set \
             cleanup.policy on the topics that need compaction, or Kafka deletes their old messages; then \
             remove this setting.",
@@ -75,7 +75,7 @@ static VALUES: [Harmful; 8] = [
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|minutes| (1..60).contains(&minutes)),
         severity: Severity::Warning,
         effect: Effect::Misbehaves,
-        harm: Damage::Like(Harm::None),
+        harm: ClusterDamage::Like(ClusterHarm::None),
         help: "A consumer group that stops for longer loses its committed offsets, and then skips messages \
              or reads all of them again. The default is 10080, a week.",
     },
@@ -88,7 +88,7 @@ static VALUES: [Harmful; 8] = [
         },
         severity: Severity::Error,
         effect: Effect::CannotJoin,
-        harm: Damage::Like(Harm::Unclear),
+        harm: ClusterDamage::Like(ClusterHarm::Unclear),
         help: "A combined node opens several connections to its own controller, so it fails to register and \
              exits. Allow at least 100.",
     },

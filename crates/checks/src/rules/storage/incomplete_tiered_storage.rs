@@ -32,8 +32,10 @@ fn switched_on(node: &Node) -> Option<&Setting> {
 /// The controllers check the settings of topics with their own configuration.
 fn controller_without(cx: &OneCluster<'_>, broker: &Node, setting: &Setting) -> Option<Finding> {
     let is_off = |n: &&Node| match n.lookup(ENABLE) {
-        Lookup::Set(setting) => setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false")),
-        Lookup::Default(value) => n.is_complete() && value == "false",
+        SettingLookup::Set(setting) => {
+            setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false"))
+        }
+        SettingLookup::Default(value) => n.is_complete() && value == "false",
         _ => false,
     };
     let node = cx.members().find(|n| n.is_controller() && !n.is_broker() && is_off(n))?;

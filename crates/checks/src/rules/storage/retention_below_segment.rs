@@ -33,7 +33,7 @@ fn finding(node: &Node) -> Option<Finding> {
     );
     let finding =
         Finding::at(Code::KL323, setting.place(), message).label("less than a segment").related_if(
-            node.settings.get(SEGMENT).filter(|s| s.origin != Origin::Image),
+            node.settings.get(SEGMENT).filter(|s| s.origin != SettingOrigin::Image),
             "the size of a segment",
         )
             .help(format!(

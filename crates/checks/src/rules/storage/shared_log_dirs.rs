@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
-use kraftlint_model::storage::dirs::Dir;
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::dirs::StorageDir;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_model::storage::mounts::provider;
 
 /// A node with one of its directories.
-type User<'m> = (&'m Node, Dir<'m>);
+type User<'m> = (&'m Node, StorageDir<'m>);
 
 /// Where a directory really is, with the project in which that name counts.
 type Place = (Option<DeploymentRef>, String);
@@ -45,17 +45,17 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The directory as the host sees it, if that is known.
-fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
+fn place(cx: &OneCluster<'_>, node: &Node, dir: &StorageDir) -> Option<Place> {
     let Some(at) = node.process else {
         // `docker run` starts it in a container, which has a file system of its own.
-        if let Stack::Host(host) = &node.stack {
+        if let NetworkStack::Host(host) = &node.stack {
             return Some((None, format!("{host} {}", behind_volume(&node.run_volumes, dir.path)?)));
         }
         let machine = shared_address(node).or_else(|| known_machine(node))?;
         return Some((None, format!("{machine} {}", dir.path)));
     };
     let process = cx.model.process(at).filter(|s| !s.has_unknown_mount())?;
-    if !matches!(node.keeper(process, dir.path), Keeper::Named) {
+    if !matches!(node.keeper(process, dir.path), DirectoryKeeper::Named) {
         return None;
     }
     let volume = cx.model.volume_at(node, dir.path)?;

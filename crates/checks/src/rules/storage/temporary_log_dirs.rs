@@ -1,6 +1,6 @@
 //! KL303: data in a temporary folder of the host.
 
-use crate::base::faults::temporary_data::Purpose;
+use crate::base::faults::temporary_data::ClusterPurpose;
 use crate::base::prelude::*;
 use kraftlint_model::storage::mounts::is_at_or_below;
 
@@ -31,5 +31,5 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     )
     .advise(Advice::keep_disk(node, &dirs, None))
     .key("log.dirs");
-    out.push(Purpose::of_node(cx, node).grade(finding));
+    out.push(ClusterPurpose::of_node(cx, node).grade(finding));
 }

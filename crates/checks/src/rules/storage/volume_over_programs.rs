@@ -4,7 +4,7 @@ use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::{leaves_files_in_place, terms};
 use kraftlint_knowledge::image::scripts::start_scripts;
-use kraftlint_model::storage::dirs::Dir;
+use kraftlint_model::storage::dirs::StorageDir;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -43,14 +43,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             _ => continue,
         };
         let finding = Finding::at(Code::KL307, mount.target.slice(), message).label(label).help(help);
-        let harm = if is_filled { Harm::None } else { Harm::StopsNode };
+        let harm = if is_filled { ClusterHarm::None } else { ClusterHarm::StopsNode };
         out.push(keep_data(cx, mount, finding).harm(harm).key("volumes"));
     }
 }
 
 /// Says how to get rid of `mount`, and whether the data must be copied first.
 fn keep_data(cx: &OneNode<'_>, mount: &Mount, finding: Finding) -> Finding {
-    let is_on_other_disk = |dir: &Dir<'_>| {
+    let is_on_other_disk = |dir: &StorageDir<'_>| {
         let place = cx.model.dir_at(cx.node, dir.path);
         place.lasts() && place.mount.is_some_and(|other| other.path() != mount.path())
     };
@@ -80,7 +80,7 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Finding> {
     let finding = Finding::at(Code::KL307, mount.target.slice(), message)
             .label("the image has docker/run here")
             .help("The container does not start. Mount a server.properties at /mnt/shared/config, and other files at /etc/kafka/secrets.")
-            .harm(Harm::StopsNode)
+            .harm(ClusterHarm::StopsNode)
             .key("volumes");
     Some(finding)
 }

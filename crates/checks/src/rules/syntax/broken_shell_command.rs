@@ -6,7 +6,7 @@ use super::folded_lines::FoldedScript;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image;
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
-use kraftlint_knowledge::script::{self, Launch, SyntaxError, SyntaxErrorKind};
+use kraftlint_knowledge::script::{self, ScriptLaunch, ShellSyntaxError, SyntaxErrorKind};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, process)| !process.workload().is_template) {
@@ -45,7 +45,7 @@ fn called_scripts<'p>(cx: &Context<'_>, process: &'p Process) -> Vec<(&'p str, T
     let mut scripts = Vec::new();
     for call in started.called.iter().filter(|call| !call.is_in_build) {
         let file = cx.sources.file(call.file);
-        if call.launch != Launch::Direct || by_name::is_shell(file) {
+        if call.launch != ScriptLaunch::Direct || by_name::is_shell(file) {
             scripts.push((call.path.as_str(), script::text_of(call.file, file.as_str())));
         }
     }
@@ -164,7 +164,7 @@ fn lets_script_continue(command: &Command) -> bool {
 }
 
 /// The label and the advice for a syntax error.
-fn describe(error: &SyntaxError) -> (String, String) {
+fn describe(error: &ShellSyntaxError) -> (String, String) {
     match error.kind {
         SyntaxErrorKind::Unexpected => (
             "the shell does not expect this here".to_owned(),

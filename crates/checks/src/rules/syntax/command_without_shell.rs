@@ -106,7 +106,7 @@ fn cut_by_quote(name: &str, command: &Text, rest: &[&Text]) -> Option<Finding> {
 }
 
 /// What Compose leaves out of a text: it stops at the first sign of the shell outside of quotes (go-shellwords).
-fn lost(cx: &Context<'_>, part: &Words) -> Option<Span> {
+fn lost(cx: &Context<'_>, part: &CommandWords) -> Option<Span> {
     let end = part.words.last()?.span().end;
     let rest = Span { start: end, ..part.span };
     let text = cx.sources.text(rest);

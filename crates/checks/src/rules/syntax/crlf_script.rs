@@ -3,7 +3,7 @@
 //! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
 
 use crate::base::prelude::*;
-use kraftlint_model::Saved;
+use kraftlint_model::ScriptEncodingProblem;
 use kraftlint_reading::source::File;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             nodes.filter_map(|node| Some((node, runs(cx, node, source.name())?))).collect();
         let task = format.or(start).or(topics);
         let fails = match saved {
-            Saved::WithMark => run_by.iter().any(|(_, run)| run.is_direct),
+            ScriptEncodingProblem::WithMark => run_by.iter().any(|(_, run)| run.is_direct),
             _ => task.is_some() || !run_by.is_empty(),
         };
         if !fails {
@@ -36,22 +36,22 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn finding(file: FileId, source: &File, saved: Saved) -> Finding {
+fn finding(file: FileId, source: &File, saved: ScriptEncodingProblem) -> Finding {
     let (message, label, help) = match saved {
-        Saved::Crlf => (
+        ScriptEncodingProblem::Crlf => (
             "this script fails because it has Windows line endings (CRLF)",
             "ends with CRLF instead of LF",
             "The shell reads the carriage return as part of a word, and looks for `bash\\r` or \
              `server.properties\\r`. Save the script with LF line endings, and add `*.sh text eol=lf` to \
              .gitattributes.",
         ),
-        Saved::WithMark => (
+        ScriptEncodingProblem::WithMark => (
             "this script fails because it starts with a byte order mark",
             "invisible mark before the #!",
             "The container stops with \"exec format error\", because `#!` must be at the very start of the file. Save the script \
              as UTF-8 without a byte order mark.",
         ),
-        Saved::Utf16 => (
+        ScriptEncodingProblem::Utf16 => (
             "this script fails because it is saved as UTF-16",
             "the shell sees a zero in every other byte",
             "The shell stops with \"cannot execute binary file\". Save the script as UTF-8 without a byte order mark.",
@@ -60,7 +60,7 @@ fn finding(file: FileId, source: &File, saved: Saved) -> Finding {
     let first =
         source.bytes().iter().position(|b| matches!(b, b'\r' | b'\n')).unwrap_or(source.bytes().len());
     let finding = Finding::new(Code::KL016, Span::new(file, 0..first), message).label(label).help(help);
-    if saved == Saved::Utf16 {
+    if saved == ScriptEncodingProblem::Utf16 {
         return finding;
     }
     finding.fix(Fix {

@@ -6,9 +6,9 @@
 use std::ops::Range;
 
 use super::known_keys::is_known;
-use crate::base::finding::Garbled;
+use crate::base::finding::GarbledPart;
 use crate::base::prelude::*;
-use kraftlint_model::DocumentKind;
+use kraftlint_model::PropertyFileKind;
 use kraftlint_reading::source::File;
 
 /// No key is longer than this.
@@ -82,7 +82,7 @@ fn key_of(text: &str) -> Option<&str> {
     let key = key.trim_end_matches(' ');
     let is_name = key.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
     let is_option = key.starts_with("user_") || value.starts_with('"');
-    (is_known(DocumentKind::Server, key) || (is_name && key.contains('.') && !is_option)).then_some(key)
+    (is_known(PropertyFileKind::Server, key) || (is_name && key.contains('.') && !is_option)).then_some(key)
 }
 
 fn joined(cx: &OneFile<'_>, first: &Entry, second: &Entry) -> Option<Finding> {
@@ -110,7 +110,7 @@ fn joined(cx: &OneFile<'_>, first: &Entry, second: &Entry) -> Option<Finding> {
         .related(second.span, "ends up on the line before it")
         .help(cause.help);
     finding.keys.extend(first.key.iter().chain(&second.key).cloned());
-    finding.impact.garbles = Some(Garbled::Line(second.span));
+    finding.impact.garbles = Some(GarbledPart::Line(second.span));
     Some(finding)
 }
 

@@ -1,13 +1,13 @@
 //! KL013: a full-width comma or colon in a list of addresses or names.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::full_width::{self, Sign};
+use kraftlint_knowledge::kafka::full_width::{self, FullWidthCharacter};
 
 /// One finding for all signs in the value. `name` is the key or the variable, as it is written.
 pub(super) fn finding(cx: &Context<'_>, name: &Text, key: &str, value: &Text) -> Option<Finding> {
     let signs = full_width::signs(key, value.as_str());
     let (first, others) = signs.split_first()?;
-    let place = |sign: &Sign| value.slice().range(sign.at.clone());
+    let place = |sign: &FullWidthCharacter| value.slice().range(sign.at.clone());
 
     let message = format!("the value of {name} has {} in place of `{}`", first.name, first.meant);
     let mut finding = Finding::at(Code::KL013, place(first), message)

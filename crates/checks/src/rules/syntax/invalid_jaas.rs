@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
         for finding in byte_order_mark(cx, file).into_iter().chain(in_file(cx, file)) {
             let readers = cx.nodes_near(file).filter(|node| needs_file(cx, node, file));
-            out.push(finding.harm(Damage::Stops(readers.map(|node| node.at).collect())));
+            out.push(finding.harm(ClusterDamage::Stops(readers.map(|node| node.at).collect())));
         }
     }
     for neighbour in &cx.model.neighbours {
@@ -118,7 +118,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
     }
 
     let text = &without_comment_lines(&source.content().with_blank_mark());
-    let finding = |mistake: jaas_section::Mistake| {
+    let finding = |mistake: jaas_section::JaasMistake| {
         let message = format!("in the JAAS section {}, {}", mistake.section, mistake.what);
         Finding::new(Code::KL860, Span::new(file, mistake.at), message)
             .label("Java cannot read this")
@@ -155,7 +155,7 @@ fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Finding> {
 }
 
 /// Whether the section of a mistake is inside a string literal. Outside of one, `throws LoginException {` only looks like a section.
-fn is_in_string(code: &str, mistake: &jaas_section::Mistake) -> bool {
+fn is_in_string(code: &str, mistake: &jaas_section::JaasMistake) -> bool {
     let before_mistake = code.get(..mistake.at.start).unwrap_or_default();
     let (before, _) = before_mistake.rsplit_once(&mistake.section).unwrap_or_default();
     let before = before.replace("\\\"", "").replace("'\"'", "");
@@ -214,7 +214,7 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
     if settings.get("sasl.jaas.config").is_some()
         || process.environment_incomplete.is_some()
         || process.values().any(|value| value.as_str().contains(FILE))
-        || cx.model.is_in_doubt(at, Aspect::Settings, FILE)
+        || cx.model.is_in_doubt(at, DoubtAspect::Settings, FILE)
     {
         return None;
     }

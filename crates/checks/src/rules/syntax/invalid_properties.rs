@@ -3,14 +3,14 @@
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
 use crate::base::prelude::*;
-use kraftlint_model::{Document, DocumentKind};
-use kraftlint_reading::properties::{Problem, Property};
+use kraftlint_model::{PropertyFile, PropertyFileKind};
+use kraftlint_reading::properties::{PropertiesProblem, Property};
 
-pub(super) fn check(cx: &Context<'_>, document: &Document, out: &mut Sink) {
-    let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };
+pub(super) fn check(cx: &Context<'_>, document: &PropertyFile, out: &mut Sink) {
+    let by = if document.kind == PropertyFileKind::Server { RefusedBy::Config } else { RefusedBy::Client };
     for problem in &document.properties.problems {
         match problem {
-            Problem::BadEscape { span, key } => {
+            PropertiesProblem::BadEscape { span, key } => {
                 let mut finding =
                     Finding::new(Code::KL004, *span, "a \\u must be followed by four hexadecimal digits")
                         .label("invalid escape")
@@ -21,13 +21,13 @@ pub(super) fn check(cx: &Context<'_>, document: &Document, out: &mut Sink) {
                 }
                 out.push(finding);
             }
-            Problem::Utf16 { span } => out.push(
+            PropertiesProblem::Utf16 { span } => out.push(
                 Finding::new(Code::KL001, *span, "this file is saved as UTF-16, which Kafka cannot read")
                     .label("Kafka sees a zero in every other byte")
                     .help("Save it as plain ASCII, or as UTF-8 without a byte order mark.")
                     .effect(Effect::RefusesStart, Some(by)),
             ),
-            Problem::Invisible { .. } | Problem::OpenEnd { .. } => {}
+            PropertiesProblem::Invisible { .. } | PropertiesProblem::OpenEnd { .. } => {}
         }
     }
     out.extend(super::invisible::in_file(cx, document, by));

@@ -2,10 +2,10 @@
 
 use super::known_keys::{is_known, refuses};
 use crate::base::prelude::*;
-use kraftlint_model::{Document, DocumentKind};
+use kraftlint_model::{PropertyFile, PropertyFileKind};
 use kraftlint_reading::invisible;
-use kraftlint_reading::properties::Problem;
-use kraftlint_reading::text::Part;
+use kraftlint_reading::properties::PropertiesProblem;
+use kraftlint_reading::text::PropertyPart;
 
 /// Keys without which a KRaft node does not start.
 const NEEDED: [&str; 6] = [
@@ -23,7 +23,7 @@ struct Unseen<'d> {
     character: char,
     /// The key or variable.
     name: &'d str,
-    part: Part,
+    part: PropertyPart,
     /// Kafka does not start because of it.
     is_refused: bool,
 }
@@ -38,8 +38,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 let setting = node.settings.iter().find(|s| s.name.as_str() == u.variable);
                 let is_refused = setting.is_some_and(|s| {
                     let value = format!("{}{}", s.value, u.character);
-                    let refused = || refuses(DocumentKind::Server, s.key(), &value, node.versions).is_some();
-                    NEEDED.contains(&s.key()) || u.part == Part::Value && refused()
+                    let refused =
+                        || refuses(PropertyFileKind::Server, s.key(), &value, node.versions).is_some();
+                    NEEDED.contains(&s.key()) || u.part == PropertyPart::Value && refused()
                 });
                 Unseen { span: u.span, character: u.character, name: &u.variable, part: u.part, is_refused }
             })
@@ -51,21 +52,26 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The invisible characters in a properties file.
-pub(super) fn in_file(cx: &Context<'_>, document: &Document, by: RefusedBy) -> Option<Finding> {
+pub(super) fn in_file(cx: &Context<'_>, document: &PropertyFile, by: RefusedBy) -> Option<Finding> {
     let known = |key: &str| {
-        document.kind == DocumentKind::Meta
+        document.kind == PropertyFileKind::Meta
             || is_known(document.kind, key)
             || catalog::strip_listener_prefix(key).is_some()
     };
     let is_for_dotnet = || {
         let setup = cx.model.setup(cx.sources.name(document.file));
         let is_csharp = |name: &str| name.ends_with(".cs") && cx.model.setup(name) == setup;
-        document.kind != DocumentKind::Server && cx.sources.ids().any(|file| is_csharp(cx.sources.name(file)))
+        document.kind != PropertyFileKind::Server
+            && cx.sources.ids().any(|file| is_csharp(cx.sources.name(file)))
     };
     let all = document.properties.problems.iter().filter_map(|problem| match problem {
         // .NET drops a byte order mark.
-        Problem::Invisible { span, character: '\u{feff}', .. } if span.start == 0 && is_for_dotnet() => None,
-        Problem::Invisible { span, character, key, part } if known(key) => Some(Unseen {
+        PropertiesProblem::Invisible { span, character: '\u{feff}', .. }
+            if span.start == 0 && is_for_dotnet() =>
+        {
+            None
+        }
+        PropertiesProblem::Invisible { span, character, key, part } if known(key) => Some(Unseen {
             span: *span,
             character: *character,
             name: key,
@@ -83,11 +89,17 @@ pub(super) fn in_file(cx: &Context<'_>, document: &Document, by: RefusedBy) -> O
 }
 
 /// Does the `character` in a setting of a server's or client's file keep Kafka from starting?
-fn is_refused(cx: &Context<'_>, document: &Document, key: &str, part: Part, character: char) -> bool {
+fn is_refused(
+    cx: &Context<'_>,
+    document: &PropertyFile,
+    key: &str,
+    part: PropertyPart,
+    character: char,
+) -> bool {
     let node = document.node.and_then(|n| cx.model.node(n));
-    let needed = document.kind == DocumentKind::Server && NEEDED.contains(&key);
+    let needed = document.kind == PropertyFileKind::Server && NEEDED.contains(&key);
     let mut same = document.properties.properties.iter().filter(|p| p.key.as_str() == key);
-    if part == Part::Key {
+    if part == PropertyPart::Key {
         let is_controller = node.is_none_or(|n| {
             n.settings.get("process.roles").is_none_or(|s| s.value.as_str().contains("controller"))
         });
@@ -105,14 +117,14 @@ fn finding(all: &[Unseen<'_>], by: RefusedBy) -> Option<Finding> {
     let named = invisible::describe(first.character);
     let is_mark = rest.is_empty() && first.character == '\u{feff}' && first.span.start == 0;
     let message = match (first.part, rest.len()) {
-        (Part::Key, 0) if is_mark => {
+        (PropertyPart::Key, 0) if is_mark => {
             format!(
                 "the file starts with a byte order mark, which becomes part of the first key, `{}`",
                 first.name
             )
         }
-        (Part::Key, 0) => format!("the name `{}` contains a {named}", first.name),
-        (Part::Value, 0) => format!("the value of {} contains a {named}", first.name),
+        (PropertyPart::Key, 0) => format!("the name `{}` contains a {named}", first.name),
+        (PropertyPart::Value, 0) => format!("the value of {} contains a {named}", first.name),
         (_, more) => format!(
             "these settings contain {} invisible characters; the first is a {named} in {}",
             more + 1,
@@ -120,19 +132,20 @@ fn finding(all: &[Unseen<'_>], by: RefusedBy) -> Option<Finding> {
         ),
     };
     let help = match first.part {
-        Part::Key if is_mark => {
+        PropertyPart::Key if is_mark => {
             "Kafka does not recognise that first setting. Save the file without a byte order mark."
         }
-        Part::Key => {
+        PropertyPart::Key => {
             "To Kafka this is a different name, so the setting has no effect. Delete the invisible character."
         }
-        Part::Value => {
+        PropertyPart::Value => {
             "To Kafka this is a different value. Delete the invisible character, and type a normal space if one is needed."
         }
     };
     let edit = |u: &Unseen<'_>| Edit {
         span: u.span,
-        replacement: if u.part == Part::Key { "" } else { invisible::replacement(u.character) }.to_owned(),
+        replacement: if u.part == PropertyPart::Key { "" } else { invisible::replacement(u.character) }
+            .to_owned(),
     };
     let mut finding = Finding::new(Code::KL004, first.span, message)
         .label("an invisible character")

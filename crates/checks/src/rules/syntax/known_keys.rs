@@ -2,26 +2,26 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::accepted_values;
-use kraftlint_model::DocumentKind;
+use kraftlint_model::PropertyFileKind;
 
 /// The scopes whose keys have a meaning in a document.
-pub(super) fn scopes(kind: DocumentKind) -> &'static [Scope] {
+pub(super) fn scopes(kind: PropertyFileKind) -> &'static [ConfigScope] {
     match kind {
-        DocumentKind::Server => &[Scope::Server],
-        DocumentKind::Client(ClientKind::Producer) => &[Scope::Producer],
-        DocumentKind::Client(ClientKind::Consumer) => &[Scope::Consumer],
-        DocumentKind::Client(_) => &[Scope::Admin, Scope::Producer, Scope::Consumer],
-        DocumentKind::Meta => &[],
+        PropertyFileKind::Server => &[ConfigScope::Server],
+        PropertyFileKind::Client(ClientKind::Producer) => &[ConfigScope::Producer],
+        PropertyFileKind::Client(ClientKind::Consumer) => &[ConfigScope::Consumer],
+        PropertyFileKind::Client(_) => &[ConfigScope::Admin, ConfigScope::Producer, ConfigScope::Consumer],
+        PropertyFileKind::Meta => &[],
     }
 }
 
-pub(super) fn is_known(kind: DocumentKind, key: &str) -> bool {
+pub(super) fn is_known(kind: PropertyFileKind, key: &str) -> bool {
     scopes(kind).iter().any(|s| !catalog::defs(*s, key).is_empty())
 }
 
 /// The releases that know the key, if all of them reject the value because of its type or range.
 pub(super) fn refuses(
-    kind: DocumentKind,
+    kind: PropertyFileKind,
     key: &str,
     value: &str,
     versions: VersionSet,

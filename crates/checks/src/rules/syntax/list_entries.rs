@@ -4,7 +4,7 @@ use super::known_keys;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_knowledge::neighbour::variables::names_servers;
-use kraftlint_model::DocumentKind;
+use kraftlint_model::PropertyFileKind;
 
 const ONLY_EQUALS: &str = "In a list, only `=` separates the name of a variable from its value.";
 
@@ -72,7 +72,7 @@ fn meant_name<'a>(node: Option<&Node>, written: &'a str) -> Option<&'a str> {
 /// Does the image of `node` turn the variable `name` into a setting that Kafka knows?
 fn is_setting(node: &Node, name: &str) -> bool {
     let key = node.image.facts.property(name, node.versions);
-    key.is_some_and(|key| known_keys::is_known(DocumentKind::Server, &key))
+    key.is_some_and(|key| known_keys::is_known(PropertyFileKind::Server, &key))
 }
 
 /// The character after `name` in `entry` should be `=`. It is `colon`, or comes before it.

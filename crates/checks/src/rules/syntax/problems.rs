@@ -8,10 +8,10 @@ use crate::base::lookups::projects::is_only_for_scripts;
 use crate::base::lookups::{cost, jvm};
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
-use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::PropertiesParser;
 use kraftlint_model::Table;
 use kraftlint_reading::comments;
-use kraftlint_reading::compose::{Problem, Starts};
+use kraftlint_reading::compose::{ComposeProblem, ComposeStarts};
 use kraftlint_reading::source::{FileEncoding, ReadError};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -41,7 +41,7 @@ fn keep_cluster_ids_equal(found: &mut [Finding]) {
 fn find(cx: &WholeRun<'_>, out: &mut Sink) {
     for problem in &cx.model.problems {
         // No other file refers to a file that the search found, so the finding points at the file itself.
-        if let Problem::Unreadable { asked, path, reason } = problem {
+        if let ComposeProblem::Unreadable { asked, path, reason } = problem {
             if let Some(span) = asked {
                 out.push(unreadable(*span, path, reason));
                 continue;
@@ -59,8 +59,10 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         let Some(Members { nodes, processes, tools, clusters }) = members.get(p) else { continue };
         // If a file cannot be parsed, its services are unknown: then its text decides whether it has to do with Kafka.
-        let broken =
-            deployment.problems.iter().any(|p| matches!(p, Problem::Syntax { .. } | Problem::NotUtf8 { .. }));
+        let broken = deployment
+            .problems
+            .iter()
+            .any(|p| matches!(p, ComposeProblem::Syntax { .. } | ComposeProblem::NotUtf8 { .. }));
         let may_hide = broken || deployment.processes.is_empty();
         if processes.is_empty() && !(may_hide && deployment.files.iter().any(|f| speaks_of_kafka(cx, *f))) {
             continue;
@@ -73,7 +75,7 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
         // An application's own variables have little to do with a Kafka that runs elsewhere.
         let is_program = |name: &str| {
             let program = cx.model.process_named(p, name).and_then(|at| cx.model.neighbour_of(at));
-            ours.contains(name) && program.is_some_and(|n| n.program.parser != Parser::Framework)
+            ours.contains(name) && program.is_some_and(|n| n.program.parser != PropertiesParser::Framework)
         };
         let cluster = if let [only] = clusters.as_slice() { Some(*only) } else { None };
         let start = out.len();
@@ -82,39 +84,42 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
         let undeclared_at: HashSet<Span> = deployment
             .problems
             .iter()
-            .filter_map(|p| if let Problem::Undeclared { span, .. } = p { Some(*span) } else { None })
+            .filter_map(|p| if let ComposeProblem::Undeclared { span, .. } = p { Some(*span) } else { None })
             .collect();
         let mut malformed: HashSet<Span> = HashSet::default();
         let mut quoted: HashSet<Span> = HashSet::default();
-        let has_raw_env_files = cx.model.compose.stages.starts.get(&p).is_some_and(Starts::has_raw_env_files);
+        let has_raw_env_files =
+            cx.model.compose.stages.starts.get(&p).is_some_and(ComposeStarts::has_raw_env_files);
         let names = if broken { None } else { unfilled_names(cx, &deployment.problems) };
         let unfilled =
             HashSet::from_iter(names.iter().flat_map(Finding::labels).map(|(label, _)| label.span));
         out.extend(names);
         for problem in &deployment.problems {
             match problem {
-                Problem::Invalid { span, .. } | Problem::Undeclared { span, .. }
+                ComposeProblem::Invalid { span, .. } | ComposeProblem::Undeclared { span, .. }
                     if unfilled.contains(span) => {}
                 // A name that does not exist may also have a form that Compose rejects. Report it once.
-                Problem::Invalid { span, .. } if undeclared_at.contains(span) => {
+                ComposeProblem::Invalid { span, .. } if undeclared_at.contains(span) => {
                     malformed.insert(*span);
                 }
                 // These may only follow from the YAML error.
-                Problem::Invalid { .. } | Problem::Undeclared { .. } | Problem::ContainerNameTwice { .. }
+                ComposeProblem::Invalid { .. }
+                | ComposeProblem::Undeclared { .. }
+                | ComposeProblem::ContainerNameTwice { .. }
                     if broken => {}
-                Problem::Undeclared { span, message, service } => {
+                ComposeProblem::Undeclared { span, message, service } => {
                     lacking.entry(message).or_default().push((*span, service));
                 }
-                Problem::Unset { span, name, service, .. } => {
+                ComposeProblem::Unset { span, name, service, .. } => {
                     let matters = service.as_ref().is_none_or(|s| ours.contains(s.as_str()) || runs_tool(s));
                     if matters && !nodes.is_empty() || service.as_deref().is_some_and(is_program) {
                         unset.entry(name).or_default().push(*span);
                     }
                 }
                 // Several services may share the env file with the quotes.
-                Problem::QuotedValue { value, service, .. }
+                ComposeProblem::QuotedValue { value, service, .. }
                     if ours.contains(service.as_str()) && !quoted.insert(value.span()) => {}
-                Problem::Dotenv { span, message }
+                ComposeProblem::Dotenv { span, message }
                     if has_raw_env_files && !deployment.env_files.contains(&span.file) =>
                 {
                     out.push(invalid_env_file_of_stack(*span, message));
@@ -269,21 +274,27 @@ fn invalid_env_file_of_stack(span: Span, message: &str) -> Finding {
         .help("Write each line as NAME=value, without `export` and without spaces before the `=`. The command deploys nothing until then.")
 }
 
-fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSet<&str>, out: &mut Sink) {
+fn one(
+    cx: &WholeRun<'_>,
+    project: &Deployment,
+    problem: &ComposeProblem,
+    ours: &HashSet<&str>,
+    out: &mut Sink,
+) {
     match problem {
-        Problem::Unreadable { asked, path, reason } => {
+        ComposeProblem::Unreadable { asked, path, reason } => {
             if let Some(span) = *asked
                 && !matches!(reason, ReadError::Outside | ReadError::NotRegular)
             {
                 out.push(unreadable(span, path, reason));
             }
         }
-        Problem::NotUtf8 { span } => out.push(
+        ComposeProblem::NotUtf8 { span } => out.push(
             Finding::new(Code::KL001, *span, "this file is not UTF-8 text")
                 .label("not a valid UTF-8 character")
                 .help("Compose rejects files that are not UTF-8. Save this one as UTF-8."),
         ),
-        Problem::Syntax { span, message, inside } => {
+        ComposeProblem::Syntax { span, message, inside } => {
             let mut finding = Finding::new(Code::KL002, *span, format!("Compose cannot parse this YAML: {message}"))
                 .label("here")
                 .help("Compose rejects the whole file, so no service can start until this is fixed.");
@@ -292,14 +303,14 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
             }
             out.push(finding);
         }
-        Problem::DuplicateKey { first, second, key } => out.push(
+        ComposeProblem::DuplicateKey { first, second, key } => out.push(
             Finding::new(Code::KL003, *second, format!("the key `{key}` appears twice in the same mapping"))
                 .label("defined again here")
                 .related(*first, "first defined here")
                 .help("Keep only one of the two. Compose rejects a file with a duplicate key.")
                 .key(key.clone()),
         ),
-        Problem::Interpolation { span, path } => out.push(
+        ComposeProblem::Interpolation { span, path } => out.push(
             Finding::new(Code::KL007, *span, format!("Compose cannot interpolate the value of {path}"))
                 .label("not a valid ${…}")
                 .help(
@@ -307,7 +318,7 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
                      underscores in the name, or write $$ if Kafka or a shell should see the dollar sign.",
                 ),
         ),
-        Problem::Dotenv { span, message } => out.push(
+        ComposeProblem::Dotenv { span, message } => out.push(
             Finding::new(Code::KL010, *span, format!("Compose cannot read this env file: {message}"))
                 .label("here")
                 .help(
@@ -315,15 +326,15 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
                      quote closed.",
                 ),
         ),
-        Problem::Invalid { span, message, .. } => {
+        ComposeProblem::Invalid { span, message, .. } => {
             let finding = Finding::new(Code::KL010, *span, format!("Compose rejects the file: {message}"));
             out.push(list_entries::advise(cx, finding.label("here").help(NOTHING_STARTS)));
         }
-        Problem::ContainerNameTwice { span, name, .. } => {
+        ComposeProblem::ContainerNameTwice { span, name, .. } => {
             let message = format!("Compose rejects the file: two services have the `container_name` {name}");
             out.push(Finding::new(Code::KL010, *span, message).label("here").help(NOTHING_STARTS));
         }
-        Problem::DuplicateVariable { first, second, name, service } if ours.contains(service.as_str()) => {
+        ComposeProblem::DuplicateVariable { first, second, name, service } if ours.contains(service.as_str()) => {
             // With an unset variable, the places end before the value.
             let written = |span: &Span| {
                 let file = cx.sources.file(span.file);
@@ -344,7 +355,7 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
             }
             out.push(finding);
         }
-        Problem::QuotedValue { value, name, service } if ours.contains(service.as_str()) => {
+        ComposeProblem::QuotedValue { value, name, service } if ours.contains(service.as_str()) => {
             let is_raw = is_from_env_file(project, service, name);
             if is_raw && is_only_for_scripts(cx, name, value) {
                 return;
@@ -377,13 +388,13 @@ fn one(cx: &WholeRun<'_>, project: &Deployment, problem: &Problem, ours: &HashSe
                 finding.idle_if(is_label(name), "the value is only compared with others of its kind")
             });
         }
-        Problem::DuplicateVariable { .. }
-        | Problem::QuotedValue { .. }
-        | Problem::Undeclared { .. }
-        | Problem::Unset { .. }
-        | Problem::Required { .. }
-        | Problem::MissingReference { .. }
-        | Problem::WindowsPath(_)
-        | Problem::NotSeen(_) => {}
+        ComposeProblem::DuplicateVariable { .. }
+        | ComposeProblem::QuotedValue { .. }
+        | ComposeProblem::Undeclared { .. }
+        | ComposeProblem::Unset { .. }
+        | ComposeProblem::Required { .. }
+        | ComposeProblem::MissingReference { .. }
+        | ComposeProblem::WindowsPath(_)
+        | ComposeProblem::NotSeen(_) => {}
     }
 }

@@ -5,9 +5,9 @@
 use super::known_keys::{is_known, refuses, scopes};
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::catalog::Type;
+use kraftlint_knowledge::kafka::catalog::ConfigType;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_model::{Document, DocumentKind};
+use kraftlint_model::{PropertyFile, PropertyFileKind};
 use kraftlint_reading::properties::Property;
 
 /// Lists whose entries must have a certain form: a comment or a quote makes one invalid.
@@ -54,7 +54,7 @@ fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
     out.push(finding);
 }
 
-fn stray(document: &Document, property: &Property, out: &mut Sink) {
+fn stray(document: &PropertyFile, property: &Property, out: &mut Sink) {
     let key = property.key.as_str();
     if key == "--override" {
         return out.push(
@@ -72,7 +72,7 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
     }
     let alone = property.separator.is_empty() && property.value.as_str().is_empty();
     // It may be another program's own key.
-    if document.kind == DocumentKind::Client(ClientKind::Service) && key.contains('.') {
+    if document.kind == PropertyFileKind::Client(ClientKind::Service) && key.contains('.') {
         return;
     }
     if !alone
@@ -100,7 +100,7 @@ fn is_variable(line: &str) -> bool {
 }
 
 /// `log.retention hours=1`: a space ends the key.
-fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<Finding> {
+fn split(cx: &Context<'_>, document: &PropertyFile, property: &Property) -> Option<Finding> {
     let (key, (rest, _)) = (property.key.as_str(), property.value.as_str().split_once('=')?);
     if cx.sources.text(property.separator).contains(['=', ':']) {
         return None;
@@ -127,7 +127,7 @@ fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<F
 }
 
 /// `a=1,b=2` or `a=1 b=2`: only a line end begins a new setting.
-fn joined(document: &Document, property: &Property) -> Option<Finding> {
+fn joined(document: &PropertyFile, property: &Property) -> Option<Finding> {
     let (key, value) = (property.key.as_str(), property.value.slice());
     if !value.as_str().contains('=')
         || is_free_text(key)
@@ -168,10 +168,10 @@ fn is_free_text(key: &str) -> bool {
     key.contains("jaas") || key.contains("password") || key.contains("secret") || key.ends_with(".rules")
 }
 
-fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Sink) {
+fn note(cx: &Context<'_>, document: &PropertyFile, property: &Property, out: &mut Sink) {
     let (key, value) = (property.key.as_str(), property.value.as_str());
     let Some(at) = note_at(value) else { return };
-    if document.kind == DocumentKind::Meta || is_free_text(key) || !is_known(document.kind, key) {
+    if document.kind == PropertyFileKind::Meta || is_free_text(key) || !is_known(document.kind, key) {
         return;
     }
 
@@ -179,10 +179,10 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
     let node = document.node.and_then(|n| cx.model.nodes.get(n)).map(|n| n.versions);
     let client = document.client.and_then(|c| cx.model.clients.get(c)).map(|c| c.versions);
     let versions = node.or(client).unwrap_or_else(VersionSet::all);
-    let formed = document.kind == DocumentKind::Server && FORMED.contains(&key);
+    let formed = document.kind == PropertyFileKind::Server && FORMED.contains(&key);
     let refusing = refuses(document.kind, key, value, versions);
     let refused = formed || refusing.is_some();
-    let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };
+    let by = if document.kind == PropertyFileKind::Server { RefusedBy::Config } else { RefusedBy::Client };
 
     let result = if refused { ", which makes the value invalid" } else { "" };
     let message = format!("this comment becomes part of the value of {key}{result}");
@@ -230,11 +230,11 @@ fn comment_above(cx: &Context<'_>, property: &Property, at: usize) -> Option<Fix
     })
 }
 
-fn quoted(document: &Document, property: &Property, out: &mut Sink) {
+fn quoted(document: &PropertyFile, property: &Property, out: &mut Sink) {
     let key = property.key.as_str();
     // A plugin gets the quotes, too.
-    let is_address = || document.kind == DocumentKind::Server && property.value.as_str().contains("://");
-    if document.kind == DocumentKind::Meta
+    let is_address = || document.kind == PropertyFileKind::Server && property.value.as_str().contains("://");
+    if document.kind == PropertyFileKind::Meta
         || is_free_text(key)
         || !is_known(document.kind, key) && !is_address()
     {
@@ -247,7 +247,7 @@ fn quoted(document: &Document, property: &Property, out: &mut Sink) {
         return;
     }
     let defs = scopes(document.kind).iter().flat_map(|s| catalog::defs(*s, key));
-    if defs.into_iter().any(|d| d.ty == Type::Password) {
+    if defs.into_iter().any(|d| d.ty == ConfigType::Password) {
         return;
     }
     let finding = Finding::at(Code::KL014, value, format!("the quotes are part of the value of {key}"))

@@ -1,7 +1,7 @@
 //! KL001, KL002, KL003, KL008, KL022, KL675: mistakes in the files of Ansible, Helm and Kustomize.
 
 use crate::base::prelude::*;
-use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
+use kraftlint_model::deployments::template_mistakes::{NameKind, TemplateMistake, TemplateMistakeKind};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut nodes: HashMap<&str, Vec<&Node>> = HashMap::default();
@@ -29,14 +29,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
+fn finding(program: &str, TemplateMistake { span, mistake }: &TemplateMistake) -> Finding {
     let broken = |code: Code, what: &str, why: &str| {
         Finding::new(code, *span, format!("{program} cannot parse this {what}: {why}"))
             .label("here")
             .effect(Effect::RefusesStart, None)
     };
     match mistake {
-        Mistake::Encoding(encoding) => {
+        TemplateMistakeKind::Encoding(encoding) => {
             let (message, label) = match encoding.is_utf16() {
                 true => ("this file is saved as UTF-16", "UTF-16 byte order mark"),
                 false => ("this file is not UTF-8 text", "not a valid UTF-8 character"),
@@ -46,17 +46,17 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
                 .help(format!("{program} rejects this file. Save it as UTF-8."))
                 .effect(Effect::RefusesStart, None)
         }
-        Mistake::Yaml(why) => broken(Code::KL002, "YAML", why).help(format!(
+        TemplateMistakeKind::Yaml(why) => broken(Code::KL002, "YAML", why).help(format!(
             "Check the indentation and the quotes on this line and the one before it. {program} rejects the \
              whole file."
         )),
-        Mistake::Ini(why) => broken(Code::KL022, "inventory", why)
+        TemplateMistakeKind::Ini(why) => broken(Code::KL022, "inventory", why)
             .help("Ansible only warns, and continues without the rest of the file. Correct this line."),
-        Mistake::Jinja(why) => broken(Code::KL022, "template", why).help(
+        TemplateMistakeKind::Jinja(why) => broken(Code::KL022, "template", why).help(
             "The task that uses it fails. Correct the tag, or put plain text between {% raw %} and {% endraw \
              %}.",
         ),
-        Mistake::Repeated { key, first, is_same } => {
+        TemplateMistakeKind::Repeated { key, first, is_same } => {
             Finding::new(Code::KL003, *span, format!("the key `{key}` appears twice; the last one wins"))
                 .label(if *is_same { "repeats the same value" } else { "overrides the earlier value" })
                 .related(*first, "this value is ignored")
@@ -65,8 +65,8 @@ fn finding(program: &str, Slip { span, mistake }: &Slip) -> Finding {
                 .help(format!("Keep one of the two, or merge them. {program} ignores the first value."))
                 .key(key)
         }
-        Mistake::Misspelt { kind, name, meant } => misspelt(*kind, *span, name, meant),
-        Mistake::Lacks { host, variable, used, elsewhere, is_misspelt } => {
+        TemplateMistakeKind::Misspelt { kind, name, meant } => misspelt(*kind, *span, name, meant),
+        TemplateMistakeKind::Lacks { host, variable, used, elsewhere, is_misspelt } => {
             let message = format!("{host} lacks the variable {variable}, which another host has");
             let (label, advice) = match is_misspelt {
                 true => (format!("did you mean {variable}?"), format!("Rename this variable to {variable}.")),

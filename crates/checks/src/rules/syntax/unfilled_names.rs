@@ -1,7 +1,7 @@
 //! KL010: names with a variable or a placeholder in them, such as `db-${STAGE}`. However many a project has, they are one fault.
 
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 
 /// What starts a variable or a placeholder.
 const SIGNS: [char; 4] = ['$', '<', '%', '@'];
@@ -12,7 +12,7 @@ const FOR_PLACEHOLDERS: &str = "Fill in the names, or exclude the file if it is 
      this is fixed.";
 
 /// One finding for these names and for the references to them. It has a label for each of the `problems` that it replaces.
-pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[Problem]) -> Option<Finding> {
+pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[ComposeProblem]) -> Option<Finding> {
     let names = problems.iter().filter_map(|problem| rejected_name(cx, problem));
     // The name of a service says more than a reference to it.
     let RejectedName { place: first, mut message, sign, .. } =
@@ -20,7 +20,7 @@ pub(super) fn unfilled_names(cx: &WholeRun<'_>, problems: &[Problem]) -> Option<
 
     let mut places = Vec::from_iter(names.map(|name| name.place));
     for problem in problems {
-        let Problem::Undeclared { span, message: missing, .. } = problem else { continue };
+        let ComposeProblem::Undeclared { span, message: missing, .. } = problem else { continue };
         if *span == first {
             message = missing;
         }
@@ -51,8 +51,8 @@ struct RejectedName<'p> {
 }
 
 /// Returns the name if the problem is about one. A message about a value has its variables replaced.
-fn rejected_name<'p>(cx: &WholeRun<'_>, problem: &'p Problem) -> Option<RejectedName<'p>> {
-    let Problem::Invalid { span, message, service } = problem else { return None };
+fn rejected_name<'p>(cx: &WholeRun<'_>, problem: &'p ComposeProblem) -> Option<RejectedName<'p>> {
+    let ComposeProblem::Invalid { span, message, service } = problem else { return None };
     let written = cx.sources.text(*span);
     let name = written.trim_matches(['"', '\'']);
     let sign = name.chars().find(|c| SIGNS.contains(c))?;

@@ -1,9 +1,9 @@
 //! KL014: a list that a template prints with Python's brackets and quotes.
 
 use super::known_keys::is_known;
-use crate::base::finding::Garbled;
+use crate::base::finding::GarbledPart;
 use crate::base::prelude::*;
-use kraftlint_model::DocumentKind;
+use kraftlint_model::PropertyFileKind;
 
 const MOVE_DATA: &str = "If the node has run like this, its data is in directories with these characters in their names: stop \
      it, and move the data first.";
@@ -21,7 +21,7 @@ fn finding(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
 
     // A plugin may want such a list, and so may whoever writes the brackets out.
     let tag = cx.sources.origin(list);
-    if !is_known(DocumentKind::Server, key) || !cx.sources.text(tag).starts_with("{{") {
+    if !is_known(PropertyFileKind::Server, key) || !cx.sources.text(tag).starts_with("{{") {
         return None;
     }
 
@@ -31,6 +31,6 @@ fn finding(cx: &OneNode<'_>, setting: &Setting) -> Option<Finding> {
         .help("Kafka expects only commas between the items. End the expression with | join(',').")
         .precaution(if key.contains("log.dir") { MOVE_DATA } else { "" })
         .key(key);
-    finding.impact.garbles = Some(Garbled::Line(list));
+    finding.impact.garbles = Some(GarbledPart::Line(list));
     Some(finding)
 }

@@ -246,7 +246,7 @@ fn unset_variable(spans: &[Span], name: &str) -> Option<Finding> {
         .severity(Severity::Info)
         .key(name);
     let mut finding = with_places(finding, *first, rest);
-    finding.variable_use = Some(VariableUse::Setting);
+    finding.variable_use = Some(UnsetVariableUse::Setting);
     Some(finding)
 }
 

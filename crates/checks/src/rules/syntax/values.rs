@@ -4,8 +4,8 @@ use super::full_width;
 use super::known_keys::is_known;
 use super::properties::{FORMED, without_quotes};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::catalog::Type;
-use kraftlint_model::DocumentKind;
+use kraftlint_knowledge::kafka::catalog::ConfigType;
+use kraftlint_model::PropertyFileKind;
 use kraftlint_reading::invisible;
 use kraftlint_reading::source::stand_in;
 
@@ -17,12 +17,12 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
             out.push(finding);
             continue;
         }
-        if !matches!(setting.origin, Origin::Environment | Origin::EnvFile) {
+        if !matches!(setting.origin, SettingOrigin::Environment | SettingOrigin::EnvFile) {
             continue;
         }
         if setting.mapped.is_some() {
             value_of = Some(setting);
-            if setting.origin == Origin::Environment {
+            if setting.origin == SettingOrigin::Environment {
                 out.extend(retyped(cx, &setting.name, &setting.value, setting.key()));
             }
             out.extend(foreign(cx.node, setting));
@@ -60,8 +60,10 @@ fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Find
         return None;
     }
     // If the setting is a number, `1_000` and `1.0` still have the right value.
-    let number = |d: &catalog::Def| matches!(d.ty, Type::Int | Type::Long | Type::Short | Type::Double);
-    let numeric = catalog::defs(Scope::Server, key).iter().any(number);
+    let number = |d: &catalog::ConfigDef| {
+        matches!(d.ty, ConfigType::Int | ConfigType::Long | ConfigType::Short | ConfigType::Double)
+    };
+    let numeric = catalog::defs(ConfigScope::Server, key).iter().any(number);
     let octal = written.trim_start_matches(['-', '+']).starts_with('0')
         && written.chars().all(|c| c.is_ascii_digit() || matches!(c, '-' | '+'));
     if numeric && !octal {
@@ -135,7 +137,7 @@ fn foreign(node: &Node, setting: &Setting) -> Option<Finding> {
     }
     let value = setting.value.known().filter(|value| !value.is_ascii())?;
     let at = value.find(|c: char| !c.is_ascii())?;
-    let known = !catalog::defs(Scope::Server, setting.key()).is_empty();
+    let known = !catalog::defs(ConfigScope::Server, setting.key()).is_empty();
     let end = value.char_indices().find(|(i, c)| *i > at && c.is_ascii()).map_or(value.len(), |(i, _)| i);
     known.then(|| {
         let message = format!("Kafka reads different characters in the value of {}", setting.name);
@@ -159,7 +161,7 @@ const WHY: &str = "Kafka reads its properties as ISO-8859-1, so passwords and na
 pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
     let document = cx.document;
     let source = cx.sources.file(document.file);
-    if document.kind == DocumentKind::Meta || source.bytes().is_ascii() {
+    if document.kind == PropertyFileKind::Meta || source.bytes().is_ascii() {
         return;
     }
     for property in &document.properties.properties {

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply::holes;
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 
 /// A variable of an application with one of these in its name is for its Kafka client.
 const OF_CLIENT: [&str; 5] = ["KAFKA", "BOOTSTRAP", "BROKER", "PRODUCER", "CONSUMER"];
@@ -18,17 +18,19 @@ pub(super) fn narrow(cx: &WholeRun<'_>, at: DeploymentRef, deployment: &Deployme
 
     let mut uses = HashMap::default();
     for problem in &deployment.problems {
-        let Problem::Unset { span, name, service, .. } = problem else { continue };
+        let ComposeProblem::Unset { span, name, service, .. } = problem else { continue };
         let line = cx.sources.line(*span);
         if let Some(usage) = in_tags.get(&line).filter(|_| !in_settings.contains(&line)) {
             uses.entry(name.as_str()).or_insert(*usage);
         } else if in_settings.contains(&line) || service.as_deref().is_none_or(|name| nodes.contains(name)) {
-            uses.insert(name.as_str(), VariableUse::Setting);
+            uses.insert(name.as_str(), UnsetVariableUse::Setting);
         }
     }
-    for finding in findings.iter_mut().filter(|finding| finding.variable_use == Some(VariableUse::Setting)) {
+    for finding in
+        findings.iter_mut().filter(|finding| finding.variable_use == Some(UnsetVariableUse::Setting))
+    {
         let usage = finding.keys.first().and_then(|name| uses.get(name.as_str()));
-        finding.variable_use = Some(usage.copied().unwrap_or(VariableUse::Other));
+        finding.variable_use = Some(usage.copied().unwrap_or(UnsetVariableUse::Other));
     }
 }
 
@@ -60,7 +62,7 @@ fn lines_of_settings(
 }
 
 /// The lines that leave a hole in the tag of a known image. It hides nothing if the user names the release.
-fn lines_of_tags(cx: &WholeRun<'_>, at: DeploymentRef) -> HashMap<(FileId, usize), VariableUse> {
+fn lines_of_tags(cx: &WholeRun<'_>, at: DeploymentRef) -> HashMap<(FileId, usize), UnsetVariableUse> {
     let mut lines = HashMap::default();
     for node in cx.model.nodes_of(at).filter(|node| node.is_complete()) {
         let Some(image) = cx.process_of(node).and_then(|process| process.image.as_ref()) else { continue };
@@ -68,9 +70,9 @@ fn lines_of_tags(cx: &WholeRun<'_>, at: DeploymentRef) -> HashMap<(FileId, usize
             continue;
         }
         let usage = if cx.settings_of(node).kafka_version.is_some() {
-            VariableUse::Other
+            UnsetVariableUse::Other
         } else {
-            VariableUse::ImageTag
+            UnsetVariableUse::ImageTag
         };
         lines.extend(holes(image).map(|hole| (cx.sources.line(hole), usage)));
     }

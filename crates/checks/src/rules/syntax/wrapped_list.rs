@@ -2,7 +2,7 @@
 //! the address for a separator, so that line becomes a setting.
 
 use super::known_keys::is_known;
-use crate::base::finding::Garbled;
+use crate::base::finding::GarbledPart;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_reading::properties::Property;
@@ -68,6 +68,6 @@ fn finding(list: &Property, wrapped: &[Property]) -> Option<Finding> {
         .key(key)
         .fix(Fix { safety: Safety::Unsafe, message: "join the lines".to_owned(), edits });
     finding.keys.extend(wrapped.iter().map(|line| line.key.as_str().to_owned()));
-    finding.impact.garbles = Some(Garbled::Line(list.line));
+    finding.impact.garbles = Some(GarbledPart::Line(list.line));
     Some(finding)
 }

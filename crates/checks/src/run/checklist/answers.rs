@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use super::guard;
-use super::judgements::Judgements;
+use super::judgements::FoundingResults;
 use super::saved::{self, ShownBySource};
 use crate::base::check::Check;
-use crate::base::outcome::{Founding, Judgement, Lack, Missing, Outcome};
+use crate::base::outcome::{FoundingOutcome, FoundingResult, FoundingRule, Inconclusive, InconclusiveReason};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Status};
 use crate::base::wording::supply;
-use crate::rules::files::partly_seen::{reported::Reported, skipped};
-use crate::run::passes::unparsed::Unparsed;
+use crate::rules::files::partly_seen::reported::ReportedLines;
+use crate::rules::files::partly_seen::skipped;
+use crate::run::passes::unparsed::UnparsedFiles;
 use crate::run::table;
 use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::Doubt;
@@ -21,9 +22,9 @@ const ANOTHER_FAULT: &str =
     "this value looks wrong, but the files do not prove that Kafka gets it as written";
 
 /// The six checks, in the order of their answers.
-fn checks() -> &'static [&'static Founding] {
+fn checks() -> &'static [&'static FoundingRule] {
     // A `LazyLock` or a unit test here would compile every rule a second time, into the unit tests.
-    static CHECKS: OnceLock<Vec<&Founding>> = OnceLock::new();
+    static CHECKS: OnceLock<Vec<&FoundingRule>> = OnceLock::new();
     CHECKS.get_or_init(|| {
         let mut all = Vec::from_iter(table::CHECKS.into_iter().flatten().filter_map(Check::as_founding));
         all.order_by_key(|founding| founding.check);
@@ -39,7 +40,7 @@ fn checks() -> &'static [&'static Founding] {
 }
 
 /// The rules and places of the errors and warnings that break each check.
-pub(crate) struct Faults(HashMap<(ClusterRef, FoundingCheck), Vec<Fault>>);
+pub(crate) struct FoundingFaults(HashMap<(ClusterRef, FoundingCheck), Vec<Fault>>);
 
 struct Fault {
     code: Code,
@@ -47,8 +48,8 @@ struct Fault {
     summary: Option<String>,
 }
 
-impl Faults {
-    pub(crate) fn among<'f>(cx: &Context<'_>, found: impl Iterator<Item = &'f Finding>) -> Faults {
+impl FoundingFaults {
+    pub(crate) fn among<'f>(cx: &Context<'_>, found: impl Iterator<Item = &'f Finding>) -> FoundingFaults {
         let mut faults: HashMap<_, Vec<_>> = HashMap::default();
         for finding in found.filter(|finding| finding.is_serious()) {
             let place = finding.causes().first().copied().unwrap_or(finding.primary.span);
@@ -65,7 +66,7 @@ impl Faults {
         for own in faults.values_mut() {
             own.order_by_key(|fault| (fault.code, cx.sources.name(fault.place.file), fault.place.start));
         }
-        Faults(faults)
+        FoundingFaults(faults)
     }
 }
 
@@ -76,7 +77,7 @@ fn clusters_of(cx: &Context<'_>, finding: &Finding) -> BTreeSet<ClusterRef> {
 
 /// The answers for one cluster.
 #[derive(Default)]
-pub(crate) struct Answers {
+pub(crate) struct ClusterAnswers {
     pub(crate) all: Vec<Answer>,
     /// With `--strict`: KL903 for what is missing, unless that gap has a finding already.
     pub(crate) gaps: Sink,
@@ -86,19 +87,19 @@ pub(crate) struct Answers {
 pub(crate) fn of(
     cx: &Context<'_>,
     clusters: &Clusters,
-    judgements: Vec<Judgements>,
+    judgements: Vec<FoundingResults>,
     found: &[Finding],
-    suspected: &Faults,
+    suspected: &FoundingFaults,
     shown: &ShownBySource,
-    unparsed: &Unparsed,
-) -> Vec<Answers> {
+    unparsed: &UnparsedFiles,
+) -> Vec<ClusterAnswers> {
     let judge = Judge {
         cx,
-        faults: Faults::among(cx, found.iter().filter(|finding| !finding.is_consequence())),
+        faults: FoundingFaults::among(cx, found.iter().filter(|finding| !finding.is_consequence())),
         suspected,
         shown,
         unparsed,
-        reported: Reported::among(cx, found),
+        reported: ReportedLines::among(cx, found),
     };
 
     clusters.entries().zip(judgements).map(|((at, cluster), own)| judge.cluster(at, cluster, own)).collect()
@@ -115,18 +116,23 @@ pub(crate) fn settle(answers: &[Answer], doubt: &Doubt) -> bool {
 
 struct Judge<'m> {
     cx: &'m Context<'m>,
-    faults: Faults,
-    suspected: &'m Faults,
+    faults: FoundingFaults,
+    suspected: &'m FoundingFaults,
     shown: &'m ShownBySource,
-    unparsed: &'m Unparsed,
-    reported: Reported,
+    unparsed: &'m UnparsedFiles,
+    reported: ReportedLines,
 }
 
 impl Judge<'_> {
-    fn cluster(&self, at: ClusterRef, cluster: &Cluster, Judgements(mut judgements): Judgements) -> Answers {
-        let mut answers = Answers::default();
+    fn cluster(
+        &self,
+        at: ClusterRef,
+        cluster: &Cluster,
+        FoundingResults(mut judgements): FoundingResults,
+    ) -> ClusterAnswers {
+        let mut answers = ClusterAnswers::default();
         let Some(first) = self.cx.nodes(cluster).next() else { return answers };
-        let mut own_gaps = Reported::default();
+        let mut own_gaps = ReportedLines::default();
 
         judgements.order_by_key(|(check, _)| *check);
         for (check, judgement) in judgements {
@@ -148,7 +154,7 @@ impl Judge<'_> {
             // `show` only sees one revision, so it cannot give this reason.
             let is_outdated = saved_file.is_some_and(|place| saved::edited_source(self.cx, place).is_some());
             if let Err(missing) = &judgement
-                && missing.lack == Lack::ToSupply
+                && missing.lack == InconclusiveReason::ToSupply
                 && (is_outdated || self.cx.settings_for(&gap(missing).node(first)).strict)
                 && !self.reported.has(self.cx, missing.place)
                 && own_gaps.add(self.cx, missing.place)
@@ -156,9 +162,10 @@ impl Judge<'_> {
                 answers.gaps.push(gap(missing).node(first).cluster(at));
             }
 
-            let lacks_verdict = judgement.as_ref().is_err_and(|missing| missing.lack == Lack::Verdict);
+            let lacks_verdict =
+                judgement.as_ref().is_err_and(|missing| missing.lack == InconclusiveReason::Verdict);
             let rules = if lacks_verdict { self.broken_rules(at) } else { Vec::new() };
-            let waits_for_fix = lacks_verdict || matches!(judgement, Ok(Outcome::Broken));
+            let waits_for_fix = lacks_verdict || matches!(judgement, Ok(FoundingOutcome::Broken));
             let answer = self.answer(check, judgement);
             answers.all.push(Answer { rules, waits_for_fix, span: answer.span.or(saved_file), ..answer });
         }
@@ -170,13 +177,13 @@ impl Judge<'_> {
         distinct(faults.map(|fault| fault.code))
     }
 
-    fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Missing> {
+    fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Inconclusive> {
         // The check of the voters finds out by itself whether one of them has no node.
         let mut suspected = self.suspected.0.get(&(at, check)).into_iter().flatten();
         let Some(Fault { place, .. }) = suspected.find(|fault| fault.code != Code::KL118) else {
             return Ok(());
         };
-        Err(Missing::undecided(ANOTHER_FAULT.to_owned(), *place))
+        Err(Inconclusive::undecided(ANOTHER_FAULT.to_owned(), *place))
     }
 
     fn broken(&self, check: FoundingCheck, faults: &[Fault]) -> Answer {
@@ -189,13 +196,13 @@ impl Judge<'_> {
         Answer { span, rules, ..Answer::new(check, Status::Broken, fault.to_owned()) }
     }
 
-    fn answer(&self, check: FoundingCheck, judgement: Judgement) -> Answer {
+    fn answer(&self, check: FoundingCheck, judgement: FoundingResult) -> Answer {
         let plain = |status, reason| Answer::new(check, status, reason);
         match judgement {
-            Ok(Outcome::Holds(compared)) => plain(Status::Holds, compared),
-            Ok(Outcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
-            Ok(Outcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
-            Err(Missing { what, place, kind, .. }) => Answer {
+            Ok(FoundingOutcome::Holds(compared)) => plain(Status::Holds, compared),
+            Ok(FoundingOutcome::Broken) => plain(Status::Unknown, ANOTHER_FAULT.to_owned()),
+            Ok(FoundingOutcome::DoesNotApply(why)) => plain(Status::NotApplicable, why),
+            Err(Inconclusive { what, place, kind, .. }) => Answer {
                 help: Some(kind.action()),
                 gap: Some(kind),
                 span: Some(self.cx.sources.origin(place)),
@@ -205,6 +212,6 @@ impl Judge<'_> {
     }
 }
 
-fn gap(missing: &Missing) -> Finding {
+fn gap(missing: &Inconclusive) -> Finding {
     skipped(missing.place, missing.what.clone(), missing.kind.clone()).label("not known")
 }

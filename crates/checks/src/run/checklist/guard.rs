@@ -3,42 +3,42 @@
 //! A check compares what was read, and declares what it relies on. If a doubt
 //! touches that, the answer is "not known".
 
-use crate::base::outcome::{Members, Missing, Reliance, Subject};
+use crate::base::outcome::{FixedMembers, FoundingContext, FoundingPremise, Inconclusive};
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::platform::reserved_keys;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::run::checklist::barriers;
 use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
-use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
 
 struct Guard<'m> {
-    cx: &'m Subject<'m>,
-    reliance: &'m Reliance,
+    cx: &'m FoundingContext<'m>,
+    reliance: &'m FoundingPremise,
     port: Option<u16>,
 }
 
 /// Passes if nothing touches what the check relies on.
-pub(super) fn pass(cx: &Subject<'_>, reliance: &Reliance) -> Result<(), Missing> {
+pub(super) fn pass(cx: &FoundingContext<'_>, reliance: &FoundingPremise) -> Result<(), Inconclusive> {
     let guard = Guard { cx, reliance, port: reliance.port.and_then(|port| port(cx)) };
     for node in &cx.members {
         if let Some(missing) = [doubts, values, barriers].iter().find_map(|source| source(&guard, node)) {
-            return Err(Missing { lack: reliance.lack, ..missing });
+            return Err(Inconclusive { lack: reliance.lack, ..missing });
         }
     }
     Ok(())
 }
 
 /// Does the guard look at the value behind this doubt? If it passes then, the doubt is settled.
-pub(super) fn weighs(reliance: &Reliance, doubt: &Doubt) -> bool {
+pub(super) fn weighs(reliance: &FoundingPremise, doubt: &Doubt) -> bool {
     match (&doubt.about, doubt.subject.as_deref()) {
-        (About::Aspect(Aspect::Settings), Some(key)) => {
+        (DoubtAbout::Aspect(DoubtAspect::Settings), Some(key)) => {
             reliance.keys.contains(&"message.max.bytes") && is_message_size_limit(key)
         }
-        (About::Aspect(Aspect::Files), Some(META)) => reliance.keys.contains(&CLUSTER_ID),
+        (DoubtAbout::Aspect(DoubtAspect::Files), Some(META)) => reliance.keys.contains(&CLUSTER_ID),
         _ => false,
     }
 }
@@ -46,30 +46,32 @@ pub(super) fn weighs(reliance: &Reliance, doubt: &Doubt) -> bool {
 impl Guard<'_> {
     /// What the check relies on, in words, if the doubt touches that.
     fn touched(&self, node: &Node, doubt: &Doubt) -> Option<String> {
-        let About::Aspect(aspect) = doubt.about else { return None };
+        let DoubtAbout::Aspect(aspect) = doubt.about else { return None };
         let relies_on = |key: &str| self.reliance.keys.contains(&key) && self.may_change(node, key);
         let port = || Some(format!("port {} on {node}", self.port?));
 
         match (aspect, doubt.subject.as_deref()) {
-            (Aspect::Count, _) if self.counts(node) => {
+            (DoubtAspect::Count, _) if self.counts(node) => {
                 Some(format!("the replicas of {}", mention(self.cx.model.workload_name(node))))
             }
             // A key in code is for a client.
-            (Aspect::Settings, Some(key)) if doubt.cause != Cause::Code && relies_on(key) => {
+            (DoubtAspect::Settings, Some(key)) if doubt.cause != DoubtCause::Code && relies_on(key) => {
                 Some(format!("{key} of {node}"))
             }
-            (Aspect::Settings, None) if self.reliance.keys.iter().any(|key| relies_on(key)) => {
+            (DoubtAspect::Settings, None) if self.reliance.keys.iter().any(|key| relies_on(key)) => {
                 Some(format!("the settings of {node}"))
             }
-            (Aspect::Files, Some(META))
+            (DoubtAspect::Files, Some(META))
                 if relies_on(CLUSTER_ID) && may_format(self.cx, node, doubt.place?.file) =>
             {
                 Some(format!("{CLUSTER_ID} of {node}"))
             }
-            (Aspect::Ports, Some(own)) if own.parse().ok() == self.port => port(),
-            (Aspect::Ports, None) if doubt.cause != Cause::Command => port(),
+            (DoubtAspect::Ports, Some(own)) if own.parse().ok() == self.port => port(),
+            (DoubtAspect::Ports, None) if doubt.cause != DoubtCause::Command => port(),
             // The voters keep the old names.
-            (Aspect::Names, _) if doubt.cause == Cause::Overlay && !operator_sets_quorum(node) => port(),
+            (DoubtAspect::Names, _) if doubt.cause == DoubtCause::Overlay && !operator_sets_quorum(node) => {
+                port()
+            }
             _ => None,
         }
     }
@@ -87,23 +89,23 @@ impl Guard<'_> {
     fn counts(&self, node: &Node) -> bool {
         match self.reliance.members {
             _ if supply::is_left_to_operator(node, "node.id") || node.is_finished => false,
-            Members::Any => false,
-            Members::Controllers => node.may_be_controller(),
-            Members::All => true,
+            FixedMembers::Any => false,
+            FixedMembers::Controllers => node.may_be_controller(),
+            FixedMembers::All => true,
         }
     }
 }
 
-fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
-    let own = guard.cx.model.doubts.about(Target::Node(node.at));
+fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
+    let own = guard.cx.model.doubts.about(DoubtTarget::Node(node.at));
     guard.cx.model.doubts_of(node).chain(own).find_map(|doubt| {
         let (what, kind) = explain(doubt, &guard.touched(node, doubt)?);
-        Some(Missing::to_supply(what, doubt.place?, kind))
+        Some(Inconclusive::to_supply(what, doubt.place?, kind))
     })
 }
 
 /// May a command in this file give the node another id than those that were compared?
-fn may_format(cx: &Subject<'_>, node: &Node, file: FileId) -> bool {
+fn may_format(cx: &FoundingContext<'_>, node: &Node, file: FileId) -> bool {
     let is_compared = cx.cluster.formats.iter().any(|format| cx.sources.origin(format.tool).file == file);
     let has_own =
         !node.formats.is_empty() || !node.metas.is_empty() || supply::cluster_id(cx, node).is_some();
@@ -113,42 +115,47 @@ fn may_format(cx: &Subject<'_>, node: &Node, file: FileId) -> bool {
 /// Says how the doubt touches `thing`, and which kind of gap that is.
 fn explain(doubt: &Doubt, thing: &str) -> (String, GapKind) {
     let differs = format!("{thing} may differ from the files");
-    let is_about = |aspect| doubt.about == About::Aspect(aspect);
+    let is_about = |aspect| doubt.about == DoubtAbout::Aspect(aspect);
     match doubt.cause {
-        Cause::Command | Cause::Code if is_about(Aspect::Ports) => (differs, GapKind::PossibleBarrier),
-        Cause::Command | Cause::Edit => {
-            let kind = if is_about(Aspect::Count) { GapKind::UnknownReplicas } else { GapKind::StartScript };
+        DoubtCause::Command | DoubtCause::Code if is_about(DoubtAspect::Ports) => {
+            (differs, GapKind::PossibleBarrier)
+        }
+        DoubtCause::Command | DoubtCause::Edit => {
+            let kind =
+                if is_about(DoubtAspect::Count) { GapKind::UnknownReplicas } else { GapKind::StartScript };
             (format!("a command may change {thing}"), kind)
         }
-        Cause::Code => (differs, GapKind::ClusterIdElsewhere),
-        Cause::Assumption(_) => (format!("{thing} may be replaced"), GapKind::SettingsElsewhere),
-        Cause::OtherTool => (format!("another tool may change {thing}"), GapKind::SettingsElsewhere),
-        Cause::Variable => {
+        DoubtCause::Code => (differs, GapKind::ClusterIdElsewhere),
+        DoubtCause::Assumption(_) => (format!("{thing} may be replaced"), GapKind::SettingsElsewhere),
+        DoubtCause::OtherTool => (format!("another tool may change {thing}"), GapKind::SettingsElsewhere),
+        DoubtCause::Variable => {
             (format!("another value of this variable changes {thing}"), GapKind::VariableOfScript)
         }
-        Cause::Unread => {
+        DoubtCause::Unread => {
             (format!("a file that was not read may add nodes, or change {thing}"), GapKind::SettingsElsewhere)
         }
-        Cause::Overlay if is_about(Aspect::Names) => (
+        DoubtCause::Overlay if is_about(DoubtAspect::Names) => (
             format!("an overlay may rename resources, so that they no longer reach {thing}"),
             GapKind::UnrenderedOverlay,
         ),
-        Cause::Overlay => (format!("a Kustomize overlay may change {thing}"), GapKind::UnrenderedOverlay),
-        Cause::EachMachine => {
+        DoubtCause::Overlay => {
+            (format!("a Kustomize overlay may change {thing}"), GapKind::UnrenderedOverlay)
+        }
+        DoubtCause::EachMachine => {
             (format!("{thing} depends on the number of machines"), GapKind::SettingsElsewhere)
         }
-        Cause::Computed => (
+        DoubtCause::Computed => (
             format!("{thing} is only known at run time, so it could not be compared"),
             GapKind::ClusterIdElsewhere,
         ),
-        Cause::OtherSites => {
+        DoubtCause::OtherSites => {
             (format!("{thing} was not compared with the nodes at the other sites"), GapKind::OtherSites)
         }
-        Cause::Firewall => (
+        DoubtCause::Firewall => (
             format!("a firewall rule that kraftlint cannot read may block {thing}"),
             GapKind::PossibleBarrier,
         ),
-        Cause::Policy => (
+        DoubtCause::Policy => (
             format!("a network policy that kraftlint cannot read may block {thing}"),
             GapKind::PossibleBarrier,
         ),
@@ -156,7 +163,7 @@ fn explain(doubt: &Doubt, thing: &str) -> (String, GapKind) {
 }
 
 /// A value that loading only takes to be final.
-fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
+fn values(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
     let doubts = &guard.cx.model.doubts;
     if !doubts.may_replace_text() {
         return None;
@@ -165,14 +172,14 @@ fn values(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
         let place = node.settings.get(key)?.value.span();
         let doubt = doubts.at(place).find(|doubt| doubt.may_replace_text() && doubt.is_for(node))?;
         let (what, kind) = explain(doubt, &format!("{key} of {node}"));
-        Some(Missing::to_supply(what, place, kind))
+        Some(Inconclusive::to_supply(what, place, kind))
     })
 }
 
 /// Containers and policies that were read, but of which no rule can tell whether they close the port.
-fn barriers(guard: &Guard<'_>, node: &Node) -> Option<Missing> {
+fn barriers(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
     let (barrier, place) = barriers::around(guard.cx, node, guard.port?)?;
-    Some(Missing::to_supply(
+    Some(Inconclusive::to_supply(
         format!("{barrier} may block the controller port of {node}"),
         place,
         GapKind::PossibleBarrier,

@@ -1,22 +1,22 @@
 //! Runs a check, and keeps its outcome until the findings are weighed.
 
 use super::guard;
-use crate::base::outcome::{Founding, FoundingCheck, Judgement, Outcome, Subject};
+use crate::base::outcome::{FoundingCheck, FoundingContext, FoundingOutcome, FoundingResult, FoundingRule};
 use crate::base::prelude::*;
 
 /// What the six checks have made of one cluster.
 #[derive(Default)]
-pub(crate) struct Judgements(pub(super) Vec<(FoundingCheck, Judgement)>);
+pub(crate) struct FoundingResults(pub(super) Vec<(FoundingCheck, FoundingResult)>);
 
-impl Judgements {
+impl FoundingResults {
     /// Runs one check.
-    pub(crate) fn add<'m>(&mut self, founding: &Founding, one: &'m OneCluster<'m>, out: &mut Sink) {
+    pub(crate) fn add<'m>(&mut self, founding: &FoundingRule, one: &'m OneCluster<'m>, out: &mut Sink) {
         let members = Vec::from_iter(one.members());
         let Some(&first) = members.first() else { return };
-        let subject = Subject { one, members, first };
+        let subject = FoundingContext { one, members, first };
 
         let judgement = match (founding.judge)(&subject, out) {
-            Ok(Outcome::Broken) => Ok(Outcome::Broken),
+            Ok(FoundingOutcome::Broken) => Ok(FoundingOutcome::Broken),
             Ok(outcome) => guard::pass(&subject, &founding.relies_on).map(|()| outcome),
             Err(missing) => Err(missing),
         };
@@ -25,8 +25,9 @@ impl Judgements {
 
     /// The checks that hold, or do not apply.
     pub(crate) fn passed(&self) -> Vec<FoundingCheck> {
-        let passed =
-            self.0.iter().filter(|(_, one)| matches!(one, Ok(Outcome::Holds(_) | Outcome::DoesNotApply(_))));
+        let passed = self.0.iter().filter(|(_, one)| {
+            matches!(one, Ok(FoundingOutcome::Holds(_) | FoundingOutcome::DoesNotApply(_)))
+        });
         passed.map(|(check, _)| *check).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! The answers that rest on the saved files of running nodes. They say so, and are not known once these files are out of date.
 
-use crate::base::outcome::{Judgement, Missing, Outcome};
+use crate::base::outcome::{FoundingOutcome, FoundingResult, Inconclusive};
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 
@@ -40,19 +40,27 @@ pub(super) fn edited_source<'m>(cx: &Context<'m>, place: Span) -> Option<&'m Str
 }
 
 /// What is left of an outcome that needs the saved file at `place`.
-pub(super) fn qualify(cx: &Context<'_>, check: FoundingCheck, outcome: Outcome, place: Span) -> Judgement {
+pub(super) fn qualify(
+    cx: &Context<'_>,
+    check: FoundingCheck,
+    outcome: FoundingOutcome,
+    place: Span,
+) -> FoundingResult {
     if let Some(source) = edited_source(cx, place) {
         let what = format!("{source} has changed, but the saved files of the nodes have not");
         // `--strict` never asks for the cluster id.
-        let missing =
-            if check == FoundingCheck::ClusterId { Missing::beyond_files } else { Missing::to_supply };
+        let missing = if check == FoundingCheck::ClusterId {
+            Inconclusive::beyond_files
+        } else {
+            Inconclusive::to_supply
+        };
         return Err(missing(what, place, GapKind::OutdatedSavedFiles(source.clone())));
     }
 
     let qualified = |reason| format!("{reason}, according to the saved files");
     Ok(match outcome {
-        Outcome::Holds(compared) => Outcome::Holds(qualified(compared)),
-        Outcome::DoesNotApply(why) => Outcome::DoesNotApply(qualified(why)),
-        Outcome::Broken => Outcome::Broken,
+        FoundingOutcome::Holds(compared) => FoundingOutcome::Holds(qualified(compared)),
+        FoundingOutcome::DoesNotApply(why) => FoundingOutcome::DoesNotApply(qualified(why)),
+        FoundingOutcome::Broken => FoundingOutcome::Broken,
     })
 }

@@ -19,7 +19,7 @@
 //! | `kept_volumes::forget_owners` | drop | a dropped finding must not be blamed on anything |
 //! | `blame::assign` | blame, reword | later passes add to its advice, and look at the blamed value |
 //! | `confidence::parked::lower` | lower | a hint about a node with 0 replicas must not count against the six checks |
-//! | `Unparsed::silence` | drop | the broken checks are recorded just before, so that they are not reported as passing |
+//! | `UnparsedFiles::silence` | drop | the broken checks are recorded just before, so that they are not reported as passing |
 //! | `confidence::findings` | lower | a finding that depends on an assumption is no error; the cluster's health uses the result |
 //! | `dispatch::review` | hide, raise, reword | rules compare their findings with those of others, after weighing |
 //! | `consequences::mark` | hide | a cause only hides what is not more severe than itself, so weighing comes first |
@@ -58,24 +58,24 @@
 //! | `consequences::mark` | hide | it needs the final severities, and the locations of deleted lines |
 
 use super::consequences::{self, garbled};
-use super::unparsed::Unparsed;
+use super::unparsed::UnparsedFiles;
 use super::{blame, confidence, installer_placeholders};
 use crate::base::context::Context;
-use crate::base::context::health::Health;
+use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::finding::{Sink, refusal};
 use crate::rules::changes::kept_volumes;
-use crate::run::checklist::answers::Faults;
+use crate::run::checklist::answers::FoundingFaults;
 use crate::run::dispatch;
 use crate::run::table::CHECKS;
 use kraftlint_model::Clusters;
 
 /// What the assessment has learnt, for the results of the six checks and the verdict.
-pub(crate) struct Assessed {
-    pub(crate) health: Health,
+pub(crate) struct AssessmentResults {
+    pub(crate) health: ProblemCounts,
     /// The findings that break one of the six checks, before doubts lower them.
-    pub(crate) suspected: Faults,
-    pub(crate) unparsed: Unparsed,
+    pub(crate) suspected: FoundingFaults,
+    pub(crate) unparsed: UnparsedFiles,
 }
 
 pub(crate) fn assess(
@@ -83,7 +83,7 @@ pub(crate) fn assess(
     cx: &Context<'_>,
     clusters: &Clusters,
     before: Option<&Revision>,
-) -> Assessed {
+) -> AssessmentResults {
     refusal::settle(found, cx.model);
     found.retain(|finding| !finding.assessment.quiet);
     if let Some(before) = before {
@@ -94,11 +94,11 @@ pub(crate) fn assess(
     blame::assign(found, cx, clusters, before);
 
     confidence::parked::lower(found, cx);
-    let suspected = Faults::among(cx, found.iter());
-    let unparsed = Unparsed::among(found, cx.sources);
+    let suspected = FoundingFaults::among(cx, found.iter());
+    let unparsed = UnparsedFiles::among(found, cx.sources);
     unparsed.silence(found, cx, clusters);
     confidence::findings(found, cx, clusters);
-    let health = Health::of(found, cx.model, cx.sources);
+    let health = ProblemCounts::of(found, cx.model, cx.sources);
 
     dispatch::review(&CHECKS, cx, found);
     consequences::mark(found, cx.sources);
@@ -107,5 +107,5 @@ pub(crate) fn assess(
 
     let mut health = health.with_causes(found, cx.sources);
     health.unparsed = unparsed.names(cx.sources);
-    Assessed { health, suspected, unparsed }
+    AssessmentResults { health, suspected, unparsed }
 }

@@ -1,10 +1,10 @@
 //! A warning needs a consequence for this deployment. Without one, a finding is a hint that says why.
 
-use crate::base::diagnostic::traits::About;
-use crate::base::finding::{Correction, Meant};
+use crate::base::diagnostic::traits::RuleTopic;
+use crate::base::finding::{Correction, IntendedValue};
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
-use kraftlint_model::network::connections::audience::{self, Audience};
+use kraftlint_model::network::connections::audience::{self, ListenerAudience};
 
 const TEST_DATA: &str = "This is only a hint because the file is test data. To check it as a deployment, run kraftlint on its folder.";
 const ONE_MACHINE: &str =
@@ -27,7 +27,7 @@ struct Stakes<'m> {
     cx: &'m Context<'m>,
     clusters: &'m Clusters,
     trials: HashMap<ClusterRef, Option<&'static str>>,
-    audiences: HashMap<ClusterRef, HashMap<&'m str, Audience>>,
+    audiences: HashMap<ClusterRef, HashMap<&'m str, ListenerAudience>>,
 }
 
 impl Stakes<'_> {
@@ -77,7 +77,7 @@ impl Stakes<'_> {
         &mut self,
         at: ClusterRef,
         listeners: &[String],
-        works_for: Audience,
+        works_for: ListenerAudience,
     ) -> Option<&'static str> {
         let cluster = self.clusters.get(at)?;
         let audiences =
@@ -85,11 +85,13 @@ impl Stakes<'_> {
         let widest = listeners.iter().filter_map(|name| audiences.get(name.as_str())).max()?;
 
         match widest {
-            Audience::Itself => Some("the port is not published, and no broker or client here uses it"),
-            Audience::Containers if works_for == Audience::Containers => {
+            ListenerAudience::Itself => {
+                Some("the port is not published, and no broker or client here uses it")
+            }
+            ListenerAudience::Containers if works_for == ListenerAudience::Containers => {
                 Some("no client outside the containers is known to use this listener")
             }
-            Audience::Containers | Audience::Outside => None,
+            ListenerAudience::Containers | ListenerAudience::Outside => None,
         }
     }
 }
@@ -103,7 +105,7 @@ fn is_about_test_data(finding: &Finding, cx: &Context<'_>) -> bool {
 
 /// The cluster of a warning about durability.
 fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
-    if finding.code.meta().about.contains(&About::Durability)
+    if finding.code.meta().about.contains(&RuleTopic::Durability)
         && finding.current_severity() == Severity::Warning
     {
         finding.cluster
@@ -112,8 +114,8 @@ fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
     }
 }
 
-fn why_nothing_changes(settings: &[Meant]) -> Option<String> {
-    if !settings.iter().all(Meant::is_in_effect) {
+fn why_nothing_changes(settings: &[IntendedValue]) -> Option<String> {
+    if !settings.iter().all(IntendedValue::is_in_effect) {
         return None;
     }
 

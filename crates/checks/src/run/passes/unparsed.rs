@@ -1,26 +1,26 @@
 //! A file that does not parse is no fact. Any setting or node may be behind its error, so it only gets KL002.
 
 use crate::base::context::revision::Revision;
-use crate::base::outcome::Missing;
+use crate::base::outcome::Inconclusive;
 use crate::base::platform::files::is_needed_by;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
-use kraftlint_model::diff::change::{self, ClusterChange, Side};
+use kraftlint_model::diff::change::{self, ClusterChange, RevisionModel};
 use kraftlint_reading::source::Sources;
 
 /// These say that a node is not there.
 const ABSENT: [Code; 3] = [Code::KL118, Code::KL140, Code::KL801];
 
 /// The first syntax error of each file that has one.
-pub(crate) struct Unparsed(HashMap<FileId, Span>);
+pub(crate) struct UnparsedFiles(HashMap<FileId, Span>);
 
-impl Unparsed {
-    pub(crate) fn among(found: &[Finding], sources: &Sources) -> Unparsed {
+impl UnparsedFiles {
+    pub(crate) fn among(found: &[Finding], sources: &Sources) -> UnparsedFiles {
         // Otherwise a warning is about the file of another program.
         let is_for_nodes =
             |one: &Finding| one.is_error() || sources.name(one.primary.span.file).ends_with("Chart.yaml");
         let errors = found.iter().filter(|one| one.code == Code::KL002 && is_for_nodes(one));
-        Unparsed(errors.rev().map(|one| (one.primary.span.file, one.primary.span)).collect())
+        UnparsedFiles(errors.rev().map(|one| (one.primary.span.file, one.primary.span)).collect())
     }
 
     pub(crate) fn names(&self, sources: &Sources) -> Vec<String> {
@@ -28,9 +28,9 @@ impl Unparsed {
     }
 
     /// Why nothing can be said about this cluster, if it has a node from such a file.
-    pub(crate) fn gap(&self, cx: &Context<'_>, cluster: &Cluster) -> Result<(), Missing> {
+    pub(crate) fn gap(&self, cx: &Context<'_>, cluster: &Cluster) -> Result<(), Inconclusive> {
         match cx.nodes(cluster).find_map(|node| self.error_of(cx, node)) {
-            Some(place) => Err(Missing::undecided("a file does not parse".to_owned(), place)),
+            Some(place) => Err(Inconclusive::undecided("a file does not parse".to_owned(), place)),
             None => Ok(()),
         }
     }
@@ -74,30 +74,30 @@ impl Unparsed {
 }
 
 /// The clusters of two revisions, as far as their files parse.
-pub struct Comparable<'r> {
+pub struct ComparableClusters<'r> {
     /// Without the nodes that the `left_out` files have a part in.
     pub clusters: Vec<ClusterChange<'r>>,
     /// The files that have changed, and do not parse in one of the revisions.
     pub left_out: Vec<String>,
 }
 
-impl<'r> Comparable<'r> {
+impl<'r> ComparableClusters<'r> {
     /// For two revisions that were checked.
-    pub fn of(before: &'r Revision, after: &'r Revision) -> Comparable<'r> {
-        Comparable::new(before, after.side(), &after.report.sources, &after.health.unparsed)
+    pub fn of(before: &'r Revision, after: &'r Revision) -> ComparableClusters<'r> {
+        ComparableClusters::new(before, after.side(), &after.report.sources, &after.health.unparsed)
     }
 
     pub(crate) fn new(
         before: &'r Revision,
-        after: Side<'r>,
+        after: RevisionModel<'r>,
         sources: &Sources,
         unparsed: &[String],
-    ) -> Comparable<'r> {
+    ) -> ComparableClusters<'r> {
         let mut clusters = change::compare(before.side(), after);
         let mut left_out = distinct(before.health.unparsed.iter().chain(unparsed).cloned());
         left_out.retain(|name| change::has_changed(&before.report.sources, sources, name));
         if left_out.is_empty() {
-            return Comparable { clusters, left_out };
+            return ComparableClusters { clusters, left_out };
         }
 
         let uses_one = |model: &Model, sources: &Sources, node: Option<&Node>| {
@@ -113,7 +113,7 @@ impl<'r> Comparable<'r> {
             });
         }
         clusters.retain(|cluster| !cluster.nodes.is_empty());
-        Comparable { clusters, left_out }
+        ComparableClusters { clusters, left_out }
     }
 }
 

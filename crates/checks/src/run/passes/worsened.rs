@@ -4,7 +4,7 @@
 //! A problem is worse if its effect is, if a warning has become an error, or if it concerns another voter. If the verdict on a
 //! cluster is worse, so are the problems that have led to that verdict.
 
-use crate::base::context::health::{Problem, Subject};
+use crate::base::context::health::{ProblemSubject, TrackedProblem};
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::report::{self, ClusterVerdict, Formation};
@@ -12,7 +12,7 @@ use kraftlint_model::diff::change::pair;
 use kraftlint_model::{Table, cluster_of};
 
 /// The errors and warnings about the files, for the comparison with a later revision.
-pub(crate) fn problems(found: &[Finding], cx: &Context<'_>) -> Vec<Problem> {
+pub(crate) fn problems(found: &[Finding], cx: &Context<'_>) -> Vec<TrackedProblem> {
     found.iter().filter(|finding| is_compared(finding)).map(|finding| problem(finding, cx)).collect()
 }
 
@@ -20,12 +20,12 @@ fn is_compared(finding: &Finding) -> bool {
     finding.is_serious() && !finding.code.is_about_change()
 }
 
-fn problem(finding: &Finding, cx: &Context<'_>) -> Problem {
-    let mut subjects = Vec::from_iter(finding.culprits().into_iter().map(Subject::Node));
+fn problem(finding: &Finding, cx: &Context<'_>) -> TrackedProblem {
+    let mut subjects = Vec::from_iter(finding.culprits().into_iter().map(ProblemSubject::Node));
     if subjects.is_empty() {
-        subjects.push(Subject::File(cx.sources.name(finding.primary.span.file).to_owned()));
+        subjects.push(ProblemSubject::File(cx.sources.name(finding.primary.span.file).to_owned()));
     }
-    Problem {
+    TrackedProblem {
         code: finding.code,
         key: finding.keys.first().cloned(),
         subjects,
@@ -117,7 +117,7 @@ struct Earlier<'r> {
     /// The earlier node for each later one.
     nodes: HashMap<NodeRef, &'r Node>,
     clusters: Table<NodeRef, Option<ClusterRef>>,
-    by_subject: HashMap<(Code, Option<&'r str>, &'r Subject), Vec<&'r Problem>>,
+    by_subject: HashMap<(Code, Option<&'r str>, &'r ProblemSubject), Vec<&'r TrackedProblem>>,
     /// The number of problems in each cluster.
     counts: HashMap<ClusterRef, usize>,
 }
@@ -149,27 +149,28 @@ impl<'r> Earlier<'r> {
     }
 
     /// Whether all nodes with this problem have kept their value of its setting.
-    fn has_same_setting(&self, cx: &Context<'_>, problem: &Problem) -> bool {
+    fn has_same_setting(&self, cx: &Context<'_>, problem: &TrackedProblem) -> bool {
         let Some(key) = &problem.key else { return false };
         let value = |node: Option<&Node>| node?.lookup(key).known().map(str::to_owned);
         problem.subjects.iter().all(|subject| match subject {
-            Subject::Node(at) => value(self.nodes.get(at).copied()) == value(cx.model.node(*at)),
-            Subject::File(_) => false,
+            ProblemSubject::Node(at) => value(self.nodes.get(at).copied()) == value(cx.model.node(*at)),
+            ProblemSubject::File(_) => false,
         })
     }
 
     /// The earlier problems of the same rule and key that a later `subject` had.
-    fn of_subject(&self, problem: &Problem, subject: &Subject) -> Vec<&'r Problem> {
+    fn of_subject(&self, problem: &TrackedProblem, subject: &ProblemSubject) -> Vec<&'r TrackedProblem> {
         let old_subject = match subject {
-            Subject::Node(node) => self.nodes.get(node).map(|old| Subject::Node(old.at)),
-            Subject::File(_) => Some(subject.clone()),
+            ProblemSubject::Node(node) => self.nodes.get(node).map(|old| ProblemSubject::Node(old.at)),
+            ProblemSubject::File(_) => Some(subject.clone()),
         };
         let Some(old_subject) = old_subject else { return Vec::new() };
-        let by_subject: &HashMap<(Code, Option<&str>, &Subject), Vec<&'r Problem>> = &self.by_subject;
+        let by_subject: &HashMap<(Code, Option<&str>, &ProblemSubject), Vec<&'r TrackedProblem>> =
+            &self.by_subject;
         by_subject.get(&(problem.code, problem.key.as_deref(), &old_subject)).cloned().unwrap_or_default()
     }
 
-    fn trend(&self, problem: &Problem) -> Trend {
+    fn trend(&self, problem: &TrackedProblem) -> Trend {
         let mut has_spread = false;
         let mut counterparts = Vec::new();
         for subject in &problem.subjects {
@@ -186,7 +187,7 @@ impl<'r> Earlier<'r> {
     }
 }
 
-fn compare(old: &Problem, new: &Problem) -> Trend {
+fn compare(old: &TrackedProblem, new: &TrackedProblem) -> Trend {
     if new.severity != old.severity {
         return if new.severity > old.severity { Trend::Worse } else { Trend::Better };
     }

@@ -13,12 +13,12 @@ use crate::rules::identity::cluster_ids;
 use crate::rules::startup::values::undecided;
 use crate::run::report::attendance;
 use crate::run::report::outside;
-use crate::run::report::routes::Routes;
+use crate::run::report::routes::ReportedConnections;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
-use kraftlint_knowledge::kafka::version::Release;
-use kraftlint_model::network::links::Links;
-use kraftlint_model::uncertainty::doubts::{Doubt, Target};
-use kraftlint_model::{Deployed as _, Evidence, Loaded, Table};
+use kraftlint_knowledge::kafka::version::KafkaRelease;
+use kraftlint_model::network::links::ClusterLinks;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget};
+use kraftlint_model::{InDeployment as _, LoadedModel, ReleaseEvidence, Table};
 use kraftlint_reading::source::Sources;
 
 const VOTERS: &str = "controller.quorum.voters";
@@ -35,7 +35,7 @@ struct Refused {
 }
 
 pub(crate) fn clusters(
-    loaded: &Loaded,
+    loaded: &LoadedModel,
     found: &[Finding],
     wanted: Detail,
 ) -> Table<ClusterRef, report::Cluster> {
@@ -68,10 +68,10 @@ pub(crate) fn clusters(
             *entry = entry.or(releases);
         }
     }
-    let Loaded { sources, model, clusters, .. } = loaded;
+    let LoadedModel { sources, model, clusters, .. } = loaded;
     let secrets = Secrets::new(sources);
     // Only `show` prints them.
-    let routes = (wanted >= Detail::Settings).then(|| Routes::new(model, clusters, &secrets));
+    let routes = (wanted >= Detail::Settings).then(|| ReportedConnections::new(model, clusters, &secrets));
     let clients = |cluster: &Cluster| {
         let mut connections = routes.as_ref().map(|routes| routes.of_clients(cluster)).unwrap_or_default();
         let clients = cluster.clients.iter().filter_map(|i| Some((*i, model.clients.get(*i)?)));
@@ -84,7 +84,12 @@ pub(crate) fn clusters(
     };
     clusters
         .iter()
-        .map(|cluster| (cluster, if routes.is_some() { Links::of(model, cluster) } else { Links::default() }))
+        .map(|cluster| {
+            (
+                cluster,
+                if routes.is_some() { ClusterLinks::of(model, cluster) } else { ClusterLinks::default() },
+            )
+        })
         .map(|(cluster, links)| report::Cluster {
             name: cluster.name.clone(),
             complete: attendance::has_every_voter(model, cluster),
@@ -128,12 +133,12 @@ fn doubts(model: &Model, sources: &Sources, cluster: &Cluster) -> Vec<Doubt> {
 
     // Doubts that only differ in their causes are listed once.
     let mut listed = BTreeMap::new();
-    for doubt in deployments.into_iter().flat_map(|at| model.doubts.about(Target::Deployment(at))) {
+    for doubt in deployments.into_iter().flat_map(|at| model.doubts.about(DoubtTarget::Deployment(at))) {
         let Some((aspect, place)) = doubt.evidence() else { continue };
         listed.entry((place, aspect, doubt.subject.as_deref(), doubt.workload.as_deref())).or_insert(doubt);
     }
     listed.retain(|&(place, aspect, key, _), _| {
-        aspect != Aspect::Settings || !key.is_some_and(|key| was_read(key, place))
+        aspect != DoubtAspect::Settings || !key.is_some_and(|key| was_read(key, place))
     });
     listed.into_values().cloned().collect()
 }
@@ -161,7 +166,7 @@ fn client(sources: &Sources, client: &Client, stopped: VersionSet, wanted: Detai
             (!releases.meets(stopped.or(unknown))).then_some(true)
         }
     };
-    let one = |release: Release| starts(VersionSet::from(release));
+    let one = |release: KafkaRelease| starts(VersionSet::from(release));
     report::Client {
         starts: if client.versions.is_empty() { None } else { starts(client.versions) },
         verdicts: client.versions.iter().map(|release| (release.name(), one(release))).collect(),
@@ -220,7 +225,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         (starts, _) if early => (starts.filter(|starts| !starts), Config::Unknown),
         all => all,
     };
-    let evidence = |e: &Evidence| report::Evidence {
+    let evidence = |e: &ReleaseEvidence| report::Evidence {
         kind: e.witness.name(),
         text: e.words.replace(HOLE, "${…}"),
         span: e.span,
@@ -235,7 +240,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         }),
         cluster_id_origin: if wanted >= Detail::Settings { cluster_id_origin(node) } else { None },
         listeners: entries(node, "listeners").or_else(|| match node.lookup("listeners") {
-            Lookup::Default(value) => Some(vec![value.to_owned()]),
+            SettingLookup::Default(value) => Some(vec![value.to_owned()]),
             _ => None,
         }),
         starts,
@@ -279,18 +284,18 @@ fn settings(node: &Node, secrets: &Secrets<'_>, wanted: Detail) -> Vec<report::S
                 s.key().replace(HOLE, "${…}")
             },
             value: s.value.as_str().replace(HOLE, "${…}"),
-            origin: if s.origin == Origin::Image && node.member.is_some() {
+            origin: if s.origin == SettingOrigin::Image && node.member.is_some() {
                 "operator"
             } else {
                 s.origin.name()
             },
-            span: (s.origin != Origin::Image).then(|| s.value.span()),
+            span: (s.origin != SettingOrigin::Image).then(|| s.value.span()),
             overrides: s.overrides.iter().rev().copied().collect(),
         })
         .collect();
     if wanted == Detail::Defaults {
-        for key in catalog::keys(Scope::Server) {
-            if let Lookup::Default(value) = node.lookup(key) {
+        for key in catalog::keys(ConfigScope::Server) {
+            if let SettingLookup::Default(value) = node.lookup(key) {
                 // Kafka copies each of these keys to the other.
                 let value = match (key, node.id_setting()) {
                     ("broker.id" | "node.id", Some(id)) => id.value.as_str().replace(HOLE, "${…}"),

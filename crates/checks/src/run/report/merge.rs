@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use crate::base::prelude::*;
 
 /// The findings that one mistake causes.
-pub(crate) struct Fault {
+pub(crate) struct MergedFindings {
     /// The most severe one, with the nodes of all.
     pub(crate) first: Finding,
     /// Those of the other pods or hosts.
@@ -25,8 +25,8 @@ struct Cause<'m> {
 }
 
 /// The faults, in the order of their first findings.
-pub(crate) fn faults(cx: &Context<'_>, found: Sink) -> Vec<Fault> {
-    let mut faults: Vec<Fault> = Vec::with_capacity(found.len());
+pub(crate) fn faults(cx: &Context<'_>, found: Sink) -> Vec<MergedFindings> {
+    let mut faults: Vec<MergedFindings> = Vec::with_capacity(found.len());
     let mut positions = HashMap::default();
     let mut times: HashMap<(NodeRef, Cause<'_>), usize> = HashMap::default();
 
@@ -41,7 +41,7 @@ pub(crate) fn faults(cx: &Context<'_>, found: Sink) -> Vec<Fault> {
         }
         match faults.get_mut(position) {
             Some(fault) => fault.copies.push(finding),
-            None => faults.push(Fault { first: finding, copies: Vec::new() }),
+            None => faults.push(MergedFindings { first: finding, copies: Vec::new() }),
         }
     }
     faults.into_iter().map(|fault| fault.united(cx)).collect()
@@ -66,8 +66,8 @@ fn cause<'m>(cx: &Context<'m>, finding: &Finding, node: &'m Node) -> Cause<'m> {
     }
 }
 
-impl Fault {
-    fn united(self, cx: &Context<'_>) -> Fault {
+impl MergedFindings {
+    fn united(self, cx: &Context<'_>) -> MergedFindings {
         if self.copies.is_empty() {
             return self;
         }
@@ -85,7 +85,7 @@ impl Fault {
             copy.nodes.iter().for_each(|node| first.add_node(*node));
             first.compared.retain(|(node, _)| copy.at_fault().all(|other| other != *node));
         }
-        let mut fault = Fault { first, copies };
+        let mut fault = MergedFindings { first, copies };
         fault.keep_common_fixes(cx);
         fault
     }

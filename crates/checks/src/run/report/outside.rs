@@ -5,7 +5,7 @@ use kraftlint_knowledge::kafka::jaas;
 
 /// Something that is not in the configuration files.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Need {
+pub(crate) enum OutsideRequirement {
     /// Strimzi issues those of the listeners between the nodes.
     StrimziCertificates,
     Certificates,
@@ -14,7 +14,7 @@ pub(crate) enum Need {
 }
 
 /// What the node needs to start, besides its settings.
-pub(crate) fn needs(node: &Node) -> Vec<Need> {
+pub(crate) fn needs(node: &Node) -> Vec<OutsideRequirement> {
     let listeners = [node.listeners(), node.advertised()];
     let of_quorum = node.controller_names().map(|(_, names)| names).unwrap_or_default();
     let own = listeners.iter().flatten().flat_map(|(_, listeners)| listeners.names());
@@ -32,24 +32,30 @@ pub(crate) fn needs(node: &Node) -> Vec<Need> {
         if protocol.ends_with("SSL") {
             let is_by_strimzi =
                 node.member.is_some() && matches!(name, "CONTROLPLANE-9090" | "REPLICATION-9091");
-            needs.push(if is_by_strimzi { Need::StrimziCertificates } else { Need::Certificates });
+            needs.push(if is_by_strimzi {
+                OutsideRequirement::StrimziCertificates
+            } else {
+                OutsideRequirement::Certificates
+            });
         }
         if matches!(protocol.as_str(), "SASL_PLAINTEXT" | "SASL_SSL")
             && has_plain_login(node, name) != Some(true)
         {
-            needs.push(Need::Logins);
+            needs.push(OutsideRequirement::Logins);
         }
     }
-    needs.extend(node.settings.iter().any(is_plugin).then_some(Need::Plugins));
+    needs.extend(node.settings.iter().any(is_plugin).then_some(OutsideRequirement::Plugins));
     needs
 }
 
 /// The setting that names what the node needs, or else the one that makes it necessary.
-pub(crate) fn place(node: &Node, need: Need) -> Span {
+pub(crate) fn place(node: &Node, need: OutsideRequirement) -> Span {
     let names_it = |setting: &&Setting| match need {
-        Need::Certificates | Need::StrimziCertificates => setting.key().contains("ssl.keystore."),
-        Need::Logins => setting.key().ends_with("sasl.jaas.config"),
-        Need::Plugins => is_plugin(setting),
+        OutsideRequirement::Certificates | OutsideRequirement::StrimziCertificates => {
+            setting.key().contains("ssl.keystore.")
+        }
+        OutsideRequirement::Logins => setting.key().ends_with("sasl.jaas.config"),
+        OutsideRequirement::Plugins => is_plugin(setting),
     };
     let of_listeners =
         || node.settings.get("listener.security.protocol.map").or(node.settings.get("listeners"));

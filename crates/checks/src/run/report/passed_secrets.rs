@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::{mask, trace};
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Project;
+use kraftlint_reading::compose::ComposeProject;
 use kraftlint_reading::source::Sources;
 
 /// Marks the places from which all secret settings and variables get their values.
@@ -24,7 +24,7 @@ pub fn hide_secret_variables(model: &Model, sources: &mut Sources) {
 }
 
 /// The same for a project that is not in a model.
-pub fn hide_secrets_of(project: &Project, sources: &mut Sources) {
+pub fn hide_secrets_of(project: &ComposeProject, sources: &mut Sources) {
     hide_variables(project.services.iter().flat_map(|service| &service.environment), sources);
 }
 

@@ -1,29 +1,33 @@
 //! The connections of clients, tools and nodes, as plain data for `show`.
 
 use crate::base::diagnostic::{Secrets, mask};
-use crate::base::lookups::calls::{Call, Side};
-use crate::base::lookups::health_target::{Asked, asked};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
+use crate::base::lookups::health_target::{HealthCheckTarget, asked};
 use crate::base::prelude::*;
 use crate::base::report;
 use kraftlint_model::deployments::health_check::HealthCheck;
 use kraftlint_model::network::connections;
-use kraftlint_model::network::connections::{Answer, Wanted, answer_to_probe};
-use kraftlint_model::network::links::{Barrier, Link, Links, Way};
+use kraftlint_model::network::connections::{AnsweringListener, WantedRole, answer_to_probe};
+use kraftlint_model::network::links::{ClusterLinks, LinkBarrier, LinkOutcome, NodeLink};
 use kraftlint_model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of};
 
 /// To how many others the connections of a node are shown.
 const FEW: usize = 16;
 
-pub(crate) struct Routes<'m> {
+pub(crate) struct ReportedConnections<'m> {
     model: &'m Model,
     clusters: &'m Clusters,
     secrets: &'m Secrets<'m>,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
 }
 
-impl<'m> Routes<'m> {
-    pub(crate) fn new(model: &'m Model, clusters: &'m Clusters, secrets: &'m Secrets<'m>) -> Routes<'m> {
-        Routes { model, clusters, secrets, cluster_of: cluster_of(clusters, model) }
+impl<'m> ReportedConnections<'m> {
+    pub(crate) fn new(
+        model: &'m Model,
+        clusters: &'m Clusters,
+        secrets: &'m Secrets<'m>,
+    ) -> ReportedConnections<'m> {
+        ReportedConnections { model, clusters, secrets, cluster_of: cluster_of(clusters, model) }
     }
 
     /// The connections of each client of a cluster, also those to other clusters.
@@ -64,7 +68,7 @@ impl<'m> Routes<'m> {
             .collect()
     }
 
-    fn of_client(&self, cluster: &'m Cluster, connection: &Connection<'m>) -> report::Connection {
+    fn of_client(&self, cluster: &'m Cluster, connection: &ClientConnection<'m>) -> report::Connection {
         let answer = connection.answer();
         let sent_to = answer.iter().flat_map(|answer| {
             let own = self.cluster_of.get(answer.node.at).and_then(|at| self.clusters.get((*at)?));
@@ -87,18 +91,18 @@ impl<'m> Routes<'m> {
     pub(crate) fn of_node(
         &self,
         cluster: &'m Cluster,
-        links: &Links<'m>,
+        links: &ClusterLinks<'m>,
         node: &'m Node,
     ) -> Vec<report::Connection> {
         let others =
             links.listed_on(node).iter().filter(|link| link.asked.id.is_none() || link.asked.id != node.id());
         let mut all = Vec::from_iter(others.take(FEW).map(|link| of_link(link, node)));
-        add_login(&mut all, "quorum", Call::of(Side::Controllers, node));
+        add_login(&mut all, "quorum", NodeCall::of(CalledRole::Controllers, node));
 
         if node.is_broker() {
             let others = links.to_brokers.iter().filter(|link| link.to != Some(node));
             let mut others = Vec::from_iter(others.take(FEW).map(|link| of_link(link, node)));
-            add_login(&mut others, "replication", Call::of(Side::Brokers, node));
+            add_login(&mut others, "replication", NodeCall::of(CalledRole::Brokers, node));
             all.extend(others);
         }
         all.extend(of_health_checks(self.model, cluster, node));
@@ -112,16 +116,17 @@ impl<'m> Routes<'m> {
 }
 
 /// A link as `caller` sees it, with the listener that answers, even if it is the wrong one.
-fn of_link<'m>(link: &Link<'m>, caller: &'m Node) -> report::Connection {
-    let on = |node| Wanted::Broker.on_port(node, link.asked.port()?).answer();
+fn of_link<'m>(link: &NodeLink<'m>, caller: &'m Node) -> report::Connection {
+    let on = |node| WantedRole::Broker.on_port(node, link.asked.port()?).answer();
     let answer = match link.way {
         _ if !link.is_identified || link.asked.host().is_none() => None,
-        Way::Reaches(listener, _) | Way::Blocked(Barrier::WrongPort { listener: Some(listener), .. }) => {
-            link.to.map(|node| Answer { node, listener })
+        LinkOutcome::Reaches(listener, _)
+        | LinkOutcome::Blocked(LinkBarrier::WrongPort { listener: Some(listener), .. }) => {
+            link.to.map(|node| AnsweringListener { node, listener })
         }
-        Way::Blocked(Barrier::OtherNode(other)) => on(other),
-        Way::Blocked(Barrier::Localhost) => on(caller),
-        Way::Blocked(_) | Way::Unknown(_) => None,
+        LinkOutcome::Blocked(LinkBarrier::OtherNode(other)) => on(other),
+        LinkOutcome::Blocked(LinkBarrier::Localhost) => on(caller),
+        LinkOutcome::Blocked(_) | LinkOutcome::Unknown(_) => None,
     };
 
     let entry = link.asked.entry;
@@ -131,7 +136,7 @@ fn of_link<'m>(link: &Link<'m>, caller: &'m Node) -> report::Connection {
 fn of_health_checks(model: &Model, cluster: &Cluster, node: &Node) -> Vec<report::Connection> {
     let checks = model.health_checks(node.process);
     let asked = checks.iter().flat_map(HealthCheck::commands).filter_map(asked).flatten();
-    let connection = |asked: Asked<'_>| report::Connection {
+    let connection = |asked: HealthCheckTarget<'_>| report::Connection {
         asked: format!("{}:{}", asked.host, asked.port),
         purpose: Some("health check"),
         ..asks(asked.place, answer_to_probe(model, cluster, node, asked.host, asked.port))
@@ -140,7 +145,7 @@ fn of_health_checks(model: &Model, cluster: &Cluster, node: &Node) -> Vec<report
 }
 
 /// A connection of which only the address and the answer are known.
-fn asks(address: Slice<'_>, answer: Option<Answer<'_>>) -> report::Connection {
+fn asks(address: Slice<'_>, answer: Option<AnsweringListener<'_>>) -> report::Connection {
     report::Connection {
         asked: shown(address),
         span: address.span(),
@@ -154,12 +159,12 @@ fn asks(address: Slice<'_>, answer: Option<Answer<'_>>) -> report::Connection {
     }
 }
 
-fn add_login(connections: &mut [report::Connection], purpose: &'static str, call: Option<Call<'_>>) {
-    let login = call.as_ref().and_then(Call::login);
+fn add_login(connections: &mut [report::Connection], purpose: &'static str, call: Option<NodeCall<'_>>) {
+    let login = call.as_ref().and_then(NodeCall::login);
     for connection in connections {
         connection.purpose = Some(purpose);
         connection.speaks = call.as_ref().map(|call| call.protocol.to_owned());
-        connection.mechanism = call.as_ref().and_then(Call::mechanism).map(|(name, _)| name.to_owned());
+        connection.mechanism = call.as_ref().and_then(NodeCall::mechanism).map(|(name, _)| name.to_owned());
         connection.user = login.as_ref().and_then(|login| harmless(&login.user, login.password.as_deref()));
     }
 }

@@ -4,10 +4,10 @@ use crate::base::diagnostic::Secrets;
 use crate::base::lookups::numbers::number;
 use crate::base::prelude::*;
 use crate::base::report::{MayFail, Tolerance};
-use kraftlint_knowledge::neighbour::Created;
+use kraftlint_knowledge::neighbour::TopicCreationTime;
 use kraftlint_model::mention::{marking, unmarked};
 use kraftlint_reading::source::Sources;
-use kraftlint_reading::state::{Quorum, State};
+use kraftlint_reading::state::{ClusterState, QuorumState};
 
 /// What JSON calls the topics that use `default.replication.factor`. Sentences use a longer name.
 const DEFAULT_TOPICS: &str = "topics with the default factor";
@@ -128,7 +128,7 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
 }
 
 /// The saved state only makes an answer worse, because it may be old.
-fn add_real_topics(uses: &mut Vec<Use>, state: &State, most: usize) {
+fn add_real_topics(uses: &mut Vec<Use>, state: &ClusterState, most: usize) {
     let known: HashMap<String, usize> = uses.iter().map(|one| one.what.clone()).zip(0..).collect();
     for (name, topic) in &state.topics {
         let Some(in_sync) = topic.partitions.iter().map(|partition| partition.in_sync.len()).min() else {
@@ -149,7 +149,7 @@ fn add_real_topics(uses: &mut Vec<Use>, state: &State, most: usize) {
     }
 }
 
-fn real_observers(quorum: &Quorum, controllers: &[&Node]) -> Vec<String> {
+fn real_observers(quorum: &QuorumState, controllers: &[&Node]) -> Vec<String> {
     let observes = |node: &Node| node.id().is_some_and(|id| !quorum.voters.contains_key(&id));
     controllers.iter().filter(|node| observes(node)).map(|node| node.title()).collect()
 }
@@ -178,11 +178,11 @@ fn observers(model: &Model, sources: &Sources, controllers: &[&Node]) -> Vec<Str
 /// The lowest factor of the topics that a program creates in its own cluster, as far as it is known.
 fn fewest_replicas(program: &Neighbour) -> Option<i64> {
     let topics = program.program.topics.iter().filter(|topic| match topic.created {
-        Created::Always | Created::Capped => true,
-        Created::With(key) => {
+        TopicCreationTime::Always | TopicCreationTime::Capped => true,
+        TopicCreationTime::With(key) => {
             program.get(key).is_some_and(|setting| setting.value.as_str().trim() != "false")
         }
-        Created::AtSource | Created::AtTarget => false,
+        TopicCreationTime::AtSource | TopicCreationTime::AtTarget => false,
     });
     let factors = topics.filter_map(|topic| match program.get(topic.key) {
         Some(setting) => setting.value.number(),

@@ -8,19 +8,19 @@ use crate::base::context::Context;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::base::finding::{Finding, Sink};
-use crate::base::nested::Owners;
+use crate::base::nested::SettingsByNode;
 use crate::base::settings::Settings;
-use crate::base::survey::{EditedFiles, Outside};
-use crate::run::passes::blame::fold::{Accepted, fold};
+use crate::base::survey::{EditedFiles, OutsideFacts};
+use crate::run::passes::blame::fold::{AcceptedMistakes, fold};
 use crate::run::passes::deletions::NewLines;
-use crate::run::passes::unparsed::Unparsed;
-use crate::run::report::print::repeats::{self, Printed};
+use crate::run::passes::unparsed::UnparsedFiles;
+use crate::run::report::print::repeats::{self, PrintedDiagnostic};
 use crate::run::report::variants::other_clusters::edited::{asks_for_edit, edited_files};
 use crate::run::report::{merge, print};
-use kraftlint_model::Loaded;
+use kraftlint_model::LoadedModel;
 
 /// What the settings leave of the findings.
-pub(crate) struct Chosen {
+pub(crate) struct ChosenFindings {
     pub(crate) shown: Vec<Diagnostic>,
     /// Those that a comment hides.
     pub(crate) suppressed: Vec<Diagnostic>,
@@ -31,9 +31,9 @@ pub(crate) struct Chosen {
 pub(crate) fn choose(
     mut found: Sink,
     before: Option<&Revision>,
-    loaded: &mut Loaded,
+    loaded: &mut LoadedModel,
     settings: &Settings,
-) -> Chosen {
+) -> ChosenFindings {
     let mut about_ignoring = Sink::new();
     for file in settings.files_with_unknown_rules() {
         let id = loaded.sources.add(&file.name, file.text.as_str());
@@ -41,7 +41,7 @@ pub(crate) fn choose(
     }
     let mut cx = Context::new(loaded, settings);
     cx.running = before;
-    let owners = Owners::new(settings, cx.model, cx.sources);
+    let owners = SettingsByNode::new(settings, cx.model, cx.sources);
 
     found.retain(|finding| !cx.is_hidden(finding));
     let serious = found.iter().filter(|finding| finding.is_serious());
@@ -55,7 +55,7 @@ pub(crate) fn choose(
         gap.raise(Severity::Error);
     }
 
-    let unparsed = Unparsed::among(&found, cx.sources).names(cx.sources);
+    let unparsed = UnparsedFiles::among(&found, cx.sources).names(cx.sources);
 
     found.retain(|finding| cx.is_selected(finding));
     let outside = look_outside(&cx, &found, |findings| is_any_shown(findings, before, loaded, &cx, &owners));
@@ -71,9 +71,9 @@ pub(crate) fn choose(
     let (mut suppressed, mut shown): (Vec<_>, Vec<_>) = printed.into_iter().partition(|one| {
         suppressions.cover(&one.diagnostic, cx.model, cx.sources) || new_lines.cover(&one.diagnostic)
     });
-    let accepted = Accepted::new(suppressed.iter().map(|one| &one.diagnostic));
+    let accepted = AcceptedMistakes::new(suppressed.iter().map(|one| &one.diagnostic));
     let worsened = suppressed.iter().map(|one| &one.diagnostic).filter(|one| one.has_become_worse());
-    let accepted_by_change = Accepted::new(worsened);
+    let accepted_by_change = AcceptedMistakes::new(worsened);
     suppressed.extend(shown.extract_if(.., |one| {
         let accepted = if one.diagnostic.has_become_worse() { &accepted_by_change } else { &accepted };
         accepted.has_slip_of(&one.diagnostic)
@@ -85,7 +85,7 @@ pub(crate) fn choose(
     }
     unused_ignores::check(&suppressions, &cx, &mut about_ignoring);
     about_ignoring.retain(|one| !unparsed.iter().any(|name| name == cx.sources.name(one.primary.span.file)));
-    shown.extend(not_ignored(&cx, &Outside::default(), &owners, about_ignoring));
+    shown.extend(not_ignored(&cx, &OutsideFacts::default(), &owners, about_ignoring));
     for one in &mut shown {
         one.diagnostic.severity = severity(&one.diagnostic, owners.settings(&one.diagnostic));
     }
@@ -99,12 +99,16 @@ pub(crate) fn choose(
     {
         switched_off.remove(&heard.code);
     }
-    Chosen { shown, suppressed, switched_off }
+    ChosenFindings { shown, suppressed, switched_off }
 }
 
 /// Asks for the other users of the files, if the user gets to see an edit. That takes time.
-fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Finding]) -> bool) -> Outside {
-    let Some(surveyor) = cx.settings.run.surveyor.as_deref() else { return Outside::default() };
+fn look_outside(
+    cx: &Context<'_>,
+    found: &[Finding],
+    is_any_shown: impl Fn(&[&Finding]) -> bool,
+) -> OutsideFacts {
+    let Some(surveyor) = cx.settings.run.surveyor.as_deref() else { return OutsideFacts::default() };
     let is_followed = |finding: &&Finding| match finding.current_severity() {
         // The settings may make a warning of a hint.
         Severity::Info if cx.settings_for(finding).severity.is_empty() => {
@@ -115,7 +119,7 @@ fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Fi
         _ => asks_for_edit(finding),
     };
     let followed = Vec::from_iter(found.iter().filter(is_followed));
-    let Some((first, rest)) = followed.split_at_checked(1) else { return Outside::default() };
+    let Some((first, rest)) = followed.split_at_checked(1) else { return OutsideFacts::default() };
 
     // The first is rarely ignored, so the rest is rarely printed twice.
     let needs_search = surveyor.has_more_files() && (is_any_shown(first) || is_any_shown(rest));
@@ -127,16 +131,17 @@ fn look_outside(cx: &Context<'_>, found: &[Finding], is_any_shown: impl Fn(&[&Fi
 fn is_any_shown(
     findings: &[&Finding],
     before: Option<&Revision>,
-    loaded: &Loaded,
+    loaded: &LoadedModel,
     cx: &Context<'_>,
-    owners: &Owners<'_>,
+    owners: &SettingsByNode<'_>,
 ) -> bool {
     let mut suppressions = comments(before, loaded, cx);
-    let printed = not_ignored(cx, &Outside::default(), owners, findings.iter().copied().cloned().collect());
+    let printed =
+        not_ignored(cx, &OutsideFacts::default(), owners, findings.iter().copied().cloned().collect());
     printed.iter().any(|one| !suppressions.cover(&one.diagnostic, cx.model, cx.sources))
 }
 
-fn comments(before: Option<&Revision>, loaded: &Loaded, cx: &Context<'_>) -> Suppressions {
+fn comments(before: Option<&Revision>, loaded: &LoadedModel, cx: &Context<'_>) -> Suppressions {
     if cx.settings.disregards_comments {
         return Suppressions::default();
     }
@@ -152,7 +157,7 @@ fn comments(before: Option<&Revision>, loaded: &Loaded, cx: &Context<'_>) -> Sup
 pub(crate) fn drop_accepted(
     found: &mut Vec<&Finding>,
     before: Option<&Revision>,
-    loaded: &Loaded,
+    loaded: &LoadedModel,
     cx: &Context<'_>,
 ) {
     if found.is_empty() {
@@ -160,29 +165,30 @@ pub(crate) fn drop_accepted(
     }
     let mut suppressions = comments(before, loaded, cx);
     found.retain(|&finding| {
-        let printed = print::all(cx, &Outside::default(), merge::faults(cx, vec![finding.clone()]));
+        let printed = print::all(cx, &OutsideFacts::default(), merge::faults(cx, vec![finding.clone()]));
         !printed.iter().any(|one| suppressions.cover(&one.diagnostic, cx.model, cx.sources))
     });
 }
 
 fn not_ignored<'m>(
     cx: &Context<'m>,
-    outside: &Outside,
-    owners: &Owners<'_>,
+    outside: &OutsideFacts,
+    owners: &SettingsByNode<'_>,
     found: Sink,
-) -> Vec<Printed<'m>> {
-    let is_ignored =
-        |one: &Printed<'_>| ignore_settings::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic));
+) -> Vec<PrintedDiagnostic<'m>> {
+    let is_ignored = |one: &PrintedDiagnostic<'_>| {
+        ignore_settings::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic))
+    };
     let (ignored, mut printed): (Vec<_>, Vec<_>) =
         print::all(cx, outside, merge::faults(cx, found)).into_iter().partition(is_ignored);
 
-    let accepted = Accepted::new(ignored.iter().map(|one| &one.diagnostic));
+    let accepted = AcceptedMistakes::new(ignored.iter().map(|one| &one.diagnostic));
     printed.retain(|one| !accepted.has_leader_of(&one.diagnostic));
     printed
 }
 
 /// Repeats go last, so that ignoring a fault in one overlay leaves it in the others.
-fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
+fn finished(cx: &Context<'_>, printed: Vec<PrintedDiagnostic<'_>>) -> Vec<Diagnostic> {
     let (mut diagnostics, twins) = repeats::once(printed, cx.model);
     diagnostic::finish(&mut diagnostics, cx.sources, &cx.settings.path_base);
     twins.share_fingerprints(&mut diagnostics);

@@ -15,7 +15,7 @@ use crate::base::settings::Pattern;
 use kraftlint_model::Model;
 use kraftlint_reading::comment_signs;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{File, FileId, MARK, Sources, Span};
 
 /// The maximum number of comments between a suppression and its line.
@@ -40,7 +40,7 @@ pub(crate) struct Suppression {
     /// With the signs that make it a comment.
     pub(crate) comment: Span,
     /// The entries between the brackets, in order.
-    pub(crate) rules: Vec<Named>,
+    pub(crate) rules: Vec<SuppressedRule>,
     /// It gives a reason.
     pub(crate) has_reason: bool,
     /// It is not written as `kraftlint: ignore[…]`, so it has no effect.
@@ -55,7 +55,7 @@ pub(crate) struct Suppression {
 
 /// An entry of a suppression: a code, a name or a prefix.
 #[derive(Debug)]
-pub(crate) struct Named {
+pub(crate) struct SuppressedRule {
     pub(crate) span: Span,
     /// The rules that it matches.
     pub(crate) rules: Pattern,
@@ -65,9 +65,9 @@ pub(crate) struct Named {
     warned: HashSet<String>,
 }
 
-impl Named {
-    fn new(span: Span, name: &str) -> Named {
-        Named { span, rules: Pattern::new(name), is_used: false, warned: HashSet::default() }
+impl SuppressedRule {
+    fn new(span: Span, name: &str) -> SuppressedRule {
+        SuppressedRule { span, rules: Pattern::new(name), is_used: false, warned: HashSet::default() }
     }
 
     /// Was it written for a warning, while this is the error of another node?
@@ -224,7 +224,7 @@ impl Suppressions {
 }
 
 impl Suppression {
-    fn new(comment: Span, rules: Vec<Named>) -> Suppression {
+    fn new(comment: Span, rules: Vec<SuppressedRule>) -> Suppression {
         Suppression {
             comment,
             rules,
@@ -286,7 +286,7 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
         let name = part.trim();
         let start = comment.range().start + at + (part.len() - part.trim_start().len());
         let span = Span::new(comment.file, start..start + name.len());
-        rules.push(Named::new(span, name));
+        rules.push(SuppressedRule::new(span, name));
         at += part.len() + 1;
     }
     Some(Suppression { has_reason: !behind.trim().is_empty(), ..Suppression::new(comment, rules) })
@@ -308,7 +308,7 @@ fn malformed(text: &str, comment: Span) -> Option<Suppression> {
     let mut rules = Vec::new();
     for piece in rest.split_inclusive(is_separator) {
         let name = piece.trim_end_matches(is_separator);
-        let named = Named::new(Span::new(comment.file, start..start + name.len()), name);
+        let named = SuppressedRule::new(Span::new(comment.file, start..start + name.len()), name);
         if !named.rules.codes().is_empty() {
             rules.push(named);
         }
@@ -316,7 +316,7 @@ fn malformed(text: &str, comment: Span) -> Option<Suppression> {
     }
     if rules.is_empty() {
         // Other linters take that for all rules.
-        rules.push(Named::new(Span { end: comment.start, ..comment }, "KL"));
+        rules.push(SuppressedRule::new(Span { end: comment.start, ..comment }, "KL"));
     }
     Some(Suppression { is_malformed: true, ..Suppression::new(comment, rules) })
 }

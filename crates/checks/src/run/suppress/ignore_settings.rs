@@ -6,12 +6,12 @@ use crate::base::context::Context;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
 use crate::base::path_base::PathBase;
-use crate::base::settings::{Folder, Ignore};
+use crate::base::settings::{Ignore, SettingsFolder};
 use kraftlint_model::compose::stage::BASE_ALONE;
 use kraftlint_reading::source::path;
 
 /// Do the settings, or those that they extend, ignore this finding for one of its files or nodes?
-pub(super) fn by_settings(finding: &Diagnostic, cx: &Context<'_>, folder: Option<&Folder>) -> bool {
+pub(super) fn by_settings(finding: &Diagnostic, cx: &Context<'_>, folder: Option<&SettingsFolder>) -> bool {
     let settings = folder.map_or(cx.settings, |folder| &folder.settings);
     let names = nodes(finding);
     let mut names_in_run =

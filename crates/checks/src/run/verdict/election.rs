@@ -3,25 +3,25 @@
 //! A candidate asks the voters in its own list. Afterwards the others connect to the leader, each by its own list. So a
 //! node that nobody reaches can still win, and then nobody follows it. What the files do not show is taken to work.
 
-use super::fault::{self, Fault, Impact};
-use super::roster::{Roster, may_be_broker};
+use super::fault::{self, FaultImpact, VerdictFault};
+use super::roster::{ClusterRoster, may_be_broker};
 use super::start;
-use super::wiring::{State, Wire};
+use super::wiring::{LinkState, SummarisedLink};
 use crate::base::lookups::founders;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
 
-pub(super) struct Trial<'m> {
+pub(super) struct ElectionTrial<'m> {
     pub(super) leader: Option<&'m Node>,
     /// A broker has taken the port or the directory of a controller.
     pub(super) is_unlucky: bool,
-    pub(super) ending: Ending<'m>,
+    pub(super) ending: ElectionOutcome<'m>,
 }
 
-impl Trial<'_> {
+impl ElectionTrial<'_> {
     /// Whether the leader's own broker stays out. That is true, but reads like a contradiction.
     pub(super) fn leaves_out_leader(&self) -> bool {
-        matches!((&self.ending, self.leader), (Ending::Without(out), Some(leader)) if out.contains(&leader))
+        matches!((&self.ending, self.leader), (ElectionOutcome::Without(out), Some(leader)) if out.contains(&leader))
     }
 
     pub(super) fn describe(&self) -> String {
@@ -32,43 +32,46 @@ impl Trial<'_> {
     }
 }
 
-pub(super) enum Ending<'m> {
+pub(super) enum ElectionOutcome<'m> {
     AllJoin,
     /// There is a leader and a broker, but these nodes stay out.
     Without(Vec<&'m Node>),
     Fails(String),
 }
 
-impl<'m> Ending<'m> {
-    fn without(out: Vec<&'m Node>) -> Ending<'m> {
-        if out.is_empty() { Ending::AllJoin } else { Ending::Without(out) }
+impl<'m> ElectionOutcome<'m> {
+    fn without(out: Vec<&'m Node>) -> ElectionOutcome<'m> {
+        if out.is_empty() { ElectionOutcome::AllJoin } else { ElectionOutcome::Without(out) }
     }
 
     pub(super) fn badness(&self) -> usize {
         match self {
-            Ending::AllJoin => 0,
-            Ending::Without(out) => out.len(),
-            Ending::Fails(_) => usize::MAX,
+            ElectionOutcome::AllJoin => 0,
+            ElectionOutcome::Without(out) => out.len(),
+            ElectionOutcome::Fails(_) => usize::MAX,
         }
     }
 
     pub(super) fn describe(&self) -> String {
         match self {
-            Ending::AllJoin => "all nodes join".to_owned(),
-            Ending::Without(out) => {
+            ElectionOutcome::AllJoin => "all nodes join".to_owned(),
+            ElectionOutcome::Without(out) => {
                 format!("{} cannot join", join_nodes(out.iter()))
             }
-            Ending::Fails(why) => why.clone(),
+            ElectionOutcome::Fails(why) => why.clone(),
         }
     }
 }
 
 /// Each way in which the start can go, given those of the `faults` that are certain.
-pub(super) fn try_each_leader<'m>(roster: &Roster<'m>, faults: &[Fault<'m>]) -> Vec<Trial<'m>> {
+pub(super) fn try_each_leader<'m>(
+    roster: &ClusterRoster<'m>,
+    faults: &[VerdictFault<'m>],
+) -> Vec<ElectionTrial<'m>> {
     let mut trials = Election::new(roster, faults, false).trials();
     if faults
         .iter()
-        .any(|fault| fault.is_certain && matches!(fault.impact, Impact::Clash { is_race: true, .. }))
+        .any(|fault| fault.is_certain && matches!(fault.impact, FaultImpact::Clash { is_race: true, .. }))
     {
         trials.extend(Election::new(roster, faults, true).trials());
     }
@@ -76,24 +79,28 @@ pub(super) fn try_each_leader<'m>(roster: &Roster<'m>, faults: &[Fault<'m>]) -> 
 }
 
 struct Election<'e, 'm> {
-    roster: &'e Roster<'m>,
+    roster: &'e ClusterRoster<'m>,
     is_unlucky: bool,
     /// No error is about the start or the quorum.
     is_undisturbed: bool,
     fatal: Option<&'static str>,
     stopped: HashSet<NodeRef>,
     /// What keeps running nodes from talking to each other.
-    rifts: Vec<&'e Impact<'m>>,
+    rifts: Vec<&'e FaultImpact<'m>>,
     /// False unless an error reports a barrier on the links.
     are_barriers_certain: bool,
     /// The static or initial voters of each node whose ids are all known. If an id is listed twice, the last entry counts.
-    lists: HashMap<NodeRef, HashMap<i32, &'m Wire>>,
+    lists: HashMap<NodeRef, HashMap<i32, &'m SummarisedLink>>,
     /// The voters for a node without such a list.
     founders: Vec<&'m Node>,
 }
 
 impl<'e, 'm> Election<'e, 'm> {
-    fn new(roster: &'e Roster<'m>, faults: &'e [Fault<'m>], is_unlucky: bool) -> Election<'e, 'm> {
+    fn new(
+        roster: &'e ClusterRoster<'m>,
+        faults: &'e [VerdictFault<'m>],
+        is_unlucky: bool,
+    ) -> Election<'e, 'm> {
         let impacts =
             Vec::from_iter(faults.iter().filter(|fault| fault.is_certain).map(|fault| &fault.impact));
         let mut election = Election {
@@ -109,25 +116,28 @@ impl<'e, 'm> Election<'e, 'm> {
         };
         for &impact in &impacts {
             match impact {
-                Impact::Fatal(why) => election.fatal = Some(why),
-                Impact::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.at)),
-                Impact::Divides(_) | Impact::Refuses { .. } => election.rifts.push(impact),
-                Impact::Links => election.are_barriers_certain = true,
-                Impact::Clash { .. } | Impact::Unusable(_) | Impact::NoImage | Impact::Unclear => {}
+                FaultImpact::Fatal(why) => election.fatal = Some(why),
+                FaultImpact::Stops(nodes) => election.stopped.extend(nodes.iter().map(|node| node.at)),
+                FaultImpact::Divides(_) | FaultImpact::Refuses { .. } => election.rifts.push(impact),
+                FaultImpact::Links => election.are_barriers_certain = true,
+                FaultImpact::Clash { .. }
+                | FaultImpact::Unusable(_)
+                | FaultImpact::NoImage
+                | FaultImpact::Unclear => {}
             }
         }
 
         // A node that does not start takes nothing from another.
         for impact in impacts {
-            let Impact::Clash { rivals, is_race } = impact else { continue };
+            let FaultImpact::Clash { rivals, is_race } = impact else { continue };
             let running = rivals.iter().copied().filter(|node| election.runs(node)).collect();
             election.stopped.extend(start::losers(roster, running, is_unlucky && *is_race));
         }
         election
     }
 
-    fn trials(&self) -> Vec<Trial<'m>> {
-        let trial = |leader, ending| Trial { leader, is_unlucky: self.is_unlucky, ending };
+    fn trials(&self) -> Vec<ElectionTrial<'m>> {
+        let trial = |leader, ending| ElectionTrial { leader, is_unlucky: self.is_unlucky, ending };
         if let Some(ending) = self.without_vote() {
             return vec![trial(None, ending)];
         }
@@ -141,7 +151,7 @@ impl<'e, 'm> Election<'e, 'm> {
         {
             candidates.dedup_by_key(|node| self.advertises_well(node));
         } else if self.is_undisturbed
-            && self.roster.wiring.initial.iter().all(|wire| wire.state != State::Blocked)
+            && self.roster.wiring.initial.iter().all(|wire| wire.state != LinkState::Blocked)
         {
             candidates.truncate(1);
         }
@@ -149,31 +159,34 @@ impl<'e, 'm> Election<'e, 'm> {
             candidates.iter().copied().filter(|node| self.is_majority(node, &self.votes(node))),
         );
         if leaders.is_empty() {
-            return vec![trial(None, Ending::Fails(self.why_no_leader(&candidates)))];
+            return vec![trial(None, ElectionOutcome::Fails(self.why_no_leader(&candidates)))];
         }
         if let Some((first, rival)) = self.two_majorities(&leaders) {
             // Those that list the first one follow it, until they hold an election without it.
-            if matches!(self.under(first), Ending::AllJoin) {
-                let split = Ending::Fails("there are two leaders at once".to_owned());
-                return vec![trial(Some(first), Ending::AllJoin), trial(Some(rival), split)];
+            if matches!(self.under(first), ElectionOutcome::AllJoin) {
+                let split = ElectionOutcome::Fails("there are two leaders at once".to_owned());
+                return vec![trial(Some(first), ElectionOutcome::AllJoin), trial(Some(rival), split)];
             }
-            return vec![trial(None, Ending::Fails("its voter lists allow two leaders at once".to_owned()))];
+            return vec![trial(
+                None,
+                ElectionOutcome::Fails("its voter lists allow two leaders at once".to_owned()),
+            )];
         }
         leaders.into_iter().map(|leader| trial(Some(leader), self.under(leader))).collect()
     }
 
     /// The ending, if the start of the nodes decides it, or if the voters are not all here to be asked.
-    fn without_vote(&self) -> Option<Ending<'m>> {
+    fn without_vote(&self) -> Option<ElectionOutcome<'m>> {
         let roster = self.roster;
         let stopped = Vec::from_iter(roster.nodes.iter().copied().filter(|node| !self.runs(node)));
         let are_all_here = roster.is_whole || roster.uses_zookeeper();
 
         if let Some(why) = self.fatal {
-            return Some(Ending::Fails(why.to_owned()));
+            return Some(ElectionOutcome::Fails(why.to_owned()));
         }
         if are_all_here && stopped.len() == roster.nodes.len() {
             let is_single = roster.count(stopped.into_iter()) == 1;
-            return Some(Ending::Fails(
+            return Some(ElectionOutcome::Fails(
                 if is_single { "its only node fails" } else { "none of its nodes will come up" }.to_owned(),
             ));
         }
@@ -181,7 +194,7 @@ impl<'e, 'm> Election<'e, 'm> {
             return None;
         }
 
-        let Some(mut voters) = roster.voters() else { return Some(Ending::without(stopped)) };
+        let Some(mut voters) = roster.voters() else { return Some(ElectionOutcome::without(stopped)) };
         let made_up = self.made_up_voters();
         if !made_up.is_empty() {
             let others = roster.nodes.iter().filter(|node| !made_up.contains(&node.at));
@@ -198,7 +211,11 @@ impl<'e, 'm> Election<'e, 'm> {
                 .count(stopped.iter().copied().filter(is_lost).filter(|node| !made_up.contains(&node.at))),
         };
         let left = voters.saturating_sub(lost);
-        Some(if left > voters / 2 { Ending::without(stopped) } else { Ending::Fails(too_few(left, voters)) })
+        Some(if left > voters / 2 {
+            ElectionOutcome::without(stopped)
+        } else {
+            ElectionOutcome::Fails(too_few(left, voters))
+        })
     }
 
     /// The brokers that list themselves as voters, although the controllers' lists do not have them.
@@ -301,7 +318,7 @@ impl<'e, 'm> Election<'e, 'm> {
     }
 
     /// What becomes of the cluster if this node wins.
-    fn under(&self, leader: &'m Node) -> Ending<'m> {
+    fn under(&self, leader: &'m Node) -> ElectionOutcome<'m> {
         let nodes =
             self.roster.nodes.iter().copied().filter(|node| self.roster.cx.model.together(leader, node));
         let informed = self.informed(leader);
@@ -311,19 +328,19 @@ impl<'e, 'm> Election<'e, 'm> {
         let voters = joined.iter().copied().filter(|node| *node != leader && self.has_vote(node, leader));
         let (following, size) = (self.roster.count(voters.chain([leader])), self.size(leader));
         if following <= size / 2 && !out.is_empty() {
-            return Ending::Fails(match self.votes(leader).len() < size {
+            return ElectionOutcome::Fails(match self.votes(leader).len() < size {
                 true => self.too_few_for(leader, following),
                 false => "the other voters cannot reach the leader".to_owned(),
             });
         }
         if out.iter().any(|node| may_be_broker(node)) && !joined.iter().any(|node| may_be_broker(node)) {
-            return Ending::Fails("no broker can join it".to_owned());
+            return ElectionOutcome::Fails("no broker can join it".to_owned());
         }
         // A broker that cannot register takes the controller in its process down with it.
         if out.contains(&leader) && size < 3 {
-            return Ending::Fails("its leader cannot reach its own controller listener".to_owned());
+            return ElectionOutcome::Fails("its leader cannot reach its own controller listener".to_owned());
         }
-        Ending::without(out)
+        ElectionOutcome::without(out)
     }
 
     /// Does `leader` count on this node?
@@ -383,28 +400,28 @@ impl<'e, 'm> Election<'e, 'm> {
     }
 
     /// The controller with the id of this voter, if the connection gets there.
-    fn end_of(&self, wire: &Wire) -> Option<&'m Node> {
+    fn end_of(&self, wire: &SummarisedLink) -> Option<&'m Node> {
         let node = self.roster.get(wire.to?)?;
         let has_id = node.id().is_none() || node.id() == wire.id;
         (has_id && node.may_be_controller() && self.is_open(wire)).then_some(node)
     }
 
-    fn is_open(&self, wire: &Wire) -> bool {
-        wire.state != State::Blocked || !self.are_barriers_certain
+    fn is_open(&self, wire: &SummarisedLink) -> bool {
+        wire.state != LinkState::Blocked || !self.are_barriers_certain
     }
 
     /// One wrong bootstrap server or initial voter among several is only a warning, but it is wrong for certain.
-    fn is_open_at_first(&self, wire: &Wire) -> bool {
-        if wire.is_identified { wire.state != State::Blocked } else { self.is_open(wire) }
+    fn is_open_at_first(&self, wire: &SummarisedLink) -> bool {
+        if wire.is_identified { wire.state != LinkState::Blocked } else { self.is_open(wire) }
     }
 
     /// Does `server` accept the cluster id, the protocol and the login of `caller`?
     fn is_heard(&self, caller: &Node, server: &Node) -> bool {
         self.rifts.iter().all(|rift| match rift {
-            Impact::Divides(camps) => {
+            FaultImpact::Divides(camps) => {
                 camps.get(&caller.at).zip(camps.get(&server.at)).is_none_or(|(own, other)| own == other)
             }
-            Impact::Refuses { callers, servers } => {
+            FaultImpact::Refuses { callers, servers } => {
                 !callers.contains(&caller.at) || !servers.contains(&server.at)
             }
             _ => true,
@@ -412,7 +429,7 @@ impl<'e, 'm> Election<'e, 'm> {
     }
 }
 
-fn voter_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wire>> {
+fn voter_lists<'m>(roster: &ClusterRoster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m SummarisedLink>> {
     let mut lists = HashMap::default();
     for node in roster.nodes.iter().filter(|node| node.needs_controllers()) {
         let wires = match node.voter_ids() {
@@ -427,7 +444,7 @@ fn voter_lists<'m>(roster: &Roster<'m>) -> HashMap<NodeRef, HashMap<i32, &'m Wir
 }
 
 /// The controllers that were formatted as voters. If the files show none, it may be all of them.
-fn first_voters<'m>(roster: &Roster<'m>) -> Vec<&'m Node> {
+fn first_voters<'m>(roster: &ClusterRoster<'m>) -> Vec<&'m Node> {
     let known = Vec::from_iter(roster.controllers().filter(|node| founders::is_founder(node) == Some(true)));
     if known.is_empty() { roster.controllers().collect() } else { known }
 }

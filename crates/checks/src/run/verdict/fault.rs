@@ -1,9 +1,9 @@
 //! Applies the harm that a finding declares to the nodes of one cluster.
 
-use super::roster::Roster;
+use super::roster::ClusterRoster;
 use super::start;
-use super::wiring::State;
-use crate::base::lookups::calls::{Call, Side};
+use super::wiring::LinkState;
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
@@ -13,14 +13,14 @@ use kraftlint_knowledge::kafka::cluster_id::IdValue;
 pub(super) const SPLIT: &str = "its nodes split into separate quorums";
 
 /// A finding that matters for the verdict.
-pub(super) struct Fault<'m> {
+pub(super) struct VerdictFault<'m> {
     pub(super) finding: &'m Finding,
-    pub(super) impact: Impact<'m>,
+    pub(super) impact: FaultImpact<'m>,
     /// Otherwise it only puts the cluster at risk.
     pub(super) is_certain: bool,
 }
 
-pub(super) enum Impact<'m> {
+pub(super) enum FaultImpact<'m> {
     /// Nothing can form, for this reason.
     Fatal(&'static str),
     /// These nodes do not start, or never get to any controller.
@@ -28,7 +28,7 @@ pub(super) enum Impact<'m> {
     /// Only one of these nodes runs. In a race, it is the one that starts first.
     Clash { rivals: Vec<&'m Node>, is_race: bool },
     /// Nodes only talk to those with the same cluster id.
-    Divides(HashMap<NodeRef, Camp>),
+    Divides(HashMap<NodeRef, ClusterIdGroup>),
     /// The `servers` turn the `callers` away.
     Refuses { callers: HashSet<NodeRef>, servers: HashSet<NodeRef> },
     /// The voter lists and the links show what happens.
@@ -41,17 +41,17 @@ pub(super) enum Impact<'m> {
     Unclear,
 }
 
-impl Impact<'_> {
+impl FaultImpact<'_> {
     /// Two controllers with one id often end in a fatal error on the rightful one, too.
     pub(super) fn may_crash_voters(&self) -> bool {
-        let Impact::Clash { rivals, is_race: false } = self else { return false };
+        let FaultImpact::Clash { rivals, is_race: false } = self else { return false };
         rivals.iter().filter(|node| node.is_controller()).count() > 1
     }
 }
 
 /// The cluster id of a node.
 #[derive(PartialEq)]
-pub(super) enum Camp {
+pub(super) enum ClusterIdGroup {
     Written(String),
     /// It is in a variable or a secret.
     Unseen,
@@ -88,7 +88,7 @@ pub(super) fn by_cluster<'f>(
 
 /// If Compose rejects a file, it starts none of its services.
 fn stops_project(finding: &Finding) -> bool {
-    finding.code.meta().harm == Harm::StopsProject
+    finding.code.meta().harm == ClusterHarm::StopsProject
         && finding.impact.refused_by == Some(RefusedBy::Compose)
         && finding.is_error()
         && finding.nodes.is_empty()
@@ -96,19 +96,19 @@ fn stops_project(finding: &Finding) -> bool {
 
 /// The nodes that it stops, but may not name.
 pub(super) fn also_stopped(finding: &Finding) -> &[NodeRef] {
-    if let Some(Damage::Stops(nodes)) = &finding.impact.own_harm { nodes } else { &[] }
+    if let Some(ClusterDamage::Stops(nodes)) = &finding.impact.own_harm { nodes } else { &[] }
 }
 
-impl<'m> Fault<'m> {
+impl<'m> VerdictFault<'m> {
     /// `None` if the cluster forms and serves clients all the same.
-    pub(super) fn new(finding: &'m Finding, roster: &Roster<'m>) -> Option<Fault<'m>> {
+    pub(super) fn new(finding: &'m Finding, roster: &ClusterRoster<'m>) -> Option<VerdictFault<'m>> {
         if finding.client.is_some() {
             return None;
         }
         let nodes = roster.own(&finding.nodes);
         let brokers = |nodes: &[&Node]| nodes.iter().filter(|node| node.is_broker()).count();
         let rift = |caller, server, setup| {
-            Some(Impact::Refuses {
+            Some(FaultImpact::Refuses {
                 callers: alike(roster.get(caller)?, roster, setup),
                 servers: alike(roster.get(server)?, roster, setup),
             })
@@ -116,19 +116,19 @@ impl<'m> Fault<'m> {
 
         let mut is_certain = finding.is_error();
         let impact = match finding.damage() {
-            Damage::Like(harm) => impact(harm, finding, nodes, roster)?,
-            Damage::Stops(stopped) => stopping(roster.own(&stopped))?,
-            Damage::Refuses { caller, server } => rift(caller, server, security as Setup)?,
-            Damage::Misnames { caller, server } => rift(caller, server, listener_name)?,
-            Damage::Unusable(what) => Impact::Unusable(what),
-            Damage::UnusableIfOnAll(what) => {
+            ClusterDamage::Like(harm) => impact(harm, finding, nodes, roster)?,
+            ClusterDamage::Stops(stopped) => stopping(roster.own(&stopped))?,
+            ClusterDamage::Refuses { caller, server } => rift(caller, server, security as Setup)?,
+            ClusterDamage::Misnames { caller, server } => rift(caller, server, listener_name)?,
+            ClusterDamage::Unusable(what) => FaultImpact::Unusable(what),
+            ClusterDamage::UnusableIfOnAll(what) => {
                 is_certain = finding.is_serious()
                     && !finding.assessment.is_guessed
                     && brokers(&nodes) == brokers(&roster.nodes);
-                Impact::Unusable(what)
+                FaultImpact::Unusable(what)
             }
         };
-        Some(Fault { finding, impact, is_certain })
+        Some(VerdictFault { finding, impact, is_certain })
     }
 
     /// The rule under which the user sees it.
@@ -138,21 +138,21 @@ impl<'m> Fault<'m> {
 
     /// Is it about the start of the nodes or about their quorum?
     pub(super) fn is_about_joining(&self) -> bool {
-        !matches!(self.impact, Impact::Unusable(_) | Impact::NoImage)
+        !matches!(self.impact, FaultImpact::Unusable(_) | FaultImpact::NoImage)
     }
 
     /// Returns `true` if two voters with one id both start. The wrong one can then win the election, and no broker joins.
     pub(super) fn has_twin_voters(&self, refused: &HashSet<NodeRef>) -> bool {
-        let Impact::Clash { rivals, is_race: false } = &self.impact else { return false };
+        let FaultImpact::Clash { rivals, is_race: false } = &self.impact else { return false };
         let may_vote = |node: &Node| node.is_controller() && is_founder(node) != Some(false);
         rivals.iter().filter(|node| may_vote(node) && !refused.contains(&node.at)).count() > 1
     }
 
     /// The reason in a verdict. The finding's own message may hold a secret.
-    pub(super) fn describe(&self, roster: &Roster<'_>) -> String {
+    pub(super) fn describe(&self, roster: &ClusterRoster<'_>) -> String {
         let image = self.finding.nodes.iter().find_map(|at| roster.cx.image_of(roster.get(*at)?)?.known());
         let what = match (&self.impact, image) {
-            (Impact::NoImage, Some(image)) => format!("the image {image} cannot be pulled"),
+            (FaultImpact::NoImage, Some(image)) => format!("the image {image} cannot be pulled"),
             _ => self.summary().unwrap_or_else(|| format!("it has {}", self.rule().meta().fault)),
         };
         format!("{what} ({})", self.rule().id())
@@ -161,54 +161,60 @@ impl<'m> Fault<'m> {
     /// What it does, if its rule says so in a few words.
     pub(super) fn summary(&self) -> Option<String> {
         match &self.impact {
-            Impact::Unusable(what) => Some((*what).to_owned()),
+            FaultImpact::Unusable(what) => Some((*what).to_owned()),
             _ => self.finding.impact.summary.clone(),
         }
     }
 }
 
 fn impact<'m>(
-    harm: Harm,
+    harm: ClusterHarm,
     finding: &Finding,
     nodes: Vec<&'m Node>,
-    roster: &Roster<'m>,
-) -> Option<Impact<'m>> {
+    roster: &ClusterRoster<'m>,
+) -> Option<FaultImpact<'m>> {
     Some(match harm {
-        Harm::None | Harm::NoTopics => return None,
-        Harm::StopsProject if stops_project(finding) => {
+        ClusterHarm::None | ClusterHarm::NoTopics => return None,
+        ClusterHarm::StopsProject if stops_project(finding) => {
             stopping(in_project(finding.primary.span.file, roster))?
         }
-        Harm::StopsNode if nodes.is_empty() && finding.is_founding() => Impact::Unclear,
-        Harm::StopsNode | Harm::StopsProject | Harm::KeepsOut => stopping(nodes)?,
-        Harm::Clash | Harm::Race => clash(finding, nodes, harm == Harm::Race, roster)?,
+        ClusterHarm::StopsNode if nodes.is_empty() && finding.is_founding() => FaultImpact::Unclear,
+        ClusterHarm::StopsNode | ClusterHarm::StopsProject | ClusterHarm::KeepsOut => stopping(nodes)?,
+        ClusterHarm::Clash | ClusterHarm::Race => clash(finding, nodes, harm == ClusterHarm::Race, roster)?,
 
-        Harm::Rejected => Impact::Fatal("Kubernetes or the operator rejects it"),
-        Harm::SplitsQuorum => Impact::Fatal(SPLIT),
-        Harm::NoLeader => Impact::Fatal("its controllers cannot elect a leader"),
-        Harm::Divides => Impact::Divides(camps(finding, roster)),
+        ClusterHarm::Rejected => FaultImpact::Fatal("Kubernetes or the operator rejects it"),
+        ClusterHarm::SplitsQuorum => FaultImpact::Fatal(SPLIT),
+        ClusterHarm::NoLeader => FaultImpact::Fatal("its controllers cannot elect a leader"),
+        ClusterHarm::Divides => FaultImpact::Divides(camps(finding, roster)),
         // The rules of a platform know more about its names than the links do.
-        Harm::CutsOff if nodes.iter().all(|node| !has_blocked_link(roster, node)) => Impact::Stops(nodes),
-        Harm::CutsOff | Harm::BlocksLink | Harm::LacksNode => Impact::Links,
-        Harm::Refuses => Impact::Refuses {
+        ClusterHarm::CutsOff if nodes.iter().all(|node| !has_blocked_link(roster, node)) => {
+            FaultImpact::Stops(nodes)
+        }
+        ClusterHarm::CutsOff | ClusterHarm::BlocksLink | ClusterHarm::LacksNode => FaultImpact::Links,
+        ClusterHarm::Refuses => FaultImpact::Refuses {
             callers: alike(nodes.first()?, roster, security),
             servers: roster.controllers().map(|node| node.at).collect(),
         },
-        Harm::Unclear => Impact::Unclear,
+        ClusterHarm::Unclear => FaultImpact::Unclear,
 
-        Harm::NoImage | Harm::NoReplication | Harm::UnreachableBroker if nodes.is_empty() => return None,
-        Harm::NoImage => Impact::NoImage,
-        Harm::NoReplication => Impact::Unusable("its brokers cannot replicate from each other"),
-        Harm::UnreachableBroker => {
-            Impact::Unusable("a broker cannot be reached at the address that it advertises")
+        ClusterHarm::NoImage | ClusterHarm::NoReplication | ClusterHarm::UnreachableBroker
+            if nodes.is_empty() =>
+        {
+            return None;
+        }
+        ClusterHarm::NoImage => FaultImpact::NoImage,
+        ClusterHarm::NoReplication => FaultImpact::Unusable("its brokers cannot replicate from each other"),
+        ClusterHarm::UnreachableBroker => {
+            FaultImpact::Unusable("a broker cannot be reached at the address that it advertises")
         }
     })
 }
 
-fn stopping(nodes: Vec<&Node>) -> Option<Impact<'_>> {
-    (!nodes.is_empty()).then_some(Impact::Stops(nodes))
+fn stopping(nodes: Vec<&Node>) -> Option<FaultImpact<'_>> {
+    (!nodes.is_empty()).then_some(FaultImpact::Stops(nodes))
 }
 
-fn in_project<'m>(file: FileId, roster: &Roster<'m>) -> Vec<&'m Node> {
+fn in_project<'m>(file: FileId, roster: &ClusterRoster<'m>) -> Vec<&'m Node> {
     let model = roster.cx.model;
     let has_file =
         |node: &&Node| model.deployment_of(node.process).is_some_and(|own| own.files.contains(&file));
@@ -219,13 +225,13 @@ fn clash<'m>(
     finding: &Finding,
     mut rivals: Vec<&'m Node>,
     is_race: bool,
-    roster: &Roster<'m>,
-) -> Option<Impact<'m>> {
+    roster: &ClusterRoster<'m>,
+) -> Option<FaultImpact<'m>> {
     match *rivals {
         [] => return None,
         [copy] if !is_race => rivals = roster.cx.model.siblings(copy),
         // Its rival is another program, or itself.
-        [_] => return Some(Impact::Unclear),
+        [_] => return Some(FaultImpact::Unclear),
         // Other things being equal, the node that has to change loses.
         _ => match &finding.assessment.blame {
             Some(blame) => rivals.sort_by_cached_key(|node| blame.nodes.contains(&node.at)),
@@ -233,14 +239,14 @@ fn clash<'m>(
             None => {}
         },
     }
-    Some(Impact::Clash { rivals, is_race })
+    Some(FaultImpact::Clash { rivals, is_race })
 }
 
-fn has_blocked_link(roster: &Roster<'_>, node: &Node) -> bool {
-    roster.wiring.listed_on(node).iter().any(|wire| wire.state == State::Blocked)
+fn has_blocked_link(roster: &ClusterRoster<'_>, node: &Node) -> bool {
+    roster.wiring.listed_on(node).iter().any(|wire| wire.state == LinkState::Blocked)
 }
 
-fn camps(finding: &Finding, roster: &Roster<'_>) -> HashMap<NodeRef, Camp> {
+fn camps(finding: &Finding, roster: &ClusterRoster<'_>) -> HashMap<NodeRef, ClusterIdGroup> {
     let named: HashSet<&NodeRef> = finding.nodes.iter().collect();
     let mut camps = HashMap::default();
     for node in &roster.nodes {
@@ -249,10 +255,10 @@ fn camps(finding: &Finding, roster: &Roster<'_>) -> HashMap<NodeRef, Camp> {
             id.is_some_and(|id| matches!(id.value, IdValue::Unknown)) && node.first_id().is_none();
         let in_secret = || Some(as_stored(supply::secret_cluster_id(roster.cx, node)?.1, node.versions));
         let camp = match id.and_then(|id| comparable(id, node.versions)).or_else(in_secret) {
-            Some(value) => Camp::Written(value),
+            Some(value) => ClusterIdGroup::Written(value),
             None if !named.contains(&node.at) => continue,
-            None if is_unseen => Camp::Unseen,
-            None => Camp::Own(node.at),
+            None if is_unseen => ClusterIdGroup::Unseen,
+            None => ClusterIdGroup::Own(node.at),
         };
         camps.insert(node.at, camp);
     }
@@ -263,20 +269,20 @@ fn camps(finding: &Finding, roster: &Roster<'_>) -> HashMap<NodeRef, Camp> {
 type Setup = fn(&Node) -> Vec<String>;
 
 /// A rule about protocols or logins names one pair of nodes. All that are set up like `node` fare the same.
-fn alike(node: &Node, roster: &Roster<'_>, setup: Setup) -> HashSet<NodeRef> {
+fn alike(node: &Node, roster: &ClusterRoster<'_>, setup: Setup) -> HashSet<NodeRef> {
     let own = setup(node);
     roster.nodes.iter().filter(|other| setup(other) == own).map(|other| other.at).collect()
 }
 
 fn listener_name(node: &Node) -> Vec<String> {
-    Call::of(Side::Controllers, node)
+    NodeCall::of(CalledRole::Controllers, node)
         .map_or(Vec::new(), |call| vec![call.listener, node.is_controller().to_string()])
 }
 
 fn security(node: &Node) -> Vec<String> {
     const PARTS: [&str; 6] =
         ["sasl.", "ssl.client.auth", "ssl.enabled", "authorizer", "super.users", "allow.everyone"];
-    let Some(call) = Call::of(Side::Controllers, node) else { return Vec::new() };
+    let Some(call) = NodeCall::of(CalledRole::Controllers, node) else { return Vec::new() };
 
     let mut all = vec![call.protocol.to_owned()];
     all.extend(node.jaas.iter().map(|file| file.text().as_str().to_owned()));
@@ -291,12 +297,12 @@ fn security(node: &Node) -> Vec<String> {
 }
 
 /// The nodes that certainly do not start.
-pub(super) fn refused(faults: &[Fault<'_>], roster: &Roster<'_>) -> HashSet<NodeRef> {
+pub(super) fn refused(faults: &[VerdictFault<'_>], roster: &ClusterRoster<'_>) -> HashSet<NodeRef> {
     let mut refused = HashSet::default();
     for fault in
         faults.iter().filter(|fault| fault.is_certain && fault.finding.impact.effect == Effect::RefusesStart)
     {
-        if let Impact::Stops(nodes) = &fault.impact {
+        if let FaultImpact::Stops(nodes) = &fault.impact {
             refused.extend(nodes.iter().map(|node| node.at));
         }
     }

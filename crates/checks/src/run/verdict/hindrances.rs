@@ -1,12 +1,16 @@
 //! Which nodes the faults of a cluster may keep from serving. The plan for a repair asks that.
 
-use super::fault::{Fault, Impact, also_stopped};
-use super::roster::Roster;
-use crate::base::context::health::{Ability, Hindrances};
+use super::fault::{FaultImpact, VerdictFault, also_stopped};
+use super::roster::ClusterRoster;
+use crate::base::context::health::{NodeAbility, NodeHindrances};
 use crate::base::prelude::*;
 
 /// Counts each of the `faults` for the nodes that have it or suffer from it.
-pub(super) fn add_hindrances(all: &mut Hindrances, roster: &Roster<'_>, faults: &[Fault<'_>]) {
+pub(super) fn add_hindrances(
+    all: &mut NodeHindrances,
+    roster: &ClusterRoster<'_>,
+    faults: &[VerdictFault<'_>],
+) {
     for fault in faults {
         let Some(ability) = lost_ability(roster, fault) else { continue };
         for node in hindered_nodes(roster, fault) {
@@ -15,16 +19,20 @@ pub(super) fn add_hindrances(all: &mut Hindrances, roster: &Roster<'_>, faults: 
     }
 }
 
-fn lost_ability(roster: &Roster<'_>, fault: &Fault<'_>) -> Option<Ability> {
+fn lost_ability(roster: &ClusterRoster<'_>, fault: &VerdictFault<'_>) -> Option<NodeAbility> {
     match fault.finding.damage() {
-        Damage::Like(Harm::UnreachableBroker) if is_only_for_clients(roster, fault.finding) => None,
-        Damage::Like(Harm::UnreachableBroker | Harm::NoReplication) => Some(Ability::Replicate),
-        _ => fault.is_about_joining().then_some(Ability::Join),
+        ClusterDamage::Like(ClusterHarm::UnreachableBroker) if is_only_for_clients(roster, fault.finding) => {
+            None
+        }
+        ClusterDamage::Like(ClusterHarm::UnreachableBroker | ClusterHarm::NoReplication) => {
+            Some(NodeAbility::Replicate)
+        }
+        _ => fault.is_about_joining().then_some(NodeAbility::Join),
     }
 }
 
 /// Whether the finding marks a listener that the other brokers do not use.
-fn is_only_for_clients(roster: &Roster<'_>, finding: &Finding) -> bool {
+fn is_only_for_clients(roster: &ClusterRoster<'_>, finding: &Finding) -> bool {
     let Some(node) = finding.nodes.first().and_then(|at| roster.get(*at)) else { return false };
     let mut marked = node.advertised_listeners();
     marked.retain(|one| is_marked(finding, one.listener) || is_marked(finding, one.opened));
@@ -38,14 +46,14 @@ fn is_marked(finding: &Finding, listener: Listener<'_>) -> bool {
     listener.entry.spans().iter().any(|part| part.contains(mark) || mark.contains(*part))
 }
 
-fn hindered_nodes(roster: &Roster<'_>, fault: &Fault<'_>) -> Vec<NodeRef> {
+fn hindered_nodes(roster: &ClusterRoster<'_>, fault: &VerdictFault<'_>) -> Vec<NodeRef> {
     let mut nodes = fault.finding.culprits();
     nodes.extend(also_stopped(fault.finding));
     match &fault.impact {
-        Impact::Stops(others) | Impact::Clash { rivals: others, .. } => {
+        FaultImpact::Stops(others) | FaultImpact::Clash { rivals: others, .. } => {
             nodes.extend(others.iter().map(|node| node.at));
         }
-        Impact::Refuses { callers, .. } => nodes.extend(callers),
+        FaultImpact::Refuses { callers, .. } => nodes.extend(callers),
         _ => {}
     }
 

@@ -18,21 +18,23 @@ pub(crate) mod wiring;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::context::health::Hindrances;
+use crate::base::context::health::NodeHindrances;
 use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
-use crate::base::report::{self, Answer, ClusterVerdict, Fate, Forecast, Formation, Obstacle, Reason};
+use crate::base::report::{
+    self, Answer, ClusterFate, ClusterVerdict, FateReason, Forecast, Formation, Obstacle,
+};
 use crate::base::settings::Detail;
 use crate::run::report::print::quotes;
 use crate::run::report::tolerance;
-use election::{Ending, Trial};
-use fault::{Fault, Impact};
+use election::{ElectionOutcome, ElectionTrial};
+use fault::{FaultImpact, VerdictFault};
 use hindrances::add_hindrances;
 use kraftlint_knowledge::kafka::newer::NewerRelease;
 use kraftlint_model::mention::unmarked;
 use kraftlint_model::{Clusters, Table};
-use roster::Roster;
-use wiring::Wiring;
+use roster::ClusterRoster;
+use wiring::LinkSummary;
 
 /// Adds the verdict and the fault tolerance to each reported cluster that has nodes. The clusters must already have the results of the
 /// six checks.
@@ -42,23 +44,24 @@ pub(crate) fn add<'f>(
     reported: &mut Table<ClusterRef, report::Cluster>,
     cx: &Context<'_>,
     clusters: &Clusters,
-    wirings: &[Wiring],
+    wirings: &[LinkSummary],
     found: impl Iterator<Item = &'f Finding>,
-) -> Hindrances {
+) -> NodeHindrances {
     // A hidden error still stops its node. The exception is a hidden "too few brokers", whose count is uncertain until its cause is
     // fixed.
     let counts = |one: &&Finding| !one.is_consequence() || one.is_error() && !one.assessment.counts_brokers;
     let mut findings = fault::by_cluster(cx, found.filter(counts));
-    let mut hindrances = Hindrances::default();
+    let mut hindrances = NodeHindrances::default();
     for ((reported, (at, cluster)), wiring) in reported.iter_mut().zip(clusters.entries()).zip(wirings) {
         if cluster.nodes.is_empty() {
             continue;
         }
-        let roster = Roster::new(cx, cluster, wiring, reported.complete);
+        let roster = ClusterRoster::new(cx, cluster, wiring, reported.complete);
         let own = findings.remove(&at).unwrap_or_default();
         let shown = HashSet::from_iter(own.iter().filter(|one| !one.is_consequence()).map(|one| one.code));
         let size_fault = worst_size_fault(&own);
-        let mut faults = Vec::from_iter(own.into_iter().filter_map(|finding| Fault::new(finding, &roster)));
+        let mut faults =
+            Vec::from_iter(own.into_iter().filter_map(|finding| VerdictFault::new(finding, &roster)));
         faults.order_by_key(|fault| {
             (
                 !fault.is_certain,
@@ -94,18 +97,18 @@ pub(crate) fn add<'f>(
 }
 
 /// The verdict on one cluster, with everything that the summary needs to explain it.
-fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Forecast {
+fn forecast(roster: &ClusterRoster<'_>, faults: &[VerdictFault<'_>], answers: &[Answer]) -> Forecast {
     let (fate, reason) = judge(roster, faults, answers).map_or_else(
-        || (if roster.is_for_zookeeper() { Fate::ZooKeeper } else { Fate::Forms }, None),
+        || (if roster.is_for_zookeeper() { ClusterFate::ZooKeeper } else { ClusterFate::Forms }, None),
         |(fate, reason)| (fate, Some(reason)),
     );
     let cause = cause(fate, faults);
-    let is_good_news = matches!(fate, Fate::Forms | Fate::NeedsImage);
+    let is_good_news = matches!(fate, ClusterFate::Forms | ClusterFate::NeedsImage);
     Forecast {
         fate,
         reason,
-        cause: cause.map(Fault::rule),
-        cause_summary: cause.and_then(Fault::summary),
+        cause: cause.map(VerdictFault::rule),
+        cause_summary: cause.and_then(VerdictFault::summary),
         errors: quotes::of_errors(faults.iter().map(|fault| fault.finding)),
         unnamed_faults: unnamed_faults(roster, faults),
         unchecked: if is_good_news { unseen::needs(roster) } else { Vec::new() },
@@ -116,7 +119,7 @@ fn forecast(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Fo
         },
         is_single_node: roster.is_single_node(),
         uses_zookeeper: roster.is_for_zookeeper(),
-        lacks_image: faults.iter().any(|fault| matches!(fault.impact, Impact::NoImage)),
+        lacks_image: faults.iter().any(|fault| matches!(fault.impact, FaultImpact::NoImage)),
         size_fault: None,
         newer_releases: newer_releases(roster),
         are_all_newer: roster.nodes.iter().all(|node| node.newer_release().is_some()),
@@ -130,7 +133,7 @@ fn worst_size_fault(findings: &[&Finding]) -> Option<String> {
     of_sizes.min_by_key(|finding| Reverse(finding.current_severity()))?.impact.size_fault.clone()
 }
 
-fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
+fn newer_releases(roster: &ClusterRoster<'_>) -> Vec<NewerRelease> {
     let mut all = Vec::new();
     for newer in roster.nodes.iter().filter_map(|node| node.newer_release()) {
         if !all.contains(&newer) {
@@ -141,10 +144,12 @@ fn newer_releases(roster: &Roster<'_>) -> Vec<NewerRelease> {
 }
 
 /// The assumption shared by all errors that keep the cluster from forming, if there is one.
-fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
+fn condition_of_failure(fate: ClusterFate, faults: &[VerdictFault<'_>]) -> Vec<&'static str> {
     let errors = faults.iter().filter(|fault| fault.is_certain && fault.is_about_joining());
     match *distinct(errors.map(|fault| fault.finding.impact.condition)) {
-        [Some(condition)] if matches!(fate, Fate::Fails | Fate::Partly | Fate::PartlyAtBest) => {
+        [Some(condition)]
+            if matches!(fate, ClusterFate::Fails | ClusterFate::Partly | ClusterFate::PartlyAtBest) =>
+        {
             vec![condition]
         }
         _ => Vec::new(),
@@ -152,11 +157,11 @@ fn condition_of_failure(fate: Fate, faults: &[Fault<'_>]) -> Vec<&'static str> {
 }
 
 /// The finding that decided the cluster's fate.
-fn cause<'f, 'm>(fate: Fate, faults: &'f [Fault<'m>]) -> Option<&'f Fault<'m>> {
-    let has_decided = |fault: &&Fault<'_>| match fate {
-        Fate::Forms | Fate::NeedsImage | Fate::ZooKeeper | Fate::Unknown => false,
-        Fate::Unusable | Fate::UnusableIfItForms | Fate::MayBeUnusable => {
-            matches!(fault.impact, Impact::Unusable(_))
+fn cause<'f, 'm>(fate: ClusterFate, faults: &'f [VerdictFault<'m>]) -> Option<&'f VerdictFault<'m>> {
+    let has_decided = |fault: &&VerdictFault<'_>| match fate {
+        ClusterFate::Forms | ClusterFate::NeedsImage | ClusterFate::ZooKeeper | ClusterFate::Unknown => false,
+        ClusterFate::Unusable | ClusterFate::UnusableIfItForms | ClusterFate::MayBeUnusable => {
+            matches!(fault.impact, FaultImpact::Unusable(_))
         }
         _ => fault.is_about_joining(),
     };
@@ -164,7 +169,7 @@ fn cause<'f, 'm>(fate: Fate, faults: &'f [Fault<'m>]) -> Option<&'f Fault<'m>> {
 }
 
 /// The rules and locations of the findings that affect the cluster, but name neither a node nor a cluster.
-fn unnamed_faults(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<(Code, Span)> {
+fn unnamed_faults(roster: &ClusterRoster<'_>, faults: &[VerdictFault<'_>]) -> Vec<(Code, Span)> {
     let findings = faults.iter().map(|fault| fault.finding);
     let unnamed = findings.filter(|finding| finding.nodes.is_empty() && finding.cluster.is_none());
     unnamed.map(|finding| (finding.code, roster.cx.sources.origin(finding.primary.span))).collect()
@@ -172,9 +177,13 @@ fn unnamed_faults(roster: &Roster<'_>, faults: &[Fault<'_>]) -> Vec<(Code, Span)
 
 /// The fate of the cluster and its reason. `None` if nothing keeps the cluster from working. Certain failures are considered first, so
 /// that a further, uncertain problem cannot weaken the verdict.
-fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Option<(Fate, Reason)> {
+fn judge(
+    roster: &ClusterRoster<'_>,
+    faults: &[VerdictFault<'_>],
+    answers: &[Answer],
+) -> Option<(ClusterFate, FateReason)> {
     let in_joining = faults.iter().find(|fault| fault.is_about_joining());
-    let in_use = faults.iter().find(|fault| matches!(fault.impact, Impact::Unusable(_)));
+    let in_use = faults.iter().find(|fault| matches!(fault.impact, FaultImpact::Unusable(_)));
 
     let trials = election::try_each_leader(roster, faults);
     let best = trials.iter().min_by_key(|trial| trial.ending.badness());
@@ -191,15 +200,17 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Optio
         return Some(certain);
     }
 
-    let because_of = |fault: &Fault<'_>| Reason::Brief(fault.describe(roster));
+    let because_of = |fault: &VerdictFault<'_>| FateReason::Brief(fault.describe(roster));
     if let Some(fault) = in_joining {
         return Some(match (in_use.filter(|fault| fault.is_certain), worst) {
-            (Some(in_use), _) => (Fate::UnusableIfItForms, because_of(in_use)),
-            (None, Some(worst)) if has_error => (Fate::MayFail, Reason::Outcome(worst.describe())),
-            (None, _) if roster.is_single_node() && matches!(fault.impact, Impact::Fatal(fault::SPLIT)) => {
-                (Fate::MayStayAlone, because_of(fault))
+            (Some(in_use), _) => (ClusterFate::UnusableIfItForms, because_of(in_use)),
+            (None, Some(worst)) if has_error => (ClusterFate::MayFail, FateReason::Outcome(worst.describe())),
+            (None, _)
+                if roster.is_single_node() && matches!(fault.impact, FaultImpact::Fatal(fault::SPLIT)) =>
+            {
+                (ClusterFate::MayStayAlone, because_of(fault))
             }
-            (None, _) => (Fate::MayFail, because_of(fault)),
+            (None, _) => (ClusterFate::MayFail, because_of(fault)),
         });
     }
 
@@ -208,37 +219,38 @@ fn judge(roster: &Roster<'_>, faults: &[Fault<'_>], answers: &[Answer]) -> Optio
     }
     // Without a finding, a failed election only shows that something is missing from the files.
     let bad_ending =
-        || Some(Reason::Outcome(format!("according to the files, {}", worst?.ending.describe())));
+        || Some(FateReason::Outcome(format!("according to the files, {}", worst?.ending.describe())));
     if let Some(why) = unseen::step(roster, answers).or_else(bad_ending) {
-        return Some((Fate::Unknown, why));
+        return Some((ClusterFate::Unknown, why));
     }
 
     // All nodes join, so any remaining problem is a missing image.
     Some(match in_use {
-        Some(fault) if fault.is_certain => (Fate::Unusable, because_of(fault)),
-        Some(fault) => (Fate::MayBeUnusable, because_of(fault)),
-        None => (Fate::NeedsImage, because_of(faults.first()?)),
+        Some(fault) if fault.is_certain => (ClusterFate::Unusable, because_of(fault)),
+        Some(fault) => (ClusterFate::MayBeUnusable, because_of(fault)),
+        None => (ClusterFate::NeedsImage, because_of(faults.first()?)),
     })
 }
 
 /// The failure that occurs whichever controller wins the election. `None` if all nodes join under some leader.
 fn whoever_leads(
-    roster: &Roster<'_>,
-    faults: &[Fault<'_>],
-    best: &Trial<'_>,
-    worst: &Trial<'_>,
-) -> Option<(Fate, Reason)> {
-    let is_fatal = faults.iter().any(|fault| fault.is_certain && matches!(fault.impact, Impact::Fatal(_)));
+    roster: &ClusterRoster<'_>,
+    faults: &[VerdictFault<'_>],
+    best: &ElectionTrial<'_>,
+    worst: &ElectionTrial<'_>,
+) -> Option<(ClusterFate, FateReason)> {
+    let is_fatal =
+        faults.iter().any(|fault| fault.is_certain && matches!(fault.impact, FaultImpact::Fatal(_)));
     let out = match &best.ending {
-        Ending::AllJoin => return None,
-        Ending::Fails(why) if roster.is_single_node() && why == fault::SPLIT => {
-            return Some((Fate::StaysAlone, Reason::Brief(why.clone())));
+        ElectionOutcome::AllJoin => return None,
+        ElectionOutcome::Fails(why) if roster.is_single_node() && why == fault::SPLIT => {
+            return Some((ClusterFate::StaysAlone, FateReason::Brief(why.clone())));
         }
-        Ending::Fails(why) if roster.is_single_node() && !is_fatal => {
-            return Some((Fate::Fails, Reason::Brief(why.clone())));
+        ElectionOutcome::Fails(why) if roster.is_single_node() && !is_fatal => {
+            return Some((ClusterFate::Fails, FateReason::Brief(why.clone())));
         }
-        Ending::Fails(why) => return Some((Fate::Fails, Reason::Outcome(why.clone()))),
-        Ending::Without(out) => out,
+        ElectionOutcome::Fails(why) => return Some((ClusterFate::Fails, FateReason::Outcome(why.clone()))),
+        ElectionOutcome::Without(out) => out,
     };
 
     let refused = fault::refused(faults, roster);
@@ -256,21 +268,23 @@ fn whoever_leads(
         why += &format!(", and {crash}");
     }
     Some(match worst.ending {
-        Ending::Fails(_) => (Fate::PartlyAtBest, Reason::Outcome(worst.describe())),
-        _ if out.len() < roster.nodes.len() && twin_may_lead => (Fate::PartlyAtBest, Reason::Outcome(why)),
-        _ if out.len() < roster.nodes.len() => (Fate::Partly, Reason::Outcome(why)),
-        _ if are_refused => (Fate::NodesDoNotStart, Reason::Brief(why)),
-        _ => (Fate::NodesDoNotJoin, Reason::Brief(why)),
+        ElectionOutcome::Fails(_) => (ClusterFate::PartlyAtBest, FateReason::Outcome(worst.describe())),
+        _ if out.len() < roster.nodes.len() && twin_may_lead => {
+            (ClusterFate::PartlyAtBest, FateReason::Outcome(why))
+        }
+        _ if out.len() < roster.nodes.len() => (ClusterFate::Partly, FateReason::Outcome(why)),
+        _ if are_refused => (ClusterFate::NodesDoNotStart, FateReason::Brief(why)),
+        _ => (ClusterFate::NodesDoNotJoin, FateReason::Brief(why)),
     })
 }
 
 /// The brokers that share an id, a port or a directory, if nothing else keeps the nodes in `out` from joining. Whichever starts first
 /// stays up, so the verdict names all of them.
-fn rival_brokers<'m>(faults: &[Fault<'m>], out: &[&Node]) -> Option<Vec<&'m Node>> {
+fn rival_brokers<'m>(faults: &[VerdictFault<'m>], out: &[&Node]) -> Option<Vec<&'m Node>> {
     let mut errors = faults
         .iter()
         .filter(|fault| fault.is_certain && fault.is_about_joining() && !fault.finding.is_consequence());
-    let (Impact::Clash { rivals, .. }, None) = (&errors.next()?.impact, errors.next()) else {
+    let (FaultImpact::Clash { rivals, .. }, None) = (&errors.next()?.impact, errors.next()) else {
         return None;
     };
     let mut rivals = rivals.clone();
@@ -279,11 +293,15 @@ fn rival_brokers<'m>(faults: &[Fault<'m>], out: &[&Node]) -> Option<Vec<&'m Node
 }
 
 /// The findings that affect the verdict, one for each rule and severity, errors first.
-fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -> Vec<Obstacle> {
+fn obstacles(
+    roster: &ClusterRoster<'_>,
+    faults: &[VerdictFault<'_>],
+    shown: &HashSet<Code>,
+) -> Vec<Obstacle> {
     // A hidden finding is listed under the rule of its cause, unless that cause is an obstacle anyway.
     let listed =
-        HashSet::from_iter(faults.iter().filter(|one| !one.finding.is_consequence()).map(Fault::rule));
-    let is_needed = |fault: &&Fault<'_>| {
+        HashSet::from_iter(faults.iter().filter(|one| !one.finding.is_consequence()).map(VerdictFault::rule));
+    let is_needed = |fault: &&VerdictFault<'_>| {
         fault
             .finding
             .assessment
@@ -293,10 +311,10 @@ fn obstacles(roster: &Roster<'_>, faults: &[Fault<'_>], shown: &HashSet<Code>) -
     };
 
     let mut rules: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
-    for fault @ Fault { finding, .. } in faults.iter().filter(is_needed) {
+    for fault @ VerdictFault { finding, .. } in faults.iter().filter(is_needed) {
         let names = rules.entry((Reverse(finding.current_severity()), fault.rule())).or_default();
         // No node is named if the problem is a missing node, or belongs to no single node.
-        if matches!(finding.damage(), Damage::Like(Harm::LacksNode | Harm::Rejected)) {
+        if matches!(finding.damage(), ClusterDamage::Like(ClusterHarm::LacksNode | ClusterHarm::Rejected)) {
             continue;
         }
         let at_fault = finding.culprits().into_iter().chain(fault::also_stopped(finding).iter().copied());

@@ -1,26 +1,26 @@
 //! The nodes of the cluster that a verdict is about.
 
-use super::wiring::Wiring;
+use super::wiring::LinkSummary;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 
-pub(super) struct Roster<'m> {
+pub(super) struct ClusterRoster<'m> {
     pub(super) cx: &'m Context<'m>,
     pub(super) cluster: &'m Cluster,
     /// In the order of the model.
     pub(super) nodes: Vec<&'m Node>,
-    pub(super) wiring: &'m Wiring,
+    pub(super) wiring: &'m LinkSummary,
     /// The nodes name no voter that is not in the files.
     pub(super) is_whole: bool,
 }
 
-impl<'m> Roster<'m> {
+impl<'m> ClusterRoster<'m> {
     pub(super) fn new(
         cx: &'m Context<'m>,
         cluster: &'m Cluster,
-        wiring: &'m Wiring,
+        wiring: &'m LinkSummary,
         has_every_voter: bool,
-    ) -> Roster<'m> {
+    ) -> ClusterRoster<'m> {
         let nodes = Vec::from_iter(cx.nodes(cluster));
         let names_nobody = |node: &&Node| node.quorum_list().is_none() && node.incomplete.is_none();
         let finds_all = !wiring.listed.is_empty()
@@ -35,7 +35,7 @@ impl<'m> Roster<'m> {
             || cluster.declared
             || finds_all
             || nodes.iter().all(names_nobody);
-        Roster { cx, cluster, nodes, wiring, is_whole }
+        ClusterRoster { cx, cluster, nodes, wiring, is_whole }
     }
 
     pub(super) fn get(&self, at: NodeRef) -> Option<&'m Node> {

@@ -1,11 +1,11 @@
 //! Which nodes do not start, or do not stay up.
 
-use super::roster::Roster;
+use super::roster::ClusterRoster;
 use crate::base::lookups::founders::{self, is_founder};
 use crate::base::prelude::*;
 
 /// The `rivals` that lose their clash. With luck, a controller wins, and the one that the quorum was made for.
-pub(super) fn losers(roster: &Roster<'_>, mut rivals: Vec<&Node>, is_unlucky: bool) -> Vec<NodeRef> {
+pub(super) fn losers(roster: &ClusterRoster<'_>, mut rivals: Vec<&Node>, is_unlucky: bool) -> Vec<NodeRef> {
     let is_listed = |node: &Node| {
         let mut wires = roster.wiring.listed_on(node).iter().chain(roster.wiring.initial_on(node));
         wires.any(|wire| wire.to == Some(node.at) && wire.id == node.id())
@@ -22,7 +22,7 @@ pub(super) fn losers(roster: &Roster<'_>, mut rivals: Vec<&Node>, is_unlucky: bo
 
 /// The nodes that Compose never starts, because they wait for one of the `refused` to become healthy, or for a
 /// node that waits.
-pub(super) fn waiting_for(roster: &Roster<'_>, refused: &HashSet<NodeRef>) -> HashSet<NodeRef> {
+pub(super) fn waiting_for(roster: &ClusterRoster<'_>, refused: &HashSet<NodeRef>) -> HashSet<NodeRef> {
     let model = roster.cx.model;
     let (mut stuck, mut waits) = (Vec::new(), Vec::new());
     for node in roster.nodes.iter().filter(|_| !refused.is_empty()) {

@@ -1,17 +1,17 @@
 //! What the files leave open about a cluster that no finding speaks against.
 
-use super::roster::{Roster, may_be_broker};
-use super::wiring::{State, Wire};
+use super::roster::{ClusterRoster, may_be_broker};
+use super::wiring::{LinkState, SummarisedLink};
 use crate::base::lookups::founders;
 use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
-use crate::base::report::{Answer, FoundingCheck, Reason, Status};
+use crate::base::report::{Answer, FateReason, FoundingCheck, Status};
 use crate::base::wording::supply::{self, is_left_to_operator};
 use crate::rules::startup::values::shows_all_settings;
-use crate::run::report::outside::{self, Need};
+use crate::run::report::outside::{self, OutsideRequirement};
 use crate::run::what_if::assumed_images::assumed_image;
-use kraftlint_knowledge::image::Formatting;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::image::EntrypointFormatting;
+use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::BuildSource;
 
 /// Whether a node finds its quorum depends on these.
@@ -26,9 +26,9 @@ const KEYS: [&str; 4] = [
 const FACTORS: [&str; 2] = ["offsets.topic.replication.factor", "default.replication.factor"];
 
 /// Why a step cannot be worked out.
-pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
+pub(super) fn step(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Option<FateReason> {
     let (cx, first) = (roster.cx, *roster.nodes.first()?);
-    let gap = |what, place, kind| Reason::Gap {
+    let gap = |what, place, kind| FateReason::Gap {
         what,
         place: cx.sources.origin(place),
         kind: supply::at(cx, place, kind),
@@ -38,7 +38,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     let is_answered =
         of_quorum.any(|one| !matches!(one.check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes));
     let shared_gap =
-        |what, place, kind| Some(if is_answered { Reason::Brief(what) } else { gap(what, place, kind) });
+        |what, place, kind| Some(if is_answered { FateReason::Brief(what) } else { gap(what, place, kind) });
 
     if let Some(node) = needed_without_replicas(roster) {
         let what = format!("{node} has 0 replicas, so no pod or container runs for it");
@@ -74,7 +74,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
 
     let unclear = roster.wiring.listed.iter().filter(|wire| is_in_the_way(roster, wire));
     let blocked = roster.wiring.to_controllers.iter().filter(|wire| is_blocked(wire));
-    let is_by_operator = |wire: &Wire| {
+    let is_by_operator = |wire: &SummarisedLink| {
         roster.get(wire.from).is_some_and(|node| KEYS.iter().all(|key| is_left_to_operator(node, key)))
     };
     if let Some(wire) = unclear.chain(blocked).find(|wire| !is_by_operator(wire)) {
@@ -88,7 +88,7 @@ pub(super) fn step(roster: &Roster<'_>, answers: &[Answer]) -> Option<Reason> {
     needed
         .into_iter()
         .find_map(|check| open(answers, check))
-        .map(|answer| Reason::Brief(answer.marked_reason.clone()))
+        .map(|answer| FateReason::Brief(answer.marked_reason.clone()))
 }
 
 /// The first gap of a node with hidden settings: its reason, its place and its kind.
@@ -114,7 +114,7 @@ fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, GapKind) {
 }
 
 /// A node that is scaled to zero, although no other takes its place as a voter or as a broker.
-fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
+fn needed_without_replicas<'m>(roster: &ClusterRoster<'m>) -> Option<&'m Node> {
     let (running, parked): (Vec<&Node>, Vec<&Node>) =
         roster.nodes.iter().partition(|node| roster.cx.model.runs(node));
     if parked.is_empty() {
@@ -130,7 +130,7 @@ fn needed_without_replicas<'m>(roster: &Roster<'m>) -> Option<&'m Node> {
 }
 
 /// What must also be true, and is usually in no file.
-pub(super) fn conditions(roster: &Roster<'_>, answers: &[Answer]) -> Vec<&'static str> {
+pub(super) fn conditions(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Vec<&'static str> {
     let mut conditions = distinct(roster.nodes.iter().filter_map(|node| assumed_image(node)));
     let mut processes = roster.nodes.iter().filter_map(|node| roster.cx.model.process_of(node));
     if processes.any(|process| process.build_source == BuildSource::Guessed) {
@@ -181,15 +181,15 @@ fn has_value_of_example(model: &Model, node: &Node) -> bool {
 }
 
 /// What the nodes need from outside the files, each with a setting that shows it.
-pub(super) fn needs(roster: &Roster<'_>) -> Vec<(&'static str, Span)> {
+pub(super) fn needs(roster: &ClusterRoster<'_>) -> Vec<(&'static str, Span)> {
     let mut all = Vec::new();
     for node in &roster.nodes {
         for need in distinct(outside::needs(node)) {
             let what = match need {
-                Need::StrimziCertificates => continue,
-                Need::Certificates => "TLS certificates",
-                Need::Logins => "SASL credentials",
-                Need::Plugins => "plugins",
+                OutsideRequirement::StrimziCertificates => continue,
+                OutsideRequirement::Certificates => "TLS certificates",
+                OutsideRequirement::Logins => "SASL credentials",
+                OutsideRequirement::Plugins => "plugins",
             };
             if all.iter().all(|(known, _)| *known != what) {
                 all.push((what, roster.cx.sources.origin(outside::place(node, need))));
@@ -201,17 +201,17 @@ pub(super) fn needs(roster: &Roster<'_>) -> Vec<(&'static str, Span)> {
 }
 
 /// The places where the nodes use a variable that only an example of `.env` sets, each with the path of that example.
-pub(super) fn set_in_examples(roster: &Roster<'_>) -> Vec<(Span, String)> {
+pub(super) fn set_in_examples(roster: &ClusterRoster<'_>) -> Vec<(Span, String)> {
     roster.nodes.iter().flat_map(|node| &node.set_in_examples).cloned().collect()
 }
 
 /// How a dynamic quorum must have been formatted, if no command, image or operator here makes a voter.
-fn founding(roster: &Roster<'_>) -> Option<&'static str> {
+fn founding(roster: &ClusterRoster<'_>) -> Option<&'static str> {
     let is_open = |node: &Node| {
         node.has_static_voters() == Some(false)
-            && (node.entry.is_none() || node.image.facts.formatting == Formatting::Plain)
+            && (node.entry.is_none() || node.image.facts.formatting == EntrypointFormatting::Plain)
             && !is_left_to_operator(node, "cluster.id")
-            && !node.likely_formats().iter().any(Format::makes_voters)
+            && !node.likely_formats().iter().any(FormatCall::makes_voters)
     };
     if !roster.controllers().all(is_open) {
         return None;
@@ -229,24 +229,24 @@ fn open(answers: &[Answer], check: FoundingCheck) -> Option<&Answer> {
 }
 
 /// A founder needs no bootstrap servers.
-fn is_in_the_way(roster: &Roster<'_>, listed: &Wire) -> bool {
+fn is_in_the_way(roster: &ClusterRoster<'_>, listed: &SummarisedLink) -> bool {
     match listed.state {
-        State::Open | State::Likely => false,
-        State::Unknown | State::Suspect => true,
-        State::Blocked => roster.get(listed.from).and_then(founders::is_founder) != Some(true),
+        LinkState::Open | LinkState::Likely => false,
+        LinkState::Unknown | LinkState::Suspect => true,
+        LinkState::Blocked => roster.get(listed.from).and_then(founders::is_founder) != Some(true),
     }
 }
 
-fn is_blocked(wire: &Wire) -> bool {
-    matches!(wire.state, State::Suspect | State::Blocked)
+fn is_blocked(wire: &SummarisedLink) -> bool {
+    matches!(wire.state, LinkState::Suspect | LinkState::Blocked)
 }
 
-fn is_known_to_answer(roster: &Roster<'_>, broker: &Node) -> bool {
+fn is_known_to_answer(roster: &ClusterRoster<'_>, broker: &Node) -> bool {
     is_left_to_operator(broker, "advertised.listeners")
         || roster
             .wiring
             .to_broker(broker)
-            .map_or(!has_hole(broker, "advertised.listeners"), |wire| wire.state == State::Open)
+            .map_or(!has_hole(broker, "advertised.listeners"), |wire| wire.state == LinkState::Open)
 }
 
 fn has_hole(node: &Node, key: &str) -> bool {
@@ -257,7 +257,7 @@ fn has_hidden_settings(model: &Model, node: &Node) -> bool {
     let is_built = model.process_of(node).is_some_and(|process| process.build.is_some());
     let is_hidden = |key: &&str| match node.lookup(key) {
         _ if is_left_to_operator(node, key) => false,
-        Lookup::Set(setting) => setting.value.known().is_none(),
+        SettingLookup::Set(setting) => setting.value.known().is_none(),
         // A private image may set variables that its script reads.
         _ if is_built && shows_all_settings(node) => false,
         // The other one of these two is set.

@@ -8,7 +8,7 @@ use crate::base::settings::Settings;
 use crate::base::wording::supply;
 use crate::run::dispatch;
 use crate::run::table::CHECKS;
-use kraftlint_model::Loaded;
+use kraftlint_model::LoadedModel;
 
 /// The condition for a node that only lacks a known image, but lists its quorum in the variables of one, or in a mounted file.
 pub(crate) fn assumed_image(node: &Node) -> Option<&'static str> {
@@ -28,7 +28,7 @@ pub(crate) fn assumed_image(node: &Node) -> Option<&'static str> {
 }
 
 /// Adds a hint for each further reason why such a node would not start with the vendor's image.
-pub(crate) fn add_refusals(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
+pub(crate) fn add_refusals(found: &mut Sink, loaded: &mut LoadedModel, settings: &Settings) {
     let model = &loaded.model;
     let unknown = model
         .nodes

@@ -15,17 +15,17 @@ use crate::base::settings::Settings;
 use crate::run::passes::confidence::provisional::may_be_left_to_fill_in;
 use crate::run::passes::harmless;
 use crate::run::report::passed_secrets;
-use kraftlint_model::Loaded;
+use kraftlint_model::LoadedModel;
 use kraftlint_reading::source::Sources;
 
 /// The model that the report is not about, with its assessed findings.
 pub(crate) struct OtherRun {
-    pub(crate) loaded: Loaded,
+    pub(crate) loaded: LoadedModel,
     pub(crate) found: Sink,
 }
 
 /// Lowers the findings that depend on an example, and adds those that only the `other` run has.
-pub(crate) fn merge(found: &mut Sink, loaded: &mut Loaded, mut other: OtherRun, settings: &Settings) {
+pub(crate) fn merge(found: &mut Sink, loaded: &mut LoadedModel, mut other: OtherRun, settings: &Settings) {
     let own = Lines::new(found, loaded, settings);
     let others = Lines::new(&other.found, &other.loaded, settings);
 
@@ -84,7 +84,7 @@ pub(crate) fn drop_fixes(diagnostics: &mut [Diagnostic], model: &Model) {
 /// Lowers what is only found with the examples, or is worse with them. Returns the indexes of the errors and warnings that have no twin.
 fn weigh_with_examples(
     found: &mut [Finding],
-    loaded: &Loaded,
+    loaded: &LoadedModel,
     own: &Lines,
     without: &Lines,
     examples: &Examples,
@@ -117,7 +117,7 @@ fn weigh_with_examples(
 }
 
 /// Whether a finding breaks one of the six checks, and is more than a sign that the example is yet to be filled in.
-fn is_credible_founding_fault(finding: &Finding, loaded: &Loaded) -> bool {
+fn is_credible_founding_fault(finding: &Finding, loaded: &LoadedModel) -> bool {
     let cluster = finding.cluster.and_then(|at| loaded.clusters.get(at));
     let nodes =
         Vec::from_iter(cluster.iter().flat_map(|own| &own.nodes).filter_map(|at| loaded.model.node(*at)));
@@ -140,7 +140,7 @@ fn are_in_one_project(nodes: &[&Node]) -> bool {
 }
 
 /// Whether a finding is about variables, but points to no value in an example.
-fn only_has_defaults(finding: &Finding, loaded: &Loaded) -> bool {
+fn only_has_defaults(finding: &Finding, loaded: &LoadedModel) -> bool {
     let examples = &loaded.model.compose.dotenv_examples;
     has_variable(finding, &loaded.model, &loaded.sources)
         && finding.labels().all(|(label, _)| !examples.contains(&label.span.file))
@@ -217,7 +217,7 @@ struct Twin {
 }
 
 impl Lines {
-    fn new(found: &[Finding], loaded: &Loaded, settings: &Settings) -> Lines {
+    fn new(found: &[Finding], loaded: &LoadedModel, settings: &Settings) -> Lines {
         let mut found = found.to_vec();
         harmless::lower(&mut found, &Context::new(loaded, settings), &loaded.clusters);
 
@@ -251,7 +251,7 @@ impl Twin {
     }
 
     /// Keeps an example from hiding an error or a warning that needs no example, and from changing its fingerprint.
-    fn pass_on(&self, finding: &mut Finding, loaded: &Loaded) {
+    fn pass_on(&self, finding: &mut Finding, loaded: &LoadedModel) {
         if !self.is_shown || self.severity == Severity::Info {
             return;
         }
@@ -278,7 +278,7 @@ struct Examples {
 }
 
 impl Examples {
-    fn of(loaded: &Loaded) -> Examples {
+    fn of(loaded: &LoadedModel) -> Examples {
         let compose = &loaded.model.compose;
         let paths = compose.dotenv_examples.iter().map(|file| loaded.sources.name(*file));
         Examples {

@@ -10,13 +10,13 @@ use crate::base::settings::Settings;
 use crate::run::dispatch;
 use crate::run::passes::assess::assess;
 use crate::run::table::CHECKS;
-use kraftlint_model::Loaded;
+use kraftlint_model::LoadedModel;
 
 /// A fault, whatever its words are.
 type Fault = (Code, Span);
 
 /// Marks the faults that the containers have by themselves, so that the doubt about a file beside them lowers none of these.
-pub(crate) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
+pub(crate) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut LoadedModel, settings: &Settings) {
     let unused = loaded.model.nodes.iter().filter(|node| loaded.model.may_be_unused(node));
     let (nodes, files): (HashSet<NodeRef>, HashSet<FileId>) =
         unused.map(|node| (node.at, node.anchor.file)).unzip();
@@ -52,7 +52,7 @@ pub(crate) fn lower_changes_of_unused_files(found: &mut [Finding], model: &Model
 /// Replaces the findings of the clusters that have such files. `found` has those with the files.
 pub(crate) fn separate_findings(
     found: &mut Sink,
-    loaded: &mut Loaded,
+    loaded: &mut LoadedModel,
     settings: &Settings,
     before: Option<&Revision>,
 ) {
@@ -109,7 +109,7 @@ struct Doubts {
 
 impl Doubts {
     /// Makes a warning of too few brokers, if there are enough with the files.
-    fn allow_for_cure(&self, finding: &mut Finding, loaded: &Loaded) {
+    fn allow_for_cure(&self, finding: &mut Finding, loaded: &LoadedModel) {
         let Some(files) = finding.cluster.and_then(|cluster| self.clusters.get(&cluster)) else { return };
         if !finding.is_serious() {
             return;
@@ -126,7 +126,12 @@ impl Doubts {
     }
 
     /// No fix of the containers edits such a file, so their help says if it needs the same change.
-    fn name_files_with_same_fault(&self, certain: &mut [Finding], with_files: &[Finding], loaded: &Loaded) {
+    fn name_files_with_same_fault(
+        &self,
+        certain: &mut [Finding],
+        with_files: &[Finding],
+        loaded: &LoadedModel,
+    ) {
         let mut edited = HashMap::default();
         for finding in with_files {
             let mut files = finding.fixes.iter().flat_map(|fix| &fix.edits).map(|edit| edit.span.file);
@@ -140,7 +145,7 @@ impl Doubts {
     }
 
     /// The finding at a line of a file in doubt. `None` if it has no such line, or if the fault is that of a container.
-    fn on_own_lines(&self, mut finding: Finding, known: &Known, loaded: &Loaded) -> Option<Finding> {
+    fn on_own_lines(&self, mut finding: Finding, known: &Known, loaded: &LoadedModel) -> Option<Finding> {
         let place = blamed_place(&finding);
         if !self.files.contains(&place.file) {
             // A port that is missing is reported at the name of its service, like many other things.
@@ -167,7 +172,7 @@ impl Doubts {
     }
 
     /// Marks the line of the file, in a finding that would not be there without it. `None` if it has no such line.
-    fn move_to_file(&self, finding: &mut Finding, loaded: &Loaded) -> Option<()> {
+    fn move_to_file(&self, finding: &mut Finding, loaded: &LoadedModel) -> Option<()> {
         let earlier_file = finding.primary.span.file;
         if finding.code == Code::KL240 {
             finding.related.extend(self.voter_list_in(finding.cluster, &loaded.model));
@@ -213,7 +218,7 @@ fn fault(finding: &Finding) -> Fault {
 
 fn findings_without(
     nodes: &HashSet<NodeRef>,
-    loaded: &mut Loaded,
+    loaded: &mut LoadedModel,
     settings: &Settings,
     before: Option<&Revision>,
 ) -> Sink {
@@ -229,8 +234,8 @@ fn findings_without(
 /// Calls `find` while the `nodes` are in no cluster.
 fn without_nodes(
     nodes: &HashSet<NodeRef>,
-    loaded: &mut Loaded,
-    find: impl FnOnce(&mut Loaded) -> Sink,
+    loaded: &mut LoadedModel,
+    find: impl FnOnce(&mut LoadedModel) -> Sink,
 ) -> Sink {
     let members = Vec::from_iter(loaded.clusters.iter().map(|cluster| cluster.nodes.clone()));
     loaded.clusters.iter_mut().for_each(|cluster| cluster.nodes.retain(|node| !nodes.contains(node)));

@@ -5,10 +5,10 @@ use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::run::dispatch;
 use crate::run::table::CHECKS;
-use kraftlint_model::{Clusters, Loaded};
+use kraftlint_model::{Clusters, LoadedModel};
 
 /// Marks the findings that do not depend on that guess.
-pub(crate) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settings: &Settings) {
+pub(crate) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut LoadedModel, settings: &Settings) {
     if loaded.model.nodes.iter().all(|node| node.joined_by_guess.is_none()) {
         return;
     }
@@ -34,7 +34,7 @@ pub(crate) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut Loaded, settin
 
 /// The errors of a node that is a whole quorum by itself, if the joined cluster does not have them. With two nodes for one voter,
 /// only one of them is compared with that voter's address.
-fn lost_errors(apart: Sink, joined: &[Finding], loaded: &Loaded) -> Sink {
+fn lost_errors(apart: Sink, joined: &[Finding], loaded: &LoadedModel) -> Sink {
     let known = HashSet::from_iter(
         joined.iter().flat_map(|one| one.labels().map(|(label, _)| (one.code, label.span))),
     );
@@ -58,7 +58,7 @@ fn lost_errors(apart: Sink, joined: &[Finding], loaded: &Loaded) -> Sink {
 }
 
 /// Each part as a cluster. The first one keeps its position, since the model refers to clusters by that.
-fn separate_clusters(loaded: &Loaded) -> Clusters {
+fn separate_clusters(loaded: &LoadedModel) -> Clusters {
     let mut separate = loaded.clusters.clone();
     for (at, cluster) in loaded.clusters.entries() {
         let mut parts = loaded.model.parts_joined_by_guess(cluster).into_iter();

@@ -9,10 +9,10 @@ pub(super) struct Instruction {
     /// The text after the name.
     pub(super) rest: Text,
     /// Its here-documents.
-    pub(super) documents: Vec<Document>,
+    pub(super) documents: Vec<DockerfileInstructions>,
 }
 
-pub(super) struct Document {
+pub(super) struct DockerfileInstructions {
     pub(super) text: Text,
     delimiter: String,
     /// Its delimiter has quotes, so variables stay as they are.
@@ -39,7 +39,7 @@ impl Instruction {
         }
 
         let mut script = line.to_text();
-        for Document { text, delimiter, .. } in &self.documents {
+        for DockerfileInstructions { text, delimiter, .. } in &self.documents {
             script.push_decoded("\n", text.span());
             script.push(text.slice());
             script.push_decoded(delimiter, text.span());
@@ -108,7 +108,11 @@ pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
                     }
                     end = at;
                 }
-                documents.push(Document { text: text.range(start..end).to_text(), delimiter, is_quoted });
+                documents.push(DockerfileInstructions {
+                    text: text.range(start..end).to_text(),
+                    delimiter,
+                    is_quoted,
+                });
             }
         }
         let rest = whole.slice().range(length..whole.as_str().len()).trim().to_text();

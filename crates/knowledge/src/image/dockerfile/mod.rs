@@ -10,30 +10,30 @@ mod variables;
 use std::sync::OnceLock;
 
 use super::scripts::is_jar_or_store;
-use crate::script::{self, Edit, Script, Shell};
-use grammar::{Document, Instruction, escape_sign, instructions, list};
-use kraftlint_reading::compose::Build;
-use kraftlint_reading::container::{Mount, MountKind, MountSource, Words};
-use kraftlint_reading::gap::{Gap, GapCause};
+use crate::script::{self, Script, ScriptEdit, ShellOptions};
+use grammar::{DockerfileInstructions, Instruction, escape_sign, instructions, list};
+use kraftlint_reading::compose::ServiceBuild;
+use kraftlint_reading::container::{CommandWords, Mount, MountKind, MountSource};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Span, path};
 use kraftlint_reading::text::{Slice, Text};
 use kraftlint_reading::words::ends_with_any;
-use variables::Variables;
+use variables::DockerfileVariables;
 
 pub use steps::{effective_steps, named_images};
 
 /// An image as described by its Dockerfile.
 #[derive(Debug, Clone)]
-pub struct Built {
+pub struct BuiltImage {
     /// The base image.
     pub base: Text,
     /// Variables set by `ENV`, without duplicates.
     pub variables: Vec<(Text, Text)>,
     /// `ENTRYPOINT`; `None` for that of the base.
-    pub entrypoint: Option<Words>,
+    pub entrypoint: Option<CommandWords>,
     /// `CMD`; `None` for that of the base.
-    pub command: Option<Words>,
+    pub command: Option<CommandWords>,
     /// Files from `COPY` and `ADD`, the last one first, in the form of mounts.
     pub files: Vec<Mount>,
     /// The paths to which `COPY --chmod` copies files.
@@ -41,7 +41,7 @@ pub struct Built {
     /// `HEALTHCHECK`: whether there is one; `None` if the base decides.
     pub health_check: Option<bool>,
     /// The command of that `HEALTHCHECK`, in the form of Compose.
-    pub health_test: Option<Words>,
+    pub health_test: Option<CommandWords>,
     health_script: OnceLock<Script>,
     /// There is a `RUN`, which may change anything.
     pub is_changed: bool,
@@ -89,14 +89,14 @@ impl RunInstruction {
     }
 
     fn parse(&self) -> Script {
-        let shell = Shell { variables: &self.variables, has_no_others: false, repeats: true };
+        let shell = ShellOptions { variables: &self.variables, has_no_others: false, repeats: true };
         let text = self.text.slice();
         list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
     }
 }
 
 /// The folders for which Docker makes an unnamed volume, unless something is mounted at that very path.
-pub fn volumes(built: &Built) -> &[Text] {
+pub fn volumes(built: &BuiltImage) -> &[Text] {
     &built.volumes
 }
 
@@ -107,10 +107,10 @@ pub fn run_words(run: &RunInstruction) -> Vec<Text> {
 
 /// The entrypoint and the command with which a container starts. An entrypoint of its own also drops the command of the image.
 pub fn start<'s>(
-    entrypoint: Option<&'s Words>,
-    command: Option<&'s Words>,
-    built: Option<&'s Built>,
-) -> impl Iterator<Item = &'s Words> {
+    entrypoint: Option<&'s CommandWords>,
+    command: Option<&'s CommandWords>,
+    built: Option<&'s BuiltImage>,
+) -> impl Iterator<Item = &'s CommandWords> {
     let (entrypoint, command) = match (entrypoint, built) {
         (None, Some(built)) => (built.entrypoint.as_ref(), command.or(built.command.as_ref())),
         _ => (entrypoint, command),
@@ -118,9 +118,9 @@ pub fn start<'s>(
     entrypoint.into_iter().chain(command)
 }
 
-impl Built {
+impl BuiltImage {
     /// All that its commands may do to files.
-    pub fn edits(&self) -> impl Iterator<Item = Edit> {
+    pub fn edits(&self) -> impl Iterator<Item = ScriptEdit> {
         self.runs.iter().flat_map(|run| run.actions().possible_edits())
     }
 
@@ -136,8 +136,8 @@ impl Built {
     }
 
     /// What was not read because of a limit.
-    pub fn gap(&self) -> Option<Gap> {
-        self.too_long.map(|span| Gap::new(span, GapCause::OverLimit, variables::TOO_LONG))
+    pub fn gap(&self) -> Option<InputGap> {
+        self.too_long.map(|span| InputGap::new(span, GapCause::OverLimit, variables::TOO_LONG))
     }
 
     /// Does it leave the users, folders and programs of its base as they are? It may set variables, and copy
@@ -156,9 +156,9 @@ impl Built {
 pub fn read_file(
     file: FileId,
     source: &str,
-    build: &Build,
+    build: &ServiceBuild,
     is_folder: &dyn Fn(&str) -> bool,
-) -> Option<Built> {
+) -> Option<BuiltImage> {
     read(script::text_of(file, source).slice(), build, is_folder)
 }
 
@@ -190,16 +190,16 @@ pub fn copied_patterns(text: Slice<'_>) -> Vec<Text> {
 }
 
 /// Reads a Dockerfile that is inside another file.
-pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) -> Option<Built> {
+pub fn read(text: Slice<'_>, build: &ServiceBuild, is_folder: &dyn Fn(&str) -> bool) -> Option<BuiltImage> {
     let escape = escape_sign(text.as_str());
     let all = instructions(text, escape);
     let (head, body) = all.split_at(all.iter().position(|instruction| instruction.name == "FROM")?);
-    let (mut global, none) = (Variables::new(escape), Variables::new(escape));
+    let (mut global, none) = (DockerfileVariables::new(escape), DockerfileVariables::new(escape));
     for instruction in head.iter().filter(|instruction| instruction.name == "ARG") {
         global.declare(instruction.rest.slice(), build, &none);
     }
     let (base, stages) = stages(body, build, &global)?;
-    let built = Built {
+    let built = BuiltImage {
         base,
         variables: Vec::new(),
         entrypoint: None,
@@ -227,8 +227,8 @@ pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) ->
 /// The base image, and the stages that lead from it to the one that is built, the last one first.
 fn stages<'i>(
     body: &'i [Instruction],
-    build: &Build,
-    global: &Variables,
+    build: &ServiceBuild,
+    global: &DockerfileVariables,
 ) -> Option<(Text, Vec<&'i [Instruction]>)> {
     let target = build.target.as_ref().map_or(Some(""), Text::known)?.to_ascii_lowercase();
     let (mut stages, mut names) = (Vec::new(), HashMap::default());
@@ -255,12 +255,12 @@ fn stages<'i>(
 }
 
 struct InstructionReader<'b> {
-    build: &'b Build,
+    build: &'b ServiceBuild,
     is_folder: &'b dyn Fn(&str) -> bool,
     /// `ARG`s before the first `FROM`.
-    global: Variables,
-    variables: Variables,
-    built: Built,
+    global: DockerfileVariables,
+    variables: DockerfileVariables,
+    built: BuiltImage,
     /// This stage has a `CMD`.
     has_own_command: bool,
 }
@@ -313,7 +313,7 @@ impl InstructionReader<'_> {
             }
             "COPY" | "ADD" => {
                 let all = paths(rest, variables);
-                let content = |Document { text, is_quoted, .. }: &Document| {
+                let content = |DockerfileInstructions { text, is_quoted, .. }: &DockerfileInstructions| {
                     if *is_quoted { text.clone() } else { variables.document(text) }
                 };
                 let documents: Vec<Text> = instruction.documents.iter().map(content).collect();
@@ -331,16 +331,16 @@ impl InstructionReader<'_> {
         }
     }
 
-    fn finish(self) -> Built {
+    fn finish(self) -> BuiltImage {
         let too_long = self.global.too_long().or(self.variables.too_long());
-        let mut built = Built { too_long, variables: self.variables.environment(), ..self.built };
+        let mut built = BuiltImage { too_long, variables: self.variables.environment(), ..self.built };
         built.files.reverse();
         built
     }
 }
 
 /// The arguments of `COPY` or `VOLUME`, as a list or as words.
-fn paths(rest: Slice<'_>, variables: &Variables) -> Vec<Text> {
+fn paths(rest: Slice<'_>, variables: &DockerfileVariables) -> Vec<Text> {
     match list(rest) {
         Some(words) => words.iter().map(|word| variables.document(word)).collect(),
         None => variables.words(rest, true),
@@ -357,16 +357,16 @@ fn said(name: &Text, value: &Text) -> Text {
 }
 
 /// The command in `ENTRYPOINT` or `CMD`: a list, or a line for the shell.
-fn started(rest: Slice<'_>, shell: Option<&[Text]>) -> Words {
+fn started(rest: Slice<'_>, shell: Option<&[Text]>) -> CommandWords {
     let words = list(rest).unwrap_or_else(|| {
         let default = ["/bin/sh", "-c"].map(|word| Text::decoded(word, rest.span()));
         [shell.unwrap_or(&default), &[rest.to_text()]].concat()
     });
-    Words { words, span: rest.span() }
+    CommandWords { words, span: rest.span() }
 }
 
 /// The command after `HEALTHCHECK [--interval=… …] CMD`.
-fn health_test(rest: Slice<'_>) -> Option<Words> {
+fn health_test(rest: Slice<'_>) -> Option<CommandWords> {
     let at = rest.as_str().find("CMD").filter(|at| {
         let options = rest.as_str().get(..*at).unwrap_or("");
         options.split_whitespace().all(|option| option.starts_with("--"))
@@ -377,7 +377,7 @@ fn health_test(rest: Slice<'_>) -> Option<Words> {
         None => ("CMD-SHELL", vec![command.to_text()]),
     };
     let words = std::iter::once(Text::decoded(form, rest.span())).chain(words).collect();
-    Some(Words { words, span: rest.span() })
+    Some(CommandWords { words, span: rest.span() })
 }
 
 /// `name` in an image, relative to `folder`. It ends with a slash if it is written as a folder.
@@ -415,7 +415,7 @@ fn unpacked_settings(words: &[Text], folder: &str) -> Option<Mount> {
 fn copied(
     words: &[Text],
     documents: &[Text],
-    build: &Build,
+    build: &ServiceBuild,
     is_folder: &dyn Fn(&str) -> bool,
     folder: &str,
 ) -> Vec<Mount> {
@@ -471,11 +471,11 @@ fn copied(
 mod tests {
     use super::*;
 
-    fn built(source: &str, target: Option<&str>) -> Option<Built> {
+    fn built(source: &str, target: Option<&str>) -> Option<BuiltImage> {
         let text = |s: &str| Text::decoded(s, Span::new(FileId(1), 0..1));
         let args = vec![(text("GIVEN"), Some(text("4.1.0")))];
         let target = target.map(text);
-        let build = Build { folder: Some("app".to_owned()), args, target, ..Build::default() };
+        let build = ServiceBuild { folder: Some("app".to_owned()), args, target, ..ServiceBuild::default() };
         read_file(FileId(0), source, &build, &|path| path == "app/conf")
     }
 
@@ -488,7 +488,7 @@ mod tests {
         assert_eq!(last.base.as_str(), "apache/kafka:4.1.0");
         let variables: Vec<_> = last.variables.iter().map(|(n, v)| format!("{n}={v}")).collect();
         assert_eq!(variables, ["A=1", "B=two words", "E=\u{fdd0}", "C=1-two words", "D=all of it"]);
-        let words = |words: Option<&Words>| {
+        let words = |words: Option<&CommandWords>| {
             words.map(|w| w.words.iter().map(|w| w.as_str().to_owned()).collect::<Vec<_>>())
         };
         assert_eq!(words(last.entrypoint.as_ref()).unwrap(), ["/bin/sh", "-c", "exec /start.sh"]);

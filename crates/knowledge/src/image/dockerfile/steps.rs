@@ -1,7 +1,7 @@
 //! What a plan needs of a whole Dockerfile, with all of its stages.
 
 use super::grammar::{Instruction, escape_sign, instructions, list};
-use super::variables::Variables;
+use super::variables::DockerfileVariables;
 use crate::script;
 use kraftlint_reading::source::{FileId, path};
 use kraftlint_reading::text::Text;
@@ -24,7 +24,9 @@ pub fn effective_steps(source: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<Str
         let Instruction { name, rest, documents } = &instruction;
         let arguments = match (name.as_str(), list(rest.slice())) {
             ("EXPOSE" | "LABEL" | "MAINTAINER", _) => continue,
-            ("ENV", _) if Variables::new(escape).set(rest.slice()).iter().all(is_unused) => continue,
+            ("ENV", _) if DockerfileVariables::new(escape).set(rest.slice()).iter().all(is_unused) => {
+                continue;
+            }
             ("CMD" | "ENTRYPOINT" | "RUN", Some(words)) => {
                 format!("{:?}", Vec::from_iter(words.iter().map(script::effective_code)))
             }

@@ -1,9 +1,9 @@
 //! The variables of a Dockerfile, and the words in which they are replaced.
 
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::hash::HashMap;
-use kraftlint_reading::interpolate::{Unset, Value, interpolate};
-use kraftlint_reading::sort::{Order as _, distinct};
+use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue, interpolate};
+use kraftlint_reading::sort::{StableSort as _, distinct};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 use std::cell::Cell;
@@ -20,7 +20,7 @@ pub(super) const TOO_LONG: &str =
 /// Names and values.
 type Pairs = Vec<(Text, Text)>;
 
-pub(super) struct Variables {
+pub(super) struct DockerfileVariables {
     /// From `ENV`.
     environment: HashMap<String, (Text, Text)>,
     /// From `ARG`.
@@ -31,10 +31,10 @@ pub(super) struct Variables {
     too_long: Cell<Option<Span>>,
 }
 
-impl Variables {
-    pub(super) fn new(escape: char) -> Variables {
+impl DockerfileVariables {
+    pub(super) fn new(escape: char) -> DockerfileVariables {
         let (environment, arguments, too_long) = Default::default();
-        Variables { environment, arguments, escape, left: Cell::new(MAX_EXPANSION), too_long }
+        DockerfileVariables { environment, arguments, escape, left: Cell::new(MAX_EXPANSION), too_long }
     }
 
     /// The first place at which a limit was reached.
@@ -57,7 +57,12 @@ impl Variables {
     }
 
     /// `ARG`. `global`: those before the first `FROM`.
-    pub(super) fn declare(&mut self, rest: Slice<'_>, build: &Build, global: &Variables) -> Pairs {
+    pub(super) fn declare(
+        &mut self,
+        rest: Slice<'_>,
+        build: &ServiceBuild,
+        global: &DockerfileVariables,
+    ) -> Pairs {
         let pair = |word: Text| {
             let (name, default) = match word.slice().split_once(b'=') {
                 Some((name, value)) => (name.to_text(), Some(value.to_text())),
@@ -100,8 +105,10 @@ impl Variables {
             return into.push(part);
         }
         let place = part.span();
-        let value = |name: &str| self.get(name, place).map_or(Value::Unknown, |(_, value)| Value::Set(value));
-        into.push(interpolate(part, &value, Unset::Hole).text.slice());
+        let value = |name: &str| {
+            self.get(name, place).map_or(VariableValue::Unknown, |(_, value)| VariableValue::Set(value))
+        };
+        into.push(interpolate(part, &value, UnsetReplacement::Hole).text.slice());
     }
 
     /// A here-document of `COPY`. Quotes stay, and a backslash protects a `$`.

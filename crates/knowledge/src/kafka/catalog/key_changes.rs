@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use kraftlint_reading::hash::HashMap;
 
-use super::{CHANGES_OF_PREFIXES, KEY_CHANGES, Scope, defs};
+use super::{CHANGES_OF_PREFIXES, ConfigScope, KEY_CHANGES, defs};
 use kraftlint_reading::words::starts_with_any;
 
 /// Facts about a key that the jars do not contain: a row of `catalog/key-changes.tsv`, which explains the
@@ -12,7 +12,7 @@ use kraftlint_reading::words::starts_with_any;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyChange {
     /// The kind of program that reads it.
-    pub scope: Scope,
+    pub scope: ConfigScope,
     /// The key, or a prefix that ends in a dot.
     pub key: &'static str,
     /// What happened to it.
@@ -59,7 +59,7 @@ pub enum ChangeKind {
 }
 
 /// The facts about this key, in the order of the table.
-pub fn key_changes(scope: Scope, key: &str) -> impl Iterator<Item = &'static KeyChange> {
+pub fn key_changes(scope: ConfigScope, key: &str) -> impl Iterator<Item = &'static KeyChange> {
     static KNOWN: OnceLock<HashMap<&str, &[KeyChange]>> = OnceLock::new();
     let groups = || KEY_CHANGES.chunk_by(|a, b| a.key == b.key);
     let known = KNOWN.get_or_init(|| groups().filter_map(|all| Some((all.first()?.key, all))).collect());
@@ -71,7 +71,7 @@ pub fn key_changes(scope: Scope, key: &str) -> impl Iterator<Item = &'static Key
 }
 
 /// The releases in which this key is deprecated, according to the jars and [`key_changes`].
-pub fn deprecated_in(scope: Scope, key: &str, in_kraft: bool) -> u64 {
+pub fn deprecated_in(scope: ConfigScope, key: &str, in_kraft: bool) -> u64 {
     let marked = defs(scope, key).iter().filter(|def| def.deprecated).map(|def| def.releases);
     let told = key_changes(scope, key).filter(|change| match change.kind {
         ChangeKind::Deprecated => true,
@@ -83,9 +83,9 @@ pub fn deprecated_in(scope: Scope, key: &str, in_kraft: bool) -> u64 {
 
 /// The releases in which a key of servers is not deprecated. `None` if there are none, or if anything else has happened to it.
 pub fn unchanged_in(key: &str) -> Option<u64> {
-    let current = super::defs(Scope::Server, key).iter().filter(|def| !def.deprecated);
+    let current = super::defs(ConfigScope::Server, key).iter().filter(|def| !def.deprecated);
     let releases = current.fold(0, |all, def| all | def.releases);
-    (releases != 0 && key_changes(Scope::Server, key).next().is_none()).then_some(releases)
+    (releases != 0 && key_changes(ConfigScope::Server, key).next().is_none()).then_some(releases)
 }
 
 #[cfg(test)]
@@ -95,14 +95,14 @@ mod tests {
 
     #[test]
     fn key_changes_are_found_by_key_and_by_prefix() {
-        let kinds = |key| key_changes(Scope::Server, key).map(|change| change.kind).collect::<Vec<_>>();
+        let kinds = |key| key_changes(ConfigScope::Server, key).map(|change| change.kind).collect::<Vec<_>>();
         assert_eq!(kinds("zookeeper.ssl.protocol"), [ChangeKind::ZooKeeper]);
         assert_eq!(kinds("log.message.format.version"), [ChangeKind::Deprecated, ChangeKind::Gone]);
         assert_eq!(kinds("node.id"), []);
-        assert_eq!(key_changes(Scope::Topic, "zookeeper.connect").count(), 0);
-        let renamed = key_changes(Scope::Server, "broker.id").find_map(KeyChange::renamed);
+        assert_eq!(key_changes(ConfigScope::Topic, "zookeeper.connect").count(), 0);
+        let renamed = key_changes(ConfigScope::Server, "broker.id").find_map(KeyChange::renamed);
         assert_eq!(renamed, Some("node.id"));
-        let deprecated = |key, in_kraft| deprecated_in(Scope::Server, key, in_kraft) != 0;
+        let deprecated = |key, in_kraft| deprecated_in(ConfigScope::Server, key, in_kraft) != 0;
         assert!(deprecated("inter.broker.protocol.version", true));
         assert!(!deprecated("inter.broker.protocol.version", false));
     }
@@ -127,7 +127,7 @@ mod tests {
             }
         }
         // It also covers every key that was removed.
-        for scope in Scope::ALL {
+        for scope in ConfigScope::ALL {
             for key in keys(scope).filter(|key| known_in(scope, key) & newest == 0) {
                 let internal = defs(scope, key).iter().all(|def| def.internal);
                 assert!(internal || key_changes(scope, key).next().is_some(), "{key}");

@@ -20,9 +20,9 @@ pub mod units;
 pub use descriptions::description;
 pub use extra::{is_extra, is_of_mechanism, strip_listener_prefix, why_extra};
 pub use key_changes::{ChangeKind, KeyChange, deprecated_in, key_changes, unchanged_in};
-pub use nearest::{Nearest, nearest, nearest_of_mechanism, similar};
+pub use nearest::{NearestKey, nearest, nearest_of_mechanism, similar};
 
-use nearest::Name;
+use nearest::PreparedKey;
 
 include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
 
@@ -47,7 +47,7 @@ impl TableStr {
 
 /// The ConfigDefs in the catalog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Scope {
+pub enum ConfigScope {
     /// `KafkaConfig`: brokers and controllers.
     Server,
     /// `LogConfig`: the configuration of one topic.
@@ -60,28 +60,34 @@ pub enum Scope {
     Admin,
 }
 
-impl Scope {
+impl ConfigScope {
     /// `server`, `topic`, `producer`, `consumer`, `admin`.
     pub fn name(self) -> &'static str {
         match self {
-            Scope::Server => "server",
-            Scope::Topic => "topic",
-            Scope::Producer => "producer",
-            Scope::Consumer => "consumer",
-            Scope::Admin => "admin",
+            ConfigScope::Server => "server",
+            ConfigScope::Topic => "topic",
+            ConfigScope::Producer => "producer",
+            ConfigScope::Consumer => "consumer",
+            ConfigScope::Admin => "admin",
         }
     }
 
     /// Every scope, in the order of the catalog.
-    pub const ALL: [Scope; 5] = [Scope::Server, Scope::Topic, Scope::Producer, Scope::Consumer, Scope::Admin];
+    pub const ALL: [ConfigScope; 5] = [
+        ConfigScope::Server,
+        ConfigScope::Topic,
+        ConfigScope::Producer,
+        ConfigScope::Consumer,
+        ConfigScope::Admin,
+    ];
 
-    fn table(self) -> &'static [Def] {
+    fn table(self) -> &'static [ConfigDef] {
         match self {
-            Scope::Server => SERVER,
-            Scope::Topic => TOPIC,
-            Scope::Producer => PRODUCER,
-            Scope::Consumer => CONSUMER,
-            Scope::Admin => ADMIN,
+            ConfigScope::Server => SERVER,
+            ConfigScope::Topic => TOPIC,
+            ConfigScope::Producer => PRODUCER,
+            ConfigScope::Consumer => CONSUMER,
+            ConfigScope::Admin => ADMIN,
         }
     }
 }
@@ -89,7 +95,7 @@ impl Scope {
 /// `ConfigDef.Type`.
 #[allow(missing_docs, reason = "Kafka's own names")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Type {
+pub enum ConfigType {
     Boolean,
     Int,
     Short,
@@ -101,19 +107,19 @@ pub enum Type {
     Password,
 }
 
-impl Type {
+impl ConfigType {
     /// As Kafka writes it.
     pub fn name(self) -> &'static str {
         match self {
-            Type::Boolean => "BOOLEAN",
-            Type::Int => "INT",
-            Type::Short => "SHORT",
-            Type::Long => "LONG",
-            Type::Double => "DOUBLE",
-            Type::String => "STRING",
-            Type::List => "LIST",
-            Type::Class => "CLASS",
-            Type::Password => "PASSWORD",
+            ConfigType::Boolean => "BOOLEAN",
+            ConfigType::Int => "INT",
+            ConfigType::Short => "SHORT",
+            ConfigType::Long => "LONG",
+            ConfigType::Double => "DOUBLE",
+            ConfigType::String => "STRING",
+            ConfigType::List => "LIST",
+            ConfigType::Class => "CLASS",
+            ConfigType::Password => "PASSWORD",
         }
     }
 }
@@ -121,7 +127,7 @@ impl Type {
 /// `ConfigDef.Importance`.
 #[allow(missing_docs, reason = "Kafka's own names")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Importance {
+pub enum ConfigImportance {
     High,
     Medium,
     Low,
@@ -150,13 +156,13 @@ impl DefaultValue {
 
 /// One definition of one key, and the releases that have it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Def {
+pub struct ConfigDef {
     /// The key, as Kafka spells it.
     pub name: TableStr,
     /// The kind of program that reads it.
-    pub scope: Scope,
+    pub scope: ConfigScope,
     /// The type as which its value is parsed.
-    pub ty: Type,
+    pub ty: ConfigType,
     /// The value if it is not set.
     pub default: DefaultValue,
     /// The validator's own description; empty if there is no validator. List validators of 4.2 or later end in
@@ -164,7 +170,7 @@ pub struct Def {
     /// description.
     pub validator: TableStr,
     /// Its importance in Kafka's documentation.
-    pub importance: Importance,
+    pub importance: ConfigImportance,
     /// Accepted, but not in the documentation.
     pub internal: bool,
     /// Deprecated according to the jars: in the documentation, or because every constant that names the key is
@@ -185,9 +191,9 @@ pub fn release_index(release: &str) -> Option<usize> {
 }
 
 /// All distinct definitions of this key, oldest first.
-pub fn defs(scope: Scope, name: &str) -> &'static [Def] {
-    static KNOWN: [OnceLock<HashMap<&str, &[Def]>>; Scope::ALL.len()] =
-        [const { OnceLock::new() }; Scope::ALL.len()];
+pub fn defs(scope: ConfigScope, name: &str) -> &'static [ConfigDef] {
+    static KNOWN: [OnceLock<HashMap<&str, &[ConfigDef]>>; ConfigScope::ALL.len()] =
+        [const { OnceLock::new() }; ConfigScope::ALL.len()];
     // Equal strings are stored once.
     let groups = || scope.table().chunk_by(|a, b| a.name == b.name);
     let index = || {
@@ -201,18 +207,18 @@ pub fn defs(scope: Scope, name: &str) -> &'static [Def] {
 }
 
 /// The definition of this key in one release.
-pub fn def_at(scope: Scope, name: &str, release_index: usize) -> Option<&'static Def> {
+pub fn def_at(scope: ConfigScope, name: &str, release_index: usize) -> Option<&'static ConfigDef> {
     let bit = 1_u64.checked_shl(u32::try_from(release_index).ok()?)?;
     defs(scope, name).iter().find(|def| def.releases & bit != 0)
 }
 
 /// The releases that know this key.
-pub fn known_in(scope: Scope, name: &str) -> u64 {
+pub fn known_in(scope: ConfigScope, name: &str) -> u64 {
     defs(scope, name).iter().fold(0, |mask, def| mask | def.releases)
 }
 
 /// Every key of a scope, in any release, in byte order.
-pub fn keys(scope: Scope) -> impl Iterator<Item = &'static str> {
+pub fn keys(scope: ConfigScope) -> impl Iterator<Item = &'static str> {
     scope
         .table()
         .chunk_by(|a, b| a.name == b.name)
@@ -243,19 +249,19 @@ pub fn broker_default(topic: &str) -> Option<&'static str> {
         _ => "",
     };
     let wanted = if renamed.is_empty() { format!("log.{topic}") } else { renamed.to_owned() };
-    defs(Scope::Server, &wanted).first().map(|def| def.name.get())
+    defs(ConfigScope::Server, &wanted).first().map(|def| def.name.get())
 }
 
 /// A class in Kafka's own jars that a setting may name.
 #[derive(Clone, Copy, Debug)]
-pub struct Class {
+pub struct KafkaClass {
     name: TableStr,
     kinds: TableStr,
     /// The releases whose jars contain it: bit i is for `RELEASES[i]`.
     pub releases: u64,
 }
 
-impl Class {
+impl KafkaClass {
     /// Is it of one of these kinds, such as `principal-builder` or `assignor`? `oracle/kafka` has the names.
     pub fn is(&self, kind: &str) -> bool {
         self.kinds.get().split(',').any(|k| k == kind)
@@ -268,7 +274,7 @@ pub fn dynamic_in(key: &str) -> u64 {
 }
 
 /// Kafka's own class with this name. If there is none, it may still be a plugin's class.
-pub fn class(name: &str) -> Option<&'static Class> {
+pub fn class(name: &str) -> Option<&'static KafkaClass> {
     let at = CLASSES.binary_search_by(|class| class.name.get().cmp(name)).ok()?;
     CLASSES.get(at)
 }
@@ -283,9 +289,9 @@ pub(crate) mod tests {
     use super::*;
 
     /// What `release` knows about a setting of the server.
-    pub(crate) fn server(name: &str, release: &str) -> &'static Def {
+    pub(crate) fn server(name: &str, release: &str) -> &'static ConfigDef {
         let index = release_index(release).unwrap_or_else(|| panic!("{release} is not in the catalog"));
-        def_at(Scope::Server, name, index).unwrap_or_else(|| panic!("{release} has no {name}"))
+        def_at(ConfigScope::Server, name, index).unwrap_or_else(|| panic!("{release} has no {name}"))
     }
 
     #[test]
@@ -294,7 +300,7 @@ pub(crate) mod tests {
         assert_eq!(RELEASES.first(), Some(&"3.0.0"));
         assert!(NUMBERS.is_sorted());
         assert_eq!(all_releases().count_ones() as usize, RELEASES.len());
-        for scope in Scope::ALL {
+        for scope in ConfigScope::ALL {
             for pair in scope.table().windows(2) {
                 let [a, b] = pair else { continue };
                 let (first, second) = (a.name.get(), b.name.get());
@@ -318,8 +324,9 @@ pub(crate) mod tests {
             [("3.0.0", 248), ("3.4.0", 270), ("3.9.0", 328), ("3.9.2", 329), ("4.0.0", 306), ("4.4.0", 379)]
         {
             let index = release_index(release).unwrap();
-            let found =
-                keys(Scope::Server).filter(|name| def_at(Scope::Server, name, index).is_some()).count();
+            let found = keys(ConfigScope::Server)
+                .filter(|name| def_at(ConfigScope::Server, name, index).is_some())
+                .count();
             assert_eq!(found, count, "{release}");
         }
     }
@@ -328,21 +335,21 @@ pub(crate) mod tests {
     fn definitions_by_release() {
         assert_eq!(server("node.id", "3.9.2").default.value(), Some("-1"));
         assert_eq!(server("node.id", "4.0.0").default, DefaultValue::Required);
-        assert_eq!(server("advertised.listeners", "4.1.2").ty, Type::String);
-        assert_eq!(server("advertised.listeners", "4.2.0").ty, Type::List);
+        assert_eq!(server("advertised.listeners", "4.1.2").ty, ConfigType::String);
+        assert_eq!(server("advertised.listeners", "4.2.0").ty, ConfigType::List);
         assert_eq!(server("advertised.listeners", "4.2.0").default, DefaultValue::Null);
         assert_eq!(server("log.segment.bytes", "4.0.0").validator.get(), "[1048576,...]");
         assert!(server("controller.quorum.bootstrap.servers", "3.8.1").internal);
         assert!(!server("broker.id", "4.3.1").deprecated);
         assert!(server("broker.id", "4.4.0").deprecated);
         assert_eq!(
-            known_in(Scope::Server, "alter.config.policy.kraft.compatibility.enable"),
+            known_in(ConfigScope::Server, "alter.config.policy.kraft.compatibility.enable"),
             (1 << release_index("4.0.0").unwrap()) - (1 << release_index("3.9.2").unwrap())
         );
-        assert!(defs(Scope::Server, "max.request.size").is_empty());
-        assert_eq!(defs(Scope::Producer, "max.request.size").len(), 1);
-        assert!(defs(Scope::Server, "").is_empty());
-        assert_eq!(def_at(Scope::Server, "node.id", RELEASES.len()), None);
-        assert_eq!(def_at(Scope::Server, "node.id", 4000), None);
+        assert!(defs(ConfigScope::Server, "max.request.size").is_empty());
+        assert_eq!(defs(ConfigScope::Producer, "max.request.size").len(), 1);
+        assert!(defs(ConfigScope::Server, "").is_empty());
+        assert_eq!(def_at(ConfigScope::Server, "node.id", RELEASES.len()), None);
+        assert_eq!(def_at(ConfigScope::Server, "node.id", 4000), None);
     }
 }

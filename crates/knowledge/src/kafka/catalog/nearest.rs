@@ -3,22 +3,22 @@
 use std::cmp::Ordering;
 
 use super::letter_bag::letter_bag;
-use super::{EXTRA_SUFFIXES, NAMES, Scope, TableStr, all_releases, defs, is_of_mechanism, units};
+use super::{ConfigScope, EXTRA_SUFFIXES, NAMES, TableStr, all_releases, defs, is_of_mechanism, units};
 use crate::spelling;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 
 /// A key, prepared for the search for similar ones.
-pub(super) struct Name {
+pub(super) struct PreparedKey {
     pub(super) name: TableStr,
     pub(super) lower: TableStr,
     /// See [`letter_bag`].
     pub(super) bag: u64,
-    /// By scope, in the order of [`Scope::ALL`].
+    /// By scope, in the order of [`ConfigScope::ALL`].
     pub(super) releases: [u64; 5],
 }
 
-impl Name {
-    fn scope_among(&self, scopes: &[Scope], releases: u64) -> Option<Scope> {
+impl PreparedKey {
+    fn scope_among(&self, scopes: &[ConfigScope], releases: u64) -> Option<ConfigScope> {
         scopes
             .iter()
             .copied()
@@ -28,11 +28,11 @@ impl Name {
 
 /// The key that was probably meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Nearest {
+pub struct NearestKey {
     /// The key, as Kafka spells it.
     pub key: &'static str,
     /// Its scope: the first of the requested ones that has it.
-    pub scope: Scope,
+    pub scope: ConfigScope,
     /// It only differs in upper and lower case.
     pub only_case: bool,
 }
@@ -46,7 +46,7 @@ const MOST_TOKENS: usize = 16;
 /// dots) that is missing, extra or in the wrong place. `None` if one of the scopes knows `name` in any release,
 /// if no key is close enough, or if several are equally close: a key of another program is not a misspelling. Nor is
 /// a key with another unit.
-pub fn nearest(scopes: &[Scope], name: &str, releases: u64) -> Option<Nearest> {
+pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<NearestKey> {
     if name.is_empty()
         || name.len() > LONGEST_NAME
         || !name.is_ascii()
@@ -58,7 +58,7 @@ pub fn nearest(scopes: &[Scope], name: &str, releases: u64) -> Option<Nearest> {
     if let Ok(at) = NAMES.binary_search_by(|entry| entry.lower.get().cmp(&lower)) {
         let entry = NAMES.get(at)?;
         if let Some(scope) = entry.scope_among(scopes, releases) {
-            return Some(Nearest { key: entry.name.get(), scope, only_case: true });
+            return Some(NearestKey { key: entry.name.get(), scope, only_case: true });
         }
     }
     // The key that KAFKA_CFG_X becomes in images without that prefix. This mistake has its own finding.
@@ -79,7 +79,7 @@ pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
         return Vec::new();
     }
     let lower = name.to_ascii_lowercase().replace(['_', '-'], ".");
-    let near = nearest(&Scope::ALL, name, all_releases()).map(|near| near.key);
+    let near = nearest(&ConfigScope::ALL, name, all_releases()).map(|near| near.key);
     let mut ranked: Vec<(usize, &'static str)> = NAMES
         .iter()
         .filter_map(|entry| {
@@ -114,14 +114,14 @@ pub fn nearest_of_mechanism(key: &str) -> Option<String> {
     (near.0 <= 2).then(|| format!("{mechanism}{}", near.1))
 }
 
-fn by_letters(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<Nearest> {
+fn by_letters(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
     let limit = match typed.len() {
         0..8 => 1,
         8..=20 => 2,
         _ => 3,
     };
     let words = typed.split('.').count();
-    let mut best: Option<(usize, bool, Nearest)> = None;
+    let mut best: Option<(usize, bool, NearestKey)> = None;
     for entry in NAMES {
         if usize::from(entry.lower.length).abs_diff(typed.len()) > limit
             || (entry.bag ^ bag).count_ones() as usize > 2 * limit
@@ -135,7 +135,8 @@ fn by_letters(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<
             continue;
         }
         if best.is_none_or(|(least, other, _)| (distance, other_words) < (least, other)) {
-            best = Some((distance, other_words, Nearest { key: entry.name.get(), scope, only_case: false }));
+            best =
+                Some((distance, other_words, NearestKey { key: entry.name.get(), scope, only_case: false }));
         }
     }
     best.map(|(_, _, nearest)| nearest)
@@ -166,10 +167,10 @@ enum WordMistake {
     Additional,
 }
 
-fn by_words(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<Nearest> {
+fn by_words(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
     let mut buffer = [""; MOST_TOKENS];
     let words = split_words(typed, &mut buffer)?;
-    let mut best: Option<(WordMistake, Nearest)> = None;
+    let mut best: Option<(WordMistake, NearestKey)> = None;
     let mut ambiguous = false;
     for entry in NAMES {
         let mistake = if entry.bag == bag && usize::from(entry.lower.length) == typed.len() {
@@ -203,7 +204,7 @@ fn by_words(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<Ne
 
         match best.map(|(least, _)| mistake.cmp(&least)) {
             None | Some(Ordering::Less) => {
-                best = Some((mistake, Nearest { key: entry.name.get(), scope, only_case: false }));
+                best = Some((mistake, NearestKey { key: entry.name.get(), scope, only_case: false }));
                 ambiguous = false;
             }
             Some(Ordering::Equal) => ambiguous = true,
@@ -246,7 +247,7 @@ mod tests {
     use crate::kafka::catalog::{keys, release_index};
 
     fn meant(name: &str) -> Option<&'static str> {
-        nearest(&[Scope::Server], name, all_releases()).map(|nearest| nearest.key)
+        nearest(&[ConfigScope::Server], name, all_releases()).map(|nearest| nearest.key)
     }
 
     #[test]
@@ -377,39 +378,39 @@ mod tests {
     #[test]
     fn case_comes_first_and_known_names_are_no_mistakes() {
         let all = all_releases();
-        let found = |scopes: &[Scope], name: &str| nearest(scopes, name, all);
+        let found = |scopes: &[ConfigScope], name: &str| nearest(scopes, name, all);
         assert_eq!(
-            found(&[Scope::Server], "Num.Partitions"),
-            Some(Nearest { key: "num.partitions", scope: Scope::Server, only_case: true })
+            found(&[ConfigScope::Server], "Num.Partitions"),
+            Some(NearestKey { key: "num.partitions", scope: ConfigScope::Server, only_case: true })
         );
         assert_eq!(
-            found(&[Scope::Server], "zookeeper.clientcnxnsocket").map(|n| n.key),
+            found(&[ConfigScope::Server], "zookeeper.clientcnxnsocket").map(|n| n.key),
             Some("zookeeper.clientCnxnSocket")
         );
         assert_eq!(
-            found(&[Scope::Producer, Scope::Consumer], "bootstrap.server"),
-            Some(Nearest { key: "bootstrap.servers", scope: Scope::Producer, only_case: false })
+            found(&[ConfigScope::Producer, ConfigScope::Consumer], "bootstrap.server"),
+            Some(NearestKey { key: "bootstrap.servers", scope: ConfigScope::Producer, only_case: false })
         );
-        assert_eq!(found(&[Scope::Consumer], "Enable.Auto.Commit").map(|n| n.only_case), Some(true));
-        for scope in Scope::ALL {
+        assert_eq!(found(&[ConfigScope::Consumer], "Enable.Auto.Commit").map(|n| n.only_case), Some(true));
+        for scope in ConfigScope::ALL {
             for name in keys(scope) {
                 assert_eq!(found(&[scope], name), None, "{name}");
             }
         }
         assert_eq!(found(&[], "nod.id"), None);
-        assert_eq!(found(&[Scope::Server], &"a.".repeat(40)), None);
-        assert_eq!(found(&[Scope::Server], &"node.id".repeat(400)), None);
-        assert_eq!(found(&[Scope::Server], "nöde.id"), None);
+        assert_eq!(found(&[ConfigScope::Server], &"a.".repeat(40)), None);
+        assert_eq!(found(&[ConfigScope::Server], &"node.id".repeat(400)), None);
+        assert_eq!(found(&[ConfigScope::Server], "nöde.id"), None);
     }
 
     #[test]
     fn only_keys_of_the_wanted_releases_are_near() {
         let bit = |release| 1 << release_index(release).unwrap();
         assert_eq!(
-            nearest(&[Scope::Server], "zookeper.connect", bit("3.9.2")).map(|n| n.key),
+            nearest(&[ConfigScope::Server], "zookeper.connect", bit("3.9.2")).map(|n| n.key),
             Some("zookeeper.connect")
         );
-        assert_eq!(nearest(&[Scope::Server], "zookeper.connect", bit("4.0.0")), None);
-        assert_eq!(nearest(&[Scope::Server], "Cordoned.Log.Dirs", bit("4.0.0")), None);
+        assert_eq!(nearest(&[ConfigScope::Server], "zookeper.connect", bit("4.0.0")), None);
+        assert_eq!(nearest(&[ConfigScope::Server], "Cordoned.Log.Dirs", bit("4.0.0")), None);
     }
 }

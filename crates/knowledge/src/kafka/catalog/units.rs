@@ -1,6 +1,6 @@
 //! The unit at the end of a key. `log.retention.mins` is two letters from `log.retention.ms`, but a week would become ten seconds.
 
-use super::{Scope, known_in};
+use super::{ConfigScope, known_in};
 
 const TIMES: &[&[&str]] = &[
     &["ms", "millis", "msec", "msecs", "millisecond", "milliseconds"],
@@ -36,7 +36,7 @@ fn split(key: &str) -> Option<(&str, &'static str)> {
 /// `key` with the usual name of its unit, if Kafka has that key.
 pub(super) fn spelt_out(key: String) -> String {
     let usual = split(&key).map(|(stem, unit)| format!("{stem}.{unit}"));
-    usual.filter(|usual| Scope::ALL.iter().any(|scope| known_in(*scope, usual) != 0)).unwrap_or(key)
+    usual.filter(|usual| ConfigScope::ALL.iter().any(|scope| known_in(*scope, usual) != 0)).unwrap_or(key)
 }
 
 /// Does `typed` end in a unit that `key` does not have? Sizes without a unit are in bytes.
@@ -70,5 +70,5 @@ pub fn convertible(typed: &str, releases: u64) -> Option<(String, &'static str)>
     let kind = [TIMES, SIZES].into_iter().find(|kind| kind.iter().any(|names| names.contains(&unit)))?;
     let mut keys =
         kind.iter().rev().filter_map(|names| names.first()).map(|unit| (format!("{stem}.{unit}"), *unit));
-    keys.find(|(key, _)| known_in(Scope::Server, key) & releases != 0)
+    keys.find(|(key, _)| known_in(ConfigScope::Server, key) & releases != 0)
 }

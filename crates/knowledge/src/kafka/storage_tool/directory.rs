@@ -3,23 +3,23 @@
 //! Sources: `StorageTool.formatCommand` (up to 3.6, it only checks whether the file exists),
 //! `MetaPropertiesEnsemble`, `MetaProperties.Builder` (3.7 and later).
 
-use super::{Fault, Kind};
-use crate::kafka::version::Release;
+use super::{FormatError, FormatErrorKind};
+use crate::kafka::version::KafkaRelease;
 use crate::kafka::{cluster_id, java};
 use kraftlint_reading::text::Text;
 
 /// A log directory of a node.
 #[derive(Debug, Clone, Default)]
-pub struct Directory<'n> {
+pub struct LogDirectory<'n> {
     /// The path as written.
     pub path: &'n str,
     /// Its `meta.properties`; `None` if kraftlint does not have one.
-    pub meta: Option<Stored<'n>>,
+    pub meta: Option<StoredMetaProperties<'n>>,
 }
 
 /// A `meta.properties`.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Stored<'n> {
+pub struct StoredMetaProperties<'n> {
     /// `version`.
     pub version: Option<&'n Text>,
     /// `cluster.id`.
@@ -32,7 +32,7 @@ pub struct Stored<'n> {
     pub directory_id: Option<&'n Text>,
 }
 
-impl Directory<'_> {
+impl LogDirectory<'_> {
     pub(super) fn is_empty(&self) -> bool {
         self.meta.is_none()
     }
@@ -47,7 +47,7 @@ struct Read<'n> {
     directory_id: Option<(&'n Text, u128)>,
 }
 
-impl<'n> Stored<'n> {
+impl<'n> StoredMetaProperties<'n> {
     /// # Errors
     /// The property because of which the tool cannot read the file, if it is there.
     fn read(&self, at: usize) -> Result<Read<'n>, Option<&'n Text>> {
@@ -83,12 +83,12 @@ fn is_reserved(id: u128) -> bool {
 }
 
 pub(super) fn faults(
-    directories: &[Directory<'_>],
+    directories: &[LogDirectory<'_>],
     cluster_id: Option<&str>,
     node_id: Option<i32>,
     ignores: bool,
-    release: Release,
-) -> Vec<Fault> {
+    release: KafkaRelease,
+) -> Vec<FormatError> {
     const OWN: &str = "The directory was formatted for another node or cluster. Point the node at its own directory, or correct the \
                        command. If the id on the disk is the wrong one, follow `kraftlint explain KL975`.";
     const IGNORE: &str = "Format once and keep the directory. To run the command on every startup, add --ignore-formatted, \
@@ -96,7 +96,7 @@ pub(super) fn faults(
     let formatted = || directories.iter().enumerate().filter_map(|(i, d)| Some((i, d.meta.as_ref()?)));
     let already = |at: usize, path: &str| {
         let message = format!("the log directory {path} is already formatted");
-        Fault::new(Kind::Directory(at), None, message, IGNORE)
+        FormatError::new(FormatErrorKind::Directory(at), None, message, IGNORE)
     };
     let path = |at: usize| directories.get(at).map_or("", |d| d.path);
 
@@ -120,7 +120,7 @@ pub(super) fn faults(
 
     let mut found = Vec::new();
     let mut push = |at: usize, place: Option<&Text>, message: String, help| {
-        found.push(Fault::new(Kind::Directory(at), place.map(Text::slice), message, help));
+        found.push(FormatError::new(FormatErrorKind::Directory(at), place.map(Text::slice), message, help));
     };
     let mut seen: Vec<(u128, usize)> = Vec::new();
     for meta in &read {
@@ -176,7 +176,7 @@ pub(super) fn faults(
     if let (Some((at, why)), true) = (broken.first(), stops) {
         let message = format!("the meta.properties of {} cannot be read", path(*at));
         let help = "Its version must be 0, or 1 with cluster.id and node.id. If it has a directory.id, that must be a base64 UUID.";
-        return vec![Fault::new(Kind::Directory(*at), why.map(Text::slice), message, help)];
+        return vec![FormatError::new(FormatErrorKind::Directory(*at), why.map(Text::slice), message, help)];
     }
     match read.first() {
         Some(meta) if !ignores => vec![already(meta.at, path(meta.at))],

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::kafka::version::Release;
+use crate::kafka::version::KafkaRelease;
 use crate::spelling;
 
 include!(concat!(env!("OUT_DIR"), "/levels.rs"));
@@ -30,22 +30,22 @@ struct Level {
 }
 
 impl Level {
-    fn is_known(&self, release: Release) -> bool {
+    fn is_known(&self, release: KafkaRelease) -> bool {
         (self.stable | self.unstable) >> release.index() & 1 == 1
     }
 
-    fn is_stable(&self, release: Release) -> bool {
+    fn is_stable(&self, release: KafkaRelease) -> bool {
         self.stable >> release.index() & 1 == 1
     }
 }
 
-fn of(feature: &str, release: Release) -> impl Iterator<Item = &'static Level> {
+fn of(feature: &str, release: KafkaRelease) -> impl Iterator<Item = &'static Level> {
     LEVELS.iter().filter(move |l| l.feature == feature && l.is_known(release))
 }
 
 /// The level of `metadata.version` called `text` (`3.9`, `3.9-IV0`, `3.9.1`), stable or not, as parsed by
 /// `MetadataVersion.fromVersionString`.
-pub(super) fn named(text: &str, release: Release) -> Option<i16> {
+pub(super) fn named(text: &str, release: KafkaRelease) -> Option<i16> {
     let mut parts: Vec<&str> = text.split('.').collect();
     // Java's split drops empty parts at the end.
     while parts.last().is_some_and(|p| p.is_empty()) {
@@ -67,17 +67,17 @@ pub(super) fn named(text: &str, release: Release) -> Option<i16> {
 }
 
 /// Does the release have this level, including unstable ones if `unstable` is set?
-pub(super) fn has(feature: &str, level: i16, release: Release, unstable: bool) -> bool {
+pub(super) fn has(feature: &str, level: i16, release: KafkaRelease, unstable: bool) -> bool {
     of(feature, release).any(|l| l.level == level && (unstable || l.is_stable(release)))
 }
 
 /// Does the release have this feature?
-pub(super) fn knows(feature: &str, release: Release) -> bool {
+pub(super) fn knows(feature: &str, release: KafkaRelease) -> bool {
     of(feature, release).next().is_some()
 }
 
 /// The highest level of a feature that is not in development. `None` if the release lacks the feature.
-pub(super) fn highest_stable(feature: &str, release: Release) -> Option<i16> {
+pub(super) fn highest_stable(feature: &str, release: KafkaRelease) -> Option<i16> {
     of(feature, release).filter(|l| l.is_stable(release)).map(|l| l.level).max()
 }
 
@@ -87,19 +87,19 @@ pub(super) fn is_misspelt(name: &str) -> bool {
 }
 
 /// The default level of `metadata.version`. `None` up to 3.2.
-pub(super) fn default(release: Release, unstable: bool) -> Option<i16> {
+pub(super) fn default(release: KafkaRelease, unstable: bool) -> Option<i16> {
     // Unstable levels only change the default since 3.9.
     let all = unstable && release.parts() >= (3, 9, 0);
     of(METADATA, release).filter(|l| all || l.is_stable(release)).map(|l| l.level).max()
 }
 
 /// The level of `feature` that matches a `metadata.version`.
-fn default_of(feature: &str, metadata: i16, release: Release) -> i16 {
+fn default_of(feature: &str, metadata: i16, release: KafkaRelease) -> i16 {
     of(feature, release).take_while(|l| l.since <= metadata).last().map_or(0, |l| l.level)
 }
 
 /// A feature that cannot have its level.
-pub(super) struct Lack {
+pub(super) struct UnavailableFeatureLevel {
     pub(super) feature: &'static str,
     pub(super) level: i16,
     /// Another feature and the level that it would need; `None` if the release does not have the level.
@@ -115,8 +115,8 @@ pub(super) fn check(
     metadata: i16,
     is_dynamic: bool,
     unstable: bool,
-    release: Release,
-) -> Result<(), Lack> {
+    release: KafkaRelease,
+) -> Result<(), UnavailableFeatureLevel> {
     let mut levels: BTreeMap<&'static str, i16> = BTreeMap::new();
     for level in LEVELS.iter().filter(|l| l.is_known(release) && l.feature != METADATA) {
         let default = match level.feature {
@@ -129,11 +129,15 @@ pub(super) fn check(
     for (feature, wanted) in levels.iter().filter(|(feature, _)| **feature != METADATA) {
         let mut found = of(feature, release).filter(|l| l.level == *wanted);
         let Some(level) = found.next().filter(|l| unstable || l.is_stable(release)) else {
-            return Err(Lack { feature, level: *wanted, needs: None });
+            return Err(UnavailableFeatureLevel { feature, level: *wanted, needs: None });
         };
         for (other, needed) in level.needs {
             if levels.get(other).is_none_or(|has| has < needed) {
-                return Err(Lack { feature, level: *wanted, needs: Some((other, *needed)) });
+                return Err(UnavailableFeatureLevel {
+                    feature,
+                    level: *wanted,
+                    needs: Some((other, *needed)),
+                });
             }
         }
     }

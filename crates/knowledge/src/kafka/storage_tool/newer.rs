@@ -1,16 +1,20 @@
 //! The values of `kafka-storage format` that may have come with a release that is newer than the catalog.
 
-use super::{Command, FEATURE, Fault, Kind, RELEASE_VERSION, feature, levels, newest_grammar};
+use super::{
+    Command, FEATURE, FormatError, FormatErrorKind, RELEASE_VERSION, feature, levels, newest_grammar,
+};
 use crate::kafka::newer::NewerRelease;
-use crate::kafka::version::Release;
-use crate::script::{Arguments, Word};
+use crate::kafka::version::KafkaRelease;
+use crate::script::{ParsedArguments, ShellWord};
 use crate::version_number;
 use kraftlint_reading::text::Slice;
 
 /// Whether `fault` only objects to a release version or a feature that `release` may have brought.
-pub fn may_be_new_value(fault: &Fault, words: &[Word], release: NewerRelease) -> bool {
-    let Ok(Arguments::Given(given)) = newest_grammar().read(words) else { return false };
-    let Some(refused) = fault.at.as_ref().filter(|_| fault.kind == Kind::Value) else { return false };
+pub fn may_be_new_value(fault: &FormatError, words: &[ShellWord], release: NewerRelease) -> bool {
+    let Ok(ParsedArguments::Given(given)) = newest_grammar().read(words) else { return false };
+    let Some(refused) = fault.at.as_ref().filter(|_| fault.kind == FormatErrorKind::Value) else {
+        return false;
+    };
     let is_refused = |value: &Slice<'_>| value.as_str() == refused.as_str();
 
     let command = Command::new(&given, release.judged_as);
@@ -39,7 +43,7 @@ fn series(version: &str) -> Option<(u32, u32)> {
     version_number::major_minor(number)
 }
 
-fn is_new_level(name: &str, level: i16, last: Release) -> bool {
+fn is_new_level(name: &str, level: i16, last: KafkaRelease) -> bool {
     match levels::highest_stable(name, last) {
         Some(highest) => level > highest,
         None => !levels::is_misspelt(name),

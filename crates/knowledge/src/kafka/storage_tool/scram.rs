@@ -4,14 +4,14 @@
 
 use crate::kafka::base64::{BASIC, decode};
 use crate::kafka::java;
-use crate::kafka::version::Release;
+use crate::kafka::version::KafkaRelease;
 use kraftlint_reading::hash::HashMap;
 
 /// The minimum and maximum number of iterations for both mechanisms (`ScramMechanism`).
 const ITERATIONS: std::ops::RangeInclusive<i32> = 4096..=16384;
 
 /// Why `release` rejects the argument, in words that never repeat a value, which may be a password.
-pub(super) fn fault(argument: &str, release: Release) -> Option<&'static str> {
+pub(super) fn fault(argument: &str, release: KafkaRelease) -> Option<&'static str> {
     let found = if release.parts() < (3, 9, 0) { early(argument) } else { late(argument) };
     found.err()
 }

@@ -1,41 +1,41 @@
 //! What is in the files that a script writes and changes, command by command.
 //!
-//! A file stays known as long as each command certainly runs, and its [`Effect`] on that file is understood.
-//! After any other command it keeps its last known text, and an [`Uncertainty`] says how it may differ.
+//! A file stays known as long as each command certainly runs, and its [`FileEffect`] on that file is understood.
+//! After any other command it keeps its last known text, and an [`FileUncertainty`] says how it may differ.
 
 mod uncertainty;
 
-use super::effect::{Effect, effects, packs};
+use super::effect::{FileEffect, effects, packs};
 use super::heredoc::expand;
 use super::lines::{WORK, changed};
 use super::paths::{is_backup, is_pattern, is_same, is_vague};
-use super::sed::{PER_PATTERN, Sed, is_in_no_file, plain_regex};
-use super::{Command, Input, before_pipe, print, programs};
-use kraftlint_reading::budget::{Limit, beyond};
+use super::sed::{PER_PATTERN, SedCall, is_in_no_file, plain_regex};
+use super::{Command, CommandInput, before_pipe, print, programs};
+use kraftlint_reading::budget::{BudgetLimit, beyond};
 use kraftlint_reading::by_name;
-use kraftlint_reading::gap::Gap;
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{HOLE, Holes as _, Slice, Text};
 use kraftlint_reading::words::ends_with_any;
-pub use uncertainty::Uncertainty;
-use uncertainty::{Change, Reach, Suspect};
+pub use uncertainty::FileUncertainty;
+use uncertainty::{AffectedFiles, FileChange, SuspectCommand};
 
 /// Gives what is in the file at a path before the script runs, if that is known.
-pub type Original<'o> = dyn FnMut(&str) -> Option<Text> + 'o;
+pub type OriginalFiles<'o> = dyn FnMut(&str) -> Option<Text> + 'o;
 
 /// Commands may double a file again and again. Kafka's own sample has 7 KiB.
 const LARGEST: usize = 128 << 10;
-const TOO_LARGE: Limit = "it grows beyond the limit of 128 KiB";
+const TOO_LARGE: BudgetLimit = "it grows beyond the limit of 128 KiB";
 
 /// Stands for a working directory that is unknown. Files in it are unknown, too.
 const ANYWHERE: &str = "\u{fdd0}*";
 
 /// The files of a machine or container.
 #[derive(Debug)]
-pub struct Disk {
+pub struct SimulatedDisk {
     /// Those that were written, by path.
-    files: Vec<(String, Option<File>, Uncertainty)>,
+    files: Vec<(String, Option<SimulatedFile>, FileUncertainty)>,
     /// The working directory.
     folder: String,
     /// Those to which `popd` and the ends of subshells return.
@@ -43,13 +43,13 @@ pub struct Disk {
     /// The environment, for `envsubst`.
     variables: HashMap<String, Option<Text>>,
     /// The commands that may have changed the other files.
-    suspects: Vec<Suspect>,
+    suspects: Vec<SuspectCommand>,
     /// The files and folders that came later, each with the number of the first suspect that can reach it.
     placed: Vec<(String, usize)>,
     /// The same number for Kafka's own files.
     unpacked: usize,
     /// That of the files which the current command has read.
-    carried: Uncertainty,
+    carried: FileUncertainty,
     /// The files that it empties before it reads anything.
     emptied: Vec<Text>,
     /// The pairs of paths that lead to one file.
@@ -66,19 +66,23 @@ pub struct Disk {
 }
 
 /// Names the limit, if a property file on the `disk` is unknown because of its size.
-pub fn overgrown(disk: &Disk) -> Option<Gap> {
+pub fn overgrown(disk: &SimulatedDisk) -> Option<InputGap> {
     Some(beyond(TOO_LARGE, disk.overgrown?, "the file that this command writes was not checked"))
 }
 
 /// The last known text of a file, and how it may differ from that now.
-pub fn last_known(disk: &mut Disk, name: &str, original: &mut Original<'_>) -> (Option<File>, Uncertainty) {
+pub fn last_known(
+    disk: &mut SimulatedDisk,
+    name: &str,
+    original: &mut OriginalFiles<'_>,
+) -> (Option<SimulatedFile>, FileUncertainty) {
     let path = disk.path(name);
     let (file, doubt) = match disk.find(&path).and_then(|at| disk.files.get(at)) {
         _ if is_pattern(&path) => Default::default(),
         Some((_, file, doubt)) => (file.clone(), doubt.clone()),
         None if disk.is_lost => Default::default(),
         None => {
-            let (text, mut doubt) = (original(&path), Uncertainty::default());
+            let (text, mut doubt) = (original(&path), FileUncertainty::default());
             let placed =
                 disk.placed.iter().rfind(|(place, _)| path::is_below(&path, place) || is_same(place, &path));
             for suspect in disk.suspects.iter().skip(placed.map_or(disk.unpacked, |(_, first)| *first)) {
@@ -89,7 +93,7 @@ pub fn last_known(disk: &mut Disk, name: &str, original: &mut Original<'_>) -> (
                     &mut disk.work_on_doubts,
                 );
             }
-            (text.map(|text| File { text, is_edited: false }), doubt)
+            (text.map(|text| SimulatedFile { text, is_edited: false }), doubt)
         }
     };
     disk.work = disk.work.saturating_sub(file.as_ref().map_or(0, |file| file.text.as_str().len()));
@@ -97,30 +101,30 @@ pub fn last_known(disk: &mut Disk, name: &str, original: &mut Original<'_>) -> (
 }
 
 /// A file or folder is copied or mounted to `path` now, so no earlier command has changed it. Nor does a later one if it is read-only.
-pub fn place(disk: &mut Disk, path: &str, is_read_only: bool) {
+pub fn place(disk: &mut SimulatedDisk, path: &str, is_read_only: bool) {
     disk.placed.push((path.to_owned(), if is_read_only { usize::MAX } else { disk.suspects.len() }));
 }
 
 /// The next commands run in a new shell, in this folder. It is empty if it is unknown.
-pub fn begin_shell(disk: &mut Disk, folder: &str) {
+pub fn begin_shell(disk: &mut SimulatedDisk, folder: &str) {
     (disk.folder, disk.earlier) = (path::normalise(folder), Vec::new());
 }
 
 /// A file whose content is known.
 #[derive(Debug, Clone)]
-pub struct File {
+pub struct SimulatedFile {
     /// Its content.
     pub text: Text,
     /// It is more than a copy of one file or here-document.
     pub is_edited: bool,
 }
 
-impl Disk {
+impl SimulatedDisk {
     /// For a shell with these variables.
-    pub fn new(variables: &[(Text, Text)]) -> Disk {
+    pub fn new(variables: &[(Text, Text)]) -> SimulatedDisk {
         let variables =
             variables.iter().map(|(name, value)| (name.as_str().to_owned(), Some(value.clone()))).collect();
-        Disk {
+        SimulatedDisk {
             files: Vec::new(),
             folder: String::new(),
             earlier: Vec::new(),
@@ -128,7 +132,7 @@ impl Disk {
             suspects: Vec::new(),
             placed: Vec::new(),
             unpacked: 0,
-            carried: Uncertainty::default(),
+            carried: FileUncertainty::default(),
             emptied: Vec::new(),
             links: Vec::new(),
             has_found: None,
@@ -169,18 +173,18 @@ impl Disk {
     }
 
     /// What is in a file now.
-    pub fn read(&mut self, name: &str, original: &mut Original<'_>) -> Option<File> {
+    pub fn read(&mut self, name: &str, original: &mut OriginalFiles<'_>) -> Option<SimulatedFile> {
         let (file, doubt) = last_known(self, name, original);
         file.filter(|_| !doubt.is_touched)
     }
 
     /// The text of a file that the current command reads.
-    fn open(&mut self, name: &str, original: &mut Original<'_>) -> Option<File> {
+    fn open(&mut self, name: &str, original: &mut OriginalFiles<'_>) -> Option<SimulatedFile> {
         let (file, mut doubt) = last_known(self, name, original);
         if let Some(emptied) =
             self.emptied.iter().find(|other| is_same(&self.path(other.as_str()), &self.path(name)))
         {
-            doubt.add(&Change::Any, &changed(emptied, true), "", &mut 0);
+            doubt.add(&FileChange::Any, &changed(emptied, true), "", &mut 0);
         }
         self.carried.merge(doubt);
         file
@@ -191,7 +195,7 @@ impl Disk {
     }
 
     /// Runs the last of `commands`. Those before it may be part of its pipeline.
-    pub fn run(&mut self, commands: &[Command], original: &mut Original<'_>) {
+    pub fn run(&mut self, commands: &[Command], original: &mut OriginalFiles<'_>) {
         let Some(command) = commands.last() else { return };
         self.work = self.work.saturating_sub(10 * (self.files.len() + self.suspects.len() / 10));
         if self.work == 0 {
@@ -214,20 +218,20 @@ impl Disk {
 
         let (mut effects, mut printed) = (effects(command), None);
         if !command.hosts.is_empty() {
-            effects.retain(|effect| matches!(effect, Effect::Print { .. }));
+            effects.retain(|effect| matches!(effect, FileEffect::Print { .. }));
         }
         for effect in &effects {
-            if let Effect::Print { file, appends: false } = effect {
+            if let FileEffect::Print { file, appends: false } = effect {
                 self.emptied.push(file.clone());
             }
         }
 
         for effect in effects {
             if printed.is_none() {
-                self.carried = Uncertainty::default();
+                self.carried = FileUncertainty::default();
             }
             match effect {
-                Effect::Print { file, appends } => {
+                FileEffect::Print { file, appends } => {
                     let output = printed.get_or_insert_with(|| self.output(commands, original));
                     let output = if command.hosts.is_empty() { output.clone() } else { None };
                     self.write(
@@ -237,13 +241,15 @@ impl Disk {
                         original,
                     );
                 }
-                Effect::Sed(name) => self.write(command, name, Write::Sed, original),
-                Effect::Copy { source, file } => self.copy(command, source, &file, original),
-                Effect::Spoil(name) if self.matters(name.as_str()) || downloads_script(command, &name) => {
+                FileEffect::Sed(name) => self.write(command, name, Write::Sed, original),
+                FileEffect::Copy { source, file } => self.copy(command, source, &file, original),
+                FileEffect::Spoil(name)
+                    if self.matters(name.as_str()) || downloads_script(command, &name) =>
+                {
                     self.write(command, &name, Write::Spoil, original)
                 }
-                Effect::Spoil(_) => {}
-                Effect::Unseen => self.run_unread(command),
+                FileEffect::Spoil(_) => {}
+                FileEffect::Unseen => self.run_unread(command),
             }
         }
         self.emptied.clear();
@@ -258,7 +264,7 @@ impl Disk {
     }
 
     /// Does `grep -q PATTERN FILE` find a line?
-    fn grep(&mut self, command: &Command, original: &mut Original<'_>) -> Option<bool> {
+    fn grep(&mut self, command: &Command, original: &mut OriginalFiles<'_>) -> Option<bool> {
         let [options @ .., pattern, name] = &*command.arguments() else { return None };
         let letters: String =
             options.iter().map(|word| word.as_str().strip_prefix('-')).collect::<Option<_>>()?;
@@ -284,7 +290,7 @@ impl Disk {
         text.slice().split(b'\n').all(is_known).then_some(false)
     }
 
-    fn copy(&mut self, by: &Command, source: &Text, target: &Text, original: &mut Original<'_>) {
+    fn copy(&mut self, by: &Command, source: &Text, target: &Text, original: &mut OriginalFiles<'_>) {
         if !self.matters(source.as_str()) && !self.matters(target.as_str()) {
             return;
         }
@@ -346,10 +352,15 @@ impl Disk {
 
     fn run_unread(&mut self, command: &Command) {
         let gap = changed(&Text::hole(command.words.first().map_or(command.span, |word| word.span)), false);
-        self.suspect(Suspect { reach: Reach::All, written: String::new(), change: Change::Unread, gap });
+        self.suspect(SuspectCommand {
+            reach: AffectedFiles::All,
+            written: String::new(),
+            change: FileChange::Unread,
+            gap,
+        });
     }
 
-    fn suspect(&mut self, suspect: Suspect) {
+    fn suspect(&mut self, suspect: SuspectCommand) {
         for (path, file, doubt) in &mut self.files {
             suspect.apply(
                 path,
@@ -361,39 +372,41 @@ impl Disk {
         self.suspects.push(suspect);
     }
 
-    fn write(&mut self, by: &Command, target: &Text, write: Write, original: &mut Original<'_>) {
+    fn write(&mut self, by: &Command, target: &Text, write: Write, original: &mut OriginalFiles<'_>) {
         let (name, path) = (target.as_str(), self.path(target.as_str()));
         let gap = changed(target, !matches!(write, Write::Spoil));
         let change = match &write {
             Write::Sed => sed_of(by),
             Write::Append(Some(new)) | Write::Replace(Some(new)) if is_vague(name) => {
-                Change::between("", &format!("{}\n", new.text.as_str()))
+                FileChange::between("", &format!("{}\n", new.text.as_str()))
             }
-            Write::Append(Some(new)) => Change::between("", new.text.as_str()),
-            _ if is_vague(name) && by.program() == "{" => Change::Unread,
-            _ => Change::Any,
+            Write::Append(Some(new)) => FileChange::between("", new.text.as_str()),
+            _ if is_vague(name) && by.program() == "{" => FileChange::Unread,
+            _ => FileChange::Any,
         };
-        let suspect = |reach, change| Suspect { reach, written: path.clone(), change, gap: gap.clone() };
+        let suspect =
+            |reach, change| SuspectCommand { reach, written: path.clone(), change, gap: gap.clone() };
         if is_vague(name) && !is_backup(name)
             || is_pattern(name)
             || name.ends_with(".properties") && is_pattern(&path)
         {
-            return self.suspect(suspect(Reach::All, change));
+            return self.suspect(suspect(AffectedFiles::All, change));
         }
         if is_vague(name) || name.ends_with(".properties") && path::file_name(name).has_hole() {
-            return self.suspect(suspect(Reach::FittingName, change));
+            return self.suspect(suspect(AffectedFiles::FittingName, change));
         }
 
         let is_found_there = !self.has(name) && !matches!(write, Write::Replace(_));
-        let (file, doubt) = self.after(by, name, write, &suspect(Reach::All, change.clone()), original);
+        let (file, doubt) =
+            self.after(by, name, write, &suspect(AffectedFiles::All, change.clone()), original);
         if is_found_there {
-            self.suspect(suspect(Reach::SameName, Change::Any));
+            self.suspect(suspect(AffectedFiles::SameName, FileChange::Any));
         }
         for written in self.links.clone().into_iter().filter(|pair| pair.contains(&path)).flatten() {
-            self.suspect(Suspect { written, ..suspect(Reach::SameName, Change::Any) });
+            self.suspect(SuspectCommand { written, ..suspect(AffectedFiles::SameName, FileChange::Any) });
         }
         if path.has_hole() || self.files.iter().any(|(other, ..)| other.has_hole()) {
-            self.suspect(suspect(Reach::FittingPath, change));
+            self.suspect(suspect(AffectedFiles::FittingPath, change));
         }
         match self.find(&path).and_then(|at| self.files.get_mut(at)) {
             Some(stored) => (stored.1, stored.2) = (file, doubt),
@@ -407,18 +420,18 @@ impl Disk {
         by: &Command,
         name: &str,
         write: Write,
-        fallback: &Suspect,
-        original: &mut Original<'_>,
-    ) -> (Option<File>, Uncertainty) {
+        fallback: &SuspectCommand,
+        original: &mut OriginalFiles<'_>,
+    ) -> (Option<SimulatedFile>, FileUncertainty) {
         let runs = !by.is_conditional || by.guard.is_some() && self.has_found.is_some();
         let replaces = matches!(write, Write::Replace(Some(_)));
         let (old, mut doubt) =
             if runs && replaces { Default::default() } else { last_known(self, name, original) };
         let mut new = match write {
             Write::Replace(new) => new,
-            Write::Append(more) => old.clone().zip(more).map(|(File { mut text, .. }, more)| {
+            Write::Append(more) => old.clone().zip(more).map(|(SimulatedFile { mut text, .. }, more)| {
                 text.push(more.text.slice());
-                File { text, is_edited: true }
+                SimulatedFile { text, is_edited: true }
             }),
             Write::Sed => {
                 doubt.pass_through(&fallback.change, &mut self.work_on_doubts);
@@ -434,10 +447,10 @@ impl Disk {
         doubt.merge(self.carried.clone());
         let change = match (&old, &new) {
             (_, Some(_)) if runs => return (new, doubt),
-            (Some(old), Some(new)) => Change::between(old.text.as_str(), new.text.as_str()),
+            (Some(old), Some(new)) => FileChange::between(old.text.as_str(), new.text.as_str()),
             // Without this command, there is probably no such file.
             (None, Some(_)) => return (new, doubt.touched()),
-            _ if is_too_large => Change::Any,
+            _ if is_too_large => FileChange::Any,
             _ => fallback.change.clone(),
         };
         doubt.add(
@@ -450,9 +463,13 @@ impl Disk {
     }
 
     /// What the last of `commands` prints.
-    pub(super) fn output(&mut self, commands: &[Command], original: &mut Original<'_>) -> Option<File> {
+    pub(super) fn output(
+        &mut self,
+        commands: &[Command],
+        original: &mut OriginalFiles<'_>,
+    ) -> Option<SimulatedFile> {
         let command = commands.last().filter(|command| !command.delegates)?;
-        let edited = |text: Text| File { text, is_edited: true };
+        let edited = |text: Text| SimulatedFile { text, is_edited: true };
         let words = command.arguments();
         match (command.program(), words.as_slice()) {
             _ if programs::is_silent(command) => Some(edited(Text::at(command.span))),
@@ -469,7 +486,7 @@ impl Disk {
                 Some(all)
             }
             ("sed", _) => {
-                let sed = Sed::new(&words);
+                let sed = SedCall::new(&words);
                 if sed.in_place {
                     return None;
                 }
@@ -519,17 +536,17 @@ impl Disk {
     }
 
     /// What the last of `commands` reads.
-    fn input(&mut self, commands: &[Command], original: &mut Original<'_>) -> Option<File> {
+    fn input(&mut self, commands: &[Command], original: &mut OriginalFiles<'_>) -> Option<SimulatedFile> {
         match commands.last()?.input.as_ref()? {
-            Input::Text(text) => Some(File { text: text.clone(), is_edited: false }),
-            Input::File(name) => self.open(name.as_str(), original),
-            Input::Pipe => self.output(before_pipe(commands)?, original),
+            CommandInput::Text(text) => Some(SimulatedFile { text: text.clone(), is_edited: false }),
+            CommandInput::File(name) => self.open(name.as_str(), original),
+            CommandInput::Pipe => self.output(before_pipe(commands)?, original),
         }
     }
 
-    fn sed(&mut self, command: &Command, file: &File) -> Option<File> {
-        Some(File {
-            text: Sed::new(&command.arguments()).apply(&file.text, &mut self.work)?,
+    fn sed(&mut self, command: &Command, file: &SimulatedFile) -> Option<SimulatedFile> {
+        Some(SimulatedFile {
+            text: SedCall::new(&command.arguments()).apply(&file.text, &mut self.work)?,
             is_edited: true,
         })
     }
@@ -537,8 +554,8 @@ impl Disk {
 
 /// How a command writes a file. `None` is an unknown text.
 enum Write {
-    Replace(Option<File>),
-    Append(Option<File>),
+    Replace(Option<SimulatedFile>),
+    Append(Option<SimulatedFile>),
     Sed,
     /// It names the file, and may do anything to it.
     Spoil,
@@ -555,8 +572,8 @@ fn downloads_script(command: &Command, file: &Text) -> bool {
         && !file.as_str().contains("://")
 }
 
-fn sed_of(command: &Command) -> Change {
-    Change::Sed(command.words.iter().map(|word| word.text.clone()).collect())
+fn sed_of(command: &Command) -> FileChange {
+    FileChange::Sed(command.words.iter().map(|word| word.text.clone()).collect())
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-use super::Disk;
-use crate::script::{Shell, text_of};
+use super::SimulatedDisk;
+use crate::script::{ShellOptions, text_of};
 use kraftlint_reading::source::FileId;
 
 const NAME: &str = "server.properties";
@@ -9,10 +9,10 @@ const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listene
 fn after(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
-    let shell = Shell { variables: &variables, has_no_others: true, repeats: true };
+    let shell = ShellOptions { variables: &variables, has_no_others: true, repeats: true };
     let commands = shell.words(text(script).slice()).commands;
     let mut original = |path: &str| (path == NAME).then(|| text(ORIGINAL));
-    let mut disk = Disk::new(&variables);
+    let mut disk = SimulatedDisk::new(&variables);
     (1..=commands.len()).for_each(|end| disk.run(&commands[..end], &mut original));
     Some(disk.read(NAME, &mut original)?.text.known()?.to_owned())
 }

@@ -2,7 +2,7 @@
 
 use crate::script::lines::{changed_by, is_setting, key_of};
 use crate::script::paths::{fits, is_vague, may_be_same, may_become};
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{HOLE, Holes as _, Text};
@@ -13,9 +13,9 @@ const MOST_LINES: usize = 500;
 
 /// What is not known about a file.
 #[derive(Debug, Clone, Default)]
-pub struct Uncertainty {
+pub struct FileUncertainty {
     /// The command that leaves the most of it in doubt.
-    pub edit: Option<Gap>,
+    pub edit: Option<InputGap>,
     /// The first program that was not read, and that may have rewritten it without naming it.
     pub unread: Option<Span>,
     /// The lines that may or may not be there. A hole stands for any.
@@ -26,7 +26,7 @@ pub struct Uncertainty {
 
 /// What a command does to a file.
 #[derive(Debug, Clone)]
-pub(super) enum Change {
+pub(super) enum FileChange {
     /// It adds or removes these lines.
     Lines(Vec<String>),
     /// `sed`, with all of its words.
@@ -38,17 +38,17 @@ pub(super) enum Change {
 
 /// A command that may have changed files under another name than their own.
 #[derive(Debug)]
-pub(super) struct Suspect {
-    pub(super) reach: Reach,
+pub(super) struct SuspectCommand {
+    pub(super) reach: AffectedFiles,
     /// The path that it writes to.
     pub(super) written: String,
-    pub(super) change: Change,
-    pub(super) gap: Gap,
+    pub(super) change: FileChange,
+    pub(super) gap: InputGap,
 }
 
 /// Which files that may be.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Reach {
+pub(super) enum AffectedFiles {
     All,
     /// A link, `mv` or `cd` may give a file a second path.
     SameName,
@@ -58,15 +58,15 @@ pub(super) enum Reach {
     FittingPath,
 }
 
-impl Change {
+impl FileChange {
     /// The lines that are not equally often in both texts.
-    pub(super) fn between(old: &str, new: &str) -> Change {
+    pub(super) fn between(old: &str, new: &str) -> FileChange {
         // The next write may continue the last line.
         let open_end =
             |text: &str| text.rsplit('\n').next().filter(|rest| !rest.is_empty()).map(str::to_owned);
         let (mut lines, mut counts) = (Vec::new(), HashMap::<String, i32>::default());
         match (open_end(old), open_end(new)) {
-            (None, Some(_)) => return Change::Any,
+            (None, Some(_)) => return FileChange::Any,
             (Some(last), None) => lines.push(last),
             _ => {}
         }
@@ -74,11 +74,11 @@ impl Change {
             lines_of(text).into_iter().for_each(|line| *counts.entry(line).or_default() += step);
         }
         lines.extend(counts.into_iter().filter(|(_, count)| *count != 0).map(|(line, _)| line));
-        Change::Lines(lines)
+        FileChange::Lines(lines)
     }
 }
 
-impl Uncertainty {
+impl FileUncertainty {
     /// Is the known text certainly what is in the file?
     pub fn is_empty(&self) -> bool {
         !self.is_touched
@@ -91,22 +91,22 @@ impl Uncertainty {
 
     /// Notes a line whose key is not wholly known. It may override the keys of `earlier` lines.
     pub fn add_open_line<'k>(&mut self, key: &Text, earlier: impl Iterator<Item = &'k str>) {
-        let gap = Gap::new(key.span(), GapCause::Placeholder, "this line may expand to other settings");
+        let gap = InputGap::new(key.span(), GapCause::Placeholder, "this line may expand to other settings");
         let overridden = earlier.filter(|other| fits(key.as_str(), other)).map(str::to_owned);
-        self.add(&Change::Lines(overridden.collect()), &gap, "", &mut 0);
+        self.add(&FileChange::Lines(overridden.collect()), &gap, "", &mut 0);
     }
 
     /// Notes a change that may have happened to `text`.
-    pub(super) fn add(&mut self, change: &Change, gap: &Gap, text: &str, work: &mut usize) {
+    pub(super) fn add(&mut self, change: &FileChange, gap: &InputGap, text: &str, work: &mut usize) {
         self.is_touched = true;
         let lines = match change {
-            Change::Unread => return self.unread = self.unread.or(Some(gap.span)),
+            FileChange::Unread => return self.unread = self.unread.or(Some(gap.span)),
             _ if self.is_total() => return,
-            Change::Lines(lines) => Some(lines.clone()),
-            Change::Sed(words) => {
+            FileChange::Lines(lines) => Some(lines.clone()),
+            FileChange::Sed(words) => {
                 changed_by(words, &self.lines.iter().cloned().chain(lines_of(text)).collect(), work)
             }
-            Change::Any => None,
+            FileChange::Any => None,
         };
         match lines.filter(|lines| lines.len() + self.lines.len() <= MOST_LINES) {
             Some(lines) => self.lines.extend(lines),
@@ -116,17 +116,17 @@ impl Uncertainty {
     }
 
     /// `sed` has run, so it has also seen the lines that may be there.
-    pub(super) fn pass_through(&mut self, sed: &Change, work: &mut usize) {
+    pub(super) fn pass_through(&mut self, sed: &FileChange, work: &mut usize) {
         if let Some(gap) = self.edit.clone() {
             self.add(sed, &gap, "", work);
         }
     }
 
-    pub(super) fn touched(self) -> Uncertainty {
-        Uncertainty { is_touched: true, ..self }
+    pub(super) fn touched(self) -> FileUncertainty {
+        FileUncertainty { is_touched: true, ..self }
     }
 
-    pub(super) fn merge(&mut self, other: Uncertainty) {
+    pub(super) fn merge(&mut self, other: FileUncertainty) {
         self.lines.extend(other.lines);
         self.edit = self.edit.take().or(other.edit);
         self.unread = self.unread.or(other.unread);
@@ -138,23 +138,28 @@ impl Uncertainty {
     }
 }
 
-impl Suspect {
+impl SuspectCommand {
     /// Notes what it may have done to the file at `path`.
-    pub(super) fn apply(&self, path: &str, text: &str, doubt: &mut Uncertainty, work: &mut usize) {
+    pub(super) fn apply(&self, path: &str, text: &str, doubt: &mut FileUncertainty, work: &mut usize) {
         let written = self.written.as_str();
         let folder = |path| path::file_name(path::parent(path));
         let is_reached = match self.reach {
-            Reach::All => true,
-            Reach::SameName => path::file_name(written) == path::file_name(path),
-            Reach::FittingName => may_become(written, path),
-            Reach::FittingPath => (written.has_hole() || path.has_hole()) && may_be_same(written, path),
+            AffectedFiles::All => true,
+            AffectedFiles::SameName => path::file_name(written) == path::file_name(path),
+            AffectedFiles::FittingName => may_become(written, path),
+            AffectedFiles::FittingPath => {
+                (written.has_hole() || path.has_hole()) && may_be_same(written, path)
+            }
         };
         let is_likely = || match &self.change {
-            Change::Unread => true,
+            FileChange::Unread => true,
             // A file with an unknown name is far more likely to be a log, unless it gets settings.
-            Change::Lines(lines) if is_vague(written) => lines.iter().any(|line| is_setting(line)),
-            change if is_vague(written) => matches!(change, Change::Sed(_)),
-            _ if self.reach == Reach::SameName && written.starts_with('/') && path.starts_with('/') => {
+            FileChange::Lines(lines) if is_vague(written) => lines.iter().any(|line| is_setting(line)),
+            change if is_vague(written) => matches!(change, FileChange::Sed(_)),
+            _ if self.reach == AffectedFiles::SameName
+                && written.starts_with('/')
+                && path.starts_with('/') =>
+            {
                 folder(written) == folder(path)
             }
             _ => may_be_same(written, path),

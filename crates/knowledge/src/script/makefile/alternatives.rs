@@ -3,21 +3,21 @@
 //! Such a command stays in the script, because `make up RESET=1` still deletes data. But a cluster id or a topic from one branch must not
 //! be compared with what the other branches create.
 
-use super::conditions::{Branch, Taken};
-use super::parts::Part;
-use crate::script::{ClusterId, Command, CreateTopic, Script, kafka_tools};
+use super::conditions::{BranchLikelihood, MakeBranch};
+use super::parts::MakefilePart;
+use crate::script::{Command, CreateTopic, FormatClusterId, Script, kafka_tools};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// Marks the commands that make may skip as conditional, and removes those that format storage or create topics for another branch.
-pub(super) fn apply(script: &mut Script, parts: &[Part<'_>]) {
+pub(super) fn apply(script: &mut Script, parts: &[MakefilePart<'_>]) {
     let branches = Branches(parts.iter().filter(|part| part.branch.number > 0).collect());
     if branches.0.is_empty() {
         return;
     }
     for command in &mut script.commands {
-        command.is_conditional |= branches.of_line(command).taken >= Taken::Unknown;
+        command.is_conditional |= branches.of_line(command).taken >= BranchLikelihood::Unknown;
     }
 
     let mut removed = foreign_formats(&script.commands, &branches);
@@ -27,33 +27,33 @@ pub(super) fn apply(script: &mut Script, parts: &[Part<'_>]) {
 }
 
 /// The parts of a makefile that are in a conditional, in their order.
-struct Branches<'p, 'c>(Vec<&'p Part<'c>>);
+struct Branches<'p, 'c>(Vec<&'p MakefilePart<'c>>);
 
 impl Branches<'_, '_> {
-    fn part_at(&self, place: Span) -> Option<&Part<'_>> {
+    fn part_at(&self, place: Span) -> Option<&MakefilePart<'_>> {
         let at = self.0.partition_point(|part| part.text.span().end <= place.start);
         self.0.get(at).copied().filter(|part| part.text.span().contains(place))
     }
 
     /// The parts that the words of a command come from: its recipe line, and the assignments of its variables.
-    fn origins<'s>(&'s self, command: &'s Command) -> impl Iterator<Item = &'s Part<'s>> {
+    fn origins<'s>(&'s self, command: &'s Command) -> impl Iterator<Item = &'s MakefilePart<'s>> {
         let names = command.assignments.iter().map(|(name, _)| name);
         let texts = command.words.iter().map(|word| &word.text).chain(names);
         texts.flat_map(|text| text.slice().spans()).filter_map(|place| self.part_at(place))
     }
 
     /// The branch with the recipe line of a command.
-    fn of_line(&self, command: &Command) -> Branch {
+    fn of_line(&self, command: &Command) -> MakeBranch {
         least_likely(self.origins(command).filter(|part| part.recipe.is_some()))
     }
 
     /// The branch without which a command would not run with these words.
-    fn of_words(&self, command: &Command) -> Branch {
+    fn of_words(&self, command: &Command) -> MakeBranch {
         least_likely(self.origins(command))
     }
 }
 
-fn least_likely<'p>(parts: impl Iterator<Item = &'p Part<'p>>) -> Branch {
+fn least_likely<'p>(parts: impl Iterator<Item = &'p MakefilePart<'p>>) -> MakeBranch {
     parts.map(|part| part.branch).max_by_key(|branch| branch.taken).unwrap_or_default()
 }
 
@@ -64,7 +64,7 @@ struct Formatting {
     /// Its host and its properties file.
     node: [Option<String>; 2],
     id: Id,
-    branch: Branch,
+    branch: MakeBranch,
     /// The id is from an assignment that a plain `make` skips.
     lacks_id: bool,
 }
@@ -80,8 +80,8 @@ impl Formatting {
     fn of(at: usize, command: &Command, branches: &Branches<'_, '_>) -> Option<Formatting> {
         let format = kafka_tools::format(command)?;
         let (id, place) = match format.cluster_id? {
-            ClusterId::Known(text) => (Id::Written(text.to_string()), text.span()),
-            ClusterId::Random(place) | ClusterId::Unknown(place) => (Id::At(place), place),
+            FormatClusterId::Known(text) => (Id::Written(text.to_string()), text.span()),
+            FormatClusterId::Random(place) | FormatClusterId::Unknown(place) => (Id::At(place), place),
         };
         let of_line = branches.of_line(command);
         let of_id = least_likely(branches.part_at(place).into_iter());
@@ -90,7 +90,8 @@ impl Formatting {
             node: [format.host, format.config].map(|text| text.as_ref().map(Text::to_string)),
             id,
             branch: if of_id.taken > of_line.taken { of_id } else { of_line },
-            lacks_id: of_id.taken == Taken::OnRequest && of_line.taken < Taken::OnRequest,
+            lacks_id: of_id.taken == BranchLikelihood::OnRequest
+                && of_line.taken < BranchLikelihood::OnRequest,
         })
     }
 }
@@ -102,19 +103,19 @@ fn foreign_formats(commands: &[Command], branches: &Branches<'_, '_>) -> HashSet
     let mut foreign: HashSet<usize> = formats.iter().filter(|one| one.lacks_id).map(|one| one.at).collect();
 
     // `ifdef PROD` may have one id for all nodes, and its `else` another one.
-    let by_default = formats.iter().filter(|one| one.branch.taken < Taken::Unknown);
+    let by_default = formats.iter().filter(|one| one.branch.taken < BranchLikelihood::Unknown);
     if have_one_id(formats.iter()) && have_one_id(formats.iter().rev()) && have_one_id(by_default) {
         return foreign;
     }
 
     let contradictory = branches_with_several_ids(&formats);
     let counts = counts(formats.iter().map(|one| &one.node));
-    let has_unconditional = formats.iter().any(|one| one.branch.taken == Taken::Always);
+    let has_unconditional = formats.iter().any(|one| one.branch.taken == BranchLikelihood::Always);
     for format in &formats {
         let has_alternative = counts.get(&format.node).is_some_and(|count| *count > 1);
         let is_foreign = match format.branch.taken {
-            Taken::OnRequest => has_alternative || has_unconditional,
-            Taken::Unknown => has_alternative,
+            BranchLikelihood::OnRequest => has_alternative || has_unconditional,
+            BranchLikelihood::Unknown => has_alternative,
             _ => false,
         };
         if is_foreign && !contradictory.contains(&format.branch.number) {
@@ -161,8 +162,8 @@ fn foreign_topics(commands: &[Command], branches: &Branches<'_, '_>) -> Vec<usiz
     for (at, name, taken, _) in &topics {
         let has_alternative = counts.get(name.as_str()).is_some_and(|count| *count > 1);
         // `ifdef TOPIC` around `--topic $(TOPIC)` only checks the caller's argument.
-        let is_for_other_setup = *taken == Taken::OnRequest && name.known().is_some();
-        if is_for_other_setup || has_alternative && *taken >= Taken::Unknown {
+        let is_for_other_setup = *taken == BranchLikelihood::OnRequest && name.known().is_some();
+        if is_for_other_setup || has_alternative && *taken >= BranchLikelihood::Unknown {
             foreign.push(*at);
         }
     }

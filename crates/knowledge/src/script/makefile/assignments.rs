@@ -6,7 +6,7 @@ use kraftlint_reading::text::{Slice, Text};
 const MODIFIERS: [&str; 3] = ["export ", "override ", "private "];
 
 /// An assignment such as `export A ?= b`.
-pub struct Assignment<'c> {
+pub struct MakeAssignment<'c> {
     /// The name of the variable.
     pub name: Slice<'c>,
     /// The value, which is a hole unless it is plain text.
@@ -16,7 +16,7 @@ pub struct Assignment<'c> {
 }
 
 /// The assignment in a line, or in what follows the targets of a line.
-pub fn assignment(line: Slice<'_>) -> Option<Assignment<'_>> {
+pub fn assignment(line: Slice<'_>) -> Option<MakeAssignment<'_>> {
     let (lead, value) = line.split_once(b'=')?;
     let start = lead.as_str().len() - without_modifiers(lead.as_str()).len();
     let end = lead.as_str().trim_end_matches([':', '?', '+', '!']).trim_end().len();
@@ -29,7 +29,7 @@ pub fn assignment(line: Slice<'_>) -> Option<Assignment<'_>> {
     let is_ordinary = lead.range(0..start).as_str().split_whitespace().all(|word| word == "export");
     let is_whole = is_ordinary && !lead.as_str().ends_with(['+', '!']);
     let value = plain_text(value).filter(|_| is_whole).unwrap_or_else(|| Text::hole(value.span()));
-    Some(Assignment { name, value, is_default: lead.as_str().ends_with('?') })
+    Some(MakeAssignment { name, value, is_default: lead.as_str().ends_with('?') })
 }
 
 /// A value without references, escapes or a comment. make joins continued lines with one space.

@@ -15,7 +15,7 @@ const LONGEST_VALUE: usize = 256;
 
 /// When make reads a line, from the most to the least likely.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Taken {
+pub(super) enum BranchLikelihood {
     #[default]
     Always,
     /// Unless the caller sets a variable.
@@ -28,36 +28,36 @@ pub(super) enum Taken {
     Never,
 }
 
-impl Taken {
-    fn opposite(self) -> Taken {
+impl BranchLikelihood {
+    fn opposite(self) -> BranchLikelihood {
         match self {
-            Taken::Always => Taken::Never,
-            Taken::ByDefault => Taken::OnRequest,
-            Taken::Unknown => Taken::Unknown,
-            Taken::OnRequest => Taken::ByDefault,
-            Taken::Never => Taken::Always,
+            BranchLikelihood::Always => BranchLikelihood::Never,
+            BranchLikelihood::ByDefault => BranchLikelihood::OnRequest,
+            BranchLikelihood::Unknown => BranchLikelihood::Unknown,
+            BranchLikelihood::OnRequest => BranchLikelihood::ByDefault,
+            BranchLikelihood::Never => BranchLikelihood::Always,
         }
     }
 }
 
 /// The lines between two directives of a conditional.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Branch {
+pub(super) struct MakeBranch {
     /// Tells the branch from the others of its makefile. 0 for the lines outside of all conditionals.
     pub(super) number: usize,
-    pub(super) taken: Taken,
+    pub(super) taken: BranchLikelihood,
 }
 
 /// A conditional whose `endif` is not reached yet.
 struct Conditional {
-    current: Branch,
+    current: MakeBranch,
     /// When make gets past the current branch, to the next `else`.
-    rest: Taken,
+    rest: BranchLikelihood,
 }
 
 /// Follows the conditionals of a makefile, line by line.
 #[derive(Default)]
-pub(super) struct Conditions<'c> {
+pub(super) struct MakeConditionals<'c> {
     open: Vec<Conditional>,
     branch_count: usize,
     /// The values that the variables have if the caller sets none. `None` for an unknown value.
@@ -66,9 +66,9 @@ pub(super) struct Conditions<'c> {
     may_have_others: bool,
 }
 
-impl<'c> Conditions<'c> {
+impl<'c> MakeConditionals<'c> {
     /// The innermost branch at the current line.
-    pub(super) fn branch(&self) -> Branch {
+    pub(super) fn branch(&self) -> MakeBranch {
         self.open.last().map(|conditional| conditional.current).unwrap_or_default()
     }
 
@@ -83,7 +83,7 @@ impl<'c> Conditions<'c> {
             "else" => {
                 let Some(earlier) = self.open.pop() else { return true };
                 let (word, rest) = first_word(rest);
-                (earlier.rest, self.test(word, rest).unwrap_or(Taken::Always))
+                (earlier.rest, self.test(word, rest).unwrap_or(BranchLikelihood::Always))
             }
             _ => {
                 let Some(holds) = self.test(word, rest) else { return false };
@@ -91,7 +91,7 @@ impl<'c> Conditions<'c> {
             }
         };
         self.branch_count += 1;
-        let current = Branch { number: self.branch_count, taken: reached.max(holds) };
+        let current = MakeBranch { number: self.branch_count, taken: reached.max(holds) };
         self.open.push(Conditional { current, rest: reached.max(holds.opposite()) });
         true
     }
@@ -99,7 +99,7 @@ impl<'c> Conditions<'c> {
     /// Applies what a line outside of the recipes does to the variables.
     pub(super) fn follow_statement(&mut self, line: Slice<'c>) {
         let (text, taken) = (line.as_str(), self.branch().taken);
-        if taken > Taken::Unknown {
+        if taken > BranchLikelihood::Unknown {
             return;
         }
         // If a plain `make` stops at `$(error …)`, the caller has to set variables.
@@ -113,7 +113,7 @@ impl<'c> Conditions<'c> {
         if assigned.is_default && (self.values.contains_key(name) || self.may_be_set_elsewhere(name)) {
             return;
         }
-        let value = self.assigned_value(text).filter(|_| taken < Taken::Unknown);
+        let value = self.assigned_value(text).filter(|_| taken < BranchLikelihood::Unknown);
         self.values.insert(name, value);
     }
 
@@ -123,16 +123,16 @@ impl<'c> Conditions<'c> {
     }
 
     /// `None` unless `word` starts a condition.
-    fn test(&self, word: &str, arguments: &str) -> Option<Taken> {
+    fn test(&self, word: &str, arguments: &str) -> Option<BranchLikelihood> {
         let holds = match word {
             "ifdef" | "ifndef" => self.value(arguments).map(|value| !value.is_empty()),
             "ifeq" | "ifneq" => self.are_equal(arguments),
             _ => return None,
         };
         let has_variable = word.ends_with("def") || arguments.contains('$');
-        let taken = if has_variable { Taken::ByDefault } else { Taken::Always };
+        let taken = if has_variable { BranchLikelihood::ByDefault } else { BranchLikelihood::Always };
         Some(match holds {
-            None => Taken::Unknown,
+            None => BranchLikelihood::Unknown,
             Some(holds) if holds == word.starts_with("ifn") => taken.opposite(),
             Some(_) => taken,
         })

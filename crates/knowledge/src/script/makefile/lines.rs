@@ -5,14 +5,14 @@ use kraftlint_reading::text::Slice;
 
 /// A line of a makefile outside of the recipes, with the lines that a backslash joins to it.
 #[derive(Clone, Copy)]
-pub struct Line<'c> {
+pub struct MakeLine<'c> {
     /// The line without the white space around it.
     pub text: Slice<'c>,
     /// The line is between `ifeq` and `endif`.
     pub is_conditional: bool,
 }
 
-impl<'c> Line<'c> {
+impl<'c> MakeLine<'c> {
     /// The files behind `include`, `-include` or `sinclude`, as they are written.
     pub fn included(self) -> impl Iterator<Item = &'c str> {
         included(self.text.as_str())
@@ -24,14 +24,14 @@ impl<'c> Line<'c> {
     }
 }
 
-/// See [`Line::included`].
+/// See [`MakeLine::included`].
 pub(super) fn included(line: &str) -> impl Iterator<Item = &str> {
     let mut words = line.split_whitespace();
     let is_include = matches!(words.next(), Some("include" | "-include" | "sinclude"));
     words.filter(move |word| is_include && *word != "\\")
 }
 
-/// See [`Line::for_targets`].
+/// See [`MakeLine::for_targets`].
 pub(super) fn for_targets(line: Slice<'_>) -> Option<(&str, Slice<'_>)> {
     let text = line.as_str();
     let (targets, rest) = text.split_at_checked(position_outside(text, &[':', '=', '#'])?)?;

@@ -12,32 +12,32 @@ mod recipes;
 mod references;
 mod variables;
 
-pub use assignments::{Assignment, assignment};
-pub use lines::Line;
+pub use assignments::{MakeAssignment, assignment};
+pub use lines::MakeLine;
 pub use parts::lines;
 pub use recipes::has_one_shell;
 
-use super::{Script, Shell, parse};
+use super::{Script, ShellOptions, parse};
 use kraftlint_reading::text::Slice;
-use variables::Variables;
+use variables::MakeVariables;
 
 /// The commands of all recipes. `read` returns the text of an included file.
 pub(super) fn script(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> Script {
     let parts = parts::split(makefile);
-    let shells = recipes::shells(&parts, &Variables::read(makefile, read));
-    let mut script = parse::recipes::run(&shells, Shell::default());
+    let shells = recipes::shells(&parts, &MakeVariables::read(makefile, read));
+    let mut script = parse::recipes::run(&shells, ShellOptions::default());
     alternatives::apply(&mut script, &parts);
 
     if !script.messages.is_empty() {
         // The span of an expanded command reaches to the lines that set its variables, across other recipes.
-        let unexpanded = recipes::shells(&parts, &Variables::default());
-        script.messages = parse::recipes::run(&unexpanded, Shell::default()).messages;
+        let unexpanded = recipes::shells(&parts, &MakeVariables::default());
+        script.messages = parse::recipes::run(&unexpanded, ShellOptions::default()).messages;
     }
     script
 }
 
 /// The commands of all recipes if each unknown `$${NAME:-default}` has its default.
-pub(super) fn script_with_defaults(makefile: Slice<'_>, shell: Shell<'_>) -> Script {
-    let shells = recipes::shells(&parts::split(makefile), &Variables::read(makefile, &|_| None));
+pub(super) fn script_with_defaults(makefile: Slice<'_>, shell: ShellOptions<'_>) -> Script {
+    let shells = recipes::shells(&parts::split(makefile), &MakeVariables::read(makefile, &|_| None));
     parse::recipes::run_with_defaults(&shells, shell)
 }

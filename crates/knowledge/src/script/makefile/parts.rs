@@ -1,23 +1,23 @@
 //! Splits a makefile into statements and recipe lines, each with the branch that it is in.
 
 use super::assignments::{assignment, defined_name};
-use super::conditions::{Branch, Conditions, Taken};
-use super::lines::{Line, for_targets, included};
+use super::conditions::{BranchLikelihood, MakeBranch, MakeConditionals};
+use super::lines::{MakeLine, for_targets, included};
 use super::references::position_outside;
 use kraftlint_reading::text::Slice;
 
 /// A line of a makefile, with the lines that a backslash joins to it.
 #[derive(Clone, Copy)]
-pub(super) struct Part<'c> {
+pub(super) struct MakefilePart<'c> {
     pub(super) text: Slice<'c>,
     /// What the line is a command of. `None` for a statement, such as an assignment or the first line of a rule.
-    pub(super) recipe: Option<Recipe<'c>>,
-    pub(super) branch: Branch,
+    pub(super) recipe: Option<MakeRecipe<'c>>,
+    pub(super) branch: MakeBranch,
 }
 
 /// The commands of one rule, or of one `define`.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Recipe<'c> {
+pub(super) struct MakeRecipe<'c> {
     /// Tells the recipe from the others of its makefile.
     pub(super) number: usize,
     /// Empty for a `define`, because any rule may use it.
@@ -28,16 +28,19 @@ pub(super) struct Recipe<'c> {
 
 /// The lines outside of the recipes, without comments and the directives of conditionals. The text of a `define` is left out,
 /// unless an `$(eval)` may make lines of it.
-pub fn lines(makefile: Slice<'_>) -> Vec<Line<'_>> {
+pub fn lines(makefile: Slice<'_>) -> Vec<MakeLine<'_>> {
     // `DC = docker compose` stays known if an indented `DC += --verbose` follows in `ifdef VERBOSE`, so `$(DC) down -v` is seen.
-    let is_skipped =
-        |part: &Part<'_>| part.branch.taken == Taken::OnRequest && part.text.as_str().starts_with('\t');
+    let is_skipped = |part: &MakefilePart<'_>| {
+        part.branch.taken == BranchLikelihood::OnRequest && part.text.as_str().starts_with('\t')
+    };
     let statements = split(makefile).into_iter().filter(|part| part.recipe.is_none() && !is_skipped(part));
-    statements.map(|part| Line { text: part.text.trim(), is_conditional: part.branch.number > 0 }).collect()
+    statements
+        .map(|part| MakeLine { text: part.text.trim(), is_conditional: part.branch.number > 0 })
+        .collect()
 }
 
 /// The parts in their order, without those that make never reads.
-pub(super) fn split(makefile: Slice<'_>) -> Vec<Part<'_>> {
+pub(super) fn split(makefile: Slice<'_>) -> Vec<MakefilePart<'_>> {
     let mut splitter = Splitter { has_eval: makefile.as_str().contains("$(eval"), ..Splitter::default() };
     let mut start = 0;
     let mut end = 0;
@@ -54,10 +57,10 @@ pub(super) fn split(makefile: Slice<'_>) -> Vec<Part<'_>> {
 
 #[derive(Default)]
 struct Splitter<'c> {
-    parts: Vec<Part<'c>>,
-    conditions: Conditions<'c>,
+    parts: Vec<MakefilePart<'c>>,
+    conditions: MakeConditionals<'c>,
     /// The latest rule or `define`.
-    recipe: Recipe<'c>,
+    recipe: MakeRecipe<'c>,
     /// No assignment has ended the latest rule. Elsewhere, a tab may only indent a statement.
     is_in_rule: bool,
     is_in_define: bool,
@@ -88,7 +91,7 @@ impl<'c> Splitter<'c> {
         let text = line.as_str();
         self.conditions.follow_statement(line);
         if let Some(name) = defined_name(text) {
-            self.recipe = Recipe { number: self.recipe.number + 1, targets: "", variable: Some(name) };
+            self.recipe = MakeRecipe { number: self.recipe.number + 1, targets: "", variable: Some(name) };
             (self.is_in_rule, self.is_in_define) = (false, true);
             if self.has_eval {
                 // The conditions in the text are only evaluated later.
@@ -100,7 +103,7 @@ impl<'c> Splitter<'c> {
         let is_export = matches!(text.split_whitespace().next(), Some("export" | "unexport"));
         if is_export || assignment(line).is_some() || included(text).next().is_some() {
             // A line that make skips does not end the rule.
-            self.is_in_rule &= self.conditions.branch().taken >= Taken::Unknown;
+            self.is_in_rule &= self.conditions.branch().taken >= BranchLikelihood::Unknown;
             return self.add_assignment(line);
         }
         // A macro such as `$(call RULE,up)` may have started a rule.
@@ -122,7 +125,7 @@ impl<'c> Splitter<'c> {
         };
         if let Some(first_break) = text.find("\n\t") {
             let variable = Some(assigned.name.as_str());
-            let recipe = Recipe { targets: "", variable, ..self.recipe };
+            let recipe = MakeRecipe { targets: "", variable, ..self.recipe };
             self.push(line.range(first_break + 1..text.len()), Some(recipe));
         }
     }
@@ -131,7 +134,7 @@ impl<'c> Splitter<'c> {
     fn add_rule(&mut self, line: Slice<'c>, targets: &'c str) {
         let text = line.as_str();
         if !self.is_in_define {
-            self.recipe = Recipe { number: self.recipe.number + 1, targets, variable: None };
+            self.recipe = MakeRecipe { number: self.recipe.number + 1, targets, variable: None };
             self.is_in_rule = true;
         }
         match position_outside(text, &[';', '#']).filter(|at| text.as_bytes().get(*at) == Some(&b';')) {
@@ -143,10 +146,10 @@ impl<'c> Splitter<'c> {
         }
     }
 
-    fn push(&mut self, text: Slice<'c>, recipe: Option<Recipe<'c>>) {
+    fn push(&mut self, text: Slice<'c>, recipe: Option<MakeRecipe<'c>>) {
         let branch = self.conditions.branch();
-        if branch.taken != Taken::Never {
-            self.parts.push(Part { text, recipe, branch });
+        if branch.taken != BranchLikelihood::Never {
+            self.parts.push(MakefilePart { text, recipe, branch });
         }
     }
 }

@@ -2,10 +2,10 @@
 //!
 //! From "Recipe Execution" in the manual of GNU make: each line gets a new shell, unless the makefile has the target `.ONESHELL`.
 
-use super::conditions::Taken;
-use super::parts::{Part, split};
+use super::conditions::BranchLikelihood;
+use super::parts::{MakefilePart, split};
 use super::references;
-use super::variables::Variables;
+use super::variables::MakeVariables;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::text::{Slice, Text};
 
@@ -17,14 +17,14 @@ pub fn has_one_shell(makefile: Slice<'_>) -> bool {
     makefile.as_str().contains(".ONESHELL") && split(makefile).iter().any(asks_for_one_shell)
 }
 
-fn asks_for_one_shell(part: &Part<'_>) -> bool {
+fn asks_for_one_shell(part: &MakefilePart<'_>) -> bool {
     part.recipe.is_none()
-        && part.branch.taken <= Taken::Unknown
+        && part.branch.taken <= BranchLikelihood::Unknown
         && part.text.trim().as_str().starts_with(".ONESHELL")
 }
 
 /// The script of each shell. A variable is replaced if it has one plain value in that recipe; others are unknown.
-pub(super) fn shells(parts: &[Part<'_>], variables: &Variables) -> Vec<Text> {
+pub(super) fn shells(parts: &[MakefilePart<'_>], variables: &MakeVariables) -> Vec<Text> {
     let has_one_shell = parts.iter().any(asks_for_one_shell);
     let exported = exported_names(parts);
 
@@ -46,7 +46,7 @@ pub(super) fn shells(parts: &[Part<'_>], variables: &Variables) -> Vec<Text> {
     shells
 }
 
-fn exported_names<'c>(parts: &[Part<'c>]) -> HashSet<&'c str> {
+fn exported_names<'c>(parts: &[MakefilePart<'c>]) -> HashSet<&'c str> {
     let statements = parts.iter().filter(|part| part.recipe.is_none());
     let lists = statements.filter_map(|part| part.text.trim().as_str().strip_prefix("export "));
     lists.flat_map(str::split_whitespace).collect()
@@ -61,7 +61,7 @@ fn without_prefixes(line: Slice<'_>) -> Slice<'_> {
 /// What the references in a recipe line depend on.
 #[derive(Clone, Copy)]
 struct Expansion<'e> {
-    variables: &'e Variables,
+    variables: &'e MakeVariables,
     targets: &'e str,
     /// How many functions are around the text.
     depth: usize,

@@ -2,8 +2,8 @@
 //!
 //! From "Target-specific Variable Values" in the manual of GNU make: such a value also applies to the target's prerequisites.
 
-use super::assignments::{Assignment, assignment, changed_indirectly};
-use super::lines::Line;
+use super::assignments::{MakeAssignment, assignment, changed_indirectly};
+use super::lines::MakeLine;
 use super::parts::{lines, split};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::text::{Slice, Text};
@@ -11,7 +11,7 @@ use kraftlint_reading::words::contains_any;
 
 /// A value is `None` unless it is set exactly once, to a plain text.
 #[derive(Default)]
-pub(super) struct Variables {
+pub(super) struct MakeVariables {
     global: HashMap<String, Option<Text>>,
     /// For each variable that a target sets: its value, by target.
     of_targets: HashMap<String, HashMap<String, Option<Text>>>,
@@ -19,9 +19,9 @@ pub(super) struct Variables {
     heirs: HashMap<String, Option<HashSet<String>>>,
 }
 
-impl Variables {
+impl MakeVariables {
     /// `read` returns the text of an included file.
-    pub(super) fn read(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> Variables {
+    pub(super) fn read(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> MakeVariables {
         let mut all = lines(makefile);
         let mut included = Vec::new();
         for line in &all {
@@ -31,11 +31,11 @@ impl Variables {
         all.extend(included.iter().flat_map(|file| lines(file.slice())));
 
         let runs_make = contains_any(makefile.as_str(), &["MAKE)", "MAKE}", "\tmake ", "@make "]);
-        let mut variables = Variables::default();
+        let mut variables = MakeVariables::default();
         let mut prerequisites: HashMap<&str, Vec<&str>> = HashMap::default();
         for line in all {
             let Some((targets, rest)) = line.for_targets() else {
-                if let Some(Assignment { name, value, .. }) = assignment(line.text) {
+                if let Some(MakeAssignment { name, value, .. }) = assignment(line.text) {
                     set(&mut variables.global, name.as_str(), Some(value));
                 }
                 continue;
@@ -108,7 +108,7 @@ impl Variables {
         }
     }
 
-    fn set_for_targets(&mut self, targets: &str, assigned: &Assignment<'_>, line: Line<'_>) {
+    fn set_for_targets(&mut self, targets: &str, assigned: &MakeAssignment<'_>, line: MakeLine<'_>) {
         let name = assigned.name.as_str();
         let is_certain = !assigned.is_default && !line.is_conditional;
         for target in targets.split_whitespace() {

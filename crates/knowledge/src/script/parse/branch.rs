@@ -1,12 +1,12 @@
 //! Which branch of an `if` or a `case` runs, if commands are repeated and the values in its test are known.
 
 use super::Parser;
-use super::state::Kind;
-use crate::script::Word;
-use crate::script::pattern::Pattern;
+use super::state::ShellScopeKind;
+use crate::script::ShellWord;
+use crate::script::pattern::ShellPattern;
 
 /// An `if` or a `case` whose end is not reached yet.
-pub(super) struct Choice {
+pub(super) struct OpenConditional {
     /// How many scopes are open in its branches.
     depth: usize,
     /// The word of a `case`, if it is known.
@@ -24,7 +24,7 @@ impl Parser<'_, '_, '_> {
     pub(super) fn begins_choice(&mut self) {
         if self.state.repeats() {
             let depth = self.state.scopes.len();
-            self.repeats.choices.push(Choice {
+            self.repeats.choices.push(OpenConditional {
                 depth,
                 subject: None,
                 is_done: Some(false),
@@ -35,10 +35,10 @@ impl Parser<'_, '_, '_> {
     }
 
     /// The one that the innermost scope belongs to.
-    fn choice(&mut self) -> Option<&mut Choice> {
+    fn choice(&mut self) -> Option<&mut OpenConditional> {
         let depth = self.state.scopes.len();
         while self.repeats.choices.pop_if(|choice| choice.depth > depth).is_some() {}
-        let is_branch = matches!(self.state.top(), Some(Kind::Branch | Kind::Case));
+        let is_branch = matches!(self.state.top(), Some(ShellScopeKind::Branch | ShellScopeKind::Case));
         self.repeats.choices.last_mut().filter(|choice| choice.depth == depth && is_branch)
     }
 
@@ -63,7 +63,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// `case WORD in`
-    pub(super) fn begins_case(&mut self, words: &[Word]) {
+    pub(super) fn begins_case(&mut self, words: &[ShellWord]) {
         if let (Some(choice), [subject, _]) = (self.choice(), words) {
             choice.subject = subject.text.known().map(str::to_owned);
         }
@@ -83,7 +83,7 @@ impl Parser<'_, '_, '_> {
             (choice.subject, choice.runs) = (None, None);
         }
         self.ends_branch(false);
-        self.state.open(Kind::Case);
+        self.state.open(ShellScopeKind::Case);
     }
 
     fn begins_branch(&mut self, holds: Option<bool>) {
@@ -118,7 +118,7 @@ fn matches_any(patterns: &str, subject: &str) -> Option<bool> {
     }
     let mut found = false;
     for pattern in patterns.split('|') {
-        found |= Pattern::parse(&pattern.trim().replace(['"', '\''], ""))?.matches(subject);
+        found |= ShellPattern::parse(&pattern.trim().replace(['"', '\''], ""))?.matches(subject);
     }
     Some(found)
 }

@@ -3,7 +3,7 @@
 use kraftlint_reading::hash::HashSet;
 
 #[derive(Default)]
-pub(super) struct Calls {
+pub(super) struct FunctionEffects {
     /// The function that was defined last.
     current: String,
     /// The functions that set variables other than their own.
@@ -16,13 +16,13 @@ pub(super) struct Calls {
     pub(super) count: u32,
 }
 
-impl Calls {
+impl FunctionEffects {
     pub(super) fn define(&mut self, function: &str) {
         (self.current, self.locals) = (function.to_owned(), HashSet::default());
     }
 
     /// Takes over what a first pass has found.
-    pub(super) fn add(&mut self, found: Calls) {
+    pub(super) fn add(&mut self, found: FunctionEffects) {
         self.setters.extend(found.setters);
         self.shared.extend(found.shared);
     }

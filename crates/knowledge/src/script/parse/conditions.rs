@@ -1,13 +1,13 @@
 //! Whether a command succeeds, if commands are repeated and its values are known: `[ -n "$HOST" ]`, `[[ $MODE == kraft* ]]`.
 
 use super::Parser;
-use super::state::Simple;
-use crate::script::Word;
-use crate::script::pattern::Pattern;
+use super::state::SimpleCommand;
+use crate::script::ShellWord;
+use crate::script::pattern::ShellPattern;
 use kraftlint_reading::text::Holes as _;
 
 impl Parser<'_, '_, '_> {
-    pub(super) fn status_of(&self, command: &Simple) -> Option<bool> {
+    pub(super) fn status_of(&self, command: &SimpleCommand) -> Option<bool> {
         if !self.state.repeats() {
             return None;
         }
@@ -30,7 +30,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// The tests in `[[ … ]]`, if only `&&` or only `||` joins them.
-    fn joined_tests(&self, words: &[Word]) -> Option<bool> {
+    fn joined_tests(&self, words: &[ShellWord]) -> Option<bool> {
         let sign = self.operators.first().map_or('&', |(_, sign)| *sign);
         if !matches!(sign, '&' | '|') || self.operators.iter().any(|(_, other)| *other != sign) {
             return None;
@@ -48,7 +48,7 @@ impl Parser<'_, '_, '_> {
         result
     }
 
-    fn holds(&self, words: &[Word], has_patterns: bool) -> Option<bool> {
+    fn holds(&self, words: &[ShellWord], has_patterns: bool) -> Option<bool> {
         let texts = Vec::from_iter(words.iter().map(|word| word.text.as_str()));
         match *texts {
             ["!", _] | ["!", "-n" | "-z" | "-e" | "-f" | "-r", _] | ["!", _, _, _] => {
@@ -66,7 +66,7 @@ impl Parser<'_, '_, '_> {
                 let is_pattern =
                     has_patterns && last.span == last.text.span() && last.span.range().len() == other.len();
                 Some(
-                    Pattern::parse(other).filter(|_| is_pattern && other.len() < 128)?.matches(one)
+                    ShellPattern::parse(other).filter(|_| is_pattern && other.len() < 128)?.matches(one)
                         == (sign != "!="),
                 )
             }

@@ -2,10 +2,12 @@
 
 use super::Parser;
 use super::shells::{NewShell, is_for_sh};
-use super::state::{Kind, State, has_strict_shebang};
+use super::state::{ShellScopeKind, ShellState, has_strict_shebang};
 use crate::script::wrapper::{bare, is_shell, program};
-use crate::script::{Command, Launch, OwnProgram, Unread, Word, called_script, programs, starts_server};
-use kraftlint_reading::budget::Limit;
+use crate::script::{
+    Command, OwnProgram, ScriptLaunch, ShellWord, Unread, called_script, programs, starts_server,
+};
+use kraftlint_reading::budget::BudgetLimit;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{Holes as _, Text};
@@ -13,32 +15,32 @@ use std::mem::take;
 
 /// How deep scripts may call each other.
 const MAX_SCRIPT_DEPTH: u32 = 4;
-const TOO_DEEP: Limit = "it is beyond the limit of 4 levels of scripts";
+const TOO_DEEP: BudgetLimit = "it is beyond the limit of 4 levels of scripts";
 
 /// After this many commands, no further script is followed. Scripts that call each other would multiply.
 const MAX_COMMANDS: usize = 10_000;
-const TOO_MANY_COMMANDS: Limit = "it comes after the limit of 10,000 commands";
+const TOO_MANY_COMMANDS: BudgetLimit = "it comes after the limit of 10,000 commands";
 
 /// The `PATH` that Docker gives a container.
 const USUAL_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 /// A script that a command runs.
-pub(super) struct Called {
+pub(super) struct CalledScript {
     text: Text,
-    launch: Launch,
+    launch: ScriptLaunch,
     /// `$0`
     name: Text,
     arguments: Vec<Text>,
 }
 
-impl State<'_> {
+impl ShellState<'_> {
     /// The path of a file. It stays relative if the working directory is unknown.
     pub(super) fn path_of(&self, name: &str) -> String {
         path::join(self.variable("PWD").map_or("", |folder| folder.text.as_str()), name)
     }
 
     /// `cd`, `pushd` or `popd`
-    pub(super) fn enter_folder(&mut self, words: &[Word], maybe: bool) {
+    pub(super) fn enter_folder(&mut self, words: &[ShellWord], maybe: bool) {
         let folder = match words {
             [_, name] | [_, _, name] if !maybe && !name.text.as_str().starts_with(['-', '+', '~']) => {
                 Some(Text::decoded(self.path_of(name.text.as_str()), name.span))
@@ -65,7 +67,7 @@ impl State<'_> {
             .any(|source| files.may_have_file(&source))
     }
 
-    fn reached_limit(&self) -> Option<Limit> {
+    fn reached_limit(&self) -> Option<BudgetLimit> {
         if self.open_files >= MAX_SCRIPT_DEPTH {
             return Some(TOO_DEEP);
         }
@@ -73,7 +75,7 @@ impl State<'_> {
     }
 
     /// The user's script that a command runs, or why it cannot be followed. `None` for any other program.
-    pub(super) fn find_script(&mut self, command: &Command) -> Option<Result<Called, Unread>> {
+    pub(super) fn find_script(&mut self, command: &Command) -> Option<Result<CalledScript, Unread>> {
         if self.files.is_none() || !self.hosts.is_empty() {
             return None;
         }
@@ -81,10 +83,10 @@ impl State<'_> {
         let written = word.known().filter(|name| !self.written.contains(path::file_name(name)))?;
         let launch = match program(&words.first()?.text) {
             "source" if self.may_be_dash => return None,
-            "." | "source" => Launch::Sourced,
-            name if is_shell(name) => Launch::ByShell,
+            "." | "source" => ScriptLaunch::Sourced,
+            name if is_shell(name) => ScriptLaunch::ByShell,
             _ if programs::is_common(written) => return None,
-            _ => Launch::Direct,
+            _ => ScriptLaunch::Direct,
         };
 
         let places = self.places(written, launch);
@@ -102,11 +104,11 @@ impl State<'_> {
         let name = if written.contains('/') { word.clone() } else { Text::decoded(path, word.span()) };
         let texts = words.iter().map(|word| &word.text);
         let arguments = texts.skip_while(|text| !std::ptr::eq(*text, word)).skip(1).cloned().collect();
-        Some(Ok(Called { text, launch, name, arguments }))
+        Some(Ok(CalledScript { text, launch, name, arguments }))
     }
 
     /// Where the shell looks for a script, in order. The image may have more in its `PATH` than we know.
-    fn places(&self, name: &str, launch: Launch) -> Vec<String> {
+    fn places(&self, name: &str, launch: ScriptLaunch) -> Vec<String> {
         if name.contains('/') {
             return vec![self.path_of(name)];
         }
@@ -115,16 +117,16 @@ impl State<'_> {
             search.split(':').flat_map(|part| if part.has_hole() { USUAL_PATH } else { part }.split(':'));
         let mut places = Vec::from_iter(folders.map(|folder| self.path_of(&path::join(folder, name))));
         match launch {
-            Launch::ByShell => places.insert(0, self.path_of(name)),
-            Launch::Sourced => places.push(self.path_of(name)),
-            Launch::Direct => places.extend(by_name::is_sh(name).then(|| name.to_owned())),
+            ScriptLaunch::ByShell => places.insert(0, self.path_of(name)),
+            ScriptLaunch::Sourced => places.push(self.path_of(name)),
+            ScriptLaunch::Direct => places.extend(by_name::is_sh(name).then(|| name.to_owned())),
         }
         places
     }
 
     /// Adds `command`, and the commands of the script that it runs.
-    pub(super) fn follow(&mut self, mut command: Command, called: Called, maybe: bool, depth: u32) {
-        let Called { text, launch, name, arguments } = called;
+    pub(super) fn follow(&mut self, mut command: Command, called: CalledScript, maybe: bool, depth: u32) {
+        let CalledScript { text, launch, name, arguments } = called;
         let first = self.script.commands.len();
         self.learn(&text);
         self.spend(text.as_str().len());
@@ -132,13 +134,13 @@ impl State<'_> {
         self.open_files += 1;
         let mut shell = NewShell::of(&command);
         shell.variables.push(("BASH_SOURCE".to_owned(), name.clone()));
-        if launch == Launch::Sourced {
+        if launch == ScriptLaunch::Sourced {
             let arguments = if arguments.is_empty() { self.arguments.clone() } else { Some(arguments) };
             self.call(&text, None, arguments, &shell.variables, maybe, depth);
         } else {
             shell.variables.push(("0".to_owned(), name));
             shell.ends_on_failure |= has_strict_shebang(text.as_str());
-            shell.is_sh |= launch == Launch::Direct && is_for_sh(text.as_str());
+            shell.is_sh |= launch == ScriptLaunch::Direct && is_for_sh(text.as_str());
             (shell.arguments, shell.is_file) = (Some(arguments), true);
             self.in_new_shell(text.slice(), shell, depth);
         }
@@ -164,8 +166,8 @@ impl State<'_> {
         if !self.learned.insert(text.span()) {
             return;
         }
-        let mut first_pass = State::first_pass();
-        Parser::new(text.slice(), &mut first_pass, 0).list(Kind::Subshell, None);
+        let mut first_pass = ShellState::first_pass();
+        Parser::new(text.slice(), &mut first_pass, 0).list(ShellScopeKind::Subshell, None);
         self.learn_from(first_pass);
     }
 

@@ -1,13 +1,13 @@
 //! Calls of functions, if commands are repeated: their arguments and own variables, and the commands that end one early.
 
-use super::state::{Function, Kind, Local, Scope, Simple, State};
+use super::state::{LocalVariable, ShellFunction, ShellScope, ShellScopeKind, ShellState, SimpleCommand};
 use super::{MAX_DEPTH, Parser};
-use crate::script::Word;
+use crate::script::ShellWord;
 use kraftlint_reading::text::Text;
 use std::mem::replace;
 use std::rc::Rc;
 
-impl State<'_> {
+impl ShellState<'_> {
     /// Reads the body of a function or a sourced file. `origin`: see [`Parser`]. `is_apart`: it has a shell of its own.
     pub(super) fn call(
         &mut self,
@@ -20,16 +20,16 @@ impl State<'_> {
     ) {
         let outside = (replace(&mut self.arguments, arguments), self.locals.replace(Vec::new()));
         let first_assigned = self.assigned.len();
-        self.open(if is_apart { Kind::Subshell } else { Kind::Group });
+        self.open(if is_apart { ShellScopeKind::Subshell } else { ShellScopeKind::Group });
         for (name, value) in variables {
             self.make_local(name);
             self.set(name, Some((value, false)), true);
         }
-        Parser { origin, ..Parser::new(body.slice(), self, depth + 1) }.list(Kind::Call, None);
+        Parser { origin, ..Parser::new(body.slice(), self, depth + 1) }.list(ShellScopeKind::Call, None);
         self.close();
 
         let mut assigned = self.assigned.split_off(first_assigned.min(self.assigned.len()));
-        for Local { name, hidden, was_touched } in self.locals.take().into_iter().flatten().rev() {
+        for LocalVariable { name, hidden, was_touched } in self.locals.take().into_iter().flatten().rev() {
             assigned.retain(|other| *other != name);
             if !was_touched {
                 self.touched.remove(&name);
@@ -45,11 +45,11 @@ impl State<'_> {
     pub(super) fn make_local(&mut self, name: &str) {
         let Some(locals) = &mut self.locals else { return };
         let (hidden, was_touched) = (self.variables.get(name).cloned(), self.touched.contains(name));
-        locals.push(Local { name: name.to_owned(), hidden, was_touched });
+        locals.push(LocalVariable { name: name.to_owned(), hidden, was_touched });
     }
 
     /// `shift 2` and `set -- a b`
-    pub(super) fn change_arguments(&mut self, words: &[Word]) {
+    pub(super) fn change_arguments(&mut self, words: &[ShellWord]) {
         let texts = Vec::from_iter(words.iter().map(|word| word.text.as_str()));
         let from = |count: usize| Some(self.arguments.as_ref()?.get(count..)?.to_vec());
         let new = match *texts {
@@ -59,7 +59,7 @@ impl State<'_> {
             ["set", first, ..] if texts.contains(&"--") || !first.starts_with(['-', '+']) => None,
             _ => return,
         };
-        let call = self.scopes.iter().rposition(|scope| scope.kind == Kind::Call);
+        let call = self.scopes.iter().rposition(|scope| scope.kind == ShellScopeKind::Call);
         self.arguments = new.filter(|_| self.repeats() && self.is_certain_in(call.unwrap_or(0)));
         self.set("@", None, false);
     }
@@ -69,7 +69,7 @@ impl Parser<'_, '_, '_> {
     /// `{` of a function. If all of its callers are in sight, only the calls count.
     pub(super) fn begins_function(&mut self, name: String) {
         self.state.calls.define(&name);
-        self.state.open(Kind::Function);
+        self.state.open(ShellScopeKind::Function);
         self.state.name_branch(&name);
         self.repeats.open.push((name, self.at, self.state.script.commands.len()));
         if self.state.repeats() && self.state.files.is_some() {
@@ -84,7 +84,7 @@ impl Parser<'_, '_, '_> {
         if self.state.is_dead() || !self.state.spend(self.at - start) {
             return;
         }
-        let function = Function {
+        let function = ShellFunction {
             body: self.source.range(start..self.at - 1).to_text(),
             origin: self.origin.map(|origin| origin + start),
             commands: (first..self.state.script.commands.len()).into(),
@@ -98,7 +98,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Reads the function that the command calls, if it is one.
-    pub(super) fn calls(&mut self, command: &Simple, is_apart: bool) -> bool {
+    pub(super) fn calls(&mut self, command: &SimpleCommand, is_apart: bool) -> bool {
         let Some((name, arguments)) = command.words.split_first() else { return false };
         let Some(function) = self.state.defined.get(name.text.as_str()).cloned() else { return false };
         let work = 100 + function.body.as_str().len();
@@ -129,15 +129,15 @@ impl Parser<'_, '_, '_> {
     /// After `return`, `continue`, `break`, `exit` or `exec`, the rest may not run.
     pub(super) fn leaves(&mut self, command: &str, number: Option<&str>) {
         let scopes = &self.state.scopes;
-        let is_loop = |scope: &Scope| matches!(scope.kind, Kind::Round | Kind::Loop);
+        let is_loop = |scope: &ShellScope| matches!(scope.kind, ShellScopeKind::Round | ShellScopeKind::Loop);
         let left = match (command, number) {
-            ("return", _) => {
-                scopes.iter().rposition(|scope| matches!(scope.kind, Kind::Call | Kind::Function))
-            }
+            ("return", _) => scopes
+                .iter()
+                .rposition(|scope| matches!(scope.kind, ShellScopeKind::Call | ShellScopeKind::Function)),
             ("continue" | "break", Some(_)) => scopes.iter().position(is_loop),
             ("continue" | "break", None) => scopes.iter().rposition(is_loop),
             ("exit", _) if self.state.is_in_subshell() => {
-                scopes.iter().rposition(|scope| scope.kind == Kind::Subshell)
+                scopes.iter().rposition(|scope| scope.kind == ShellScopeKind::Subshell)
             }
             // A failure is not what the script is for.
             ("exit", None | Some("0")) | ("exec", Some(_))

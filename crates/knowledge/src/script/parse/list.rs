@@ -1,13 +1,13 @@
 //! Which commands behind `&&` and `||` certainly run.
 
 use super::Parser;
-use super::state::Kind;
+use super::state::ShellScopeKind;
 use crate::script::programs;
 use crate::script::wrapper::{bare, program};
 
 /// What to expect of the command before `&&`.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(super) enum ExpectedStatus {
     /// It does a job, and the script relies on that: `mkdir`.
     Succeeds,
     #[default]
@@ -18,18 +18,20 @@ pub(super) enum Outcome {
 
 impl Parser<'_, '_, '_> {
     /// That of the command that is being read.
-    pub(super) fn outcome(&self) -> Outcome {
+    pub(super) fn outcome(&self) -> ExpectedStatus {
         let first = bare(&self.words).first().map(|word| program(&word.text));
         // Whoever hides its errors expects some.
         let is_silenced = self.redirections.hides_errors;
         match first {
-            _ if self.is_negated => Outcome::Decides,
-            Some("[" | "[[" | "test" | "grep" | "command" | "which" | "type" | "false") => Outcome::Decides,
-            Some(name) if programs::does_a_job(name) && !is_silenced => Outcome::Succeeds,
-            None if self.assignments.iter().all(|(_, value, _)| value.text.known().is_some()) => {
-                Outcome::Succeeds
+            _ if self.is_negated => ExpectedStatus::Decides,
+            Some("[" | "[[" | "test" | "grep" | "command" | "which" | "type" | "false") => {
+                ExpectedStatus::Decides
             }
-            _ => Outcome::MayFail,
+            Some(name) if programs::does_a_job(name) && !is_silenced => ExpectedStatus::Succeeds,
+            None if self.assignments.iter().all(|(_, value, _)| value.text.known().is_some()) => {
+                ExpectedStatus::Succeeds
+            }
+            _ => ExpectedStatus::MayFail,
         }
     }
 
@@ -40,8 +42,8 @@ impl Parser<'_, '_, '_> {
             self.state.is_followed(at, is_and);
         }
         let outcome = last.map(|(_, outcome)| outcome).unwrap_or_default();
-        let was_tail = self.state.top() == Some(Kind::Tail);
-        let is_first = !was_tail && self.state.top() != Some(Kind::Chain) && self.state.repeats();
+        let was_tail = self.state.top() == Some(ShellScopeKind::Tail);
+        let is_first = !was_tail && self.state.top() != Some(ShellScopeKind::Chain) && self.state.repeats();
         let guard = self.state.scopes.last().filter(|_| was_tail).and_then(|tail| tail.guard);
         // `test && a && b` is one branch.
         let branch = self.state.scopes.last().filter(|_| was_tail && is_and).map(|tail| tail.branch.number);
@@ -57,26 +59,28 @@ impl Parser<'_, '_, '_> {
         let runs = self.state.status.map(|succeeds| succeeds == is_and);
         match runs {
             Some(true) => {}
-            _ if runs.is_some() || was_tail || !is_and || outcome == Outcome::Decides => {
-                self.state.open(Kind::Tail);
+            _ if runs.is_some() || was_tail || !is_and || outcome == ExpectedStatus::Decides => {
+                self.state.open(ShellScopeKind::Tail);
                 self.state.decide(runs);
                 match (last, self.state.scopes.last_mut()) {
                     (Some((at, _)), _) if is_first => self.state.depend_on_grep(at, is_and != is_negated),
                     // `grep … && sed … || echo …`
-                    (_, Some(tail)) if was_and && outcome == Outcome::Succeeds => {
+                    (_, Some(tail)) if was_and && outcome == ExpectedStatus::Succeeds => {
                         tail.guard = guard.map(|wanted| wanted == is_and)
                     }
                     _ => {}
                 }
             }
-            _ if self.state.top() == Some(Kind::Chain) || outcome == Outcome::Succeeds => {}
-            _ => self.state.open(Kind::Chain),
+            _ if self.state.top() == Some(ShellScopeKind::Chain) || outcome == ExpectedStatus::Succeeds => {}
+            _ => self.state.open(ShellScopeKind::Chain),
         }
         match self.state.scopes.last_mut() {
-            Some(tail) if tail.kind == Kind::Tail => {
+            Some(tail) if tail.kind == ShellScopeKind::Tail => {
                 tail.branch.number = branch.unwrap_or(tail.branch.number)
             }
-            Some(chain) if chain.kind == Kind::Chain => chain.is_choice |= is_choice && runs.is_none(),
+            Some(chain) if chain.kind == ShellScopeKind::Chain => {
+                chain.is_choice |= is_choice && runs.is_none()
+            }
             _ => {}
         }
         (self.is_continued, self.is_negated) = (true, false);
@@ -91,10 +95,10 @@ impl Parser<'_, '_, '_> {
     /// Ends the commands that `&&` and `||` have joined.
     pub(super) fn ends_list(&mut self) {
         (self.last, self.is_negated) = (None, false);
-        if self.state.top() == Some(Kind::Tail) {
+        if self.state.top() == Some(ShellScopeKind::Tail) {
             self.state.close();
         }
-        if self.state.top() != Some(Kind::Chain) {
+        if self.state.top() != Some(ShellScopeKind::Chain) {
             return;
         }
         // A failure in the last line ends the script, and one before the start keeps Kafka from starting.

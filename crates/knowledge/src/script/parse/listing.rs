@@ -2,12 +2,12 @@
 //!
 //! As with `${!PREFIX@}`, the list lacks what the system adds. So only loops use it: they pick their variables by a prefix.
 
-use super::state::State;
+use super::state::ShellState;
 use super::{MAX_DEPTH, Parser};
 use crate::script::line_filter::LineFilter;
 use crate::script::sed::PER_PATTERN;
 use crate::script::wrapper::is_name;
-use crate::script::{Command, Input, Output};
+use crate::script::{Command, CommandInput, Output};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::Span;
@@ -18,7 +18,7 @@ use kraftlint_reading::words::starts_with_any;
 const OF_SYSTEM: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];
 
 /// The lines that a `while` reads.
-pub(super) struct Listing {
+pub(super) struct LoopInput {
     pub(super) lines: Vec<Text>,
     /// The loop has a shell of its own.
     pub(super) is_piped: bool,
@@ -70,14 +70,15 @@ impl Parser<'_, '_, '_> {
     }
 
     /// The variables that the loop reads, whose `while` ends here.
-    pub(super) fn listing_for_while(&mut self) -> Option<Listing> {
+    pub(super) fn listing_for_while(&mut self) -> Option<LoopInput> {
         if !self.state.can_list() {
             return None;
         }
-        if matches!(self.redirections.input, Some(Input::Pipe)) {
+        if matches!(self.redirections.input, Some(CommandInput::Pipe)) {
             let commands = &self.state.script.commands;
-            let first = commands.iter().rposition(|command| !matches!(command.input, Some(Input::Pipe)))?;
-            return Some(Listing { lines: self.state.listed(first, Output::Pipe)?, is_piped: true });
+            let first =
+                commands.iter().rposition(|command| !matches!(command.input, Some(CommandInput::Pipe)))?;
+            return Some(LoopInput { lines: self.state.listed(first, Output::Pipe)?, is_piped: true });
         }
 
         let start = self.span(self.at.saturating_sub(1), self.at);
@@ -91,11 +92,11 @@ impl Parser<'_, '_, '_> {
         };
         let length = input.as_str().len() - rest.trim_start_matches('"').len();
         self.repeats.read_ahead.push((self.blocks.len() + 1, length));
-        Some(Listing { lines, is_piped: false })
+        Some(LoopInput { lines, is_piped: false })
     }
 }
 
-impl State<'_> {
+impl ShellState<'_> {
     fn can_list(&self) -> bool {
         self.repeats() && self.has_no_others && self.functions == 0 && !self.is_dead()
     }

@@ -3,7 +3,7 @@
 
 use crate::script::{Command, Output, Script};
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -11,7 +11,7 @@ use kraftlint_reading::text::Text;
 const AROUND_MESSAGES: [&str; 6] = ["date", "exit", "local", "return", "shift", "tput"];
 
 /// A compound command: `{ … }`, `( … )`, a loop or a branch.
-pub(super) struct Block {
+pub(super) struct CompoundCommand {
     pub(super) span: Span,
     /// The function whose body it is.
     pub(super) function: Option<String>,
@@ -19,16 +19,16 @@ pub(super) struct Block {
 
 /// The outermost blocks of one kind, in the order of the text.
 #[derive(Default)]
-pub(super) struct Outermost(Vec<Block>);
+pub(super) struct OutermostBlocks(Vec<CompoundCommand>);
 
-impl Outermost {
+impl OutermostBlocks {
     /// Adds a block that has just ended.
-    pub(super) fn add(&mut self, block: Block) {
+    pub(super) fn add(&mut self, block: CompoundCommand) {
         while self.0.pop_if(|inner| block.span.contains(inner.span)).is_some() {}
         self.0.push(block);
     }
 
-    fn around(&self, command: &Command) -> Option<&Block> {
+    fn around(&self, command: &Command) -> Option<&CompoundCommand> {
         let place = (command.span.file, command.span.start);
         let after = self.0.partition_point(|block| (block.span.file, block.span.start) <= place);
         self.0.get(after.checked_sub(1)?).filter(|block| block.span.contains(command.span))
@@ -37,15 +37,15 @@ impl Outermost {
 
 /// The blocks of a script that decide where output goes.
 #[derive(Default)]
-pub(super) struct Blocks {
+pub(super) struct OutputBlocks {
     /// Those whose output goes to a file or a pipe.
-    pub(super) redirected: Outermost,
-    pub(super) functions: Outermost,
+    pub(super) redirected: OutermostBlocks,
+    pub(super) functions: OutermostBlocks,
 }
 
-impl Blocks {
+impl OutputBlocks {
     /// Adds those of another script.
-    pub(super) fn add(&mut self, other: Blocks) {
+    pub(super) fn add(&mut self, other: OutputBlocks) {
         for (own, new) in [(&mut self.redirected, other.redirected), (&mut self.functions, other.functions)] {
             own.0.extend(new.0);
             own.0.order_by_key(|block| block.span);

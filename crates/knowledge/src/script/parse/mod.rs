@@ -24,16 +24,16 @@ mod state;
 mod word;
 
 use super::wrapper::is_name;
-use super::{Input, LoopTest, Script, ScriptFiles, Shell, Word};
+use super::{CommandInput, LoopTest, Script, ScriptFiles, ShellOptions, ShellWord};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
-use list::Outcome;
-use messages::Block;
-use redirection::{Here, Redirections};
-use repeat::Repeats;
-use state::{Kind, Simple, State, has_strict_shebang, twice};
-use word::{Draft, Quoting, shell};
+use list::ExpectedStatus;
+use messages::CompoundCommand;
+use redirection::{PendingHereDocument, Redirections};
+use repeat::PendingRepeats;
+use state::{ShellScopeKind, ShellState, SimpleCommand, has_strict_shebang, twice};
+use word::{Quoting, WordBuilder, shell};
 
 /// The maximum nesting of scripts in scripts (`$(…)`, `bash -c`, `ssh`). Anything deeper is skipped.
 const MAX_DEPTH: u32 = 12;
@@ -41,19 +41,19 @@ const MAX_DEPTH: u32 = 12;
 /// How many items one assignment may give an array; stops `A=("${A[@]}" "${A[@]}")`.
 const MOST_ITEMS: usize = 4096;
 
-pub(super) fn run(text: Slice<'_>, shell: Shell<'_>) -> Script {
+pub(super) fn run(text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
     twice(shell, None, |state| {
         state.ends_on_failure = has_strict_shebang(text.as_str());
-        Parser::new(text, state, 0).list(Kind::Subshell, None);
+        Parser::new(text, state, 0).list(ShellScopeKind::Subshell, None);
     })
     .script
 }
 
 /// Like [`run`], but an unknown variable counts as not set in `${NAME:-default}`.
-pub(super) fn run_with_defaults(text: Slice<'_>, shell: Shell<'_>) -> Script {
+pub(super) fn run_with_defaults(text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
     twice(shell, None, |state| {
         state.takes_defaults = true;
-        Parser::new(text, state, 0).list(Kind::Subshell, None);
+        Parser::new(text, state, 0).list(ShellScopeKind::Subshell, None);
     })
     .script
 }
@@ -61,9 +61,9 @@ pub(super) fn run_with_defaults(text: Slice<'_>, shell: Shell<'_>) -> Script {
 /// The here-documents with their variables replaced, by the offset in `text` at which they begin.
 pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
     let read = |repeats: bool| {
-        let state = twice(Shell { repeats, ..Shell::default() }, None, |state| {
+        let state = twice(ShellOptions { repeats, ..ShellOptions::default() }, None, |state| {
             state.documents = Some(HashMap::default());
-            Parser::new(text, state, 0).list(Kind::Subshell, None);
+            Parser::new(text, state, 0).list(ShellScopeKind::Subshell, None);
         });
         let is_whole = state.repeats() == repeats;
         if is_whole { state.documents.unwrap_or_default() } else { HashMap::default() }
@@ -73,24 +73,24 @@ pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
     read(false).into_iter().chain(read(true)).filter_map(|(start, text)| Some((start, text?))).collect()
 }
 
-pub(super) fn run_argv(words: &[Text], shell: Shell<'_>) -> Script {
+pub(super) fn run_argv(words: &[Text], shell: ShellOptions<'_>) -> Script {
     run_each(&[words], shell)
 }
 
 /// Commands that are already split into words.
-pub(super) fn run_each(commands: &[&[Text]], shell: Shell<'_>) -> Script {
+pub(super) fn run_each(commands: &[&[Text]], shell: ShellOptions<'_>) -> Script {
     twice(shell, None, |state| commands.iter().for_each(|words| state.command(simple(words), false, 0)))
         .script
 }
 
 /// One such command, with the scripts among the `files` that it calls.
-pub(super) fn walk(words: &[Text], shell: Shell<'_>, files: &mut dyn ScriptFiles) -> Script {
+pub(super) fn walk(words: &[Text], shell: ShellOptions<'_>, files: &mut dyn ScriptFiles) -> Script {
     twice(shell, Some(files), |state| state.command(simple(words), false, 0)).script
 }
 
-fn simple(words: &[Text]) -> Simple {
-    let word = |t: &Text| Word { text: t.clone(), span: t.place(), random_uuid: false };
-    Simple { words: words.iter().map(word).collect(), ..Simple::default() }
+fn simple(words: &[Text]) -> SimpleCommand {
+    let word = |t: &Text| ShellWord { text: t.clone(), span: t.place(), random_uuid: false };
+    SimpleCommand { words: words.iter().map(word).collect(), ..SimpleCommand::default() }
 }
 
 struct Parser<'a, 's, 'f> {
@@ -98,15 +98,15 @@ struct Parser<'a, 's, 'f> {
     /// Where `source` begins in the outermost script, if it is that script or one of its functions.
     origin: Option<usize>,
     at: usize,
-    state: &'s mut State<'f>,
+    state: &'s mut ShellState<'f>,
     depth: u32,
-    words: Vec<Word>,
-    assignments: Vec<(Text, Word, bool)>,
+    words: Vec<ShellWord>,
+    assignments: Vec<(Text, ShellWord, bool)>,
     redirections: Redirections,
     /// Here-documents whose text starts on the next line.
-    here: Vec<Here>,
+    here: Vec<PendingHereDocument>,
     /// The simple command that has just ended: its number, and what to expect of it.
-    last: Option<(usize, Outcome)>,
+    last: Option<(usize, ExpectedStatus)>,
     /// `!` came before.
     is_negated: bool,
     /// The signs of `[[ … ]]` that are not among its words, each with the number of the word behind it.
@@ -121,11 +121,11 @@ struct Parser<'a, 's, 'f> {
     function: Option<String>,
     /// A pattern of `case` follows.
     pattern: bool,
-    repeats: Repeats,
+    repeats: PendingRepeats,
     /// What the command that is being read takes besides its words.
     reads: Vec<Text>,
     /// The beginnings of the compound commands that are open, with the numbers of their first commands.
-    blocks: Vec<(Block, usize)>,
+    blocks: Vec<(CompoundCommand, usize)>,
     /// The compound command that has ended last.
     last_block: Option<Span>,
     /// The test of a loop is being read.
@@ -140,7 +140,7 @@ enum Head {
 }
 
 impl<'a, 's, 'f> Parser<'a, 's, 'f> {
-    fn new(source: Slice<'a>, state: &'s mut State<'f>, depth: u32) -> Self {
+    fn new(source: Slice<'a>, state: &'s mut ShellState<'f>, depth: u32) -> Self {
         Parser {
             source,
             origin: (depth == 0).then_some(0),
@@ -159,7 +159,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
             head: None,
             function: None,
             pattern: false,
-            repeats: Repeats::default(),
+            repeats: PendingRepeats::default(),
             reads: Vec::new(),
             blocks: Vec::new(),
             last_block: None,
@@ -192,7 +192,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
     }
 
     /// Reads commands up to `end`, which only counts if nothing else is open, or to the end of the text.
-    fn list(&mut self, kind: Kind, end: Option<char>) {
+    fn list(&mut self, kind: ShellScopeKind, end: Option<char>) {
         let base = self.state.scopes.len();
         self.state.open(kind);
         if self.depth == 0 && base == 0 {
@@ -256,7 +256,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                     self.at += usize::from(!next_case);
                     self.redirections = Redirections::default();
                     self.ends_list();
-                    if next_case && self.state.top() == Some(Kind::Case) {
+                    if next_case && self.state.top() == Some(ShellScopeKind::Case) {
                         // Variables set in one branch do not apply to the next.
                         self.ends_case(goes_on);
                         self.pattern = true;
@@ -285,7 +285,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                     self.at += 1;
                     // `)` also closes anything that is still open inside.
                     let mut inside = self.state.scopes.iter().skip(base + 1);
-                    if let Some(last) = inside.rposition(|s| s.kind == Kind::Subshell) {
+                    if let Some(last) = inside.rposition(|s| s.kind == ShellScopeKind::Subshell) {
                         self.ends_block();
                         while self.state.scopes.len() > base + 1 + last {
                             self.state.close();
@@ -307,7 +307,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
         let loop_test = self.test_of_loop();
         let reads = std::mem::take(&mut self.reads);
         self.last = Some((self.state.script.commands.len(), self.outcome()));
-        let is_apart = self.is_apart() || matches!(self.redirections.input, Some(Input::Pipe));
+        let is_apart = self.is_apart() || matches!(self.redirections.input, Some(CommandInput::Pipe));
         let words = std::mem::take(&mut self.words);
         let assignments = std::mem::take(&mut self.assignments);
         let Redirections { writes, appends, output, input, .. } = std::mem::take(&mut self.redirections);
@@ -326,7 +326,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 self.state.script.items.extend(reads);
             }
             _ => self.run(
-                Simple { words, assignments, writes, appends, output, input, reads, loop_test },
+                SimpleCommand { words, assignments, writes, appends, output, input, reads, loop_test },
                 is_apart,
             ),
         }
@@ -334,7 +334,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
     }
 
     /// Adds a simple command. `is_apart`: it has a shell of its own.
-    fn run(&mut self, command: Simple, is_apart: bool) {
+    fn run(&mut self, command: SimpleCommand, is_apart: bool) {
         let (first, input) = (self.state.script.commands.len(), command.input.clone());
         if self.state.is_dead() {
             self.repeats.here_string = None;
@@ -380,7 +380,10 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
 
     fn begins_block(&mut self) {
         let span = self.span(self.at.saturating_sub(1), self.at);
-        self.blocks.push((Block { span, function: self.function.clone() }, self.state.script.commands.len()));
+        self.blocks.push((
+            CompoundCommand { span, function: self.function.clone() },
+            self.state.script.commands.len(),
+        ));
         self.is_negated = false;
     }
 
@@ -407,7 +410,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
             let end = word::arithmetic_length(self.rest());
             self.assigns(self.source.range(self.at..self.at + end));
             self.at += end;
-            (self.head, self.last) = (None, Some((usize::MAX, Outcome::Decides)));
+            (self.head, self.last) = (None, Some((usize::MAX, ExpectedStatus::Decides)));
             self.state.status = None;
             return;
         }
@@ -474,7 +477,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
 
         self.at += 1;
         self.end_command();
-        self.state.open(Kind::Subshell);
+        self.state.open(ShellScopeKind::Subshell);
         self.begins_block();
         // `f() ( … )` only runs when it is called.
         if self.function.take().is_some() {
@@ -534,12 +537,12 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
             let span = self.span(draft.start, self.at);
             let written = raw.get(draft.start - start..self.at - start).unwrap_or("");
             // `A=1 B=$A`
-            let is_used = |(name, ..): &(Text, Word, bool)| written.contains(name.as_str());
+            let is_used = |(name, ..): &(Text, ShellWord, bool)| written.contains(name.as_str());
             if written.contains('$') && (self.assignments.len() > 64 || self.assignments.iter().any(is_used))
             {
                 draft.text = Text::hole(span);
             }
-            let word = Word { text: draft.text.placed(span), span, random_uuid: draft.random };
+            let word = ShellWord { text: draft.text.placed(span), span, random_uuid: draft.random };
             self.assignments.push((text, word, append));
             return;
         }
@@ -572,10 +575,10 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
         }
     }
 
-    fn end_word(&mut self, draft: Draft) {
+    fn end_word(&mut self, draft: WordBuilder) {
         if draft.quoted || !draft.text.as_str().is_empty() {
             let span = self.span(draft.start, self.at);
-            self.words.push(Word { text: draft.text.placed(span), span, random_uuid: draft.random });
+            self.words.push(ShellWord { text: draft.text.placed(span), span, random_uuid: draft.random });
         }
     }
 
@@ -596,8 +599,8 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 self.ends_block();
             }
             match token {
-                "}" if self.state.top() == Some(Kind::Function) => self.ends_function(),
-                "}" if self.state.top() == Some(Kind::Group) => {
+                "}" if self.state.top() == Some(ShellScopeKind::Function) => self.ends_function(),
+                "}" if self.state.top() == Some(ShellScopeKind::Group) => {
                     if self.is_apart() {
                         self.state.doubt();
                     }
@@ -605,7 +608,11 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 }
                 "[[" => {
                     let word = self.span(self.at - 2, self.at);
-                    self.words.push(Word { text: Text::decoded("[[", word), span: word, random_uuid: false });
+                    self.words.push(ShellWord {
+                        text: Text::decoded("[[", word),
+                        span: word,
+                        random_uuid: false,
+                    });
                     self.head = Some(Head::Test);
                     self.repeats.has_matched = None;
                 }
@@ -614,7 +621,7 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                     self.begins_block();
                     match self.function.take() {
                         Some(name) => self.begins_function(name),
-                        None => self.state.open(Kind::Group),
+                        None => self.state.open(ShellScopeKind::Group),
                     }
                     if self.redirections.input.is_some() {
                         self.state.doubt();
@@ -631,28 +638,28 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
             self.ends_list();
         }
         let (opens, head) = match name {
-            "if" => (Some(Kind::Branch), None),
+            "if" => (Some(ShellScopeKind::Branch), None),
             "while" | "until" => {
                 self.repeats.in_condition = true;
                 self.loop_test = Some(if name == "while" { LoopTest::Success } else { LoopTest::Failure });
-                (Some(Kind::Loop), None)
+                (Some(ShellScopeKind::Loop), None)
             }
             "for" | "select" => {
-                self.repeats.is_piped = matches!(self.redirections.input, Some(Input::Pipe));
-                (Some(Kind::Loop), Some(Head::For))
+                self.repeats.is_piped = matches!(self.redirections.input, Some(CommandInput::Pipe));
+                (Some(ShellScopeKind::Loop), Some(Head::For))
             }
-            "case" => (Some(Kind::Case), Some(Head::Case)),
+            "case" => (Some(ShellScopeKind::Case), Some(Head::Case)),
             "then" | "do" | "time" => (None, None),
-            "else" | "elif" | "fi" if self.state.top() == Some(Kind::Branch) => {
+            "else" | "elif" | "fi" if self.state.top() == Some(ShellScopeKind::Branch) => {
                 if name == "fi" && self.ends_apart() {
                     self.state.doubt();
                 }
                 self.ends_branch(name == "fi");
-                ((name != "fi").then_some(Kind::Branch), None)
+                ((name != "fi").then_some(ShellScopeKind::Branch), None)
             }
             "else" | "elif" | "fi" => (None, None),
             "done" if self.goes_back() => return true,
-            "esac" if self.state.top() == Some(Kind::Case) => {
+            "esac" if self.state.top() == Some(ShellScopeKind::Case) => {
                 if self.ends_apart() {
                     self.state.doubt();
                 }
@@ -660,7 +667,9 @@ impl<'a, 's, 'f> Parser<'a, 's, 'f> {
                 (None, None)
             }
             "done" | "esac" => {
-                if name == "done" && matches!(self.state.top(), Some(Kind::Loop | Kind::Round)) {
+                if name == "done"
+                    && matches!(self.state.top(), Some(ShellScopeKind::Loop | ShellScopeKind::Round))
+                {
                     self.state.close();
                 }
                 (None, None)

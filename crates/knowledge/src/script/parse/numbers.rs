@@ -1,10 +1,10 @@
 //! Numbers that the shell computes, if commands are repeated: `$((9090 + i))`, `{1..3}` and `$(seq 1 3)`.
 
 use super::Parser;
-use super::state::Simple;
-use super::word::Draft;
+use super::state::SimpleCommand;
+use super::word::WordBuilder;
 use crate::script::wrapper::is_name;
-use crate::script::{Word, arithmetic};
+use crate::script::{ShellWord, arithmetic};
 use kraftlint_reading::text::{Slice, Text};
 use std::ops::Range;
 
@@ -13,7 +13,7 @@ const MOST_ROUNDS: i64 = 64;
 
 impl Parser<'_, '_, '_> {
     /// Inserts the result of the `$((…))` from `start` to here.
-    pub(super) fn arithmetic(&mut self, start: usize, draft: &mut Draft) {
+    pub(super) fn arithmetic(&mut self, start: usize, draft: &mut WordBuilder) {
         let inside = self.source.range(start + "$((".len()..self.at.saturating_sub("))".len()));
         self.assigns(inside);
 
@@ -51,9 +51,13 @@ impl Parser<'_, '_, '_> {
         for name in names.filter(|name| is_name(name)) {
             self.state.set(name, None, false);
             if self.state.repeats() {
-                let value = Word { text: Text::hole(span), span, random_uuid: false };
+                let value = ShellWord { text: Text::hole(span), span, random_uuid: false };
                 let assignments = vec![(Text::decoded(name, span), value, true)];
-                self.state.command(Simple { assignments, ..Simple::default() }, true, self.depth);
+                self.state.command(
+                    SimpleCommand { assignments, ..SimpleCommand::default() },
+                    true,
+                    self.depth,
+                );
             }
         }
     }

@@ -1,12 +1,12 @@
 //! What the commands in `$(…)` print, if commands are repeated: `$(hostname | cut -d- -f2)`, `$(dirname "$0")`.
 
-use super::state::{Kind, State};
-use super::word::Draft;
+use super::state::{ShellScopeKind, ShellState};
+use super::word::WordBuilder;
 use super::{Head, Parser, numbers};
 use crate::script::sed::PER_PATTERN;
-use crate::script::{Command, Input, Output, arithmetic, filter, print, programs};
+use crate::script::{Command, CommandInput, Output, arithmetic, filter, print, programs};
 use kraftlint_reading::source::{Span, path};
-use kraftlint_reading::text::{Slice, Text, Use};
+use kraftlint_reading::text::{Slice, Text, VariableReference};
 
 impl Parser<'_, '_, '_> {
     /// Reads the commands of a substitution, which begin at `at` in `source`. Returns where they end.
@@ -15,14 +15,14 @@ impl Parser<'_, '_, '_> {
         let outside = std::mem::replace(&mut state.substitution, (state.scopes.len(), state.hosts.len()));
         state.substitutions += 1;
         let mut inner = Parser { at, ..Parser::new(source, state, self.depth + 1) };
-        inner.list(Kind::Subshell, end);
+        inner.list(ShellScopeKind::Subshell, end);
         let end = inner.at;
         (state.substitutions, state.substitution) = (state.substitutions - 1, outside);
         end
     }
 
     /// Inserts the output of the substitution from `start` to here, whose first command has this number.
-    pub(super) fn insert_output(&mut self, start: usize, first: usize, draft: &mut Draft) {
+    pub(super) fn insert_output(&mut self, start: usize, first: usize, draft: &mut WordBuilder) {
         let span = self.span(start, self.at);
         let Some(text) = self.state.output_since(first, span).or_else(|| self.listed_items(first, span))
         else {
@@ -39,7 +39,7 @@ impl Parser<'_, '_, '_> {
         }
         let written = self.source.as_str().get(start..self.at - 1).unwrap_or_default();
         let name = written.trim_start_matches(['$', '(', '`']).split('|').next().unwrap_or_default().trim();
-        self.insert(start, &text, false, Use { span, name: name.into() }, draft);
+        self.insert(start, &text, false, VariableReference { span, name: name.into() }, draft);
     }
 
     /// `for name in $(env | cut -d= -f1)`
@@ -56,7 +56,7 @@ impl Parser<'_, '_, '_> {
     }
 }
 
-impl State<'_> {
+impl ShellState<'_> {
     /// Does a command from number `first` on generate a cluster id?
     pub(super) fn has_drawn_id(&self, first: usize) -> bool {
         self.script.commands.iter().skip(first).any(|command| command.has_word("random-uuid"))
@@ -103,9 +103,9 @@ impl State<'_> {
         }
         let words = Vec::from_iter(command.words.iter().map(|word| word.text.clone()));
         let input = match &command.input {
-            Some(Input::Pipe) => self.script.commands.last()?.printed.as_deref()?,
-            Some(Input::Text(text)) => text,
-            Some(Input::File(_)) => return None,
+            Some(CommandInput::Pipe) => self.script.commands.last()?.printed.as_deref()?,
+            Some(CommandInput::Text(text)) => text,
+            Some(CommandInput::File(_)) => return None,
             None => return self.stored(&words, command.span).or_else(|| computed(&words, command.span)),
         };
         let result = filter::apply(&words, input.known()?)?;

@@ -1,11 +1,11 @@
 //! The values of variables and arguments: `$NAME`, `"$@"`, `${NAME:-default}`, `${!name}` and `${!PREFIX@}`.
 
-use super::word::Draft;
+use super::word::WordBuilder;
 use super::{Head, MAX_DEPTH, Parser};
 use crate::script::wrapper::is_name;
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::Span;
-use kraftlint_reading::text::{Slice, Text, Use};
+use kraftlint_reading::text::{Slice, Text, VariableReference};
 
 enum Value {
     Unknown,
@@ -26,7 +26,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Inserts the value of `name`, which is used from `start` to here.
-    pub(super) fn expand(&mut self, start: usize, name: &str, draft: &mut Draft) {
+    pub(super) fn expand(&mut self, start: usize, name: &str, draft: &mut WordBuilder) {
         if let ("@" | "*", Some(all)) = (name, self.state.arguments().map(<[_]>::to_vec)) {
             return self.insert_list(start, &format!("${name}"), name == "*", &all, draft);
         }
@@ -37,7 +37,7 @@ impl Parser<'_, '_, '_> {
             Value::Set { text, is_random } => {
                 let is_argument = name.starts_with(|c: char| c.is_ascii_digit());
                 let name = if is_argument { format!("${name}").into() } else { name.into() };
-                self.insert(start, &text, is_random, Use { span, name }, draft);
+                self.insert(start, &text, is_random, VariableReference { span, name }, draft);
             }
             Value::Unset if !is_name(name) || self.is_really_unset(name) => {}
             _ => draft.text.push_hole(span),
@@ -55,7 +55,14 @@ impl Parser<'_, '_, '_> {
     }
 
     /// `is_joined`: it has `*` in place of `@`, so in quotes it is one word.
-    fn insert_list(&mut self, start: usize, name: &str, is_joined: bool, items: &[Text], draft: &mut Draft) {
+    fn insert_list(
+        &mut self,
+        start: usize,
+        name: &str,
+        is_joined: bool,
+        items: &[Text],
+        draft: &mut WordBuilder,
+    ) {
         let is_one_word = is_joined && self.quoting.is_quoted;
         self.quoting.is_argument &= !is_one_word;
         self.several(start, name, items, draft);
@@ -63,7 +70,12 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Inserts what `${…}` gives for the text `inside`. `None` if that is unknown.
-    pub(super) fn parameter(&mut self, start: usize, inside: Slice<'_>, draft: &mut Draft) -> Option<()> {
+    pub(super) fn parameter(
+        &mut self,
+        start: usize,
+        inside: Slice<'_>,
+        draft: &mut WordBuilder,
+    ) -> Option<()> {
         let (text, place) = (inside.as_str(), self.span(start, self.at));
         if matches!(text, "@" | "*" | "#") || text.starts_with("BASH_REMATCH") || text == "BASH_SOURCE[0]" {
             self.expand(start, &text.replace("SOURCE[0]", "SOURCE"), draft);
@@ -105,7 +117,13 @@ impl Parser<'_, '_, '_> {
     }
 
     /// `operation` is all that follows the name.
-    fn operate(&mut self, start: usize, name: &str, operation: Slice<'_>, draft: &mut Draft) -> Option<()> {
+    fn operate(
+        &mut self,
+        start: usize,
+        name: &str,
+        operation: Slice<'_>,
+        draft: &mut WordBuilder,
+    ) -> Option<()> {
         let (written, span) = (operation.as_str(), self.span(start, self.at));
         let has_colon = written.starts_with(':');
         let operand = operation.range(usize::from(has_colon) + 1..written.len());
@@ -135,7 +153,9 @@ impl Parser<'_, '_, '_> {
                 draft.random |= is_random;
                 match text.as_str().contains([' ', '\t', '\n']) {
                     _ if is_random => return None,
-                    true => self.insert(start, &text, false, Use { span, name: name.into() }, draft),
+                    true => {
+                        self.insert(start, &text, false, VariableReference { span, name: name.into() }, draft)
+                    }
                     false => draft.text.push(text.slice()),
                 }
             }

@@ -2,7 +2,7 @@
 //! groups of `[[ $POD =~ -([0-9]+)$ ]]`.
 
 use super::{MAX_DEPTH, Parser};
-use crate::script::pattern::Pattern;
+use crate::script::pattern::ShellPattern;
 use crate::script::sed::{self, PER_PATTERN};
 use kraftlint_reading::text::{Slice, Text};
 
@@ -90,10 +90,10 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Reads a pattern, and pays for trying it on so many `bytes`.
-    fn pattern(&mut self, written: Slice<'_>, bytes: usize) -> Option<Pattern> {
+    fn pattern(&mut self, written: Slice<'_>, bytes: usize) -> Option<ShellPattern> {
         let pattern = self.unquoted(written)?;
         self.state.spend(bytes * pattern.len());
-        Pattern::parse(&pattern)
+        ShellPattern::parse(&pattern)
     }
 
     /// The operand with its variables replaced, if quotes make no difference to it.

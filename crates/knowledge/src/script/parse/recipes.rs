@@ -1,27 +1,27 @@
 //! Parses the recipes of a makefile: many short scripts, each in a shell of its own, as one list of commands.
 
 use super::Parser;
-use super::state::{Kind, State, twice};
-use crate::script::{Script, Shell};
+use super::state::{ShellScopeKind, ShellState, twice};
+use crate::script::{Script, ShellOptions};
 use kraftlint_reading::text::Text;
 
-pub(in crate::script) fn run(scripts: &[Text], shell: Shell<'_>) -> Script {
+pub(in crate::script) fn run(scripts: &[Text], shell: ShellOptions<'_>) -> Script {
     twice(shell, None, |state| run_each(scripts, state)).script
 }
 
 /// Like [`run`], but an unknown variable is treated as not set in `${NAME:-default}`.
-pub(in crate::script) fn run_with_defaults(scripts: &[Text], shell: Shell<'_>) -> Script {
-    let pass = |state: &mut State<'_>| {
+pub(in crate::script) fn run_with_defaults(scripts: &[Text], shell: ShellOptions<'_>) -> Script {
+    let pass = |state: &mut ShellState<'_>| {
         state.takes_defaults = true;
         run_each(scripts, state);
     };
     twice(shell, None, pass).script
 }
 
-fn run_each(scripts: &[Text], state: &mut State<'_>) {
+fn run_each(scripts: &[Text], state: &mut ShellState<'_>) {
     for script in scripts {
         // The variables end with the subshell, but its options and functions would stay.
-        Parser::new(script.slice(), state, 0).list(Kind::Subshell, None);
+        Parser::new(script.slice(), state, 0).list(ShellScopeKind::Subshell, None);
         (state.ends_on_failure, state.exports_all) = (false, false);
         (state.defined, state.lists, state.separators) = Default::default();
     }

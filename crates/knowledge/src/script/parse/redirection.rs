@@ -1,10 +1,10 @@
 //! Where commands read from and write to: `>`, `<`, pipes and here-documents.
 
 use super::Parser;
-use super::messages::{Block, is_for_people};
-use super::state::{Simple, State};
-use super::word::{Draft, Quoting};
-use crate::script::{Input, Output, Word};
+use super::messages::{CompoundCommand, is_for_people};
+use super::state::{ShellState, SimpleCommand};
+use super::word::{Quoting, WordBuilder};
+use crate::script::{CommandInput, Output, ShellWord};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 use std::ops::Range;
@@ -17,13 +17,13 @@ pub(super) struct Redirections {
     pub(super) output: Output,
     /// `2>` or `&>`
     pub(super) hides_errors: bool,
-    pub(super) input: Option<Input>,
+    pub(super) input: Option<CommandInput>,
     /// They follow a compound command, whose first command has this number.
     pub(super) group: Option<usize>,
 }
 
 /// A here-document.
-pub(super) struct Here {
+pub(super) struct PendingHereDocument {
     /// The line that ends it.
     delimiter: String,
     /// `<<-`: tabs at the start of a line are ignored.
@@ -42,7 +42,7 @@ impl Parser<'_, '_, '_> {
             let start = self.at;
             self.at += 1;
             let mut draft =
-                Draft { text: Text::at(self.span(start, start)), start, random: false, quoted: true };
+                WordBuilder { text: Text::at(self.span(start, start)), start, random: false, quoted: true };
             self.substitution(start, &mut draft);
             self.end_word(draft);
             return;
@@ -70,13 +70,13 @@ impl Parser<'_, '_, '_> {
             "<<<" => {
                 let mut line = draft.text.clone();
                 line.push_decoded("\n", place);
-                self.redirections.input = self.state.repeats().then_some(Input::Text(line));
+                self.redirections.input = self.state.repeats().then_some(CommandInput::Text(line));
                 self.repeats.here_string = Some(draft.text);
             }
             "<<" | "<<-" => {
                 self.redirections.input = None;
                 let delimiter = draft.text.as_str().to_owned();
-                self.here.push(Here {
+                self.here.push(PendingHereDocument {
                     delimiter,
                     strip: sign == "<<-",
                     is_quoted: draft.quoted,
@@ -84,7 +84,7 @@ impl Parser<'_, '_, '_> {
                 });
             }
             "<" if stream.is_none_or(|stream| stream == 0) => {
-                self.redirections.input = Some(Input::File(draft.text.placed(place)))
+                self.redirections.input = Some(CommandInput::File(draft.text.placed(place)))
             }
             _ if sign.contains('>') => {
                 if stream.is_none_or(|stream| stream == 1) && sign != "<>" {
@@ -126,13 +126,13 @@ impl Parser<'_, '_, '_> {
         }
         self.end_command();
         _ = self.eat("|&") || self.eat("|");
-        (self.redirections.input, self.is_continued) = (Some(Input::Pipe), true);
+        (self.redirections.input, self.is_continued) = (Some(CommandInput::Pipe), true);
     }
 
     /// A word for a command that has none. Nobody knows what `{` prints.
     fn stand_in(&mut self, name: &str) {
         let span = self.span(self.at, self.at);
-        self.words.push(Word { text: Text::decoded(name, span), span, random_uuid: false });
+        self.words.push(ShellWord { text: Text::decoded(name, span), span, random_uuid: false });
     }
 
     /// Ends redirections without a command: `{ … } > FILE`, `done > FILE`.
@@ -141,7 +141,7 @@ impl Parser<'_, '_, '_> {
         if let Some(span) = self.last_block.take()
             && !is_for_people(output, &writes)
         {
-            self.state.blocks.redirected.add(Block { span, function: None });
+            self.state.blocks.redirected.add(CompoundCommand { span, function: None });
         }
         if !writes.is_empty() {
             self.state.redirect(group, writes, appends, output, self.span(self.at, self.at));
@@ -149,7 +149,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Gives `input` to the commands from number `first` on, which are one command and those that it starts.
-    pub(super) fn feed(&mut self, first: usize, input: Option<Input>) {
+    pub(super) fn feed(&mut self, first: usize, input: Option<CommandInput>) {
         let readers = first..self.state.script.commands.len();
         for here in self.here.iter_mut().rev().take_while(|here| here.readers.is_none()) {
             here.readers = Some(readers.clone());
@@ -159,7 +159,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    fn give(&mut self, readers: Range<usize>, input: &Input) {
+    fn give(&mut self, readers: Range<usize>, input: &CommandInput) {
         for command in self.state.script.commands.get_mut(readers).unwrap_or_default() {
             command.input.get_or_insert_with(|| input.clone());
         }
@@ -167,7 +167,7 @@ impl Parser<'_, '_, '_> {
 
     /// Reads the here-documents that the last line has announced.
     pub(super) fn here_documents(&mut self) {
-        for Here { delimiter, strip, is_quoted, readers } in std::mem::take(&mut self.here) {
+        for PendingHereDocument { delimiter, strip, is_quoted, readers } in std::mem::take(&mut self.here) {
             let start = self.at;
             while !self.rest().is_empty() {
                 let end = self.at;
@@ -190,7 +190,7 @@ impl Parser<'_, '_, '_> {
                     if let Some(origin) = self.origin {
                         self.state.keep_document(origin + start, &text);
                     }
-                    self.give(readers.unwrap_or_default(), &Input::Text(text));
+                    self.give(readers.unwrap_or_default(), &CommandInput::Text(text));
                 }
                 break;
             }
@@ -204,7 +204,7 @@ impl Parser<'_, '_, '_> {
             None => state.script.items.push(written.to_text()),
             Some(reader) if !is_script => reader.reads.push(written.to_text()),
             Some(shell) if state.learning && !is_for_people(shell.output, &shell.writes) => {
-                state.blocks.redirected.add(Block { span: written.span(), function: None });
+                state.blocks.redirected.add(CompoundCommand { span: written.span(), function: None });
             }
             Some(_) => {}
         }
@@ -212,7 +212,7 @@ impl Parser<'_, '_, '_> {
 
     /// A here-document as its command gets it.
     pub(super) fn document(&mut self, written: Slice<'_>, strip: bool, is_quoted: bool) -> Text {
-        let mut draft = Draft { text: Text::at(written.span()), start: 0, random: false, quoted: true };
+        let mut draft = WordBuilder { text: Text::at(written.span()), start: 0, random: false, quoted: true };
         let mut inside = Parser::new(written, self.state, self.depth + 1);
         let mut starts_line = true;
         while let Some(c) = inside.next() {
@@ -244,7 +244,7 @@ impl Parser<'_, '_, '_> {
     }
 }
 
-impl State<'_> {
+impl ShellState<'_> {
     /// Redirects what the commands from number `first` on print: those of a block, a function or a script.
     pub(super) fn redirect(
         &mut self,
@@ -273,8 +273,8 @@ impl State<'_> {
         // The file is opened before they run. Nobody knows what `{` prints.
         let first = first.filter(|_| output != Output::Pipe);
         let text = Text::decoded(if first.is_some() { ":" } else { "{" }, span);
-        let words = vec![Word { text, span, random_uuid: false }];
-        self.command(Simple { words, writes, appends, output, ..Simple::default() }, false, 0);
+        let words = vec![ShellWord { text, span, random_uuid: false }];
+        self.command(SimpleCommand { words, writes, appends, output, ..SimpleCommand::default() }, false, 0);
         if let Some(inside) = first.and_then(|first| self.script.commands.get_mut(first..)) {
             inside.rotate_right(1.min(inside.len()));
         }

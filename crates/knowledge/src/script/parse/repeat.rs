@@ -1,21 +1,21 @@
 //! Repeats the commands in loops, so that the variables in them have values.
 //!
 //! The parser goes back to the start of a loop for each further item. It only does so if the
-//! [`crate::script::Shell`] asks for it, because most questions need each command once.
+//! [`crate::script::ShellOptions`] asks for it, because most questions need each command once.
 
-use super::branch::Choice;
-use super::listing::Listing;
-use super::state::Kind;
-use super::word::Draft;
+use super::branch::OpenConditional;
+use super::listing::LoopInput;
+use super::state::ShellScopeKind;
+use super::word::WordBuilder;
 use super::{Parser, numbers};
-use crate::script::effect::{Effect, effects};
-use crate::script::{Input, Word};
-use kraftlint_reading::text::{Holes as _, Slice, Text, Use};
+use crate::script::effect::{FileEffect, effects};
+use crate::script::{CommandInput, ShellWord};
+use kraftlint_reading::text::{Holes as _, Slice, Text, VariableReference};
 
 /// What the parser has to repeat.
 #[derive(Default)]
-pub(super) struct Repeats {
-    pub(super) choices: Vec<Choice>,
+pub(super) struct PendingRepeats {
+    pub(super) choices: Vec<OpenConditional>,
     rounds: Vec<Round>,
     reads: Vec<Read>,
     /// The functions whose end is not reached yet: the name, the start of the body, and the number of its first command.
@@ -33,7 +33,7 @@ pub(super) struct Repeats {
     /// The words are in the condition of a `while`.
     pub(super) in_condition: bool,
     /// The variables that this `while` reads.
-    pub(super) listing: Option<Listing>,
+    pub(super) listing: Option<LoopInput>,
     /// For each open loop whose input was read first: how many blocks are open in it, and the length of that input behind `done`.
     pub(super) read_ahead: Vec<(usize, usize)>,
 }
@@ -66,9 +66,9 @@ struct Fields {
 }
 
 impl Fields {
-    fn of(words: &[Word], assignments: &[(Text, Word, bool)]) -> Option<Fields> {
+    fn of(words: &[ShellWord], assignments: &[(Text, ShellWord, bool)]) -> Option<Fields> {
         let (first, rest) = words.split_first()?;
-        let is_option = |word: &&Word| word.text.as_str().starts_with('-');
+        let is_option = |word: &&ShellWord| word.text.as_str().starts_with('-');
         // Other options take a value.
         let is_plain = rest.iter().filter(is_option).all(|option| option.text.as_str() == "-r");
         let names: Vec<String> =
@@ -100,7 +100,7 @@ impl Fields {
 
 impl Parser<'_, '_, '_> {
     /// The commands of a `for` begin here. With unknown items, they are read once.
-    pub(super) fn begins_for(&mut self, words: &[Word]) {
+    pub(super) fn begins_for(&mut self, words: &[ShellWord]) {
         let [name, is_in, items @ ..] = words else { return };
         if !self.state.repeats() || is_in.text.as_str() != "in" {
             return;
@@ -147,7 +147,7 @@ impl Parser<'_, '_, '_> {
 
         self.state.close();
         // Without values, it stands for any number of rounds.
-        self.state.open(if values.is_empty() { Kind::Loop } else { Kind::Round });
+        self.state.open(if values.is_empty() { ShellScopeKind::Loop } else { ShellScopeKind::Round });
         if let Some(scope) = self.state.scopes.last_mut() {
             scope.runs = !values.is_empty() && !round.is_apart || scope.is_dead;
         }
@@ -173,7 +173,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// The commands of a `while read` begin here, whose lines are known.
-    fn begins_listing(&mut self, listing: &Listing) {
+    fn begins_listing(&mut self, listing: &LoopInput) {
         // Without -r, `read` removes backslashes.
         if !self.only_reads() || listing.lines.iter().any(|line| line.as_str().contains('\\')) {
             return;
@@ -199,12 +199,12 @@ impl Parser<'_, '_, '_> {
             Some([read, test]) if !self.repeats.was_and && test.has_word("-n") => read,
             _ => return false,
         };
-        !self.repeats.was_negated && matches!(read.input, None | Some(Input::Pipe))
+        !self.repeats.was_negated && matches!(read.input, None | Some(CommandInput::Pipe))
     }
 
     /// `done`: goes back if there is another round.
     pub(super) fn goes_back(&mut self) -> bool {
-        if self.state.top() == Some(Kind::Round) && self.ends_apart() {
+        if self.state.top() == Some(ShellScopeKind::Round) && self.ends_apart() {
             self.state.doubt();
         }
         let depth = self.state.scopes.len();
@@ -260,8 +260,8 @@ impl Parser<'_, '_, '_> {
     /// `read a b`: from the text behind `<<<`, or in a condition from lines that follow later.
     pub(super) fn reads(
         &mut self,
-        words: &[Word],
-        assignments: &[(Text, Word, bool)],
+        words: &[ShellWord],
+        assignments: &[(Text, ShellWord, bool)],
     ) -> Vec<(String, Text)> {
         let here_string = self.repeats.here_string.take();
         let has_signs = |fields: &Fields| {
@@ -278,7 +278,7 @@ impl Parser<'_, '_, '_> {
             let values = fields.split(&line);
             return fields.names.into_iter().zip(values).collect();
         }
-        if self.repeats.in_condition && self.state.top() == Some(Kind::Loop) {
+        if self.repeats.in_condition && self.state.top() == Some(ShellScopeKind::Loop) {
             let depth = self.state.scopes.len();
             self.repeats.reads.push(Read { depth, start: 0, first_command: 0, fields });
         }
@@ -294,7 +294,7 @@ impl Parser<'_, '_, '_> {
     pub(super) fn may_end_rounds(&mut self, at: usize) {
         let first = self.state.scopes.get(at).map_or(0, |scope| scope.first_command);
         let so_far = self.state.script.commands.get(first..).unwrap_or_default();
-        let has_written = so_far.iter().any(|command| effects(command).iter().any(Effect::is_evident));
+        let has_written = so_far.iter().any(|command| effects(command).iter().any(FileEffect::is_evident));
         self.state.spend(so_far.len());
         for round in self.repeats.rounds.iter_mut().filter(|round| round.depth > at) {
             // The other rounds may write something else.
@@ -305,7 +305,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Evaluates `$(echo "$t" | cut -d: -f1)`, if commands are repeated.
-    pub(super) fn cut_field(&mut self, start: usize, draft: &mut Draft) -> bool {
+    pub(super) fn cut_field(&mut self, start: usize, draft: &mut WordBuilder) -> bool {
         if !self.state.repeats() {
             return false;
         }
@@ -334,8 +334,8 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Inserts texts, each but the first as a word of its own.
-    pub(super) fn several(&mut self, start: usize, name: &str, texts: &[Text], draft: &mut Draft) {
-        let usage = Use { span: self.span(start, self.at), name: name.into() };
+    pub(super) fn several(&mut self, start: usize, name: &str, texts: &[Text], draft: &mut WordBuilder) {
+        let usage = VariableReference { span: self.span(start, self.at), name: name.into() };
         // An empty list is no word at all.
         draft.quoted &= !texts.is_empty();
         for (i, text) in texts.iter().enumerate() {
@@ -346,7 +346,7 @@ impl Parser<'_, '_, '_> {
                     false => draft.text.push_hole(usage.span),
                 }
             } else if i > 0 {
-                let next = Draft { text: Text::at(usage.span), start, random: false, quoted: true };
+                let next = WordBuilder { text: Text::at(usage.span), start, random: false, quoted: true };
                 let done = std::mem::replace(draft, next);
                 self.end_word(done);
             }

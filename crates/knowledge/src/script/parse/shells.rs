@@ -1,6 +1,6 @@
 //! Scripts that another shell runs: the text of `bash -c` or `ssh`, a here-document, or a file.
 
-use super::state::{Kind, State};
+use super::state::{ShellScopeKind, ShellState};
 use super::{MAX_DEPTH, Parser};
 use crate::script::wrapper::{bare, is_name, program, reads_script};
 use crate::script::{Command, Output};
@@ -63,7 +63,7 @@ fn is_errexit(word: &str) -> bool {
     letters.contains('e') && letters.chars().all(|letter| "celouvx".contains(letter))
 }
 
-impl State<'_> {
+impl ShellState<'_> {
     /// Reads the script that is among the words of `command`.
     pub(super) fn script_in_word(&mut self, command: &Command, text: &Text, host: Option<Text>, depth: u32) {
         let mut shell =
@@ -119,7 +119,7 @@ impl State<'_> {
             self.set(name, Some((value, false)), true);
         }
 
-        Parser::new(text, self, depth + 1).list(Kind::Subshell, None);
+        Parser::new(text, self, depth + 1).list(ShellScopeKind::Subshell, None);
         if shell.is_file {
             self.ends_file(first);
         }
@@ -175,7 +175,7 @@ impl State<'_> {
         let scopes = std::mem::take(&mut self.scopes);
         for word in command.words.iter().skip(1) {
             let first = self.script.commands.len();
-            Parser::new(word.text.slice(), self, depth + 1).list(Kind::Subshell, None);
+            Parser::new(word.text.slice(), self, depth + 1).list(ShellScopeKind::Subshell, None);
             self.for_entrypoint.extend(self.script.commands.iter().skip(first).map(|inside| inside.span));
             let inside = self.script.commands.iter_mut().skip(first).flat_map(|c| &mut c.words);
             inside.for_each(|w| w.random_uuid |= word.random_uuid && w.text.slice().has_hole());

@@ -1,19 +1,19 @@
 //! What is known at a place in a script: the variables, and the compound commands around it. Adds each simple
 //! command to the script, and parses the scripts inside it.
 
-use super::messages::Blocks;
+use super::messages::OutputBlocks;
 use kraftlint_reading::hash::{HashMap, HashSet};
 
 use super::MAX_DEPTH;
-use super::calls::Calls;
-use crate::script::effect::{Effect, effects};
-use crate::script::environment::{Environment, may_be_given};
-use crate::script::wrapper::{Inner, inner, is_name};
+use super::calls::FunctionEffects;
+use crate::script::effect::{FileEffect, effects};
+use crate::script::environment::{InheritedVariables, may_be_given};
+use crate::script::wrapper::{WrappedCommand, inner, is_name};
 use crate::script::{
-    Branch, Command, FolderCopy, Input, LoopTest, Output, Script, ScriptFiles, Shell, Word, fits,
-    folder_copies,
+    Command, CommandInput, FolderCopy, LoopTest, Output, Script, ScriptBranch, ScriptFiles, ShellOptions,
+    ShellWord, fits, folder_copies,
 };
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{Holes as _, Text};
 use kraftlint_reading::words::contains_any;
@@ -32,11 +32,11 @@ const WORK: usize = 2_000_000;
 
 /// The state after the second `pass`; the first only finds out which values are uncertain. Without variables, one is enough.
 pub(super) fn twice<'f>(
-    shell: Shell<'_>,
+    shell: ShellOptions<'_>,
     files: Option<&'f mut dyn ScriptFiles>,
-    pass: impl Fn(&mut State<'_>),
-) -> State<'f> {
-    let run = |state: &mut State<'_>| {
+    pass: impl Fn(&mut ShellState<'_>),
+) -> ShellState<'f> {
+    let run = |state: &mut ShellState<'_>| {
         state.has_no_others = shell.has_no_others;
         state.names = shell.variables.iter().map(|(name, _)| name.clone()).collect();
         for (name, value) in shell.variables {
@@ -44,10 +44,11 @@ pub(super) fn twice<'f>(
         }
         pass(state);
     };
-    let mut state = State::first_pass();
+    let mut state = ShellState::first_pass();
     run(&mut state);
     if shell.repeats || files.is_some() || !state.counts.is_empty() {
-        let second = State { files, work: if shell.repeats { WORK } else { 0 }, ..State::default() };
+        let second =
+            ShellState { files, work: if shell.repeats { WORK } else { 0 }, ..ShellState::default() };
         let first = std::mem::replace(&mut state, second);
         state.learn_from(first);
         run(&mut state);
@@ -64,7 +65,7 @@ pub(super) fn has_strict_shebang(text: &str) -> bool {
     text.lines().next().is_some_and(|first| first.starts_with("#!") && first.contains(" -e"))
 }
 
-pub(super) struct Function {
+pub(super) struct ShellFunction {
     pub(super) body: Text,
     /// Where the body begins in the outermost script, if it is in there.
     pub(super) origin: Option<usize>,
@@ -73,14 +74,14 @@ pub(super) struct Function {
 }
 
 /// A variable that belongs to one call.
-pub(super) struct Local {
+pub(super) struct LocalVariable {
     pub(super) name: String,
-    pub(super) hidden: Option<Variable>,
+    pub(super) hidden: Option<ShellVariable>,
     pub(super) was_touched: bool,
 }
 
 #[derive(Clone)]
-pub(super) struct Variable {
+pub(super) struct ShellVariable {
     pub(super) text: Text,
     pub(super) random: bool,
     pub(super) exported: bool,
@@ -90,7 +91,7 @@ pub(super) struct Variable {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum ShellScopeKind {
     /// `if … fi`
     Branch,
     /// `case … esac`
@@ -111,15 +112,15 @@ pub(super) enum Kind {
     Chain,
 }
 
-pub(super) struct Scope {
-    pub(super) kind: Kind,
+pub(super) struct ShellScope {
+    pub(super) kind: ShellScopeKind,
     /// Only counts while it is undecided whether the scope runs.
-    pub(super) branch: Branch,
+    pub(super) branch: ScriptBranch,
     /// It is an `if` whose test is being read. That test runs in any case.
     pub(super) is_in_test: bool,
     /// It is a chain whose rest depends on a variable or a function, as in `$RESET && …`.
     pub(super) is_choice: bool,
-    /// Where the variables that are set inside begin in [`State::assigned`].
+    /// Where the variables that are set inside begin in [`ShellState::assigned`].
     pub(super) first_assigned: usize,
     /// A scope around it may not run.
     is_in_doubt: bool,
@@ -128,7 +129,7 @@ pub(super) struct Scope {
     /// It is a subshell that has changed its working directory.
     has_moved: bool,
     /// `PWD` before that.
-    folder: Option<Variable>,
+    folder: Option<ShellVariable>,
     pub(super) first_command: usize,
     /// There was a `return`, `continue` or `break` for it.
     pub(super) may_be_left: bool,
@@ -142,7 +143,7 @@ pub(super) struct Scope {
 
 /// The state while reading a script and those inside it.
 #[derive(Default)]
-pub(super) struct State<'f> {
+pub(super) struct ShellState<'f> {
     /// Those of the container, if its scripts are followed.
     pub(super) files: Option<&'f mut dyn ScriptFiles>,
     /// The numbers of the subshells that are open.
@@ -152,7 +153,7 @@ pub(super) struct State<'f> {
     /// How many scopes have been opened.
     scope_count: u32,
     /// The branches around the command that has started the current shell.
-    pub(super) outer_branches: Vec<Branch>,
+    pub(super) outer_branches: Vec<ScriptBranch>,
     /// How many of these scripts are being read.
     pub(super) open_files: u32,
     /// Those that have had their first pass.
@@ -169,14 +170,14 @@ pub(super) struct State<'f> {
     pub(super) first_exit: Option<usize>,
     /// The names of the variables with which the first shell began.
     pub(super) names: Vec<Text>,
-    pub(super) defined: Rc<HashMap<String, Rc<Function>>>,
+    pub(super) defined: Rc<HashMap<String, Rc<ShellFunction>>>,
     /// Did the last command succeed? `None` if that is unknown.
     pub(super) status: Option<bool>,
     /// `set -a` applies.
     pub(super) exports_all: bool,
     pub(super) script: Script,
-    pub(super) variables: HashMap<String, Variable>,
-    pub(super) scopes: Vec<Scope>,
+    pub(super) variables: HashMap<String, ShellVariable>,
+    pub(super) scopes: Vec<ShellScope>,
     pub(super) loops: u32,
     pub(super) functions: u32,
     /// The variables that the open scopes have set. They are forgotten at the end of one that may not have run.
@@ -189,7 +190,7 @@ pub(super) struct State<'f> {
     pub(super) substitution: (usize, usize),
     /// The text is inside `$((…))`.
     pub(super) is_computing: bool,
-    pub(super) calls: Calls,
+    pub(super) calls: FunctionEffects,
     /// How many `&` and `|` there were so far.
     pub(super) forks: u32,
     /// Variables that do not keep what they are given: `declare -i`.
@@ -209,7 +210,7 @@ pub(super) struct State<'f> {
     /// Those of the function or script that was called.
     pub(super) arguments: Option<Vec<Text>>,
     /// In a call: the variables that it has declared.
-    pub(super) locals: Option<Vec<Local>>,
+    pub(super) locals: Option<Vec<LocalVariable>>,
     /// The environment has no other variables than those that it began with.
     pub(super) has_no_others: bool,
     /// An unknown variable counts as not set in `${NAME:-default}`.
@@ -218,7 +219,7 @@ pub(super) struct State<'f> {
     pub(super) touched: HashSet<String>,
     /// This is the first pass, which fills the fields below.
     pub(super) learning: bool,
-    pub(super) blocks: Blocks,
+    pub(super) blocks: OutputBlocks,
     /// `< <(env)` with the rest of its line, by the place where its loop begins.
     pub(super) loop_inputs: HashMap<Span, Text>,
     /// How often each variable is set in the whole script.
@@ -229,25 +230,25 @@ pub(super) struct State<'f> {
 
 /// A simple command as written.
 #[derive(Default)]
-pub(super) struct Simple {
-    pub(super) words: Vec<Word>,
+pub(super) struct SimpleCommand {
+    pub(super) words: Vec<ShellWord>,
     /// Name and value, and whether the value is appended.
-    pub(super) assignments: Vec<(Text, Word, bool)>,
+    pub(super) assignments: Vec<(Text, ShellWord, bool)>,
     /// The files that its output goes to.
     pub(super) writes: Vec<Text>,
     pub(super) appends: bool,
     pub(super) output: Output,
-    pub(super) input: Option<Input>,
+    pub(super) input: Option<CommandInput>,
     pub(super) reads: Vec<Text>,
     pub(super) loop_test: Option<LoopTest>,
 }
 
-impl State<'_> {
+impl ShellState<'_> {
     pub(super) fn first_pass() -> Self {
-        State { learning: true, ..State::default() }
+        ShellState { learning: true, ..ShellState::default() }
     }
 
-    pub(super) fn learn_from(&mut self, first_pass: State<'_>) {
+    pub(super) fn learn_from(&mut self, first_pass: ShellState<'_>) {
         for (name, count) in first_pass.counts {
             *self.counts.entry(name).or_default() += count;
         }
@@ -294,16 +295,28 @@ impl State<'_> {
     /// May a command at this point not run?
     pub(super) fn is_conditional(&self) -> bool {
         self.scopes.last().is_some_and(|scope| {
-            let runs =
-                matches!(scope.kind, Kind::Subshell | Kind::Group | Kind::Round | Kind::Call | Kind::Chain);
+            let runs = matches!(
+                scope.kind,
+                ShellScopeKind::Subshell
+                    | ShellScopeKind::Group
+                    | ShellScopeKind::Round
+                    | ShellScopeKind::Call
+                    | ShellScopeKind::Chain
+            );
             scope.is_in_doubt || scope.may_be_left || !runs && !scope.runs
         })
     }
 
     /// See [`crate::script::branches_of`].
-    pub(super) fn branches(&self) -> Vec<Branch> {
-        let is_undecided = |scope: &&Scope| {
-            let is_branch = matches!(scope.kind, Kind::Branch | Kind::Case | Kind::Tail | Kind::Function);
+    pub(super) fn branches(&self) -> Vec<ScriptBranch> {
+        let is_undecided = |scope: &&ShellScope| {
+            let is_branch = matches!(
+                scope.kind,
+                ShellScopeKind::Branch
+                    | ShellScopeKind::Case
+                    | ShellScopeKind::Tail
+                    | ShellScopeKind::Function
+            );
             scope.may_be_left || scope.is_choice || is_branch && !scope.runs && !scope.is_in_test
         };
         let own = self.scopes.iter().take(MOST_SCOPES).filter(is_undecided).map(|scope| &scope.branch);
@@ -368,40 +381,40 @@ impl State<'_> {
         self.scopes.last().is_some_and(|scope| scope.is_repeated)
     }
 
-    pub(super) fn open(&mut self, kind: Kind) {
-        self.loops += u32::from(kind == Kind::Loop);
-        self.functions += u32::from(kind == Kind::Function);
-        self.shells += u32::from(kind == Kind::Subshell);
-        if kind == Kind::Subshell {
+    pub(super) fn open(&mut self, kind: ShellScopeKind) {
+        self.loops += u32::from(kind == ShellScopeKind::Loop);
+        self.functions += u32::from(kind == ShellScopeKind::Function);
+        self.shells += u32::from(kind == ShellScopeKind::Subshell);
+        if kind == ShellScopeKind::Subshell {
             self.subshell_count += 1;
             self.subshells.push(self.subshell_count);
         }
         self.work = self.work.saturating_sub(self.scopes.len());
         self.scope_count += 1;
-        self.scopes.push(Scope {
+        self.scopes.push(ShellScope {
             kind,
-            branch: Branch { number: self.scope_count, name: None },
+            branch: ScriptBranch { number: self.scope_count, name: None },
             is_in_test: false,
             is_choice: false,
             first_assigned: self.assigned.len(),
             is_in_doubt: self.is_conditional(),
-            is_repeated: self.is_repeated() || matches!(kind, Kind::Loop | Kind::Round),
+            is_repeated: self.is_repeated() || matches!(kind, ShellScopeKind::Loop | ShellScopeKind::Round),
             has_moved: false,
             first_command: self.script.commands.len(),
             may_be_left: false,
             folder: None,
             guard: None,
-            runs: matches!(kind, Kind::Group | Kind::Call) || self.is_dead(),
+            runs: matches!(kind, ShellScopeKind::Group | ShellScopeKind::Call) || self.is_dead(),
             is_dead: self.is_dead(),
         });
     }
 
     pub(super) fn close(&mut self) {
         let Some(scope) = self.scopes.pop() else { return };
-        self.loops -= u32::from(scope.kind == Kind::Loop);
-        self.functions -= u32::from(scope.kind == Kind::Function);
-        self.shells -= u32::from(scope.kind == Kind::Subshell);
-        self.subshells.pop_if(|_| scope.kind == Kind::Subshell);
+        self.loops -= u32::from(scope.kind == ShellScopeKind::Loop);
+        self.functions -= u32::from(scope.kind == ShellScopeKind::Function);
+        self.shells -= u32::from(scope.kind == ShellScopeKind::Subshell);
+        self.subshells.pop_if(|_| scope.kind == ShellScopeKind::Subshell);
 
         if scope.has_moved
             && let Some(last) = self.script.commands.last()
@@ -412,7 +425,7 @@ impl State<'_> {
             return;
         }
         self.status = None;
-        if scope.may_be_left || scope.kind != Kind::Chain {
+        if scope.may_be_left || scope.kind != ShellScopeKind::Chain {
             for name in self.assigned.drain(scope.first_assigned.min(self.assigned.len())..) {
                 self.variables.remove(&name);
                 self.touched.extend(self.has_no_others.then_some(name));
@@ -425,7 +438,7 @@ impl State<'_> {
     fn moves(&mut self, span: Span) {
         if self.repeats()
             && (self.is_in_subshell() || self.open_files > 0)
-            && let Some(shell) = self.scopes.iter_mut().rfind(|scope| scope.kind == Kind::Subshell)
+            && let Some(shell) = self.scopes.iter_mut().rfind(|scope| scope.kind == ShellScopeKind::Subshell)
             && !std::mem::replace(&mut shell.has_moved, true)
         {
             shell.folder = self.variables.get("PWD").cloned();
@@ -435,16 +448,16 @@ impl State<'_> {
 
     fn mark(&mut self, name: &str, span: Span) {
         let span = Span { end: span.start, ..span };
-        let words = vec![Word { text: Text::decoded(name, span), span, random_uuid: false }];
-        self.command(Simple { words, ..Simple::default() }, false, MAX_DEPTH);
+        let words = vec![ShellWord { text: Text::decoded(name, span), span, random_uuid: false }];
+        self.command(SimpleCommand { words, ..SimpleCommand::default() }, false, MAX_DEPTH);
     }
 
-    pub(super) fn top(&self) -> Option<Kind> {
+    pub(super) fn top(&self) -> Option<ShellScopeKind> {
         self.scopes.last().map(|s| s.kind)
     }
 
     /// The variable, if its value at this point is certain.
-    pub(super) fn variable(&self, name: &str) -> Option<&Variable> {
+    pub(super) fn variable(&self, name: &str) -> Option<&ShellVariable> {
         let variable = self.variables.get(name)?;
         let is_looped = || self.looped.contains(name) || self.repeats() && self.calls.shares(name);
         let next_round = self.loops > variable.loops && is_looped();
@@ -507,7 +520,7 @@ impl State<'_> {
             && text.as_str().len() <= MAX_VALUE
         {
             let exported = exported || self.exports_all || old.is_some_and(|old| old.exported);
-            let variable = Variable {
+            let variable = ShellVariable {
                 text: text.clone(),
                 random,
                 exported,
@@ -520,7 +533,7 @@ impl State<'_> {
     }
 
     /// Adds a simple command. `maybe` says that it only runs on a condition.
-    pub(super) fn command(&mut self, simple: Simple, maybe: bool, depth: u32) {
+    pub(super) fn command(&mut self, simple: SimpleCommand, maybe: bool, depth: u32) {
         let Some(mut command) = self.run_builtin(simple, maybe).filter(|_| !self.is_dead()) else { return };
         let at = self.script.commands.len();
         // Most containers have one command, which is kept for the whole run.
@@ -536,19 +549,19 @@ impl State<'_> {
         self.read_unseen(&command);
 
         let inner = inner(&command.words);
-        command.delegates = !matches!(inner, Inner::Nothing);
+        command.delegates = !matches!(inner, WrappedCommand::Nothing);
         command.passed_on = inner.among(&command.words);
         match inner {
-            Inner::Nothing => command.printed = self.printed(&command).map(Box::new),
-            Inner::Script { text, host } => self.script_in_word(&command, &text, host, depth),
-            Inner::Words { words, host } => {
+            WrappedCommand::Nothing => command.printed = self.printed(&command).map(Box::new),
+            WrappedCommand::Script { text, host } => self.script_in_word(&command, &text, host, depth),
+            WrappedCommand::Words { words, host } => {
                 let count = self.hosts.len();
                 // `sudo echo … > FILE`
                 let writes = if host.is_none() { std::mem::take(&mut command.writes) } else { Vec::new() };
                 let Command { appends, output, loop_test, .. } = command;
                 self.hosts.extend(host);
                 self.command(
-                    Simple { words, writes, appends, output, loop_test, ..Simple::default() },
+                    SimpleCommand { words, writes, appends, output, loop_test, ..SimpleCommand::default() },
                     maybe,
                     depth + 1,
                 );
@@ -568,7 +581,7 @@ impl State<'_> {
         self.folder_copies.extend(copies);
         let all = effects(command);
         self.written.extend(
-            all.iter().filter_map(Effect::file).map(|file| path::file_name(file.as_str()).to_owned()),
+            all.iter().filter_map(FileEffect::file).map(|file| path::file_name(file.as_str()).to_owned()),
         );
         if command.program() == "envsubst" && self.spend(0) {
             let value = |name: &str| Some(self.variable(name).filter(|found| found.exported)?.text.clone());
@@ -576,7 +589,7 @@ impl State<'_> {
                 self.variables.keys().chain(&self.touched).map(|name| (name.clone(), value(name))).collect();
             let is_whole =
                 self.has_no_others && self.files.as_ref().is_some_and(|files| files.shows_all_variables());
-            command.environment = Some(Box::new(Environment { values, is_whole }));
+            command.environment = Some(Box::new(InheritedVariables { values, is_whole }));
         }
     }
 
@@ -604,8 +617,9 @@ impl State<'_> {
     }
 
     /// Applies what a command does to its own shell.
-    fn run_builtin(&mut self, simple: Simple, maybe: bool) -> Option<Command> {
-        let Simple { words, assignments: set, writes, appends, output, input, reads, loop_test } = simple;
+    fn run_builtin(&mut self, simple: SimpleCommand, maybe: bool) -> Option<Command> {
+        let SimpleCommand { words, assignments: set, writes, appends, output, input, reads, loop_test } =
+            simple;
         let first = words.first().map_or("", |w| w.text.as_str());
         let mut is_export = matches!(first, "export" | "declare" | "typeset" | "local" | "readonly");
         let mut assignments = Vec::new();
@@ -724,7 +738,7 @@ impl State<'_> {
     }
 
     /// `set -e`, `set -euo pipefail`, `set -o errexit`, `set -a`, and the same with `+`.
-    fn read_set(&mut self, words: &[Word]) {
+    fn read_set(&mut self, words: &[ShellWord]) {
         let mut words = words.iter().skip(1).map(|word| word.text.as_str());
         while let Some(option) = words.next()
             && option.starts_with(['-', '+'])
@@ -747,7 +761,7 @@ impl State<'_> {
     }
 
     /// `export "$name=$value"`, `export $(cat .env)` or `read "$name"` may set any variable whose name fits.
-    fn forget_computed_names(&mut self, words: &[Word]) {
+    fn forget_computed_names(&mut self, words: &[ShellWord]) {
         // A function is read again when it is called, and then its arguments are known.
         let is_definition = self.repeats() && self.functions > 0;
         let Some((first, rest)) = words.split_first().filter(|_| self.files.is_some() && !is_definition)
@@ -768,9 +782,9 @@ impl State<'_> {
     }
 
     /// `export`, `local` and the like.
-    fn declare(&mut self, words: &[Word], maybe: bool, assignments: &mut Vec<(Text, Text)>) {
+    fn declare(&mut self, words: &[ShellWord], maybe: bool, assignments: &mut Vec<(Text, Text)>) {
         let Some((first, rest)) = words.split_first() else { return };
-        let (options, rest): (Vec<&Word>, Vec<&Word>) =
+        let (options, rest): (Vec<&ShellWord>, Vec<&ShellWord>) =
             rest.iter().partition(|word| word.text.as_str().starts_with(['-', '+']));
         let options: String = options.iter().map(|word| word.text.as_str()).collect();
         let exports = first.text.as_str() == "export" || options.contains('x');
@@ -803,7 +817,13 @@ impl State<'_> {
     }
 
     /// Handles an argument of such a command.
-    fn declared(&mut self, word: &Word, exports: bool, maybe: bool, assignments: &mut Vec<(Text, Text)>) {
+    fn declared(
+        &mut self,
+        word: &ShellWord,
+        exports: bool,
+        maybe: bool,
+        assignments: &mut Vec<(Text, Text)>,
+    ) {
         if let Some((written, value)) = word.text.slice().split_once(b'=') {
             let name = written.range(0..written.as_str().trim_end_matches('+').len());
             let whole =

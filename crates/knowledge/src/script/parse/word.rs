@@ -2,13 +2,13 @@
 
 use super::{Head, MAX_DEPTH, Parser};
 use crate::script::wrapper::is_name;
-use kraftlint_reading::text::{Base, Encoding, Text, Use};
+use kraftlint_reading::text::{FileGrammar, Text, ValueEncoding, VariableReference};
 
 /// How much text variables may add in total; stops `A=$A$A`.
 const MAX_EXPANSION: usize = 1 << 20;
 
 /// A word under construction.
-pub(super) struct Draft {
+pub(super) struct WordBuilder {
     pub(super) text: Text,
     pub(super) start: usize,
     pub(super) random: bool,
@@ -33,7 +33,7 @@ impl Quoting {
 
 impl Parser<'_, '_, '_> {
     /// What `echo` prints for `a{1,2}` and `*` is unknown. For other commands, the pattern says more than a hole.
-    pub(super) fn without_patterns(&self, mut draft: Draft, written: &str) -> Draft {
+    pub(super) fn without_patterns(&self, mut draft: WordBuilder, written: &str) -> WordBuilder {
         if !self.words.first().is_some_and(|word| matches!(word.text.as_str(), "echo" | "printf")) {
             return draft;
         }
@@ -53,7 +53,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Is the `~` here the home folder, as in `DATA=~/data`?
-    fn is_home(&self, draft: &Draft) -> bool {
+    fn is_home(&self, draft: &WordBuilder) -> bool {
         let before = self.source.as_str().get(..self.at).unwrap_or("");
         let name = draft.text.as_str().strip_suffix('=');
         before.ends_with('=') && (self.at == draft.start || name.is_some_and(is_name))
@@ -72,8 +72,8 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Reads the word that starts here. With `split`, spaces in the value of an unquoted variable end words.
-    pub(super) fn draft(&mut self, split: bool) -> Draft {
-        let mut draft = Draft {
+    pub(super) fn draft(&mut self, split: bool) -> WordBuilder {
+        let mut draft = WordBuilder {
             text: Text::at(self.span(self.at, self.at)),
             start: self.at,
             random: false,
@@ -120,13 +120,13 @@ impl Parser<'_, '_, '_> {
         draft
     }
 
-    pub(super) fn push(&self, from: usize, to: usize, draft: &mut Draft) {
+    pub(super) fn push(&self, from: usize, to: usize, draft: &mut WordBuilder) {
         if from < to {
             draft.text.push_slice(self.source.range(from..to), shell);
         }
     }
 
-    pub(super) fn backslash(&mut self, draft: &mut Draft) {
+    pub(super) fn backslash(&mut self, draft: &mut WordBuilder) {
         if self.eat("\\\n") || self.eat("\\\r\n") {
             return;
         }
@@ -139,7 +139,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    fn double_quoted(&mut self, draft: &mut Draft, is_argument: bool) {
+    fn double_quoted(&mut self, draft: &mut WordBuilder, is_argument: bool) {
         draft.quoted = true;
         self.at += 1;
         while let Some(c) = self.next() {
@@ -163,7 +163,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    pub(super) fn backquote(&mut self, draft: &mut Draft, quoting: Quoting) {
+    pub(super) fn backquote(&mut self, draft: &mut WordBuilder, quoting: Quoting) {
         self.quote(quoting);
         let start = self.at;
         let inside = self.rest().get(1..).unwrap_or("");
@@ -195,7 +195,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Reads `(…)` here, whose `$` or other sign is at `start`.
-    pub(super) fn substitution(&mut self, start: usize, draft: &mut Draft) {
+    pub(super) fn substitution(&mut self, start: usize, draft: &mut WordBuilder) {
         let first = self.state.script.commands.len();
         if self.depth >= MAX_DEPTH {
             self.at = self.source.as_str().len();
@@ -218,7 +218,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Reads `$…` here.
-    pub(super) fn dollar(&mut self, draft: &mut Draft, quoting: Quoting) {
+    pub(super) fn dollar(&mut self, draft: &mut WordBuilder, quoting: Quoting) {
         self.quote(quoting);
         let start = self.at;
         let rest = self.rest().get(1..).unwrap_or("");
@@ -277,7 +277,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// `${…}`.
-    fn braced(&mut self, start: usize, draft: &mut Draft) {
+    fn braced(&mut self, start: usize, draft: &mut WordBuilder) {
         let inside = self.rest().get(2..).unwrap_or("");
         let mut open = 1u32;
         let mut length = inside.len();
@@ -303,7 +303,14 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Inserts a value, which may be several words.
-    pub(super) fn insert(&mut self, start: usize, text: &Text, random: bool, usage: Use, draft: &mut Draft) {
+    pub(super) fn insert(
+        &mut self,
+        start: usize,
+        text: &Text,
+        random: bool,
+        usage: VariableReference,
+        draft: &mut WordBuilder,
+    ) {
         let splits = self.quoting.splits();
         if self.state.expanded >= MAX_EXPANSION
             || splits && text.as_str().contains(self.state.separators.as_slice())
@@ -321,7 +328,7 @@ impl Parser<'_, '_, '_> {
         let mut at = 0;
         for (i, part) in all.split([' ', '\t', '\n']).enumerate() {
             let ended = if i > 0 {
-                Some(Draft { text: Text::at(usage.span), start, random, quoted: false })
+                Some(WordBuilder { text: Text::at(usage.span), start, random, quoted: false })
             } else {
                 None
             };
@@ -335,8 +342,8 @@ impl Parser<'_, '_, '_> {
     }
 }
 
-pub(super) fn shell(encoding: Encoding) -> Encoding {
-    Encoding { base: Base::Shell, ..encoding }
+pub(super) fn shell(encoding: ValueEncoding) -> ValueEncoding {
+    ValueEncoding { base: FileGrammar::Shell, ..encoding }
 }
 
 /// The length of the `((…))` with which `text` begins.

@@ -14,7 +14,7 @@ use std::ops::Range;
 
 /// The place at which a shell stops reading a script.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SyntaxError {
+pub struct ShellSyntaxError {
     /// The unexpected token, or the one that opens what is never closed.
     pub token: Range<usize>,
     /// What is wrong with the token.
@@ -23,7 +23,7 @@ pub struct SyntaxError {
     pub valid_length: usize,
 }
 
-/// What is wrong with the token of a [`SyntaxError`].
+/// What is wrong with the token of a [`ShellSyntaxError`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SyntaxErrorKind {
     /// The token is not allowed at its position.
@@ -35,7 +35,7 @@ pub enum SyntaxErrorKind {
 }
 
 /// Returns the first syntax error in `script`. `None` does not prove that the script is valid.
-pub fn syntax_error(script: &str) -> Option<SyntaxError> {
+pub fn syntax_error(script: &str) -> Option<ShellSyntaxError> {
     // A carriage return is a part of a word, and KL016 reports it.
     if script.contains('\r') {
         return None;
@@ -49,7 +49,9 @@ pub fn syntax_error(script: &str) -> Option<SyntaxError> {
         valid_length: 0,
     };
     match parser.script() {
-        Err(Stop::Error(token, kind)) => Some(SyntaxError { token, kind, valid_length: parser.valid_length }),
+        Err(Stop::Error(token, kind)) => {
+            Some(ShellSyntaxError { token, kind, valid_length: parser.valid_length })
+        }
         Err(Stop::Unsupported) | Ok(()) => None,
     }
 }
@@ -70,7 +72,7 @@ struct Parser<'t> {
     /// The here-documents that start on the next line.
     here_documents: Vec<HereDocument>,
     depth: u32,
-    /// See [`SyntaxError::valid_length`].
+    /// See [`ShellSyntaxError::valid_length`].
     valid_length: usize,
 }
 

@@ -1,12 +1,12 @@
 //! Makes the clients that the steps find, and adds them to those that are known.
 
 use crate::shared::prelude::*;
-use crate::shared::programs::program::Inside;
+use crate::shared::programs::program::EmbeddedClientSettings;
 use crate::shared::properties::standalone;
 
 /// The client that a file with the brokers' addresses stands for. Its library is unknown.
 pub(super) fn of_file(reader: &Reader<'_>, file: FileId, bootstrap: Vec<(Text, Text)>) -> Client {
-    let (name, inside) = (reader.sources.name(file), Inside { bootstrap, parts: Vec::new() });
+    let (name, inside) = (reader.sources.name(file), EmbeddedClientSettings { bootstrap, parts: Vec::new() });
     let client = standalone::program(file, reader.names.below_root(name), path::parent(name), inside);
     Client { versions: VersionSet::NONE, ..client }
 }

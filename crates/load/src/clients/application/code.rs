@@ -6,7 +6,7 @@
 
 use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::clients;
-use super::other_projects::Projects;
+use super::other_projects::BuildFiles;
 use super::proxies::passes_on;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
@@ -14,8 +14,8 @@ use crate::shared::search::addresses::addresses;
 use crate::shared::search::source_code::{is_about_kafka, speaks_of_kafka};
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::neighbour::SPRING;
-use kraftlint_model::{Form, Unread};
-use kraftlint_reading::compose::Build;
+use kraftlint_model::{UnreadDeployment, UnreadKind};
+use kraftlint_reading::compose::ServiceBuild;
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
 const SMALL_PROGRAM: usize = 64;
@@ -67,7 +67,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         inside.order();
         inside.dedup();
         if process.build.is_some() {
-            projects.get_or_insert_with(|| Projects::list(reader)).keep_own(reader, process, &mut inside);
+            projects.get_or_insert_with(|| BuildFiles::list(reader)).keep_own(reader, process, &mut inside);
         }
         let script = built.as_ref().map_or_else(|| process.actions(), |built| process.start_actions(built));
         let bootstrap = in_code(reader, &inside, script, shares_code(deployment, process), |file, text| {
@@ -92,7 +92,7 @@ fn addresses_in(model: &Model, name: &str, code: &Text) -> impl Iterator<Item = 
 /// Does one Dockerfile build several programs, with another argument for each? It is unknown which code belongs to which.
 fn is_chosen_by_argument(deployment: &Deployment, process: &Process) -> bool {
     let Some(own) = process.build.as_ref().filter(|build| !build.args.is_empty()) else { return false };
-    let values = |build: &Build| -> Vec<String> {
+    let values = |build: &ServiceBuild| -> Vec<String> {
         build.args.iter().filter_map(|(_, value)| Some(value.as_ref()?.as_str().to_owned())).collect()
     };
     let mut others = deployment.processes.iter().filter_map(|other| other.build.as_ref());
@@ -178,7 +178,10 @@ pub(super) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Text> {
     }
     let span =
         ["bootstrap.servers", "bootstrap_servers", ":9092"].iter().find_map(|sign| place_of(&code, sign));
-    reader.log.unread.extend(span.map(|span| Unread { span, form: Form::LargeSource(LARGEST) }));
+    reader
+        .log
+        .unread
+        .extend(span.map(|span| UnreadDeployment { span, form: UnreadKind::LargeSource(LARGEST) }));
     None
 }
 

@@ -128,7 +128,7 @@ fn implied(text: &Text, tokens: &Tokens<'_>, is_js: bool, found: &[Found], setti
         name: Text::decoded(PROTOCOL, place),
         mapped: None,
         value: Text::decoded(protocol, place),
-        origin: Origin::File,
+        origin: SettingOrigin::File,
         overrides: Vec::new(),
     });
 }
@@ -142,7 +142,13 @@ fn setting(text: &Text, found: &Found, value: Option<&str>) -> Setting {
         None => Text::hole(place.span()),
     };
     let name = text.slice().range(found.name.clone()).to_text();
-    Setting { name, mapped: Some(found.key.into()), value, origin: Origin::File, overrides: Vec::new() }
+    Setting {
+        name,
+        mapped: Some(found.key.into()),
+        value,
+        origin: SettingOrigin::File,
+        overrides: Vec::new(),
+    }
 }
 
 /// One place that sets something.
@@ -445,14 +451,14 @@ fn known(key: &str, text: &str, kind: Kind) -> Option<String> {
 mod tests {
     use super::*;
     use kraftlint_reading::source::{FileId, Span};
-    use kraftlint_reading::text::Encoding;
+    use kraftlint_reading::text::ValueEncoding;
 
     /// The protocol, mechanism, user and password, with `?` for what is unknown.
     fn login(name: &str, code: &str) -> String {
         let text = Text::literal(
             comments::blank(name, code),
             Span::new(FileId(0), 0..code.len()),
-            Encoding::default(),
+            ValueEncoding::default(),
         );
         let found = find(&text).settings;
         let show = |key: &&str| match found.get(key) {

@@ -7,13 +7,13 @@ use super::clients;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use crate::shared::programs::framework;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::provider;
 use kraftlint_knowledge::neighbour::{KSQLDB, connect};
-use kraftlint_knowledge::script::{Edit, Envelope};
+use kraftlint_knowledge::script::{ConnectorJsonShape, ScriptEdit};
 use kraftlint_model::{Connector, ScriptFile};
-use kraftlint_reading::budget::{Budget, Limit, beyond};
-use kraftlint_reading::json_object::Object;
+use kraftlint_reading::budget::{Budget, BudgetLimit, beyond};
+use kraftlint_reading::json_object::JsonObject;
 use kraftlint_reading::yaml;
 
 /// The connectors in each application with a worker, and a client for each file in which they name brokers.
@@ -59,7 +59,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
         let sending = editing
             .iter()
             .filter(|(script, edits)| !edits.is_empty() && may_send(reader, model, script, file));
-        let edits: Vec<&Edit> = sending.flat_map(|(_, edits)| edits).collect();
+        let edits: Vec<&ScriptEdit> = sending.flat_map(|(_, edits)| edits).collect();
         let worker = match worker {
             Some(worker) if !by_name::is_retired(path::parent(reader.names.below_root(name))) => worker,
             _ => {
@@ -95,13 +95,13 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
 }
 
 /// The search for the braces around each connector may go through the whole file.
-fn afford(code: &Text) -> Result<(), Limit> {
+fn afford(code: &Text) -> Result<(), BudgetLimit> {
     let (budget, text) = (Budget::default(), code.as_str());
     budget.part(|| budget.spend(text.matches("connector.class").count().saturating_mul(text.len()))).map(drop)
 }
 
 /// In a JSON file, findings and baselines know a key by its whole path, such as `config.bootstrap.servers`.
-fn with_whole_paths(settings: &mut [(Text, Text)], tree: &yaml::Tree) {
+fn with_whole_paths(settings: &mut [(Text, Text)], tree: &yaml::YamlTree) {
     let mut keys: HashMap<Span, Text> =
         framework::common(tree).into_iter().map(|entry| (entry.value.span(), entry.key)).collect();
     for (key, value) in settings {
@@ -116,7 +116,7 @@ pub(super) fn managers(reader: &Reader<'_>, model: &Model) -> Vec<bool> {
     const STATEMENTS: [&str; 4] =
         ["SOURCE CONNECTOR", "SINK CONNECTOR", "SHOW CONNECTORS", "LIST CONNECTORS"];
     let setups = LazyCell::new(|| {
-        let files = Search::new(reader, model).files(&STATEMENTS);
+        let files = NameSearch::new(reader, model).files(&STATEMENTS);
         files.into_iter().map(|file| model.setup(file)).collect::<HashSet<_>>()
     });
     let has_any = |folder: &str| path::upwards(folder).chain([""]).any(|above| setups.contains(above));
@@ -124,10 +124,15 @@ pub(super) fn managers(reader: &Reader<'_>, model: &Model) -> Vec<bool> {
 }
 
 /// The connectors in a file, after the `edits` of scripts.
-fn connectors(code: &Text, is_json: bool, edits: &[&Edit], worker: Option<ProcessRef>) -> Vec<Connector> {
-    let envelope = is_json.then(|| Envelope::of(code.as_str())).flatten();
+fn connectors(
+    code: &Text,
+    is_json: bool,
+    edits: &[&ScriptEdit],
+    worker: Option<ProcessRef>,
+) -> Vec<Connector> {
+    let envelope = is_json.then(|| ConnectorJsonShape::of(code.as_str())).flatten();
     let connector = |(key, class): (Text, Text)| {
-        let mut settings = Object::around(code.file(), code.as_str(), key.span().range().start)?;
+        let mut settings = JsonObject::around(code.file(), code.as_str(), key.span().range().start)?;
         // Otherwise, the braces belong to something else, such as a function.
         settings.get("connector.class").filter(|own| own.span() == class.span())?;
         let mut providers = Vec::new();
@@ -152,14 +157,17 @@ fn connectors(code: &Text, is_json: bool, edits: &[&Edit], worker: Option<Proces
 }
 
 /// The commands of a script that change a text on its way.
-fn edits(script: &Script) -> Vec<Edit> {
+fn edits(script: &Script) -> Vec<ScriptEdit> {
     let filters = script
         .commands
         .iter()
         .filter(|command| matches!(command.program(), "sed" | "jq" | "yq" | "perl" | "awk"));
     filters
         .map(|command| {
-            Edit::new(Text::hole(command.span), command.words.iter().map(|word| word.text.clone()).collect())
+            ScriptEdit::new(
+                Text::hole(command.span),
+                command.words.iter().map(|word| word.text.clone()).collect(),
+            )
         })
         .collect()
 }
@@ -176,7 +184,7 @@ fn may_send(reader: &Reader<'_>, model: &Model, script: &ScriptFile, file: FileI
 }
 
 /// The keys that a command may add: `jq '.config["value.converter"] = $class'`.
-fn quoted_keys(edit: &Edit) -> impl Iterator<Item = Slice<'_>> {
+fn quoted_keys(edit: &ScriptEdit) -> impl Iterator<Item = Slice<'_>> {
     let quoted = edit.words.iter().flat_map(|word| word.slice().split(b'"').skip(1).step_by(2));
     quoted.filter(|key| {
         key.as_str().contains('.') && key.as_str().bytes().all(|b| b.is_ascii_lowercase() || b == b'.')

@@ -1,8 +1,8 @@
 //! `${KAFKA_BROKERS:localhost:9092}` in the file of a framework: the default counts if no other file speaks of the variable.
 
-use crate::shared::files::setup_folders::{Reach, Setups};
+use crate::shared::files::setup_folders::{SetupFolders, SetupReach};
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 
 /// Replaces such addresses of the applications outside of containers.
 pub(super) fn apply(reader: &Reader<'_>, model: &mut Model) {
@@ -20,14 +20,14 @@ pub(super) fn apply(reader: &Reader<'_>, model: &mut Model) {
 }
 
 /// The variables in these addresses, each with the folders for which another file may set it.
-fn variables(reader: &Reader<'_>, model: &Model) -> HashMap<String, Reach> {
+fn variables(reader: &Reader<'_>, model: &Model) -> HashMap<String, SetupReach> {
     let file_of = |servers: &Text| reader.sources.name(servers.file());
     let all = model.clients.iter().flat_map(|client| &client.bootstrap).map(|(_, servers)| servers);
     let addresses = all.filter(|servers| is_of_application(file_of(servers)));
     let names: HashSet<&str> = addresses.clone().filter_map(|servers| Some(parts(servers)?.0)).collect();
 
-    let search = Search::new(reader, model);
-    let setups = Setups::around(addresses.map(file_of));
+    let search = NameSearch::new(reader, model);
+    let setups = SetupFolders::around(addresses.map(file_of));
     let reach =
         |name| setups.reach(search.files(&[name]).into_iter().filter(|file| !is_of_application(file)));
     names.into_iter().map(|name| (name.to_owned(), reach(name))).collect()

@@ -5,9 +5,9 @@ use std::cell::LazyCell;
 use super::script_tools::expects_failure;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::is_local;
-use kraftlint_model::{Runner, ScriptFile, Tool};
+use kraftlint_model::{ScriptFile, ToolInvocation, ToolRunner};
 
-pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
+pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<ToolInvocation> {
     let mut calls = Vec::new();
     let counts = |script: &&ScriptFile| {
         // A rendered script is not for the compose file beside its template.
@@ -45,7 +45,13 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
         let (name, asks_own_node) =
             (is_in_node.then(|| format!("a tool in {name}")), is_in_node && is_local(&call.servers));
         call.goes_on &= !asks_own_node;
-        Some(Tool { runner: Runner::Container(process), name, call, settings: None, asks_own_node })
+        Some(ToolInvocation {
+            runner: ToolRunner::Container(process),
+            name,
+            call,
+            settings: None,
+            asks_own_node,
+        })
     });
     tools.collect()
 }

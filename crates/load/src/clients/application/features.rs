@@ -1,25 +1,25 @@
 //! The features of Kafka that the code of an application asks for.
 
 use crate::shared::prelude::*;
-use kraftlint_model::Feature;
+use kraftlint_model::ClientFeature;
 
 /// How code asks for each: a word on the line, and the one to point at.
-const SIGNS: [(Feature, &str, &str); 11] = [
-    (Feature::FlinkSink, "'sink.delivery-guarantee'", "'exactly-once'"),
-    (Feature::FlinkSink, "'sink.semantic'", "'exactly-once'"),
-    (Feature::FlinkSink, "Guarantee(", "DeliveryGuarantee.EXACTLY_ONCE"),
-    (Feature::Transactions, "", "transactional.id"),
-    (Feature::Transactions, "", "transactional_id"),
-    (Feature::Transactions, "", "transactionalId"),
-    (Feature::Transactions, "", "TransactionalId"),
-    (Feature::Transactions, "", "TRANSACTIONAL_ID_CONFIG"),
-    (Feature::Transactions, "", "setTransactionIdPrefix"),
-    (Feature::Transactions, "PROCESSING_GUARANTEE_CONFIG", "EXACTLY_ONCE"),
-    (Feature::ShareGroups, "", "ShareConsumer"),
+const SIGNS: [(ClientFeature, &str, &str); 11] = [
+    (ClientFeature::FlinkSink, "'sink.delivery-guarantee'", "'exactly-once'"),
+    (ClientFeature::FlinkSink, "'sink.semantic'", "'exactly-once'"),
+    (ClientFeature::FlinkSink, "Guarantee(", "DeliveryGuarantee.EXACTLY_ONCE"),
+    (ClientFeature::Transactions, "", "transactional.id"),
+    (ClientFeature::Transactions, "", "transactional_id"),
+    (ClientFeature::Transactions, "", "transactionalId"),
+    (ClientFeature::Transactions, "", "TransactionalId"),
+    (ClientFeature::Transactions, "", "TRANSACTIONAL_ID_CONFIG"),
+    (ClientFeature::Transactions, "", "setTransactionIdPrefix"),
+    (ClientFeature::Transactions, "PROCESSING_GUARANTEE_CONFIG", "EXACTLY_ONCE"),
+    (ClientFeature::ShareGroups, "", "ShareConsumer"),
 ];
 
 /// Those in the code that names the brokers.
-pub(super) fn of(reader: &Reader<'_>, client: &Client) -> Vec<(Feature, Span)> {
+pub(super) fn of(reader: &Reader<'_>, client: &Client) -> Vec<(ClientFeature, Span)> {
     let has_code = |file: &FileId| by_name::is_program(reader.sources.name(*file));
     let mut found = Vec::new();
     for file in client.bootstrap.iter().map(|(_, servers)| servers.file()).filter(has_code) {

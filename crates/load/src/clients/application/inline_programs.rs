@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::programs::program;
-use kraftlint_knowledge::neighbour::{Parser, of_keys};
+use kraftlint_knowledge::neighbour::{PropertiesParser, of_keys};
 use kraftlint_reading::properties;
 
 /// Those that the command of a container starts with that file.
@@ -32,8 +32,8 @@ fn read(model: &Model, at: ProcessRef, name: &str) -> Option<Neighbour> {
     };
     let entries = program::entries(&properties::parse_text(text.slice()));
     let keys: Vec<&str> = entries.iter().map(|entry| entry.key.known()).collect::<Option<_>>()?;
-    let program =
-        of_keys(&keys).filter(|program| program.parser == Parser::Java && !program.connections.is_empty())?;
+    let program = of_keys(&keys)
+        .filter(|program| program.parser == PropertiesParser::Java && !program.connections.is_empty())?;
     Some(Neighbour {
         process: Some(at),
         ..program::of_file(program, text.file(), name, &deployment.folder, entries)

@@ -5,13 +5,13 @@ use std::sync::LazyLock;
 use super::features;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::list;
-use kraftlint_knowledge::neighbour::{Scheme, library};
-use kraftlint_model::{Application, UsedLibrary};
-use kraftlint_reading::compose::Build;
+use kraftlint_knowledge::neighbour::{SchemeHandling, library};
+use kraftlint_model::{ApplicationCode, UsedLibrary};
+use kraftlint_reading::compose::ServiceBuild;
 use regex::Regex;
 
 /// What the files with dependencies, and the code with the brokers' address, say about each client.
-pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<ApplicationCode> {
     let builds = builds_by_folder(model);
     let application = |client: &Client| {
         let built = builders(model, &builds, client).into_iter().find_map(|build| {
@@ -23,7 +23,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
         let mut libraries = folder.map_or_else(Vec::new, |folder| in_folder(reader, client, &folder));
         libraries.retain(|used| is_built || used.facts.name == library::SPRING_BOOT);
         let (old_protocol, features) = (old_protocol(reader, client), features::of(reader, client));
-        Application { libraries, is_built, misnamed: None, old_protocol, features }
+        ApplicationCode { libraries, is_built, misnamed: None, old_protocol, features }
     };
     model.clients.iter().map(application).collect()
 }
@@ -38,7 +38,9 @@ fn in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -> Vec<Used
                 text: code.slice().range(range).to_text(),
                 is_exact,
                 is_patient: !facts.gives_up.is_empty() && tries_again(reader, folder),
-                refused_scheme: (facts.scheme == Scheme::Invalid).then(|| scheme(reader, client)).flatten(),
+                refused_scheme: (facts.scheme == SchemeHandling::Invalid)
+                    .then(|| scheme(reader, client))
+                    .flatten(),
             });
         }
     }
@@ -85,7 +87,7 @@ fn old_protocol(reader: &Reader<'_>, client: &Client) -> Option<Span> {
 }
 
 /// The folder with the build files of an image. With one context for several programs, the Dockerfile is in the folder of each.
-fn folder_of(reader: &Reader<'_>, build: &Build) -> Option<String> {
+fn folder_of(reader: &Reader<'_>, build: &ServiceBuild) -> Option<String> {
     let beside = build.file().map(|file| path::parent(&file).to_owned());
     let has_any =
         |folder: &String| by_name::find_in(reader.files, folder, &by_name::DEPENDENCY_FILES).is_some();
@@ -99,7 +101,7 @@ fn spring_folder(client: &Client) -> Option<String> {
 }
 
 /// The builds that have each folder as their context, with their positions among all.
-type Builds<'m> = HashMap<&'m str, Vec<(usize, &'m Build)>>;
+type Builds<'m> = HashMap<&'m str, Vec<(usize, &'m ServiceBuild)>>;
 
 fn builds_by_folder(model: &Model) -> Builds<'_> {
     let mut by_folder = Builds::default();
@@ -113,7 +115,7 @@ fn builds_by_folder(model: &Model) -> Builds<'_> {
 }
 
 /// How its container is built or, if it is a file, the containers that are built from a folder with it.
-fn builders<'m>(model: &'m Model, builds: &Builds<'m>, client: &Client) -> Vec<&'m Build> {
+fn builders<'m>(model: &'m Model, builds: &Builds<'m>, client: &Client) -> Vec<&'m ServiceBuild> {
     if let Some(at) = client.process {
         return Vec::from_iter(model.process(at).and_then(|process| process.build.as_deref()));
     }

@@ -31,7 +31,7 @@ const OF_PARTS: [(ClientKind, &[&str]); 2] = [
 
 /// What the files of a client say about its login.
 #[derive(Default)]
-pub(super) struct Login {
+pub(super) struct ClientLogin {
     /// See [`Client::login`].
     pub(super) settings: KafkaSettings,
     /// See [`Client::is_whole`].
@@ -41,7 +41,7 @@ pub(super) struct Login {
 }
 
 /// The login of each client. The files are only searched for other logins if a listener of a broker wants more than PLAINTEXT.
-pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Login> {
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<ClientLogin> {
     if !model.nodes.iter().any(Node::is_broker) {
         return Vec::new();
     }
@@ -58,7 +58,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Login> {
     };
     let login = |client: &Client| {
         if client.kind != ClientKind::Service {
-            return Login::default();
+            return ClientLogin::default();
         }
         let (own, code) = look.in_code(model, client).unzip();
         // Without a protocol in the code, the library decides.
@@ -77,7 +77,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Login> {
         if parts.is_empty() && client.parts.is_empty() {
             parts.extend(look.in_mounted_file(model, client));
         }
-        Login { settings, is_whole, parts }
+        ClientLogin { settings, is_whole, parts }
     };
     model.clients.iter().map(login).collect()
 }
@@ -131,7 +131,7 @@ fn in_variables(model: &Model, client: &Client) -> KafkaSettings {
             name: variable.name.clone(),
             mapped: Some(key.into()),
             value,
-            origin: if variable.from_file { Origin::EnvFile } else { Origin::Environment },
+            origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
             overrides: Vec::new(),
         });
     }

@@ -15,9 +15,9 @@ use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::{addresses, addresses_in_content, host_and_port, is_local};
 use kraftlint_knowledge::kafka::hosted;
-use kraftlint_knowledge::neighbour::Without;
+use kraftlint_knowledge::neighbour::WithoutVariable;
 use kraftlint_knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
-use kraftlint_model::Resolved;
+use kraftlint_model::ResolvedHost;
 use kraftlint_reading::comments;
 
 /// Programs that only look whether a port is open, and never ask Kafka anything.
@@ -203,7 +203,7 @@ fn by_default(model: &Model, at: ProcessRef, process: &Process) -> Option<(Text,
     let place = process.name.span();
     for demand in neighbour.program.demands.iter() {
         if demand.releases.has(&neighbour.release) == Some(true)
-            && let Without::Asks(address) = demand.without
+            && let WithoutVariable::Asks(address) = demand.without
             && let Some(variable) = demand.variables.first()
         {
             let address = Text::decoded(address, place);
@@ -229,7 +229,7 @@ fn is_of_other_cluster(model: &Model, at: ProcessRef, address: &Text) -> bool {
 
 fn is_of_node(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let host = host_and_port(address.as_str()).map_or("", |(host, _)| host);
-    matches!(model.resolve_from(Some(at), host), Resolved::Node(_))
+    matches!(model.resolve_from(Some(at), host), ResolvedHost::Node(_))
 }
 
 /// Is this the name of a setting with Kafka's address, and not with one that others are given?

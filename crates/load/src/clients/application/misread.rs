@@ -5,9 +5,9 @@ use super::mounted_settings::is_settings;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::stays_in_folder;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::neighbour::library;
-use kraftlint_model::{ForeignSetting, Misnamed};
+use kraftlint_model::{ForeignSetting, MisnamedVariable};
 use kraftlint_reading::properties::Property;
 
 /// The settings that librdkafka does not know, in a properties file that the code names.
@@ -71,7 +71,7 @@ fn is_converted(property: &Property) -> bool {
 }
 
 fn of_kcat_in_container(reader: &mut Reader<'_>, process: &Process) -> Vec<ForeignSetting> {
-    if !process.image.as_ref().is_some_and(|image| is_kcat(Reference::parse(image.as_str()).name)) {
+    if !process.image.as_ref().is_some_and(|image| is_kcat(ImageReference::parse(image.as_str()).name)) {
         return Vec::new();
     }
     let words: Vec<Slice<'_>> =
@@ -142,7 +142,7 @@ fn source_files(reader: &Reader<'_>, model: &Model) -> Vec<String> {
 }
 
 /// For each client: the variable that its code reads instead of the one that it gets.
-pub(super) fn misnamed(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Box<Misnamed>>> {
+pub(super) fn misnamed(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Box<MisnamedVariable>>> {
     let files = source_files(reader, model);
     model.clients.iter().map(|client| read_instead(reader, model, client, &files).map(Box::new)).collect()
 }
@@ -152,7 +152,7 @@ fn read_instead(
     model: &Model,
     client: &Client,
     files: &[String],
-) -> Option<Misnamed> {
+) -> Option<MisnamedVariable> {
     let at = client.process?;
     let (process, deployment) = (model.process(at)?, model.deployment_of(at)?);
     if process.environment_incomplete.is_some() || model.neighbour_of(at).is_some() {
@@ -202,7 +202,7 @@ fn read_instead(
             !deployments.contains(&text.file()) && (has(&read) || has(set))
         })
     };
-    (!in_image.any(names_one)).then(|| Misnamed { read: read.clone(), set: set.clone() })
+    (!in_image.any(names_one)).then(|| MisnamedVariable { read: read.clone(), set: set.clone() })
 }
 
 fn is_set(process: &Process, name: &str) -> bool {

@@ -110,7 +110,7 @@ pub(super) fn producer_limit(code: &Text) -> Option<Setting> {
         name: code.slice().range(start..start + key.len()).to_text(),
         mapped: Some("max.request.size".into()),
         value: code.slice().range(at..at + digits).to_text(),
-        origin: Origin::File,
+        origin: SettingOrigin::File,
         overrides: Vec::new(),
     })
 }

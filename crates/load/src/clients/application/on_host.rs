@@ -7,10 +7,10 @@ use super::clients;
 use super::mentions::is_only_for_brokers;
 use crate::shared::prelude::*;
 use crate::shared::programs::framework;
-use crate::shared::programs::program::Entry;
+use crate::shared::programs::program::ProgramEntry;
 use crate::shared::search::addresses::is_local;
 use kraftlint_knowledge::neighbour::variables::names_servers;
-use kraftlint_reading::source::Content;
+use kraftlint_reading::source::FileContent;
 use kraftlint_reading::{dotenv, yaml};
 
 /// The files that node-config reads on top of `default.*`, without their extension.
@@ -33,7 +33,7 @@ fn client(reader: &mut Reader<'_>, model: &Model, name: &str) -> Option<Client> 
     } else {
         framework::common(&yaml::parse(file, content, false))
     };
-    entries.retain(|Entry { key, value }| {
+    entries.retain(|ProgramEntry { key, value }| {
         (names_servers(key.as_str()) || is_only_for_brokers(key.as_str()))
             && is_local(value)
             // Compose may put the value into a container.
@@ -54,9 +54,12 @@ fn is_overridden(reader: &mut Reader<'_>, file: &str, key: &str) -> bool {
     })
 }
 
-fn in_dotenv(file: FileId, content: &Content) -> Vec<Entry> {
+fn in_dotenv(file: FileId, content: &FileContent) -> Vec<ProgramEntry> {
     let entries = dotenv::parse(file, content).entries;
-    entries.into_iter().filter_map(|entry| Some(Entry { key: entry.key, value: entry.value?.text })).collect()
+    entries
+        .into_iter()
+        .filter_map(|entry| Some(ProgramEntry { key: entry.key, value: entry.value?.text }))
+        .collect()
 }
 
 /// Does the project read the file for a container, or mention the variable?

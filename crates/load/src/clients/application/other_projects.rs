@@ -3,15 +3,15 @@
 use crate::shared::prelude::*;
 
 /// The build files of all projects, by their folders.
-pub(super) struct Projects(HashMap<String, Vec<String>>);
+pub(super) struct BuildFiles(HashMap<String, Vec<String>>);
 
-impl Projects {
-    pub(super) fn list(reader: &Reader<'_>) -> Projects {
+impl BuildFiles {
+    pub(super) fn list(reader: &Reader<'_>) -> BuildFiles {
         let mut by_folder = HashMap::<String, Vec<String>>::default();
         for file in reader.files.listed(&by_name::is_project_file) {
             by_folder.entry(path::parent(&file).to_owned()).or_default().push(file);
         }
-        Projects(by_folder)
+        BuildFiles(by_folder)
     }
 
     /// Removes the source `files` of other programs, if the Dockerfile is in one project of a larger build context. A library stays, and

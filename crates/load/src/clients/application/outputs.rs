@@ -3,11 +3,11 @@
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::topic_keys::{TopicKey, is_topic_name, topic_of_connector};
 use kraftlint_knowledge::neighbour::variables::{bare, is_message_size_limit};
-use kraftlint_knowledge::neighbour::{Parser, connect};
-use kraftlint_model::{Connector, Output};
+use kraftlint_knowledge::neighbour::{PropertiesParser, connect};
+use kraftlint_model::{Connector, ProducerOutput};
 
 /// One for each client, or none if no check will ask for them.
-pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Output> {
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<ProducerOutput> {
     let mut producers = model.clients.iter().flat_map(Client::producer_settings);
     if reader.options.states.is_empty() && !producers.any(|own| own.get("max.request.size").is_some()) {
         return Vec::new();
@@ -31,7 +31,7 @@ impl<'m> Index<'m> {
         let mut index = Index::default();
         for program in model.neighbours.iter().filter(|program| program.process.is_none()) {
             index.programs.insert(program.anchor.file, program);
-            if program.program.parser == Parser::Framework {
+            if program.program.parser == PropertiesParser::Framework {
                 index.profiles.entry(&program.folder).or_default().push(program);
             }
         }
@@ -41,7 +41,7 @@ impl<'m> Index<'m> {
         index
     }
 
-    fn output(&self, reader: &mut Reader<'_>, model: &Model, client: &Client) -> Output {
+    fn output(&self, reader: &mut Reader<'_>, model: &Model, client: &Client) -> ProducerOutput {
         let mut files = client.files.clone();
         files.extend(client.bootstrap.iter().map(|(key, _)| key.file()));
         files.dedup();
@@ -70,15 +70,15 @@ impl<'m> Index<'m> {
     fn programs_of(&self, file: FileId) -> Vec<&'m Neighbour> {
         let Some(&program) = self.programs.get(&file) else { return Vec::new() };
         match self.profiles.get(program.folder.as_str()) {
-            Some(all) if program.program.parser == Parser::Framework => all.clone(),
+            Some(all) if program.program.parser == PropertiesParser::Framework => all.clone(),
             _ => vec![program],
         }
     }
 }
 
-fn of_entries(entries: &[(&str, &Text)]) -> Output {
+fn of_entries(entries: &[(&str, &Text)]) -> ProducerOutput {
     let by_key: HashMap<&str, &Text> = entries.iter().copied().collect();
-    let mut output = Output::default();
+    let mut output = ProducerOutput::default();
 
     for (key, value) in entries {
         output.names_limit |= is_message_size_limit(key);
@@ -109,8 +109,8 @@ fn topic(value: &Text, by_key: &HashMap<&str, &Text>) -> Text {
     if is_topic_name(name) { Text::decoded(name, value.span()) } else { Text::hole(value.span()) }
 }
 
-fn of_connectors(connectors: &[&Connector]) -> Output {
-    let mut output = Output::default();
+fn of_connectors(connectors: &[&Connector]) -> ProducerOutput {
+    let mut output = ProducerOutput::default();
     for connector in connectors {
         let settings = &connector.settings.members;
         output.has_java_producer |= connector.is_source();

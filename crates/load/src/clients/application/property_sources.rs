@@ -7,12 +7,12 @@ use super::code;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::is_for_login;
 use crate::shared::search::source_code;
-use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::PropertiesParser;
 use kraftlint_reading::comments;
 
 /// For each neighbour: is it the file of an application that may get a login from elsewhere?
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<bool> {
-    let is_file = |n: &Neighbour| n.process.is_none() && n.program.parser == Parser::Framework;
+    let is_file = |n: &Neighbour| n.process.is_none() && n.program.parser == PropertiesParser::Framework;
     let mut by_folder: HashMap<&str, Vec<&Neighbour>> = HashMap::default();
     for file in model.neighbours.iter().filter(|n| is_file(n)) {
         by_folder.entry(&file.folder).or_default().push(file);
@@ -60,7 +60,7 @@ impl<'m> ContainerLogins<'m> {
     pub(super) fn of(model: &'m Model) -> Self {
         let is_application = |at: ProcessRef| {
             model.node_of(at).is_none()
-                && model.neighbour_of(at).is_none_or(|n| n.program.parser == Parser::Framework)
+                && model.neighbour_of(at).is_none_or(|n| n.program.parser == PropertiesParser::Framework)
         };
         let giving = model.processes().filter(|(at, process)| is_application(*at) && gives_login(process));
         let folder = |(at, process): (ProcessRef, _)| {

@@ -2,7 +2,7 @@
 
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::neighbour::proxy::PROXIES;
 
 /// Images that only look whether a port is open, or that Kafka connects to.
@@ -25,7 +25,7 @@ pub(super) fn passes_on(reader: &mut Reader<'_>, process: &Process) -> bool {
         .and_then(|build| dockerfiles::read(reader, build))
         .map(|(built, _)| built.base);
     base.iter().chain(&process.image).any(|image| {
-        let name = Reference::parse(image.as_str()).name;
+        let name = ImageReference::parse(image.as_str()).name;
         let name = path::file_name(name);
         PROXIES.iter().chain(&WATCHERS).any(|p| {
             name.strip_prefix(p).is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))

@@ -1,7 +1,7 @@
 //! Metrics reporters inside the brokers that write to Kafka as clients of their own. They get nothing of the broker's login.
 
 use crate::shared::prelude::*;
-use crate::shared::programs::program::Inside;
+use crate::shared::programs::program::EmbeddedClientSettings;
 use crate::shared::properties::standalone;
 
 /// The end of each reporter's class, and where its settings are (`CruiseControlMetricsReporterConfig`, `ConfluentMetricsReporterConfig`).
@@ -32,7 +32,7 @@ fn clients(node: &Node) -> Vec<Client> {
             }
         }
         let (file, bootstrap) = (servers.0.span().file, vec![servers]);
-        let inside = Inside { bootstrap, parts: Vec::new() };
+        let inside = EmbeddedClientSettings { bootstrap, parts: Vec::new() };
         let name = format!("the metrics reporter of {}", node.name);
         Some(Client {
             files: node.files.clone(),

@@ -43,7 +43,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client
 }
 
 /// The known program that a command runs locally. Its executable has the same name as its image.
-fn program(command: &Command) -> Option<&'static programs::Program> {
+fn program(command: &Command) -> Option<&'static programs::KnownProgram> {
     if command.delegates || !command.hosts.is_empty() {
         return None;
     }

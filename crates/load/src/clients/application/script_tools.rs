@@ -4,15 +4,15 @@ use std::cell::LazyCell;
 use std::sync::Arc;
 
 use super::clients;
-use crate::shared::files::setup_folders::Setups;
+use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
 use crate::shared::search::addresses::is_local;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use crate::shared::shell::resolved::stays_in_folder;
 use kraftlint_knowledge::neighbour::variables::names_servers;
-use kraftlint_knowledge::script::Call;
-use kraftlint_model::{Runner, Tool};
+use kraftlint_knowledge::script::BrokerToolCall;
+use kraftlint_model::{ToolInvocation, ToolRunner};
 
 /// Only a script with one of these can have a tool, or start an application.
 const SIGNS: [&str; 6] = ["--bootstrap", "--broker-list", "kcat", "kafkacat", "SERVERS=", "BROKERS="];
@@ -36,7 +36,7 @@ const EXPECTING_FAILURE: [&str; 11] = [
 ];
 
 /// The tools, and a client for each script that certainly runs on the host.
-pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<Tool>) {
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<ToolInvocation>) {
     let (mut clients, mut tools) = (Vec::new(), Vec::new());
     let in_containers = LazyCell::new(|| in_containers(model));
     let starts_containers = |file: FileId| reader.code(file).as_str().lines().any(starts_compose);
@@ -58,8 +58,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
     }
 
     // The host may then know the names of containers.
-    let setups = Setups::around(model.nodes.iter().map(|node| node.folder.as_str()));
-    let with_hosts = setups.reach(Search::new(reader, model).files(&["/etc/hosts"]));
+    let setups = SetupFolders::around(model.nodes.iter().map(|node| node.folder.as_str()));
+    let with_hosts = setups.reach(NameSearch::new(reader, model).files(&["/etc/hosts"]));
     let passed_on = passed_on(reader, model);
     for (script, starts_containers) in scripts {
         let (code, path) = (reader.code(script.file), reader.sources.name(script.file).to_owned());
@@ -82,7 +82,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
             // With the name of a container, it is probably copied into one.
             let is_on_host = !with_hosts.covers(&path)
                 && (starts_containers || (!is_for_images && is_local(&call.servers)));
-            let runner = Runner::Script { name: name.to_owned(), folder: folder.to_owned(), is_on_host };
+            let runner = ToolRunner::Script { name: name.to_owned(), folder: folder.to_owned(), is_on_host };
             let settings = call.file.as_ref().and_then(|file| {
                 let read = |file: &String| {
                     let text = if call.is_written {
@@ -97,7 +97,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
                 known.entry(file.as_str().to_owned()).or_insert_with_key(read).clone()
             });
             let settings = settings.or_else(|| tool_settings::of_options(&call));
-            tools.push(Tool { runner, name: None, call, settings, asks_own_node: false });
+            tools.push(ToolInvocation { runner, name: None, call, settings, asks_own_node: false });
         }
     }
     (clients, tools)
@@ -128,7 +128,7 @@ pub(super) fn expects_failure(code: &str) -> bool {
 
 /// The option and the address of a tool that certainly runs against `localhost` on the host. Kafka's own tools are also in a broker's
 /// container, so they only count in a script that starts the containers. No image of a broker has kcat.
-fn of_tool(calls: &[Call], starts_containers: bool) -> Option<(Text, Text)> {
+fn of_tool(calls: &[BrokerToolCall], starts_containers: bool) -> Option<(Text, Text)> {
     let call = calls.iter().find(|call| {
         (starts_containers || call.file_option == "-F")
             && call.goes_on

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::code;
-use crate::shared::files::setup_folders::Setups;
+use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
 use kraftlint_knowledge::neighbour::variables::bare;
@@ -93,7 +93,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<OwnCode> {
     if applications.is_empty() {
         return model.neighbours.iter().map(|_| OwnCode::default()).collect();
     }
-    let setups = Setups::around(applications.values().map(|(spring, _)| spring.folder.as_str()));
+    let setups = SetupFolders::around(applications.values().map(|(spring, _)| spring.folder.as_str()));
     let [group, types, registry] = ["groupid", "springjson", "schemaregistry"].map(|part| {
         let giving = model.processes().filter(|(_, process)| has_argument(process, part));
         setups.reach(giving.map(|(_, process)| reader.sources.name(process.file)))

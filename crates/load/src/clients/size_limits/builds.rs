@@ -4,19 +4,20 @@
 use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::reference::Reference;
-use kraftlint_reading::compose::Build;
+use kraftlint_knowledge::image::reference::ImageReference;
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::text::HOLE;
 
-pub(super) struct Builds<'m> {
+pub(super) struct BuiltContainers<'m> {
     model: &'m Model,
     by_folder: HashMap<String, Vec<ProcessRef>>,
-    of_containers: HashMap<ProcessRef, Build>,
+    of_containers: HashMap<ProcessRef, ServiceBuild>,
 }
 
-impl<'m> Builds<'m> {
-    pub(super) fn new(reader: &Reader<'_>, model: &'m Model) -> Builds<'m> {
-        let mut all = Builds { model, by_folder: HashMap::default(), of_containers: HashMap::default() };
+impl<'m> BuiltContainers<'m> {
+    pub(super) fn new(reader: &Reader<'_>, model: &'m Model) -> BuiltContainers<'m> {
+        let mut all =
+            BuiltContainers { model, by_folder: HashMap::default(), of_containers: HashMap::default() };
         let (by_image, by_name) = (builds_by_image(model), LazyCell::new(|| folders_by_name(reader)));
         for (at, process) in model.processes().filter(|(at, _)| model.node_of(*at).is_none()) {
             let build = match (process.build.as_deref(), image(process)) {
@@ -35,7 +36,7 @@ impl<'m> Builds<'m> {
         all
     }
 
-    pub(super) fn of(&self, container: ProcessRef) -> Option<&Build> {
+    pub(super) fn of(&self, container: ProcessRef) -> Option<&ServiceBuild> {
         self.of_containers.get(&container)
     }
 
@@ -70,13 +71,13 @@ impl<'m> Builds<'m> {
 }
 
 /// The build of each image. `None` if different folders are built under one name.
-fn builds_by_image(model: &Model) -> HashMap<&str, Option<&Build>> {
+fn builds_by_image(model: &Model) -> HashMap<&str, Option<&ServiceBuild>> {
     let mut all = HashMap::default();
     for (_, process) in model.processes() {
         if let Some(build) = process.build.as_deref()
             && let Some(image) = image(process)
         {
-            let known: &mut Option<&Build> = all.entry(image.repository).or_insert(Some(build));
+            let known: &mut Option<&ServiceBuild> = all.entry(image.repository).or_insert(Some(build));
             *known = known.filter(|known| known.file() == build.file() && known.folder == build.folder);
         }
     }
@@ -98,10 +99,10 @@ fn folders_by_name(reader: &Reader<'_>) -> HashMap<String, Option<String>> {
 }
 
 /// What `docker build FOLDER` makes.
-fn plain_build(folder: String) -> Build {
-    Build { folder: Some(folder), ..Build::default() }
+fn plain_build(folder: String) -> ServiceBuild {
+    ServiceBuild { folder: Some(folder), ..ServiceBuild::default() }
 }
 
-fn image(process: &Process) -> Option<Reference<'_>> {
-    Some(Reference::parse(process.image.as_ref()?.as_str())).filter(|image| !image.name.contains(HOLE))
+fn image(process: &Process) -> Option<ImageReference<'_>> {
+    Some(ImageReference::parse(process.image.as_ref()?.as_str())).filter(|image| !image.name.contains(HOLE))
 }

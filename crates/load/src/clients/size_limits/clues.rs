@@ -25,7 +25,7 @@ const OF_SERVERS: [&str; 8] = [
 
 /// The clues in a service, a document, a command or a file.
 #[derive(Default)]
-pub(super) struct Clues {
+pub(super) struct OwnerClues {
     /// The hosts and ports of its brokers.
     pub(super) brokers: HashSet<(String, u16)>,
     pub(super) profile: Option<String>,
@@ -41,10 +41,10 @@ pub(super) struct Clues {
     pub(super) alters_configs: bool,
 }
 
-impl Clues {
+impl OwnerClues {
     /// Those in the variables of a container.
-    pub(super) fn of_process(process: &Process) -> Clues {
-        let mut clues = Clues::default();
+    pub(super) fn of_process(process: &Process) -> OwnerClues {
+        let mut clues = OwnerClues::default();
         for variable in &process.environment {
             let Some(value) = &variable.value else { continue };
             clues.add(Text::decoded(format!("{}={value}", variable.name), value.span()).slice(), "");
@@ -53,8 +53,8 @@ impl Clues {
     }
 
     /// Those in the settings of a known client.
-    pub(super) fn of_client(client: &Client) -> Clues {
-        let mut clues = Clues { profile: client.profile.clone(), ..Clues::default() };
+    pub(super) fn of_client(client: &Client) -> OwnerClues {
+        let mut clues = OwnerClues { profile: client.profile.clone(), ..OwnerClues::default() };
         clues.topics.clone_from(&client.output.topics);
         if !client.asks_default {
             clues.names_brokers = !client.bootstrap.is_empty();

@@ -2,8 +2,8 @@
 
 use super::files;
 use super::libraries;
-use super::mention::{KEY, Mention};
-use super::outline::Outline;
+use super::mention::{KEY, LimitMention};
+use super::outline::FileOutline;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::has_limit;
 use crate::shared::search::source_code;
@@ -40,7 +40,7 @@ pub(super) fn open(reader: &mut Reader<'_>, model: &Model) -> Vec<FileId> {
 }
 
 /// The first producer of a file, with a mention that stands for the limit that it lacks.
-pub(super) fn in_file(reader: &Reader<'_>, file: FileId) -> Option<(Mention, DefaultProducer)> {
+pub(super) fn in_file(reader: &Reader<'_>, file: FileId) -> Option<(LimitMention, DefaultProducer)> {
     let code = reader.code(file);
     let text = code.as_str();
     if has_limit(text.as_bytes()) || !source_code::speaks_of_kafka(text) {
@@ -52,9 +52,9 @@ pub(super) fn in_file(reader: &Reader<'_>, file: FileId) -> Option<(Mention, Def
     let start = text.get(..at)?.trim_end_matches(char::is_alphanumeric).len();
     let place = Span::new(file, start..at + call.len() - 1);
 
-    let clues = Outline::of(&code).common_clues();
+    let clues = FileOutline::of(&code).common_clues();
     let is_whole = clues.names_brokers && !contains_any(text, &MERGING);
     let name = reader.names.below_root(reader.sources.name(file)).to_owned();
-    let mention = Mention { clues: vec![clues], ..Mention::of_producer(KEY, place)? };
+    let mention = LimitMention { clues: vec![clues], ..LimitMention::of_producer(KEY, place)? };
     Some((mention, DefaultProducer { name, place, key, is_whole }))
 }

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use super::clues::Clues;
-use super::mention::{KEY, Mention, Size};
-use super::outline::Outline;
-use super::owner::{IGNORED_IN_CONNECTOR, Owner};
+use super::clues::OwnerClues;
+use super::mention::{KEY, LimitMention, MentionedSize};
+use super::outline::FileOutline;
+use super::owner::{IGNORED_IN_CONNECTOR, LimitOwner};
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{Name, has_limit};
+use crate::shared::programs::limit_names::{LimitName, has_limit};
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_model::{ClusterRef, Clusters};
 
@@ -15,16 +15,16 @@ type Line = (FileId, usize);
 
 /// A client, with its cluster if that has nodes.
 #[derive(Clone)]
-pub(super) struct Member<'m> {
+pub(super) struct ClusterClient<'m> {
     pub(super) client: &'m Client,
     pub(super) cluster: Option<ClusterRef>,
-    pub(super) clues: Rc<Clues>,
+    pub(super) clues: Rc<OwnerClues>,
 }
 
-pub(super) struct Known<'m> {
+pub(super) struct KnownLimitLines<'m> {
     model: &'m Model,
     sources: &'m Sources,
-    pub(super) members: Vec<Member<'m>>,
+    pub(super) members: Vec<ClusterClient<'m>>,
     /// The lines whose limits the model has.
     lines: HashSet<Line>,
     /// The names on those lines.
@@ -45,16 +45,16 @@ pub(super) struct Known<'m> {
     files_of_clients: HashSet<FileId>,
 }
 
-impl<'m> Known<'m> {
+impl<'m> KnownLimitLines<'m> {
     pub(super) fn new(
         sources: &'m Sources,
         model: &'m Model,
         clusters: &Clusters,
-        named: &[(FileId, Vec<Name>)],
-    ) -> Known<'m> {
+        named: &[(FileId, Vec<LimitName>)],
+    ) -> KnownLimitLines<'m> {
         let of_neighbours = model.neighbours.iter().map(|neighbour| neighbour.anchor.file);
         let deployed = model.files_of_deployments();
-        let mut known = Known {
+        let mut known = KnownLimitLines {
             model,
             sources,
             members: members(model, clusters),
@@ -130,7 +130,7 @@ impl<'m> Known<'m> {
     }
 
     /// Does the model show what became of this limit?
-    pub(super) fn covers(&self, file: FileId, name: &Name) -> bool {
+    pub(super) fn covers(&self, file: FileId, name: &LimitName) -> bool {
         let place = Span::new(file, name.range.clone());
         // Of the places that define one variable, the others are overridden or for another stage.
         let is_replaced =
@@ -141,7 +141,7 @@ impl<'m> Known<'m> {
     }
 
     /// Is it the limit of a server, where the saved files of the nodes show what became of it?
-    fn is_saved(&self, place: Span, name: &Name) -> bool {
+    fn is_saved(&self, place: Span, name: &LimitName) -> bool {
         let file = self.sources.name(self.sources.origin(place).file);
         name.stem == "messagemaxbytes"
             && !by_name::is_program(file)
@@ -155,7 +155,7 @@ impl<'m> Known<'m> {
     }
 
     /// Is it in a service of a compose file that the projects beside it do not use, or in a variable that all of them override?
-    pub(super) fn is_left_out(&self, mention: &Mention, outline: &Outline<'_>) -> bool {
+    pub(super) fn is_left_out(&self, mention: &LimitMention, outline: &FileOutline<'_>) -> bool {
         let file = mention.place.file;
         let path = self.sources.name(file);
         let headings = Vec::from_iter(outline.headings(mention.name.range.start).map(str::trim));
@@ -172,17 +172,17 @@ impl<'m> Known<'m> {
     }
 
     /// The values of clients that this mention stands for.
-    pub(super) fn formulas(&self, mention: &Mention) -> impl Iterator<Item = Span> {
+    pub(super) fn formulas(&self, mention: &LimitMention) -> impl Iterator<Item = Span> {
         let place = mention.size.as_ref().map_or(mention.place, |size| size.written.span());
         let lines = [mention.place, place].map(|place| line(self.sources, place));
         lines.into_iter().filter_map(|line| self.formulas.get(&line)).flatten().map(|value| value.span())
     }
 
     /// The model knows better than the text what a container or a tool gets. Each deployment may have another value.
-    pub(super) fn complete(&self, mut mention: Mention) -> Vec<Mention> {
+    pub(super) fn complete(&self, mut mention: LimitMention) -> Vec<LimitMention> {
         let line = line(self.sources, mention.place);
         if self.misplaced.contains(&line) {
-            mention.owner = Owner::Unclear;
+            mention.owner = LimitOwner::Unclear;
         }
         set_value(&mut mention, self.options.get(&line).copied());
 
@@ -190,18 +190,18 @@ impl<'m> Known<'m> {
         users.iter().map(|(at, variable)| self.in_container(mention.clone(), *at, variable)).collect()
     }
 
-    fn in_container(&self, mut mention: Mention, at: ProcessRef, variable: &Variable) -> Mention {
+    fn in_container(&self, mut mention: LimitMention, at: ProcessRef, variable: &Variable) -> LimitMention {
         set_value(&mut mention, variable.value.as_ref());
-        let clues = self.model.process(at).map(Clues::of_process).unwrap_or_default();
-        if clues.configures_server && !clues.names_brokers && mention.owner == Owner::Producer {
-            mention.owner = Owner::Unclear;
+        let clues = self.model.process(at).map(OwnerClues::of_process).unwrap_or_default();
+        if clues.configures_server && !clues.names_brokers && mention.owner == LimitOwner::Producer {
+            mention.owner = LimitOwner::Unclear;
         }
         mention.clues.insert(0, Rc::new(clues));
-        Mention { process: Some(at), ..mention }
+        LimitMention { process: Some(at), ..mention }
     }
 
     /// The limits among the settings of clients.
-    pub(super) fn settings(&self) -> Vec<(Mention, &Member<'m>)> {
+    pub(super) fn settings(&self) -> Vec<(LimitMention, &ClusterClient<'m>)> {
         let mut found = Vec::new();
         for member in &self.members {
             for setting in member.client.producer_settings().filter_map(|settings| settings.get(KEY)) {
@@ -212,17 +212,17 @@ impl<'m> Known<'m> {
     }
 }
 
-fn set_value(mention: &mut Mention, value: Option<&Text>) {
-    if let Some(size) = value.and_then(|value| Size::of(&mention.name, value)) {
+fn set_value(mention: &mut LimitMention, value: Option<&Text>) {
+    if let Some(size) = value.and_then(|value| MentionedSize::of(&mention.name, value)) {
         (mention.size, mention.default_of, mention.refers_to) = (Some(size), None, None);
     }
 }
 
-fn of_setting(setting: &Setting, client: &Client) -> Option<Mention> {
+fn of_setting(setting: &Setting, client: &Client) -> Option<LimitMention> {
     let key = setting.name.as_str();
-    let mention = Mention::of_producer(key, setting.value.span())?;
-    Some(Mention {
-        size: Size::of(&mention.name, &setting.value),
+    let mention = LimitMention::of_producer(key, setting.value.span())?;
+    Some(LimitMention {
+        size: MentionedSize::of(&mention.name, &setting.value),
         profile: key.strip_prefix('%').and_then(|key| key.split('.').next()).map(str::to_owned),
         process: client.process,
         ..mention
@@ -250,12 +250,12 @@ fn line(sources: &Sources, place: Span) -> Line {
     sources.line(sources.origin(place))
 }
 
-fn members<'m>(model: &'m Model, clusters: &Clusters) -> Vec<Member<'m>> {
+fn members<'m>(model: &'m Model, clusters: &Clusters) -> Vec<ClusterClient<'m>> {
     let mut all = Vec::new();
     for (at, group) in clusters.entries() {
         let cluster = if group.nodes.is_empty() { None } else { Some(at) };
         for client in group.clients.iter().filter_map(|at| model.clients.get(*at)) {
-            all.push(Member { client, cluster, clues: Rc::new(Clues::of_client(client)) });
+            all.push(ClusterClient { client, cluster, clues: Rc::new(OwnerClues::of_client(client)) });
         }
     }
     all

@@ -2,12 +2,12 @@
 //!
 //! Sources: runs of librdkafka 2.16.0; the options of kafka-python 3.0, aiokafka 0.15 and kafkajs 2.2.4.
 
-use super::mention::Mention;
+use super::mention::LimitMention;
 use super::mentions;
-use super::outline::Outline;
-use super::owner::Owner;
+use super::outline::FileOutline;
+use super::owner::LimitOwner;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::Name;
+use crate::shared::programs::limit_names::LimitName;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_model::clients::size_limits::ForeignKey;
 use kraftlint_reading::comments;
@@ -97,8 +97,8 @@ struct Finder<'m> {
 pub(super) fn foreign_keys(
     reader: &Reader<'_>,
     model: &Model,
-    named: &[(FileId, Vec<Name>)],
-) -> Vec<(Mention, ForeignKey)> {
+    named: &[(FileId, Vec<LimitName>)],
+) -> Vec<(LimitMention, ForeignKey)> {
     let mut finder = Finder { reader, model, stems: HashSet::default(), listed: HashMap::default() };
     for (file, names) in named {
         let path = reader.sources.name(*file);
@@ -115,7 +115,7 @@ pub(super) fn foreign_keys(
 }
 
 impl Finder<'_> {
-    fn in_file(&mut self, file: FileId, names: &[Name]) -> Option<(Mention, ForeignKey)> {
+    fn in_file(&mut self, file: FileId, names: &[LimitName]) -> Option<(LimitMention, ForeignKey)> {
         let path = self.reader.sources.name(file);
         let is_source = by_name::is_source(path);
         if !is_source && !self.reader.mentions(file, &KEYS) {
@@ -128,14 +128,14 @@ impl Finder<'_> {
             return None;
         }
 
-        let outline = Outline::of(&code);
+        let outline = FileOutline::of(&code);
         for name in names.iter().filter(|name| mentions::is_in_code(name, &code)) {
             let Some(mention) = mentions::read(name.clone(), &code, &outline, path) else { continue };
             let is_one_program = is_source || path.ends_with(".properties");
             let libraries = if is_one_program { of_file.clone() } else { around(name, &outline) };
 
             if let Some(library) = libraries.first()
-                && mention.owner == Owner::Producer
+                && mention.owner == LimitOwner::Producer
                 && !libraries.iter().any(|library| self.may_get(library, &mention, path))
             {
                 let (place, advice) = (mention.place, library.advice);
@@ -153,7 +153,7 @@ impl Finder<'_> {
     }
 
     /// May the limit reach the library under the right name?
-    fn may_get(&self, library: &Library, mention: &Mention, path: &str) -> bool {
+    fn may_get(&self, library: &Library, mention: &LimitMention, path: &str) -> bool {
         let written = mention.name.written.as_str();
         if !by_name::is_source(path) {
             return !ends_with_any(written, &KEYS) || ends_with_key(written, library);
@@ -212,7 +212,7 @@ fn ends_with_key(written: &str, library: &Library) -> bool {
 }
 
 /// A script or YAML may be for several programs, so only the statement and its headings count.
-fn around(name: &Name, outline: &Outline<'_>) -> Libraries {
+fn around(name: &LimitName, outline: &FileOutline<'_>) -> Libraries {
     let at = name.range.start;
     let own = [name.written.as_str(), outline.before(at)].into_iter().flat_map(shown_by);
     own.chain(outline.headings(at).flat_map(shown_by)).collect()

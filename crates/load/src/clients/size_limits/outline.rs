@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::clues::Clues;
+use super::clues::OwnerClues;
 use super::constants::Constants;
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::is_in_name;
@@ -23,10 +23,10 @@ struct Statement {
 }
 
 #[derive(Default)]
-pub(super) struct Outline<'t> {
+pub(super) struct FileOutline<'t> {
     code: &'t str,
     statements: Vec<Statement>,
-    parts: Vec<Rc<Clues>>,
+    parts: Vec<Rc<OwnerClues>>,
     /// The bare key of each statement, with its parent.
     keys: HashSet<(Option<usize>, String)>,
     /// The parents of the statements that configure a web server.
@@ -34,11 +34,11 @@ pub(super) struct Outline<'t> {
     constants: OnceCell<Constants<'t>>,
 }
 
-impl<'t> Outline<'t> {
-    pub(super) fn of(text: &'t Text) -> Outline<'t> {
+impl<'t> FileOutline<'t> {
+    pub(super) fn of(text: &'t Text) -> FileOutline<'t> {
         let code = text.as_str();
-        let mut outline = Outline { code, ..Outline::default() };
-        let mut parts = vec![Clues::default()];
+        let mut outline = FileOutline { code, ..FileOutline::default() };
+        let mut parts = vec![OwnerClues::default()];
         let mut document = 0;
         // The statements whose blocks are still open, with their depths.
         let mut open: Vec<(usize, usize)> = Vec::new();
@@ -55,7 +55,7 @@ impl<'t> Outline<'t> {
             let mut part = above.map_or(document, |above| above.part);
             if starts_part(statement.as_str(), heading) {
                 part = parts.len();
-                parts.push(Clues::default());
+                parts.push(OwnerClues::default());
             }
             if statement.as_str().starts_with("---") {
                 document = part;
@@ -123,12 +123,12 @@ impl<'t> Outline<'t> {
     }
 
     /// The clues in the part around this byte.
-    pub(super) fn clues(&self, at: usize) -> Rc<Clues> {
+    pub(super) fn clues(&self, at: usize) -> Rc<OwnerClues> {
         self.statement(at).and_then(|statement| self.parts.get(statement.part)).cloned().unwrap_or_default()
     }
 
     /// Those that all parts share, such as the variables of a script.
-    pub(super) fn common_clues(&self) -> Rc<Clues> {
+    pub(super) fn common_clues(&self) -> Rc<OwnerClues> {
         self.parts.first().cloned().unwrap_or_default()
     }
 }

@@ -1,9 +1,9 @@
 //! Whose limit a name is. The nearest word that tells decides: in the name, in its statement, or in a heading above.
 
-use super::clues::{Clues, KAFKA};
-use super::outline::Outline;
+use super::clues::{KAFKA, OwnerClues};
+use super::outline::FileOutline;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{Name, REQUEST, words};
+use crate::shared::programs::limit_names::{LimitName, REQUEST, words};
 
 /// Other servers and protocols that have limits with the same names.
 const FOREIGN: &str = "multipart servlet http https tomcat jetty undertow netty kestrel nginx ingress body \
@@ -36,7 +36,7 @@ pub(super) const IGNORED_IN_CONNECTOR: [&str; 7] = [
 const HEADING: usize = 2;
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Owner {
+pub(super) enum LimitOwner {
     Producer,
     /// A topic or a broker.
     Cluster,
@@ -45,19 +45,19 @@ pub(super) enum Owner {
     Other,
 }
 
-pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
+pub(super) fn of(name: &LimitName, outline: &FileOutline<'_>, file: &str) -> LimitOwner {
     let at = name.range.start;
     let (clues, before) = (outline.clues(at), outline.before(at));
     let is_source = by_name::is_program(file);
     if is_not_for_records(name) || is_header(name, before) || (is_source && only_names_it(before)) {
-        return Owner::Other;
+        return LimitOwner::Other;
     }
     if name.is_shared() && is_of_topic(name) {
-        return Owner::Cluster;
+        return LimitOwner::Cluster;
     }
 
     if is_among_keys_of_broker(name, outline) {
-        return if name.is_shared() { Owner::Cluster } else { Owner::Other };
+        return if name.is_shared() { LimitOwner::Cluster } else { LimitOwner::Other };
     }
 
     let mut levels = vec![words(&name.written), words(&without_other_entries(before))];
@@ -79,19 +79,19 @@ pub(super) fn of(name: &Name, outline: &Outline<'_>, file: &str) -> Owner {
             .find_map(|(distance, level)| by_words(name, level, distance, is_below_kafka))
     });
     let owner = told.unwrap_or_else(|| by_other_settings(name, outline, is_below_kafka));
-    if owner != Owner::Producer {
+    if owner != LimitOwner::Producer {
         return owner;
     }
 
     // Many put the key of a producer among those of a broker.
     let is_for_client = clues.names_brokers && levels.iter().any(|level| last_of(PRODUCER, level).is_some());
     let is_misplaced = clues.configures_server && !is_for_client;
-    if is_misplaced || lacks_library(name, &clues) { Owner::Unclear } else { Owner::Producer }
+    if is_misplaced || lacks_library(name, &clues) { LimitOwner::Unclear } else { LimitOwner::Producer }
 }
 
 /// The owner of an option for librdkafka in Vector or Fluent Bit, where the outermost section decides. The user names the
 /// components in between, so `sources.producer_logs` is a consumer.
-fn by_side_of_pipeline(levels: &[Vec<String>]) -> Option<Owner> {
+fn by_side_of_pipeline(levels: &[Vec<String>]) -> Option<LimitOwner> {
     if !levels.iter().take(HEADING + 1).flatten().any(|word| word.ends_with("rdkafka")) {
         return None;
     }
@@ -102,42 +102,46 @@ fn by_side_of_pipeline(levels: &[Vec<String>]) -> Option<Owner> {
         return None;
     }
     levels.iter().rev().find_map(|level| match level.first()?.as_str() {
-        "sources" | "input" | "inputs" => Some(Owner::Other),
-        "sinks" | "output" | "outputs" => Some(Owner::Producer),
+        "sources" | "input" | "inputs" => Some(LimitOwner::Other),
+        "sinks" | "output" | "outputs" => Some(LimitOwner::Producer),
         _ => None,
     })
 }
 
-fn by_words(name: &Name, level: &[String], distance: usize, is_below_kafka: bool) -> Option<Owner> {
+fn by_words(name: &LimitName, level: &[String], distance: usize, is_below_kafka: bool) -> Option<LimitOwner> {
     let has = |list: &str| last_of(list, level).is_some();
     // Kafka's own key also turns up in a request to Connect, or in a service with any name.
     let may_be_foreign = !is_spelled_as_in_kafka(name) || distance == 0 || distance == HEADING;
 
     if may_be_foreign && last_of(FOREIGN, level) > last_of(PRODUCER, level).max(last_of("kafka", level)) {
-        return Some(Owner::Other);
+        return Some(LimitOwner::Other);
     }
     if last_of(PRODUCER, level) > last_of(CONSUMER, level) {
-        return Some(Owner::Producer);
+        return Some(LimitOwner::Producer);
     }
     // `sources.orders.config` configures a consumer.
     let is_source =
         name.is_shared() && distance >= HEADING && level.first().is_some_and(|word| word == "sources");
     if is_source || has(CONSUMER) || (distance <= HEADING && has(PROSE)) {
-        return Some(Owner::Other);
+        return Some(LimitOwner::Other);
     }
     if has(OUTPUT) && is_below_kafka {
-        return Some(Owner::Producer);
+        return Some(LimitOwner::Producer);
     }
 
     if name.is_shared() {
-        return (has("topic topics broker") && !has("kcat kafkacat")).then_some(Owner::Cluster);
+        return (has("topic topics broker") && !has("kcat kafkacat")).then_some(LimitOwner::Cluster);
     }
     if says_kafka(level) {
-        return Some(Owner::Producer);
+        return Some(LimitOwner::Producer);
     }
     if has(OF_WEB) && (distance == 0 || !is_spelled_as_in_kafka(name)) {
         // A service called `api` may well have a producer.
-        return Some(if is_below_kafka || distance > HEADING { Owner::Unclear } else { Owner::Other });
+        return Some(if is_below_kafka || distance > HEADING {
+            LimitOwner::Unclear
+        } else {
+            LimitOwner::Other
+        });
     }
     None
 }
@@ -147,7 +151,7 @@ fn last_of(list: &str, words: &[String]) -> Option<usize> {
     words.iter().rposition(|word| list.split(' ').any(|listed| listed == word))
 }
 
-fn by_other_settings(name: &Name, outline: &Outline<'_>, is_below_kafka: bool) -> Owner {
+fn by_other_settings(name: &LimitName, outline: &FileOutline<'_>, is_below_kafka: bool) -> LimitOwner {
     let at = name.range.start;
     let clues = outline.clues(at);
     // A flat list, such as an env file, has the address of the brokers beside all other settings.
@@ -160,24 +164,24 @@ fn by_other_settings(name: &Name, outline: &Outline<'_>, is_below_kafka: bool) -
         || (is_spelled_as_in_kafka(name) && (clues.says_kafka || !name.has_prefix));
 
     if !is_for_kafka {
-        return Owner::Unclear;
+        return LimitOwner::Unclear;
     }
     if !name.is_shared() {
-        return Owner::Producer;
+        return LimitOwner::Producer;
     }
     if outline.has_sibling(at, &["groupid"]) && !outline.has_sibling(at, &["acks"]) {
-        return Owner::Other;
+        return LimitOwner::Other;
     }
     if clues.configures_server {
-        return Owner::Cluster;
+        return LimitOwner::Cluster;
     }
 
     let is_client = clues.produces || (clues.names_brokers && !clues.consumes);
-    if is_client { Owner::Producer } else { Owner::Unclear }
+    if is_client { LimitOwner::Producer } else { LimitOwner::Unclear }
 }
 
 /// The name that one library uses means something else without that library.
-fn lacks_library(name: &Name, clues: &Clues) -> bool {
+fn lacks_library(name: &LimitName, clues: &OwnerClues) -> bool {
     match name.stem {
         "batchbytes" => !clues.says_kafka || name.identifier() != "BatchBytes",
         stem => stem != REQUEST && !name.is_shared() && !clues.says_kafka,
@@ -188,7 +192,7 @@ fn says_kafka(words: &[String]) -> bool {
     words.iter().any(|word| word.contains("kafka") || KAFKA.contains(&word.as_str()))
 }
 
-fn is_spelled_as_in_kafka(name: &Name) -> bool {
+fn is_spelled_as_in_kafka(name: &LimitName) -> bool {
     const KEYS: [&str; 5] = [
         "max.request.size",
         "MAX_REQUEST_SIZE_CONFIG",
@@ -200,7 +204,7 @@ fn is_spelled_as_in_kafka(name: &Name) -> bool {
 }
 
 /// In a block with the settings of a broker, the key of a producer has no effect.
-fn is_among_keys_of_broker(name: &Name, outline: &Outline<'_>) -> bool {
+fn is_among_keys_of_broker(name: &LimitName, outline: &FileOutline<'_>) -> bool {
     let at = name.range.start;
     matches!(name.written.as_str(), "max.request.size" | "message.max.bytes")
         && outline.headings(at).next().is_some()
@@ -209,14 +213,14 @@ fn is_among_keys_of_broker(name: &Name, outline: &Outline<'_>) -> bool {
         && !outline.headings(at).any(|heading| last_of(PRODUCER, &words(heading)).is_some())
 }
 
-fn is_of_topic(name: &Name) -> bool {
+fn is_of_topic(name: &LimitName) -> bool {
     ends_with_any(&name.written, &["max.message.bytes", "MAX_MESSAGE_BYTES_CONFIG"])
         && !name.written.contains("producer.max")
 }
 
 /// Confluent's programs create their own topics, with limits that fit. Sarama's variable is for requests of
 /// any kind, and lets no larger message pass.
-fn is_not_for_records(name: &Name) -> bool {
+fn is_not_for_records(name: &LimitName) -> bool {
     name.written == "sarama.MaxRequestSize"
         || contains_any(
             &words(&name.written).concat(),
@@ -225,7 +229,7 @@ fn is_not_for_records(name: &Name) -> bool {
 }
 
 /// `X-Max-Request-Size`, `curl -H "Max-Request-Size: …"` or `headers.set("max-request-size", …)`
-fn is_header(name: &Name, before: &str) -> bool {
+fn is_header(name: &LimitName, before: &str) -> bool {
     let call = before.trim_end_matches([' ', '"', '\'']).rsplit([' ', ',']).next().unwrap_or_default();
     let is_given = before.ends_with(['"', '\'']) && last_of("header headers", &words(call)).is_some();
     name.written.starts_with("X-") || call == "-H" || is_given

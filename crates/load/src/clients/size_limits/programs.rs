@@ -3,20 +3,20 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::builds::Builds;
-use super::clues::{Clues, names_codec};
+use super::builds::BuiltContainers;
+use super::clues::{OwnerClues, names_codec};
 use super::files;
-use super::known::{Known, Member};
-use super::mention::{KEY, Mention};
-use super::outline::Outline;
+use super::known::{ClusterClient, KnownLimitLines};
+use super::mention::{KEY, LimitMention};
+use super::outline::FileOutline;
 use super::spring::profiles_of_container;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::clients::size_limits::Unsure;
+use kraftlint_model::clients::size_limits::ProducerDoubt;
 use kraftlint_model::{ClusterRef, DeploymentRef};
 use kraftlint_reading::comments;
 
-pub(super) struct Program {
+pub(super) struct LimitedProgram {
     pub(super) name: String,
     pub(super) file: FileId,
     /// The clusters of the clients that have this limit.
@@ -29,41 +29,41 @@ pub(super) struct Program {
     /// The profiles that have another limit.
     pub(super) replaced_in: Vec<String>,
     /// What suggests that the limit is never used.
-    pub(super) unused: Option<Unsure>,
+    pub(super) unused: Option<ProducerDoubt>,
     pub(super) compresses: bool,
     pub(super) topics: Vec<Text>,
     /// The nearest come first.
-    pub(super) clues: Vec<Rc<Clues>>,
+    pub(super) clues: Vec<Rc<OwnerClues>>,
     /// Those of them that only count in the containers that are built from its folder.
     pub(super) in_containers: Range<usize>,
 }
 
-pub(super) struct Programs<'m> {
+pub(super) struct LimitedPrograms<'m> {
     reader: &'m Reader<'m>,
     model: &'m Model,
-    by_process: HashMap<ProcessRef, &'m Member<'m>>,
-    by_file: HashMap<FileId, &'m Member<'m>>,
-    builds: &'m Builds<'m>,
+    by_process: HashMap<ProcessRef, &'m ClusterClient<'m>>,
+    by_file: HashMap<FileId, &'m ClusterClient<'m>>,
+    builds: &'m BuiltContainers<'m>,
     /// The deployments that each file is a part of.
     deployments: HashMap<FileId, Vec<DeploymentRef>>,
     /// The clients in files, by folder. A profile adds to the settings beside it.
-    beside: HashMap<&'m str, Vec<&'m Member<'m>>>,
+    beside: HashMap<&'m str, Vec<&'m ClusterClient<'m>>>,
     /// The addresses that tools use with a file of this name.
-    of_tools: HashMap<&'m str, Rc<Clues>>,
+    of_tools: HashMap<&'m str, Rc<OwnerClues>>,
     /// The clues in the [`by_name::ADDRESS_FILES`] of each folder, as far as someone has asked.
-    of_folders: HashMap<&'m str, Vec<Rc<Clues>>>,
+    of_folders: HashMap<&'m str, Vec<Rc<OwnerClues>>>,
     /// The bare names of the variables of clients, by setup.
     variables: HashSet<(&'m str, String)>,
 }
 
-impl<'m> Programs<'m> {
+impl<'m> LimitedPrograms<'m> {
     pub(super) fn new(
         reader: &'m Reader<'m>,
         model: &'m Model,
-        known: &'m Known<'m>,
-        builds: &'m Builds<'m>,
-    ) -> Programs<'m> {
-        let mut all = Programs {
+        known: &'m KnownLimitLines<'m>,
+        builds: &'m BuiltContainers<'m>,
+    ) -> LimitedPrograms<'m> {
+        let mut all = LimitedPrograms {
             reader,
             model,
             by_process: HashMap::default(),
@@ -82,7 +82,7 @@ impl<'m> Programs<'m> {
         all
     }
 
-    fn add(&mut self, member: &'m Member<'m>) {
+    fn add(&mut self, member: &'m ClusterClient<'m>) {
         let Some(at) = member.client.process else {
             if !self.model.is_script(member.client) {
                 self.by_file.entry(member.client.anchor.file).or_insert(member);
@@ -102,7 +102,11 @@ impl<'m> Programs<'m> {
     }
 
     /// `member`: the client that has this limit among its settings.
-    pub(super) fn of(&mut self, mention: &Mention, member: Option<&'m Member<'m>>) -> Program {
+    pub(super) fn of(
+        &mut self,
+        mention: &LimitMention,
+        member: Option<&'m ClusterClient<'m>>,
+    ) -> LimitedProgram {
         let (reader, model) = (self.reader, self.model);
         let file = reader.sources.origin(mention.place).file;
         let path = reader.sources.name(file);
@@ -129,7 +133,7 @@ impl<'m> Programs<'m> {
             _ => Vec::new(),
         };
 
-        let mut program = Program {
+        let mut program = LimitedProgram {
             name,
             file,
             homes: Vec::from_iter(own.and_then(|own| own.cluster)),
@@ -151,7 +155,7 @@ impl<'m> Programs<'m> {
     }
 
     /// What other files say about a limit that is not in a variable of a container.
-    fn add_surroundings(&mut self, program: &mut Program, mention: &Mention) {
+    fn add_surroundings(&mut self, program: &mut LimitedProgram, mention: &LimitMention) {
         let path = self.reader.sources.name(program.file);
         let is_of_spring = path::file_name(path).starts_with("application") && !by_name::is_program(path);
         let beside =
@@ -173,14 +177,14 @@ impl<'m> Programs<'m> {
         program.clues.extend(self.in_settings_above(program.file));
 
         if files::is_test_code(self.reader, self.model, program.file) {
-            program.unused = Some(Unsure::TestCode);
+            program.unused = Some(ProducerDoubt::TestCode);
         } else if !self.is_in_use(mention, program.file) {
-            program.unused = Some(Unsure::NotInUse);
+            program.unused = Some(ProducerDoubt::NotInUse);
         }
     }
 
     /// Those that are built from its folder, and run with a profile in which the limit counts.
-    fn add_containers(&self, program: &mut Program, path: &str) {
+    fn add_containers(&self, program: &mut LimitedProgram, path: &str) {
         let mut containers = self.builds.built_around(path);
         let compresses = |at: &ProcessRef| self.model.process(*at).is_some_and(has_codec);
         program.compresses |=
@@ -210,12 +214,12 @@ impl<'m> Programs<'m> {
     }
 
     /// The client that a container is.
-    pub(super) fn client_in(&self, container: ProcessRef) -> Option<&'m Member<'m>> {
+    pub(super) fn client_in(&self, container: ProcessRef) -> Option<&'m ClusterClient<'m>> {
         self.by_process.get(&container).copied()
     }
 
     /// The containers whose variables send a program to their brokers, whatever address its own files have.
-    pub(super) fn redirected(&self, program: &Program) -> Vec<ProcessRef> {
+    pub(super) fn redirected(&self, program: &LimitedProgram) -> Vec<ProcessRef> {
         let path = self.reader.sources.name(program.file);
         let is_for_stage = program.profile.is_some() || by_name::stage(path::file_name(path)).is_some();
         if program.is_bound || program.unused.is_some() || is_for_stage {
@@ -228,7 +232,7 @@ impl<'m> Programs<'m> {
     }
 
     /// Does the container have a variable with an address that the program takes?
-    fn takes_address(&self, program: &Program, container: ProcessRef) -> bool {
+    fn takes_address(&self, program: &LimitedProgram, container: ProcessRef) -> bool {
         let Some((member, process)) = self.client_in(container).zip(self.model.process(container)) else {
             return false;
         };
@@ -246,7 +250,7 @@ impl<'m> Programs<'m> {
         })
     }
 
-    fn is_in_use(&self, mention: &Mention, file: FileId) -> bool {
+    fn is_in_use(&self, mention: &LimitMention, file: FileId) -> bool {
         let path = self.reader.sources.name(file);
         let is_variable =
             |key: String| key != mention.name.stem && self.variables.contains(&(self.setup(file), key));
@@ -258,7 +262,7 @@ impl<'m> Programs<'m> {
     }
 
     /// The clues in the nearest folder that has settings for Kafka.
-    fn in_settings_above(&mut self, file: FileId) -> Vec<Rc<Clues>> {
+    fn in_settings_above(&mut self, file: FileId) -> Vec<Rc<OwnerClues>> {
         let reader = self.reader;
         let name = reader.sources.name(file);
         let top = reader.names.top(self.model, name);
@@ -284,19 +288,19 @@ pub(super) fn has_codec(process: &Process) -> bool {
 }
 
 /// The profile of a client that has another limit than this one.
-fn replacing_profile(client: &Client, mention: &Mention) -> Option<String> {
+fn replacing_profile(client: &Client, mention: &LimitMention) -> Option<String> {
     let own = client.producer_settings().find_map(|settings| settings.get(KEY))?;
     let place = mention.size.as_ref().map_or(mention.place, |size| size.written.span());
     client.profile.clone().filter(|_| !own.value.span().contains(place))
 }
 
 /// No finding points into these files, so they do not become sources: their text has a place in `file`.
-fn in_settings(reader: &Reader<'_>, folder: &str, file: FileId) -> Vec<Rc<Clues>> {
+fn in_settings(reader: &Reader<'_>, folder: &str, file: FileId) -> Vec<Rc<OwnerClues>> {
     let mut found = Vec::new();
     for name in by_name::ADDRESS_FILES {
         let Ok(content) = reader.content(&path::child(folder, name)) else { continue };
         let code = Text::decoded(comments::blank(name, content.as_str()), Span::new(file, 0..0));
-        let clues = Outline::of(&code).common_clues();
+        let clues = FileOutline::of(&code).common_clues();
         if clues.says_kafka && !clues.configures_server {
             found.push(clues);
         }
@@ -304,8 +308,8 @@ fn in_settings(reader: &Reader<'_>, folder: &str, file: FileId) -> Vec<Rc<Clues>
     found
 }
 
-fn of_tools(model: &Model) -> HashMap<&str, Rc<Clues>> {
-    let mut all: HashMap<&str, Clues> = HashMap::default();
+fn of_tools(model: &Model) -> HashMap<&str, Rc<OwnerClues>> {
+    let mut all: HashMap<&str, OwnerClues> = HashMap::default();
     for tool in &model.tools {
         let Some(file) = &tool.call.file else { continue };
         all.entry(path::file_name(file.as_str())).or_default().add_brokers(tool.call.servers.slice(), true);

@@ -1,13 +1,13 @@
 //! One limit often has several places: a variable, its default, and the code that hands it to the producer.
 //! They are matched by name within a setup, so that the limit counts once, where its number is.
 
-use super::mention::{KEY, Mention, Size};
-use super::owner::Owner;
+use super::mention::{KEY, LimitMention, MentionedSize};
+use super::owner::LimitOwner;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{Name, REQUEST};
+use crate::shared::programs::limit_names::{LimitName, REQUEST};
 use kraftlint_knowledge::neighbour::variables::bare;
 
-pub(super) struct References<'m> {
+pub(super) struct LimitReferences<'m> {
     model: &'m Model,
     sources: &'m Sources,
     /// The variables of programs, by setup and bare name.
@@ -18,9 +18,13 @@ pub(super) struct References<'m> {
     used: HashMap<(&'m str, String), bool>,
 }
 
-impl<'m> References<'m> {
-    pub(super) fn new(sources: &'m Sources, model: &'m Model, mentions: &[Mention]) -> References<'m> {
-        let mut all = References {
+impl<'m> LimitReferences<'m> {
+    pub(super) fn new(
+        sources: &'m Sources,
+        model: &'m Model,
+        mentions: &[LimitMention],
+    ) -> LimitReferences<'m> {
+        let mut all = LimitReferences {
             model,
             sources,
             variables: HashMap::default(),
@@ -50,9 +54,9 @@ impl<'m> References<'m> {
         all
     }
 
-    fn add(&mut self, mention: &Mention) {
+    fn add(&mut self, mention: &LimitMention) {
         let (file, setup) = (self.sources.name(mention.place.file), self.setup(mention.place.file));
-        if mention.owner == Owner::Producer
+        if mention.owner == LimitOwner::Producer
             && let Some(other) = mention.refers_to.as_ref().filter(|other| other.range != mention.name.range)
         {
             let compresses = mention.clues.iter().any(|clues| clues.compresses);
@@ -64,7 +68,7 @@ impl<'m> References<'m> {
 
         // Frameworks bind a key to a field whatever its spelling.
         let is_setting = !by_name::is_program(file);
-        if mention.owner == Owner::Producer && (is_setting || mention.default_of.is_some()) {
+        if mention.owner == LimitOwner::Producer && (is_setting || mention.default_of.is_some()) {
             self.defined.insert((setup, mention.name.stem.to_owned()));
         }
         let is_always_read = !by_name::is_spare(file)
@@ -86,12 +90,12 @@ impl<'m> References<'m> {
     }
 
     /// Gives a mention what the others say about it.
-    pub(super) fn complete(&self, mention: &mut Mention) {
+    pub(super) fn complete(&self, mention: &mut LimitMention) {
         let setup = self.setup(mention.place.file);
         if let Some(compresses) = self.used.get(&(setup, mention.name.identifier().to_owned())) {
             mention.compresses = *compresses;
-            if mention.owner == Owner::Unclear {
-                mention.owner = Owner::Producer;
+            if mention.owner == LimitOwner::Unclear {
+                mention.owner = LimitOwner::Producer;
             }
         }
         if let Some(value) =
@@ -99,14 +103,14 @@ impl<'m> References<'m> {
         {
             // A default with arithmetic around it does not show what the variable's value becomes.
             let is_plain = mention.size.as_ref().is_none_or(|size| !size.written.as_str().contains(')'));
-            mention.size = if is_plain { Size::of(&mention.name, value) } else { None };
+            mention.size = if is_plain { MentionedSize::of(&mention.name, value) } else { None };
         }
     }
 
     /// Does it only hand on a limit whose number is written elsewhere?
-    pub(super) fn is_defined_elsewhere(&self, mention: &Mention) -> bool {
+    pub(super) fn is_defined_elsewhere(&self, mention: &LimitMention) -> bool {
         let setup = self.setup(mention.place.file);
-        let is_defined = |other: &Name| {
+        let is_defined = |other: &LimitName| {
             let is_variable = !other.identifier().contains(char::is_lowercase);
             self.defined.contains(&(setup, other.identifier().to_owned()))
                 || (!is_variable && self.defined.contains(&(setup, other.stem.to_owned())))

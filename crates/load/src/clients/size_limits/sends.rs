@@ -42,12 +42,12 @@ const OTHER_WAYS: [&str; 16] = [
 
 /// The source files that may send messages.
 #[derive(Default)]
-pub(super) struct Senders(Vec<FileId>);
+pub(super) struct SendingFiles(Vec<FileId>);
 
-impl Senders {
+impl SendingFiles {
     /// Opens them, unless no module has a limit.
-    pub(super) fn open(reader: &mut Reader<'_>) -> Senders {
-        let mut senders = Senders::default();
+    pub(super) fn open(reader: &mut Reader<'_>) -> SendingFiles {
+        let mut senders = SendingFiles::default();
         if !reader
             .sources
             .ids()

@@ -1,32 +1,32 @@
 //! Finds the limits, and gives each to the clusters that it may concern.
 
-use super::builds::Builds;
+use super::builds::BuiltContainers;
 use super::defaults;
 use super::files;
-use super::known::{Known, Member};
+use super::known::{ClusterClient, KnownLimitLines};
 use super::libraries;
-use super::mention::{KEY, Mention, Size};
+use super::mention::{KEY, LimitMention, MentionedSize};
 use super::mentions;
-use super::owner::Owner;
-use super::programs::{Program, Programs, has_codec};
-use super::references::References;
-use super::sends::{Senders, module_of};
-use super::spring::{self, KeyUse, Readers, Run, SpringApplication};
-use super::target::{Target, Targets};
+use super::owner::LimitOwner;
+use super::programs::{LimitedProgram, LimitedPrograms, has_codec};
+use super::references::LimitReferences;
+use super::sends::{SendingFiles, module_of};
+use super::spring::{self, KeyUse, SpringApplication, SpringKeyReaders, SpringRun};
+use super::target::{ProducerTarget, ProducerTargets};
 use super::topics;
 use crate::group::assign::beside;
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::clients::size_limits::{
-    DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NearbyLimits, Reach, SizeLimits,
-    Unsure,
+    DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NamedSizeLimits, NearbyLimits,
+    ProducerDoubt, ProducerReach,
 };
-use kraftlint_model::uncertainty::doubts::{self, About, Doubt};
+use kraftlint_model::uncertainty::doubts::{self, Doubt, DoubtAbout};
 use kraftlint_model::{ClusterRef, Clusters, LooseLimit};
 
 #[derive(Default)]
 struct Found {
-    limits: SizeLimits,
+    limits: NamedSizeLimits,
     doubts: Vec<(Doubt, Span)>,
 }
 
@@ -34,8 +34,8 @@ struct Found {
 struct Opened<'m> {
     /// The source files that may start a producer without a limit.
     with_producer: Vec<FileId>,
-    senders: Senders,
-    builds: Builds<'m>,
+    senders: SendingFiles,
+    builds: BuiltContainers<'m>,
     /// By their folders.
     applications: HashMap<String, SpringApplication>,
 }
@@ -46,14 +46,14 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     }
     files::open(reader, model);
     let with_producer = defaults::open(reader, model);
-    let builds = Builds::new(reader, model);
+    let builds = BuiltContainers::new(reader, model);
     let applications = spring::read(reader, model, &builds);
-    let senders = Senders::open(reader);
+    let senders = SendingFiles::open(reader);
     let found = find(reader, model, clusters, &Opened { with_producer, senders, builds, applications });
 
     model.size_limits = found.limits;
     for (doubt, place) in found.doubts {
-        model.doubts.add(doubt, [doubts::Target::Text(place)]);
+        model.doubts.add(doubt, [doubts::DoubtTarget::Text(place)]);
     }
 }
 
@@ -66,7 +66,7 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
         return Found::default();
     }
 
-    let known = Known::new(&reader.sources, model, clusters, &named);
+    let known = KnownLimitLines::new(&reader.sources, model, clusters, &named);
     let settings = known.settings();
     let with_limit = named.iter().map(|(file, _)| *file);
     let with_limit = with_limit.chain(settings.iter().map(|(mention, _)| mention.place.file));
@@ -75,8 +75,8 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
     let (in_tests, named): (Vec<_>, Vec<_>) =
         named.into_iter().partition(|(file, _)| files::is_test_code(reader, model, *file));
     let mut foreign = libraries::foreign_keys(reader, model, &named);
-    let readers = Readers::new(reader, model, &opened.applications, &named);
-    let search = Search::new(reader, model);
+    let readers = SpringKeyReaders::new(reader, model, &opened.applications, &named);
+    let search = NameSearch::new(reader, model);
     let [mut all, in_tests] = [named, in_tests].map(|files| {
         Vec::from_iter(
             files.into_iter().flat_map(|(file, names)| mentions::in_file(&search, &known, file, names)),
@@ -118,7 +118,7 @@ fn find(reader: &Reader<'_>, model: &Model, clusters: &Clusters, opened: &Opened
 fn topics_of(
     reader: &Reader<'_>,
     files: impl Iterator<Item = FileId>,
-    senders: &Senders,
+    senders: &SendingFiles,
 ) -> HashMap<FileId, Vec<Text>> {
     let by_module = senders.topics(reader);
     let mut by_file = HashMap::default();
@@ -138,10 +138,10 @@ struct Sorter<'m> {
     sources: &'m Sources,
     model: &'m Model,
     clusters: &'m Clusters,
-    known: &'m Known<'m>,
+    known: &'m KnownLimitLines<'m>,
     applications: &'m HashMap<String, SpringApplication>,
-    programs: Programs<'m>,
-    targets: Targets<'m>,
+    programs: LimitedPrograms<'m>,
+    targets: ProducerTargets<'m>,
     /// The numbers of producers, with the clusters that they are likely to reach.
     taken: HashMap<Span, HashSet<ClusterRef>>,
     /// Those that are settings of a cluster's own clients. No guess may weaken them.
@@ -156,7 +156,7 @@ impl<'m> Sorter<'m> {
         reader: &'m Reader<'m>,
         model: &'m Model,
         clusters: &'m Clusters,
-        known: &'m Known<'m>,
+        known: &'m KnownLimitLines<'m>,
         opened: &'m Opened<'m>,
     ) -> Sorter<'m> {
         Sorter {
@@ -165,8 +165,8 @@ impl<'m> Sorter<'m> {
             clusters,
             known,
             applications: &opened.applications,
-            programs: Programs::new(reader, model, known, &opened.builds),
-            targets: Targets::new(reader, model, clusters),
+            programs: LimitedPrograms::new(reader, model, known, &opened.builds),
+            targets: ProducerTargets::new(reader, model, clusters),
             taken: HashMap::default(),
             proven: HashSet::default(),
             open: Groups::default(),
@@ -174,11 +174,11 @@ impl<'m> Sorter<'m> {
         }
     }
 
-    fn add_mentions(&mut self, mut all: Vec<Mention>) {
-        let references = References::new(self.sources, self.model, &all);
+    fn add_mentions(&mut self, mut all: Vec<LimitMention>) {
+        let references = LimitReferences::new(self.sources, self.model, &all);
         all.iter_mut().for_each(|mention| references.complete(mention));
         // Of several names for one number, the one that says most comes first.
-        all.order_by_key(|mention| (mention.owner != Owner::Producer, mention.process.is_none()));
+        all.order_by_key(|mention| (mention.owner != LimitOwner::Producer, mention.process.is_none()));
 
         for mention in &all {
             if mention.overrides_brokers() {
@@ -192,7 +192,9 @@ impl<'m> Sorter<'m> {
             let is_taken = self.number(mention).is_some_and(|number| self.taken.contains_key(&number));
             match mention.owner {
                 _ if is_defined_elsewhere => {}
-                Owner::Producer if mention.process.is_some() || !is_taken => self.add_producer(mention, None),
+                LimitOwner::Producer if mention.process.is_some() || !is_taken => {
+                    self.add_producer(mention, None)
+                }
                 _ if is_taken => {}
                 _ => self.add_unclear(mention),
             }
@@ -200,7 +202,7 @@ impl<'m> Sorter<'m> {
     }
 
     /// The checks compare a client with its own cluster. It may reach others, too.
-    fn add_settings(&mut self, mut all: Vec<(Mention, &'m Member<'m>)>) {
+    fn add_settings(&mut self, mut all: Vec<(LimitMention, &'m ClusterClient<'m>)>) {
         for (mention, member) in &all {
             self.add_codec(mention, member);
             if let (Some(number), Some(home)) = (self.number(mention), member.cluster) {
@@ -220,23 +222,23 @@ impl<'m> Sorter<'m> {
     }
 
     /// Of tests and examples, only the plain numbers of producers count.
-    fn add_tests(&mut self, mut all: Vec<Mention>) {
-        let references = References::new(self.sources, self.model, &all);
+    fn add_tests(&mut self, mut all: Vec<LimitMention>) {
+        let references = LimitReferences::new(self.sources, self.model, &all);
         all.iter_mut().for_each(|mention| references.complete(mention));
         for mention in &all {
             if mention.overrides_brokers() {
                 self.add_topic(mention);
-            } else if mention.owner == Owner::Producer && mention.size.is_some() {
+            } else if mention.owner == LimitOwner::Producer && mention.size.is_some() {
                 self.add_producer(mention, None);
             }
         }
     }
 
-    fn number(&self, mention: &Mention) -> Option<Span> {
+    fn number(&self, mention: &LimitMention) -> Option<Span> {
         Some(self.sources.origin(mention.size.as_ref()?.written.span()))
     }
 
-    fn add_producer(&mut self, mention: &Mention, member: Option<&'m Member<'m>>) {
+    fn add_producer(&mut self, mention: &LimitMention, member: Option<&'m ClusterClient<'m>>) {
         let program = self.programs.of(mention, member);
         self.add_starts(mention, &program);
 
@@ -261,7 +263,8 @@ impl<'m> Sorter<'m> {
             );
         };
 
-        if let Some(target) = targets.iter().find(|target| !matches!(target.reach, Reach::Unsure(_))) {
+        if let Some(target) = targets.iter().find(|target| !matches!(target.reach, ProducerReach::Unsure(_)))
+        {
             let doubt = if target.is_named {
                 takes_effect(mention)
             } else {
@@ -275,7 +278,7 @@ impl<'m> Sorter<'m> {
     }
 
     /// Gives a limit in the files of a program to the clusters to which its containers send it.
-    fn add_starts(&mut self, mention: &Mention, program: &Program) {
+    fn add_starts(&mut self, mention: &LimitMention, program: &LimitedProgram) {
         if mention.process.is_some() {
             return;
         }
@@ -285,7 +288,7 @@ impl<'m> Sorter<'m> {
         }
     }
 
-    fn add_containers(&mut self, mention: &Mention, program: &Program) {
+    fn add_containers(&mut self, mention: &LimitMention, program: &LimitedProgram) {
         let Some(size) = &mention.size else { return };
         for at in self.programs.redirected(program) {
             if let Some(member) = self.programs.client_in(at)
@@ -296,7 +299,12 @@ impl<'m> Sorter<'m> {
         }
     }
 
-    fn add_runs(&mut self, application: &SpringApplication, mention: &Mention, program: &Program) {
+    fn add_runs(
+        &mut self,
+        application: &SpringApplication,
+        mention: &LimitMention,
+        program: &LimitedProgram,
+    ) {
         for run in &application.runs {
             if let Some(cluster) = self.cluster_of_run(application, run, program.file)
                 && let Some(size) = self.record_use(application, run, cluster, mention)
@@ -311,14 +319,15 @@ impl<'m> Sorter<'m> {
     fn record_use(
         &mut self,
         application: &SpringApplication,
-        run: &Run,
+        run: &SpringRun,
         cluster: ClusterRef,
-        mention: &Mention,
-    ) -> Option<Size> {
+        mention: &LimitMention,
+    ) -> Option<MentionedSize> {
         let limit_use = application.use_of(self.sources, run, mention.place);
         let filled_in = application.filled_in(self.sources, run, mention.place);
-        let size =
-            filled_in.and_then(|value| Size::of(&mention.name, &value)).or_else(|| mention.size.clone());
+        let size = filled_in
+            .and_then(|value| MentionedSize::of(&mention.name, &value))
+            .or_else(|| mention.size.clone());
 
         // If the run has the value of the mention, its own use wins.
         for (value, limit_use) in [(&mention.size, LimitUse::Replaced), (&size, limit_use)] {
@@ -329,15 +338,21 @@ impl<'m> Sorter<'m> {
     }
 
     /// Gives a limit to a cluster whose address a container of its program has.
-    fn send(&mut self, cluster: ClusterRef, mention: &Mention, program: &Program, size: &Size) {
+    fn send(
+        &mut self,
+        cluster: ClusterRef,
+        mention: &LimitMention,
+        program: &LimitedProgram,
+        size: &MentionedSize,
+    ) {
         if !self.proven.contains(&self.sources.origin(size.written.span())) {
             self.found.doubts.push((takes_effect(mention), size.written.span()));
         }
-        self.give(cluster, producer(program, mention, size, Reach::Likely));
+        self.give(cluster, producer(program, mention, size, ProducerReach::Likely));
     }
 
     /// Code may take its codec from a variable of its container.
-    fn add_codec(&mut self, mention: &Mention, member: &Member<'_>) {
+    fn add_codec(&mut self, mention: &LimitMention, member: &ClusterClient<'_>) {
         let Some((process, cluster)) =
             member.client.process.and_then(|at| self.model.process(at)).zip(member.cluster)
         else {
@@ -365,7 +380,7 @@ impl<'m> Sorter<'m> {
     fn cluster_of_run(
         &mut self,
         application: &SpringApplication,
-        run: &Run,
+        run: &SpringRun,
         file: FileId,
     ) -> Option<ClusterRef> {
         let address = application.address(run);
@@ -378,10 +393,15 @@ impl<'m> Sorter<'m> {
         }
     }
 
-    fn add_same_address(&mut self, mention: &Mention, program: &Program, targets: Vec<Target>) {
+    fn add_same_address(
+        &mut self,
+        mention: &LimitMention,
+        program: &LimitedProgram,
+        targets: Vec<ProducerTarget>,
+    ) {
         let Some(size) = &mention.size else { return };
-        for target in targets.into_iter().filter(|target| target.reach == Reach::Likely) {
-            self.give(target.cluster, producer(program, mention, size, Reach::SameAddress));
+        for target in targets.into_iter().filter(|target| target.reach == ProducerReach::Likely) {
+            self.give(target.cluster, producer(program, mention, size, ProducerReach::SameAddress));
         }
     }
 
@@ -391,35 +411,35 @@ impl<'m> Sorter<'m> {
         if self.taken.get(&number).is_some_and(|clusters| clusters.contains(&cluster)) {
             return;
         }
-        if !matches!(producer.reach, Reach::Unsure(_)) {
+        if !matches!(producer.reach, ProducerReach::Unsure(_)) {
             self.taken.entry(number).or_default().insert(cluster);
         }
         self.found.limits.producers.entry(cluster).or_default().push(producer);
     }
 
     /// The clusters that nothing speaks against.
-    fn reached(&mut self, mention: &Mention) -> Vec<ClusterRef> {
+    fn reached(&mut self, mention: &LimitMention) -> Vec<ClusterRef> {
         let mut targets = self.targets.of(&self.programs.of(mention, None)).unwrap_or_default();
         targets
-            .retain(|target| !matches!(target.reach, Reach::Unsure(why) if why != Unsure::SeveralClusters));
+            .retain(|target| !matches!(target.reach, ProducerReach::Unsure(why) if why != ProducerDoubt::SeveralClusters));
         targets.iter().map(|target| target.cluster).collect()
     }
 
-    fn add_topic(&mut self, mention: &Mention) {
+    fn add_topic(&mut self, mention: &LimitMention) {
         for cluster in self.reached(mention) {
             let topic = LikelyTopic { name: mention.topic.clone(), limit: loose(mention) };
             self.found.limits.topics.entry(cluster).or_default().push(topic);
         }
     }
 
-    fn add_default(&mut self, mention: &Mention, producer: &DefaultProducer) {
+    fn add_default(&mut self, mention: &LimitMention, producer: &DefaultProducer) {
         for cluster in self.reached(mention) {
             let first = self.found.limits.with_default.entry(cluster).or_insert_with(|| producer.clone());
             first.is_whole &= producer.is_whole;
         }
     }
 
-    fn add_foreign(&mut self, mention: &Mention, key: ForeignKey) {
+    fn add_foreign(&mut self, mention: &LimitMention, key: ForeignKey) {
         let program = self.programs.of(mention, None);
         if program.unused.is_none() {
             let clusters =
@@ -436,13 +456,13 @@ impl<'m> Sorter<'m> {
     }
 
     /// A limit of a topic, of a broker, or one whose owner is not known.
-    fn add_unclear(&mut self, mention: &Mention) {
+    fn add_unclear(&mut self, mention: &LimitMention) {
         let limit = Some(loose(mention));
         let mut nearby = NearbyLimits::default();
-        if mention.owner == Owner::Unclear {
+        if mention.owner == LimitOwner::Unclear {
             nearby.most_sent = limit;
         }
-        if mention.owner == Owner::Cluster
+        if mention.owner == LimitOwner::Cluster
             || (mention.name.is_shared() && !self.known.is_of_client(mention.place.file))
         {
             nearby.least_accepted = limit;
@@ -454,7 +474,12 @@ impl<'m> Sorter<'m> {
     }
 
     /// Without `clusters`, it counts for all that are near.
-    fn leave_open(&mut self, mention: &Mention, clusters: Option<Vec<ClusterRef>>, nearby: NearbyLimits) {
+    fn leave_open(
+        &mut self,
+        mention: &LimitMention,
+        clusters: Option<Vec<ClusterRef>>,
+        nearby: NearbyLimits,
+    ) {
         let file = self.sources.name(mention.place.file);
         let Some(clusters) = clusters else { return self.open.add(self.model.setup(file), (file, nearby)) };
         for cluster in clusters {
@@ -476,19 +501,24 @@ impl<'m> Sorter<'m> {
     }
 }
 
-fn loose(mention: &Mention) -> LooseLimit {
+fn loose(mention: &LimitMention) -> LooseLimit {
     LooseLimit { place: mention.place, bytes: mention.size.as_ref().map(|size| size.bytes) }
 }
 
-fn takes_effect(mention: &Mention) -> Doubt {
+fn takes_effect(mention: &LimitMention) -> Doubt {
     let key = mention.name.identifier();
     Doubt::assumed(
-        About::Together,
+        DoubtAbout::Together,
         format!("kraftlint assumes that a Kafka producer uses this value of {key}."),
     )
 }
 
-fn producer(program: &Program, mention: &Mention, size: &Size, reach: Reach) -> LikelyProducer {
+fn producer(
+    program: &LimitedProgram,
+    mention: &LimitMention,
+    size: &MentionedSize,
+    reach: ProducerReach,
+) -> LikelyProducer {
     LikelyProducer {
         key: mention.name.identifier().to_owned(),
         value: size.written.clone(),

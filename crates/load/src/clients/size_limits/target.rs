@@ -3,22 +3,22 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::clues::Clues;
-use super::programs::Program;
-use crate::group::assign::declared::Declared;
-use crate::group::assign::unproven::Unproven;
+use super::clues::OwnerClues;
+use super::programs::LimitedProgram;
+use crate::group::assign::declared::DeclaredClusters;
+use crate::group::assign::unproven::UnprovenMatches;
 use crate::group::assign::{advertises_localhost, has_own_machine, is_behind_service};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::hosted;
-use kraftlint_model::clients::size_limits::{Reach, Unsure};
+use kraftlint_model::clients::size_limits::{ProducerDoubt, ProducerReach};
 use kraftlint_model::{ClusterRef, Clusters, Platform, Table, cluster_of};
 
 /// With more clusters near it, a program is only compared with those that it names. That keeps the time linear.
 const MOST_CLUSTERS: usize = 32;
 
-pub(super) struct Target {
+pub(super) struct ProducerTarget {
     pub(super) cluster: ClusterRef,
-    pub(super) reach: Reach,
+    pub(super) reach: ProducerReach,
     /// Its address or the user says so.
     pub(super) is_named: bool,
 }
@@ -38,42 +38,46 @@ enum Lead {
 enum Tie {
     Close,
     Possible,
-    Apart(Unsure),
+    Apart(ProducerDoubt),
 }
 
 type Address = (String, u16);
 type Leads = Rc<[(ClusterRef, Lead)]>;
 
-pub(super) struct Targets<'m> {
+pub(super) struct ProducerTargets<'m> {
     model: &'m Model,
     sources: &'m Sources,
     disk: &'m dyn Files,
     clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
-    declared: Declared<'m>,
-    unproven: Unproven<'m>,
+    declared: DeclaredClusters<'m>,
+    unproven: UnprovenMatches<'m>,
     /// The answers so far, because many programs have the same setup and address.
     around: HashMap<(&'m str, Vec<Address>), Option<Leads>>,
     leads: HashMap<(ClusterRef, Address), Lead>,
 }
 
-impl<'m> Targets<'m> {
-    pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, clusters: &'m Clusters) -> Targets<'m> {
-        Targets {
+impl<'m> ProducerTargets<'m> {
+    pub(super) fn new(
+        reader: &'m Reader<'m>,
+        model: &'m Model,
+        clusters: &'m Clusters,
+    ) -> ProducerTargets<'m> {
+        ProducerTargets {
             model,
             sources: &reader.sources,
             disk: reader.files,
             clusters,
             cluster_of: cluster_of(clusters, model),
-            declared: Declared::new(reader, model, clusters),
-            unproven: Unproven::new(model, &reader.sources, reader.files),
+            declared: DeclaredClusters::new(reader, model, clusters),
+            unproven: UnprovenMatches::new(model, &reader.sources, reader.files),
             around: HashMap::default(),
             leads: HashMap::default(),
         }
     }
 
     /// Empty if its cluster is not in these files, and `None` if it may be any of very many.
-    pub(super) fn of(&mut self, program: &Program) -> Option<Vec<Target>> {
+    pub(super) fn of(&mut self, program: &LimitedProgram) -> Option<Vec<ProducerTarget>> {
         let brokers = addresses(program, 0..0);
         let is_hosted = |(host, port): &Address| hosted::is_only_hosted(&format!("{host}:{port}"));
         if !brokers.is_empty() && brokers.iter().all(is_hosted) {
@@ -81,8 +85,12 @@ impl<'m> Targets<'m> {
         }
         if self.declared.covers(program.file) {
             let cluster = program.homes.first().copied().or(self.declared.cluster(program.file));
-            let reach = program.unused.map_or(Reach::Likely, Reach::Unsure);
-            return Some(Vec::from_iter(cluster.map(|cluster| Target { cluster, reach, is_named: true })));
+            let reach = program.unused.map_or(ProducerReach::Likely, ProducerReach::Unsure);
+            return Some(Vec::from_iter(cluster.map(|cluster| ProducerTarget {
+                cluster,
+                reach,
+                is_named: true,
+            })));
         }
 
         let mut candidates = self.candidates(program, &brokers)?;
@@ -100,7 +108,7 @@ impl<'m> Targets<'m> {
         &mut self,
         file: FileId,
         container: Option<ProcessRef>,
-        address: &Clues,
+        address: &OwnerClues,
     ) -> Option<ClusterRef> {
         let brokers = distinct(address.brokers.iter().cloned());
         let mut own =
@@ -122,7 +130,7 @@ impl<'m> Targets<'m> {
     }
 
     /// The clusters in the deployments that start a program.
-    pub(super) fn started_with(&self, program: &Program) -> Vec<ClusterRef> {
+    pub(super) fn started_with(&self, program: &LimitedProgram) -> Vec<ClusterRef> {
         self.clusters_of(program.deployments.iter().flat_map(|at| self.model.nodes_of(*at)))
     }
 
@@ -130,7 +138,11 @@ impl<'m> Targets<'m> {
         distinct(nodes.filter_map(|node| *self.cluster_of.get(node.at)?))
     }
 
-    fn candidates(&mut self, program: &Program, brokers: &[Address]) -> Option<Vec<(ClusterRef, Lead)>> {
+    fn candidates(
+        &mut self,
+        program: &LimitedProgram,
+        brokers: &[Address],
+    ) -> Option<Vec<(ClusterRef, Lead)>> {
         let own = if program.homes.is_empty() { self.started_with(program) } else { program.homes.clone() };
         let mut all = Vec::from_iter(own.iter().map(|at| (*at, self.lead(*at, brokers))));
         if program.is_bound && !own.is_empty() {
@@ -158,7 +170,7 @@ impl<'m> Targets<'m> {
     }
 
     /// Its profile, or else the stage in the name of its file.
-    fn stage(&self, program: &Program) -> Option<String> {
+    fn stage(&self, program: &LimitedProgram) -> Option<String> {
         program.profile.clone().or(by_name::stage(path::file_name(self.sources.name(program.file))))
     }
 
@@ -236,12 +248,12 @@ impl<'m> Targets<'m> {
         brokers.iter().map(of_one).min().unwrap_or(Lead::Possible)
     }
 
-    fn tie(&mut self, program: &Program, at: ClusterRef, lead: Lead) -> Tie {
+    fn tie(&mut self, program: &LimitedProgram, at: ClusterRef, lead: Lead) -> Tie {
         match program.unused {
             // The name of a broker says more than that of a folder.
-            Some(Unsure::TestCode) if lead == Lead::Names => return Tie::Possible,
+            Some(ProducerDoubt::TestCode) if lead == Lead::Names => return Tie::Possible,
             Some(reason) => return Tie::Apart(reason),
-            None if lead == Lead::Against => return Tie::Apart(Unsure::OtherAddress),
+            None if lead == Lead::Against => return Tie::Apart(ProducerDoubt::OtherAddress),
             None => {}
         }
 
@@ -266,7 +278,7 @@ impl<'m> Targets<'m> {
     }
 
     /// Is the cluster in the program's folder or above, apart from folders such as `deploy` and `scripts`?
-    fn is_of_same_program(&self, program: &Program, at: ClusterRef) -> bool {
+    fn is_of_same_program(&self, program: &LimitedProgram, at: ClusterRef) -> bool {
         let Some(mut folder) = self.files(at).next().map(path::parent) else { return false };
         if by_name::is_for_scripts(folder) {
             folder = path::parent(folder);
@@ -276,7 +288,7 @@ impl<'m> Targets<'m> {
     }
 
     /// Is the program for another stage, profile or module than the cluster?
-    fn separation(&mut self, program: &Program, at: ClusterRef, lead: Lead) -> Option<Unsure> {
+    fn separation(&mut self, program: &LimitedProgram, at: ClusterRef, lead: Lead) -> Option<ProducerDoubt> {
         let (cluster, own, other) =
             (self.clusters.get(at)?, self.sources.name(program.file), self.files(at).next()?);
         if own == other {
@@ -288,14 +300,14 @@ impl<'m> Targets<'m> {
         let own_stage = stage(own).or(program.profile.clone().filter(|name| by_name::is_stage(name)));
         let other_stage = self.files(at).find_map(stage);
         if own_stage.is_some() && other_stage.is_some() && own_stage != other_stage {
-            return Some(Unsure::OtherStage);
+            return Some(ProducerDoubt::OtherStage);
         }
 
         let has_kustomization =
             |folder| self.disk.kind(&path::child(folder, "kustomization.yaml")) == Kind::File;
         let mut own_folders = path::folders_above(own).take_while(|folder| folder.len() > common);
         if lead == Lead::Possible && self.is_of_compose(at) && own_folders.any(has_kustomization) {
-            return Some(Unsure::OtherPlatform);
+            return Some(ProducerDoubt::OtherPlatform);
         }
 
         let profile = match program.profile.as_deref() {
@@ -310,15 +322,19 @@ impl<'m> Targets<'m> {
         let has_test_overlay =
             self.files(at).any(|file| file != other && by_name::is_test(path::file_name(file)));
         if has_test_overlay || self.nodes(at).all(|node| self.model.is_in_workflow(node)) {
-            return Some(Unsure::OtherPart);
+            return Some(ProducerDoubt::OtherPart);
         }
         let is_apart = self.unproven.is_one(cluster, path::parent(own), profile, std::iter::empty());
-        is_apart.then_some(if profile.is_some() { Unsure::OtherStage } else { Unsure::OtherPart })
+        is_apart.then_some(if profile.is_some() {
+            ProducerDoubt::OtherStage
+        } else {
+            ProducerDoubt::OtherPart
+        })
     }
 }
 
 /// Compares the clusters with each other. The closest ones count.
-fn choose(ties: &[(ClusterRef, Lead, Tie)]) -> Vec<Target> {
+fn choose(ties: &[(ClusterRef, Lead, Tie)]) -> Vec<ProducerTarget> {
     let has_close = ties.iter().any(|(.., tie)| *tie == Tie::Close);
     let mut possible = Vec::from_iter(ties.iter().filter(|(.., tie)| *tie == Tie::Possible));
     possible.order_by_key(|(_, lead, _)| std::cmp::Reverse(*lead));
@@ -328,22 +344,22 @@ fn choose(ties: &[(ClusterRef, Lead, Tie)]) -> Vec<Target> {
     let mut targets = Vec::new();
     for &(cluster, lead, tie) in ties {
         let reach = match (tie, possible.as_slice()) {
-            (Tie::Close, _) => Reach::Likely,
-            (Tie::Possible, [_]) if !has_close => Reach::Likely,
+            (Tie::Close, _) => ProducerReach::Likely,
+            (Tie::Possible, [_]) if !has_close => ProducerReach::Likely,
             (Tie::Possible, [first, others @ ..]) if !has_close && *first == cluster => {
-                Reach::OrOneOf(others.to_vec())
+                ProducerReach::OrOneOf(others.to_vec())
             }
-            (Tie::Possible, _) => Reach::Unsure(Unsure::SeveralClusters),
-            (Tie::Apart(Unsure::OtherAddress | Unsure::OtherStage), _) if is_placed => continue,
-            (Tie::Apart(reason), _) => Reach::Unsure(reason),
+            (Tie::Possible, _) => ProducerReach::Unsure(ProducerDoubt::SeveralClusters),
+            (Tie::Apart(ProducerDoubt::OtherAddress | ProducerDoubt::OtherStage), _) if is_placed => continue,
+            (Tie::Apart(reason), _) => ProducerReach::Unsure(reason),
         };
-        targets.push(Target { cluster, reach, is_named: lead == Lead::Names });
+        targets.push(ProducerTarget { cluster, reach, is_named: lead == Lead::Names });
     }
     targets
 }
 
 /// Those that are nearest to its limit. A profile with an unknown address of its own inherits none.
-fn addresses(program: &Program, skipped: Range<usize>) -> Vec<Address> {
+fn addresses(program: &LimitedProgram, skipped: Range<usize>) -> Vec<Address> {
     let has_profile = program.profile.is_some();
     let mut all = program.clues.iter().take(skipped.start).chain(program.clues.iter().skip(skipped.end));
     let nearest = all.find(|clues| !clues.brokers.is_empty() || (has_profile && clues.names_brokers));
@@ -351,7 +367,7 @@ fn addresses(program: &Program, skipped: Range<usize>) -> Vec<Address> {
 }
 
 /// Whether the limit is in a profile that names its `brokers` itself. On `localhost`, only the port may be wrong.
-fn is_profile_for_own_brokers(program: &Program, brokers: &[Address]) -> bool {
+fn is_profile_for_own_brokers(program: &LimitedProgram, brokers: &[Address]) -> bool {
     let names_brokers = program.clues.first().is_some_and(|own| !own.brokers.is_empty());
     program.profile.is_some()
         && names_brokers

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::constants::Constants;
-use crate::shared::programs::limit_names::{self, Name, is_in_name};
+use crate::shared::programs::limit_names::{self, LimitName, is_in_name};
 use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};
 
 /// A longer value is unknown. This also bounds the depth of its brackets.
@@ -24,16 +24,16 @@ const CONVERSIONS: [&str; 12] = [
 ];
 
 /// What is written after a name.
-pub(super) enum Value {
-    Number(Number),
+pub(super) enum LimitValue {
+    Number(LimitNumber),
     /// Only the name of another limit, as in `max_request_size=MAX_REQUEST_SIZE`.
-    Named(Name),
+    Named(LimitName),
     Unknown,
     /// Nothing is assigned here.
     Absent,
 }
 
-pub(super) struct Number {
+pub(super) struct LimitNumber {
     pub(super) amount: i64,
     pub(super) range: Range<usize>,
     /// The variable for which it is only the default.
@@ -41,7 +41,7 @@ pub(super) struct Number {
 }
 
 /// `code` has no comments. `is_source`: it is in a programming language.
-pub(super) fn after(code: &str, name: &Name, is_source: bool) -> Value {
+pub(super) fn after(code: &str, name: &LimitName, is_source: bool) -> LimitValue {
     let before = code.get(..name.range.start).unwrap_or_default();
     let (rest, end) = window(code, name.range.end);
 
@@ -50,22 +50,22 @@ pub(super) fn after(code: &str, name: &Name, is_source: bool) -> Value {
         if is_looked_up(before) {
             number.variable = Some(name.written.clone());
         }
-        return Value::Number(number);
+        return LimitValue::Number(number);
     }
     if let Some(number) = fallback(assigned.unwrap_or(rest), name, end) {
-        return Value::Number(number);
+        return LimitValue::Number(number);
     }
 
-    let Some(value) = assigned else { return Value::Absent };
+    let Some(value) = assigned else { return LimitValue::Absent };
     let expression = value.split(['\n', ',', ';']).next().unwrap_or_default();
     match limit_names::all(expression.as_bytes()).pop() {
-        Some(other) if !expression.contains(['*', '+', '/', '<', '?']) => Value::Named(other),
-        _ => Value::Unknown,
+        Some(other) if !expression.contains(['*', '+', '/', '<', '?']) => LimitValue::Named(other),
+        _ => LimitValue::Unknown,
     }
 }
 
 /// The number after a name in source code, with the constants of its file filled in.
-pub(super) fn with_constants(code: &str, name: &Name, constants: &Constants<'_>) -> Option<Number> {
+pub(super) fn with_constants(code: &str, name: &LimitName, constants: &Constants<'_>) -> Option<LimitNumber> {
     let (rest, end) = window(code, name.range.end);
     let value = assigned(code.get(..name.range.start)?, name, rest, true)?;
     Parser { file: Some(File { code, constants, levels: MOST_LEVELS }), ..Parser::new(value, end) }.whole()
@@ -91,7 +91,7 @@ fn is_lookup(function: &str) -> bool {
 }
 
 /// The text from the start of the value.
-fn assigned<'t>(before: &str, name: &Name, rest: &'t str, is_source: bool) -> Option<&'t str> {
+fn assigned<'t>(before: &str, name: &LimitName, rest: &'t str, is_source: bool) -> Option<&'t str> {
     let is_key = rest.starts_with(QUOTES) || name.written.ends_with("_CONFIG");
     let closed = rest.trim_start_matches(QUOTES).trim_start_matches(']').trim_start_matches(QUOTES);
     let next = closed.trim_start_matches([' ', '\t']);
@@ -130,7 +130,7 @@ fn after_type(text: &str) -> Option<&str> {
 }
 
 /// The number in `process.env.SIZE || 1000` or `type=int, default=1000`.
-fn fallback(text: &str, name: &Name, end: usize) -> Option<Number> {
+fn fallback(text: &str, name: &LimitName, end: usize) -> Option<LimitNumber> {
     let line = text.lines().next()?;
     let (at, sign) = FALLBACKS.iter().find_map(|sign| Some((line.find(sign)?, sign)))?;
     let source = line.get(..at)?;
@@ -150,7 +150,7 @@ fn fallback(text: &str, name: &Name, end: usize) -> Option<Number> {
     let mut words = source.split(|c: char| !c.is_alphanumeric() && c != '_');
     let variable =
         words.find(|word| word.starts_with(char::is_uppercase) && !word.contains(char::is_lowercase));
-    Some(Number { variable: Some(variable.unwrap_or(name.identifier()).to_owned()), ..number })
+    Some(LimitNumber { variable: Some(variable.unwrap_or(name.identifier()).to_owned()), ..number })
 }
 
 /// Works out arithmetic on literal numbers.
@@ -163,7 +163,7 @@ struct Parser<'t> {
     variable: Option<&'t str>,
     file: Option<File<'t>>,
     /// The first constant in it, which stands for a value without digits.
-    constant: Option<Number>,
+    constant: Option<LimitNumber>,
 }
 
 /// Where constants are looked up.
@@ -179,7 +179,7 @@ impl<'t> Parser<'t> {
         Parser { rest, end, digits: None, variable: None, file: None, constant: None }
     }
 
-    fn whole(mut self) -> Option<Number> {
+    fn whole(mut self) -> Option<LimitNumber> {
         let amount = self.shift()?;
         let goes_on = starts_with_any(self.rest.trim_start(), &["* ", "+ ", "/ ", "// ", "? "])
             || starts_with_any(self.rest, &[" - ", " if ", "-", "$", "{", "."])
@@ -189,12 +189,12 @@ impl<'t> Parser<'t> {
         }
         let variable = self.variable.map(str::to_owned);
         match (self.digits, self.constant) {
-            (Some(range), None) => Some(Number { amount, range, variable }),
+            (Some(range), None) => Some(LimitNumber { amount, range, variable }),
             // With arithmetic around it, a default does not show what the variable's value becomes.
             (_, Some(inner)) if inner.variable.is_some() && inner.amount != amount => None,
             (digits, inner) => {
                 let inner = inner?;
-                Some(Number {
+                Some(LimitNumber {
                     amount,
                     range: digits.unwrap_or(inner.range),
                     variable: variable.or(inner.variable),
@@ -351,7 +351,7 @@ mod tests {
 
     fn amount(code: &str) -> Option<i64> {
         match after(code, &limit_names::all(code.as_bytes())[0], true) {
-            Value::Number(number) => Some(number.amount),
+            LimitValue::Number(number) => Some(number.amount),
             _ => None,
         }
     }

@@ -11,13 +11,13 @@ mod sites;
 
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::PROJECT_NAME;
-use crate::shared::shell::transfers::Transfer;
-use kraftlint_model::compose::launch::Launch;
-use kraftlint_model::compose::project_name::{NameSource, ProjectName, Site, WorkingDirectory};
+use crate::shared::shell::transfers::FileTransfer;
+use kraftlint_model::compose::launch::ProjectLaunch;
+use kraftlint_model::compose::project_name::{HostLaunch, NameSource, ProjectName, WorkingDirectory};
 use kraftlint_model::{Clusters, DeploymentRef};
-use kraftlint_reading::compose::{Start, is_default_file, name_from_folder};
+use kraftlint_reading::compose::{ComposeStart, is_default_file, name_from_folder};
 use kraftlint_reading::text::{HOLE, fits};
-use scripts::{CallOnHost, Scripts};
+use scripts::{CallOnHost, RoutineCommands};
 
 /// What stands in place of the variables with git-crypt, Git LFS and Ansible Vault.
 const SEALS: [&str; 3] = ["\0GITCRYPT", "version https://git-lfs", "$ANSIBLE_VAULT"];
@@ -25,10 +25,10 @@ const SEALS: [&str; 3] = ["\0GITCRYPT", "version https://git-lfs", "$ANSIBLE_VAU
 struct Project<'p, 'r> {
     reader: &'p Reader<'r>,
     deployment: &'p Deployment,
-    launch: &'p Launch,
+    launch: &'p ProjectLaunch,
     /// The commands that start it on a host.
-    sites: &'p [&'p Site],
-    copies: &'p [Transfer],
+    sites: &'p [&'p HostLaunch],
+    copies: &'p [FileTransfer],
 }
 
 /// Returns the first files of the projects that each call of Compose runs on a host, by the place of its verb.
@@ -42,7 +42,7 @@ pub(crate) fn add(
     if launches.is_empty() {
         return HashMap::default();
     }
-    let scripts = Scripts::read(reader, model, files);
+    let scripts = RoutineCommands::read(reader, model, files);
     let sites = sites::find(&reader.sources, model, clusters, &scripts);
     let earlier = reader.options.earlier.map(|side| by_key(side.model)).unwrap_or_default();
 
@@ -100,7 +100,7 @@ fn by_key(model: &Model) -> HashMap<&str, &ProjectName> {
 }
 
 /// The name that Compose makes of the folder.
-fn name_on_host(site: &Site) -> Option<String> {
+fn name_on_host(site: &HostLaunch) -> Option<String> {
     let folder = path::file_name(&site.folder);
     (!folder.contains([HOLE, '~', '%', '$']))
         .then(|| name_from_folder(folder))
@@ -108,7 +108,7 @@ fn name_on_host(site: &Site) -> Option<String> {
 }
 
 /// Is it the command of this stage, and not of another one on the same base?
-fn may_be_start(sources: &Sources, site: &Site, start: &Start) -> bool {
+fn may_be_start(sources: &Sources, site: &HostLaunch, start: &ComposeStart) -> bool {
     let fit = |option, own: Vec<&str>| {
         site.values(option).count() == own.len()
             && site
@@ -125,7 +125,7 @@ fn may_be_start(sources: &Sources, site: &Site, start: &Start) -> bool {
 }
 
 /// Compose finds the first file by itself, or it is given.
-fn is_same_start(one: &Site, other: &Site) -> bool {
+fn is_same_start(one: &HostLaunch, other: &HostLaunch) -> bool {
     one.folder == other.folder
         && ["-p", "--env-file"].iter().all(|option| one.values(option).eq(other.values(option)))
         && one.values("-f").skip(1).eq(other.values("-f").skip(1))
@@ -133,8 +133,8 @@ fn is_same_start(one: &Site, other: &Site) -> bool {
 
 impl Project<'_, '_> {
     /// The one on which its commands agree. Of those for several hosts, only that with its own env file counts.
-    fn site(&self) -> Option<Site> {
-        let is_own = |site: &&Site| site.values("--env-file").all(|file| self.env_file(file).is_some());
+    fn site(&self) -> Option<HostLaunch> {
+        let is_own = |site: &&HostLaunch| site.values("--env-file").all(|file| self.env_file(file).is_some());
         let has_own = self.deployment.host.is_some() && self.sites.iter().any(is_own);
         let mut sites = self.sites.iter().copied().filter(|site| !has_own || is_own(site));
 
@@ -152,7 +152,7 @@ impl Project<'_, '_> {
         Some(site)
     }
 
-    fn name(&self, site: Option<Site>) -> ProjectName {
+    fn name(&self, site: Option<HostLaunch>) -> ProjectName {
         let Deployment { name, files, .. } = self.deployment;
         let is_interpolated = files.iter().any(|file| self.reader.mentions(*file, &[PROJECT_NAME]));
         let option =
@@ -198,13 +198,13 @@ impl Project<'_, '_> {
     }
 
     /// `COMPOSE_PROJECT_NAME` in such a file would even win over `name:`.
-    fn has_unread_variables(&self, site: Option<&Site>) -> bool {
+    fn has_unread_variables(&self, site: Option<&HostLaunch>) -> bool {
         let starts = self.launch.starts.iter().filter(|start| start.is_own);
         let mut files = Vec::from_iter(starts.flat_map(|start| &start.options.env_files).map(String::as_str));
         if let Some(site) = site {
             files.extend(site.values("--env-file"));
             let dotenv = path::child(&site.folder, ".env");
-            let brings_it = |copy: &&Transfer| {
+            let brings_it = |copy: &&FileTransfer| {
                 copy.to == dotenv || path::child(&copy.to, path::file_name(&copy.from)) == dotenv
             };
             files.extend(self.copies.iter().filter(brings_it).map(|copy| copy.from.as_str()));

@@ -3,15 +3,15 @@
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::{self, is_on_host, path_on_host};
-use crate::shared::shell::routines::Purpose;
-use crate::shared::shell::transfers::{self, Transfer};
-use kraftlint_model::compose::project_name::Site;
+use crate::shared::shell::routines::RoutinePurpose;
+use crate::shared::shell::transfers::{self, FileTransfer};
+use kraftlint_model::compose::project_name::HostLaunch;
 
 /// The commands of all routines.
 #[derive(Default)]
-pub(super) struct Scripts {
+pub(super) struct RoutineCommands {
     pub(super) calls: Vec<CallOnHost>,
-    pub(super) copies: Vec<Transfer>,
+    pub(super) copies: Vec<FileTransfer>,
     /// The files whose commands run in a copy of the repository: units, and those that update one.
     pub(super) in_checkout: HashSet<FileId>,
 }
@@ -22,12 +22,16 @@ pub(super) struct CallOnHost {
     /// Its verb.
     pub(super) place: Span,
     pub(super) is_up: bool,
-    pub(super) site: Site,
+    pub(super) site: HostLaunch,
 }
 
-impl Scripts {
-    pub(super) fn read(reader: &Reader<'_>, model: &Model, candidates: &[(Candidate, FileId)]) -> Scripts {
-        let (mut scripts, of_projects) = (Scripts::default(), model.files_of_deployments());
+impl RoutineCommands {
+    pub(super) fn read(
+        reader: &Reader<'_>,
+        model: &Model,
+        candidates: &[(Candidate, FileId)],
+    ) -> RoutineCommands {
+        let (mut scripts, of_projects) = (RoutineCommands::default(), model.files_of_deployments());
         for (candidate, file) in candidates {
             if of_projects.contains(file) || !reader.mentions(*file, &["compose", "rsync", "scp"]) {
                 continue;
@@ -38,7 +42,7 @@ impl Scripts {
                 scripts.in_checkout.insert(*file);
             }
             let routines = reader.routines(candidate.role, *file);
-            let lasting = routines.iter().filter(|one| !one.is_task() && one.purpose != Purpose::Test);
+            let lasting = routines.iter().filter(|one| !one.is_task() && one.purpose != RoutinePurpose::Test);
             for command in lasting.flat_map(|routine| &routine.shells).flat_map(resolved::commands_of) {
                 scripts.copies.extend(transfers::made_by(*file, &command));
             }
@@ -68,6 +72,6 @@ fn on_host(script: FileId, call: &ComposeCall) -> Option<CallOnHost> {
     let name = call.project_name.clone().map(|name| ("-p", name));
     let place = call.folder.place.filter(|_| folder == *here).unwrap_or(call.span);
     let options = name.into_iter().chain(call.options.clone()).collect();
-    let site = Site { folder, place, working_directory, options };
+    let site = HostLaunch { folder, place, working_directory, options };
     Some(CallOnHost { script, place: call.handover.place, is_up: call.is_start(), site })
 }

@@ -2,11 +2,11 @@
 //!
 //! Without a copy, the path on the host must end in the same folder as in git, unless a unit or a `git pull` shows a checkout.
 
-use super::scripts::{CallOnHost, Scripts};
+use super::scripts::{CallOnHost, RoutineCommands};
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::path_on_host;
-use crate::shared::shell::transfers::Transfer;
-use kraftlint_model::compose::project_name::Site;
+use crate::shared::shell::transfers::FileTransfer;
+use kraftlint_model::compose::project_name::HostLaunch;
 use kraftlint_model::{ClusterRef, Clusters, DeploymentRef, Platform};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::compose::is_default_file;
@@ -32,7 +32,7 @@ pub(super) fn find<'s>(
     sources: &Sources,
     model: &Model,
     clusters: &Clusters,
-    scripts: &'s Scripts,
+    scripts: &'s RoutineCommands,
 ) -> HashMap<DeploymentRef, Vec<&'s CallOnHost>> {
     let budget = Budget::default();
     let projects = Projects { all: projects(sources, model, clusters), sources, budget: &budget };
@@ -69,7 +69,7 @@ fn projects(sources: &Sources, model: &Model, clusters: &Clusters) -> Vec<Projec
 }
 
 impl Projects<'_> {
-    fn started_by(&self, script: FileId, site: &Site, scripts: &Scripts) -> Vec<&Project> {
+    fn started_by(&self, script: FileId, site: &HostLaunch, scripts: &RoutineCommands) -> Vec<&Project> {
         let file = match site.values("-f").next() {
             Some(file) => with_default_name(&path_on_host(&site.working_directory, file)),
             None => path::child(&site.folder, DEFAULT_FILE),
@@ -110,7 +110,7 @@ impl Projects<'_> {
 }
 
 /// The local paths from which `copy` may bring `file` to the host.
-fn origins(copy: &Transfer, file: &str) -> Vec<String> {
+fn origins(copy: &FileTransfer, file: &str) -> Vec<String> {
     let (parent, name) = (path::parent(&copy.from), path::file_name(&copy.from));
     let is_itself = |target: &str| with_default_name(target) == file;
 

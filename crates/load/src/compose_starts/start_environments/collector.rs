@@ -1,34 +1,34 @@
 //! Collects the variables of one start, from the inside out, and keeps those that Compose uses.
 
-use super::uses::Uses;
-use crate::shared::compose::compose_calls::Handover;
+use super::uses::UsedVariables;
+use crate::shared::compose::compose_calls::PassedEnvironment;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::exports::{Export, Exports, Load};
+use crate::shared::shell::resolved::exports::{ExportedValue, ExportedVariables, VariableImport};
 use crate::shared::shell::resolved::sourced::SourcedFiles;
 use kraftlint_model::compose::start_environment::{StartEnvironment, StartVariable, VariableSource};
 use kraftlint_reading::source::is_makefile;
 
 /// The environment of one start, as far as it is collected.
-pub(super) struct Collector<'c, 'r> {
+pub(super) struct EnvironmentCollector<'c, 'r> {
     reader: &'c Reader<'r>,
     files: &'c SourcedFiles<'c>,
     project: &'c Deployment,
-    uses: &'c Uses,
+    uses: &'c UsedVariables,
     /// The command is `docker stack deploy`, which reads no env file of the project by itself.
     is_stack: bool,
     settled: HashSet<String>,
     environment: StartEnvironment,
 }
 
-impl<'c, 'r> Collector<'c, 'r> {
+impl<'c, 'r> EnvironmentCollector<'c, 'r> {
     pub(super) fn new(
         reader: &'c Reader<'r>,
         files: &'c SourcedFiles<'c>,
         project: &'c Deployment,
-        uses: &'c Uses,
+        uses: &'c UsedVariables,
         is_stack: bool,
     ) -> Self {
-        Collector {
+        EnvironmentCollector {
             reader,
             files,
             project,
@@ -40,7 +40,7 @@ impl<'c, 'r> Collector<'c, 'r> {
     }
 
     /// Adds what a command passes on. It `is_certain` unless the start may also run without that command.
-    pub(super) fn add_handover(&mut self, handover: &Handover, is_certain: bool) {
+    pub(super) fn add_handover(&mut self, handover: &PassedEnvironment, is_certain: bool) {
         let loaded = self.add_loads(&handover.exports, is_certain);
         for (name, values) in &handover.exports.variables {
             for export in values {
@@ -94,11 +94,16 @@ impl<'c, 'r> Collector<'c, 'r> {
     }
 
     /// Adds the loads that set something for Compose. Returns, for each load, the names for Compose that it is known to set.
-    fn add_loads(&mut self, exports: &Exports, is_certain: bool) -> Vec<HashSet<String>> {
+    fn add_loads(&mut self, exports: &ExportedVariables, is_certain: bool) -> Vec<HashSet<String>> {
         exports.loads.iter().map(|load| self.add_load(load, exports, is_certain)).collect()
     }
 
-    fn add_load(&mut self, load: &Load, exports: &Exports, is_certain: bool) -> HashSet<String> {
+    fn add_load(
+        &mut self,
+        load: &VariableImport,
+        exports: &ExportedVariables,
+        is_certain: bool,
+    ) -> HashSet<String> {
         let found = self.files.read(load);
         let passes_all = load.may_export_any();
         let mut names = HashSet::default();
@@ -127,6 +132,6 @@ impl<'c, 'r> Collector<'c, 'r> {
 }
 
 /// Whether one of the later loads sets the same variable. `loaded` has the names of each load.
-fn is_replaced(export: &Export, loaded: &[HashSet<String>]) -> bool {
+fn is_replaced(export: &ExportedValue, loaded: &[HashSet<String>]) -> bool {
     loaded.iter().skip(export.earlier_loads).any(|names| names.contains(export.name.as_str()))
 }

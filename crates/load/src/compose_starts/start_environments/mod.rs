@@ -8,21 +8,21 @@ mod uses;
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::sourced::SourcedFiles;
-use collector::Collector;
+use collector::EnvironmentCollector;
 use kraftlint_model::compose::start_environment::StartEnvironment;
 use kraftlint_model::{DeploymentRef, Platform};
-use kraftlint_reading::compose::{Basis, Start};
-use routes::Routes;
-use uses::Uses;
+use kraftlint_reading::compose::{ComposeStart, StartEvidence};
+use routes::CallsByTarget;
+use uses::UsedVariables;
 
 /// A Compose project with nodes, and what is known about all starts.
 struct Project<'p, 'r> {
     reader: &'p Reader<'r>,
     files: &'p SourcedFiles<'p>,
     model: &'p Model,
-    routes: &'p Routes<'p>,
+    routes: &'p CallsByTarget<'p>,
     deployment: &'p Deployment,
-    uses: Uses,
+    uses: UsedVariables,
 }
 
 pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
@@ -31,12 +31,14 @@ pub(crate) fn add(reader: &Reader<'_>, model: &mut Model) {
     if started.is_empty() {
         return;
     }
-    let (routes, files) =
-        (Routes::new(&reader.calls), SourcedFiles::new(reader.files, &reader.sources, &reader.full_of_nuls));
+    let (routes, files) = (
+        CallsByTarget::new(&reader.calls),
+        SourcedFiles::new(reader.files, &reader.sources, &reader.full_of_nuls),
+    );
 
     for at in started {
         let Some(deployment) = model.deployments.get(at) else { continue };
-        let uses = Uses::find(&reader.sources, deployment);
+        let uses = UsedVariables::find(&reader.sources, deployment);
         let project = Project { reader, files: &files, model, routes: &routes, deployment, uses };
         let environments = project.environments(original(model, at));
         let Some(deployment) = model.deployments.get_mut(at) else { continue };
@@ -61,14 +63,14 @@ fn original(model: &Model, at: DeploymentRef) -> DeploymentRef {
     stage.map_or(at, |stage| stage.first)
 }
 
-fn starts(model: &Model, at: DeploymentRef) -> &[Start] {
+fn starts(model: &Model, at: DeploymentRef) -> &[ComposeStart] {
     model.compose.stages.starts.get(&at).map_or(&[], |starts| &starts.all)
 }
 
 /// The word `up` of each parsed command that starts the project.
 fn commands(model: &Model, at: DeploymentRef) -> Vec<Span> {
     let of_launch = model.compose.launches.get(&at).into_iter().flat_map(|launch| &launch.own_commands);
-    let of_starts = starts(model, at).iter().filter(|start| start.basis != Basis::Mentioned);
+    let of_starts = starts(model, at).iter().filter(|start| start.basis != StartEvidence::Mentioned);
     distinct(of_starts.filter_map(|start| start.place).chain(of_launch.copied()))
 }
 
@@ -80,14 +82,14 @@ impl Project<'_, '_> {
         let has_command = !all.is_empty();
         for start in starts(self.model, at).iter().filter(|start| start.place.is_none()) {
             // A guide often shortens the command of a script.
-            let is_described = start.basis == Basis::Described && !has_command;
-            if is_described || start.basis == Basis::User || !start.variables.is_empty() {
+            let is_described = start.basis == StartEvidence::Described && !has_command;
+            if is_described || start.basis == StartEvidence::User || !start.variables.is_empty() {
                 all.push(self.of_unparsed_start(start));
             }
         }
         if all.is_empty() || self.has_first_command(at) {
             let profiles = self.reader.options.compose.profiles.clone();
-            all.push(self.of_unparsed_start(&Start { profiles, ..Start::default() }));
+            all.push(self.of_unparsed_start(&ComposeStart { profiles, ..ComposeStart::default() }));
         }
         all
     }
@@ -106,7 +108,7 @@ impl Project<'_, '_> {
     fn of_command(&self, up: Span) -> Option<StartEnvironment> {
         let (routine, call @ ComposeCall { command, handover, .. }) = self.routes.to_compose.get(&up)?;
         let mut collector =
-            Collector::new(self.reader, self.files, self.deployment, &self.uses, call.is_stack());
+            EnvironmentCollector::new(self.reader, self.files, self.deployment, &self.uses, call.is_stack());
         collector.add_handover(handover, true);
         if !handover.exports.is_cut_off {
             for caller in self.routes.callers(&self.reader.sources, routine) {
@@ -125,9 +127,9 @@ impl Project<'_, '_> {
     }
 
     /// For a start from a guide or from the settings.
-    fn of_unparsed_start(&self, start: &Start) -> StartEnvironment {
+    fn of_unparsed_start(&self, start: &ComposeStart) -> StartEnvironment {
         let mut collector =
-            Collector::new(self.reader, self.files, self.deployment, &self.uses, start.is_stack);
+            EnvironmentCollector::new(self.reader, self.files, self.deployment, &self.uses, start.is_stack);
         for (name, value) in &start.variables {
             collector.add_variable(name.as_str(), Some(value), name.span(), true);
         }
@@ -136,7 +138,7 @@ impl Project<'_, '_> {
     }
 
     /// Adds the names of `--env`. Its values may be stand-ins, or those of one host.
-    fn with_options(&self, mut collector: Collector<'_, '_>) -> StartEnvironment {
+    fn with_options(&self, mut collector: EnvironmentCollector<'_, '_>) -> StartEnvironment {
         if let Some(file) = self.reader.sources.find("--env") {
             for (name, _) in &self.reader.options.compose.env {
                 collector.add_variable(name, None, Span::new(file, 0..0), false);

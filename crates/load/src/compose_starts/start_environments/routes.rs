@@ -1,28 +1,30 @@
 //! The ways on which variables get to each call of Compose: its own shell, the file around that, and whatever runs it.
 
-use crate::shared::compose::compose_calls::{Action, Callee, ComposeCall, Handover, RoutineCalls};
+use crate::shared::compose::compose_calls::{
+    CalledRoutine, ComposeCall, PassedEnvironment, RoutineAction, RoutineCalls,
+};
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::Routine;
 use kraftlint_reading::source::is_makefile;
 
 /// The calls of Compose and of other routines, by what they lead to.
 #[derive(Default)]
-pub(super) struct Routes<'r> {
+pub(super) struct CallsByTarget<'r> {
     /// By the word `up`.
     pub(super) to_compose: HashMap<Span, (&'r Routine, &'r ComposeCall)>,
-    to_routines: HashMap<&'r Callee, Vec<(&'r Routine, &'r Handover)>>,
+    to_routines: HashMap<&'r CalledRoutine, Vec<(&'r Routine, &'r PassedEnvironment)>>,
 }
 
-impl<'r> Routes<'r> {
-    pub(super) fn new(all: &'r [RoutineCalls]) -> Routes<'r> {
-        let mut routes = Routes::default();
+impl<'r> CallsByTarget<'r> {
+    pub(super) fn new(all: &'r [RoutineCalls]) -> CallsByTarget<'r> {
+        let mut routes = CallsByTarget::default();
         for RoutineCalls { routine, actions } in all.iter().filter(|one| one.is_lasting()) {
             for action in actions {
                 match action {
-                    Action::Compose(call) => {
+                    RoutineAction::Compose(call) => {
                         _ = routes.to_compose.insert(call.handover.place, (routine, call))
                     }
-                    Action::Run(callee, handover) => {
+                    RoutineAction::Run(callee, handover) => {
                         routes.to_routines.entry(callee).or_default().push((routine, handover));
                     }
                 }
@@ -32,11 +34,14 @@ impl<'r> Routes<'r> {
     }
 
     /// The commands that run this script or target.
-    pub(super) fn callers(&self, sources: &Sources, routine: &Routine) -> Vec<&'r Handover> {
+    pub(super) fn callers(&self, sources: &Sources, routine: &Routine) -> Vec<&'r PassedEnvironment> {
         let file = sources.name(routine.file);
         let is_target = is_makefile(file);
-        let callee =
-            if is_target { Callee::Target(routine.name.clone()) } else { Callee::Script(file.to_owned()) };
+        let callee = if is_target {
+            CalledRoutine::Target(routine.name.clone())
+        } else {
+            CalledRoutine::Script(file.to_owned())
+        };
         let is_near = |caller: &Routine| {
             path::folders_above(sources.name(caller.file)).any(|folder| folder == path::parent(file))
         };

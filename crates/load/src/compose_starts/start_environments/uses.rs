@@ -11,10 +11,10 @@ use kraftlint_model::compose::start_environment::VariableUse;
 const OF_DOCKER: [&str; 4] = ["DOCKER_CERT_PATH", "DOCKER_CONTEXT", "DOCKER_HOST", "DOCKER_TLS_VERIFY"];
 
 /// The variables that the files of a project fill in or pass on to a container.
-pub(super) struct Uses(HashMap<String, Arc<[VariableUse]>>);
+pub(super) struct UsedVariables(HashMap<String, Arc<[VariableUse]>>);
 
-impl Uses {
-    pub(super) fn find(sources: &Sources, project: &Deployment) -> Uses {
+impl UsedVariables {
+    pub(super) fn find(sources: &Sources, project: &Deployment) -> UsedVariables {
         let mut found: HashMap<String, Vec<VariableUse>> = HashMap::default();
         for file in files_of(project) {
             add_references(sources, file, &mut found);
@@ -24,7 +24,7 @@ impl Uses {
                 found.entry(name.to_string()).or_default();
             }
         }
-        Uses(found.into_iter().map(|(name, uses)| (name, uses.into())).collect())
+        UsedVariables(found.into_iter().map(|(name, uses)| (name, uses.into())).collect())
     }
 
     /// Where the files fill in a variable; `None` if Compose has no use for it.

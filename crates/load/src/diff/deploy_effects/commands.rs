@@ -2,25 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use super::dirs::{Seen, first_erasure, in_init_container, in_other_service, on_machine, seen};
-use super::pod_commands::Workloads;
+use super::dirs::{VisibleDataDir, first_erasure, in_init_container, in_other_service, on_machine, seen};
+use super::pod_commands::PodWorkloads;
 use super::{unknown, variables};
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use kraftlint_model::deployments::start_commands::WholeStart;
-use kraftlint_model::diff::deploy_effects::Handling;
+use kraftlint_model::diff::deploy_effects::DeployEffects;
 use kraftlint_model::storage::disks::DataDir;
 
 /// Reads them for one node.
-pub(super) struct Commands<'c> {
+pub(super) struct NodeCommandReader<'c> {
     pub(super) reader: &'c Reader<'c>,
     pub(super) model: &'c Model,
-    pub(super) workloads: &'c Workloads<'c>,
+    pub(super) workloads: &'c PodWorkloads<'c>,
     pub(super) node: &'c Node,
-    pub(super) found: &'c mut Handling,
+    pub(super) found: &'c mut DeployEffects,
 }
 
-impl Commands<'_> {
+impl NodeCommandReader<'_> {
     pub(super) fn read(&mut self) {
         let Some(process) = self.model.process_of(self.node) else { return self.on_host() };
         let dirs = self.model.data_dirs(self.node);
@@ -90,7 +90,7 @@ impl Commands<'_> {
     }
 
     /// Digests of the mounted files that its unread commands name, as in `python /tidy.py`.
-    fn mounted_programs(&self, service: &Process, script: &Script, dirs: &[Seen<'_>]) -> Vec<u64> {
+    fn mounted_programs(&self, service: &Process, script: &Script, dirs: &[VisibleDataDir<'_>]) -> Vec<u64> {
         let unread = script.commands.iter().filter(|command| unknown::is_unread(script, command));
         let mut digests = Vec::new();
         for word in distinct(unread.flat_map(|command| command.texts())) {
@@ -105,7 +105,12 @@ impl Commands<'_> {
         digests
     }
 
-    fn in_container(&mut self, process: &Process, started: &WholeStart, dirs: &[Seen<'_>]) -> BTreeSet<u64> {
+    fn in_container(
+        &mut self,
+        process: &Process,
+        started: &WholeStart,
+        dirs: &[VisibleDataDir<'_>],
+    ) -> BTreeSet<u64> {
         for name in distinct(variables::named_in(&started.code)) {
             if let Some(value) = process.variable(name).and_then(|variable| variable.value.clone()) {
                 self.found.read_variables.insert((process.name.to_string(), name.to_owned()), value);
@@ -115,7 +120,7 @@ impl Commands<'_> {
     }
 
     /// Notes whether a script deletes one of these `dirs`, and returns its unknown commands.
-    fn add(&mut self, script: &Script, code: &[Text], dirs: &[Seen<'_>]) -> BTreeSet<u64> {
+    fn add(&mut self, script: &Script, code: &[Text], dirs: &[VisibleDataDir<'_>]) -> BTreeSet<u64> {
         self.found.scripts.extend(code.iter().map(Text::span));
         let code = Vec::from_iter(code.iter().map(script::effective_code));
         self.found.code = digest((self.found.code, &code));

@@ -2,17 +2,17 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
-use kraftlint_model::diff::deploy_effects::Erasure;
+use kraftlint_model::diff::deploy_effects::DataErasure;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::mounts::is_at_or_below;
 
 /// A lasting data directory, as a command sees it.
-pub(super) struct Seen<'m> {
+pub(super) struct VisibleDataDir<'m> {
     path: String,
     for_kafka: &'m str,
 }
 
-impl Seen<'_> {
+impl VisibleDataDir<'_> {
     /// May this absolute path or pattern mean the directory, one above it, or a file in it?
     pub(super) fn may_be_meant_by(&self, pattern: &str) -> bool {
         let start = pattern.split(['*', '?', '[', '{']).next().unwrap_or_default();
@@ -21,17 +21,17 @@ impl Seen<'_> {
 }
 
 /// What it means for these `dirs` that `folder` is removed, or all that is in it.
-pub(super) fn erased_by(folder: &str, place: Span, dirs: &[Seen<'_>]) -> Option<Erasure> {
+pub(super) fn erased_by(folder: &str, place: Span, dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
     let folder = folder.trim_end_matches("/*").trim_end_matches('/');
     if !folder.starts_with('/') || folder.contains(kraftlint_reading::text::HOLE) {
         return None;
     }
     let dir = dirs.iter().find(|dir| is_at_or_below(&dir.path, folder))?;
-    Some(Erasure { place, dir: dir.for_kafka.to_owned() })
+    Some(DataErasure { place, dir: dir.for_kafka.to_owned() })
 }
 
 /// The first of these commands that certainly deletes one of the `dirs`.
-pub(super) fn first_erasure(commands: &[Command], dirs: &[Seen<'_>]) -> Option<Erasure> {
+pub(super) fn first_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
     let mut certain = commands.iter().filter(|command| !command.is_conditional && command.hosts.is_empty());
     certain.find_map(|command| {
         harm::removed_folders(command)
@@ -40,13 +40,16 @@ pub(super) fn first_erasure(commands: &[Command], dirs: &[Seen<'_>]) -> Option<E
     })
 }
 
-pub(super) fn on_machine<'m>(model: &'m Model, node: &'m Node) -> Vec<Seen<'m>> {
+pub(super) fn on_machine<'m>(model: &'m Model, node: &'m Node) -> Vec<VisibleDataDir<'m>> {
     seen(&model.data_dirs(node), |dir| (dir.disk == Disk::Machine).then(|| dir.inside.clone()))
 }
 
-pub(super) fn seen<'m>(dirs: &[DataDir<'m>], path: impl Fn(&DataDir<'_>) -> Option<String>) -> Vec<Seen<'m>> {
+pub(super) fn seen<'m>(
+    dirs: &[DataDir<'m>],
+    path: impl Fn(&DataDir<'_>) -> Option<String>,
+) -> Vec<VisibleDataDir<'m>> {
     let lasting = dirs.iter().filter(|dir| dir.lasts());
-    lasting.filter_map(|dir| Some(Seen { path: path(dir)?, for_kafka: dir.path })).collect()
+    lasting.filter_map(|dir| Some(VisibleDataDir { path: path(dir)?, for_kafka: dir.path })).collect()
 }
 
 pub(super) fn in_init_container(own: &Process, init: &Process, dir: &DataDir<'_>) -> Option<String> {

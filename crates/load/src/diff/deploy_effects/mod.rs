@@ -9,22 +9,22 @@ mod pod_commands;
 mod unknown;
 mod variables;
 
-use crate::platform::kubernetes::objects::Objects;
-use crate::shared::files::ansible_delivery::Item;
+use crate::platform::kubernetes::objects::KubernetesObjects;
+use crate::shared::files::ansible_delivery::DeliveredItem;
 use crate::shared::prelude::*;
-use commands::Commands;
+use commands::NodeCommandReader;
 use dirs::{erased_by, first_erasure, in_init_container, on_machine, seen};
-use kraftlint_model::diff::deploy_effects::{Erasure, Handling};
-use pod_commands::Workloads;
+use kraftlint_model::diff::deploy_effects::{DataErasure, DeployEffects};
+use pod_commands::PodWorkloads;
 
-pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {
-    let workloads = &Workloads::new(&reader.sources, objects);
+pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &KubernetesObjects) {
+    let workloads = &PodWorkloads::new(&reader.sources, objects);
     for at in Vec::from_iter(model.nodes.iter().map(|node| node.at)) {
         let Some(node) = model.nodes.get_mut(at) else { continue };
         let mut handling = std::mem::take(&mut node.handling);
         let Some(node) = model.node(at) else { continue };
 
-        Commands { reader, model, workloads, node, found: &mut handling }.read();
+        NodeCommandReader { reader, model, workloads, node, found: &mut handling }.read();
         add_tasks(reader, model, node, &mut handling);
         let Some(node) = model.nodes.get_mut(at) else { continue };
         node.handling = handling;
@@ -37,7 +37,7 @@ pub(crate) fn find_erasures_at_start(model: &mut Model) {
     model.update_nodes(found.collect(), |node, erasure| node.handling.erasure_at_start = Some(erasure));
 }
 
-fn erasure_at_start(model: &Model, node: &Node) -> Option<Erasure> {
+fn erasure_at_start(model: &Model, node: &Node) -> Option<DataErasure> {
     let process = model.process_of(node)?;
     let own = at_each_start(&process.started().script);
     if own.is_empty() && process.preparations.is_empty() {
@@ -62,7 +62,7 @@ fn at_each_start(script: &Script) -> &[Command] {
     script.commands.split(may_end).next().unwrap_or_default()
 }
 
-fn add_tasks(reader: &Reader<'_>, model: &Model, node: &Node, handling: &mut Handling) {
+fn add_tasks(reader: &Reader<'_>, model: &Model, node: &Node, handling: &mut DeployEffects) {
     let Some(deliveries) = node.host.as_ref().and_then(|host| reader.deliveries.get(&host.folder)) else {
         return;
     };
@@ -72,8 +72,8 @@ fn add_tasks(reader: &Reader<'_>, model: &Model, node: &Node, handling: &mut Han
     for delivery in deliveries {
         for item in &delivery.items {
             match item {
-                Item::SkipsRestarts if delivery.role == role => handling.is_on_hold = true,
-                Item::Removal(folder) if handling.erasure.is_none() => {
+                DeliveredItem::SkipsRestarts if delivery.role == role => handling.is_on_hold = true,
+                DeliveredItem::Removal(folder) if handling.erasure.is_none() => {
                     handling.erasure = erased_by(folder.as_str(), folder.span(), &dirs);
                 }
                 _ => {}

@@ -1,32 +1,32 @@
 //! The commands in the other containers and the hooks of a pod, as they are written.
 
-use crate::platform::kubernetes::objects::{Object, Objects};
+use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::PodVolume;
 use kraftlint_model::storage::mounts::is_at_or_below;
 
 /// The workloads of all pods, by their folder and name.
-pub(super) struct Workloads<'o> {
-    objects: &'o Objects,
-    named: HashMap<(&'o str, &'o str, Span), &'o Object>,
+pub(super) struct PodWorkloads<'o> {
+    objects: &'o KubernetesObjects,
+    named: HashMap<(&'o str, &'o str, Span), &'o KubernetesObject>,
 }
 
 /// A command, and the `volumeMounts` of its container.
-pub(super) struct PodCommand<'o> {
+pub(super) struct CommandWithMounts<'o> {
     pub(super) words: Vec<Text>,
-    mounts: &'o [Value],
+    mounts: &'o [YamlValue],
 }
 
-impl<'o> Workloads<'o> {
-    pub(super) fn new(sources: &'o Sources, objects: &'o Objects) -> Workloads<'o> {
+impl<'o> PodWorkloads<'o> {
+    pub(super) fn new(sources: &'o Sources, objects: &'o KubernetesObjects) -> PodWorkloads<'o> {
         let workloads = objects.applied(sources).filter(|(_, object)| object.pod().is_some());
         let named = workloads.map(|(folder, one)| ((folder, one.name(), one.title().span()), one)).collect();
-        Workloads { objects, named }
+        PodWorkloads { objects, named }
     }
 
-    pub(super) fn commands<'w>(&'w self, folder: &'w str, name: &'w Text) -> Vec<PodCommand<'w>> {
-        let named: &HashMap<_, &Object> = &self.named;
+    pub(super) fn commands<'w>(&'w self, folder: &'w str, name: &'w Text) -> Vec<CommandWithMounts<'w>> {
+        let named: &HashMap<_, &KubernetesObject> = &self.named;
         let Some(pod) = named.get(&(folder, name.as_str(), name.span())).and_then(|one| one.pod()) else {
             return Vec::new();
         };
@@ -43,15 +43,15 @@ impl<'o> Workloads<'o> {
     }
 }
 
-fn commands_of(container: &Value) -> [PodCommand<'_>; 3] {
+fn commands_of(container: &YamlValue) -> [CommandWithMounts<'_>; 3] {
     let own = [container.texts("command"), container.texts("args")].concat();
     let hook = |name: &str| container.texts(&format!("lifecycle.{name}.exec.command"));
 
     let mounts = container.items("volumeMounts");
-    [own, hook("postStart"), hook("preStop")].map(|words| PodCommand { words, mounts })
+    [own, hook("postStart"), hook("preStop")].map(|words| CommandWithMounts { words, mounts })
 }
 
-impl PodCommand<'_> {
+impl CommandWithMounts<'_> {
     /// Where it sees the folder that is `below` Kafka's mount of this `volume`.
     pub(super) fn path_of(&self, volume: &PodVolume, below: &str) -> Option<String> {
         let in_volume = path::join(&path::join("/", &volume.folder), below);

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::dirs::Seen;
+use super::dirs::VisibleDataDir;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
-use kraftlint_knowledge::script::{Input, called_script, harm};
+use kraftlint_knowledge::script::{CommandInput, called_script, harm};
 use kraftlint_reading::text::Holes as _;
 
 /// The starts of the variables that decide which code runs, or as whom. No rule judges them.
@@ -19,7 +19,7 @@ pub(super) fn digests(
     sources: &Sources,
     script: &Script,
     code: &[String],
-    dirs: &[Seen<'_>],
+    dirs: &[VisibleDataDir<'_>],
 ) -> BTreeSet<u64> {
     let (mut found, mut shell) = (BTreeSet::new(), Shell::default());
     for command in &script.commands {
@@ -42,7 +42,7 @@ fn is_known(script: &Script, command: &Command) -> bool {
 }
 
 /// For a command that is known otherwise. Kafka's segments end in `.log`, too, and a container ends if Kafka leaves the foreground.
-fn has_side_effect(command: &Command, dirs: &[Seen<'_>]) -> bool {
+fn has_side_effect(command: &Command, dirs: &[VisibleDataDir<'_>]) -> bool {
     command.writes.iter().any(|file| dirs.iter().any(|dir| dir.may_be_meant_by(file.as_str())))
         || command.assignments.iter().any(|(name, _)| starts_with_any(name.as_str(), &FOR_RUNTIME))
         || (script::starts_server(command) && command.has_word("-daemon"))
@@ -65,7 +65,7 @@ impl<'s> Shell<'s> {
     /// The digest of a command, with all that it gets from the earlier ones.
     fn run(&mut self, command: &'s Command, written: &str) -> u64 {
         let operands = Vec::from_iter(command.operands().map(plain));
-        let input = matches!(command.input, Some(Input::Pipe)).then_some(self.output);
+        let input = matches!(command.input, Some(CommandInput::Pipe)).then_some(self.output);
         let unknown_values =
             operands.iter().any(|text| text.as_str().has_hole()).then(|| self.origins(written));
         self.output = digest((operands, unknown_values, input, self.folder, command.is_conditional));
@@ -96,7 +96,7 @@ fn plain(operand: &Text) -> String {
 }
 
 /// Can something destroy the data that may or may not run: in a branch, in a function or in a trap? Then any line may wake it up.
-fn has_dormant_harm(script: &Script, code: &[String], dirs: &[Seen<'_>]) -> bool {
+fn has_dormant_harm(script: &Script, code: &[String], dirs: &[VisibleDataDir<'_>]) -> bool {
     let is_open = |command: &Command| {
         command.is_conditional && is_unread(script, command) || command.program() == "eval"
     };
@@ -114,7 +114,7 @@ fn has_dormant_harm(script: &Script, code: &[String], dirs: &[Seen<'_>]) -> bool
 }
 
 /// It always does the same, or it leaves the data alone.
-fn has_clear_effect(command: &Command, dirs: &[Seen<'_>]) -> bool {
+fn has_clear_effect(command: &Command, dirs: &[VisibleDataDir<'_>]) -> bool {
     let is_elsewhere =
         |file: &str| file.starts_with('/') && !dirs.iter().any(|dir| dir.may_be_meant_by(file));
     let mut files = command.texts().skip(1).filter(|word| !word.starts_with('-'));

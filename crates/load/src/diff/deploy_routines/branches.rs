@@ -1,12 +1,12 @@
 //! The conditions under which a command runs.
 
 use super::nodes::NodeIndex;
-use super::step::Step;
+use super::step::DeployStep;
 use super::variables::partly_known;
 use crate::shared::compose::compose_calls::RoutineCalls;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Purpose, Routine, Shell, has_word};
+use crate::shared::shell::routines::{Routine, RoutinePurpose, ShellSession, has_word};
 
 /// Conditions of GitHub that hold in a normal run.
 const USUAL_CONDITIONS: [&str; 3] = ["!cancelled()", "always()", "success()"];
@@ -33,7 +33,7 @@ impl<'r> CallsInBlocks<'r> {
     }
 
     /// Are `down -v` and `up` in one block? Then a short guard, as in `is_running && docker compose down -v`, does not separate them.
-    pub(super) fn are_together(&self, down: &Step, up: &Step) -> bool {
+    pub(super) fn are_together(&self, down: &DeployStep, up: &DeployStep) -> bool {
         let (down, up) = (down.place, up.place);
         if !self.words.contains(&down)
             || !self.words.contains(&up)
@@ -50,18 +50,18 @@ impl<'r> CallsInBlocks<'r> {
 }
 
 /// Lists the branches around the commands of one shell.
-pub(super) struct Branches {
+pub(super) struct BranchFinder {
     /// Those that run whenever there is a cluster, and are therefore left out.
     usual: HashSet<u64>,
 }
 
-impl Branches {
+impl BranchFinder {
     /// Each of the `commands` comes with the digest that stands for its script.
     pub(super) fn new<'c>(
         sources: &Sources,
         nodes: &NodeIndex<'_>,
         commands: impl Iterator<Item = (u64, &'c Command)>,
-    ) -> Branches {
+    ) -> BranchFinder {
         let (mut usual, mut previous) = (HashSet::default(), None);
         for (script, command) in commands {
             let branches = script::branches_of(command);
@@ -80,11 +80,11 @@ impl Branches {
                 previous = Some(command);
             }
         }
-        Branches { usual }
+        BranchFinder { usual }
     }
 
-    /// The [branches](Step::branches) of a command.
-    pub(super) fn of(&self, shell: &Shell, script: u64, command: &Command) -> Vec<u64> {
+    /// The [branches](DeployStep::branches) of a command.
+    pub(super) fn of(&self, shell: &ShellSession, script: u64, command: &Command) -> Vec<u64> {
         let conditions =
             shell.conditions.iter().map(|condition| condition.trim_matches(['$', '{', '}', ' ']));
         let conditions = conditions.filter(|condition| !USUAL_CONDITIONS.contains(condition)).map(digest);
@@ -96,7 +96,7 @@ impl Branches {
 /// Is the command in a function or a branch of `case` with a name such as `reset`, which nothing shows to run?
 pub(super) fn is_in_reset(command: &Command) -> bool {
     let mut names = script::branches_of(command).iter().filter_map(|branch| branch.name.as_deref());
-    names.any(|name| Purpose::of(name) == Some(Purpose::Reset))
+    names.any(|name| RoutinePurpose::of(name) == Some(RoutinePurpose::Reset))
 }
 
 /// Is this place in a target of make between `ifdef` or `ifeq` and its `endif`?

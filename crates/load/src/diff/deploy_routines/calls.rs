@@ -1,10 +1,10 @@
 //! Finds the routines that a command runs: scripts, and the targets of task runners.
 
-use super::catalog::Catalog;
-use super::step::{Call, CallKind};
-use crate::shared::compose::compose_calls::Callee;
+use super::catalog::RoutineCatalog;
+use super::step::{CallKind, RoutineCall};
+use crate::shared::compose::compose_calls::CalledRoutine;
 use crate::shared::prelude::*;
-use by_name::Runner;
+use by_name::CommandRunner;
 
 /// With these options, a task runner reads another file, or only prints the commands.
 const NOT_FOLLOWED: [&str; 6] = ["--dry-run", "--prefix", "--workspace", "-f", "-n", "-w"];
@@ -12,39 +12,39 @@ const NOT_FOLLOWED: [&str; 6] = ["--dry-run", "--prefix", "--workspace", "-f", "
 /// For a script, or for a target of `$(MAKE)`, that a command in `file` runs in one of these `folders`.
 pub(super) fn of_callee(
     sources: &Sources,
-    catalog: &Catalog,
+    catalog: &RoutineCatalog,
     file: FileId,
-    callee: &Callee,
+    callee: &CalledRoutine,
     command: &Command,
     folders: Vec<String>,
-) -> Option<Call> {
+) -> Option<RoutineCall> {
     match callee {
-        Callee::Script(path) => {
+        CalledRoutine::Script(path) => {
             let routine = catalog.find(sources.find(path)?, "")?;
             let written = script::called_script(command)?.as_str();
             let folder = folders.into_iter().find(|folder| path::join(folder, written) == *path);
-            Some(Call { routine, kind: CallKind::Command(arguments_of_script(command)), folder })
+            Some(RoutineCall { routine, kind: CallKind::Command(arguments_of_script(command)), folder })
         }
         // `of_task_runner` also follows make into other folders.
-        Callee::Target(_) if command.program() == "make" => None,
-        Callee::Target(name) => {
+        CalledRoutine::Target(_) if command.program() == "make" => None,
+        CalledRoutine::Target(name) => {
             let folders = Vec::from_iter(path::folders_above(sources.name(file)).map(str::to_owned));
-            catalog.task(Runner::Make, &folders, name).map(Call::without_arguments)
+            catalog.task(CommandRunner::Make, &folders, name).map(RoutineCall::without_arguments)
         }
     }
 }
 
 /// The targets, recipes or scripts that a task runner is given. `folders` returns those in which the command may run.
 pub(super) fn of_task_runner(
-    catalog: &Catalog,
+    catalog: &RoutineCatalog,
     command: &Command,
     folders: impl Fn() -> Vec<String>,
-) -> Vec<Call> {
+) -> Vec<RoutineCall> {
     let runner = match command.program() {
-        "make" => Runner::Make,
-        "just" => Runner::Just,
-        "task" => Runner::Task,
-        "npm" | "pnpm" | "yarn" => Runner::Npm,
+        "make" => CommandRunner::Make,
+        "just" => CommandRunner::Just,
+        "task" => CommandRunner::Task,
+        "npm" | "pnpm" | "yarn" => CommandRunner::Npm,
         _ => return Vec::new(),
     };
     if NOT_FOLLOWED.iter().any(|option| command.has_word(option)) {
@@ -55,7 +55,7 @@ pub(super) fn of_task_runner(
         folders = folders.iter().map(|start| path::join(start, folder.as_str())).collect();
     }
     let routines = command.texts().skip(1).filter_map(|name| catalog.task(runner, &folders, name));
-    routines.map(Call::without_arguments).collect()
+    routines.map(RoutineCall::without_arguments).collect()
 }
 
 /// The arguments with which a command runs a script, if the shell would read each of them as one known word.

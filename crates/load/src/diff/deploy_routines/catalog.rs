@@ -2,42 +2,42 @@
 
 use std::rc::Rc;
 
-use super::step::{Call, CallKind};
+use super::step::{CallKind, RoutineCall};
 use super::{jenkinsfile, job_order, task_files};
 use crate::platform::launch::surroundings;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::inherited::Surroundings;
-use crate::shared::shell::routines::{Purpose, Routine};
-use by_name::Runner;
+use crate::shared::shell::resolved::inherited::EnclosingFile;
+use crate::shared::shell::routines::{Routine, RoutinePurpose};
+use by_name::CommandRunner;
 
 /// A Jenkinsfile, a justfile or a `package.json` is only opened if it has one of these words.
 const SIGNS: [&str; 8] = [".sh", "compose", "docker", "just ", "kafka", "make ", "podman", "systemctl"];
 
-pub(super) struct Entry {
+pub(super) struct CatalogEntry {
     pub(super) routine: Routine,
-    pub(super) around: Rc<Surroundings>,
+    pub(super) around: Rc<EnclosingFile>,
 }
 
 /// Tests are left out: their clusters are thrown away.
 #[derive(Default)]
-pub(super) struct Catalog {
-    entries: Vec<Entry>,
+pub(super) struct RoutineCatalog {
+    entries: Vec<CatalogEntry>,
     /// By file and name.
     positions: HashMap<(FileId, String), usize>,
     /// The files of task runners in each folder.
-    task_files: HashMap<(String, Runner), Vec<FileId>>,
+    task_files: HashMap<(String, CommandRunner), Vec<FileId>>,
     /// By the name of the file, without `.service`.
     units: HashMap<String, Vec<usize>>,
 }
 
-impl Catalog {
+impl RoutineCatalog {
     pub(super) fn read(
         reader: &mut Reader<'_>,
         model: &Model,
         candidates: &[(Candidate, FileId)],
-    ) -> Catalog {
-        let mut catalog = Catalog::default();
+    ) -> RoutineCatalog {
+        let mut catalog = RoutineCatalog::default();
         let with_calls: HashSet<FileId> = reader.calls.iter().map(|one| one.routine.file).collect();
         let of_deployments = model.files_of_deployments();
         for (candidate, file) in candidates {
@@ -60,27 +60,30 @@ impl Catalog {
         }
 
         let has_own_reader = |name: &str| {
-            matches!(by_name::runner_of(name), Some(Runner::Jenkins | Runner::Just | Runner::Npm))
+            matches!(
+                by_name::runner_of(name),
+                Some(CommandRunner::Jenkins | CommandRunner::Just | CommandRunner::Npm)
+            )
         };
         for name in reader.files.listed(&has_own_reader) {
             let routines = read_own_format(reader, &name);
-            catalog.add(&reader.sources, routines, Surroundings::Plain);
+            catalog.add(&reader.sources, routines, EnclosingFile::Plain);
         }
         catalog
     }
 
-    fn add(&mut self, sources: &Sources, routines: Vec<Routine>, around: Surroundings) {
+    fn add(&mut self, sources: &Sources, routines: Vec<Routine>, around: EnclosingFile) {
         let Some(file) = routines.first().map(|routine| routine.file) else { return };
         let (name, around) = (sources.name(file), Rc::new(around));
         if let Some(runner) = by_name::runner_of(name) {
             self.task_files.entry((path::parent(name).to_owned(), runner)).or_default().push(file);
         }
-        for routine in routines.into_iter().filter(|routine| routine.purpose != Purpose::Test) {
+        for routine in routines.into_iter().filter(|routine| routine.purpose != RoutinePurpose::Test) {
             if let Some(unit) = path::file_name(name).strip_suffix(".service") {
                 self.units.entry(unit.to_owned()).or_default().push(self.entries.len());
             }
             self.positions.insert((file, routine.name.clone()), self.entries.len());
-            self.entries.push(Entry { routine, around: Rc::clone(&around) });
+            self.entries.push(CatalogEntry { routine, around: Rc::clone(&around) });
         }
     }
 
@@ -88,7 +91,7 @@ impl Catalog {
         self.entries.iter().map(|entry| &entry.routine)
     }
 
-    pub(super) fn get(&self, position: usize) -> Option<&Entry> {
+    pub(super) fn get(&self, position: usize) -> Option<&CatalogEntry> {
         self.entries.get(position)
     }
 
@@ -98,7 +101,7 @@ impl Catalog {
     }
 
     /// The target, recipe or task with this name, in the first of the `folders` that has one.
-    pub(super) fn task(&self, runner: Runner, folders: &[String], name: &str) -> Option<usize> {
+    pub(super) fn task(&self, runner: CommandRunner, folders: &[String], name: &str) -> Option<usize> {
         let files = folders.iter().filter_map(|folder| self.task_files.get(&(folder.clone(), runner)));
         files.flatten().find_map(|file| self.find(*file, name))
     }
@@ -112,20 +115,20 @@ impl Catalog {
     }
 
     /// The routines that make or a pipeline runs for this one without a command, each with the place before which it runs.
-    pub(super) fn implicit_calls(&self, reader: &Reader<'_>, routine: &Routine) -> Vec<(Span, Call)> {
+    pub(super) fn implicit_calls(&self, reader: &Reader<'_>, routine: &Routine) -> Vec<(Span, RoutineCall)> {
         let file = reader.sources.name(routine.file);
         let runner = by_name::runner_of(file);
         let folders = Vec::from_iter(path::folders_above(file).map(str::to_owned));
 
         let mut calls = Vec::new();
         for name in &routine.needs {
-            let needed = self.task(runner.unwrap_or(Runner::Make), &folders, name);
-            calls.extend(needed.map(|at| (routine.place, Call::new(at, CallKind::Prerequisite))));
+            let needed = self.task(runner.unwrap_or(CommandRunner::Make), &folders, name);
+            calls.extend(needed.map(|at| (routine.place, RoutineCall::new(at, CallKind::Prerequisite))));
         }
         if by_name::is_yaml(file) {
             let tree = reader.yaml(routine.file);
             for (place, name, kind) in job_order::calls_of(&tree, routine) {
-                calls.extend(self.find(routine.file, name).map(|at| (place, Call::new(at, kind))));
+                calls.extend(self.find(routine.file, name).map(|at| (place, RoutineCall::new(at, kind))));
             }
         }
         calls
@@ -133,7 +136,7 @@ impl Catalog {
 
     /// The jobs that a pipeline runs before the one at this position.
     pub(super) fn earlier_jobs(&self, reader: &Reader<'_>, position: usize) -> Vec<usize> {
-        let Some(Entry { routine, .. }) = self.get(position) else { return Vec::new() };
+        let Some(CatalogEntry { routine, .. }) = self.get(position) else { return Vec::new() };
         if !by_name::is_yaml(reader.sources.name(routine.file)) {
             return Vec::new();
         }
@@ -153,8 +156,8 @@ fn read_own_format(reader: &mut Reader<'_>, name: &str) -> Vec<Routine> {
     }
     let Ok(file) = reader.open(name) else { return Vec::new() };
     match by_name::runner_of(name) {
-        Some(Runner::Jenkins) => vec![jenkinsfile::read(&reader.sources, file)],
-        Some(Runner::Just) => task_files::recipes(&reader.sources, file),
+        Some(CommandRunner::Jenkins) => vec![jenkinsfile::read(&reader.sources, file)],
+        Some(CommandRunner::Just) => task_files::recipes(&reader.sources, file),
         _ => task_files::npm_scripts(&reader.sources, &reader.yaml(file)),
     }
 }

@@ -1,16 +1,16 @@
 //! What the commands of Docker, Podman and Compose do to containers and volumes.
 
-use super::context::Context;
+use super::context::DeployContext;
 use super::host_path::HostPath;
-use super::step::{Effect, Found, Start, Target, UnusedVolumes, place_of};
+use super::step::{ComposeTarget, LocatedEffect, StartEffect, StepEffect, UnusedVolumes, place_of};
 use super::variables::{name_and_default, partly_known};
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::BareCommand;
-use kraftlint_model::scripts::deploy_routines::Project;
+use kraftlint_model::scripts::deploy_routines::ProjectArgument;
 use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::{HOLE, Holes as _};
-use script::{Input, Word};
+use script::{CommandInput, ShellWord};
 
 /// The options of the verbs in this file whose value is the next word.
 const WITH_VALUE: [&str; 5] = ["--filter", "--rmi", "--time", "--timeout", "-t"];
@@ -20,10 +20,10 @@ const FOR_TESTS: [&str; 2] = ["--abort-on-container-exit", "--exit-code-from"];
 
 /// The words after a verb.
 #[derive(Clone, Copy)]
-struct Arguments<'c>(&'c [Word]);
+struct Arguments<'c>(&'c [ShellWord]);
 
 impl<'c> Arguments<'c> {
-    fn operands(self) -> Vec<&'c Word> {
+    fn operands(self) -> Vec<&'c ShellWord> {
         let (mut words, mut operands) = (self.0.iter(), Vec::new());
         while let Some(word) = words.next() {
             match word.text.as_str() {
@@ -41,7 +41,7 @@ impl<'c> Arguments<'c> {
     }
 
     /// The word that turns on an option: `--all`, `--all=true`, `-a` or `-af`.
-    fn switch(self, long: &str, short: char) -> Option<&'c Word> {
+    fn switch(self, long: &str, short: char) -> Option<&'c ShellWord> {
         self.0.iter().find(|word| match word.text.as_str().strip_prefix("--") {
             Some(name) => name.strip_suffix("=true").unwrap_or(name) == long,
             None => word.text.as_str().starts_with('-') && word.text.as_str().contains(short),
@@ -71,13 +71,13 @@ impl<'c> Arguments<'c> {
     }
 }
 
-pub(super) fn target_of(cx: &Context<'_>, call: &ComposeCall) -> Target {
+pub(super) fn target_of(cx: &DeployContext<'_>, call: &ComposeCall) -> ComposeTarget {
     let arguments = Arguments(&call.arguments);
     let has_unknown_service = matches!(call.verb.as_str(), "down" | "kill" | "rm" | "stop")
         && arguments.names().is_empty()
         && !arguments.operands().iter().all(|word| may_be_empty(&cx.reader.sources, word));
     let overlays = call.command.files.get(1..).unwrap_or_default();
-    Target {
+    ComposeTarget {
         project_name: call.project_name.clone(),
         guessed_nodes: if has_unknown_service {
             cx.nodes.all.clone()
@@ -89,15 +89,19 @@ pub(super) fn target_of(cx: &Context<'_>, call: &ComposeCall) -> Target {
 }
 
 /// Is it the `"$@"` of a script that does not count its arguments? In a makefile, `$@` is the target.
-fn may_be_empty(sources: &Sources, word: &Word) -> bool {
+fn may_be_empty(sources: &Sources, word: &ShellWord) -> bool {
     let file = sources.file(word.span.file);
     contains_any(&sources.text(word.span), &["$@", "$*", "${@}"])
         && !is_makefile(file.name())
         && memchr::memmem::find(file.bytes(), b"$#").is_none()
 }
 
-pub(super) fn of_compose(cx: &Context<'_>, call: &ComposeCall, words: &[Word]) -> Vec<Found> {
-    let verb = Word { text: call.verb.clone(), span: call.handover.place, random_uuid: false };
+pub(super) fn of_compose(
+    cx: &DeployContext<'_>,
+    call: &ComposeCall,
+    words: &[ShellWord],
+) -> Vec<LocatedEffect> {
+    let verb = ShellWord { text: call.verb.clone(), span: call.handover.place, random_uuid: false };
     let (arguments, place) = (Arguments(&call.arguments), place_of(&cx.reader.sources, &verb));
     let nodes = cx.nodes.of_project(call, &if call.is_start() { Vec::new() } else { arguments.names() });
     if nodes.is_empty() {
@@ -112,35 +116,38 @@ pub(super) fn of_compose(cx: &Context<'_>, call: &ComposeCall, words: &[Word]) -
                 .folder_of(call)
                 .map(|folder| HostPath::of_start(&cx.reader.sources, &call.folder, folder));
             let project = project_of(&cx.reader.sources, call, words);
-            found.push((Effect::Start(Start { nodes, is_compose: true, project, directory }), place));
+            found.push((
+                StepEffect::Start(StartEffect { nodes, is_compose: true, project, directory }),
+                place,
+            ));
             if call.arguments.iter().any(|word| starts_with_any(word.text.as_str(), &FOR_TESTS)) {
-                found.push((Effect::TearDownLater, place));
+                found.push((StepEffect::TearDownLater, place));
             }
         }
         "down" => {
-            found.push((Effect::Remove(nodes.clone()), place));
+            found.push((StepEffect::Remove(nodes.clone()), place));
             if let Some(option) = arguments.switch("volumes", 'v') {
-                found.push((Effect::RemoveProjectVolumes(nodes), place_of(&cx.reader.sources, option)));
+                found.push((StepEffect::RemoveProjectVolumes(nodes), place_of(&cx.reader.sources, option)));
             }
         }
-        "kill" | "stop" => found.push((Effect::Stop(nodes), place)),
+        "kill" | "stop" => found.push((StepEffect::Stop(nodes), place)),
         // The `-v` of `rm` only removes anonymous volumes.
-        "rm" if arguments.switch("stop", 's').is_some() => found.push((Effect::Remove(nodes), place)),
-        "rm" => found.push((Effect::RemoveStopped(nodes), place)),
+        "rm" if arguments.switch("stop", 's').is_some() => found.push((StepEffect::Remove(nodes), place)),
+        "rm" => found.push((StepEffect::RemoveStopped(nodes), place)),
         _ => {}
     }
     found
 }
 
 /// The project name of an `up`, whose arguments begin with these `words`. `None` if other files may choose other disks.
-fn project_of(sources: &Sources, call: &ComposeCall, words: &[Word]) -> Option<Project> {
+fn project_of(sources: &Sources, call: &ComposeCall, words: &[ShellWord]) -> Option<ProjectArgument> {
     if call.verb.as_str() != "up"
         || call.values("--env-file").next().is_some()
         || call.command.files.len() > 1
     {
         return None;
     }
-    let Some(wanted) = &call.project_name else { return Some(Project::Default) };
+    let Some(wanted) = &call.project_name else { return Some(ProjectArgument::Default) };
     let values =
         words.iter().map(|word| word.text.slice().split_once(b'=').map_or(word.text.slice(), |pair| pair.1));
     let written =
@@ -153,11 +160,15 @@ fn project_of(sources: &Sources, call: &ComposeCall, words: &[Word]) -> Option<P
         name = name.replacen(HOLE, default.unwrap_or(reference), 1);
         variables.push(format!("{variable}{}", if default.is_some() { ":-" } else { "" }));
     }
-    Some(Project::Named { name, variables })
+    Some(ProjectArgument::Named { name, variables })
 }
 
 /// For `docker` or `podman` itself. The output of the `earlier` commands may be its unknown operand.
-pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command]) -> Vec<Found> {
+pub(super) fn of_engine(
+    cx: &DeployContext<'_>,
+    command: &Command,
+    earlier: &[&Command],
+) -> Vec<LocatedEffect> {
     let Some((verb, place, arguments)) = verb_of(command) else { return Vec::new() };
     let operands = arguments.operands();
     let is_given_list = operands.iter().all(|word| word.text.slice().is_all_hole());
@@ -174,18 +185,18 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command
     };
     let prune = |has_all: bool| {
         let selected = arguments.selected_volumes()?;
-        Some(Effect::RemoveUnusedVolumes(UnusedVolumes { is_kept_by_new_engines: !has_all, ..selected }))
+        Some(StepEffect::RemoveUnusedVolumes(UnusedVolumes { is_kept_by_new_engines: !has_all, ..selected }))
     };
 
     let mut effects = Vec::new();
     match verb.as_str() {
-        "restart" | "start" => effects.push(Effect::start(containers())),
-        "kill" | "stop" => effects.push(Effect::Stop(containers())),
-        "rm" if arguments.switch("force", 'f').is_some() => effects.push(Effect::Remove(containers())),
-        "rm" => effects.push(Effect::RemoveStopped(containers())),
+        "restart" | "start" => effects.push(StepEffect::start(containers())),
+        "kill" | "stop" => effects.push(StepEffect::Stop(containers())),
+        "rm" if arguments.switch("force", 'f').is_some() => effects.push(StepEffect::Remove(containers())),
+        "rm" => effects.push(StepEffect::RemoveStopped(containers())),
         "prune" | "system prune" => {
             if arguments.filters().is_empty() {
-                effects.push(Effect::RemoveStopped(cx.nodes.all.clone()));
+                effects.push(StepEffect::RemoveStopped(cx.nodes.all.clone()));
             }
             // The `--all` of this command is about images.
             effects.extend(prune(false).filter(|_| command.has_word("--volumes")));
@@ -194,19 +205,19 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command
             let names = arguments.names();
             let is_in_stack =
                 |node: &Node| cx.model.likeliest_project_name(node).is_some_and(|own| names.contains(&own));
-            effects.push(Effect::Remove(cx.nodes.near(file, is_in_stack)));
+            effects.push(StepEffect::Remove(cx.nodes.near(file, is_in_stack)));
         }
         "volume prune" => effects.extend(prune(arguments.switch("all", 'a').is_some())),
         "volume remove" | "volume rm" => match &listing {
             Some((verb, _, options)) if verb == "volume ls" => {
                 effects.extend(options.selected_volumes().map(|mut selected| {
                     selected.parts_of_name.extend(pattern.clone());
-                    Effect::RemoveUnusedVolumes(selected)
+                    StepEffect::RemoveUnusedVolumes(selected)
                 }));
             }
             _ => {
-                let removal = |word: &&Word| {
-                    (Effect::RemoveVolume(word.text.to_string()), place_of(&cx.reader.sources, word))
+                let removal = |word: &&ShellWord| {
+                    (StepEffect::RemoveVolume(word.text.to_string()), place_of(&cx.reader.sources, word))
                 };
                 return operands.iter().map(removal).collect();
             }
@@ -218,7 +229,7 @@ pub(super) fn of_engine(cx: &Context<'_>, command: &Command, earlier: &[&Command
 
 /// The last of these commands. If it is a pipe that ends with `grep PATTERN`, `awk '{print $2}'` or both, its start and the pattern.
 fn listing_and_pattern<'c>(mut commands: &[&'c Command]) -> (Option<&'c Command>, Option<String>) {
-    let is_piped = |command: &Command| matches!(command.input, Some(Input::Pipe));
+    let is_piped = |command: &Command| matches!(command.input, Some(CommandInput::Pipe));
     if let [before @ .., last] = commands
         && is_piped(last)
         && Vec::from_iter(last.texts()).concat().replace(' ', "") == "awk{print$2}"

@@ -4,22 +4,22 @@
 
 use std::rc::Rc;
 
-use super::context::Context;
+use super::context::DeployContext;
 use crate::shared::compose::compose_calls::path_in;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Routine, Step};
-use kraftlint_model::scripts::commands::Origin;
+use crate::shared::shell::routines::{Routine, RoutineStep};
+use kraftlint_model::scripts::commands::CommandOrigin;
 
 /// What parsing costs for each byte, in steps of the budget.
 const STEPS_PER_BYTE: usize = 2;
 
 /// `arguments` are those of a script, if they are known.
-pub(super) fn expanded(cx: &Context<'_>, routine: &Routine, arguments: Option<&[Text]>) -> Routine {
+pub(super) fn expanded(cx: &DeployContext<'_>, routine: &Routine, arguments: Option<&[Text]>) -> Routine {
     let mut routine = routine.clone();
     for shell in &mut routine.shells {
         for step in &mut shell.steps {
             let text = match shell.origin {
-                Origin::Script => script_text(cx, routine.file, step.script(), arguments),
+                CommandOrigin::Script => script_text(cx, routine.file, step.script(), arguments),
                 _ => step.lines().filter(|_| may_have_other_order(step.script())),
             };
             let Some(text) = text.filter(|_| !sets_project_for_function(step.script())) else { continue };
@@ -31,8 +31,8 @@ pub(super) fn expanded(cx: &Context<'_>, routine: &Routine, arguments: Option<&[
     routine
 }
 
-fn unrolled(text: &Text) -> Rc<Step> {
-    Step::of(script::Shell::default().unrolled(text.slice()).without_messages())
+fn unrolled(text: &Text) -> Rc<RoutineStep> {
+    RoutineStep::of(script::ShellOptions::default().unrolled(text.slice()).without_messages())
 }
 
 /// Does it have a function, a branch or a loop? The usual parse also moves some commands that create a topic to the end.
@@ -49,7 +49,12 @@ fn sets_project_for_function(script: &Script) -> bool {
 }
 
 /// The text of a script with its arguments, and with the libraries that it sources. `None` if its usual parse shows as much.
-fn script_text(cx: &Context<'_>, file: FileId, parsed: &Script, arguments: Option<&[Text]>) -> Option<Text> {
+fn script_text(
+    cx: &DeployContext<'_>,
+    file: FileId,
+    parsed: &Script,
+    arguments: Option<&[Text]>,
+) -> Option<Text> {
     let libraries = libraries(cx.reader, file, parsed);
     let has_arguments = arguments.is_some_and(|arguments| !arguments.is_empty());
     if libraries.is_empty() && !has_arguments && !may_have_other_order(parsed) {

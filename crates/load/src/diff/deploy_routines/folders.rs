@@ -1,7 +1,7 @@
 //! Whether the folder that an `rm -r` names is a data directory, in a container or on the host.
 
 use super::host_path::HostPath;
-use super::nodes::Nodes;
+use super::nodes::AffectedNodes;
 use super::variables::with_first_variable;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm::removes_folder;
@@ -9,9 +9,9 @@ use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::partly_known::with_variable_names;
 
 /// The container in which a command runs.
-pub(super) struct Container {
+pub(super) struct CommandContainer {
     /// The nodes whose mounts it has.
-    pub(super) nodes: Nodes,
+    pub(super) nodes: AffectedNodes,
     /// The `-v` options of `docker run`.
     pub(super) volumes: Vec<Text>,
     pub(super) started_in: HostPath,
@@ -20,7 +20,7 @@ pub(super) struct Container {
 /// A path or a pattern that a command deletes recursively.
 pub(super) enum RemovedFolder {
     /// In the container of these nodes.
-    InContainer(String, Nodes),
+    InContainer(String, AffectedNodes),
     /// In the volume with this name, with `/` for its top.
     InVolume(String, String),
     /// On the host, as one of these paths.
@@ -28,7 +28,7 @@ pub(super) enum RemovedFolder {
 }
 
 impl RemovedFolder {
-    pub(super) fn in_container(sources: &Sources, path: &str, container: &Container) -> RemovedFolder {
+    pub(super) fn in_container(sources: &Sources, path: &str, container: &CommandContainer) -> RemovedFolder {
         for volume in &container.volumes {
             let mut parts = volume.slice().split(b':');
             let (Some(source), Some(target)) = (parts.next(), parts.next()) else { continue };

@@ -3,7 +3,7 @@
 use super::variables::{name_and_default, partly_known};
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
-use crate::shared::shell::resolved::{Folder, is_on_host, path_on_host};
+use crate::shared::shell::resolved::{ShellDirectory, is_on_host, path_on_host};
 use kraftlint_model::storage::partly_known::with_variable_names;
 use kraftlint_reading::text::HOLE;
 
@@ -27,7 +27,11 @@ pub(super) struct HostPath {
 
 impl HostPath {
     /// The working directory of a command. `candidates` only count if the script has not left the folders that it names.
-    pub(super) fn of_directory(sources: &Sources, folder: &Folder, candidates: Vec<String>) -> HostPath {
+    pub(super) fn of_directory(
+        sources: &Sources,
+        folder: &ShellDirectory,
+        candidates: Vec<String>,
+    ) -> HostPath {
         if folder.is_guessed && !is_on_host(&folder.way) {
             let unknown = || HostPath { start: HOLE.to_string(), ..HostPath::default() };
             let start = folder.unknown_start.map_or_else(unknown, |hole| HostPath::of_hole(sources, hole));
@@ -38,7 +42,7 @@ impl HostPath {
     }
 
     /// The working directory of a command that starts the project in the folder `in_repository`.
-    pub(super) fn of_start(sources: &Sources, folder: &Folder, in_repository: &str) -> HostPath {
+    pub(super) fn of_start(sources: &Sources, folder: &ShellDirectory, in_repository: &str) -> HostPath {
         let candidates = vec![in_repository.to_owned()];
         HostPath { candidates, ..HostPath::of_directory(sources, folder, Vec::new()) }
     }

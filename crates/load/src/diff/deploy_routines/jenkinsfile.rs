@@ -6,8 +6,8 @@
 use std::rc::Rc;
 
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Purpose, Routine, Shell, Step};
-use kraftlint_model::scripts::commands::Origin;
+use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::words::is_listed;
 
 /// The blocks whose steps run in a normal build.
@@ -46,7 +46,7 @@ struct Scanner<'t> {
     argument: &'t str,
     /// How many parentheses of the current statement are open.
     parentheses: usize,
-    shells: Vec<Shell>,
+    shells: Vec<ShellSession>,
     has_deploy_stage: bool,
 }
 
@@ -66,7 +66,7 @@ pub(super) fn read(sources: &Sources, file: FileId) -> Routine {
     while at < text.as_str().len() && scanner.outer.len() < MOST_BLOCKS {
         at += scanner.token(at);
     }
-    let usual = if scanner.has_deploy_stage { Purpose::Deploy } else { Purpose::Unknown };
+    let usual = if scanner.has_deploy_stage { RoutinePurpose::Deploy } else { RoutinePurpose::Unknown };
     Routine { shells: scanner.shells, ..Routine::new(sources, file, "", usual) }
 }
 
@@ -144,13 +144,13 @@ impl<'t> Scanner<'t> {
             text.push_decoded(export, content.range(0..0).span());
         }
         push_unescaped(&mut text, content);
-        self.shells.push(Shell {
-            origin: Origin::Job,
+        self.shells.push(ShellSession {
+            origin: CommandOrigin::Job,
             folder: self.block.folder.clone(),
             conditions: self.block.conditions.clone(),
             is_remote: false,
             is_test: self.block.is_test,
-            steps: vec![Step::of_text(text)],
+            steps: vec![RoutineStep::of_text(text)],
         });
     }
 
@@ -167,8 +167,8 @@ impl<'t> Scanner<'t> {
                 );
             }
             "stage" => {
-                block.is_test |= Purpose::of(self.argument) == Some(Purpose::Test);
-                self.has_deploy_stage |= Purpose::of(self.argument) == Some(Purpose::Deploy);
+                block.is_test |= RoutinePurpose::of(self.argument) == Some(RoutinePurpose::Test);
+                self.has_deploy_stage |= RoutinePurpose::of(self.argument) == Some(RoutinePurpose::Deploy);
             }
             "withEnv" if !contains_any(self.header(at), &["COMPOSE_", "DOCKER_"]) => {}
             known if is_listed(known, UNCONDITIONAL) => {}

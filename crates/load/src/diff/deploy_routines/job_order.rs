@@ -17,7 +17,7 @@ const CONDITIONS: [&str; 5] = ["except", "if", "only", "rules", "when"];
 const DEFAULT_STAGES: [&str; 3] = ["build", "test", "deploy"];
 
 struct Job<'t> {
-    tree: &'t Tree,
+    tree: &'t YamlTree,
     root: NodeId,
     /// The mapping with all jobs.
     list: NodeId,
@@ -25,7 +25,7 @@ struct Job<'t> {
 }
 
 /// The names of the routines that run for this one, each with the place before which it runs.
-pub(super) fn calls_of<'t>(tree: &'t Tree, routine: &Routine) -> Vec<(Span, &'t str, CallKind)> {
+pub(super) fn calls_of<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<(Span, &'t str, CallKind)> {
     let Some(job) = Job::of(tree, routine) else { return Vec::new() };
     let mut calls = Vec::new();
     calls.extend(job.names_in("deps").into_iter().map(|name| (routine.place, name, CallKind::Prerequisite)));
@@ -38,7 +38,7 @@ pub(super) fn calls_of<'t>(tree: &'t Tree, routine: &Routine) -> Vec<(Span, &'t 
 }
 
 /// The names of the jobs that run before this one, whenever it does, and on the same kind of runner. The earliest comes first.
-pub(super) fn earlier_jobs<'t>(tree: &'t Tree, routine: &Routine) -> Vec<&'t str> {
+pub(super) fn earlier_jobs<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<&'t str> {
     let Some(job) = Job::of(tree, routine) else { return Vec::new() };
     let mut names = if job.get("needs").is_some() { job.all_needed() } else { job.in_earlier_stages() };
     names.retain(|name| {
@@ -51,18 +51,18 @@ pub(super) fn earlier_jobs<'t>(tree: &'t Tree, routine: &Routine) -> Vec<&'t str
 }
 
 /// Do the containers of this job end with it, whatever its name says?
-pub(super) fn is_on_hosted_runner(tree: &Tree, routine: &Routine) -> bool {
+pub(super) fn is_on_hosted_runner(tree: &YamlTree, routine: &Routine) -> bool {
     Job::of(tree, routine).is_some_and(|job| has_own_docker(tree, job.node))
 }
 
 /// The `environment` to which a job of GitHub or GitLab deploys.
-pub(super) fn environment<'t>(tree: &'t Tree, routine: &Routine) -> Option<&'t str> {
+pub(super) fn environment<'t>(tree: &'t YamlTree, routine: &Routine) -> Option<&'t str> {
     let value = Job::of(tree, routine)?.get("environment")?;
     tree.str(at(tree, value, &["name"]).unwrap_or(value))
 }
 
 impl<'t> Job<'t> {
-    fn of(tree: &'t Tree, routine: &Routine) -> Option<Job<'t>> {
+    fn of(tree: &'t YamlTree, routine: &Routine) -> Option<Job<'t>> {
         let job = tree.documents().iter().find_map(|&root| {
             let list = at(tree, root, &["jobs"]).or(at(tree, root, &["tasks"])).unwrap_or(root);
             Some(Job { tree, root, list, node: at(tree, list, &[&routine.name])? })

@@ -30,16 +30,16 @@ mod trials;
 mod variables;
 
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::variables::Loader;
-use crate::shared::shell::routines::Purpose;
+use crate::shared::shell::resolved::variables::VariableResolver;
+use crate::shared::shell::routines::RoutinePurpose;
 use branches::CallsInBlocks;
-use catalog::Catalog;
-use context::Context;
-use kraftlint_model::scripts::deploy_routines::Deploy;
+use catalog::RoutineCatalog;
+use context::DeployContext;
+use kraftlint_model::scripts::deploy_routines::DeployRoutine;
 use kraftlint_reading::budget::{Budget, beyond};
 use nodes::NodeIndex;
 use removals::NodeSteps;
-use sequence::Sequences;
+use sequence::StepSequences;
 
 /// Gives each node its deploys. `on_hosts` has, by its verb, the first files of the projects that a call of Compose runs on a host.
 pub(crate) fn add(
@@ -49,14 +49,22 @@ pub(crate) fn add(
     on_hosts: &HashMap<Span, Vec<FileId>>,
 ) {
     let Some(any_file) = model.nodes.first().map(|node| node.anchor.file) else { return };
-    let catalog = Catalog::read(reader, model, candidates);
+    let catalog = RoutineCatalog::read(reader, model, candidates);
 
     let (budget, mut found) = (Budget::default(), services::deleting_topics(&reader.sources, model));
     let search = budget.part(|| {
-        let loader = Loader::new(reader.files, &reader.sources, &reader.full_of_nuls);
+        let loader = VariableResolver::new(reader.files, &reader.sources, &reader.full_of_nuls);
         let nodes = NodeIndex::new(&reader.sources, model, on_hosts, &budget);
         let in_blocks = CallsInBlocks::new(reader);
-        of_routines(&Context { reader, model, catalog: &catalog, nodes, in_blocks, loader, budget: &budget })
+        of_routines(&DeployContext {
+            reader,
+            model,
+            catalog: &catalog,
+            nodes,
+            in_blocks,
+            loader,
+            budget: &budget,
+        })
     });
     match search {
         Ok((deploys, _)) => found.extend(deploys),
@@ -68,11 +76,11 @@ pub(crate) fn add(
     model.update_nodes(found, |node, deploy| node.handling.deploys.push(deploy));
 }
 
-fn of_routines(cx: &Context<'_>) -> Vec<(NodeRef, Deploy)> {
-    let (mut sequences, mut found) = (Sequences::new(cx), Vec::new());
+fn of_routines(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
+    let (mut sequences, mut found) = (StepSequences::new(cx), Vec::new());
     for (at, routine) in cx.catalog.routines().enumerate() {
         // Whoever runs a reset wants the data gone. Its commands still count for a deploy that calls it.
-        if routine.purpose == Purpose::Reset {
+        if routine.purpose == RoutinePurpose::Reset {
             continue;
         }
         let steps = sequences.of(at);

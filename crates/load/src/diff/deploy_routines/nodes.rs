@@ -2,22 +2,22 @@
 
 use std::rc::Rc;
 
-use crate::platform::launch::Projects;
+use crate::platform::launch::LaunchedProjects;
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::names_server;
 use kraftlint_model::{EndpointKind, Platform};
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::compose::{Start, is_default_file};
+use kraftlint_reading::compose::{ComposeStart, is_default_file};
 
 /// Sorted.
-pub(super) type Nodes = Rc<[NodeRef]>;
+pub(super) type AffectedNodes = Rc<[NodeRef]>;
 
 pub(super) struct NodeIndex<'m> {
     sources: &'m Sources,
     model: &'m Model,
     budget: &'m Budget,
-    projects: Projects,
+    projects: LaunchedProjects,
     /// See [`super::add`].
     on_hosts: &'m HashMap<Span, Vec<FileId>>,
     /// By the first file of a Compose project. All stages of a project share that file.
@@ -26,7 +26,7 @@ pub(super) struct NodeIndex<'m> {
     by_container: HashMap<String, Vec<&'m Node>>,
     /// By the file in which a command starts the node without Compose.
     by_start_file: HashMap<FileId, Vec<&'m Node>>,
-    pub(super) all: Nodes,
+    pub(super) all: AffectedNodes,
 }
 
 impl<'m> NodeIndex<'m> {
@@ -40,7 +40,7 @@ impl<'m> NodeIndex<'m> {
             sources,
             model,
             budget,
-            projects: Projects::of(sources, model),
+            projects: LaunchedProjects::of(sources, model),
             on_hosts,
             by_project: HashMap::default(),
             by_container: HashMap::default(),
@@ -87,7 +87,7 @@ impl<'m> NodeIndex<'m> {
     }
 
     /// The nodes of the project that a call of Compose is for: those with one of these `services`, or all if it names none.
-    pub(super) fn of_project(&self, call: &ComposeCall, services: &[&str]) -> Nodes {
+    pub(super) fn of_project(&self, call: &ComposeCall, services: &[&str]) -> AffectedNodes {
         let is_named = |node: &&Node| {
             self.model.process_of(node).is_some_and(|process| services.contains(&process.name.as_str()))
         };
@@ -104,7 +104,7 @@ impl<'m> NodeIndex<'m> {
     }
 
     /// The nodes of the stages that have another project name than the stage whose files a call of Compose uses.
-    pub(super) fn with_other_name(&self, call: &ComposeCall) -> Nodes {
+    pub(super) fn with_other_name(&self, call: &ComposeCall) -> AffectedNodes {
         let is_in_own_stage = |node: &&Node| {
             let starts = node.process.and_then(|at| self.model.compose.stages.starts.get(&at.deployment));
             let mut starts = starts.into_iter().flat_map(|starts| &starts.all);
@@ -113,12 +113,12 @@ impl<'m> NodeIndex<'m> {
         let name = |node: &Node| self.model.likeliest_project_name(node);
         let own_names = distinct(self.in_all_stages(call).filter(is_in_own_stage).map(name));
         if own_names.is_empty() || call.project_name.is_some() {
-            return Nodes::default();
+            return AffectedNodes::default();
         }
         sorted(self.in_all_stages(call).filter(|node| !own_names.contains(&name(node))))
     }
 
-    fn has_files_of(&self, call: &ComposeCall, start: &Start) -> bool {
+    fn has_files_of(&self, call: &ComposeCall, start: &ComposeStart) -> bool {
         let mut files = start.files.iter().map(|file| self.sources.name(*file));
         match call.command.files.as_slice() {
             [] => files.all(|file| is_default_file(path::file_name(file))),
@@ -135,13 +135,13 @@ impl<'m> NodeIndex<'m> {
     }
 
     /// The nodes in the containers or pods with these names, for a command in `file`.
-    pub(super) fn in_containers(&self, file: FileId, names: &[&str]) -> Nodes {
+    pub(super) fn in_containers(&self, file: FileId, names: &[&str]) -> AffectedNodes {
         let nodes = names.iter().filter_map(|name| self.by_container.get(*name)).flatten().copied();
         sorted(nodes.filter(|node| self.model.concerns(self.sources.name(file), node)))
     }
 
     /// The nodes that this very `docker run` or `kafka-server-start` defines.
-    pub(super) fn started_by(&self, command: &Command) -> Nodes {
+    pub(super) fn started_by(&self, command: &Command) -> AffectedNodes {
         let is_started = |node: &&Node| match self.model.process_of(node) {
             Some(process) => {
                 command.span.contains(node.anchor)
@@ -153,15 +153,20 @@ impl<'m> NodeIndex<'m> {
     }
 
     /// The nodes without a container that a unit starts, if its name is one for Kafka itself, such as `kafka` or `confluent-server`.
-    pub(super) fn of_unit(&self, file: FileId, unit: &str) -> Nodes {
+    pub(super) fn of_unit(&self, file: FileId, unit: &str) -> AffectedNodes {
         let is_for_kafka = names_server(unit.split('@').next().unwrap_or(unit)) || unit == "confluent-server";
-        if is_for_kafka { self.near(file, |node| node.process.is_none()) } else { Nodes::default() }
+        if is_for_kafka { self.near(file, |node| node.process.is_none()) } else { AffectedNodes::default() }
     }
 
     /// The nodes that a tool reaches with these bootstrap `servers`. `own` has the nodes of its container, if it runs in one.
-    pub(super) fn at_address(&self, file: FileId, servers: &Text, own: Option<&Nodes>) -> Nodes {
+    pub(super) fn at_address(
+        &self,
+        file: FileId,
+        servers: &Text,
+        own: Option<&AffectedNodes>,
+    ) -> AffectedNodes {
         let Some(first) = servers.slice().split(b',').next().and_then(address::host_port) else {
-            return Nodes::default();
+            return AffectedNodes::default();
         };
         let host = address::lower(first.host.as_str());
         if !address::is_loopback(&host) {
@@ -177,17 +182,17 @@ impl<'m> NodeIndex<'m> {
             (None, Some(port)) => {
                 self.near(file, |node| !self.model.is_pod(node) && self.model.is_machine_port(node, port))
             }
-            (None, None) => Nodes::default(),
+            (None, None) => AffectedNodes::default(),
         }
     }
 
     /// The `wanted` nodes among those that a command in `file` may be about.
-    pub(super) fn near(&self, file: FileId, wanted: impl Fn(&Node) -> bool) -> Nodes {
+    pub(super) fn near(&self, file: FileId, wanted: impl Fn(&Node) -> bool) -> AffectedNodes {
         let nodes = self.model.nodes_near(self.sources.name(file)).take_while(|_| self.budget.spend(1));
         sorted(nodes.filter(|node| wanted(node)))
     }
 }
 
-fn sorted<'m>(nodes: impl Iterator<Item = &'m Node>) -> Nodes {
+fn sorted<'m>(nodes: impl Iterator<Item = &'m Node>) -> AffectedNodes {
     distinct(nodes.map(|node| node.at)).into()
 }

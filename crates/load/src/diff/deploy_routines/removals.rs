@@ -3,13 +3,13 @@
 //! Docker only removes a volume that no container uses, not even a stopped one. `docker compose down -v` leaves external volumes and
 //! the folders of the host alone.
 
-use super::context::Context;
-use super::nodes::Nodes;
-use super::step::{Effect, Start, Step, UnusedVolumes};
+use super::context::DeployContext;
+use super::nodes::AffectedNodes;
+use super::step::{DeployStep, StartEffect, StepEffect, UnusedVolumes};
 use super::{topics, trials};
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Purpose, Routine};
-use kraftlint_model::scripts::deploy_routines::{self, Deploy, Removal, Removed};
+use crate::shared::shell::routines::{Routine, RoutinePurpose};
+use kraftlint_model::scripts::deploy_routines::{self, DataRemoval, DeployRoutine, RemovedData};
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::partly_known::PartlyKnown;
 use kraftlint_reading::text::HOLE;
@@ -19,25 +19,25 @@ const STEPS_PER_COMPARISON: usize = 20;
 
 /// The steps of one routine, as they concern one node.
 pub(super) struct NodeSteps<'s> {
-    pub(super) cx: &'s Context<'s>,
+    pub(super) cx: &'s DeployContext<'s>,
     pub(super) node: &'s Node,
-    pub(super) steps: &'s [Step],
+    pub(super) steps: &'s [DeployStep],
 }
 
 /// A step that starts the node.
 struct NodeStart<'s> {
     /// Its position among the steps.
     at: usize,
-    step: &'s Step,
-    start: &'s Start,
+    step: &'s DeployStep,
+    start: &'s StartEffect,
 }
 
 impl<'s> NodeSteps<'s> {
     /// `None` if the routine does not leave the node running.
-    pub(super) fn deploy(&self, routine: &Routine) -> Option<Deploy> {
+    pub(super) fn deploy(&self, routine: &Routine) -> Option<DeployRoutine> {
         let (sources, starts) = (&self.cx.reader.sources, self.starts());
         // Deleting a topic needs no restart, so a name such as `deploy-topics.sh` is enough.
-        let is_deploy_by_name = starts.is_empty() && routine.purpose == Purpose::Deploy;
+        let is_deploy_by_name = starts.is_empty() && routine.purpose == RoutinePurpose::Deploy;
         if !is_deploy_by_name && starts.iter().all(|start| self.is_torn_down(start)) {
             return None;
         }
@@ -52,43 +52,44 @@ impl<'s> NodeSteps<'s> {
             // Of a command that may be meant for other containers, only `down -v` is reported.
             let is_guess =
                 self.is_guessed(step) || starts.get(start).is_some_and(|one| self.is_guessed(one.step));
-            if is_guess && data != Removed::ProjectVolumes {
+            if is_guess && data != RemovedData::ProjectVolumes {
                 continue;
             }
-            removals.push(Removal {
+            removals.push(DataRemoval {
                 place: step.place,
                 routine: self.cx.catalog.get(step.routine)?.routine.key(sources),
                 reset_call: step.reset_call.map(|call| first_line(sources, call)),
-                is_guess: is_guess && routine.purpose != Purpose::Deploy,
+                is_guess: is_guess && routine.purpose != RoutinePurpose::Deploy,
                 data,
                 branch: (step.is_conditional && !step.branches.is_empty()).then_some(start),
             });
         }
 
         let is_on_runner = starts.iter().all(|start| start.step.machine.is_empty());
-        let is_trial = routine.purpose != Purpose::Deploy
+        let is_trial = routine.purpose != RoutinePurpose::Deploy
             && (trials::has_trial_name(self.cx.reader, routine)
                 || starts.iter().all(|start| start.step.target.is_for_development)
                 || is_on_runner && trials::has_temporary_runner(self.cx.reader, routine)
                 || self.may_end_stopped());
-        let starts = starts
-            .iter()
-            .map(|one| deploy_routines::Start { place: one.step.place, project: one.start.project.clone() });
-        Some(Deploy { routine: routine.key(sources), is_trial, starts: starts.collect(), removals })
+        let starts = starts.iter().map(|one| deploy_routines::NodeStartCommand {
+            place: one.step.place,
+            project: one.start.project.clone(),
+        });
+        Some(DeployRoutine { routine: routine.key(sources), is_trial, starts: starts.collect(), removals })
     }
 
-    fn is_among(&self, nodes: &Nodes) -> bool {
+    fn is_among(&self, nodes: &AffectedNodes) -> bool {
         nodes.binary_search(&self.node.at).is_ok()
     }
 
-    fn is_guessed(&self, step: &Step) -> bool {
+    fn is_guessed(&self, step: &DeployStep) -> bool {
         self.is_among(&step.target.guessed_nodes)
     }
 
     fn starts(&self) -> Vec<NodeStart<'s>> {
         let mut starts = Vec::new();
         for (at, step) in self.steps.iter().enumerate() {
-            if let Effect::Start(start) = &*step.effect
+            if let StepEffect::Start(start) = &*step.effect
                 && self.is_among(&start.nodes)
             {
                 starts.push(NodeStart { at, step, start });
@@ -99,8 +100,8 @@ impl<'s> NodeSteps<'s> {
 
     /// Does a later step certainly remove the container that `start` starts?
     fn is_torn_down(&self, start: &NodeStart<'_>) -> bool {
-        let removes = |step: &Step| {
-            matches!(&*step.effect, Effect::Remove(nodes) if self.is_among(nodes))
+        let removes = |step: &DeployStep| {
+            matches!(&*step.effect, StepEffect::Remove(nodes) if self.is_among(nodes))
                 && !step.is_conditional
                 && step.machine == start.step.machine
         };
@@ -112,9 +113,9 @@ impl<'s> NodeSteps<'s> {
         let mut is_stopped = false;
         for step in self.steps {
             match &*step.effect {
-                Effect::TearDownLater => return true,
-                Effect::Start(start) if self.is_among(&start.nodes) => is_stopped = false,
-                Effect::Stop(nodes) | Effect::Remove(nodes) if self.is_among(nodes) => {
+                StepEffect::TearDownLater => return true,
+                StepEffect::Start(start) if self.is_among(&start.nodes) => is_stopped = false,
+                StepEffect::Stop(nodes) | StepEffect::Remove(nodes) if self.is_among(nodes) => {
                     is_stopped |= step.branches.is_empty();
                 }
                 _ => {}
@@ -127,11 +128,11 @@ impl<'s> NodeSteps<'s> {
     fn removed_by(
         &self,
         at: usize,
-        step: &Step,
+        step: &DeployStep,
         starts: &[NodeStart<'_>],
         dirs: &[DataDir<'_>],
-    ) -> Option<(Removed, usize)> {
-        if let Effect::DeleteTopic(name, nodes) = &*step.effect {
+    ) -> Option<(RemovedData, usize)> {
+        if let StepEffect::DeleteTopic(name, nodes) = &*step.effect {
             let is_together = |start: &NodeStart<'_>| {
                 let is_ordered = start.at > at || step.branches.len() == start.step.branches.len();
                 step.runs_with(start.step) && is_ordered && self.is_same_project(step, start)
@@ -139,7 +140,7 @@ impl<'s> NodeSteps<'s> {
             let without_start = (starts.is_empty() && step.branches.is_empty()).then_some(0);
             let start = starts.iter().position(is_together).or(without_start)?;
             return (self.is_among(nodes) && !step.is_excused && !self.is_scratch_topic(name))
-                .then(|| (Removed::Topic(name.text.clone()), start));
+                .then(|| (RemovedData::Topic(name.text.clone()), start));
         }
 
         // A deletion with a branch of its own only runs on request, as for an option `--reset`.
@@ -164,26 +165,30 @@ impl<'s> NodeSteps<'s> {
         &self,
         dir: &DataDir<'_>,
         at: usize,
-        step: &Step,
+        step: &DeployStep,
         start: &NodeStart<'_>,
-    ) -> Option<Removed> {
-        if let Effect::RemoveProjectVolumes(nodes) = &*step.effect {
+    ) -> Option<RemovedData> {
+        if let StepEffect::RemoveProjectVolumes(nodes) = &*step.effect {
             let is_removed =
                 self.is_among(nodes) && self.is_same_project(step, start) && self.is_in_own_volume(dir);
-            return is_removed.then_some(Removed::ProjectVolumes);
+            return is_removed.then_some(RemovedData::ProjectVolumes);
         }
         if step.machine != start.step.machine {
             return None;
         }
         match &*step.effect {
             // While a container has the volume, the command fails. It is still meant to delete the data, and does so once it can.
-            Effect::RemoveVolume(written) => {
+            StepEffect::RemoveVolume(written) => {
                 let name = self.volume_name(dir, start)?;
                 let has_unknown_project = |key: &str| *written == format!("{HOLE}_{key}");
                 let is_named = *written == name || self.key_in_project(dir).is_some_and(has_unknown_project);
-                (is_named && *written != HOLE.to_string()).then_some(Removed::Volume(name))
+                (is_named && *written != HOLE.to_string()).then_some(RemovedData::Volume(name))
             }
-            Effect::RemoveUnusedVolumes(UnusedVolumes { project, parts_of_name, is_kept_by_new_engines }) => {
+            StepEffect::RemoveUnusedVolumes(UnusedVolumes {
+                project,
+                parts_of_name,
+                is_kept_by_new_engines,
+            }) => {
                 let name = self.volume_name(dir, start)?;
                 let is_selected = project.is_none()
                     || project.as_deref() == self.project_name(start) && self.is_in_own_volume(dir);
@@ -192,13 +197,13 @@ impl<'s> NodeSteps<'s> {
                     .iter()
                     .all(|choices| !choices.contains('(') && choices.split('|').any(has_part));
                 (is_selected && has_parts && self.has_no_container(at, step, start)).then_some(
-                    Removed::UnusedVolume { name, is_kept_by_new_engines: *is_kept_by_new_engines },
+                    RemovedData::UnusedVolume { name, is_kept_by_new_engines: *is_kept_by_new_engines },
                 )
             }
-            Effect::RemoveFolder(folder) => {
+            StepEffect::RemoveFolder(folder) => {
                 let is_removed = self.is_same_project(step, start)
                     && folder.has(&self.cx.reader.sources, self.node, dir, start.start.directory.as_ref());
-                is_removed.then(|| Removed::Directory(dir.path.to_owned()))
+                is_removed.then(|| RemovedData::Directory(dir.path.to_owned()))
             }
             _ => None,
         }
@@ -210,10 +215,10 @@ impl<'s> NodeSteps<'s> {
     }
 
     /// False if the step runs Compose for another copy of the project than `start` does.
-    fn is_same_project(&self, step: &Step, start: &NodeStart<'_>) -> bool {
+    fn is_same_project(&self, step: &DeployStep, start: &NodeStart<'_>) -> bool {
         match (&step.target.project_name, &*step.effect) {
             (Some(name), _) => Some(name.as_str()) == self.project_name(start),
-            (None, Effect::RemoveProjectVolumes(_)) => {
+            (None, StepEffect::RemoveProjectVolumes(_)) => {
                 start.step.target.project_name.is_none() || !start.start.is_compose
             }
             (None, _) => true,
@@ -248,7 +253,7 @@ impl<'s> NodeSteps<'s> {
     }
 
     /// Have the steps before position `at` removed the node's container by the time that `prune` runs?
-    fn has_no_container(&self, at: usize, prune: &Step, start: &NodeStart<'_>) -> bool {
+    fn has_no_container(&self, at: usize, prune: &DeployStep, start: &NodeStart<'_>) -> bool {
         let (mut is_stopped, mut is_removed) = (false, false);
         for step in self.steps.iter().take(at).take_while(|_| self.cx.budget.spend(1)) {
             let is_for_node =
@@ -257,12 +262,12 @@ impl<'s> NodeSteps<'s> {
                 continue;
             }
             match &*step.effect {
-                Effect::Start(start) if self.is_among(&start.nodes) => {
+                StepEffect::Start(start) if self.is_among(&start.nodes) => {
                     (is_stopped, is_removed) = (false, false)
                 }
-                Effect::Stop(nodes) => is_stopped |= self.is_among(nodes),
-                Effect::RemoveStopped(nodes) => is_removed |= is_stopped && self.is_among(nodes),
-                Effect::Remove(nodes) => is_removed |= self.is_among(nodes),
+                StepEffect::Stop(nodes) => is_stopped |= self.is_among(nodes),
+                StepEffect::RemoveStopped(nodes) => is_removed |= is_stopped && self.is_among(nodes),
+                StepEffect::Remove(nodes) => is_removed |= self.is_among(nodes),
                 _ => {}
             }
         }

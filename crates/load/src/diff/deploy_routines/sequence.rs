@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::commands::steps_of;
-use super::context::Context;
-use super::step::{Call, CallKind, Effect, Step};
+use super::context::DeployContext;
+use super::step::{CallKind, DeployStep, RoutineCall, StepEffect};
 use super::trials;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::Purpose;
+use crate::shared::shell::routines::RoutinePurpose;
 
 /// How often one sequence follows the calls of one routine. This also ends a recursion.
 const MOST_CALLS: usize = 16;
@@ -26,37 +26,38 @@ struct Key {
     folder: Option<String>,
 }
 
-pub(super) struct Sequences<'s> {
-    cx: &'s Context<'s>,
-    own_steps: HashMap<Key, Rc<[Step]>>,
+pub(super) struct StepSequences<'s> {
+    cx: &'s DeployContext<'s>,
+    own_steps: HashMap<Key, Rc<[DeployStep]>>,
     /// How many frames there have been.
     frames: usize,
 }
 
 /// A routine that is being listed.
 struct Frame {
-    steps: Rc<[Step]>,
+    steps: Rc<[DeployStep]>,
     /// The position of its next step.
     next: usize,
     /// The step that has called it, with all that this one inherits itself.
-    caller: Option<Step>,
+    caller: Option<DeployStep>,
     /// Tells the branches of this call from those of another call of the same routine.
     number: usize,
 }
 
-impl<'s> Sequences<'s> {
-    pub(super) fn new(cx: &'s Context<'s>) -> Sequences<'s> {
-        Sequences { cx, own_steps: HashMap::default(), frames: 0 }
+impl<'s> StepSequences<'s> {
+    pub(super) fn new(cx: &'s DeployContext<'s>) -> StepSequences<'s> {
+        StepSequences { cx, own_steps: HashMap::default(), frames: 0 }
     }
 
     /// For the routine at this position of the catalog. A job of a pipeline begins with the steps of the jobs before it.
-    pub(super) fn of(&mut self, routine: usize) -> Vec<Step> {
+    pub(super) fn of(&mut self, routine: usize) -> Vec<DeployStep> {
         let own = self.with_calls(routine);
         if own.iter().all(|step| step.deployed_nodes().is_empty()) {
             return Vec::new();
         }
 
-        let has_start = |steps: &[Step]| steps.iter().any(|step| matches!(*step.effect, Effect::Start(_)));
+        let has_start =
+            |steps: &[DeployStep]| steps.iter().any(|step| matches!(*step.effect, StepEffect::Start(_)));
         // A job that somebody starts by hand to delete a topic is a tool, whichever deploy has run before it.
         let entry = self.cx.catalog.get(routine);
         if !has_start(&own)
@@ -78,14 +79,14 @@ impl<'s> Sequences<'s> {
         if entry.is_some_and(|one| trials::is_on_hosted_runner(self.cx.reader, &one.routine)) {
             // A job that is called "deploy" is taken at its word for `down -v`, and for other machines.
             for step in sequence.iter_mut().filter(|step| step.machine.is_empty()) {
-                step.is_excused |= !matches!(*step.effect, Effect::RemoveProjectVolumes(_));
+                step.is_excused |= !matches!(*step.effect, StepEffect::RemoveProjectVolumes(_));
             }
         }
         sequence
     }
 
-    fn with_calls(&mut self, routine: usize) -> Vec<Step> {
-        let mut open = vec![self.frame(&Call::without_arguments(routine), None)];
+    fn with_calls(&mut self, routine: usize) -> Vec<DeployStep> {
+        let mut open = vec![self.frame(&RoutineCall::without_arguments(routine), None)];
         let (mut sequence, mut calls) = (Vec::new(), HashMap::from_iter([(routine, 1)]));
 
         while let Some(frame) = open.last_mut() {
@@ -94,7 +95,7 @@ impl<'s> Sequences<'s> {
                 open.pop();
                 continue;
             };
-            let Effect::Call(call) = &*step.effect else {
+            let StepEffect::Call(call) = &*step.effect else {
                 sequence.push(step);
                 continue;
             };
@@ -104,17 +105,17 @@ impl<'s> Sequences<'s> {
             if *count < limit {
                 *count += 1;
                 let reset_call = step.reset_call.or(self.is_reset(call.routine).then_some(step.place));
-                open.push(self.frame(call, Some(Step { reset_call, ..step.clone() })));
+                open.push(self.frame(call, Some(DeployStep { reset_call, ..step.clone() })));
             }
         }
         sequence
     }
 
     fn is_reset(&self, routine: usize) -> bool {
-        self.cx.catalog.get(routine).is_some_and(|one| one.routine.purpose == Purpose::Reset)
+        self.cx.catalog.get(routine).is_some_and(|one| one.routine.purpose == RoutinePurpose::Reset)
     }
 
-    fn frame(&mut self, call: &Call, caller: Option<Step>) -> Frame {
+    fn frame(&mut self, call: &RoutineCall, caller: Option<DeployStep>) -> Frame {
         let arguments =
             call.arguments().map(|all| all.iter().map(|one| (one.to_string(), one.span())).collect());
         let steps =
@@ -127,7 +128,7 @@ impl<'s> Sequences<'s> {
 
 impl Frame {
     /// The next step, with the machine, the branches and the project name of its caller.
-    fn next_step(&mut self) -> Option<Step> {
+    fn next_step(&mut self) -> Option<DeployStep> {
         let mut step = self.steps.get(self.next)?.clone();
         self.next += 1;
         step.branches.iter_mut().for_each(|branch| *branch = digest((self.number, *branch)));

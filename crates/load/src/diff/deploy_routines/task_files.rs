@@ -1,12 +1,12 @@
 //! Reads the recipes of a justfile and the scripts of a `package.json` as routines.
 
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Purpose, Routine, Shell, Step};
+use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
 use crate::shared::yaml::yaml_fields::at;
 use crate::shared::yaml::yaml_parts::pairs;
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 
-pub(super) fn npm_scripts(sources: &Sources, tree: &Tree) -> Vec<Routine> {
+pub(super) fn npm_scripts(sources: &Sources, tree: &YamlTree) -> Vec<Routine> {
     let scripts = tree.documents().first().and_then(|root| at(tree, *root, &["scripts"]));
     let mut routines = Vec::new();
     for &(key, value) in scripts.map_or(&[][..], |scripts| pairs(tree, scripts)) {
@@ -16,7 +16,7 @@ pub(super) fn npm_scripts(sources: &Sources, tree: &Tree) -> Vec<Routine> {
             // npm runs `predeploy` before `deploy`.
             needs: vec![format!("pre{name}")],
             shells: vec![shell(text)],
-            ..Routine::new(sources, tree.file(), name, Purpose::Unknown)
+            ..Routine::new(sources, tree.file(), name, RoutinePurpose::Unknown)
         });
     }
     routines
@@ -34,7 +34,7 @@ pub(super) fn recipes(sources: &Sources, file: FileId) -> Vec<Routine> {
             place: body.iter().fold(head.span(), |place, line| place.cover(line.span())),
             needs,
             shells: shells_of_recipe(body),
-            ..Routine::new(sources, file, name, Purpose::Unknown)
+            ..Routine::new(sources, file, name, RoutinePurpose::Unknown)
         });
     }
     routines
@@ -53,7 +53,7 @@ fn recipe_head(line: &str) -> Option<(&str, Vec<String>)> {
 }
 
 /// just starts a shell for each line, unless the recipe has a shebang.
-fn shells_of_recipe(body: &[Slice<'_>]) -> Vec<Shell> {
+fn shells_of_recipe(body: &[Slice<'_>]) -> Vec<ShellSession> {
     let is_script = body.first().is_some_and(|line| line.trim().as_str().starts_with("#!"));
     let mut shells = Vec::new();
     for lines in body.chunk_by(|line, _| is_script || line.trim().as_str().ends_with('\\')) {
@@ -69,6 +69,10 @@ fn shells_of_recipe(body: &[Slice<'_>]) -> Vec<Shell> {
     shells
 }
 
-fn shell(text: Text) -> Shell {
-    Shell { origin: Origin::Job, steps: vec![Step::of_text(text)], ..Shell::default() }
+fn shell(text: Text) -> ShellSession {
+    ShellSession {
+        origin: CommandOrigin::Job,
+        steps: vec![RoutineStep::of_text(text)],
+        ..ShellSession::default()
+    }
 }

@@ -1,25 +1,28 @@
 //! Tells the topic of a smoke test from one that holds data.
 
-use super::step::Effect;
+use super::step::StepEffect;
 use super::variables::partly_known;
 use crate::shared::prelude::*;
 use kraftlint_model::storage::partly_known::PartlyKnown;
 use kraftlint_reading::text::{HOLE, Holes as _, fits};
 
 /// For `kafka-topics --create`, and for a producer, whose first message creates a missing topic.
-pub(super) fn creation(sources: &Sources, command: &Command) -> Option<Effect> {
+pub(super) fn creation(sources: &Sources, command: &Command) -> Option<StepEffect> {
     let created = script::create_topic(command).and_then(|created| created.name);
     let name = created.as_ref().map(Text::slice).or_else(|| script::produced_topic(command))?;
-    Some(Effect::CreateTopic(partly_known(sources, name)))
+    Some(StepEffect::CreateTopic(partly_known(sources, name)))
 }
 
 /// Do these effects create the topic and then delete it, as a smoke test does? The test may also delete its leftovers first.
-pub(super) fn is_scratch_topic<'e>(name: &PartlyKnown, effects: impl Iterator<Item = &'e Effect>) -> bool {
+pub(super) fn is_scratch_topic<'e>(
+    name: &PartlyKnown,
+    effects: impl Iterator<Item = &'e StepEffect>,
+) -> bool {
     let mut is_created = false;
     for effect in effects {
         match effect {
-            Effect::CreateTopic(created) => is_created |= may_only_delete(name, created),
-            Effect::DeleteTopic(deleted, _) if is_created && deleted == name => return true,
+            StepEffect::CreateTopic(created) => is_created |= may_only_delete(name, created),
+            StepEffect::DeleteTopic(deleted, _) if is_created && deleted == name => return true,
             _ => {}
         }
     }

@@ -3,7 +3,7 @@
 use super::job_order;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, has_word};
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 
 /// The words that promise an empty cluster.
 const FOR_EMPTY_CLUSTERS: [&str; 5] = ["erase", "reinit", "reseed", "restore", "scratch"];
@@ -88,7 +88,8 @@ fn has_lasting_environment(reader: &Reader<'_>, routine: &Routine) -> bool {
 }
 
 pub(super) fn has_temporary_runner(reader: &Reader<'_>, routine: &Routine) -> bool {
-    let is_pipeline = routine.shells.iter().any(|shell| matches!(shell.origin, Origin::Job | Origin::Task));
+    let is_pipeline =
+        routine.shells.iter().any(|shell| matches!(shell.origin, CommandOrigin::Job | CommandOrigin::Task));
     is_pipeline
         && (reader.mentions(routine.file, &TEMPORARY_RUNNERS)
             || contains_any(reader.sources.name(routine.file), &HOSTED_SERVICES))

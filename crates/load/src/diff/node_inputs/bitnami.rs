@@ -1,18 +1,18 @@
 //! What the pods of Bitnami's chart get: its version, and all values that are not for other pods.
 
-use super::fields::{self, Exceptions, is_among};
-use super::index::Applied;
-use super::references::{Context, References};
+use super::fields::{self, RestartExceptions, is_among};
+use super::index::AppliedObject;
+use super::references::{ObjectReferences, ReferenceContext};
 use crate::platform::kubernetes::objects::ChartInput;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart;
-use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
 
 /// Those without a restart only reach other objects, or a StatefulSet outside its template. What they do to
 /// the settings, as the addresses of `externalAccess` do, is compared there.
-const VALUES: Exceptions = Exceptions {
+const VALUES: RestartExceptions = RestartExceptions {
     // If `heapOpts` at the top reaches a pod, it is compared as its variable.
     left_out: &[
         "broker.replicaCount",
@@ -57,14 +57,18 @@ const UNWATCHED: [&str; 3] = ["log4j", "log4j2", "secretConfig"];
 const SETTINGS: [&str; 4] = ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"];
 
 /// `set` is the sketch of the StatefulSet of one role.
-pub(super) fn parts<'o>(cx: &Context<'_, 'o>, set: &Applied<'o>, chart: &'o ChartInput) -> Parts {
+pub(super) fn parts<'o>(
+    cx: &ReferenceContext<'_, 'o>,
+    set: &AppliedObject<'o>,
+    chart: &'o ChartInput,
+) -> InputParts {
     let (role, other_role) = match set.object.name().ends_with("-controller") {
         true => ("controller.", ["broker", "externalAccess.broker"]),
         false => ("broker.", ["controller", "externalAccess.controller"]),
     };
     let takes = |path: &str| {
         if is_among(path.strip_prefix(role).unwrap_or(path), &UNWATCHED) {
-            return Some(Takes::ManualRestart);
+            return Some(TakesEffect::ManualRestart);
         }
         if is_among(path, &other_role) { None } else { VALUES.takes(path) }
     };
@@ -73,26 +77,27 @@ pub(super) fn parts<'o>(cx: &Context<'_, 'o>, set: &Applied<'o>, chart: &'o Char
     parts.retain(|path, part| !is_default(chart, path, part));
     // A label of the pods has it.
     if let Some(version) = &chart.version {
-        Subject::field("chart version").add_to(&mut parts, Part::value(version.clone(), Takes::Restart));
+        InputSubject::field("chart version")
+            .add_to(&mut parts, InputPart::value(version.clone(), TakesEffect::Restart));
     }
 
     // It stands apart, because it says nothing about the other values.
-    let mut template = Parts::new();
+    let mut template = InputParts::new();
     fields::add_definition(in_template(&chart.values, role, set.object.kind.span()), &mut template);
-    parts.insert("pod template".to_owned(), Part::shared(template));
+    parts.insert("pod template".to_owned(), InputPart::shared(template));
 
-    let mut references = References::default();
+    let mut references = ObjectReferences::default();
     for (key, value) in chart.values.entries() {
-        if takes(key.as_str()) == Some(Takes::Restart) {
+        if takes(key.as_str()) == Some(TakesEffect::Restart) {
             references.find(key.as_str(), value);
         }
     }
-    references.add(cx, set, Takes::ManualRestart, &mut parts);
+    references.add(cx, set, TakesEffect::ManualRestart, &mut parts);
     parts
 }
 
 /// What changes the template of the pods even if Kafka gets the same settings.
-fn in_template(values: &Value, role: &str, place: Span) -> Vec<Text> {
+fn in_template(values: &YamlValue, role: &str, place: Span) -> Vec<Text> {
     let both = |key: &str| [values.at(&format!("{role}{key}")), values.at(key)];
 
     let mut lines = Vec::new();
@@ -104,7 +109,7 @@ fn in_template(values: &Value, role: &str, place: Span) -> Vec<Text> {
     lines.order();
     lines.dedup();
 
-    for variable in both("extraEnvVars").into_iter().flat_map(Value::list) {
+    for variable in both("extraEnvVars").into_iter().flat_map(YamlValue::list) {
         lines.push(format!("{}={}", variable.str("name"), variable.str("value")));
     }
     // The first content brings a volume.
@@ -117,8 +122,8 @@ fn in_template(values: &Value, role: &str, place: Span) -> Vec<Text> {
 }
 
 /// Helm merges mappings, so an empty one changes nothing either.
-fn is_default(chart: &ChartInput, path: &str, part: &Part) -> bool {
-    let Content::Values(values) = &part.content else { return false };
+fn is_default(chart: &ChartInput, path: &str, part: &InputPart) -> bool {
+    let InputContent::Values(values) = &part.content else { return false };
     let [only] = values.as_slice() else { return false };
     [bitnami_chart::default(path, chart.newest), "{}"].contains(&only.as_str())
 }

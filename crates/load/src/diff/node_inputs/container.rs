@@ -1,19 +1,19 @@
 //! What a container of Docker gets: its options, the content of its mounts, and what its Dockerfile copies.
 
-use super::fields::{self, Exceptions, is_among};
-use super::files::Opener;
+use super::fields::{self, RestartExceptions, is_among};
+use super::files::InputOpener;
 use super::service_hash;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::dockerfile;
-use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::diff::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_model::{BuildSource, Platform};
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::container::{FORM_OF, OtherOption, VARIABLES_FROM};
 
 /// Source: `ServiceHash` in Compose's `pkg/compose/hash.go`.
-const OPTIONS: Exceptions = Exceptions {
+const OPTIONS: RestartExceptions = RestartExceptions {
     left_out: &[
         // These make no difference to Kafka.
         "--detach",
@@ -34,7 +34,13 @@ const OPTIONS: Exceptions = Exceptions {
 /// Where a Dockerfile is does not matter if its content is known.
 const BUILD_PATHS: [&str; 3] = ["build", "build.context", "build.dockerfile"];
 
-pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Process, parts: &mut Parts) {
+pub(super) fn add(
+    opener: &InputOpener<'_>,
+    model: &Model,
+    node: &Node,
+    process: &Process,
+    parts: &mut InputParts,
+) {
     let mut options =
         Vec::from_iter(process.other_options.iter().filter(|option| option.name != VARIABLES_FROM));
     options.retain(|option| node.built.is_none() || !BUILD_PATHS.contains(&option.name.as_str()));
@@ -51,16 +57,17 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
     // These have the values of the build's arguments in their paths.
     for copy in node.built.iter().flat_map(|built| &built.files) {
         let MountSource::Bind(written, Some(_)) = &copy.source else { continue };
-        Subject::File(Route::Copy, written.to_string()).add_to(parts, content(opener, copy, Takes::Restart));
+        InputSubject::File(FileRoute::Copy, written.to_string())
+            .add_to(parts, content(opener, copy, TakesEffect::Restart));
     }
     if let Some(build) = &process.build {
         add_build(opener, build, process.name.span(), parts);
     }
     for (image, build) in &node.base_images {
-        let mut base = Parts::new();
+        let mut base = InputParts::new();
         add_build(opener, build, image.span(), &mut base);
         add_build_options(build, &mut base);
-        Subject::BaseImage(image.to_string()).add_to(parts, Part::object(base, image.span()));
+        InputSubject::BaseImage(image.to_string()).add_to(parts, InputPart::object(base, image.span()));
     }
     if process.build_source != BuildSource::Own {
         add_link(process, parts);
@@ -68,23 +75,24 @@ pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Pro
 }
 
 /// Another tag may have been built from other files. The options of the build are not among those of the container.
-fn add_link(process: &Process, parts: &mut Parts) {
+fn add_link(process: &Process, parts: &mut InputParts) {
     let Some(build) = &process.build else { return };
-    Subject::Other("tag")
-        .add_to(parts, process.image.clone().map(|image| Part::value(image, Takes::Restart)));
+    InputSubject::Other("tag")
+        .add_to(parts, process.image.clone().map(|image| InputPart::value(image, TakesEffect::Restart)));
     add_build_options(build, parts);
 }
 
-fn add_build_options(build: &Build, parts: &mut Parts) {
+fn add_build_options(build: &ServiceBuild, parts: &mut InputParts) {
     let arguments = build.args.iter().map(|(name, value)| (format!("build.args.{name}"), value));
     for (name, value) in arguments.chain([("build.target".to_owned(), &build.target)]) {
         let Some(value) = value.clone() else { continue };
-        Subject::Field(name).add_to(parts, Part::new(Content::Text(value), Takes::Restart));
+        InputSubject::Field(name)
+            .add_to(parts, InputPart::new(InputContent::Text(value), TakesEffect::Restart));
     }
 }
 
 /// Swarm and Ansible have their own reasons to replace a container.
-fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node) -> bool {
+fn is_left_to_compose(opener: &InputOpener<'_>, model: &Model, node: &Node) -> bool {
     let has_playbook =
         node.host.as_ref().is_some_and(|host| opener.reader.deliveries.contains_key(&host.folder));
     matches!(model.platform(node.process), Platform::Compose) && !model.is_in_swarm(node) && !has_playbook
@@ -92,28 +100,28 @@ fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node) -> bool {
 
 fn is_in_definition(option: &OtherOption) -> bool {
     match subject_of(option) {
-        Subject::Field(path) => {
+        InputSubject::Field(path) => {
             !is_among(&path, OPTIONS.no_restart) && !is_among(&path, &["deploy.replicas", "healthcheck.test"])
         }
-        Subject::Resource { kind, .. } => kind == "network",
+        InputSubject::Resource { kind, .. } => kind == "network",
         _ => false,
     }
 }
 
 /// What a service uses from the top level of its project is called `KIND NAME FIELD`.
-fn subject_of(option: &OtherOption) -> Subject {
+fn subject_of(option: &OtherOption) -> InputSubject {
     match *Vec::from_iter(option.name.splitn(3, ' ')) {
-        ["secret", name] => Subject::File(Route::Secret, name.to_owned()),
-        ["config", name] => Subject::File(Route::Config, name.to_owned()),
+        ["secret", name] => InputSubject::File(FileRoute::Secret, name.to_owned()),
+        ["config", name] => InputSubject::File(FileRoute::Config, name.to_owned()),
         [kind @ ("config" | "network" | "secret" | "volume"), name, field] => {
-            Subject::Resource { kind: kind.to_owned(), name: name.to_owned(), field: field.to_owned() }
+            InputSubject::Resource { kind: kind.to_owned(), name: name.to_owned(), field: field.to_owned() }
         }
-        _ => Subject::field(&option.name),
+        _ => InputSubject::field(&option.name),
     }
 }
 
 /// Adds the services that must end before the node starts, and that can leave files for it.
-pub(super) fn add_preparations(opener: &Opener<'_>, model: &Model, node: &Node, parts: &mut Parts) {
+pub(super) fn add_preparations(opener: &InputOpener<'_>, model: &Model, node: &Node, parts: &mut InputParts) {
     let (Some(deployment), Some(process)) = (model.deployment_of(node.process), model.process_of(node))
     else {
         return;
@@ -130,17 +138,18 @@ pub(super) fn add_preparations(opener: &Opener<'_>, model: &Model, node: &Node, 
             continue;
         }
 
-        let hidden = |text: &Text| Part::new(Content::Text(text.clone()), Takes::ManualRestart);
-        let mut own = Parts::new();
-        Subject::field("image").add_to(&mut own, other.image.as_ref().map(hidden));
+        let hidden =
+            |text: &Text| InputPart::new(InputContent::Text(text.clone()), TakesEffect::ManualRestart);
+        let mut own = InputParts::new();
+        InputSubject::field("image").add_to(&mut own, other.image.as_ref().map(hidden));
         for (at, word) in other.words().enumerate() {
-            Subject::Field(format!("command[{at}]")).add_to(&mut own, hidden(word));
+            InputSubject::Field(format!("command[{at}]")).add_to(&mut own, hidden(word));
         }
         for Variable { name, value, .. } in &other.environment {
-            Subject::Variable(name.to_string()).add_to(&mut own, value.as_ref().map(hidden));
+            InputSubject::Variable(name.to_string()).add_to(&mut own, value.as_ref().map(hidden));
         }
         add_mounts(opener, other, &mut own);
-        Subject::Service(name.to_owned()).add_to(parts, Part::object(own, other.name.span()));
+        InputSubject::Service(name.to_owned()).add_to(parts, InputPart::object(own, other.name.span()));
     }
 }
 
@@ -152,15 +161,15 @@ fn disks(process: &Process) -> impl Iterator<Item = &str> {
     })
 }
 
-fn add_mounts(opener: &Opener<'_>, process: &Process, parts: &mut Parts) {
+fn add_mounts(opener: &InputOpener<'_>, process: &Process, parts: &mut InputParts) {
     for mount in &process.mounts {
-        let subject = Subject::File(Route::Mount, path::normalise(mount.target.as_str()));
-        subject.add_to(parts, content(opener, mount, Takes::ManualRestart));
+        let subject = InputSubject::File(FileRoute::Mount, path::normalise(mount.target.as_str()));
+        subject.add_to(parts, content(opener, mount, TakesEffect::ManualRestart));
     }
 }
 
 /// Adds the Dockerfile, and what any of its stages copies.
-fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts) {
+fn add_build(opener: &InputOpener<'_>, build: &ServiceBuild, place: Span, parts: &mut InputParts) {
     let Some(context) = &build.folder else { return };
     let name = path::join(context, build.dockerfile.as_ref().map_or(by_name::DOCKERFILE, Text::as_str));
     let name = dockerfiles::existing_name(opener.reader.files, name);
@@ -168,7 +177,8 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
         (Some(inline), _) => inline.clone(),
         (None, Ok(file)) => {
             let text = Text::decoded(file.content.as_str(), place);
-            Subject::Dockerfile.add_to(parts, Part::new(Content::File(file), Takes::Restart));
+            InputSubject::Dockerfile
+                .add_to(parts, InputPart::new(InputContent::File(file), TakesEffect::Restart));
             text
         }
         (None, Err(_)) => return,
@@ -176,38 +186,41 @@ fn add_build(opener: &Opener<'_>, build: &Build, place: Span, parts: &mut Parts)
 
     for pattern in dockerfile::copied_patterns(text.slice()) {
         for name in opener.matching(context, pattern.as_str()) {
-            let part = opener.part(&path::join(context, name.trim_start_matches('/')), place, Takes::Restart);
-            Subject::File(Route::Copy, name).add_to(parts, part);
+            let part =
+                opener.part(&path::join(context, name.trim_start_matches('/')), place, TakesEffect::Restart);
+            InputSubject::File(FileRoute::Copy, name).add_to(parts, part);
         }
     }
 }
 
-fn add_option(opener: &Opener<'_>, option: &OtherOption, parts: &mut Parts) {
+fn add_option(opener: &InputOpener<'_>, option: &OtherOption, parts: &mut InputParts) {
     let OtherOption { name, value, file, .. } = option;
     let Some(takes) = OPTIONS.takes(name) else { return };
     let subject = subject_of(option);
     let (takes, is_content) = match &subject {
         // A volume has a hash of its own.
-        Subject::Resource { kind, .. } if kind == "volume" => (Takes::NoRestart, false),
-        Subject::Resource { kind, .. } if kind == "network" => (takes, false),
-        Subject::Resource { .. } | Subject::File(..) => (Takes::ManualRestart, true),
+        InputSubject::Resource { kind, .. } if kind == "volume" => (TakesEffect::NoRestart, false),
+        InputSubject::Resource { kind, .. } if kind == "network" => (takes, false),
+        InputSubject::Resource { .. } | InputSubject::File(..) => (TakesEffect::ManualRestart, true),
         _ => (takes, false),
     };
 
-    if let Some(file) = file.as_ref().and_then(|file| opener.part(file, value.span(), Takes::ManualRestart)) {
+    if let Some(file) =
+        file.as_ref().and_then(|file| opener.part(file, value.span(), TakesEffect::ManualRestart))
+    {
         subject.add_to(parts, file);
     } else if is_content {
-        subject.add_to(parts, Part::new(Content::Text(value.clone()), takes));
-    } else if let Some(Part { content: Content::Values(list), .. }) = parts.get_mut(name) {
+        subject.add_to(parts, InputPart::new(InputContent::Text(value.clone()), takes));
+    } else if let Some(InputPart { content: InputContent::Values(list), .. }) = parts.get_mut(name) {
         list.push(value.clone());
     } else {
-        subject.add_to(parts, Part::value(value.clone(), takes));
+        subject.add_to(parts, InputPart::value(value.clone(), takes));
     }
 }
 
-fn content(opener: &Opener<'_>, mount: &Mount, takes: Takes) -> Option<Part> {
+fn content(opener: &InputOpener<'_>, mount: &Mount, takes: TakesEffect) -> Option<InputPart> {
     match &mount.source {
-        MountSource::Content(text) => Some(Part::new(Content::Text(text.clone()), takes)),
+        MountSource::Content(text) => Some(InputPart::new(InputContent::Text(text.clone()), takes)),
         // An absolute path is on a host. Only a play that puts a file there makes it known.
         MountSource::Bind(_, Some(name))
             if mount.beside().is_some() || opener.reader.sources.find(name).is_some() =>

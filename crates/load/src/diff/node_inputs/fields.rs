@@ -1,9 +1,9 @@
 //! Turns a tree of YAML into one part for each of its values.
 
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_model::diff::node_inputs::{Content, DEFINITION, Part, Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::diff::node_inputs::{DEFINITION, InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::wildcard;
 
 /// The keys that tell the items of a list apart, so that a new item does not rename the others.
@@ -39,18 +39,18 @@ const BOOKKEEPING: [&str; 13] = [
 ];
 
 /// The paths whose change takes no restart. Each also stands for those below it; `*` is any text.
-pub(super) struct Exceptions {
+pub(super) struct RestartExceptions {
     pub(super) left_out: &'static [&'static str],
     pub(super) no_restart: &'static [&'static str],
 }
 
-impl Exceptions {
+impl RestartExceptions {
     /// `None` if a change of `path` is no difference.
-    pub(super) fn takes(&self, path: &str) -> Option<Takes> {
+    pub(super) fn takes(&self, path: &str) -> Option<TakesEffect> {
         if is_among(path, self.left_out) {
             return None;
         }
-        Some(if is_among(path, self.no_restart) { Takes::NoRestart } else { Takes::Restart })
+        Some(if is_among(path, self.no_restart) { TakesEffect::NoRestart } else { TakesEffect::Restart })
     }
 }
 
@@ -61,31 +61,32 @@ pub(super) fn is_among(path: &str, patterns: &[&str]) -> bool {
 }
 
 /// The values below `root` by their paths. `takes` leaves one out with `None`.
-pub(super) fn of(root: &Value, takes: impl Fn(&str) -> Option<Takes>) -> Parts {
+pub(super) fn of(root: &YamlValue, takes: impl Fn(&str) -> Option<TakesEffect>) -> InputParts {
     let mut leaves = Vec::new();
     flatten(root, "", &mut leaves);
 
-    let mut parts = Parts::new();
+    let mut parts = InputParts::new();
     for (path, values) in leaves.into_iter().filter(|(path, _)| !is_among(path, &BOOKKEEPING)) {
         if let Some(takes) = takes(&path) {
-            Subject::Field(path).add_to(&mut parts, Part::new(Content::Values(values), takes));
+            InputSubject::Field(path).add_to(&mut parts, InputPart::new(InputContent::Values(values), takes));
         }
     }
     parts
 }
 
 /// Adds what the platform compares to decide on a new container.
-pub(super) fn add_definition(words: Vec<Text>, parts: &mut Parts) {
-    Subject::Definition(DEFINITION).add_to(parts, Part::new(Content::Values(words), Takes::Restart));
+pub(super) fn add_definition(words: Vec<Text>, parts: &mut InputParts) {
+    InputSubject::Definition(DEFINITION)
+        .add_to(parts, InputPart::new(InputContent::Values(words), TakesEffect::Restart));
 }
 
-fn flatten(value: &Value, path: &str, out: &mut Vec<(String, Vec<Text>)>) {
+fn flatten(value: &YamlValue, path: &str, out: &mut Vec<(String, Vec<Text>)>) {
     match value {
-        Value::Missing | Value::Scalar(_, None) => {}
-        Value::Scalar(text, _) => out.push((path.to_owned(), vec![text.clone()])),
-        Value::Unknown(place) => out.push((path.to_owned(), vec![Text::hole(*place)])),
-        Value::List(items, _) => flatten_list(items, path, out),
-        Value::Map(entries, place) => {
+        YamlValue::Missing | YamlValue::Scalar(_, None) => {}
+        YamlValue::Scalar(text, _) => out.push((path.to_owned(), vec![text.clone()])),
+        YamlValue::Unknown(place) => out.push((path.to_owned(), vec![Text::hole(*place)])),
+        YamlValue::List(items, _) => flatten_list(items, path, out),
+        YamlValue::Map(entries, place) => {
             if entries.is_empty() && !ends_with_any(path, &SAME_IF_EMPTY) {
                 out.push((path.to_owned(), vec![Text::decoded("{}", *place)]));
             }
@@ -102,7 +103,7 @@ fn flatten(value: &Value, path: &str, out: &mut Vec<(String, Vec<Text>)>) {
     }
 }
 
-fn flatten_list(items: &[Value], path: &str, out: &mut Vec<(String, Vec<Text>)>) {
+fn flatten_list(items: &[YamlValue], path: &str, out: &mut Vec<(String, Vec<Text>)>) {
     let scalars: Option<Vec<Text>> = items.iter().map(|item| item.scalar().cloned()).collect();
     if let Some(scalars) = scalars {
         out.extend((!scalars.is_empty()).then(|| (path.to_owned(), scalars)));

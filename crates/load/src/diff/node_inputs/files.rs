@@ -3,8 +3,8 @@
 use std::cell::{Cell, OnceCell, RefCell};
 
 use crate::shared::prelude::*;
-use kraftlint_model::diff::node_inputs::{Content, File, Part, Parts, Takes};
-use kraftlint_model::diff::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{InputContent, InputFile, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 use kraftlint_reading::source::{Glob, ReadError};
 
 const MAX_FILES: usize = 2000;
@@ -14,19 +14,19 @@ const TOO_MANY_FILES: &str = "it has more than 2000 files";
 const MAX_BYTES: usize = 256 * 1024 * 1024;
 const TOO_MANY_BYTES: &str = "the nodes get more than 256 MiB of files";
 
-pub(super) struct Opener<'r> {
+pub(super) struct InputOpener<'r> {
     pub(super) reader: &'r Reader<'r>,
     /// The data directories of the nodes, and the files that describe containers.
     left_out: HashSet<String>,
     /// The paths of all files, sorted.
     listed: OnceCell<Vec<String>>,
-    known: RefCell<HashMap<String, Result<File, ReadError>>>,
-    folders: RefCell<HashMap<String, Part>>,
+    known: RefCell<HashMap<String, Result<InputFile, ReadError>>>,
+    folders: RefCell<HashMap<String, InputPart>>,
     bytes: Cell<usize>,
 }
 
-impl<'r> Opener<'r> {
-    pub(super) fn new(reader: &'r Reader<'r>, model: &Model) -> Opener<'r> {
+impl<'r> InputOpener<'r> {
+    pub(super) fn new(reader: &'r Reader<'r>, model: &Model) -> InputOpener<'r> {
         let mut left_out = HashSet::default();
         for dir in model.nodes.iter().flat_map(|node| model.data_dirs(node)) {
             left_out.extend(dir.mount.and_then(|mount| mount.on_host(dir.path)));
@@ -37,60 +37,60 @@ impl<'r> Opener<'r> {
         }
 
         let (listed, known, folders, bytes) = Default::default();
-        Opener { reader, left_out, listed, known, folders, bytes }
+        InputOpener { reader, left_out, listed, known, folders, bytes }
     }
 
     /// The file or folder at `name`, which `place` refers to. `None` if it is not here, or has data.
-    pub(super) fn part(&self, name: &str, place: Span, takes: Takes) -> Option<Part> {
+    pub(super) fn part(&self, name: &str, place: Span, takes: TakesEffect) -> Option<InputPart> {
         if self.is_folder(name) {
             return self.folder(name, place, takes);
         }
         let content = match self.file(name) {
-            Ok(file) => Content::File(file),
+            Ok(file) => InputContent::File(file),
             // Another release of an archive has another size.
-            Err(ReadError::TooLarge(size)) => Content::Text(Text::decoded(size.to_string(), place)),
-            Err(ReadError::Other(why)) if why == TOO_MANY_BYTES => Content::BeyondLimit(TOO_MANY_BYTES),
+            Err(ReadError::TooLarge(size)) => InputContent::Text(Text::decoded(size.to_string(), place)),
+            Err(ReadError::Other(why)) if why == TOO_MANY_BYTES => InputContent::BeyondLimit(TOO_MANY_BYTES),
             Err(_) => return None,
         };
-        Some(Part::new(content, takes))
+        Some(InputPart::new(content, takes))
     }
 
     pub(super) fn is_folder(&self, name: &str) -> bool {
         self.reader.files.kind(if name.is_empty() { "." } else { name }) == Kind::Directory
     }
 
-    pub(super) fn file(&self, name: &str) -> Result<File, ReadError> {
+    pub(super) fn file(&self, name: &str) -> Result<InputFile, ReadError> {
         if let Some(id) = self.reader.sources.find(name) {
-            return Ok(File::of(&self.reader.sources, id));
+            return Ok(InputFile::of(&self.reader.sources, id));
         }
         self.known.borrow_mut().entry(name.to_owned()).or_insert_with(|| self.read(name)).clone()
     }
 
-    fn read(&self, name: &str) -> Result<File, ReadError> {
+    fn read(&self, name: &str) -> Result<InputFile, ReadError> {
         if self.bytes.get() > MAX_BYTES {
             return Err(ReadError::Other(TOO_MANY_BYTES.to_owned()));
         }
         let bytes = self.reader.files.read(name)?;
         self.bytes.set(self.bytes.get() + bytes.len());
-        Ok(File {
+        Ok(InputFile {
             name: name.to_owned(),
             id: None,
-            content: kraftlint_reading::source::Content::decode(&bytes),
+            content: kraftlint_reading::source::FileContent::decode(&bytes),
         })
     }
 
-    fn folder(&self, folder: &str, place: Span, takes: Takes) -> Option<Part> {
+    fn folder(&self, folder: &str, place: Span, takes: TakesEffect) -> Option<InputPart> {
         if let Some(known) = self.folders.borrow().get(folder) {
             return Some(known.clone());
         }
         let names = self.names_below(folder);
         if names.len() > MAX_FILES {
-            return Some(Part::new(Content::BeyondLimit(TOO_MANY_FILES), takes));
+            return Some(InputPart::new(InputContent::BeyondLimit(TOO_MANY_FILES), takes));
         }
 
-        let mut parts = Parts::new();
+        let mut parts = InputParts::new();
         for name in names.iter().filter(|name| !self.is_folder(name)) {
-            Subject::File(Route::Inside, path::relative(name, folder))
+            InputSubject::File(FileRoute::Inside, path::relative(name, folder))
                 .add_to(&mut parts, self.part(name, place, takes));
         }
         // git keeps no empty folders.
@@ -98,7 +98,7 @@ impl<'r> Opener<'r> {
             return None;
         }
 
-        let part = Part::object(parts, place);
+        let part = InputPart::object(parts, place);
         self.folders.borrow_mut().insert(folder.to_owned(), part.clone());
         Some(part)
     }

@@ -19,13 +19,13 @@ enum Tie {
     IsNode,
 }
 
-pub(super) struct Harmless<'m> {
+pub(super) struct HarmlessCommands<'m> {
     /// If several projects have a service of one name, the closest tie counts.
     services: HashMap<&'m str, Tie>,
 }
 
-impl<'m> Harmless<'m> {
-    pub(super) fn new(model: &'m Model) -> Harmless<'m> {
+impl<'m> HarmlessCommands<'m> {
+    pub(super) fn new(model: &'m Model) -> HarmlessCommands<'m> {
         let mut services = HashMap::default();
         for (at, project) in model.deployments.entries().filter(|(_, project)| !project.is_kubernetes()) {
             for (name, tie) in ties(model, project, &Vec::from_iter(model.nodes_of(at))) {
@@ -33,7 +33,7 @@ impl<'m> Harmless<'m> {
                 *known = tie.max(*known);
             }
         }
-        Harmless { services }
+        HarmlessCommands { services }
     }
 
     pub(super) fn has_command(&self, command: &Command) -> bool {

@@ -1,33 +1,33 @@
 //! Finds the objects of Kubernetes that others name. Several environments often use the same names.
 
 use super::fields;
-use crate::platform::kubernetes::objects::{Object, Objects};
+use crate::platform::kubernetes::objects::{KubernetesObject, KubernetesObjects};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
 
 /// An object, and where it is applied.
 #[derive(Clone, Copy)]
-pub(super) struct Applied<'o> {
-    pub(super) object: &'o Object,
+pub(super) struct AppliedObject<'o> {
+    pub(super) object: &'o KubernetesObject,
     /// All of the object, or one generator of a kustomization.
-    pub(super) root: &'o Value,
+    pub(super) root: &'o YamlValue,
     pub(super) folder: &'o str,
     pub(super) is_made: bool,
 }
 
-impl Applied<'_> {
+impl AppliedObject<'_> {
     /// `Service kafka`
     /// Adds it as an object that changes while the nodes keep running.
-    pub(super) fn add_without_restart(&self, parts: &mut Parts) {
-        let fields = fields::of(self.root, |_| Some(Takes::NoRestart));
-        let subject = Subject::object(self.object.kind.as_str(), self.object.name());
-        subject.add_to(parts, Part::object(fields, self.object.title().span()));
+    pub(super) fn add_without_restart(&self, parts: &mut InputParts) {
+        let fields = fields::of(self.root, |_| Some(TakesEffect::NoRestart));
+        let subject = InputSubject::object(self.object.kind.as_str(), self.object.name());
+        subject.add_to(parts, InputPart::object(fields, self.object.title().span()));
     }
 
     /// May the two be applied to the same namespace?
-    pub(super) fn may_meet(&self, other: &Applied<'_>) -> bool {
+    pub(super) fn may_meet(&self, other: &AppliedObject<'_>) -> bool {
         let (own, theirs) = (self.object.namespace(), other.object.namespace());
         let is_apart = self.is_made && other.is_made && self.folder != other.folder;
         !is_apart && (own == theirs || own.is_empty() || theirs.is_empty())
@@ -35,11 +35,11 @@ impl Applied<'_> {
 }
 
 /// The objects by the kind and name of what they become.
-pub(super) struct Index<'o> {
-    pub(super) all: Vec<Applied<'o>>,
+pub(super) struct ObjectIndex<'o> {
+    pub(super) all: Vec<AppliedObject<'o>>,
     /// Each object is here for its folder and for all above it.
-    below: HashMap<Key<'o>, Vec<Applied<'o>>>,
-    by_title: HashMap<Span, Vec<Applied<'o>>>,
+    below: HashMap<Key<'o>, Vec<AppliedObject<'o>>>,
+    by_title: HashMap<Span, Vec<AppliedObject<'o>>>,
     folders_with_nodes: HashSet<String>,
 }
 
@@ -62,9 +62,13 @@ pub(super) const MOUNTING: &str = "volume";
 /// The kind under which a job is found by a claim that it may write to, or by the set of pods that owns it.
 pub(super) const CLAIMING: &str = "claim";
 
-impl<'o> Index<'o> {
-    pub(super) fn new(sources: &'o Sources, model: &Model, objects: &'o Objects) -> Index<'o> {
-        let mut index = Index {
+impl<'o> ObjectIndex<'o> {
+    pub(super) fn new(
+        sources: &'o Sources,
+        model: &Model,
+        objects: &'o KubernetesObjects,
+    ) -> ObjectIndex<'o> {
+        let mut index = ObjectIndex {
             all: Vec::new(),
             below: HashMap::default(),
             by_title: HashMap::default(),
@@ -72,13 +76,13 @@ impl<'o> Index<'o> {
         };
         let plain = objects.plain().count();
         for (at, (folder, object)) in objects.applied(sources).enumerate() {
-            index.add(Applied { object, root: &object.root, folder, is_made: at >= plain });
+            index.add(AppliedObject { object, root: &object.root, folder, is_made: at >= plain });
         }
         index
     }
 
-    fn add(&mut self, one: Applied<'o>) {
-        let Applied { object, root, .. } = one;
+    fn add(&mut self, one: AppliedObject<'o>) {
+        let AppliedObject { object, root, .. } = one;
         self.all.push(one);
         self.by_title.entry(object.title().span()).or_default().push(one);
 
@@ -92,7 +96,7 @@ impl<'o> Index<'o> {
             "Kustomization" => {
                 for (key, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
                     for root in root.items(key) {
-                        self.insert(kind, root.str("name"), Applied { root, ..one });
+                        self.insert(kind, root.str("name"), AppliedObject { root, ..one });
                     }
                 }
             }
@@ -112,7 +116,7 @@ impl<'o> Index<'o> {
     }
 
     /// The claims of a set of pods are called `TEMPLATE-SET-NUMBER`, and both names may have dashes.
-    fn add_claim(&mut self, claim: &'o Value, job: Applied<'o>) {
+    fn add_claim(&mut self, claim: &'o YamlValue, job: AppliedObject<'o>) {
         let name = claim.str("claimName");
         if name.is_empty() || name.len() > LONGEST_NAME || claim.is_true("readOnly") {
             return;
@@ -127,20 +131,20 @@ impl<'o> Index<'o> {
         }
     }
 
-    fn insert(&mut self, kind: &'o str, name: &'o str, one: Applied<'o>) {
+    fn insert(&mut self, kind: &'o str, name: &'o str, one: AppliedObject<'o>) {
         for folder in around(one.folder) {
             self.below.entry(Key { folder, kind, name }).or_default().push(one);
         }
     }
 
     /// The objects whose name is at this place. Only the sketches of a chart share one.
-    pub(super) fn titled(&self, name: Span) -> &[Applied<'o>] {
+    pub(super) fn titled(&self, name: Span) -> &[AppliedObject<'o>] {
         self.by_title.get(&name).map_or(&[], Vec::as_slice)
     }
 
     /// Those that `from` may mean, in the nearest folder that has any.
-    pub(super) fn nearest(&self, from: &Applied<'o>, kind: &str, name: &str) -> Vec<Applied<'o>> {
-        let is_of_other_cluster = |one: &Applied<'_>| {
+    pub(super) fn nearest(&self, from: &AppliedObject<'o>, kind: &str, name: &str) -> Vec<AppliedObject<'o>> {
+        let is_of_other_cluster = |one: &AppliedObject<'_>| {
             let is_beside = one.folder != from.folder && !path::is_below(from.folder, one.folder);
             is_beside
                 && [from.folder, one.folder].iter().all(|folder| self.folders_with_nodes.contains(*folder))
@@ -158,7 +162,7 @@ impl<'o> Index<'o> {
 }
 
 /// The labels that an object asks of pods, without those that Kubernetes gives to each of them.
-pub(super) fn selector(root: &Value) -> impl Iterator<Item = (&str, &str)> {
+pub(super) fn selector(root: &YamlValue) -> impl Iterator<Item = (&str, &str)> {
     let places = ["spec.selector", "spec.selector.matchLabels", "spec.podSelector.matchLabels"];
     let labels = places.into_iter().flat_map(|place| root.at(place).entries());
     labels

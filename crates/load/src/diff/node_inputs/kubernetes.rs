@@ -1,25 +1,25 @@
 //! Finds the object that a node comes from. All pods of a workload or a pool share its parts.
 
-use super::files::Opener;
-use super::index::{Applied, CLAIMING, Index, MOUNTING};
-use super::references::Context;
+use super::files::InputOpener;
+use super::index::{AppliedObject, CLAIMING, MOUNTING, ObjectIndex};
+use super::references::ReferenceContext;
 use super::{bitnami, operators, workload};
-use crate::platform::kubernetes::objects::Objects;
-use crate::platform::kubernetes::operators::release::{CONFLUENT, Installed};
+use crate::platform::kubernetes::objects::KubernetesObjects;
+use crate::platform::kubernetes::operators::release::{CONFLUENT, InstalledOperators};
 use crate::shared::prelude::*;
-use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
-use kraftlint_model::{Member, Operator, StrimziCluster};
+use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
+use kraftlint_model::{Operator, OperatorMember, StrimziCluster};
 
-pub(super) struct Kubernetes<'c> {
-    cx: Context<'c, 'c>,
+pub(super) struct KubernetesInputs<'c> {
+    cx: ReferenceContext<'c, 'c>,
     model: &'c Model,
-    objects: &'c Objects,
+    objects: &'c KubernetesObjects,
     /// By their first nodes.
     strimzi: HashMap<NodeRef, &'c StrimziCluster>,
-    confluent: Installed,
-    managed: HashMap<Span, Part>,
-    known: HashMap<Pods<'c>, Part>,
+    confluent: InstalledOperators,
+    managed: HashMap<Span, InputPart>,
+    known: HashMap<Pods<'c>, InputPart>,
 }
 
 /// What the pods of one workload or pool have in common.
@@ -30,28 +30,28 @@ struct Pods<'c> {
     name: &'c str,
 }
 
-impl<'c> Kubernetes<'c> {
+impl<'c> KubernetesInputs<'c> {
     pub(super) fn new(
-        opener: &'c Opener<'c>,
+        opener: &'c InputOpener<'c>,
         model: &'c Model,
-        objects: &'c Objects,
+        objects: &'c KubernetesObjects,
         candidates: &[(Candidate, FileId)],
-    ) -> Kubernetes<'c> {
-        let index = Index::new(&opener.reader.sources, model, objects);
+    ) -> KubernetesInputs<'c> {
+        let index = ObjectIndex::new(&opener.reader.sources, model, objects);
         let clusters = model.strimzi().flat_map(|strimzi| &strimzi.clusters);
-        Kubernetes {
+        KubernetesInputs {
             strimzi: clusters.map(|cluster| (cluster.node, cluster)).collect(),
-            confluent: Installed::find(&CONFLUENT, opener.reader, candidates, objects),
+            confluent: InstalledOperators::find(&CONFLUENT, opener.reader, candidates, objects),
             managed: operators::managed(&index),
             known: HashMap::default(),
-            cx: Context { opener, index },
+            cx: ReferenceContext { opener, index },
             model,
             objects,
         }
     }
 
     /// `None` if the node does not run in Kubernetes.
-    pub(super) fn of(&mut self, node: &'c Node) -> Option<Part> {
+    pub(super) fn of(&mut self, node: &'c Node) -> Option<InputPart> {
         let origin = self.origin(node)?;
         let name = node.member.as_ref().map_or(origin.object.name(), |member| &member.pool);
         let pods = Pods { title: origin.object.title().span(), folder: origin.folder, name };
@@ -65,11 +65,11 @@ impl<'c> Kubernetes<'c> {
             (None, _) => workload::parts(&self.cx, &origin),
         };
         self.add_jobs(&origin, name, &mut parts);
-        Some(self.known.entry(pods).or_insert(Part::shared(parts)).clone())
+        Some(self.known.entry(pods).or_insert(InputPart::shared(parts)).clone())
     }
 
     /// Adds the jobs that can write to the claims of these pods.
-    fn add_jobs(&self, origin: &Applied<'c>, pool: &str, parts: &mut Parts) {
+    fn add_jobs(&self, origin: &AppliedObject<'c>, pool: &str, parts: &mut InputParts) {
         let of_strimzi = format!("{}-{pool}", origin.object.name());
         let mut names = vec![origin.object.name(), &of_strimzi];
         for volume in origin.object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
@@ -84,7 +84,7 @@ impl<'c> Kubernetes<'c> {
     }
 
     /// Its workload, or the resource of its operator.
-    fn origin(&self, node: &Node) -> Option<Applied<'c>> {
+    fn origin(&self, node: &Node) -> Option<AppliedObject<'c>> {
         let index = &self.cx.index;
         if node.member.is_some() {
             return index.titled(node.anchor).first().copied();
@@ -98,7 +98,7 @@ impl<'c> Kubernetes<'c> {
     }
 
     /// For a node that is only known from a file inside a manifest: the workload that has or mounts the file.
-    fn user_of_file(&self, node: &Node) -> Option<Applied<'c>> {
+    fn user_of_file(&self, node: &Node) -> Option<AppliedObject<'c>> {
         let mut objects = self.objects.of(node.anchor.file).iter();
         let around =
             objects.find(|object| object.root.place().is_some_and(|all| all.contains(node.anchor)))?;
@@ -109,7 +109,7 @@ impl<'c> Kubernetes<'c> {
         self.cx.index.nearest(around, MOUNTING, around.object.name()).first().copied()
     }
 
-    fn of_operator(&self, resource: &Applied<'c>, node: &Node, member: &Member) -> Parts {
+    fn of_operator(&self, resource: &AppliedObject<'c>, node: &Node, member: &OperatorMember) -> InputParts {
         let cluster = self.strimzi.get(&member.first);
         let (mut parts, release) = match member.operator {
             Operator::Confluent => {
@@ -124,8 +124,8 @@ impl<'c> Kubernetes<'c> {
 
         // Each release has images of its own.
         if let Some(release) = release {
-            Subject::Field(format!("{:?} release", member.operator))
-                .add_to(&mut parts, Part::value(release.clone(), Takes::Restart));
+            InputSubject::Field(format!("{:?} release", member.operator))
+                .add_to(&mut parts, InputPart::value(release.clone(), TakesEffect::Restart));
         }
         if let Some(managed) = self.managed.get(&node.anchor) {
             parts.insert("topics and users".to_owned(), managed.clone());
@@ -133,7 +133,7 @@ impl<'c> Kubernetes<'c> {
         parts
     }
 
-    fn pool(&self, cluster: &StrimziCluster, name: &str) -> Option<&Applied<'c>> {
+    fn pool(&self, cluster: &StrimziCluster, name: &str) -> Option<&AppliedObject<'c>> {
         let pool = cluster.pools.iter().find(|pool| pool.name.as_str() == name)?;
         self.cx.index.titled(pool.name.span()).iter().find(|one| one.object.is("KafkaNodePool"))
     }

@@ -21,28 +21,28 @@ mod unread;
 mod unrelated;
 mod workload;
 
-use kraftlint_model::diff::node_inputs::Parts;
+use kraftlint_model::diff::node_inputs::InputParts;
 use std::cell::LazyCell;
 
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use files::Opener;
-use kubernetes::Kubernetes;
+use files::InputOpener;
+use kubernetes::KubernetesInputs;
 
 pub(crate) fn collect(
     reader: &Reader<'_>,
     model: &mut Model,
-    objects: &Objects,
+    objects: &KubernetesObjects,
     candidates: &[(Candidate, FileId)],
 ) {
-    let opener = Opener::new(reader, model);
-    let mut kubernetes = Kubernetes::new(&opener, model, objects, candidates);
+    let opener = InputOpener::new(reader, model);
+    let mut kubernetes = KubernetesInputs::new(&opener, model, objects, candidates);
 
-    let disk = LazyCell::new(|| host::disk::Disk::new(&opener, model));
+    let disk = LazyCell::new(|| host::disk::HostFiles::new(&opener, model));
 
     let mut inputs = Vec::new();
     for node in &model.nodes {
-        let mut parts = Parts::new();
+        let mut parts = InputParts::new();
         if let Some(objects) = kubernetes.of(node) {
             parts.insert("objects".to_owned(), objects);
         } else if let Some(process) = model.process_of(node) {

@@ -2,10 +2,10 @@
 //!
 //! `oracle/platforms` compares this with a real server.
 
-use crate::platform::kubernetes::objects::Object;
+use crate::platform::kubernetes::objects::KubernetesObject;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_reading::size::Units;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_reading::size::SizeNotation;
 
 /// The values that are the same as none: the end of the key above, the key, and the value.
 const DEFAULTS: &[(&str, &str, &str)] = &[
@@ -43,7 +43,7 @@ const SAME_IF_EMPTY: [&str; 7] =
     ["annotations", "labels", "limits", "metadata", "nodeSelector", "requests", "resources"];
 
 /// Its keys and values. The order counts in a list, but not in a mapping.
-pub(super) fn stored(workload: &Object, pod: &Value) -> Vec<Text> {
+pub(super) fn stored(workload: &KubernetesObject, pod: &YamlValue) -> Vec<Text> {
     let mut stored =
         Stored { words: vec![workload.kind.clone()], is_compared_as_text: !workload.is("Deployment") };
     // The labels of a single pod change while it runs.
@@ -61,24 +61,24 @@ struct Stored {
 }
 
 impl Stored {
-    fn add(&mut self, key: &str, value: &Value) {
+    fn add(&mut self, key: &str, value: &YamlValue) {
         let key = if key == "initContainers" { "containers" } else { key };
         match value {
-            Value::Missing => {}
-            Value::Unknown(place) => self.words.push(Text::hole(*place)),
-            Value::Scalar(..) => self.words.extend(value.parsed()),
-            Value::List(items, place) => {
+            YamlValue::Missing => {}
+            YamlValue::Unknown(place) => self.words.push(Text::hole(*place)),
+            YamlValue::Scalar(..) => self.words.extend(value.parsed()),
+            YamlValue::List(items, place) => {
                 items.iter().for_each(|item| self.add(key, item));
                 self.words.push(Text::decoded("]", *place));
             }
-            Value::Map(_, place) => {
+            YamlValue::Map(_, place) => {
                 self.add_entries(key, value);
                 self.words.push(Text::decoded("}", *place));
             }
         }
     }
 
-    fn add_entries(&mut self, above: &str, mapping: &Value) {
+    fn add_entries(&mut self, above: &str, mapping: &YamlValue) {
         let mut entries = Vec::from_iter(mapping.entries());
         entries.order_by_key(|(key, _)| key.as_str().to_owned());
 
@@ -109,20 +109,20 @@ impl Stored {
         }
 
         let unit = if self.is_compared_as_text && text.ends_with('i') { "i" } else { "" };
-        Some(format!("{}{unit}", Units::Kubernetes.bytes(text)?))
+        Some(format!("{}{unit}", SizeNotation::Kubernetes.bytes(text)?))
     }
 }
 
-fn is_default(above: &str, key: &str, value: &Value) -> bool {
+fn is_default(above: &str, key: &str, value: &YamlValue) -> bool {
     match value {
-        Value::Missing | Value::Scalar(_, None) => true,
-        Value::Unknown(_) => false,
-        Value::List(items, _) => items.is_empty(),
-        Value::Map(entries, _) => {
+        YamlValue::Missing | YamlValue::Scalar(_, None) => true,
+        YamlValue::Unknown(_) => false,
+        YamlValue::List(items, _) => items.is_empty(),
+        YamlValue::Map(entries, _) => {
             let may_go = SAME_IF_EMPTY.contains(&key) || (above, key) == ("spec", "securityContext");
             may_go && entries.iter().all(|(own, value)| is_default(key, own.as_str(), value))
         }
-        Value::Scalar(..) => {
+        YamlValue::Scalar(..) => {
             let row = DEFAULTS.iter().find(|(end, own, _)| *own == key && above.ends_with(end));
             row.is_some_and(|(.., default)| value.parsed().is_some_and(|text| text.as_str() == *default))
         }

@@ -4,9 +4,9 @@
 //! lists each change to them.
 
 use crate::shared::prelude::*;
-use kraftlint_reading::container::{MountKind, OtherOption, Port};
+use kraftlint_reading::container::{MountKind, OtherOption, PortMapping};
 use kraftlint_reading::duration;
-use kraftlint_reading::size::Units;
+use kraftlint_reading::size::SizeNotation;
 
 /// The values that are the same as none, with the end of the option's name.
 const DEFAULTS: [(&str, &str); 7] = [
@@ -31,7 +31,7 @@ pub(super) fn hashed(process: &Process, options: &[&OtherOption]) -> Vec<Text> {
         words.extend(variable.value.clone());
     }
 
-    for Port { published, target, protocol, .. } in &process.instance.ports {
+    for PortMapping { published, target, protocol, .. } in &process.instance.ports {
         let published = published.map_or(0, |range| range.start);
         words.push(word(format!("{published}:{}/{protocol}", target.start)));
     }
@@ -56,7 +56,7 @@ fn amount(name: &str, text: &str) -> Option<String> {
     match name.split_once('.').unwrap_or((name, "")) {
         ("mem_limit" | "mem_reservation" | "memswap_limit" | "shm_size", _)
         | ("deploy", "resources.limits.memory" | "resources.reservations.memory") => {
-            Some(Units::Docker.bytes(text)?.to_string())
+            Some(SizeNotation::Docker.bytes(text)?.to_string())
         }
         ("healthcheck" | "stop_grace_period", _) => Some(duration::seconds(text)?.to_string()),
         ("cpus", _) | ("deploy", "resources.limits.cpus") => Some(text.parse::<f64>().ok()?.to_string()),

@@ -2,15 +2,19 @@
 
 use std::cell::LazyCell;
 
-use super::files::{Opener, is_never_read};
-use super::unrelated::{self, Unrelated};
+use super::files::{InputOpener, is_never_read};
+use super::unrelated::{self, UnrelatedParts};
 use crate::platform::kubernetes::kustomize::components;
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use kraftlint_model::Form;
-use kraftlint_model::diff::node_inputs::File;
+use kraftlint_model::UnreadKind;
+use kraftlint_model::diff::node_inputs::InputFile;
 
-pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> HashMap<FileId, Vec<File>> {
+pub(super) fn files(
+    opener: &InputOpener<'_>,
+    model: &Model,
+    objects: &KubernetesObjects,
+) -> HashMap<FileId, Vec<InputFile>> {
     let sources = &opener.reader.sources;
 
     // What these say about nodes is compared, even if they refer to something that is not here.
@@ -18,32 +22,36 @@ pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> Ha
     for release in model.bitnami_releases.iter().filter(|release| release.folder.is_some()) {
         compared.extend(&release.files);
     }
-    let mut found: HashMap<FileId, Vec<File>> = compared.iter().map(|file| (*file, Vec::new())).collect();
+    let mut found: HashMap<FileId, Vec<InputFile>> =
+        compared.iter().map(|file| (*file, Vec::new())).collect();
 
     for gap in &model.left_out {
         found.remove(&gap.span.file);
     }
     for release in model.bitnami_releases.iter().filter(|release| release.folder.is_none()) {
         for file in &release.files {
-            found.entry(*file).or_default().extend(release.files.iter().map(|one| File::of(sources, *one)));
+            found
+                .entry(*file)
+                .or_default()
+                .extend(release.files.iter().map(|one| InputFile::of(sources, *one)));
         }
     }
 
-    let unrelated = LazyCell::new(|| Unrelated::new(opener.reader, model, objects));
+    let unrelated = LazyCell::new(|| UnrelatedParts::new(opener.reader, model, objects));
     for unread in &model.unread {
         let file = sources.origin(unread.span).file;
-        let own = File::of(sources, file);
+        let own = InputFile::of(sources, file);
         let mut all = match unread.form {
-            Form::Overlay => of_overlay(opener, objects, &unrelated, file),
-            Form::Pod => vec![unrelated::manifest(own, objects, unread.span)],
+            UnreadKind::Overlay => of_overlay(opener, objects, &unrelated, file),
+            UnreadKind::Pod => vec![unrelated::manifest(own, objects, unread.span)],
             _ => [open(opener, &names(opener, file, &unread.form)), vec![own]].concat(),
         };
 
         match unread.form {
-            Form::Overlay | Form::Release => {
+            UnreadKind::Overlay | UnreadKind::Release => {
                 all.retain(|one| one.id.is_none_or(|id| id == file || !compared.contains(&id)))
             }
-            Form::Chart(_) => {
+            UnreadKind::Chart(_) => {
                 let values = model.applied.unread_values.get(sources.name(file));
                 all.extend(open(opener, values.map_or(&[], Vec::as_slice)));
                 all = unrelated::chart(opener.reader, all);
@@ -55,12 +63,17 @@ pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> Ha
     found
 }
 
-fn open(opener: &Opener<'_>, names: &[String]) -> Vec<File> {
+fn open(opener: &InputOpener<'_>, names: &[String]) -> Vec<InputFile> {
     names.iter().filter(|name| !is_never_read(name)).filter_map(|name| opener.file(name).ok()).collect()
 }
 
 /// A kustomization and its components, with the files that they name for the nodes.
-fn of_overlay(opener: &Opener<'_>, objects: &Objects, unrelated: &Unrelated<'_>, file: FileId) -> Vec<File> {
+fn of_overlay(
+    opener: &InputOpener<'_>,
+    objects: &KubernetesObjects,
+    unrelated: &UnrelatedParts<'_>,
+    file: FileId,
+) -> Vec<InputFile> {
     let (reader, sources) = (opener.reader, &opener.reader.sources);
     let mut layers = Vec::new();
     for object in objects.of(file) {
@@ -71,7 +84,7 @@ fn of_overlay(opener: &Opener<'_>, objects: &Objects, unrelated: &Unrelated<'_>,
 
     let mut all = Vec::new();
     for layer in layers {
-        let kept = unrelated.kustomization(File::of(sources, layer));
+        let kept = unrelated.kustomization(InputFile::of(sources, layer));
         let text = kept.content.as_str().to_owned();
         let mut names = named_in(&kept.name, &kraftlint_reading::comments::blank(&kept.name, &text));
 
@@ -87,27 +100,27 @@ fn of_overlay(opener: &Opener<'_>, objects: &Objects, unrelated: &Unrelated<'_>,
     all
 }
 
-fn names(opener: &Opener<'_>, file: FileId, form: &Form) -> Vec<String> {
+fn names(opener: &InputOpener<'_>, file: FileId, form: &UnreadKind) -> Vec<String> {
     let sources = &opener.reader.sources;
     let folder = path::parent(sources.name(file));
     match form {
-        Form::Chart(values) => {
+        UnreadKind::Chart(values) => {
             let values = values.iter().map(|name| path::join(folder, name));
             values.chain(opener.names_below(folder)).collect()
         }
-        Form::NotRendered { inputs, .. } => {
+        UnreadKind::NotRendered { inputs, .. } => {
             let inputs = inputs.iter().map(|input| sources.name(*input).to_owned());
             inputs.chain(opener.names_below(folder)).collect()
         }
-        Form::Inventory => below(opener, folder, &["group_vars", "host_vars"]),
+        UnreadKind::Inventory => below(opener, folder, &["group_vars", "host_vars"]),
         // These have the variables of a role.
-        Form::Template => below(opener, path::parent(folder), &["defaults", "vars"]),
-        Form::Release => named_in(sources.name(file), opener.reader.code(file).as_str()),
+        UnreadKind::Template => below(opener, path::parent(folder), &["defaults", "vars"]),
+        UnreadKind::Release => named_in(sources.name(file), opener.reader.code(file).as_str()),
         _ => Vec::new(),
     }
 }
 
-fn below(opener: &Opener<'_>, parent: &str, folders: &[&str]) -> Vec<String> {
+fn below(opener: &InputOpener<'_>, parent: &str, folders: &[&str]) -> Vec<String> {
     let folders = folders.iter().map(|name| path::join(parent, name)).filter(|name| opener.is_folder(name));
     folders.flat_map(|folder| opener.names_below(&folder)).collect()
 }

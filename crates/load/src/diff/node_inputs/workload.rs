@@ -1,22 +1,23 @@
 //! What the pods of a workload get: their template, what it refers to, and the objects that select them.
 
 use super::fields::{self, is_among};
-use super::index::{Applied, SELECTING, selector};
+use super::index::{AppliedObject, SELECTING, selector};
 use super::pod_template;
-use super::references::{Context, References};
-use crate::shared::yaml::value::Value;
-use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
+use super::references::{ObjectReferences, ReferenceContext};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
 
-pub(super) fn parts<'o>(cx: &Context<'_, 'o>, workload: &Applied<'o>) -> Parts {
-    let Some(pod) = workload.object.pod() else { return Parts::new() };
+pub(super) fn parts<'o>(cx: &ReferenceContext<'_, 'o>, workload: &AppliedObject<'o>) -> InputParts {
+    let Some(pod) = workload.object.pod() else { return InputParts::new() };
     let spec = pod.at("spec");
-    let mut parts = fields::of(spec, |_| Some(Takes::Restart));
+    let mut parts = fields::of(spec, |_| Some(TakesEffect::Restart));
     parts.append(&mut fields::of(workload.root, |path| takes(workload, path)));
-    Subject::field("kind").add_to(&mut parts, Part::value(workload.object.kind.clone(), Takes::Restart));
+    InputSubject::field("kind")
+        .add_to(&mut parts, InputPart::value(workload.object.kind.clone(), TakesEffect::Restart));
     fields::add_definition(pod_template::stored(workload.object, pod), &mut parts);
 
-    references(spec).add(cx, workload, Takes::ManualRestart, &mut parts);
+    references(spec).add(cx, workload, TakesEffect::ManualRestart, &mut parts);
     add_selecting(cx, workload, pod.at("metadata.labels"), &mut parts);
 
     let mut named = vec![
@@ -33,17 +34,17 @@ pub(super) fn parts<'o>(cx: &Context<'_, 'o>, workload: &Applied<'o>) -> Parts {
 }
 
 /// For a field outside the `spec` of the pods. Kubernetes only replaces pods whose template has changed.
-fn takes(workload: &Applied<'_>, path: &str) -> Option<Takes> {
+fn takes(workload: &AppliedObject<'_>, path: &str) -> Option<TakesEffect> {
     let of_pods = if workload.object.is("Pod") { "spec" } else { "spec.template.spec" };
     if is_among(path, &[of_pods, "spec.replicas"]) {
         return None;
     }
-    Some(if is_among(path, &["spec.template"]) { Takes::Restart } else { Takes::NoRestart })
+    Some(if is_among(path, &["spec.template"]) { TakesEffect::Restart } else { TakesEffect::NoRestart })
 }
 
-fn references(spec: &Value) -> References<'_> {
+fn references(spec: &YamlValue) -> ObjectReferences<'_> {
     let containers = || spec.items("initContainers").iter().chain(spec.items("containers"));
-    let mut references = References::default();
+    let mut references = ObjectReferences::default();
     containers().for_each(|container| references.find("containers", container));
 
     for volume in spec.items("volumes") {
@@ -55,7 +56,12 @@ fn references(spec: &Value) -> References<'_> {
 }
 
 /// Adds the Services, NetworkPolicies and PodDisruptionBudgets of the pods with these labels.
-fn add_selecting<'o>(cx: &Context<'_, 'o>, workload: &Applied<'o>, labels: &'o Value, parts: &mut Parts) {
+fn add_selecting<'o>(
+    cx: &ReferenceContext<'_, 'o>,
+    workload: &AppliedObject<'o>,
+    labels: &'o YamlValue,
+    parts: &mut InputParts,
+) {
     let values = labels.entries().iter().map(|(_, value)| value.as_str());
     for one in values.chain([""]).flat_map(|value| cx.index.nearest(workload, SELECTING, value)) {
         let selects_nothing = one.object.is("Service") && !one.root.has("spec.selector");

@@ -7,9 +7,9 @@ use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::Cluster;
 use kraftlint_model::compose::stage::Stage;
-use kraftlint_model::diff::change::Side;
-use kraftlint_model::snapshots::cluster_state::{Owner, address_of};
-use kraftlint_reading::state::{State, Value};
+use kraftlint_model::diff::change::RevisionModel;
+use kraftlint_model::snapshots::cluster_state::{StateOwner, address_of};
+use kraftlint_reading::state::{ClusterState, StateValue};
 
 /// What tells one cluster from another. A set is empty if it is not known.
 #[derive(Default)]
@@ -29,7 +29,12 @@ struct Fit {
     node_ids: i8,
 }
 
-pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Side<'_>) -> Owner {
+pub(super) fn find(
+    state: &ClusterState,
+    name: Option<&str>,
+    root_name: &str,
+    files: RevisionModel<'_>,
+) -> StateOwner {
     let saved = Marks::of_state(state);
     let stages = &files.model.compose.stages;
     let mut clusters =
@@ -49,17 +54,17 @@ pub(super) fn find(state: &State, name: Option<&str>, root_name: &str, files: Si
     let mut seen = HashSet::default();
     fits.retain(|(_, at)| seen.insert(stages.first_cluster(*at)));
     if name.is_some() {
-        return fits.first().map_or(Owner::Nobody, |(_, at)| Owner::Cluster(*at));
+        return fits.first().map_or(StateOwner::Nobody, |(_, at)| StateOwner::Cluster(*at));
     }
 
     match *fits.as_slice() {
         // With a single cluster, one difference is a fault to report.
-        [(only, at)] if only.identity >= -1 => Owner::Cluster(at),
-        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => Owner::Unclear,
+        [(only, at)] if only.identity >= -1 => StateOwner::Cluster(at),
+        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => StateOwner::Unclear,
         [(best, at), ..] if best.identity > 0 || (best.identity == 0 && best.node_ids == 0) => {
-            Owner::Cluster(at)
+            StateOwner::Cluster(at)
         }
-        _ => Owner::Nobody,
+        _ => StateOwner::Nobody,
     }
 }
 
@@ -77,14 +82,14 @@ fn is_called(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -> b
 }
 
 impl Marks {
-    fn of_state(state: &State) -> Marks {
+    fn of_state(state: &ClusterState) -> Marks {
         let voters = state.quorum.iter().flat_map(|quorum| quorum.voters.values());
         Marks {
             cluster_ids: state.cluster_id.iter().filter_map(|id| id.text.clone()).collect(),
             listeners: state.brokers.values().filter_map(|broker| address_of(broker.advertised()?)).collect(),
             voters: voters
                 .flat_map(|voter| &voter.addresses)
-                .filter_map(Value::known)
+                .filter_map(StateValue::known)
                 .map(str::to_lowercase)
                 .collect(),
             node_ids: state.members().into_keys().collect(),

@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::synonyms;
-use kraftlint_reading::state::{Broker, State, Value};
+use kraftlint_reading::state::{BrokerState, ClusterState, StateValue};
 
 /// What the files say about the values of all nodes.
 #[derive(Default)]
@@ -12,7 +12,11 @@ struct Written<'m> {
 }
 
 /// Masks those values in the outputs, and makes them unknown.
-pub(super) fn hide<'m>(state: &mut State, nodes: impl Iterator<Item = &'m Node>, sources: &mut Sources) {
+pub(super) fn hide<'m>(
+    state: &mut ClusterState,
+    nodes: impl Iterator<Item = &'m Node>,
+    sources: &mut Sources,
+) {
     let mut written = Written::default();
     for node in nodes {
         written.provided_keys.extend(node.provided.iter().map(Setting::key));
@@ -27,7 +31,7 @@ pub(super) fn hide<'m>(state: &mut State, nodes: impl Iterator<Item = &'m Node>,
 }
 
 /// Gives the places to mask.
-fn forget_provided(broker: &mut Broker, written: &Written<'_>) -> Vec<Span> {
+fn forget_provided(broker: &mut BrokerState, written: &Written<'_>) -> Vec<Span> {
     // The file on the host may use a provider for other keys than the files here.
     let has_providers = broker.from_file.contains_key("config.providers");
 
@@ -46,7 +50,7 @@ fn forget_provided(broker: &mut Broker, written: &Written<'_>) -> Vec<Span> {
     entries.map(|(_, span)| *span).collect()
 }
 
-fn is_harmless(value: &Value, written: &Written<'_>) -> bool {
+fn is_harmless(value: &StateValue, written: &Written<'_>) -> bool {
     let Some(text) = value.known() else { return true };
     written.values.contains(text) || matches!(text, "true" | "false") || value.number().is_some()
 }

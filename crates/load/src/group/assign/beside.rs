@@ -1,24 +1,24 @@
 //! Files of clients and topics that name no cluster. They are taken to be for the only one beside them.
 
-use super::declared::Declared;
-use super::unproven::Unproven;
+use super::declared::DeclaredClusters;
+use super::unproven::UnprovenMatches;
 use super::{Near, one};
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
 use kraftlint_model::{ClientKind, ClusterRef, Clusters, TopicFile};
 
-pub(super) struct Beside<'m> {
+pub(super) struct AdjacentClusters<'m> {
     pub(super) sources: &'m Sources,
     pub(super) clusters: &'m Clusters,
     pub(super) near: &'m Near<'m>,
-    pub(super) declared: &'m Declared<'m>,
-    pub(super) unproven: Unproven<'m>,
+    pub(super) declared: &'m DeclaredClusters<'m>,
+    pub(super) unproven: UnprovenMatches<'m>,
     /// The files whose cluster is only assumed.
     pub(super) assumed: HashSet<FileId>,
 }
 
-impl Beside<'_> {
+impl AdjacentClusters<'_> {
     /// Completes the `homes` of the clients. `tools` has those of the tools.
     pub(super) fn place_clients(&mut self, homes: &mut [Option<ClusterRef>], tools: &[Option<ClusterRef>]) {
         let model = self.near.model;
@@ -110,7 +110,7 @@ pub(crate) fn doubt(file: &str, clusters: &Clusters) -> Doubt {
     if clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).count() > 1 {
         text += " If it belongs to another one, add it to the paths of that [[cluster]] in kraftlint.toml.";
     }
-    Doubt::assumed(About::Together, text)
+    Doubt::assumed(DoubtAbout::Together, text)
 }
 
 /// Is the file deep in another part of the repository, or in another stage than the node?

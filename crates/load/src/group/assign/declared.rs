@@ -6,7 +6,7 @@
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters};
 
-pub(crate) struct Declared<'r> {
+pub(crate) struct DeclaredClusters<'r> {
     sources: &'r Sources,
     /// The cluster of `--one-cluster`.
     only: Option<ClusterRef>,
@@ -14,12 +14,12 @@ pub(crate) struct Declared<'r> {
     paths: Vec<(&'r str, Option<ClusterRef>)>,
 }
 
-impl<'r> Declared<'r> {
-    pub(crate) fn new(reader: &'r Reader<'_>, model: &Model, clusters: &Clusters) -> Declared<'r> {
+impl<'r> DeclaredClusters<'r> {
+    pub(crate) fn new(reader: &'r Reader<'_>, model: &Model, clusters: &Clusters) -> DeclaredClusters<'r> {
         let (sources, groups) = (&reader.sources, reader.options.clusters);
         let mut declared = clusters.entries().filter(|(_, cluster)| cluster.declared);
         if reader.options.one_cluster {
-            return Declared { sources, only: declared.next().map(|(at, _)| at), paths: Vec::new() };
+            return DeclaredClusters { sources, only: declared.next().map(|(at, _)| at), paths: Vec::new() };
         }
 
         let mut of_group = HashMap::default();
@@ -35,7 +35,7 @@ impl<'r> Declared<'r> {
             let cluster = of_group.get(&Some(number)).copied();
             paths.extend(group.paths.iter().map(|own| (own.as_str(), cluster)));
         }
-        Declared { sources, only: None, paths }
+        DeclaredClusters { sources, only: None, paths }
     }
 
     pub(crate) fn covers(&self, file: FileId) -> bool {

@@ -2,9 +2,9 @@
 
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::Commands;
+use crate::shared::shell::command_kinds::ClusterCommands;
 use kraftlint_model::Topic;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget};
 
 /// The servers that topics get if their scripts run with the defaults, by the span of the command.
 pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span, Text> {
@@ -17,7 +17,7 @@ pub(super) fn default_servers(sources: &Sources, model: &Model) -> HashMap<Span,
             continue;
         }
         let script = script::parse_with_defaults(file, sources.name(file), sources.file(file).as_str());
-        for topic in Commands::of(&script).topics {
+        for topic in ClusterCommands::of(&script).topics {
             let Some(servers) = topic.bootstrap.filter(|servers| servers.known().is_some()) else { continue };
             if commands.contains(&topic.span) {
                 defaults.entry(topic.span).or_insert(servers);
@@ -33,24 +33,24 @@ fn has_unknown_servers(topic: &Topic) -> bool {
 }
 
 /// The doubt about a topic that was matched by these default `servers`, with the places of its command and its values.
-pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
+pub(super) fn doubt_about_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<DoubtTarget>)> {
     let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
     let text = format!("kraftlint assumes that the script connects to {host}, the default for its address.");
-    Some((Doubt::assumed(About::Together, text).subject(Some(&host)), places_of(topic)))
+    Some((Doubt::assumed(DoubtAbout::Together, text).subject(Some(&host)), places_of(topic)))
 }
 
 /// The doubt about a topic that is compared with the nearest cluster, although its default `servers` name another one.
-pub(super) fn doubt_despite_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<Target>)> {
+pub(super) fn doubt_despite_default(topic: &Topic, servers: &Text) -> Option<(Doubt, Vec<DoubtTarget>)> {
     let host = grouping::servers(servers).into_iter().find_map(|(host, _)| host)?;
     let text = format!(
         "kraftlint assumes that the script connects to this cluster, although its default is {host}."
     );
-    Some((Doubt::assumed(About::Together, text), places_of(topic)))
+    Some((Doubt::assumed(DoubtAbout::Together, text), places_of(topic)))
 }
 
-fn places_of(topic: &Topic) -> Vec<Target> {
+fn places_of(topic: &Topic) -> Vec<DoubtTarget> {
     // Variables may set the values outside of the command.
     let configs = topic.configs.iter().map(|(_, value)| value);
     let values = topic.replication.iter().chain(&topic.partitions).chain(configs);
-    values.map(Text::span).chain([topic.span]).map(Target::Text).collect()
+    values.map(Text::span).chain([topic.span]).map(DoubtTarget::Text).collect()
 }

@@ -2,12 +2,12 @@
 
 use super::{Around, Near};
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::ScriptFile;
-use kraftlint_knowledge::script::Format;
+use crate::shared::shell::command_kinds::LocatedScript;
+use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::{ClusterRef, Clusters, Table};
 
 /// The target of a format command.
-pub(super) enum Target {
+pub(super) enum FormatTarget {
     Node(NodeRef),
     Cluster(ClusterRef),
     /// This cluster or another one, so only mistakes in the command itself are reported.
@@ -15,7 +15,7 @@ pub(super) enum Target {
 }
 
 /// Finds the targets of format commands.
-pub(super) struct Formats<'m, 'p> {
+pub(super) struct FormatTargetFinder<'m, 'p> {
     model: &'m Model,
     clusters: &'p Clusters,
     cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
@@ -30,16 +30,16 @@ pub(super) struct Formats<'m, 'p> {
     volumes: HashMap<&'p str, Vec<&'p Text>>,
 }
 
-impl<'m, 'p> Formats<'m, 'p> {
+impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     pub(super) fn new(
         model: &'m Model,
         clusters: &'p Clusters,
         sources: &'m Sources,
-        scripts: &'p [ScriptFile],
+        scripts: &'p [LocatedScript],
         cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
         near: &'p Near<'m>,
-    ) -> Formats<'m, 'p> {
-        let mut formats = Formats {
+    ) -> FormatTargetFinder<'m, 'p> {
+        let mut formats = FormatTargetFinder {
             model,
             clusters,
             cluster_of,
@@ -78,7 +78,7 @@ impl<'m, 'p> Formats<'m, 'p> {
         formats
     }
 
-    pub(super) fn all<'s>(&self, scripts: &'s [ScriptFile]) -> Vec<(Target, &'s Format)> {
+    pub(super) fn all<'s>(&self, scripts: &'s [LocatedScript]) -> Vec<(FormatTarget, &'s FormatCall)> {
         let mut out = Vec::new();
         for file in scripts {
             for format in &file.script.formats {
@@ -104,7 +104,7 @@ impl<'m, 'p> Formats<'m, 'p> {
     }
 
     /// The node that the command names, otherwise every cluster around the script.
-    fn one(&self, folder: &str, format: &Format, around: &Around) -> Vec<Target> {
+    fn one(&self, folder: &str, format: &FormatCall, around: &Around) -> Vec<FormatTarget> {
         let container = format.host.as_ref().map(|h| h.as_str());
         let volumes = container.and_then(|c| self.volumes.get(c)).map_or(&[][..], Vec::as_slice);
         // The path of the file, relative to the script.
@@ -113,7 +113,7 @@ impl<'m, 'p> Formats<'m, 'p> {
         {
             let written = path::join(folder, config.as_str());
             if let Some(only) = self.within(self.files.get(written.as_str()), around).first() {
-                return vec![Target::Node(*only)];
+                return vec![FormatTarget::Node(*only)];
             }
         }
 
@@ -129,7 +129,7 @@ impl<'m, 'p> Formats<'m, 'p> {
             }
         };
         if let [only] = named.as_slice() {
-            return vec![Target::Node(*only)];
+            return vec![FormatTarget::Node(*only)];
         }
 
         // A script next to the files of one host is for that host; at the top level, only if there are no other
@@ -144,7 +144,7 @@ impl<'m, 'p> Formats<'m, 'p> {
             && let [only] = beside
             && (!folder.is_empty() || is_alone(only))
         {
-            return vec![Target::Node(*only)];
+            return vec![FormatTarget::Node(*only)];
         }
 
         // The folder of a host may be a copy of its disk, with the unit in `etc/systemd` and the settings in `etc/kafka`.
@@ -154,18 +154,18 @@ impl<'m, 'p> Formats<'m, 'p> {
                 path::upwards(folder).find_map(|top| self.files.get(path::child(top, config).as_str()))
             && let [only] = nodes.as_slice()
         {
-            return vec![Target::Node(*only)];
+            return vec![FormatTarget::Node(*only)];
         }
 
         let mut targets: Vec<ClusterRef> =
             named.iter().filter_map(|n| self.cluster_of.get(*n).copied().flatten()).collect();
         targets.dedup();
         match around.clusters.as_slice() {
-            [first, _, ..] if targets.is_empty() => return vec![Target::Some(*first)],
+            [first, _, ..] if targets.is_empty() => return vec![FormatTarget::Some(*first)],
             all if targets.is_empty() => targets.extend(all),
             _ => {}
         }
-        targets.into_iter().map(Target::Cluster).collect()
+        targets.into_iter().map(FormatTarget::Cluster).collect()
     }
 }
 

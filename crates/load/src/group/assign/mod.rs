@@ -13,33 +13,33 @@ use std::cell::OnceCell;
 
 use super::grouping;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::{self, ScriptFile};
+use crate::shared::shell::command_kinds::{self, LocatedScript};
 use crate::shared::shell::pipelines;
-use beside::Beside;
-use declared::Declared;
+use beside::AdjacentClusters;
+use declared::DeclaredClusters;
 use default_servers::{default_servers, doubt_about_default, doubt_despite_default};
-use formats::{Formats, Target};
+use formats::{FormatTarget, FormatTargetFinder};
 use kraftlint_knowledge::kafka::hosted;
 use kraftlint_model::uncertainty::doubts;
 use kraftlint_model::{
-    BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
-    cluster_of,
+    BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, HostPortTarget, ResolvedHost, Table,
+    ToolRunner, Topic, cluster_of,
 };
 use kraftlint_reading::by_name::home;
-use stages::{Siblings, User};
-use unproven::Unproven;
+use stages::{ClusterUser, SiblingStages};
+use unproven::UnprovenMatches;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
 pub(crate) fn assign(
     reader: &Reader<'_>,
     model: &mut Model,
     clusters: &mut Clusters,
-    scripts: &[ScriptFile],
+    scripts: &[LocatedScript],
 ) {
     let (files, sources) = (reader.files, &reader.sources);
     let topic_files = model.topic_files.remove(&None).unwrap_or_default();
     stages::record(model, clusters);
-    let declared = Declared::new(reader, model, clusters);
+    let declared = DeclaredClusters::new(reader, model, clusters);
     let cluster_of = cluster_of(clusters, model);
     let for_tests = pipelines_with_own_kafka(sources, model);
     let near = Near::new(model, clusters, &cluster_of, &for_tests);
@@ -50,7 +50,7 @@ pub(crate) fn assign(
     let services = OnceCell::new();
     let mut client = |client: &Client| {
         if operated::is_one(model, client) {
-            return services.get_or_init(|| operated::Services::new(model)).cluster(client, &cluster_of);
+            return services.get_or_init(|| operated::BrokersByName::new(model)).cluster(client, &cluster_of);
         }
         let values = client.bootstrap.iter().map(|(_, v)| v);
         if !client.bootstrap.is_empty()
@@ -84,7 +84,7 @@ pub(crate) fn assign(
             nodes.all(|node| is_pod(node) == is_pod(from))
         })
     };
-    let mut unproven = Unproven::new(model, sources, files);
+    let mut unproven = UnprovenMatches::new(model, sources, files);
     let mut is_for = |home: ClusterRef,
                       from: Option<ProcessRef>,
                       folder: &str,
@@ -102,7 +102,7 @@ pub(crate) fn assign(
     let mut homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
 
     // MirrorMaker and user interfaces have a setting for each cluster.
-    let siblings = Siblings::new(reader, model, clusters);
+    let siblings = SiblingStages::new(reader, model, clusters);
     let mut visits = Vec::new();
     for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
         let Some(home) = *home else { continue };
@@ -114,7 +114,7 @@ pub(crate) fn assign(
             let other = named.filter(|other| {
                 *other != model.compose.stages.first_cluster(home) && meets(*other, client.process)
             });
-            let user = User {
+            let user = ClusterUser {
                 process: client.process,
                 file: client.anchor.file,
                 profile: None,
@@ -211,15 +211,21 @@ pub(crate) fn assign(
         .iter()
         .map(|t| {
             let folder = match &t.runner {
-                Runner::Container(at) => &model.deployment_of(*at)?.folder,
-                Runner::Script { folder, .. } => folder,
+                ToolRunner::Container(at) => &model.deployment_of(*at)?.folder,
+                ToolRunner::Script { folder, .. } => folder,
             };
             command(Some(&t.call.servers), t.process(), folder)
         })
         .collect();
 
-    let mut beside =
-        Beside { sources, clusters, near: &near, declared: &declared, unproven, assumed: HashSet::default() };
+    let mut beside = AdjacentClusters {
+        sources,
+        clusters,
+        near: &near,
+        declared: &declared,
+        unproven,
+        assumed: HashSet::default(),
+    };
     beside.place_clients(&mut homes, &tools);
     let topic_files = beside.place_topics(topic_files);
     let assumed = beside.assumed;
@@ -228,7 +234,7 @@ pub(crate) fn assign(
     let (neighbours, topics, tools) =
         (siblings.of_neighbours(neighbours), siblings.of_topics(topics), siblings.of_tools(tools));
 
-    let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
+    let formats = FormatTargetFinder::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
     let of_processes = model.processes().flat_map(|(_, process)| &process.scram_users);
     for user in of_processes.chain(scripts.iter().flat_map(|file| &file.script.scram_users)) {
         let nodes = model.nodes_near(sources.name(user.span.file));
@@ -239,7 +245,7 @@ pub(crate) fn assign(
 
     model.topic_files = topic_files;
     for file in assumed {
-        model.doubts.add(beside::doubt(sources.name(file), clusters), [doubts::Target::File(file)]);
+        model.doubts.add(beside::doubt(sources.name(file), clusters), [doubts::DoubtTarget::File(file)]);
     }
     for (doubt, places) in guesses {
         model.doubts.add(doubt, places);
@@ -260,7 +266,7 @@ pub(crate) fn assign(
     for (target, format) in formats {
         let id = command_kinds::cluster_id(format);
         match target {
-            Target::Node(n) => {
+            FormatTarget::Node(n) => {
                 // A node that mounts the script has the command already.
                 if let Some(node) = model
                     .nodes
@@ -271,9 +277,9 @@ pub(crate) fn assign(
                     node.formats.push(format.clone());
                 }
             }
-            Target::Cluster(c) | Target::Some(c) => {
+            FormatTarget::Cluster(c) | FormatTarget::Some(c) => {
                 if let Some(cluster) = clusters.get_mut(c) {
-                    if matches!(target, Target::Cluster(_)) {
+                    if matches!(target, FormatTarget::Cluster(_)) {
                         cluster.ids.extend(id);
                     }
                     cluster.formats.push(format.clone());
@@ -345,7 +351,7 @@ fn means<'t>(
             }
             [only] if is_machine => is_free && model.is_machine_port(only, port),
             _ if process.is_none() && address::is_loopback(&host) => {
-                brokers.iter().any(|node| matches!(model.through(node, port), Through::To(..)))
+                brokers.iter().any(|node| matches!(model.through(node, port), HostPortTarget::To(..)))
             }
             _ if process.is_none() && brokers.iter().any(|node| is_behind_service(model, node, &host)) => {
                 true
@@ -447,15 +453,15 @@ impl<'m, 'p> Search<'m, 'p> {
         for (host, port) in values.flat_map(grouping::servers) {
             let Some(host) = host else { continue };
             let found = match self.model.resolve_from(from, &host) {
-                Resolved::Node(node) => return self.cluster_of.get(node.at).copied().flatten(),
-                Resolved::Outside(host) => self.outside(host.into_owned(), port, from, folder),
-                Resolved::Own if from.is_none() => {
+                ResolvedHost::Node(node) => return self.cluster_of.get(node.at).copied().flatten(),
+                ResolvedHost::Outside(host) => self.outside(host.into_owned(), port, from, folder),
+                ResolvedHost::Own if from.is_none() => {
                     let sight = port.and_then(|p| self.ports.get(&p));
                     let inside = sight.and_then(|s| s.inside.get(folder)).map(|c| (0, *c));
                     inside.or_else(|| Some((1, *sight?.below.get(folder)?)))
                 }
                 // A container that looks for a broker on itself means the one that has this port on the host.
-                Resolved::Own => {
+                ResolvedHost::Own => {
                     mistaken = mistaken.or_else(|| self.published(from?.deployment, port?));
                     None
                 }
@@ -609,8 +615,9 @@ impl<'m> Near<'m> {
             return None;
         }
 
-        let may_answer =
-            |node: &&Node| !self.model.is_pod(node) && !matches!(self.model.through(node, port), Through::No);
+        let may_answer = |node: &&Node| {
+            !self.model.is_pod(node) && !matches!(self.model.through(node, port), HostPortTarget::No)
+        };
         let mut found = Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
         // Servers elsewhere have the same port.
         if found.iter().any(|node| advertises_localhost(node, port)) {

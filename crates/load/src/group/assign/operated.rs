@@ -12,19 +12,19 @@ pub(super) fn is_one(model: &Model, client: &Client) -> bool {
 }
 
 /// The brokers behind each name of a Service or a pod, without its domain.
-pub(super) struct Services<'m> {
+pub(super) struct BrokersByName<'m> {
     model: &'m Model,
     brokers: HashMap<&'m str, Vec<&'m Node>>,
 }
 
-impl<'m> Services<'m> {
-    pub(super) fn new(model: &'m Model) -> Services<'m> {
+impl<'m> BrokersByName<'m> {
+    pub(super) fn new(model: &'m Model) -> BrokersByName<'m> {
         let mut brokers: HashMap<&str, Vec<&Node>> = HashMap::default();
         for node in model.nodes.iter().filter(|node| model.is_pod(node)) {
             let names: HashSet<&str> = aliases(model, node).map(first_label).collect();
             names.into_iter().for_each(|name| brokers.entry(name).or_default().push(node));
         }
-        Services { model, brokers }
+        BrokersByName { model, brokers }
     }
 
     /// The nearest cluster with the first server of the client, unless two are equally near.

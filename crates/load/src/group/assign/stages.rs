@@ -31,22 +31,22 @@ pub(super) fn record(model: &mut Model, clusters: &Clusters) {
 }
 
 /// A client, a topic or a tool.
-pub(super) struct User<'u> {
+pub(super) struct ClusterUser<'u> {
     pub(super) process: Option<ProcessRef>,
     pub(super) file: FileId,
     pub(super) profile: Option<&'u str>,
     pub(super) servers: Option<&'u Text>,
 }
 
-pub(super) struct Siblings<'m> {
+pub(super) struct SiblingStages<'m> {
     reader: &'m Reader<'m>,
     model: &'m Model,
     /// By the first: each cluster with its nodes.
     all: HashMap<ClusterRef, Vec<(ClusterRef, Vec<&'m Node>)>>,
 }
 
-impl<'m> Siblings<'m> {
-    pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, clusters: &Clusters) -> Siblings<'m> {
+impl<'m> SiblingStages<'m> {
+    pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, clusters: &Clusters) -> SiblingStages<'m> {
         let mut all: HashMap<_, Vec<_>> = HashMap::default();
         for (at, cluster) in clusters.entries() {
             if let Some(first) = model.compose.stages.first_clusters.get(&at) {
@@ -55,7 +55,7 @@ impl<'m> Siblings<'m> {
                     .push((at, cluster.nodes.iter().filter_map(|at| model.node(*at)).collect()));
             }
         }
-        Siblings { reader, model, all }
+        SiblingStages { reader, model, all }
     }
 
     pub(super) fn of_clients(&self, mut homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
@@ -75,7 +75,7 @@ impl<'m> Siblings<'m> {
                     && client.bootstrap.iter().any(is_for_containers)
             });
         }
-        self.of_all(homes, &self.model.clients, |client| User {
+        self.of_all(homes, &self.model.clients, |client| ClusterUser {
             process: client.process,
             file: client.anchor.file,
             profile: client.profile.as_deref(),
@@ -84,7 +84,7 @@ impl<'m> Siblings<'m> {
     }
 
     pub(super) fn of_neighbours(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(homes, &self.model.neighbours, |program| User {
+        self.of_all(homes, &self.model.neighbours, |program| ClusterUser {
             process: program.process,
             file: program.anchor.file,
             profile: program.profile.as_deref(),
@@ -93,7 +93,7 @@ impl<'m> Siblings<'m> {
     }
 
     pub(super) fn of_topics(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(homes, &self.model.topics, |topic| User {
+        self.of_all(homes, &self.model.topics, |topic| ClusterUser {
             process: topic.process.or_else(|| self.model.node(topic.owner?)?.process),
             file: topic.span.file,
             profile: None,
@@ -102,7 +102,7 @@ impl<'m> Siblings<'m> {
     }
 
     pub(super) fn of_tools(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(homes, &self.model.tools, |tool| User {
+        self.of_all(homes, &self.model.tools, |tool| ClusterUser {
             process: tool.process(),
             file: tool.call.servers.file(),
             profile: None,
@@ -114,13 +114,13 @@ impl<'m> Siblings<'m> {
         &self,
         homes: Vec<Option<ClusterRef>>,
         all: &'m [T],
-        user: impl Fn(&'m T) -> User<'m>,
+        user: impl Fn(&'m T) -> ClusterUser<'m>,
     ) -> Vec<Vec<ClusterRef>> {
         homes.into_iter().zip(all).map(|(home, one)| self.homes(home, &user(one))).collect()
     }
 
     /// The stages of `home` that it may be for. A container is only for the one that it is started with.
-    pub(super) fn homes(&self, home: Option<ClusterRef>, user: &User<'_>) -> Vec<ClusterRef> {
+    pub(super) fn homes(&self, home: Option<ClusterRef>, user: &ClusterUser<'_>) -> Vec<ClusterRef> {
         let (model, stages) = (self.model, &self.model.compose.stages);
         let Some(all) = home.and_then(|home| self.all.get(&stages.first_cluster(home))) else {
             return Vec::from_iter(home);

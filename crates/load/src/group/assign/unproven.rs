@@ -10,7 +10,7 @@ use crate::group::grouping;
 use crate::shared::prelude::*;
 use kraftlint_model::Cluster;
 
-pub(crate) struct Unproven<'m> {
+pub(crate) struct UnprovenMatches<'m> {
     model: &'m Model,
     sources: &'m Sources,
     files: &'m dyn Files,
@@ -18,9 +18,9 @@ pub(crate) struct Unproven<'m> {
     modules: HashMap<String, bool>,
 }
 
-impl<'m> Unproven<'m> {
+impl<'m> UnprovenMatches<'m> {
     pub(crate) fn new(model: &'m Model, sources: &'m Sources, files: &'m dyn Files) -> Self {
-        Unproven { model, sources, files, modules: HashMap::default() }
+        UnprovenMatches { model, sources, files, modules: HashMap::default() }
     }
 
     /// Is it only a guess that a file in `folder` means this cluster with its `servers`?

@@ -3,12 +3,12 @@
 //! A container with its own line for its id is a node. Only among those that share their lines do the command, the address and the image choose.
 
 use super::program;
-use super::run::Program;
-use super::view::{Claim, Container};
+use super::run::ContainerPurpose;
+use super::view::{ContainerView, VariableClaim};
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, addresses};
 use crate::shared::search::kafka_signs;
-use kraftlint_knowledge::image::{self, Facts, Family, variable};
+use kraftlint_knowledge::image::{self, Family, ImageFacts, variable};
 
 /// What speaks for a container, the strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +29,7 @@ struct Receivers<'d> {
 }
 
 /// One for each process, or none if each container with such variables plainly runs Kafka.
-pub(super) fn weigh(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<Claim> {
+pub(super) fn weigh(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<VariableClaim> {
     let candidates = || {
         deployment
             .processes
@@ -68,24 +68,24 @@ pub(super) fn weigh(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<Cla
     deployment.processes.iter().map(|process| claim(process, evidence(reader, process), &lines)).collect()
 }
 
-fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<'_>>) -> Claim {
+fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<'_>>) -> VariableClaim {
     let (mut makes_node, mut has_own_line, mut has_own_id, mut is_outranked) = (false, false, false, false);
     for variable in of_server(process) {
         let Some(receivers) = lines.get(&variable.name.span()) else { continue };
-        let key = Key::of(variable.name.as_str());
-        makes_node |= key.is_some_and(Key::makes_node);
+        let key = IdentityKey::of(variable.name.as_str());
+        makes_node |= key.is_some_and(IdentityKey::makes_node);
         has_own_line |= key.is_some() && !receivers.are_several;
         // An env file may also serve another project.
-        has_own_id |= key == Some(Key::Id) && !receivers.are_several && !variable.from_file;
+        has_own_id |= key == Some(IdentityKey::Id) && !receivers.are_several && !variable.from_file;
         is_outranked |=
             receivers.best.is_some_and(|(best, image)| best > evidence && image != image_of(process));
     }
 
     if is_outranked && !has_own_line && !evidence.is_certain {
-        return Claim::Borrowed;
+        return VariableClaim::Borrowed;
     }
     let is_in_place = is_named_in_settings(process) || has_ports(process);
-    if makes_node && (has_own_id || is_in_place) { Claim::Own } else { Claim::Open }
+    if makes_node && (has_own_id || is_in_place) { VariableClaim::Own } else { VariableClaim::Open }
 }
 
 fn of_server(process: &Process) -> impl Iterator<Item = &Variable> {
@@ -96,7 +96,7 @@ fn image_of(process: &Process) -> Option<&str> {
     process.image.as_ref().map(Text::as_str).or_else(|| process.build.as_ref()?.folder.as_deref())
 }
 
-fn facts(reader: &Reader<'_>, process: &Process) -> &'static Facts {
+fn facts(reader: &Reader<'_>, process: &Process) -> &'static ImageFacts {
     let Some(name) = &process.image else { return image::of_family(Family::Unknown) };
     image::identify(name, reader.options_of_process(process).images)
 }
@@ -105,8 +105,8 @@ fn may_serve(reader: &mut Reader<'_>, process: &Process) -> bool {
     if !process.has_command() {
         return true;
     }
-    let container = Container::new(reader, process);
-    program::run(reader, &container).program >= Program::Unknown
+    let container = ContainerView::new(reader, process);
+    program::run(reader, &container).program >= ContainerPurpose::Unknown
 }
 
 fn evidence(reader: &Reader<'_>, process: &Process) -> Evidence {

@@ -1,14 +1,14 @@
 //! Services that are configured with the brokers' addresses.
 
 use super::neighbour::{received, through_property_file};
-use super::view::Container;
+use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::by_kind;
 use crate::shared::programs::spring_binding;
-use kraftlint_knowledge::image::{self, Environment};
+use kraftlint_knowledge::image::{self, ContainerEnvironment};
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_knowledge::neighbour::variables::names_servers;
-use kraftlint_knowledge::neighbour::{Program, clients};
+use kraftlint_knowledge::neighbour::{KnownProgram, clients};
 use kraftlint_model::ClientKind;
 
 /// A service that is configured with the brokers' addresses.
@@ -16,7 +16,7 @@ pub(super) fn client(
     deployment: &Deployment,
     at: ProcessRef,
     process: &Process,
-    environment: &Environment<'_>,
+    environment: &ContainerEnvironment<'_>,
     name: &str,
     neighbour: Option<&Neighbour>,
 ) -> Option<Client> {
@@ -24,7 +24,9 @@ pub(super) fn client(
     // A program that writes its own file prefers that to its variables.
     let is_replaced = |v: &Variable| {
         let writer = neighbour.filter(|n| !n.program.writes_file_with.is_empty());
-        writer.and_then(|n| n.get(&n.program.key(v.name.as_str())?)).is_some_and(|s| s.origin == Origin::File)
+        writer
+            .and_then(|n| n.get(&n.program.key(v.name.as_str())?))
+            .is_some_and(|s| s.origin == SettingOrigin::File)
     };
     let all = || environment.iter().filter(|v| names_servers(v.name.as_str()));
     // If it has an address of its own, those in a shared env file are probably for other services.
@@ -58,7 +60,10 @@ fn without_json(value: Text) -> Text {
 
 /// The env file that alone gives a service the brokers' addresses, if nothing in the service itself has to do with Kafka. Several
 /// services often share such a file, and most of them only need a part of it.
-pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment<'_>) -> Option<FileId> {
+pub(super) fn only_env_file(
+    container: &ContainerView<'_>,
+    environment: &ContainerEnvironment<'_>,
+) -> Option<FileId> {
     let mut file = None;
     for variable in environment.iter() {
         let name = variable.name.as_str();
@@ -78,7 +83,10 @@ pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment
 }
 
 /// The settings of the clients in a program.
-fn parts(environment: &Environment<'_>, program: Option<&Program>) -> Vec<(ClientKind, KafkaSettings)> {
+fn parts(
+    environment: &ContainerEnvironment<'_>,
+    program: Option<&KnownProgram>,
+) -> Vec<(ClientKind, KafkaSettings)> {
     let of_client = environment.iter().filter_map(|variable| {
         let value = variable.value.as_ref()?;
         let found = clients::of_variable(variable.name.as_str(), value.as_str())?;
@@ -92,7 +100,7 @@ fn parts(environment: &Environment<'_>, program: Option<&Program>) -> Vec<(Clien
             name: variable.name.clone(),
             mapped: None,
             value,
-            origin: if variable.from_file { Origin::EnvFile } else { Origin::Environment },
+            origin: if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment },
             overrides: variable.overrides.clone(),
         };
         Some((found, setting))

@@ -2,9 +2,9 @@
 //!
 //! Such a folder is empty at the first start, so the variables probably count.
 
-use crate::shared::files::assumed::Provisional;
+use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::{ConfigFile, Facts};
+use kraftlint_knowledge::image::{ConfigFile, ImageFacts};
 
 /// A node does not start without these variables. If one is missing, the folder is meant to have a file.
 const REQUIRED: [&str; 3] = ["_PROCESS_ROLES", "_CONTROLLER_LISTENER_NAMES", "_LISTENERS"];
@@ -13,7 +13,7 @@ const REQUIRED: [&str; 3] = ["_PROCESS_ROLES", "_CONTROLLER_LISTENER_NAMES", "_L
 pub(super) fn may_lack_file(
     deployment: &Deployment,
     process: &Process,
-    image: &Facts,
+    image: &ImageFacts,
     (mount, path): (&Mount, &str),
     file: &ConfigFile,
 ) -> bool {
@@ -29,7 +29,7 @@ pub(super) fn may_lack_file(
 pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount) {
     let (Some(process), Some(folder)) = (node.process, folder_of(mount)) else { return };
     let place = mount.target.span();
-    node.incomplete = Some(Gap::new(
+    node.incomplete = Some(InputGap::new(
         place,
         GapCause::Elsewhere,
         format!("a server.properties in {folder} would replace its variables"),
@@ -38,7 +38,7 @@ pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &M
     let assumption = format!(
         "kraftlint assumes that {folder} has no server.properties; with one, the image ignores these variables."
     );
-    reader.assumed.provisional.entry(process).or_default().push(Provisional {
+    reader.assumed.provisional.entry(process).or_default().push(ProvisionalSettings {
         file: None,
         place,
         assumption,

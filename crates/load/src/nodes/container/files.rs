@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
-use super::run::Run;
+use super::run::ContainerRun;
 use super::vendor_scripts;
-use super::view::Container;
+use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::properties::{owner, standalone, template};
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::image::{ConfigFile, Environment, Facts, Family};
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::image::{ConfigFile, ContainerEnvironment, Family, ImageFacts};
 use kraftlint_knowledge::kafka::{pem, placeholder};
-use kraftlint_knowledge::script::Certificate;
+use kraftlint_knowledge::script::KeytoolCertificate;
 use kraftlint_model::JaasFile;
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::jinja::{self, Syntax};
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::jinja::{self, TemplateSyntax};
 use kraftlint_reading::properties;
 use kraftlint_reading::source::ReadError;
 
@@ -32,7 +32,7 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                 }
                 Err(reason) => {
                     if reason == ReadError::Directory {
-                        reader.log.problems.push(Problem::Unreadable {
+                        reader.log.problems.push(ComposeProblem::Unreadable {
                             asked: Some(written.span()),
                             path: source.clone(),
                             reason: reason.clone(),
@@ -40,8 +40,8 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                     }
                     let place = mount.target.span();
                     file.incomplete = Some(match reason {
-                        ReadError::Missing => Gap::missing_mount(place, &source),
-                        _ => Gap::new(
+                        ReadError::Missing => InputGap::missing_mount(place, &source),
+                        _ => InputGap::new(
                             place,
                             GapCause::Elsewhere,
                             format!("{source} could not be read: {reason}"),
@@ -52,13 +52,13 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
         }
         MountSource::Content(text) => {
             let (mut parsed, has_all_keys) = match jinja::has_tags(text.as_str()) {
-                true => template::certain(text, Syntax::Jinja),
+                true => template::certain(text, TemplateSyntax::Jinja),
                 false => (properties::parse_text(text.slice()), true),
             };
-            file.incomplete = (!has_all_keys).then(|| Gap::unfilled_template(mount.target.span()));
+            file.incomplete = (!has_all_keys).then(|| InputGap::unfilled_template(mount.target.span()));
             if let Some(unknown) = parsed.properties.extract_if(.., |line| line.key.known().is_none()).last()
             {
-                file.incomplete = Some(Gap::new(
+                file.incomplete = Some(InputGap::new(
                     unknown.key.span(),
                     GapCause::Placeholder,
                     "they come from a placeholder in this line",
@@ -71,7 +71,7 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
         }
         _ => {
             let why = format!("kraftlint cannot see what the container has at {path}");
-            file.incomplete = Some(Gap::new(mount.target.span(), GapCause::Elsewhere, why));
+            file.incomplete = Some(InputGap::new(mount.target.span(), GapCause::Elsewhere, why));
         }
     }
     file
@@ -80,8 +80,8 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
 /// A file with which the container only formats its storage belongs to this node, and is not another one.
 pub(super) fn claim_formatted(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
     node: &mut Node,
 ) {
     for path in run.script.formats.iter().filter_map(|format| format.config.as_ref()?.known()) {
@@ -103,9 +103,9 @@ pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
 
 /// The complete configuration file for the entrypoint.
 pub(super) fn config_mount(
-    container: &Container<'_>,
-    image: &Facts,
-    environment: &Environment<'_>,
+    container: &ContainerView<'_>,
+    image: &ImageFacts,
+    environment: &ContainerEnvironment<'_>,
 ) -> Option<(Mount, String)> {
     let folder = image.config_folder.and_then(|name| environment.get(name));
     if let Some(folder) = folder.filter(|f| !f.as_str().is_empty()) {
@@ -130,8 +130,8 @@ pub(super) fn config_mount(
 /// variables, somebody is meant to fill it by hand.
 pub(super) fn stays_empty(
     deployment: &Deployment,
-    container: &Container<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
     mount: &Mount,
 ) -> bool {
     let process = container.process;
@@ -142,8 +142,9 @@ pub(super) fn stays_empty(
 
     let MountSource::Volume(name) = &mount.source else { return false };
     let is_it = |other: &&Mount| matches!(&other.source, MountSource::Volume(other) if other.as_str() == name.as_str());
-    let is_filled =
-        |built: &Built| built.is_changed || built.files.iter().any(|copy| copy.path().starts_with("/mnt"));
+    let is_filled = |built: &BuiltImage| {
+        built.is_changed || built.files.iter().any(|copy| copy.path().starts_with("/mnt"))
+    };
     let is_plain = container.built.as_ref().map_or(process.build.is_none(), |built| !is_filled(built))
         && !process.is_prepared
         && (container.words.is_empty() || run.is_harmless);
@@ -160,7 +161,10 @@ pub(super) fn stays_empty(
 }
 
 /// For an unknown image: a mounted property file with the settings of a server.
-pub(super) fn server_mount(reader: &mut Reader<'_>, container: &Container<'_>) -> Option<(Mount, String)> {
+pub(super) fn server_mount(
+    reader: &mut Reader<'_>,
+    container: &ContainerView<'_>,
+) -> Option<(Mount, String)> {
     container.mounts().find_map(|mount| {
         let target = mount.target.as_str();
         let is_server = match &mount.source {
@@ -177,8 +181,8 @@ pub(super) fn server_mount(reader: &mut Reader<'_>, container: &Container<'_>) -
 /// The JAAS file that the options of the JVM name.
 pub(super) fn jaas_file(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
-    environment: &Environment<'_>,
+    container: &ContainerView<'_>,
+    environment: &ContainerEnvironment<'_>,
 ) -> Option<JaasFile> {
     let mut values = environment.iter().filter_map(|v| v.value.as_ref());
     let path = values.find_map(|options| JaasFile::named_in(options.as_str()))?;
@@ -186,10 +190,15 @@ pub(super) fn jaas_file(
 }
 
 /// With a file of this name, Bitnami's scripts write no users of their own, and give the file to Java (`kafka_initialize`, `run.sh`).
-pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Container<'_>, node: &mut Node) {
+pub(super) fn use_bitnamis_jaas_file(
+    reader: &mut Reader<'_>,
+    container: &ContainerView<'_>,
+    node: &mut Node,
+) {
     const FILES: [&str; 2] =
         ["/bitnami/kafka/config/kafka_jaas.conf", "/opt/bitnami/kafka/config/kafka_jaas.conf"];
-    let is_by_image = |s: &Setting| s.origin == Origin::Image && s.key().ends_with(".sasl.jaas.config");
+    let is_by_image =
+        |s: &Setting| s.origin == SettingOrigin::Image && s.key().ends_with(".sasl.jaas.config");
     if node.image.family() != Family::Bitnami || !node.settings.iter().any(is_by_image) {
         return;
     }
@@ -201,7 +210,7 @@ pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Contai
         None => {
             let mount = container.mounts().find(|mount| FILES.contains(&mount.target.as_str()));
             let unknown = mount.map(|mount| {
-                Gap::new(
+                InputGap::new(
                     mount.target.span(),
                     GapCause::Elsewhere,
                     "its SASL users are in a file that could not be read",
@@ -215,17 +224,17 @@ pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Contai
 /// The certificate of a broker, if its key store is a PEM file.
 pub(super) fn certificate(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
+    container: &ContainerView<'_>,
     node: &Node,
-) -> Option<Certificate> {
+) -> Option<KeytoolCertificate> {
     let store = &node.settings.get("ssl.keystore.location")?.value;
     let text = text_at(reader, container, store.known()?.trim())?;
     let first = text.slice().split(b'\n').find(|line| line.as_str().starts_with("-----BEGIN CERTIFICATE"))?;
     let names = pem::names(text.as_str(), first.span())?;
-    Some(Certificate { store: store.clone(), names, signed_at: None })
+    Some(KeytoolCertificate { store: store.clone(), names, signed_at: None })
 }
 
 /// A file in the container that comes from outside.
-pub(super) fn text_at(reader: &mut Reader<'_>, container: &Container<'_>, path: &str) -> Option<Text> {
+pub(super) fn text_at(reader: &mut Reader<'_>, container: &ContainerView<'_>, path: &str) -> Option<Text> {
     container.contents().text_at(reader, path)
 }

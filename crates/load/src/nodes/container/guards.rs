@@ -1,6 +1,6 @@
 //! The tests with which the command of a container decides whether to run the start script of its image.
 
-use super::view::Container;
+use super::view::ContainerView;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
 use kraftlint_reading::text::Holes as _;
@@ -12,7 +12,7 @@ const SYSTEM_FOLDERS: [&str; 8] = ["/bitnami", "/etc", "/home", "/opt", "/run", 
 const FILLED_FOLDERS: [&str; 2] = ["/etc", "/run/secrets"];
 
 /// Whether the entrypoint only runs after a test of a file or folder that nothing seems to provide.
-pub(super) fn depends_on_unseen_file(container: &Container<'_>, script: &Script) -> bool {
+pub(super) fn depends_on_unseen_file(container: &ContainerView<'_>, script: &Script) -> bool {
     let is_guarded = |command: &Command| command.is_conditional && command.texts().any(mentions_entrypoint);
     if !script.commands.iter().any(is_guarded) {
         return false;
@@ -35,14 +35,14 @@ pub(super) fn depends_on_unseen_file(container: &Container<'_>, script: &Script)
     false
 }
 
-fn may_have_folder(container: &Container<'_>, folder: &str) -> bool {
+fn may_have_folder(container: &ContainerView<'_>, folder: &str) -> bool {
     SYSTEM_FOLDERS.iter().any(|system| path::is_below(folder, system))
         || container.mount_at(folder).is_some()
         || container.mounts().any(|mount| path::is_below(mount.target.as_str(), folder))
 }
 
 /// `may_fail`: the script has an `exit` with an error.
-fn may_have_file(container: &Container<'_>, file: &str, may_fail: bool) -> bool {
+fn may_have_file(container: &ContainerView<'_>, file: &str, may_fail: bool) -> bool {
     let Some(mount) = container.mount_at(file) else {
         return FILLED_FOLDERS.contains(&path::parent(file))
             || file.contains("/bin/")

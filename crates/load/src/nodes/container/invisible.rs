@@ -5,12 +5,12 @@ use std::borrow::Cow;
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
-use kraftlint_model::Invisible;
+use kraftlint_model::InvisibleCharacter;
 use kraftlint_reading::invisible;
-use kraftlint_reading::text::Part;
+use kraftlint_reading::text::PropertyPart;
 
 /// `environment` without them, and where they were.
-pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invisible>) {
+pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<InvisibleCharacter>) {
     let mut meant = Cow::Borrowed(environment);
     let mut found = Vec::new();
     for (at, variable) in environment.iter().enumerate() {
@@ -25,11 +25,11 @@ pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<In
         }
         let before = found.len();
         let mut see = |part, span, character| {
-            found.push(Invisible { span, character, variable: name.clone(), part });
+            found.push(InvisibleCharacter { span, character, variable: name.clone(), part });
         };
         let clean = (
-            without(&variable.name, Part::Key, &mut see),
-            variable.value.as_ref().map(|value| without(value, Part::Value, &mut see)),
+            without(&variable.name, PropertyPart::Key, &mut see),
+            variable.value.as_ref().map(|value| without(value, PropertyPart::Value, &mut see)),
         );
         if found.len() > before
             && let Some(variable) = meant.to_mut().get_mut(at)
@@ -41,14 +41,14 @@ pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<In
 }
 
 /// `text` without its invisible characters, each of which is passed to `see`.
-fn without(text: &Text, part: Part, see: &mut dyn FnMut(Part, Span, char)) -> Text {
+fn without(text: &Text, part: PropertyPart, see: &mut dyn FnMut(PropertyPart, Span, char)) -> Text {
     let mut out = Text::at(text.place());
     let mut from = 0;
     for (at, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
         let end = at + character.len_utf8();
         let span = text.slice().range(at..end).span();
         out.push(text.slice().range(from..at));
-        if part == Part::Value {
+        if part == PropertyPart::Value {
             out.push_decoded(invisible::replacement(character), span);
         }
         see(part, span, character);

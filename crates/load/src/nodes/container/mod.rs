@@ -23,13 +23,13 @@ use std::sync::Arc;
 
 use crate::shared::prelude::*;
 use kraftlint_model::compose::stage::Stages;
-use kraftlint_model::{DeploymentRef, Document, Instance, Phase};
-use kraftlint_reading::compose::Problem;
-pub(crate) use process::Containers;
-use process::Stage;
+use kraftlint_model::{DeploymentRef, Instance, ProcessPhase, PropertyFile};
+use kraftlint_reading::compose::ComposeProblem;
+use process::ContainerReader;
+pub(crate) use process::ContainerResults;
 
 /// Adds what the containers run, in the deployments from number `first` on.
-pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> Containers {
+pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> ContainerResults {
     let mut deployments = std::mem::take(&mut model.deployments);
     let first_node = model.nodes.next();
     let mut taken: HashMap<String, usize> = HashMap::default();
@@ -37,8 +37,13 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     model.nodes.reserve(deployments.len() - first);
     model.clients.reserve(deployments.len() - first);
     taken.reserve(deployments.iter().skip(first).map(|deployment| deployment.processes.len()).sum());
-    let mut stage =
-        Stage { reader, model, found: Containers::default(), clients: Vec::new(), claims: Vec::new() };
+    let mut stage = ContainerReader {
+        reader,
+        model,
+        found: ContainerResults::default(),
+        clients: Vec::new(),
+        claims: Vec::new(),
+    };
     for at in deployments.refs().skip(first) {
         let Some(deployment) = deployments.get_mut(at) else { continue };
         let first_own = stage.model.nodes.next();
@@ -54,7 +59,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
             if process.is_operated {
                 continue;
             }
-            let is_main = process.phase == Phase::Main;
+            let is_main = process.phase == ProcessPhase::Main;
             if is_main
                 && let Some((_, name)) = last.as_ref().filter(|(first, _)| first.is_sibling_of(&instance))
             {
@@ -118,24 +123,24 @@ fn place(reader: &Reader<'_>, deployment: &Deployment, file: &str) -> String {
 }
 
 /// The property files inside other files, each of them once: several nodes may mount the same.
-fn inline_files(nodes: &[Node]) -> impl Iterator<Item = Document> {
+fn inline_files(nodes: &[Node]) -> impl Iterator<Item = PropertyFile> {
     let mut seen = HashSet::default();
     nodes.iter().filter_map(move |node| {
         let properties = node.inline_file.as_ref()?;
         let first = properties.properties.first()?.key.span();
-        seen.insert(first).then(|| Document::of_node(first.file, Arc::clone(properties), node.at))
+        seen.insert(first).then(|| PropertyFile::of_node(first.file, Arc::clone(properties), node.at))
     })
 }
 
 /// A problem because of which a service may have more than what was read.
-fn hides_something(problem: &Problem) -> bool {
+fn hides_something(problem: &ComposeProblem) -> bool {
     match problem {
-        Problem::MissingReference { what, .. } => *what != "env_file",
-        Problem::Syntax { .. }
-        | Problem::NotUtf8 { .. }
-        | Problem::DuplicateKey { .. }
-        | Problem::Unreadable { .. } => true,
-        Problem::NotSeen(gap) => !gap.only_hides_variables(),
+        ComposeProblem::MissingReference { what, .. } => *what != "env_file",
+        ComposeProblem::Syntax { .. }
+        | ComposeProblem::NotUtf8 { .. }
+        | ComposeProblem::DuplicateKey { .. }
+        | ComposeProblem::Unreadable { .. } => true,
+        ComposeProblem::NotSeen(gap) => !gap.only_hides_variables(),
         _ => false,
     }
 }

@@ -2,25 +2,25 @@
 
 use super::arguments;
 use super::files::text_at;
-use super::run::{Program as Purpose, Run};
-use super::view::Container;
+use super::run::{ContainerPurpose as Purpose, ContainerRun};
+use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::{is_for_login, options};
 use crate::shared::programs::settings_files;
-use kraftlint_knowledge::image::Environment;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::ContainerEnvironment;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::replaces_scripts;
 use kraftlint_knowledge::neighbour::login::is_on;
-use kraftlint_knowledge::neighbour::{self, Change, Parser, Program, burrow};
+use kraftlint_knowledge::neighbour::{self, KnownProgram, PropertiesParser, ValueRewrite, burrow};
 use kraftlint_model::JaasFile;
 use kraftlint_reading::{properties, yaml};
 
 /// The program in `container`, if it is a known one and its own start script may run.
 pub(super) fn neighbour(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
-    run: &Run,
-    environment: &Environment<'_>,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
+    environment: &ContainerEnvironment<'_>,
     at: ProcessRef,
     name: &str,
     folder: &str,
@@ -50,10 +50,10 @@ pub(super) fn neighbour(
         }
 
         let Some(key) = program.key(variable.name.as_str()) else { continue };
-        if is_written && settings.get(&key).is_some_and(|s| s.origin == Origin::File) {
+        if is_written && settings.get(&key).is_some_and(|s| s.origin == SettingOrigin::File) {
             continue;
         }
-        let origin = if variable.from_file { Origin::EnvFile } else { Origin::Environment };
+        let origin = if variable.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
         settings.set(Setting::new(variable.name.clone(), received(program, value), origin).for_key(key));
     }
 
@@ -62,7 +62,7 @@ pub(super) fn neighbour(
         options(&container.words, &mut settings);
     }
     let inside = |packed: &Setting| {
-        let is_base64 = program.changes.contains(&Change::Base64("kafka.properties"));
+        let is_base64 = program.changes.contains(&ValueRewrite::Base64("kafka.properties"));
         neighbour::packed::settings(packed, is_base64)
     };
     let packed: Vec<Setting> =
@@ -119,7 +119,11 @@ pub(super) fn neighbour(
 }
 
 /// Adds the settings in the file that Kafdrop is told to read. Returns false if that file is not here.
-fn kafdrops_file(reader: &mut Reader<'_>, container: &Container<'_>, settings: &mut KafkaSettings) -> bool {
+fn kafdrops_file(
+    reader: &mut Reader<'_>,
+    container: &ContainerView<'_>,
+    settings: &mut KafkaSettings,
+) -> bool {
     let Some(file) = settings.get("kafka.properties.file").cloned() else { return true };
     let Some(value) = text_at(reader, container, file.value.as_str()) else { return false };
     let packed = Setting { mapped: Some("kafka.properties".into()), value, ..file };
@@ -128,8 +132,8 @@ fn kafdrops_file(reader: &mut Reader<'_>, container: &Container<'_>, settings: &
 }
 
 /// The image of a Java program writes its variables to a property file.
-pub(super) fn received(program: &Program, value: &Text) -> Text {
-    if program.parser == Parser::Java { through_property_file(value) } else { value.clone() }
+pub(super) fn received(program: &KnownProgram, value: &Text) -> Text {
+    if program.parser == PropertiesParser::Java { through_property_file(value) } else { value.clone() }
 }
 
 /// There, a backslash continues a line or escapes a quote.
@@ -143,8 +147,8 @@ pub(super) fn through_property_file(value: &Text) -> Text {
 
 /// The path of the JAAS file that a setting or an option for Java names.
 fn login_file<'e>(
-    program: &Program,
-    environment: &'e Environment<'_>,
+    program: &KnownProgram,
+    environment: &'e ContainerEnvironment<'_>,
     settings: &'e KafkaSettings,
 ) -> Option<&'e str> {
     let set = settings.iter().find(|s| s.key().ends_with(".jaas.path")).and_then(|s| s.value.known());
@@ -158,7 +162,7 @@ fn login_file<'e>(
 
 /// The numbers in the tag. Without a tag, or with `latest`, it is the newest release.
 fn release(image: &str) -> Vec<u32> {
-    let reference = Reference::parse(image);
+    let reference = ImageReference::parse(image);
     // Its tag begins with the release of the connector.
     if reference.name.ends_with("-datagen") {
         return Vec::new();
@@ -173,8 +177,8 @@ fn release(image: &str) -> Vec<u32> {
 /// Reads the program's configuration files. Returns true if there may be others.
 fn files(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
-    program: &Program,
+    container: &ContainerView<'_>,
+    program: &KnownProgram,
     settings: &mut KafkaSettings,
 ) -> bool {
     let has_format = |path: &str| program.formats.iter().any(|format| path.ends_with(format));
@@ -217,8 +221,8 @@ fn files(
 /// The first mistake in a YAML file that is mounted where the program looks for it. Some programs fill in placeholders first.
 fn syntax_error(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
-    program: &Program,
+    container: &ContainerView<'_>,
+    program: &KnownProgram,
 ) -> Option<(Span, String)> {
     let is_read = |target: &str| program.files.contains(&target) && by_name::is_yaml(target);
     let source = container.mounts().find(|mount| is_read(mount.target.as_str()))?.beside()?;
@@ -228,7 +232,9 @@ fn syntax_error(
     }
     let is_template = reader.says(tree.file(), &["{{", "{%", "${"]);
     tree.problems().iter().find_map(|problem| match problem {
-        yaml::Problem::Syntax { message, .. } if !is_template => Some((tree.place(problem), message.clone())),
+        yaml::YamlProblem::Syntax { message, .. } if !is_template => {
+            Some((tree.place(problem), message.clone()))
+        }
         _ => None,
     })
 }

@@ -3,31 +3,31 @@
 
 use super::config_folder;
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
-use super::run::{Program, Run};
-use super::view::{Claim, Container};
+use super::run::{ContainerPurpose, ContainerRun};
+use super::view::{ContainerView, VariableClaim};
 use super::{own_cluster_ids, own_start, vendor_scripts};
 use crate::shared::compose::toolbox::is_toolbox;
 use crate::shared::prelude::*;
 use crate::shared::properties::edited;
-use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, addresses};
 use crate::shared::shell::command_kinds;
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::{guards_entrypoint, uses_entrypoint};
-use kraftlint_knowledge::image::{self, Environment, Family, Image, style, variable};
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::image::{self, ContainerEnvironment, Family, RecognisedImage, style, variable};
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
 use kraftlint_knowledge::script::PossibleEdits;
-use kraftlint_model::{Entry, Networking, Stack};
-use kraftlint_reading::compose::Problem;
+use kraftlint_model::{ImageEntrypoint, NetworkStack, Networking};
+use kraftlint_reading::compose::ComposeProblem;
 
 /// The node that the container runs. `None` if it runs no Kafka server.
 pub(super) fn read(
     reader: &mut Reader<'_>,
     deployment: &Deployment,
     at: ProcessRef,
-    container: &Container<'_>,
-    environment: &Environment<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    environment: &ContainerEnvironment<'_>,
+    run: &ContainerRun,
     name: &str,
 ) -> Option<Node> {
     let process = container.process;
@@ -45,13 +45,13 @@ pub(super) fn read(
         image.facts = guessed.map_or(image.facts, image::of_family);
     }
     let facts = image.facts;
-    if (image_known && !facts.is_kafka()) || run.program < Program::Unknown {
+    if (image_known && !facts.is_kafka()) || run.program < ContainerPurpose::Unknown {
         return None;
     }
-    if !image_known && run.program != Program::Server && container.claim == Claim::Borrowed {
+    if !image_known && run.program != ContainerPurpose::Server && container.claim == VariableClaim::Borrowed {
         return None;
     }
-    let is_guessed = !image_known && run.program != Program::Server && !container.is_foreign(run);
+    let is_guessed = !image_known && run.program != ContainerPurpose::Server && !container.is_foreign(run);
     let name =
         process.instance.ordinal.map_or_else(|| name.to_owned(), |ordinal| format!("{name}-{ordinal}"));
     let mut node = Node {
@@ -73,12 +73,12 @@ pub(super) fn read(
         ..Node::new(&name, process.name.span(), &deployment.folder, image.versions)
     };
 
-    let found = if run.program == Program::Server || container.is_foreign(run) {
+    let found = if run.program == ContainerPurpose::Server || container.is_foreign(run) {
         let is_found = by_own_start(reader, &mut node, container, environment, run);
         // A script that loops over all variables probably converts them to settings, as the vendors' scripts do.
         let script = &run.started.script;
         if node.settings.iter().next().is_none()
-            && run.program == Program::Server
+            && run.program == ContainerPurpose::Server
             && script.may_run(&["compgen", "env", "printenv"])
         {
             by_entrypoint(reader, deployment, &mut node, container, environment, run);
@@ -92,7 +92,7 @@ pub(super) fn read(
     }
     if process.image.is_none() && process.build.is_none() {
         node.incomplete.get_or_insert_with(|| {
-            Gap::new(
+            InputGap::new(
                 process.name.span(),
                 GapCause::PartialFile,
                 "it has no image, so it only adds to a service in another file",
@@ -100,8 +100,9 @@ pub(super) fn read(
         });
     }
     // Kubernetes is left out: its pods are meant to differ, and the id of each pod is worked out separately.
-    node.is_written_by_script =
-        run.program == Program::Server && !run.script.edits.is_empty() && !deployment.is_kubernetes();
+    node.is_written_by_script = run.program == ContainerPurpose::Server
+        && !run.script.edits.is_empty()
+        && !deployment.is_kubernetes();
     node.settings.shrink();
     let earlier = container.earlier.formats();
     let earlier_ids = earlier.iter().filter_map(command_kinds::cluster_id);
@@ -113,7 +114,10 @@ pub(super) fn read(
     if let Some(pod) = deployment.pod_of(at) {
         own_cluster_ids::mark(container, &run.started.script, pod, &mut node);
     }
-    reader.log.problems.extend(container.built.as_ref().and_then(Built::gap).map(Problem::NotSeen));
+    reader
+        .log
+        .problems
+        .extend(container.built.as_ref().and_then(BuiltImage::gap).map(ComposeProblem::NotSeen));
     node.jaas = files::jaas_file(reader, container, environment).map(Box::new);
     files::use_bitnamis_jaas_file(reader, container, &mut node);
     node.certificate = files::certificate(reader, container, &node).map(Box::new);
@@ -122,13 +126,16 @@ pub(super) fn read(
 
 /// Identifies the container's image. A tool's image is only recognised by its name, which is weaker evidence than server settings or a
 /// command that starts a server. With those, the image is treated as unknown.
-fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> Image {
+fn recognise(reader: &mut Reader<'_>, container: &ContainerView<'_>, run: &ContainerRun) -> RecognisedImage {
     let by_name = container.image(reader.options_of_process(container.process).images);
-    let mut is_server =
-        || container.claim == Claim::Own || run.program == Program::Server || has_own_file(reader, container);
+    let mut is_server = || {
+        container.claim == VariableClaim::Own
+            || run.program == ContainerPurpose::Server
+            || has_own_file(reader, container)
+    };
     match container.reference() {
         Some(name) if by_name.facts.family == Family::Tool && is_server() => {
-            let repository = Reference::parse(name.as_str()).repository.to_owned();
+            let repository = ImageReference::parse(name.as_str()).repository.to_owned();
             image::recognise(name, &[(repository, Family::Unknown)])
         }
         _ => by_name,
@@ -137,7 +144,7 @@ fn recognise(reader: &mut Reader<'_>, container: &Container<'_>, run: &Run) -> I
 
 /// Whether the container mounts a server's property file that names this container, or mounts one where only Kafka looks. Any other
 /// server file proves nothing, because a tool may read it too.
-fn has_own_file(reader: &mut Reader<'_>, container: &Container<'_>) -> bool {
+fn has_own_file(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> bool {
     if image::guess(container.mounts().map(|mount| mount.target.as_str()), std::iter::empty()).is_some() {
         return true;
     }
@@ -147,31 +154,31 @@ fn has_own_file(reader: &mut Reader<'_>, container: &Container<'_>) -> bool {
         return false;
     };
     let parsed = reader.parse(file);
-    let lists = parsed.properties.iter().filter(|line| Key::of(line.key.as_str()).is_some());
+    let lists = parsed.properties.iter().filter(|line| IdentityKey::of(line.key.as_str()).is_some());
     let mut named = lists.flat_map(|line| addresses(line.value.as_str()));
     named.any(|(host, _)| container.process.endpoints().iter().any(|own| own.host.as_str() == host))
 }
 
 /// The network stack that the container uses: its own, the host's or another container's.
-fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
+fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> NetworkStack {
     match process.networking() {
         Networking::Own | Networking::Flat | Networking::Bridge(_) | Networking::Isolated(_) => {
-            Stack::Container
+            NetworkStack::Container
         }
         // Each pod may be on another machine.
-        Networking::Host(_) if process.instance.ordinal.is_some() => Stack::Unknown,
+        Networking::Host(_) if process.instance.ordinal.is_some() => NetworkStack::Unknown,
         // Swarm chooses a machine for each service.
         Networking::Host(_)
             if kraftlint_model::compose::swarm::host_network(&deployment.networks, &process.instance)
                 .is_some() =>
         {
-            process.pinned_host().map_or(Stack::SomeHost, |host| Stack::Host(host.to_owned()))
+            process.pinned_host().map_or(NetworkStack::SomeHost, |host| NetworkStack::Host(host.to_owned()))
         }
-        Networking::Host(_) => Stack::HostOfProject(at.deployment),
+        Networking::Host(_) => NetworkStack::HostOfProject(at.deployment),
         _ => process
             .joined()
             .and_then(|name| deployment.processes.iter().position(|other| other.name.as_str() == name))
-            .map_or(Stack::Unknown, |process| Stack::Of(ProcessRef { process, ..at })),
+            .map_or(NetworkStack::Unknown, |process| NetworkStack::Of(ProcessRef { process, ..at })),
     }
 }
 
@@ -180,9 +187,9 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
 fn by_own_start(
     reader: &mut Reader<'_>,
     node: &mut Node,
-    container: &Container<'_>,
-    environment: &Environment<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    environment: &ContainerEnvironment<'_>,
+    run: &ContainerRun,
 ) -> bool {
     let Some(start) = run.script.starts.last() else {
         // A program that kraftlint has not read starts Kafka, probably with the mounted property file.
@@ -195,7 +202,7 @@ fn by_own_start(
         edited::mark_rewritten(
             reader,
             node,
-            Gap::new(
+            InputGap::new(
                 place,
                 GapCause::StartScript,
                 "its custom start script may change how the variables are used",
@@ -208,7 +215,7 @@ fn by_own_start(
     match &start.config {
         Some(path) => own_start::read_file(reader, node, container, run, path),
         None => {
-            node.incomplete = Some(Gap::new(
+            node.incomplete = Some(InputGap::new(
                 start.span,
                 GapCause::StartScript,
                 "the start command does not say which configuration file it uses",
@@ -220,7 +227,7 @@ fn by_own_start(
         edited::mark_rewritten(
             reader,
             node,
-            Gap::new(
+            InputGap::new(
                 start.span,
                 GapCause::StartScript,
                 "the file that Kafka starts with depends on a condition",
@@ -238,9 +245,9 @@ fn by_entrypoint(
     reader: &mut Reader<'_>,
     deployment: &Deployment,
     node: &mut Node,
-    container: &Container<'_>,
-    environment: &Environment<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    environment: &ContainerEnvironment<'_>,
+    run: &ContainerRun,
 ) -> bool {
     let process = container.process;
     let facts = node.image.facts;
@@ -249,7 +256,7 @@ fn by_entrypoint(
     if serves == Some(false) {
         return false;
     }
-    let is_standard = run.program == Program::Standard || serves == Some(true);
+    let is_standard = run.program == ContainerPurpose::Standard || serves == Some(true);
     let speaks = || environment.iter().any(|v| variable::names_server(v.name.as_str()));
     // Kafka's images also contain its tools, so an unknown script needs more evidence to be taken for a server.
     let may_be_tool = !is_standard || is_toolbox(deployment, process, facts);
@@ -282,13 +289,13 @@ fn by_entrypoint(
                 && ends_with_any(mount.path(), &["/config", "/kraft", "/server.properties"])
         })
         .map(|mount| {
-            Gap::new(
+            InputGap::new(
                 mount.target.span(),
                 GapCause::Elsewhere,
                 "this mount may replace the sample file that it starts from",
             )
         });
-    let started = facts.start(image::Container {
+    let started = facts.start(image::EntrypointInput {
         versions: node.versions,
         anchor: node.anchor,
         environment,
@@ -306,7 +313,7 @@ fn by_entrypoint(
     }
     doubt.iter().for_each(|doubt| node.mark_edited_unknown(doubt));
     node.cluster_ids.extend(started.cluster_id.map(|id| match (&id.value, run.script.random_id) {
-        (IdValue::Unknown, Some(span)) => ClusterId { value: IdValue::Random, span, ..id },
+        (IdValue::Unknown, Some(span)) => NodeClusterId { value: IdValue::Random, span, ..id },
         _ => id,
     }));
     node.missing_id = started.missing_id;
@@ -316,7 +323,7 @@ fn by_entrypoint(
         edited::mark_rewritten(
             reader,
             node,
-            Gap::new(
+            InputGap::new(
                 span,
                 GapCause::StartScript,
                 "its custom start command may change the environment variables",
@@ -326,7 +333,7 @@ fn by_entrypoint(
         edited::mark_rewritten(
             reader,
             node,
-            Gap::new(place, GapCause::StartScript, "this changes the image's start script"),
+            InputGap::new(place, GapCause::StartScript, "this changes the image's start script"),
         );
     }
     if vendor_scripts::are_patched_for_kraft(container, run, node, environment) {
@@ -339,7 +346,7 @@ fn by_entrypoint(
                 .filter(|id| matches!(id.value, IdValue::Known(_))),
         );
     } else if container.is_undisturbed() || run.is_harmless {
-        node.entry = Some(Box::new(Entry {
+        node.entry = Some(Box::new(ImageEntrypoint {
             rest: started.unused,
             file: place,
             complete: run.assigned.is_empty() && container.unseen_variables(run).is_none(),
@@ -354,15 +361,20 @@ fn by_entrypoint(
 
 /// Records whether the files show everything that the node's container gets. `is_complete` says that all files of the deployment were
 /// parsed.
-pub(super) fn note_what_is_shown(node: &mut Node, container: &Container<'_>, run: &Run, is_complete: bool) {
+pub(super) fn note_what_is_shown(
+    node: &mut Node,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
+    is_complete: bool,
+) {
     let has_known_start = match &mut node.entry {
         Some(entry) => {
             entry.complete &= is_complete;
             let unseen = container.process.environment_incomplete.as_ref();
-            entry.pristine && (entry.complete || unseen.is_some_and(Gap::only_hides_variables))
+            entry.pristine && (entry.complete || unseen.is_some_and(InputGap::only_hides_variables))
         }
         None => {
-            run.program == Program::Server
+            run.program == ContainerPurpose::Server
                 && node.is_complete()
                 && container.unseen_variables(run).is_none()
                 && vendor_scripts::are_pristine(container, run)
@@ -374,7 +386,7 @@ pub(super) fn note_what_is_shown(node: &mut Node, container: &Container<'_>, run
 }
 
 /// The files that configure the container, starting with the file that defines it.
-fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
+fn files_of(deployment: &Deployment, container: &ContainerView<'_>) -> Vec<FileId> {
     let process = container.process;
     let mut files = vec![process.file];
     files.extend(container.dockerfile);

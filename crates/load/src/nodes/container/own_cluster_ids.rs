@@ -1,11 +1,11 @@
 //! Cluster ids that each pod of a StatefulSet draws for itself, or derives from its name. Their values are
 //! unknown, but they differ.
 
-use super::view::Container;
+use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use kraftlint_model::{Backing, Pod};
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
+use kraftlint_model::{Pod, VolumeSource};
 
 const HASHES: [&str; 4] = ["md5sum", "sha1sum", "sha256sum", "sha512sum"];
 
@@ -13,9 +13,9 @@ const HASHES: [&str; 4] = ["md5sum", "sha1sum", "sha256sum", "sha512sum"];
 const FORMATTERS: [&str; 9] = ["awk", "base64", "cut", "fold", "head", "od", "sed", "tr", "xxd"];
 
 /// Marks such ids of a node as random, and adds those with which its init containers format.
-pub(super) fn mark(container: &Container<'_>, own: &Script, pod: &Pod, node: &mut Node) {
+pub(super) fn mark(container: &ContainerView<'_>, own: &Script, pod: &Pod, node: &mut Node) {
     let Some(name) = container.process.instance.numbered_name() else { return };
-    let is_unknown = |id: &ClusterId| matches!(id.value, IdValue::Unknown);
+    let is_unknown = |id: &NodeClusterId| matches!(id.value, IdValue::Unknown);
     let is_alone = pod.count.as_ref().and_then(Text::number::<u32>).is_none_or(|count| count < 2);
     if is_alone || (container.earlier.commands.is_empty() && !node.cluster_ids.iter().any(is_unknown)) {
         return;
@@ -23,7 +23,7 @@ pub(super) fn mark(container: &Container<'_>, own: &Script, pod: &Pod, node: &mu
 
     let start =
         Start { pod, name, commands: container.earlier.commands.iter().chain(&own.commands).collect() };
-    let differs = |id: &ClusterId| match id.value {
+    let differs = |id: &NodeClusterId| match id.value {
         IdValue::Known(_) => false,
         IdValue::Random => true,
         IdValue::Unknown => start.differs(id.span),
@@ -76,9 +76,9 @@ impl Start<'_> {
     fn reads_drawn_file(&self, command: &Command) -> bool {
         let ["cat", file] = *Vec::from_iter(command.texts()) else { return false };
         let is_own = self.pod.volume_at(file).is_none_or(|volume| match &volume.backing {
-            Backing::Pod => true,
-            Backing::Claim(claim) => claim.ends_with(&self.name),
-            Backing::Machine(_) | Backing::Other => false,
+            VolumeSource::Pod => true,
+            VolumeSource::Claim(claim) => claim.ends_with(&self.name),
+            VolumeSource::Machine(_) | VolumeSource::Other => false,
         });
 
         let may_write = |other: &&Command| {

@@ -1,35 +1,35 @@
 //! The settings of a container that starts Kafka itself: its property file, after the build and the start have changed it.
 
 use super::files::{as_received, config_file};
-use super::run::Run;
-use super::view::Container;
+use super::run::ContainerRun;
+use super::view::ContainerView;
 use crate::shared::files::reader::has_any;
 use crate::shared::image::dockerfiles;
-use crate::shared::image::script_walk::{Start, Walk};
+use crate::shared::image::script_walk::{ContainerStart, ScriptWalk};
 use crate::shared::prelude::*;
 use crate::shared::properties::{edited, owner};
 use crate::shared::shell::command_kinds;
-use kraftlint_knowledge::image::reference::Reference;
-use kraftlint_knowledge::script::{Format, ServerStart};
+use kraftlint_knowledge::image::reference::ImageReference;
+use kraftlint_knowledge::script::{FormatCall, ServerStart};
 use kraftlint_reading::text::Holes as _;
 
 /// Gives the node the settings that are in the file `config` when Kafka starts.
 pub(super) fn read_file(
     reader: &mut Reader<'_>,
     node: &mut Node,
-    container: &Container<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
     config: &Text,
 ) {
     let sample = with_sample(reader, node, container).map(|versions| (versions, config.span()));
-    let start = Start { sample, ..container.start() };
+    let start = ContainerStart { sample, ..container.start() };
     let commands = &run.started.script.commands;
     let (before, rest) =
         commands.split_at(commands.iter().rposition(script::starts_server).unwrap_or(commands.len()));
 
-    let mut walk = Walk::new(reader, &start);
+    let mut walk = ScriptWalk::new(reader, &start);
     walk.run(before, |walk, command| {
-        if let [Format { span, config: Some(file), .. }] = run.script.formats.as_slice()
+        if let [FormatCall { span, config: Some(file), .. }] = run.script.formats.as_slice()
             && *span == command.span
             && let (Some(file), doubt) = walk.file(file.as_str())
         {
@@ -37,7 +37,7 @@ pub(super) fn read_file(
         }
     });
     let (file, mut doubt) = walk.file(config.as_str());
-    let Walk { disk, mut read, .. } = walk;
+    let ScriptWalk { disk, mut read, .. } = walk;
     reader.log.left_out.extend(script::overgrown(&disk));
 
     let path = start.contents.whole_path(&disk.path(config.as_str()));
@@ -66,7 +66,7 @@ pub(super) fn read_file(
         (None, None) => {
             let why =
                 format!("Kafka starts with {config}, a file inside the image that kraftlint cannot read");
-            node.incomplete = Some(Gap::new(config.span(), GapCause::FileInImage, why));
+            node.incomplete = Some(InputGap::new(config.span(), GapCause::FileInImage, why));
         }
     }
 
@@ -90,7 +90,11 @@ pub(super) fn read_file(
     if is_lost {
         edited::forget(node, |_| true);
         node.incomplete.get_or_insert_with(|| {
-            Gap::new(config.span(), GapCause::StartScript, format!("{config} is changed before Kafka starts"))
+            InputGap::new(
+                config.span(),
+                GapCause::StartScript,
+                format!("{config} is changed before Kafka starts"),
+            )
         });
     }
 }
@@ -115,19 +119,19 @@ pub(super) fn apply_arguments(node: &mut Node, start: &ServerStart) {
         if written_key.has_hole() {
             edited::forget(node, |setting| script::fits(written_key, setting.key()));
             node.incomplete.get_or_insert_with(|| {
-                Gap::new(word.place(), GapCause::StartScript, "this argument may override them")
+                InputGap::new(word.place(), GapCause::StartScript, "this argument may override them")
             });
         } else if let Some((key, value)) = known {
-            node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
+            node.settings.set(Setting::new(key.clone(), value.clone(), SettingOrigin::Override));
         }
     }
     for (key, value) in overrides {
-        node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
+        node.settings.set(Setting::new(key.clone(), value.clone(), SettingOrigin::Override));
     }
 }
 
 /// Adds the cluster id with which a `RUN` formats the storage, unless a mount hides the result or the start removes it.
-pub(super) fn add_id_of_build(node: &mut Node, container: &Container<'_>, run: &Run) {
+pub(super) fn add_id_of_build(node: &mut Node, container: &ContainerView<'_>, run: &ContainerRun) {
     let process = container.process;
     // Docker fills a new volume from the image. Kubernetes does not.
     let is_pod = matches!(process.networking(), kraftlint_model::Networking::Flat);
@@ -142,13 +146,19 @@ pub(super) fn add_id_of_build(node: &mut Node, container: &Container<'_>, run: &
 
     // With several, each is for another node.
     let formats = Script { commands: run.build.clone(), ..Script::default() }.formats();
-    if let [format @ Format { cluster_id: Some(script::ClusterId::Known(_)), .. }] = formats.as_slice() {
+    if let [format @ FormatCall { cluster_id: Some(script::FormatClusterId::Known(_)), .. }] =
+        formats.as_slice()
+    {
         node.cluster_ids.extend(command_kinds::cluster_id(format));
     }
 }
 
 /// Does the image install Kafka, and start it from a file that was not followed, such as a program in Python?
-pub(super) fn is_started_unseen(reader: &Reader<'_>, container: &Container<'_>, run: &Run) -> bool {
+pub(super) fn is_started_unseen(
+    reader: &Reader<'_>,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
+) -> bool {
     if !container.is_foreign(run)
         || !container.dockerfile.is_some_and(|file| dockerfiles::installs_kafka(reader, file))
     {
@@ -169,8 +179,8 @@ pub(super) fn is_started_unseen(reader: &Reader<'_>, container: &Container<'_>, 
 }
 
 /// The releases of Kafka in the image, if it has the sample files as they are in Kafka's archive.
-fn with_sample(reader: &Reader<'_>, node: &Node, container: &Container<'_>) -> Option<VersionSet> {
-    let name = Reference::parse(container.reference()?.as_str());
+fn with_sample(reader: &Reader<'_>, node: &Node, container: &ContainerView<'_>) -> Option<VersionSet> {
+    let name = ImageReference::parse(container.reference()?.as_str());
     let is_known = container.built.is_some() || container.process.build.is_none();
     if is_known && matches!((name.space, name.name), ("apache" | "strimzi", "kafka")) {
         return Some(node.versions);
@@ -185,8 +195,9 @@ pub(super) fn forget_shared_ids(reader: &Reader<'_>, nodes: &mut [Node]) {
         return;
     }
     let place_of_id = |node: &Node| {
-        let id =
-            node.id_setting().filter(|id| id.origin == Origin::File && id.name.file() == id.value.file())?;
+        let id = node
+            .id_setting()
+            .filter(|id| id.origin == SettingOrigin::File && id.name.file() == id.value.file())?;
         reader.assumed.rewritten.contains(&(node.process, node.anchor)).then(|| id.value.span())
     };
     let mut counts: HashMap<Span, usize> = HashMap::default();
@@ -197,7 +208,7 @@ pub(super) fn forget_shared_ids(reader: &Reader<'_>, nodes: &mut [Node]) {
     {
         edited::forget(node, |setting| {
             let is_own = matches!(setting.key(), "node.id" | "broker.id" | "advertised.listeners");
-            setting.origin == Origin::File && (is_own || setting.value.as_str().contains("localhost"))
+            setting.origin == SettingOrigin::File && (is_own || setting.value.as_str().contains("localhost"))
         });
     }
 }

@@ -2,25 +2,25 @@
 
 use std::collections::BTreeMap;
 
-use super::view::Container;
-use crate::shared::image::script_walk::Walk;
+use super::view::ContainerView;
+use crate::shared::image::script_walk::ScriptWalk;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::script::Input;
-use kraftlint_model::deployments::start_commands::{Started, WholeStart};
+use kraftlint_knowledge::script::CommandInput;
+use kraftlint_model::deployments::start_commands::{StartCommands, WholeStart};
 use kraftlint_reading::container::MountKind;
 
 /// The known files, by the name of their volume and their path in it.
 type Files = BTreeMap<String, Text>;
 
-/// The container of a process, after its preparations have run. See [`Started::preparations`] for the list.
+/// The container of a process, after its preparations have run. See [`StartCommands::preparations`] for the list.
 pub(super) fn prepared<'p, 'r: 'p>(
     reader: &mut Reader<'r>,
     process: &'p Process,
-) -> (Container<'p>, Vec<WholeStart>) {
+) -> (ContainerView<'p>, Vec<WholeStart>) {
     let (mut files, mut earlier, mut starts) = (Files::new(), Script::default(), Vec::new());
     let mut for_formatting = Vec::new();
     for step in &process.preparations {
-        let container = Container { prepared: mounts(step, &files), ..Container::new(reader, step) };
+        let container = ContainerView { prepared: mounts(step, &files), ..ContainerView::new(reader, step) };
         let started = run(reader, &container, &mut files);
         if !started.script.formats().is_empty() {
             for_formatting.extend(places_of(step, &started.script));
@@ -29,19 +29,19 @@ pub(super) fn prepared<'p, 'r: 'p>(
         starts.push(started.whole);
     }
     (
-        Container {
+        ContainerView {
             prepared: mounts(process, &files),
             earlier,
             for_formatting,
-            ..Container::new(reader, process)
+            ..ContainerView::new(reader, process)
         },
         starts,
     )
 }
 
-fn run(reader: &mut Reader<'_>, container: &Container<'_>, files: &mut Files) -> Started {
+fn run(reader: &mut Reader<'_>, container: &ContainerView<'_>, files: &mut Files) -> StartCommands {
     let (volumes, start) = (&container.process.shared_volumes, container.start());
-    let mut walk = Walk::new(reader, &start);
+    let mut walk = ScriptWalk::new(reader, &start);
     if container.words.is_empty() {
         walk.disk.lose();
     }
@@ -65,7 +65,7 @@ fn places_of(step: &Process, script: &Script) -> Vec<Span> {
     let mut places = Vec::from_iter(step.environment.iter().map(|variable| variable.name.span()));
     for command in &script.commands {
         places.push(command.span);
-        if let Some(Input::Text(text)) = &command.input {
+        if let Some(CommandInput::Text(text)) = &command.input {
             places.extend(text.slice().spans());
         }
     }

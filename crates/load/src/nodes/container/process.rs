@@ -3,39 +3,39 @@
 //! What the container runs decides: a tool is not a node, whatever its image; a start command with a file reads
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
-use super::run::Program;
-use super::view::Claim;
+use super::run::ContainerPurpose;
+use super::view::VariableClaim;
 use super::{client, invisible, neighbour, node, own_start, preparation, program, tools};
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::{Commands, ScriptFile};
-use kraftlint_model::deployments::start_commands::Started;
-use kraftlint_model::{Form, Phase, Topic, Unread};
+use crate::shared::shell::command_kinds::{ClusterCommands, LocatedScript};
+use kraftlint_model::deployments::start_commands::StartCommands;
+use kraftlint_model::{ProcessPhase, Topic, UnreadDeployment, UnreadKind};
 
 /// What containers leave for later phases.
 #[derive(Default)]
-pub(crate) struct Containers {
+pub(crate) struct ContainerResults {
     /// Those that are neither a node nor a known client, with their names.
     pub(crate) unknown: Vec<(ProcessRef, String)>,
     /// Those whose command starts no server.
     pub(crate) without_server: HashSet<ProcessRef>,
     /// The format commands of those that do not run a server themselves.
-    pub(crate) formats: Vec<ScriptFile>,
+    pub(crate) formats: Vec<LocatedScript>,
     /// The nodes whose disk an init container formats, each with the places of what that container is given and writes.
     pub(crate) formatted: Vec<(NodeRef, Vec<Span>)>,
 }
 
 /// Reads one container after the other into the model.
-pub(super) struct Stage<'s, 'r> {
+pub(super) struct ContainerReader<'s, 'r> {
     pub(super) reader: &'s mut Reader<'r>,
     pub(super) model: &'s mut Model,
-    pub(super) found: Containers,
+    pub(super) found: ContainerResults,
     /// The clients of the current deployment, each with the env file that is its only sign.
     pub(super) clients: Vec<(Client, Option<FileId>)>,
     /// Those of its processes.
-    pub(super) claims: Vec<Claim>,
+    pub(super) claims: Vec<VariableClaim>,
 }
 
-impl Stage<'_, '_> {
+impl ContainerReader<'_, '_> {
     /// Reads a pod after the first of its workload. It only adds a node: all else is the same in each pod.
     pub(super) fn read_further(
         &mut self,
@@ -57,7 +57,7 @@ impl Stage<'_, '_> {
             self.model.add(node);
         }
         if let Some(process) = deployment.processes.get_mut(at.process) {
-            process.set_started(Started { preparations, ..run.started });
+            process.set_started(StartCommands { preparations, ..run.started });
         }
     }
 
@@ -69,7 +69,7 @@ impl Stage<'_, '_> {
         name: String,
         is_complete: bool,
     ) {
-        let Stage { reader, model, found, clients, claims } = self;
+        let ContainerReader { reader, model, found, clients, claims } = self;
         let Some(process) = deployment.processes.get(at.process).filter(|one| !one.workload().is_template)
         else {
             return;
@@ -88,24 +88,27 @@ impl Stage<'_, '_> {
                 .and_then(|image| path::file_name(image.as_str()).split([':', '@']).next());
             let has_kafka = name == Some("kafka") || (deployment.is_kubernetes() && process.build.is_some());
             has_kafka
-                && run.program >= Program::Unknown
-                && process.phase == Phase::Main
+                && run.program >= ContainerPurpose::Unknown
+                && process.phase == ProcessPhase::Main
                 && !process.has_command()
         };
         if deployment.is_kubernetes()
             && node.as_ref().map_or_else(is_called_kafka, |node| node::is_blank(deployment, process, node))
         {
-            return reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
+            return reader
+                .log
+                .unread
+                .push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
         }
         if node.is_none()
             && is_called_kafka()
             && container.image(reader.options_of_process(container.process).images).facts.is_unknown()
         {
-            reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
+            reader.log.unread.push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
         }
         let is_started_unseen = node.is_none() && own_start::is_started_unseen(reader, &container, &run);
         if is_started_unseen && !is_called_kafka() {
-            reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
+            reader.log.unread.push(UnreadDeployment { span: process.name.span(), form: UnreadKind::Pod });
         }
         if node.is_some() || is_started_unseen {
             reader.log.left_out.extend(script::left_out_script(&run.build));
@@ -136,26 +139,26 @@ impl Stage<'_, '_> {
                 found.formatted.push((added, container.for_formatting));
             }
         } else {
-            if run.program < Program::Unknown {
+            if run.program < ContainerPurpose::Unknown {
                 found.without_server.insert(at);
             }
             if !script.formats.is_empty() {
-                let mut script = Commands { formats: script.formats, ..Commands::default() };
+                let mut script = ClusterCommands { formats: script.formats, ..ClusterCommands::default() };
                 // No node waits for a container that a command runs by itself.
                 if deployment.platform.starts_one_by_one() {
                     script.formats.iter_mut().for_each(|format| format.is_final = false);
                 }
-                found.formats.push(ScriptFile { folder: folder.clone(), script });
+                found.formats.push(LocatedScript { folder: folder.clone(), script });
             }
             let mut neighbour =
                 neighbour::neighbour(reader, &container, &run, &environment, at, &name, folder);
-            let client = if run.program == Program::Idle {
+            let client = if run.program == ContainerPurpose::Idle {
                 None
             } else {
                 client::client(deployment, at, process, &environment, &name, neighbour.as_ref())
             };
             match client {
-                Some(client) if run.program == Program::Client => clients.push((client, None)),
+                Some(client) if run.program == ContainerPurpose::Client => clients.push((client, None)),
                 Some(client) => clients.push((client, client::only_env_file(&container, &environment))),
                 None => found.unknown.push((at, name)),
             }
@@ -180,7 +183,7 @@ impl Stage<'_, '_> {
             (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
             process.outgoing.requests = script.requests;
             process.environment_incomplete = unseen;
-            process.set_started(Started { preparations, ..run.started });
+            process.set_started(StartCommands { preparations, ..run.started });
         }
     }
 }

@@ -2,53 +2,51 @@
 //! available.
 
 use super::guards::depends_on_unseen_file;
-use super::run::{Program, Run, is_assignment};
-use super::view::{Claim, Container};
-use crate::shared::image::script_walk::Walk;
+use super::run::{ContainerPurpose, ContainerRun, is_assignment};
+use super::view::{ContainerView, VariableClaim};
+use crate::shared::image::script_walk::ScriptWalk;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::Commands;
+use crate::shared::shell::command_kinds::ClusterCommands;
 use kraftlint_knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
 use kraftlint_reading::text::Holes as _;
 
 /// Reads the container's entrypoint and command.
-pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
+pub(super) fn run(reader: &mut Reader<'_>, container: &ContainerView<'_>) -> ContainerRun {
     let words = &container.words;
     if words.is_empty() && container.built.is_none() {
-        return Run { program: Program::Standard, ..Run::default() };
+        return ContainerRun { program: ContainerPurpose::Standard, ..ContainerRun::default() };
     }
     let start = container.start();
-    let mut walk = Walk::new(reader, &start);
+    let mut walk = ScriptWalk::new(reader, &start);
     let (started, build) = (walk.started(), walk.build);
     let seen = &started.script;
 
     // If the entrypoint is set to be empty and there is no command, the image's CMD runs: unknown, and treated
     // as the image's own.
-    let mut program = if words.is_empty() { Program::Standard } else { of_script(container, seen) };
+    let mut program = if words.is_empty() { ContainerPurpose::Standard } else { of_script(container, seen) };
     let more_variables = seen.commands.iter().rev().find_map(sourced);
     let more_variables = more_variables.map(|file| {
-        Gap::new(
+        InputGap::new(
             file.span(),
             GapCause::StartScript,
             "its start command sources a file, which may set more variables",
         )
     });
     let computed = script::computed_exports(seen).next();
-    let more_variables =
-        more_variables
-            .or(computed
-                .map(|name| Gap::new(name.span(), GapCause::StartScript, "this may export any variable")));
-    let entrypoint = if program != Program::Server && uses_entrypoint(seen) {
+    let more_variables = more_variables.or(computed
+        .map(|name| InputGap::new(name.span(), GapCause::StartScript, "this may export any variable")));
+    let entrypoint = if program != ContainerPurpose::Server && uses_entrypoint(seen) {
         words.iter().position(|word| container.names_entrypoint(word.as_str()))
     } else {
         None
     };
     if entrypoint.is_some() {
-        program = Program::Standard;
+        program = ContainerPurpose::Standard;
     }
-    let mut run = Run {
+    let mut run = ContainerRun {
         program,
-        script: Commands::of(seen),
-        is_harmless: program == Program::Standard
+        script: ClusterCommands::of(seen),
+        is_harmless: program == ContainerPurpose::Standard
             && only_leads_to_entrypoint(seen)
             && !depends_on_unseen_file(container, seen),
         adds_files: !build.is_empty()
@@ -57,10 +55,10 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
                 .iter()
                 .take_while(|command| !command.texts().any(mentions_entrypoint) || command.delegates)
                 .any(|command| adds_files(command, program)),
-        ends_with_tool: program == Program::Client && ends_with_tool(seen),
+        ends_with_tool: program == ContainerPurpose::Client && ends_with_tool(seen),
         more_variables,
-        touched: if program == Program::Server { touched(seen) } else { Vec::new() },
-        ..Run::default()
+        touched: if program == ContainerPurpose::Server { touched(seen) } else { Vec::new() },
+        ..ContainerRun::default()
     };
     run.script.exports.extend(for_entrypoint(seen));
     let file = words.iter().position(|w| w.as_str().ends_with(".properties"));
@@ -75,12 +73,13 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         let rest = words.get(first + 1..).unwrap_or_default();
         run.assigned = rest.iter().filter(|w| is_assignment(w.as_str())).cloned().collect();
     }
-    Run { started, build, ..run }
+    ContainerRun { started, build, ..run }
 }
 
-fn adds_files(command: &Command, program: Program) -> bool {
+fn adds_files(command: &Command, program: ContainerPurpose) -> bool {
     // A command that starts Kafka itself often prepares the property file first.
-    let is_server_file = |file: &Text| program == Program::Server && file.as_str().ends_with(".properties");
+    let is_server_file =
+        |file: &Text| program == ContainerPurpose::Server && file.as_str().ends_with(".properties");
     match command.program() {
         "keytool" | "update-ca-certificates" => true,
         "rm" => false,
@@ -134,50 +133,51 @@ fn ends_with_tool(script: &Script) -> bool {
     last.is_some_and(|program| program.starts_with("kafka-topics"))
 }
 
-fn of_script(container: &Container<'_>, script: &Script) -> Program {
-    let mut program = Program::Idle;
+fn of_script(container: &ContainerView<'_>, script: &Script) -> ContainerPurpose {
+    let mut program = ContainerPurpose::Idle;
     for command in script.commands.iter().filter(|command| !script.functions.contains(command.program())) {
         match of_command(container, command) {
             // After a tool that queries a cluster, only a broker that has waited for it starts a server.
-            Program::Unknown if program == Program::Client && container.claim != Claim::Own => {}
+            ContainerPurpose::Unknown
+                if program == ContainerPurpose::Client && container.claim != VariableClaim::Own => {}
             does => program = program.max(does),
         }
     }
     program
 }
 
-fn of_command(container: &Container<'_>, command: &Command) -> Program {
+fn of_command(container: &ContainerView<'_>, command: &Command) -> ContainerPurpose {
     // Commands that run elsewhere do not concern this container.
     if command.delegates || !command.hosts.is_empty() {
-        return Program::Idle;
+        return ContainerPurpose::Idle;
     }
-    let Some(first) = command.words.first() else { return Program::Idle };
+    let Some(first) = command.words.first() else { return ContainerPurpose::Idle };
     if command.words.iter().any(|w| container.names_entrypoint(w.text.as_str())) {
-        return Program::Standard;
+        return ContainerPurpose::Standard;
     }
     if script::starts_server(command) {
-        return Program::Server;
+        return ContainerPurpose::Server;
     }
     let file = path::file_name(first.text.as_str());
     let name = by_name::without_sh(file);
     match name {
         // A shell without a script waits for a user.
-        _ if script::is_shell(name) && script::called_script(command).is_none() => Program::Idle,
+        _ if script::is_shell(name) && script::called_script(command).is_none() => ContainerPurpose::Idle,
         // The parts of Confluent's entrypoint that do not start anything.
-        _ if first.text.as_str().starts_with("/etc/confluent/docker/") => Program::Idle,
-        _ if first.text.as_str().has_hole() => Program::Unknown,
-        "kafka-storage" => Program::Idle,
+        _ if first.text.as_str().starts_with("/etc/confluent/docker/") => ContainerPurpose::Idle,
+        _ if first.text.as_str().has_hole() => ContainerPurpose::Unknown,
+        "kafka-storage" => ContainerPurpose::Idle,
         // Its file has the address that it connects to, which is usually that of another cluster.
-        "connect-mirror-maker" | "kafka-mirror-maker" => Program::Idle,
-        "cub" if !command.has_word("kafka-ready") => Program::Idle,
+        "connect-mirror-maker" | "kafka-mirror-maker" => ContainerPurpose::Idle,
+        "cub" if !command.has_word("kafka-ready") => ContainerPurpose::Idle,
         "kafka-rest-start"
         | "kafka-rest-stop"
         | "kafka-server-start"
         | "kafka-server-stop"
-        | "zookeeper-server-stop" => Program::Unknown,
-        "cub" | "kafkacat" | "kcat" | "trogdor" => Program::Client,
-        _ if script::is_kafka_tool(name) => Program::Client,
-        _ if script::is_utility(file) => Program::Idle,
-        _ => Program::Unknown,
+        | "zookeeper-server-stop" => ContainerPurpose::Unknown,
+        "cub" | "kafkacat" | "kcat" | "trogdor" => ContainerPurpose::Client,
+        _ if script::is_kafka_tool(name) => ContainerPurpose::Client,
+        _ if script::is_utility(file) => ContainerPurpose::Idle,
+        _ => ContainerPurpose::Unknown,
     }
 }

@@ -3,22 +3,22 @@
 use std::sync::Arc;
 
 use super::files::text_at;
-use super::view::Container;
+use super::view::ContainerView;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
 use crate::shared::search::addresses::is_local;
-use kraftlint_knowledge::script::Call;
-use kraftlint_model::{Runner, Tool, Topic};
+use kraftlint_knowledge::script::BrokerToolCall;
+use kraftlint_model::{ToolInvocation, ToolRunner, Topic};
 
 /// `calls`: those in the command of the container. `node`, `topics`: what it runs and creates.
 pub(super) fn of(
     reader: &mut Reader<'_>,
-    container: &Container<'_>,
+    container: &ContainerView<'_>,
     at: ProcessRef,
     node: Option<&Node>,
     topics: &[Topic],
-    mut calls: Vec<Call>,
-) -> Vec<Tool> {
+    mut calls: Vec<BrokerToolCall>,
+) -> Vec<ToolInvocation> {
     let process = container.process;
     let mut checks = Vec::new();
     if let Some(node) = node {
@@ -41,7 +41,7 @@ pub(super) fn of(
         && let Some(test) = process.health_script()
     {
         // An unknown image may have a broker of its own.
-        let is_for_others = |call: &Call| !is_local(&call.servers);
+        let is_for_others = |call: &BrokerToolCall| !is_local(&call.servers);
         calls.extend(test.calls().into_iter().filter(is_for_others));
     }
     let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();
@@ -61,7 +61,13 @@ pub(super) fn of(
             known.entry(file.as_str().to_owned()).or_insert_with_key(read).clone()
         });
         let settings = settings.or_else(|| tool_settings::of_options(&call));
-        Tool { runner: Runner::Container(at), name: None, call, settings, asks_own_node: is_check }
+        ToolInvocation {
+            runner: ToolRunner::Container(at),
+            name: None,
+            call,
+            settings,
+            asks_own_node: is_check,
+        }
     });
     tools.collect()
 }

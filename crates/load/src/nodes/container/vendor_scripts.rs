@@ -1,24 +1,24 @@
 //! What the user's build, mounts and commands do to the start scripts of a vendor's image.
 
-use super::run::Run;
-use super::view::Container;
+use super::run::ContainerRun;
+use super::view::ContainerView;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::{
     has_start_scripts, is_read_at_start, keeps_start, never_runs, only_leads_to_entrypoint,
     prepares_for_kraft, replaces_scripts,
 };
-use kraftlint_knowledge::image::{Environment, Family};
+use kraftlint_knowledge::image::{ContainerEnvironment, Family};
 
 /// True if the image starts as the vendor's does: no command of its build and no mount changes what that start reads.
-pub(super) fn are_pristine(container: &Container<'_>, run: &Run) -> bool {
+pub(super) fn are_pristine(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
     is_vendors(container, run) && run.build.iter().all(keeps_start)
 }
 
 /// The same, whatever the commands of the build do.
-fn is_vendors(container: &Container<'_>, run: &Run) -> bool {
+fn is_vendors(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
     let is_official =
-        container.reference().is_some_and(|image| Reference::parse(image.as_str()).is_official());
+        container.reference().is_some_and(|image| ImageReference::parse(image.as_str()).is_official());
     let is_shown = match &container.built {
         Some(built) => !built.runs.iter().any(|run| has_start_scripts(&run.folder)),
         None => container.process.build.is_none(),
@@ -34,7 +34,7 @@ fn is_vendors(container: &Container<'_>, run: &Run) -> bool {
 }
 
 /// May the start run something from a mount at `target` that the walk has not followed?
-fn may_run_unseen(container: &Container<'_>, run: &Run, target: &str) -> bool {
+fn may_run_unseen(container: &ContainerView<'_>, run: &ContainerRun, target: &str) -> bool {
     let is_followed = || run.started.called.iter().any(|call| call.path == target);
     let is_unused =
         || (container.words.is_empty() || run.is_harmless) && never_runs(container.image(&[]).facts, target);
@@ -45,7 +45,7 @@ fn may_run_unseen(container: &Container<'_>, run: &Run, target: &str) -> bool {
 }
 
 /// Where the user replaces or edits one of the scripts that turn variables into settings.
-pub(super) fn replaced(container: &Container<'_>, run: &Run) -> Option<Span> {
+pub(super) fn replaced(container: &ContainerView<'_>, run: &ContainerRun) -> Option<Span> {
     let makes_settings =
         |file: &Text| has_start_scripts(file.as_str()) && !file.as_str().ends_with("/ensure");
     let is_followed = |command: &Command| {
@@ -59,10 +59,10 @@ pub(super) fn replaced(container: &Container<'_>, run: &Run) -> Option<Span> {
 
 /// Is it Confluent's image before 7.4, with all changes that make it run without ZooKeeper, and no others?
 pub(super) fn are_patched_for_kraft(
-    container: &Container<'_>,
-    run: &Run,
+    container: &ContainerView<'_>,
+    run: &ContainerRun,
     node: &Node,
-    environment: &Environment<'_>,
+    environment: &ContainerEnvironment<'_>,
 ) -> bool {
     if node.image.family() != Family::Confluent
         || node.versions.bits() & VersionSet::since((3, 4, 0)).bits() != 0

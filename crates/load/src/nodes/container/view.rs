@@ -2,24 +2,24 @@
 
 use std::borrow::Cow;
 
-use super::run::{Program, Run, is_assignment};
+use super::run::{ContainerPurpose, ContainerRun, is_assignment};
 use crate::shared::image::build_context::BuildContext;
-use crate::shared::image::container_files::Contents;
+use crate::shared::image::container_files::AddedFiles;
 use crate::shared::image::dockerfiles;
-use crate::shared::image::script_walk::Start;
+use crate::shared::image::script_walk::ContainerStart;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::{mentions_entrypoint, unsets_variable};
-use kraftlint_knowledge::image::{self, Environment, Family, Image};
+use kraftlint_knowledge::image::{self, ContainerEnvironment, Family, RecognisedImage};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_model::EndpointKind;
-use kraftlint_reading::container::Words;
+use kraftlint_reading::container::CommandWords;
 
 /// Whom the variables of a server in a container are meant for. `claims` finds it out.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Claim {
+pub(super) enum VariableClaim {
     /// It has roles or voters, and they are meant for it.
     Own,
     /// Its variables do not say.
@@ -30,12 +30,12 @@ pub(super) enum Claim {
 }
 
 /// A container before it is known what its image does.
-pub(super) struct Container<'s> {
+pub(super) struct ContainerView<'s> {
     pub(super) files: &'s dyn Files,
     pub(super) process: &'s Process,
-    pub(super) claim: Claim,
+    pub(super) claim: VariableClaim,
     /// The image's Dockerfile, if the image is built here and the file is available.
-    pub(super) built: Option<Built>,
+    pub(super) built: Option<BuiltImage>,
     /// The file with the Dockerfile.
     pub(super) dockerfile: Option<FileId>,
     pub(super) context: Option<BuildContext>,
@@ -49,16 +49,16 @@ pub(super) struct Container<'s> {
     pub(super) for_formatting: Vec<Span>,
 }
 
-impl<'s> Container<'s> {
+impl<'s> ContainerView<'s> {
     /// Why its program may get more variables than those that are known.
-    pub(super) fn unseen_variables<'a>(&'a self, run: &'a Run) -> Option<&'a Gap> {
+    pub(super) fn unseen_variables<'a>(&'a self, run: &'a ContainerRun) -> Option<&'a InputGap> {
         self.process.environment_incomplete.as_ref().or(run.more_variables.as_ref())
     }
 
-    pub(super) fn new<'r: 's>(reader: &mut Reader<'r>, process: &'s Process) -> Container<'s> {
+    pub(super) fn new<'r: 's>(reader: &mut Reader<'r>, process: &'s Process) -> ContainerView<'s> {
         let read = process.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
         let (built, dockerfile) = read.map_or((None, None), |(built, file)| (Some(built), file));
-        let of = |words: &Option<Words>| words.as_ref().map(|w| w.words.clone());
+        let of = |words: &Option<CommandWords>| words.as_ref().map(|w| w.words.clone());
         let entrypoint = of(&process.entrypoint);
         let mut command = of(&process.command);
         let mut words = match (entrypoint, &built) {
@@ -70,10 +70,10 @@ impl<'s> Container<'s> {
             (None, None) => own_program(process).into_iter().collect(),
         };
         words.extend(command.unwrap_or_default());
-        Container {
+        ContainerView {
             files: reader.files,
             process,
-            claim: Claim::Open,
+            claim: VariableClaim::Open,
             built,
             dockerfile,
             context: process.build.as_deref().and_then(BuildContext::new),
@@ -89,8 +89,8 @@ impl<'s> Container<'s> {
         self.contents().all()
     }
 
-    pub(super) fn contents(&self) -> Contents<'_> {
-        Contents {
+    pub(super) fn contents(&self) -> AddedFiles<'_> {
+        AddedFiles {
             files: self.files,
             mounts: &self.process.mounts,
             prepared: &self.prepared,
@@ -104,7 +104,7 @@ impl<'s> Container<'s> {
         self.contents().mount_at(path)
     }
 
-    pub(super) fn start(&self) -> Start<'_> {
+    pub(super) fn start(&self) -> ContainerStart<'_> {
         let has_plain_base = self.is_built_on_public_image() && self.image(&[]).facts.is_unknown();
         let is_folder = |name: &str| matches!(name, "working_dir" | "workingDir" | "--workdir" | "-w");
         let own = self.process.other_options.iter().rfind(|option| is_folder(&option.name));
@@ -117,7 +117,7 @@ impl<'s> Container<'s> {
         let may_use_variables = self.mounts().next().is_some()
             || self.built.is_some()
             || self.words.iter().any(|word| word.as_str().contains('$'));
-        Start {
+        ContainerStart {
             contents: self.contents(),
             built: self.built.as_ref(),
             words: &self.words,
@@ -146,10 +146,10 @@ impl<'s> Container<'s> {
     }
 
     /// What is known about that image. If the user described an image, its own name counts.
-    pub(super) fn image(&self, told: &[(String, Family)]) -> Image {
+    pub(super) fn image(&self, told: &[(String, Family)]) -> RecognisedImage {
         let named = self.process.image.as_ref();
         let of = |reference: Option<&Text>| {
-            reference.map_or_else(Image::unknown, |reference| image::recognise(reference, told))
+            reference.map_or_else(RecognisedImage::unknown, |reference| image::recognise(reference, told))
         };
         let is_told =
             !told.is_empty() && named.is_some_and(|n| image::identify(n, &[]) != image::identify(n, told));
@@ -157,9 +157,9 @@ impl<'s> Container<'s> {
     }
 
     /// True if the user's own image starts something unknown.
-    pub(super) fn is_foreign(&self, run: &Run) -> bool {
-        let is_foreign = |b: &Built| !image::identify(&b.base, &[]).is_kafka();
-        run.program == Program::Unknown && self.built.as_ref().is_some_and(is_foreign)
+    pub(super) fn is_foreign(&self, run: &ContainerRun) -> bool {
+        let is_foreign = |b: &BuiltImage| !image::identify(&b.base, &[]).is_kafka();
+        run.program == ContainerPurpose::Unknown && self.built.as_ref().is_some_and(is_foreign)
     }
 
     /// Does a word of a command name the image's entrypoint? Bitnami's `/run.sh` and Debezium's `docker-entrypoint.sh` are also common
@@ -175,7 +175,8 @@ impl<'s> Container<'s> {
             return mentions_entrypoint(word);
         }
         // Bitnami's entrypoint sets up a node for any command with this name.
-        let is_kept = |own: &Words| own.words.iter().any(|word| word.as_str().contains("/entrypoint.sh"));
+        let is_kept =
+            |own: &CommandWords| own.words.iter().any(|word| word.as_str().contains("/entrypoint.sh"));
         self.image(&[]).facts.family == Family::Bitnami
             && self.process.entrypoint.as_ref().is_none_or(is_kept)
     }
@@ -236,7 +237,7 @@ impl<'s> Container<'s> {
     }
 
     /// See [`kraftlint_model::Node`].
-    pub(super) fn for_scripts(&self, run: &Run) -> Vec<Variable> {
+    pub(super) fn for_scripts(&self, run: &ContainerRun) -> Vec<Variable> {
         const READ: [&str; 3] = ["JMX_PORT", "KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS"];
         const JAVA_OPTIONS: [&str; 4] =
             ["EXTRA_ARGS", "JAVA_TOOL_OPTIONS", "KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS"];
@@ -278,43 +279,48 @@ impl<'s> Container<'s> {
     /// Then its Dockerfile shows all that the user adds. A private base may have variables and an entrypoint.
     pub(super) fn is_built_on_public_image(&self) -> bool {
         let Some(built) = &self.built else { return false };
-        let base = Reference::parse(built.base.as_str());
+        let base = ImageReference::parse(built.base.as_str());
         base.is_official()
             || base.is_of_docker_hub() && matches!(base.space, "" | "library" | "azul" | "bellsoft")
     }
 
     /// The variables that the entrypoint receives: those of the Dockerfile that the service does not override, the service's `own`,
     /// then `export` lines before the entrypoint, and words after it.
-    pub(super) fn environment<'v>(&self, own: &'v [Variable], run: &Run) -> Environment<'v> {
-        let mut environment =
-            Environment::new(self.of_image(own).map(Cow::Owned).chain(own.iter().map(Cow::Borrowed)));
+    pub(super) fn environment<'v>(
+        &self,
+        own: &'v [Variable],
+        run: &ContainerRun,
+    ) -> ContainerEnvironment<'v> {
+        let mut environment = ContainerEnvironment::new(
+            self.of_image(own).map(Cow::Owned).chain(own.iter().map(Cow::Borrowed)),
+        );
         // Bitnami's entrypoint runs the commands in such variables.
         if let Some((name, value)) = self.hostname()
             && environment.iter().any(|variable| variable.name.as_str().ends_with("_COMMAND"))
         {
-            environment.set(name, Some(value), Origin::Image);
+            environment.set(name, Some(value), SettingOrigin::Image);
         }
         for computed in script::computed_exports(&run.started.script) {
             let names = environment.iter().map(|variable| &variable.name);
             for name in
                 Vec::from_iter(names.filter(|name| script::fits(computed.as_str(), name.as_str())).cloned())
             {
-                environment.set(name, Some(Text::hole(computed.span())), Origin::Override);
+                environment.set(name, Some(Text::hole(computed.span())), SettingOrigin::Override);
             }
         }
         for (name, value) in run.script.exports.iter().filter(|(name, _)| name.known().is_some()) {
-            environment.set(name.clone(), Some(value.clone()), Origin::Override);
+            environment.set(name.clone(), Some(value.clone()), SettingOrigin::Override);
         }
         for name in &run.script.uncertain {
             if let Some(old) = environment.get(name.as_str()) {
                 let is_unset = run.is_harmless && unsets_variable(&run.started.script, name.as_str());
                 let value = (!is_unset).then(|| Text::hole(old.span()));
-                environment.set(name.clone(), value, Origin::Override);
+                environment.set(name.clone(), value, SettingOrigin::Override);
             }
         }
         for word in &run.assigned {
             if let Some((name, value)) = word.slice().split_once(b'=') {
-                environment.set(name.to_text(), Some(value.to_text()), Origin::Override);
+                environment.set(name.to_text(), Some(value.to_text()), SettingOrigin::Override);
             }
         }
         environment
@@ -324,7 +330,7 @@ impl<'s> Container<'s> {
 /// The program that an image runs with the options in `command`, if it is one of the tools that we know.
 fn own_program(process: &Process) -> Option<Text> {
     let first = process.command.as_ref()?.words.first().filter(|word| word.as_str().starts_with('-'))?;
-    let image = Reference::parse(process.image.as_ref()?.as_str());
+    let image = ImageReference::parse(process.image.as_ref()?.as_str());
     let program = match (image.space, image.name) {
         ("edenhill", "kcat" | "kafkacat") => "kcat",
         ("curlimages", "curl") => "curl",

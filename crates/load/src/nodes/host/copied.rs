@@ -1,17 +1,17 @@
 //! Property files that a Dockerfile near them copies into an image.
 
 use crate::shared::image::build_context::BuildContext;
-use crate::shared::image::container_files::Contents;
+use crate::shared::image::container_files::AddedFiles;
 use crate::shared::image::dockerfiles;
-use crate::shared::image::script_walk::{Start, Walk};
+use crate::shared::image::script_walk::{ContainerStart, ScriptWalk};
 use crate::shared::prelude::*;
 use crate::shared::properties::{edited, standalone};
 use crate::shared::shell::command_kinds;
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::image::{self, Image, dockerfile};
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::image::{self, RecognisedImage, dockerfile};
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::script::Format;
-use kraftlint_reading::compose::Build;
+use kraftlint_knowledge::script::FormatCall;
+use kraftlint_reading::compose::ServiceBuild;
 
 /// Finds property files that a Dockerfile near them copies: its base image then determines their Kafka release.
 pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
@@ -23,7 +23,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             if reader.files.lacks(folder, &by_name::DOCKERFILES) {
                 return None;
             }
-            let build = Build { folder: Some(folder.to_owned()), ..Build::default() };
+            let build = ServiceBuild { folder: Some(folder.to_owned()), ..ServiceBuild::default() };
             let (built, file) = dockerfiles::read(reader, &build)?;
             let is_ours = image::identify(&built.base, reader.options_of(node).images).is_kafka()
                 || built.base.as_str().contains("kafka")
@@ -34,7 +34,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
         let image = image::recognise(&built.base, reader.options_of(node).images);
         if reader.options_of(node).kafka_version.is_none() && image.tagged {
             node.versions = image.versions;
-            node.image = Image { facts: node.image.facts, ..image };
+            node.image = RecognisedImage { facts: node.image.facts, ..image };
         }
         follow(reader, node, &built, &context, &copy);
         node.built = Some(Box::new(built));
@@ -42,7 +42,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
 }
 
 /// Where the image has the file `name`.
-fn path_of_copy(built: &Built, name: &str) -> Option<String> {
+fn path_of_copy(built: &BuiltImage, name: &str) -> Option<String> {
     built.files.iter().find_map(|copy| {
         let MountSource::Bind(_, Some(source)) = &copy.source else { return None };
         let below = name.strip_prefix(source.as_str()).filter(|_| path::is_below(name, source))?;
@@ -51,15 +51,15 @@ fn path_of_copy(built: &Built, name: &str) -> Option<String> {
 }
 
 /// Applies what the build and the start do to the `copy` of the node's file. Whoever runs the image may set any variable.
-fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &BuildContext, copy: &str) {
+fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &BuiltImage, context: &BuildContext, copy: &str) {
     let words =
         Vec::from_iter(dockerfile::start(None, None, Some(built)).flat_map(|words| &words.words).cloned());
     let paths = built
         .variables
         .iter()
         .filter(|(name, value)| name.as_str() == "PATH" || value.as_str().starts_with('/'));
-    let start = Start {
-        contents: Contents {
+    let start = ContainerStart {
+        contents: AddedFiles {
             files: reader.files,
             mounts: &[],
             prepared: &[],
@@ -77,17 +77,17 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &Bui
         is_entrypoint: Box::new(|_| false),
         sample: None,
     };
-    let mut walk = Walk::new(reader, &start);
+    let mut walk = ScriptWalk::new(reader, &start);
     let script = walk.started().script;
     let end = script.commands.iter().rposition(script::starts_server);
     walk.run(script.commands.split_at(end.unwrap_or(script.commands.len())).0, |_, _| {});
     let (file, mut doubt) = walk.file(copy);
-    let Walk { disk, build, .. } = walk;
+    let ScriptWalk { disk, build, .. } = walk;
     reader.log.left_out.extend(script::overgrown(&disk));
 
     let is_copy = |name: &Text| disk.path(name.as_str()) == copy;
     // The format commands of scripts find their nodes later.
-    let is_own = |format: &Format| {
+    let is_own = |format: &FormatCall| {
         format.span.file == built.base.file() && format.config.as_ref().is_some_and(is_copy)
     };
     node.formats.extend(
@@ -99,7 +99,7 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &Bui
     );
     // Whoever builds or runs the image may give a variable another value.
     for format in &node.formats {
-        if matches!(&format.cluster_id, Some(script::ClusterId::Known(id)) if id.slice().uses().next().is_none())
+        if matches!(&format.cluster_id, Some(script::FormatClusterId::Known(id)) if id.slice().uses().next().is_none())
         {
             node.cluster_ids.extend(command_kinds::cluster_id(format).filter(|_| is_own(format)));
         }
@@ -117,7 +117,7 @@ fn follow(reader: &mut Reader<'_>, node: &mut Node, built: &Built, context: &Bui
         edited::mark_rewritten(
             reader,
             node,
-            Gap::new(words.span, GapCause::StartScript, "the image's start script may change them"),
+            InputGap::new(words.span, GapCause::StartScript, "the image's start script may change them"),
         );
     }
     if is_property_file {

@@ -5,15 +5,15 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::pieces::{self, Piece};
-use crate::platform::kubernetes::objects::{Made, Objects};
+use super::pieces::{self, SettingsPiece};
+use crate::platform::kubernetes::objects::{GeneratedObjects, KubernetesObjects};
 use crate::shared::prelude::*;
 use crate::shared::properties::{owner, standalone, template};
 use crate::shared::shell::server_starts;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
-use kraftlint_model::Document;
-use kraftlint_reading::jinja::{self, Syntax};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::script::{AffectedSettings, HereDocument, PossibleEdits, ScriptEdit, ShellOptions};
+use kraftlint_model::PropertyFile;
+use kraftlint_reading::jinja::{self, TemplateSyntax};
 use kraftlint_reading::properties;
 
 /// A file without any of these has no configuration of a server.
@@ -26,7 +26,7 @@ pub(crate) fn find(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    objects: &Objects,
+    objects: &KubernetesObjects,
 ) {
     let used = model.files_of_deployments();
     let ignored_by_images = ignored_by_images(model);
@@ -42,7 +42,7 @@ pub(crate) fn find(
             Role::Script => (
                 script::here_documents(*file, content.as_str()),
                 None,
-                vec![Shell::default().unrolled(script::text_of(*file, content.as_str()).slice())],
+                vec![ShellOptions::default().unrolled(script::text_of(*file, content.as_str()).slice())],
             ),
             Role::Yaml => {
                 let values = objects.values(reader, *file);
@@ -50,7 +50,7 @@ pub(crate) fn find(
                     [] => texts_with(&values, ".properties"),
                     _ => texts_with(&objects.used_with(reader, *file), ".properties"),
                 };
-                let scripts = commands.iter().map(|text| Shell::default().unrolled(text.slice()));
+                let scripts = commands.iter().map(|text| ShellOptions::default().unrolled(text.slice()));
                 (
                     long_texts(&values),
                     in_kubernetes(objects, *file).or_else(|| appended(&values)),
@@ -59,7 +59,7 @@ pub(crate) fn find(
             }
             _ => continue,
         };
-        let edits: Vec<Edit> = scripts.iter().flat_map(Script::possible_edits).collect();
+        let edits: Vec<ScriptEdit> = scripts.iter().flat_map(Script::possible_edits).collect();
         let mut overriding: Vec<_> = scripts.iter().flat_map(Script::server_starts).collect();
         overriding.retain(|start| !start.overrides.is_empty());
         let mut found = 0;
@@ -73,7 +73,7 @@ pub(crate) fn find(
                 continue;
             }
             let (parsed, has_all_keys) = match jinja::is_for_terraform(&candidate.path) {
-                true => template::certain(text, Syntax::Terraform),
+                true => template::certain(text, TemplateSyntax::Terraform),
                 false => (properties::parse_text(text.slice()), true),
             };
             if !owner::is_server(&parsed) {
@@ -92,14 +92,14 @@ pub(crate) fn find(
             {
                 // Its lines are checked, although commands have made more of it.
                 if model.node(*node).is_some_and(|node| node.process.is_none()) {
-                    model.documents.push(Document::of_node(*file, Arc::new(parsed), *node));
+                    model.documents.push(PropertyFile::of_node(*file, Arc::new(parsed), *node));
                 }
                 continue;
             }
-            unread.push(Piece { document, parsed, has_all_keys });
+            unread.push(SettingsPiece { document, parsed, has_all_keys });
         }
 
-        for (Piece { document, parsed, has_all_keys }, added) in pieces::by_file(unread) {
+        for (SettingsPiece { document, parsed, has_all_keys }, added) in pieces::by_file(unread) {
             let HereDocument { text, is_appended, .. } = document;
             found += 1;
             let name = reader.sources.name(*file);
@@ -109,13 +109,13 @@ pub(crate) fn find(
             let versions = reader.options_in(*file).versions();
             let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
             let before = is_appended.then(|| {
-                Gap::new(
+                InputGap::new(
                     node.anchor,
                     GapCause::PartialFile,
                     "this command appends settings to a file whose other lines kraftlint cannot see",
                 )
             });
-            let filled = (!has_all_keys).then(|| Gap::unfilled_template(node.anchor));
+            let filled = (!has_all_keys).then(|| InputGap::unfilled_template(node.anchor));
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
             pieces::append(&mut node, &added);
             match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
@@ -136,7 +136,11 @@ pub(crate) fn find(
             if candidate.role == Role::Script {
                 let line = parsed.properties.iter().find(|property| property.key.known().is_none());
                 let open = line.map(|line| {
-                    Gap::new(line.key.span(), GapCause::Placeholder, "this line may expand to any settings")
+                    InputGap::new(
+                        line.key.span(),
+                        GapCause::Placeholder,
+                        "this line may expand to any settings",
+                    )
                 });
                 node.incomplete = node.incomplete.take().or(open);
                 node.is_written_by_script = true;
@@ -144,7 +148,7 @@ pub(crate) fn find(
             let node = model.add(node);
             for piece in std::iter::once(parsed).chain(added) {
                 reader.log.comments.extend(&piece.comments);
-                model.documents.push(Document::of_node(*file, Arc::new(piece), node));
+                model.documents.push(PropertyFile::of_node(*file, Arc::new(piece), node));
             }
         }
         if found > 0 {
@@ -164,7 +168,7 @@ fn ignored_by_images(model: &Model) -> HashSet<Span> {
 }
 
 /// The same for the ConfigMaps of each rendered chart or overlay whose pods have given no node.
-pub(crate) fn find_rendered(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {
+pub(crate) fn find_rendered(reader: &Reader<'_>, model: &mut Model, objects: &KubernetesObjects) {
     let makers = model.nodes.iter().filter_map(|node| model.deployment_of(node.process)?.maker());
     let with_nodes: HashSet<String> = makers.map(str::to_owned).collect();
 
@@ -182,7 +186,7 @@ pub(crate) fn find_rendered(reader: &Reader<'_>, model: &mut Model, objects: &Ob
     }
 }
 
-fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &Made, name: &str, text: &Text) {
+fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &GeneratedObjects, name: &str, text: &Text) {
     let parsed = properties::parse_text(text.slice());
     let is_script = text.as_str().starts_with("#!") || by_name::is_sh(name);
     if is_script || !owner::is_server(&parsed) {
@@ -193,18 +197,19 @@ fn add_rendered(reader: &Reader<'_>, model: &mut Model, made: &Made, name: &str,
     let versions = reader.options_in(file).versions();
     let mut node =
         standalone::node(file, reader.names.below_root(&name), &made.folder, &parsed, versions, false);
-    node.incomplete.get_or_insert_with(|| Gap::new(node.anchor, GapCause::StartScript, IN_KUBERNETES));
+    node.incomplete.get_or_insert_with(|| InputGap::new(node.anchor, GapCause::StartScript, IN_KUBERNETES));
 
     let commands = made.objects.iter().flat_map(|object| object.root.texts_with(".properties"));
-    let edits =
-        Vec::from_iter(commands.flat_map(|text| Shell::default().unrolled(text.slice()).possible_edits()));
+    let edits = Vec::from_iter(
+        commands.flat_map(|text| ShellOptions::default().unrolled(text.slice()).possible_edits()),
+    );
     node.mark_edited_unknown(&PossibleEdits::about_path(
         "*.properties",
         edits.iter().filter(|edit| may_change_server(edit)),
     ));
 
     let node = model.add(node);
-    model.documents.push(Document::of_node(file, Arc::new(parsed), node));
+    model.documents.push(PropertyFile::of_node(file, Arc::new(parsed), node));
 }
 
 /// Does the command put a file in another place, also behind `sudo` or `docker`?
@@ -214,21 +219,21 @@ fn copies(command: &Command) -> bool {
 }
 
 /// Does the edit write this here-document?
-fn writes(edit: &Edit, document: &Text) -> bool {
-    let has_text = matches!(&edit.reach, Reach::Lines(text) if text.place().contains(document.slice().range(0..1).span()));
+fn writes(edit: &ScriptEdit, document: &Text) -> bool {
+    let has_text = matches!(&edit.reach, AffectedSettings::Lines(text) if text.place().contains(document.slice().range(0..1).span()));
     let is_on_its_line =
         document.place().contains(edit.file.place()) && !document.place().contains(document.span());
     edit.is_evident && (has_text || is_on_its_line)
 }
 
 /// Such a text has a node of its own.
-fn writes_server(edit: &Edit) -> bool {
+fn writes_server(edit: &ScriptEdit) -> bool {
     let mut written =
         edit.content().into_iter().flat_map(|text| properties::parse_text(text.slice()).properties);
     written.any(|property| SIGNS.contains(&property.key.as_str()))
 }
 
-fn may_change_server(edit: &Edit) -> bool {
+fn may_change_server(edit: &ScriptEdit) -> bool {
     let name = path::file_name(edit.file.as_str());
     name.ends_with(".properties")
         && (edit.is_sed() || edit.appends && contains_any(name, &["server", "broker", "controller"]))
@@ -249,7 +254,7 @@ fn places_of_settings(model: &Model) -> BTreeMap<Span, NodeRef> {
 }
 
 /// The values in a YAML file that contain `part`.
-fn texts_with(values: &[Cow<'_, Value>], part: &str) -> Vec<Text> {
+fn texts_with(values: &[Cow<'_, YamlValue>], part: &str) -> Vec<Text> {
     let mut out: Vec<Text> = values.iter().flat_map(|value| value.texts_with(part)).cloned().collect();
     // Aliases repeat them.
     out.order_by_key(Text::place);
@@ -258,7 +263,7 @@ fn texts_with(values: &[Cow<'_, Value>], part: &str) -> Vec<Text> {
 }
 
 /// The texts of several lines in a YAML file. Of a script, only the here-documents count.
-fn long_texts(values: &[Cow<'_, Value>]) -> Vec<HereDocument> {
+fn long_texts(values: &[Cow<'_, YamlValue>]) -> Vec<HereDocument> {
     let contents = |text: Text| match script::here_documents_in(text.slice()) {
         inside if inside.is_empty() => {
             vec![HereDocument { text, is_appended: false, command: String::new() }]
@@ -269,18 +274,18 @@ fn long_texts(values: &[Cow<'_, Value>]) -> Vec<HereDocument> {
 }
 
 /// In Kubernetes, the pods of one ConfigMap get an id of their own from a start script.
-fn in_kubernetes(objects: &Objects, file: FileId) -> Option<Gap> {
+fn in_kubernetes(objects: &KubernetesObjects, file: FileId) -> Option<InputGap> {
     let place = objects.of(file).first()?.root.place()?;
-    Some(Gap::new(Span { end: place.start, ..place }, GapCause::StartScript, IN_KUBERNETES))
+    Some(InputGap::new(Span { end: place.start, ..place }, GapCause::StartScript, IN_KUBERNETES))
 }
 
 /// A command such as `echo key=value >> server.properties` adds to what the file has.
-fn appended(values: &[Cow<'_, Value>]) -> Option<Gap> {
+fn appended(values: &[Cow<'_, YamlValue>]) -> Option<InputGap> {
     let appends = |line: &str| {
         !line.contains("<<") && line.split_once(">>").is_some_and(|(_, to)| to.contains(".properties"))
     };
     let command = texts_with(values, ">>")
         .into_iter()
         .find(|text| script::without_prose(text).as_str().lines().any(appends))?;
-    Some(Gap::new(command.span(), GapCause::StartScript, "this command adds settings"))
+    Some(InputGap::new(command.span(), GapCause::StartScript, "this command adds settings"))
 }

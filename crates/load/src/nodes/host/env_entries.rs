@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::shared::files::examples::as_dotenv_example;
-use crate::shared::files::setup_folders::Setups;
+use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::EnvEntry;
@@ -23,7 +23,7 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
                 users.entry(name).or_default().push(reader.sources.name(script.file));
             }
         }
-        let setups = Setups::around(folders.iter().map(String::as_str));
+        let setups = SetupFolders::around(folders.iter().map(String::as_str));
         users.into_iter().map(|(name, files)| (name, setups.reach(files))).collect::<HashMap<_, _>>()
     });
 
@@ -33,7 +33,7 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
             deployment.files.iter().any(|file| reader.says(*file, &[name]))
                 || in_scripts.get(name).is_some_and(|reach| reach.covers(&deployment.folder))
         };
-        let entries = entries.map(|dotenv::Entry { key, value, .. }| EnvEntry {
+        let entries = entries.map(|dotenv::DotenvEntry { key, value, .. }| EnvEntry {
             is_unused: value.is_some() && has_prefix(key.as_str()) && !is_used(key.as_str()),
             name: key,
         });
@@ -42,7 +42,7 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
 }
 
 /// The lines of an env file, except those that an example leaves to fill in.
-fn entries_of(reader: &Reader<'_>, file: FileId) -> Vec<dotenv::Entry> {
+fn entries_of(reader: &Reader<'_>, file: FileId) -> Vec<dotenv::DotenvEntry> {
     let source = reader.sources.file(file);
     let mut entries = dotenv::parse(file, source.content()).entries;
     if let Some(example) = as_dotenv_example(reader, file) {

@@ -37,11 +37,11 @@ pub(super) fn release(
 pub(super) fn forget(node: &mut Node) {
     let Some(sample) = node.sample.take() else { return };
     let mut settings = KafkaSettings::default();
-    for setting in node.settings.iter().filter(|setting| setting.origin != Origin::Image) {
+    for setting in node.settings.iter().filter(|setting| setting.origin != SettingOrigin::Image) {
         settings.set(setting.clone());
     }
     node.replace_settings(settings);
-    node.incomplete = Some(Gap::new(
+    node.incomplete = Some(InputGap::new(
         sample,
         GapCause::Elsewhere,
         "the script edits a file that is not among the checked files",

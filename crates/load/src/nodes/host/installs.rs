@@ -5,22 +5,25 @@ use crate::shared::prelude::*;
 use crate::shared::properties::{edited, owner, standalone};
 use crate::shared::shell::{command_kinds, server_starts};
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};
-use kraftlint_reading::compose::Problem;
+use kraftlint_knowledge::script::{
+    FormatCall, PossibleEdits, ScriptEdit, ServerStart, ShellOptions, SimulatedDisk, SimulatedFile,
+};
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::text::HOLE;
 
 /// A property file as Kafka gets it.
 struct Config {
     path: String,
-    file: File,
+    file: SimulatedFile,
     start: Option<ServerStart>,
-    formats: Vec<Format>,
+    formats: Vec<FormatCall>,
     formatted_dirs: Option<Box<Text>>,
 }
 
 /// Adds the nodes of a script. False if any of their files is unknown, or if all are just as they are written somewhere.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> bool {
-    let script = Shell { repeats: true, ..Shell::default() }.words(text.slice()).without_messages();
+    let script =
+        ShellOptions { repeats: true, ..ShellOptions::default() }.words(text.slice()).without_messages();
     let (file, formats) = (text.file(), script.formats());
     let first = script.server_starts().into_iter().filter_map(|start| start.config);
     let Some(sample) = first.chain(formats.iter().filter_map(|f| f.config.clone())).next().map(|c| c.place())
@@ -44,13 +47,12 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
             .and_then(|path| reader.text(&path::join(folder, path)))
             .or_else(|| edited::sample(path, versions.or(installed)?, sample))
     };
-    let mut disk = Disk::new(&[]);
+    let mut disk = SimulatedDisk::new(&[]);
     let Some(configs) = configs(&script, formats, &mut disk, &mut original) else {
         reader.log.left_out.extend(script::overgrown(&disk));
-        reader
-            .log
-            .problems
-            .extend(versions.and_then(|versions| lost_sample(&script, versions)).map(Problem::NotSeen));
+        reader.log.problems.extend(
+            versions.and_then(|versions| lost_sample(&script, versions)).map(ComposeProblem::NotSeen),
+        );
         return false;
     };
 
@@ -111,11 +113,11 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
 }
 
 /// Why there is no node, although the script starts Kafka with its sample file.
-fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
+fn lost_sample(script: &Script, versions: VersionSet) -> Option<InputGap> {
     let config = script.server_starts().into_iter().find_map(|start| start.config)?;
     edited::sample(config.as_str(), versions, config.span())?;
     let edits = script.possible_edits();
-    let replaces_it = |edit: &Edit| {
+    let replaces_it = |edit: &ScriptEdit| {
         (edit.content().is_some()
             || !edit.changes && edit.source.iter().any(|source| source.as_str().ends_with(".properties")))
             && script::may_be_same(edit.file.as_str(), config.as_str())
@@ -125,7 +127,7 @@ fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
         return None;
     }
 
-    Some(Gap::new(
+    Some(InputGap::new(
         config.place(),
         GapCause::StartScript,
         "the commands that may change this file before Kafka starts could not all be analysed",
@@ -146,7 +148,7 @@ fn replace(model: &mut Model, node: Node, parts: &[FileId]) {
     let parts: Vec<NodeRef> = parts.iter().filter_map(|part| node_of(model, *part)).collect();
     for other in model.nodes.iter_mut().filter(|other| parts.iter().skip(1).any(|part| *part == other.at)) {
         other.incomplete =
-            Some(Gap::new(other.anchor, GapCause::PartialFile, "its lines are added to another file"));
+            Some(InputGap::new(other.anchor, GapCause::PartialFile, "its lines are added to another file"));
         other.replace_settings(KafkaSettings::default());
     }
     match parts.first().and_then(|first| model.nodes.get_mut(*first)) {
@@ -169,12 +171,12 @@ fn replace(model: &mut Model, node: Node, parts: &[FileId]) {
 /// The files with which the script starts Kafka. If it leaves that to others, those that it formats, as they are in the end.
 fn configs(
     script: &Script,
-    formats: Vec<Format>,
-    disk: &mut Disk,
-    original: &mut script::Original<'_>,
+    formats: Vec<FormatCall>,
+    disk: &mut SimulatedDisk,
+    original: &mut script::OriginalFiles<'_>,
 ) -> Option<Vec<Config>> {
     let mut configs: Vec<Config> = Vec::new();
-    let mut formatted: Vec<(String, Format, Option<Box<Text>>)> = Vec::new();
+    let mut formatted: Vec<(String, FormatCall, Option<Box<Text>>)> = Vec::new();
     let mut formats = formats.into_iter().peekable();
     for end in 1..=script.commands.len() {
         let commands = script.commands.get(..end)?;

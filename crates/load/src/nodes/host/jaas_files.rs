@@ -1,7 +1,7 @@
 //! JAAS files beside the property files of nodes. Whoever starts a node by hand passes one, and no file need say so.
 
 use crate::shared::files::reader::has_any;
-use crate::shared::files::setup_folders::Setups;
+use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 
 /// Records the nodes with SASL whose setup has such a file.
@@ -17,7 +17,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model) {
 
     let mut files = reader.files.listed(&|name| name.contains("jaas") || name.ends_with(".conf"));
     files.retain(|file| reader.content(file).is_ok_and(|text| has_any(text.bytes(), &["KafkaServer"])));
-    let setups = Setups::around(model.nodes.iter().map(|node| node.folder.as_str()));
+    let setups = SetupFolders::around(model.nodes.iter().map(|node| node.folder.as_str()));
     let reach = setups.reach(files.iter().map(String::as_str));
 
     let found = model

@@ -1,11 +1,11 @@
 //! Scripts saved with Windows line ends or encodings, and whether git will convert them.
 
 use crate::shared::prelude::*;
-use kraftlint_model::Saved;
+use kraftlint_model::ScriptEncodingProblem;
 use kraftlint_reading::source::{File, Glob};
 
 /// How a shell script was saved, unless git converts its CRLF to LF.
-pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {
+pub(super) fn saved(files: &dyn Files, source: &File) -> Option<ScriptEncodingProblem> {
     let (name, content) = (source.name(), source.content());
     if !script::is_shell_script(name) {
         return None;
@@ -13,11 +13,12 @@ pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {
 
     let first = content.bytes().split(|b| *b == b'\n').next()?;
     if content.encoding().is_utf16() {
-        Some(Saved::Utf16)
+        Some(ScriptEncodingProblem::Utf16)
     } else if first.ends_with(b"\r") && !is_template(name) && !is_converted(files, name) {
-        Some(Saved::Crlf)
+        Some(ScriptEncodingProblem::Crlf)
     } else {
-        (content.mark_len() > 0 && content.body().starts_with("#!")).then_some(Saved::WithMark)
+        (content.mark_len() > 0 && content.body().starts_with("#!"))
+            .then_some(ScriptEncodingProblem::WithMark)
     }
 }
 

@@ -4,23 +4,23 @@ use std::hash::Hash;
 
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
-use kraftlint_model::Meta;
+use kraftlint_model::MetaProperties;
 use kraftlint_reading::source;
 
 /// Gives each `meta.properties` to its node.
-pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<Meta>) {
+pub(super) fn assign(reader: &Reader<'_>, model: &mut Model, mut metas: Vec<MetaProperties>) {
     if metas.is_empty() {
         return;
     }
     // A renamed file is not in its log directory, so only its id shows its node. It never overrules an original.
-    let is_renamed = |meta: &Meta| {
+    let is_renamed = |meta: &MetaProperties| {
         !path::file_name(reader.sources.name(meta.file)).eq_ignore_ascii_case("meta.properties")
     };
     metas.order_by_key(is_renamed);
 
     let owners = Owners::new(&model.nodes);
     let mounted = mounted_dirs(model);
-    let owner = |meta: &Meta| match is_renamed(meta) {
+    let owner = |meta: &MetaProperties| match is_renamed(meta) {
         true => owners.with_id_of(meta),
         false => mounted.get(&path::normalise(&meta.folder)).copied().flatten().or_else(|| owners.of(meta)),
     };
@@ -101,14 +101,14 @@ impl<'n> Owners<'n> {
 
     /// The node that the log directory of a `meta.properties` belongs to: the only one nearby, otherwise the
     /// one whose `log.dirs` ends like the folder, otherwise the one with that id.
-    fn of(&self, meta: &Meta) -> Option<NodeRef> {
+    fn of(&self, meta: &MetaProperties) -> Option<NodeRef> {
         let found = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f));
         let (folder, only) = found?;
         let last = path::file_name(&meta.folder).to_owned();
         only.or_else(|| *self.by_dir.get(&(*folder, last))?).or_else(|| self.with_id_of(meta))
     }
 
-    fn with_id_of(&self, meta: &Meta) -> Option<NodeRef> {
+    fn with_id_of(&self, meta: &MetaProperties) -> Option<NodeRef> {
         let (folder, _) = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f))?;
         let id = meta.node_id.as_ref().or(meta.broker_id.as_ref())?;
         *self.by_id.get(&(*folder, id.known()?.trim().parse().ok()?))?
@@ -116,7 +116,7 @@ impl<'n> Owners<'n> {
 }
 
 /// A container only gets to a directory through a mount. But people also copy the file out of it, to look at it.
-fn may_see(model: &Model, node: NodeRef, meta: &Meta, is_renamed: bool) -> bool {
+fn may_see(model: &Model, node: NodeRef, meta: &MetaProperties, is_renamed: bool) -> bool {
     let Some((node, process)) = model.node(node).and_then(|node| Some((node, model.process_of(node)?)))
     else {
         return true;

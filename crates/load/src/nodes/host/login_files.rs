@@ -1,7 +1,7 @@
 //! Property files that only have a user and a password. People pass them to Kafka's tools by hand.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 
 pub(super) fn is_login(file: &Properties) -> bool {
     let get = |key: &str| file.properties.iter().rfind(|line| line.key.as_str() == key);
@@ -9,7 +9,7 @@ pub(super) fn is_login(file: &Properties) -> bool {
 
     (mechanism == "PLAIN" || mechanism.starts_with("SCRAM-"))
         && get("security.protocol").and(get("sasl.jaas.config")).is_some()
-        && file.properties.iter().all(|line| !catalog::defs(Scope::Admin, line.key.as_str()).is_empty())
+        && file.properties.iter().all(|line| !catalog::defs(ConfigScope::Admin, line.key.as_str()).is_empty())
 }
 
 /// Those of the `logins` that are clients by themselves. One that a container or a command gets is judged with that.

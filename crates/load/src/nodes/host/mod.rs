@@ -23,9 +23,9 @@ mod starts;
 mod templates;
 mod topic_files;
 
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::ScriptFile;
+use crate::shared::shell::command_kinds::LocatedScript;
 
 /// Adds what runs on hosts, and returns the commands for Kafka in scripts.
 ///
@@ -35,9 +35,9 @@ pub(crate) fn read(
     model: &mut Model,
     files: &[(Candidate, FileId)],
     other_files: &[(Candidate, FileId)],
-    objects: &Objects,
-    formats: Vec<ScriptFile>,
-) -> Vec<ScriptFile> {
+    objects: &KubernetesObjects,
+    formats: Vec<LocatedScript>,
+) -> Vec<LocatedScript> {
     // A finished file counts before the template, script or other file that it may have been made from.
     property_files::read(reader, model, files);
     templates::find(reader, model, files);

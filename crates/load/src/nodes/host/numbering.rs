@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::properties::{standalone, template};
-use kraftlint_model::Numbering;
-use kraftlint_reading::jinja::Syntax;
+use kraftlint_model::HostNumbering;
+use kraftlint_reading::jinja::TemplateSyntax;
 
 /// For the templates that were filled in without an inventory, where the node id stays unknown.
 pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model) {
@@ -12,7 +12,7 @@ pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model)
         let file = reader.sources.template_of(node.anchor.file);
         let name = reader.sources.name(file).to_owned();
         let Some(text) = reader.text(&name) else { continue };
-        let (parsed, _) = template::certain(&text, Syntax::Jinja);
+        let (parsed, _) = template::certain(&text, TemplateSyntax::Jinja);
         let unfilled = standalone::node(file, "", "", &parsed, node.versions, false);
         found.extend(find(&unfilled, &text).map(|numbering| (node.at, numbering)));
     }
@@ -20,7 +20,7 @@ pub(super) fn add_for_unlisted_hosts(reader: &mut Reader<'_>, model: &mut Model)
 }
 
 /// Where both start to count. That needs no inventory.
-pub(super) fn find(node: &Node, template: &Text) -> Option<Numbering> {
+pub(super) fn find(node: &Node, template: &Text) -> Option<HostNumbering> {
     let written = |setting: &Setting| {
         let line = template.slice().range(setting.name.span().range().end..template.as_str().len());
         Some(line.split(b'\n').next()?.split_once(b'=')?.1)
@@ -43,7 +43,7 @@ pub(super) fn find(node: &Node, template: &Text) -> Option<Numbering> {
         Some(added) => summand(added)?,
         None => summand(rest)?.checked_add(1)?,
     };
-    Some(Numbering { first_node: summand(added)?, first_voter, place: counter.span() })
+    Some(HostNumbering { first_node: summand(added)?, first_voter, place: counter.span() })
 }
 
 /// Without spaces, and with `groups.a` for `groups['a']`.

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::shared::files::rendered::HostScript;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::Commands;
+use crate::shared::shell::command_kinds::ClusterCommands;
 use kraftlint_knowledge::script::CreateTopic;
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_model::{Platform, Topic};
 
 const TOOL: &str = "kafka-topics";
@@ -24,8 +24,9 @@ pub(crate) fn find(
     let mut found = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
         // The commands of services and pods are known already.
-        let is_new =
-            |origin| origin == Origin::Hook || origin != Origin::Container && !of_compose.contains(file);
+        let is_new = |origin| {
+            origin == CommandOrigin::Hook || origin != CommandOrigin::Container && !of_compose.contains(file)
+        };
         for (_, script) in reader.steps_with(*file, &[TOOL], &is_new) {
             found.push((path::parent(&candidate.path).to_owned(), script));
         }
@@ -53,7 +54,7 @@ pub(crate) fn find(
         let is_here = |topic: &CreateTopic| {
             topic.bootstrap.as_ref().is_none_or(|s| s.known().is_some_and(|s| !s.contains(['$', '%'])))
         };
-        let topics = Commands::of(&script)
+        let topics = ClusterCommands::of(&script)
             .topics
             .into_iter()
             .filter(|topic| is_here(topic) && !is_rendered(topic.span))

@@ -6,7 +6,7 @@ use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::script::HereDocument;
 
 /// A text with the settings of a server.
-pub(super) struct Piece {
+pub(super) struct SettingsPiece {
     pub(super) document: HereDocument,
     pub(super) parsed: Properties,
     /// It is not a template that may give further keys.
@@ -14,7 +14,7 @@ pub(super) struct Piece {
 }
 
 /// The first piece of each file, with the settings that others add to it.
-pub(super) fn by_file(pieces: Vec<Piece>) -> Vec<(Piece, Vec<Properties>)> {
+pub(super) fn by_file(pieces: Vec<SettingsPiece>) -> Vec<(SettingsPiece, Vec<Properties>)> {
     // A function that appends may be defined above the one that starts the file.
     let mut starts = HashMap::default();
     for (at, piece) in pieces.iter().enumerate().filter(|(_, piece)| !piece.document.is_appended) {
@@ -54,16 +54,16 @@ pub(super) fn append(node: &mut Node, added: &[Properties]) {
     let settings = all.into_iter().rev().cloned().collect();
     node.replace_settings(settings);
     node.incomplete.get_or_insert_with(|| {
-        Gap::new(first.key.span(), GapCause::StartScript, "the script may add these lines to its file")
+        InputGap::new(first.key.span(), GapCause::StartScript, "the script may add these lines to its file")
     });
 }
 
-fn has_id(piece: &Piece) -> bool {
+fn has_id(piece: &SettingsPiece) -> bool {
     piece.parsed.properties.iter().any(|line| matches!(line.key.as_str(), "node.id" | "broker.id"))
 }
 
 /// The words of its command that say where it goes: the path, and perhaps a host.
-fn target(piece: &Piece) -> Vec<String> {
+fn target(piece: &SettingsPiece) -> Vec<String> {
     const OF_ANY_FILE: [&str; 6] = ["", "cat", "tee", "-a", "sudo", "/dev/null"];
     let command = piece.document.command.replace(['"', '\'', '{', '}'], "");
     let (before, marked) = command.split_once("<<").unwrap_or_default();

@@ -8,16 +8,16 @@ use std::sync::Arc;
 
 use super::{log_dirs, login_files, spring_boot, topic_files};
 use crate::shared::files::rendered::ClientFile;
-use crate::shared::files::setup_folders::{Reach, Setups};
+use crate::shared::files::setup_folders::{SetupFolders, SetupReach};
 use crate::shared::prelude::*;
-use crate::shared::programs::framework::{self, Application};
-use crate::shared::programs::program::{self, Inside};
-use crate::shared::properties::owner::{self, Owner};
+use crate::shared::programs::framework::{self, ApplicationProfile};
+use crate::shared::programs::program::{self, EmbeddedClientSettings};
+use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::properties::standalone;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::{mention, placeholder};
-use kraftlint_knowledge::neighbour::{Parser, SPRING, connect};
-use kraftlint_model::{ClientKind, Connector, Document, DocumentKind, given};
+use kraftlint_knowledge::neighbour::{PropertiesParser, SPRING, connect};
+use kraftlint_model::{ClientKind, Connector, PropertyFile, PropertyFileKind, given};
 use kraftlint_reading::jinja::ANY_LINES;
 use kraftlint_reading::properties;
 use kraftlint_reading::source::{self, role_of};
@@ -55,7 +55,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     for (file, is_mounted) in read {
         let name = reader.sources.name(file).to_owned();
         let parsed = reader.parse(file);
-        let owner = if is_mounted { Some(Owner::Server) } else { owner::of(&name, &parsed) };
+        let owner = if is_mounted { Some(PropertyFileOwner::Server) } else { owner::of(&name, &parsed) };
         let Some(owner) = owner else {
             reader.log.note(&name, false, "no settings of a Kafka server or client");
             logins.extend(login_files::is_login(&parsed).then_some(file));
@@ -65,7 +65,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         let folder = path::parent(&name).to_owned();
         let mut node = by_file.get(&file).copied();
         let (what, kind) = match owner {
-            Owner::Server => {
+            PropertyFileOwner::Server => {
                 if !is_mounted {
                     let versions = reader.options_in(file).versions();
                     // A build or a test fills in the placeholders of its resources, and the reader those of a text.
@@ -78,35 +78,35 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                     if reader.assumed.perhaps_mounted.contains(&name) {
                         let why = "a container may get it from its host, and add settings from variables";
                         made.incomplete
-                            .get_or_insert_with(|| Gap::new(made.anchor, GapCause::Elsewhere, why));
+                            .get_or_insert_with(|| InputGap::new(made.anchor, GapCause::Elsewhere, why));
                     }
                     node = Some(model.add(made));
                 }
-                ("server properties", DocumentKind::Server)
+                ("server properties", PropertyFileKind::Server)
             }
-            Owner::Client(_) | Owner::Program(_) => {
+            PropertyFileOwner::Client(_) | PropertyFileOwner::Program(_) => {
                 applications.extend(add_program(reader, model, file, owner, &parsed));
                 continue;
             }
-            Owner::Topic => {
+            PropertyFileOwner::Topic => {
                 topic_files::add(reader, model, file, &parsed);
                 continue;
             }
-            Owner::Template => {
+            PropertyFileOwner::Template => {
                 reader.log.note(&name, false, "a template: another tool decides which of its lines apply");
                 continue;
             }
-            Owner::Directory => {
+            PropertyFileOwner::Directory => {
                 metas.push(standalone::meta(file, &folder, &parsed));
-                ("meta.properties of a formatted directory", DocumentKind::Meta)
+                ("meta.properties of a formatted directory", PropertyFileKind::Meta)
             }
         };
         reader.log.note(&name, true, what);
-        model.documents.push(Document { file, properties: parsed, kind, node, client: None });
+        model.documents.push(PropertyFile { file, properties: parsed, kind, node, client: None });
     }
     for file in login_files::standalone(reader, model, candidates, logins) {
         let parsed = reader.parse(file);
-        add_program(reader, model, file, Owner::Client(ClientKind::Admin), &parsed);
+        add_program(reader, model, file, PropertyFileOwner::Client(ClientKind::Admin), &parsed);
     }
     framework::read_yaml(reader, model, candidates, &mut applications);
     add_applications(reader, model, &applications);
@@ -121,12 +121,12 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
     let mut parsed = properties::parse_text(text);
     let unknown = parsed.properties.iter().find(|line| line.key.known().is_none());
     let unknown = unknown.map(|line| {
-        Gap::new(line.key.span(), GapCause::Placeholder, "these lines are only known when Ansible runs")
+        InputGap::new(line.key.span(), GapCause::Placeholder, "these lines are only known when Ansible runs")
     });
     let mut incomplete = rendered.incomplete.clone();
     let applications = if role_of(&rendered.path) == Some(Role::Yaml) {
         incomplete = unknown.filter(|lines| reader.sources.text(lines.span).starts_with(ANY_LINES));
-        Application::of_yaml(&reader.yaml(file)).unwrap_or_default()
+        ApplicationProfile::of_yaml(&reader.yaml(file)).unwrap_or_default()
     } else {
         incomplete = incomplete.or(unknown);
         parsed.properties.retain(|line| line.key.known().is_some());
@@ -164,22 +164,22 @@ fn add_program(
     reader: &mut Reader<'_>,
     model: &mut Model,
     file: FileId,
-    owner: Owner,
+    owner: PropertyFileOwner,
     parsed: &Arc<Properties>,
-) -> Vec<Application> {
+) -> Vec<ApplicationProfile> {
     let name = reader.sources.name(file).to_owned();
     let (shown, folder) = (reader.names.of_file(&name), path::parent(&name));
     let (client, is_java) = match owner {
-        Owner::Client(kind) => {
+        PropertyFileOwner::Client(kind) => {
             let mut client = standalone::client(file, &shown, folder, kind, parsed);
             find_login(reader.files, &mut client, reader.sources.file(file).rendering().is_some());
             reader.log.note(&name, true, "client properties");
             (client, true)
         }
-        Owner::Program(program) if program.parser == Parser::Framework => {
-            return Application::of_properties(file, program, parsed, &reader.sources);
+        PropertyFileOwner::Program(program) if program.parser == PropertiesParser::Framework => {
+            return ApplicationProfile::of_properties(file, program, parsed, &reader.sources);
         }
-        Owner::Program(program) => {
+        PropertyFileOwner::Program(program) => {
             if program.name == connect::CONNECTOR.name {
                 model.connectors.extend(Connector::of_properties(parsed));
             }
@@ -193,20 +193,23 @@ fn add_program(
                 ));
             }
             let title = program::title(program);
-            let Some(inside) = Inside::new(program, &program::entries(parsed)) else {
+            let Some(inside) = EmbeddedClientSettings::new(program, &program::entries(parsed)) else {
                 reader.log.note(&name, false, format!("{title}, without Kafka's clients"));
                 return Vec::new();
             };
             reader.log.note(&name, true, title);
-            (standalone::program(file, &shown, folder, inside), program.parser == Parser::Java)
+            (standalone::program(file, &shown, folder, inside), program.parser == PropertiesParser::Java)
         }
-        Owner::Server | Owner::Topic | Owner::Directory | Owner::Template => return Vec::new(),
+        PropertyFileOwner::Server
+        | PropertyFileOwner::Topic
+        | PropertyFileOwner::Directory
+        | PropertyFileOwner::Template => return Vec::new(),
     };
 
-    let kind = DocumentKind::Client(client.kind);
+    let kind = PropertyFileKind::Client(client.kind);
     let client = Some(add_client(reader, model, client));
     if is_java {
-        model.documents.push(Document { file, properties: Arc::clone(parsed), kind, node: None, client });
+        model.documents.push(PropertyFile { file, properties: Arc::clone(parsed), kind, node: None, client });
     }
     Vec::new()
 }
@@ -217,20 +220,20 @@ fn filled_in(
     model: &Model,
     candidates: &[(Candidate, FileId)],
     read: &[(FileId, bool)],
-) -> Reach {
+) -> SetupReach {
     let others = candidates.iter().filter(|(candidate, _)| candidate.role != Role::Properties);
     let mut open = Vec::from_iter(read.iter().map(|(file, _)| reader.parse(*file)));
     open.retain(|file| file.properties.iter().any(|line| placeholder::is_in(line.value.as_str())));
     open.retain(|file| owner::is_server(file));
     if open.is_empty() {
-        return Reach::default();
+        return SetupReach::default();
     }
 
     let servers = read.iter().filter(|(file, _)| reader.says(*file, &["listeners", "process.roles"]));
     let folders = servers.map(|(file, _)| path::parent(reader.sources.name(*file)));
-    let setups = Setups::around(folders.chain(model.nodes.iter().map(|node| node.folder.as_str())));
+    let setups = SetupFolders::around(folders.chain(model.nodes.iter().map(|node| node.folder.as_str())));
 
-    let search = Search::new(reader, model);
+    let search = NameSearch::new(reader, model);
     let mut files = search.files(&[".properties", "envsubst", "kafka-server-start"]);
     // The image of a node may have the file, and a start script that fills it in.
     files.extend(model.nodes.iter().map(|node| reader.sources.name(node.anchor.file)));
@@ -260,9 +263,9 @@ fn variables_in(servers: &[Arc<Properties>]) -> BTreeSet<String> {
 }
 
 /// Adds the applications whose framework creates their clients.
-fn add_applications(reader: &mut Reader<'_>, model: &mut Model, applications: &[Application]) {
+fn add_applications(reader: &mut Reader<'_>, model: &mut Model, applications: &[ApplicationProfile]) {
     // The note of a profile with clients replaces this one.
-    for Application { file, program, .. } in applications {
+    for ApplicationProfile { file, program, .. } in applications {
         reader.log.note(
             reader.sources.name(*file),
             false,
@@ -299,7 +302,11 @@ fn find_login(files: &dyn Files, client: &mut Client, is_on_host: bool) {
     }
     let is_there = |name: &&str| files.kind(&path::join(&client.folder, name)) == source::Kind::File;
     if is_on_host || by_name::CLIENT_JAAS_FILES.iter().any(is_there) {
-        client.settings.set(Setting::new(given(key, client.anchor), Text::hole(client.anchor), Origin::File));
+        client.settings.set(Setting::new(
+            given(key, client.anchor),
+            Text::hole(client.anchor),
+            SettingOrigin::File,
+        ));
     }
 }
 

@@ -4,13 +4,13 @@ use super::script_files;
 use crate::shared::files::rendered::HostScript;
 use crate::shared::prelude::*;
 use crate::shared::programs::tool_settings;
-use crate::shared::shell::command_kinds::Commands;
-use kraftlint_knowledge::script::Call;
-use kraftlint_model::{Runner, Tool, Topic};
+use crate::shared::shell::command_kinds::ClusterCommands;
+use kraftlint_knowledge::script::BrokerToolCall;
+use kraftlint_model::{ToolInvocation, ToolRunner, Topic};
 
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostScript]) {
     for script in scripts {
-        let commands = Commands::of(&reader.script(script.file));
+        let commands = ClusterCommands::of(&reader.script(script.file));
         model
             .topics
             .extend(commands.topics.iter().filter_map(|topic| Topic::of(topic, &script.folder, None)));
@@ -22,7 +22,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostSc
     }
 }
 
-fn tool(reader: &mut Reader<'_>, script: &HostScript, mut call: Call) -> Tool {
+fn tool(reader: &mut Reader<'_>, script: &HostScript, mut call: BrokerToolCall) -> ToolInvocation {
     call.is_plain &= !script.may_fail;
     let settings = match call.file.as_ref().and_then(|path| script.files.get(path.as_str())) {
         _ if script.may_fail || call.is_written => None,
@@ -31,6 +31,6 @@ fn tool(reader: &mut Reader<'_>, script: &HostScript, mut call: Call) -> Tool {
     };
 
     let name = reader.names.below_root(reader.sources.name(script.file)).to_owned();
-    let runner = Runner::Script { name, folder: script.folder.clone(), is_on_host: false };
-    Tool { runner, name: None, call, settings, asks_own_node: false }
+    let runner = ToolRunner::Script { name, folder: script.folder.clone(), is_on_host: false };
+    ToolInvocation { runner, name: None, call, settings, asks_own_node: false }
 }

@@ -3,10 +3,15 @@
 use super::line_ends;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::java;
-use kraftlint_model::{ScriptFile, Start};
+use kraftlint_model::{ComposeUpCall, ScriptFile};
 
 /// `starts`: its commands that start a known project.
-pub(super) fn read(reader: &Reader<'_>, file: FileId, starts: Vec<Start>, is_for_kafka: bool) -> ScriptFile {
+pub(super) fn read(
+    reader: &Reader<'_>,
+    file: FileId,
+    starts: Vec<ComposeUpCall>,
+    is_for_kafka: bool,
+) -> ScriptFile {
     let (source, parsed) = (reader.sources.file(file), reader.script(file));
     let unit = (source.name().ends_with(".service") || reader.drop_ins.contains_key(&file)).then_some(&file);
     let units = unit.into_iter().chain(reader.drop_ins.get(&file).into_iter().flatten());

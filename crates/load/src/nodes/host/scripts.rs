@@ -6,20 +6,20 @@ use super::{installs, script_files};
 use crate::platform::ansible;
 use crate::shared::compose::known_starts;
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::{Commands, ScriptFile};
+use crate::shared::shell::command_kinds::{ClusterCommands, LocatedScript};
 use crate::shared::shell::{cloud_init, pipelines};
-use kraftlint_knowledge::script::Shell;
-use kraftlint_model::{Stack, Topic};
+use kraftlint_knowledge::script::ShellOptions;
+use kraftlint_model::{NetworkStack, Topic};
 
 /// Reads every script and adds the topics that it creates to the model.
 pub(crate) fn scripts(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    formats: Vec<ScriptFile>,
-) -> Vec<ScriptFile> {
+    formats: Vec<LocatedScript>,
+) -> Vec<LocatedScript> {
     let mut out = formats;
-    let mut starts: HashMap<FileId, Vec<kraftlint_model::Start>> = HashMap::default();
+    let mut starts: HashMap<FileId, Vec<kraftlint_model::ComposeUpCall>> = HashMap::default();
     for (file, _, start) in known_starts::find(reader, model) {
         starts.entry(file).or_default().push(start);
     }
@@ -33,7 +33,7 @@ pub(crate) fn scripts(
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
         let content = reader.sources.file(*file).content().clone();
         let parsed = reader.script(*file);
-        let mut script = Commands::of(&parsed);
+        let mut script = ClusterCommands::of(&parsed);
         let folder = path::parent(&candidate.path).to_owned();
         model.scripts.created.add(&folder, &parsed);
 
@@ -46,9 +46,9 @@ pub(crate) fn scripts(
             || has_cut_command(&parsed);
         let possible = match script::is_shell_script(&candidate.path) {
             _ if script.edits.is_empty() && !parsed.mentions(".properties") => Vec::new(),
-            true => {
-                Shell::default().unrolled(script::text_of(*file, content.as_str()).slice()).possible_edits()
-            }
+            true => ShellOptions::default()
+                .unrolled(script::text_of(*file, content.as_str()).slice())
+                .possible_edits(),
             false => parsed.possible_edits(),
         };
         script.possible_edits = possible;
@@ -62,7 +62,7 @@ pub(crate) fn scripts(
         ));
         if !speaks {
             let matters = !script.possible_edits.is_empty() || !script.scram_users.is_empty();
-            out.extend(matters.then_some(ScriptFile { folder, script }));
+            out.extend(matters.then_some(LocatedScript { folder, script }));
             continue;
         }
         model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
@@ -73,7 +73,7 @@ pub(crate) fn scripts(
         {
             follow(reader, model, &script::text_of(*file, content.as_str()), &mut script);
         }
-        out.push(ScriptFile { folder, script });
+        out.push(LocatedScript { folder, script });
     }
     for unit in &reader.rendered_units {
         model.scripts.push(script_files::read(reader, *unit, Vec::new(), true));
@@ -89,7 +89,7 @@ pub(crate) fn scripts(
         let lines = cloud_init::commands(reader, *file, "kafka-");
         let mut script = lines.as_ref().map(|lines| {
             let parsed = script::parse_words(lines.slice()).without_messages();
-            Commands { possible_edits: parsed.possible_edits(), ..Commands::of(&parsed) }
+            ClusterCommands { possible_edits: parsed.possible_edits(), ..ClusterCommands::of(&parsed) }
         });
         if let Some((lines, script)) = lines.zip(script.as_mut())
             && !cloud_init::writes_files(&reader.yaml(*file))
@@ -99,17 +99,17 @@ pub(crate) fn scripts(
         }
         let edits = ansible::containers::edits(reader, *file);
         if !edits.is_empty() {
-            script = Some(Commands { possible_edits: edits, ..Commands::default() });
+            script = Some(ClusterCommands { possible_edits: edits, ..ClusterCommands::default() });
         }
         out.extend(
-            script.map(|script| ScriptFile { folder: path::parent(&candidate.path).to_owned(), script }),
+            script.map(|script| LocatedScript { folder: path::parent(&candidate.path).to_owned(), script }),
         );
     }
     out
 }
 
 /// The format commands that jobs send to other machines. They say nothing about a cluster in containers.
-fn of_pipeline(reader: &mut Reader<'_>, model: &Model, name: &str, file: FileId) -> Option<ScriptFile> {
+fn of_pipeline(reader: &mut Reader<'_>, model: &Model, name: &str, file: FileId) -> Option<LocatedScript> {
     let formats = pipelines::remote_formats(reader, file, script::parse_words).formats();
     let folder = pipelines::top(name)?.to_owned();
     let is_on_host = |node: &Node| node.process.is_none() && path::is_below(&node.folder, &folder);
@@ -119,7 +119,7 @@ fn of_pipeline(reader: &mut Reader<'_>, model: &Model, name: &str, file: FileId)
 
     reader.log.note(name, true, "commands for Kafka");
     reader.log.comments.extend(reader.yaml(file).comments());
-    Some(ScriptFile { folder, script: Commands { formats, ..Commands::default() } })
+    Some(LocatedScript { folder, script: ClusterCommands { formats, ..ClusterCommands::default() } })
 }
 
 /// A `docker run` for Kafka that ends before its image leaves lines that start with an option.
@@ -131,7 +131,7 @@ fn has_cut_command(script: &Script) -> bool {
 }
 
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.
-fn follow(reader: &mut Reader<'_>, model: &mut Model, text: &Text, script: &mut Commands) -> bool {
+fn follow(reader: &mut Reader<'_>, model: &mut Model, text: &Text, script: &mut ClusterCommands) -> bool {
     let may_install = (!script.starts.is_empty() || !script.formats.is_empty())
         && (script.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"))
             || reader.says(text.file(), &[".tgz"]));
@@ -144,13 +144,15 @@ fn follow(reader: &mut Reader<'_>, model: &mut Model, text: &Text, script: &mut 
 
 /// If one script has `docker run --network host -v …/node1:…` for several folders, the nodes in them share a
 /// host.
-pub(crate) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
+pub(crate) fn prove_hosts(model: &mut Model, scripts: &[LocatedScript]) {
     for file in scripts {
         let runs = file.script.docker_runs.iter();
         let runs: Vec<_> =
             runs.filter(|run| run.network.as_ref().and_then(|n| n.known()) == Some("host")).collect();
         let starts_inside = file.script.starts.iter().any(|start| start.host.is_some());
-        for node in model.nodes.iter_mut().filter(|node| !runs.is_empty() && node.stack == Stack::SomeHost) {
+        for node in
+            model.nodes.iter_mut().filter(|node| !runs.is_empty() && node.stack == NetworkStack::SomeHost)
+        {
             if !path::is_below(&node.folder, &file.folder) {
                 continue;
             }
@@ -167,7 +169,7 @@ pub(crate) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
             if own.next().is_none() {
                 node.run_volumes = run.volumes.clone();
             }
-            node.stack = Stack::Host(file.folder.clone());
+            node.stack = NetworkStack::Host(file.folder.clone());
         }
     }
 }

@@ -6,15 +6,15 @@ use std::collections::BTreeMap;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
-use crate::shared::shell::command_kinds::ScriptFile;
+use crate::shared::shell::command_kinds::LocatedScript;
 use crate::shared::shell::server_starts::{change, reads_variables};
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::script::{Edit, PossibleEdits, ServerStart};
+use kraftlint_knowledge::script::{PossibleEdits, ScriptEdit, ServerStart};
 use kraftlint_model::{JaasFile, Table};
 use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// Applies the commands in `scripts` to the nodes of property files.
-pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) {
+pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[LocatedScript]) {
     let mut by_node: BTreeMap<NodeRef, Vec<&ServerStart>> = BTreeMap::new();
     let files = Files::new(&model.nodes, &reader.sources);
     for script in scripts {
@@ -78,7 +78,7 @@ pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
 fn edit(
     nodes: &mut Table<NodeRef, Node>,
     files: &Files,
-    script: &ScriptFile,
+    script: &LocatedScript,
     read: &HashSet<&str>,
     is_started: &dyn Fn(NodeRef) -> bool,
 ) {
@@ -95,7 +95,7 @@ fn edit(
         {
             let Some(node) = nodes.get_mut(at) else { continue };
             node.incomplete.get_or_insert_with(|| {
-                Gap::new(edit.file.place(), GapCause::PartialFile, "its lines are added to another file")
+                InputGap::new(edit.file.place(), GapCause::PartialFile, "its lines are added to another file")
             });
             node.forget_answers();
         }
@@ -109,7 +109,7 @@ fn edit(
             }
             (node, _) => node == Some(at),
         };
-        let counts = |edit: &&Edit| {
+        let counts = |edit: &&ScriptEdit| {
             let is_own = is_it(&edit.file);
             let is_read = edit.words.iter().take(2).any(|word| read.contains(path::file_name(word.as_str())));
             if !edit.is_evident {
@@ -144,7 +144,7 @@ fn edit(
 /// The JAAS file that a script names. Unless it writes it itself, the longest end of its path that exists beside the script or the node's file counts.
 fn jaas_file(
     reader: &mut Reader<'_>,
-    script: &ScriptFile,
+    script: &LocatedScript,
     start: &ServerStart,
     node: &Node,
 ) -> Option<JaasFile> {

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use super::{group_templates, numbering};
-use crate::shared::files::setup_folders::Setups;
+use crate::shared::files::setup_folders::SetupFolders;
 use crate::shared::prelude::*;
 use crate::shared::properties::{owner, standalone, template};
 use crate::shared::search::kafka_signs;
-use crate::shared::search::name_uses::Search;
-use kraftlint_model::Document;
-use kraftlint_reading::jinja::{self, Syntax};
+use crate::shared::search::name_uses::NameSearch;
+use kraftlint_model::PropertyFile;
+use kraftlint_reading::jinja::{self, TemplateSyntax};
 use kraftlint_reading::source::role_of;
 
 /// The modules of Ansible with which tasks add settings.
@@ -25,20 +25,20 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         return;
     }
 
-    let setups = Setups::around(templates.iter().map(|(candidate, _)| path::parent(&candidate.path)));
-    let editing = editing_files(&Search::new(reader, model));
+    let setups = SetupFolders::around(templates.iter().map(|(candidate, _)| path::parent(&candidate.path)));
+    let editing = editing_files(&NameSearch::new(reader, model));
     let edited = setups.reach(editing.into_iter().filter(|file| role_of(file) == Some(Role::Yaml)));
-    let naming_id = Search::new(reader, model).files(&["node.id", "node\\.id"]);
+    let naming_id = NameSearch::new(reader, model).files(&["node.id", "node\\.id"]);
     let renumbered = setups.reach(naming_id.into_iter().filter(|file| role_of(file) == Some(Role::Yaml)));
     let paths = templates.iter().map(|(candidate, _)| candidate.path.as_str());
     let in_roles: HashSet<&str> = paths.filter(|file| is_in_role(file)).map(path::file_name).collect();
     let settings = model.nodes.iter().flat_map(|node| node.settings.iter());
     let read: HashSet<FileId> =
-        settings.filter(|s| s.origin == Origin::File).map(|s| s.name.file()).collect();
+        settings.filter(|s| s.origin == SettingOrigin::File).map(|s| s.name.file()).collect();
     let finished = model.nodes.len();
     for (candidate, file) in templates.into_iter().filter(|(_, file)| !read.contains(file)) {
         let Some(text) = reader.text(&candidate.path) else { continue };
-        let (parsed, has_all_keys) = template::certain(&text, Syntax::Jinja);
+        let (parsed, has_all_keys) = template::certain(&text, TemplateSyntax::Jinja);
         if !owner::is_server(&parsed) {
             continue;
         }
@@ -56,7 +56,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         // Ansible looks in a role first, so one with the same name elsewhere may never be used.
         let is_shadowed = !is_in_role(&candidate.path) && in_roles.contains(path::file_name(&candidate.path));
         if !has_all_keys || edited.covers(&candidate.path) || is_shadowed {
-            node.incomplete = Some(Gap::unfilled_template(node.anchor));
+            node.incomplete = Some(InputGap::unfilled_template(node.anchor));
         }
         let is_for_one_host =
             by_name::names_host(path::file_name(name).split('.').next().unwrap_or_default());
@@ -68,7 +68,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         node.numbering =
             numbering::find(&node, &text).filter(|_| !is_shadowed && !renumbered.covers(&candidate.path));
         let node = model.add(node);
-        model.documents.push(Document::of_node(*file, Arc::new(parsed), node));
+        model.documents.push(PropertyFile::of_node(*file, Arc::new(parsed), node));
         // For its comments.
         reader.parse(*file);
         reader.log.note(&candidate.path, true, "a template of server properties");
@@ -76,7 +76,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
 }
 
 /// The files that may add settings. Many programs have an option like `--override`, so that needs a sign of Kafka.
-fn editing_files<'a>(search: &Search<'a>) -> HashSet<&'a str> {
+fn editing_files<'a>(search: &NameSearch<'a>) -> HashSet<&'a str> {
     let mut files = search.files(&EDITORS);
     for place in search.places("--override") {
         let name = search.reader.sources.name(place.file);
@@ -93,7 +93,7 @@ fn editing_files<'a>(search: &Search<'a>) -> HashSet<&'a str> {
 /// A file that was made from a template has all of its keys, and the values that need no filling in.
 fn may_be_made_from(node: &Node, template: &Properties) -> bool {
     template.properties.iter().all(|property| {
-        let own = node.settings.get(property.key.as_str()).filter(|own| own.origin == Origin::File);
+        let own = node.settings.get(property.key.as_str()).filter(|own| own.origin == SettingOrigin::File);
         let fixed = property.value.known().map(str::trim);
         own.is_some_and(|own| fixed.is_none_or(|fixed| own.value.as_str().trim() == fixed))
     })
@@ -103,7 +103,7 @@ fn may_be_made_from(node: &Node, template: &Properties) -> bool {
 fn shares_voters(node: &Node, template: &Properties) -> bool {
     let mut lists = template.properties.iter().filter(|p| p.key.as_str().starts_with("controller.quorum."));
     lists.any(|list| {
-        let own = node.settings.get(list.key.as_str()).filter(|own| own.origin == Origin::File);
+        let own = node.settings.get(list.key.as_str()).filter(|own| own.origin == SettingOrigin::File);
         let mut addresses =
             list.value.slice().split(b',').filter_map(|entry| entry.as_str().trim().rsplit('@').next());
         own.is_some_and(|own| {

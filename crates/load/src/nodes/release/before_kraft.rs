@@ -1,8 +1,8 @@
 //! Releases before 2.8 have no KRaft mode. They ignore its keys, and start with ZooKeeper.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::version::Named;
-use kraftlint_model::Evidence;
+use kraftlint_knowledge::kafka::version::NamedReleases;
+use kraftlint_model::ReleaseEvidence;
 
 /// How the keys of KRaft mode begin.
 const OF_KRAFT: [&str; 5] =
@@ -11,7 +11,7 @@ const OF_KRAFT: [&str; 5] =
 /// Removes the keys of KRaft mode from a broker that has ZooKeeper and runs the release in `evidence`, if that ignores them.
 ///
 /// Without ZooKeeper, the keys stay: the node needs a newer release (KL605), which reads them.
-pub(super) fn drop_ignored_keys(node: &mut Node, evidence: &Evidence) {
+pub(super) fn drop_ignored_keys(node: &mut Node, evidence: &ReleaseEvidence) {
     if !evidence.named.early || !names_release_without_kraft(&evidence.words) {
         return;
     }
@@ -32,7 +32,10 @@ pub(super) fn drop_ignored_keys(node: &mut Node, evidence: &Evidence) {
 fn names_release_without_kraft(words: &str) -> bool {
     let numbers = Vec::from_iter(words.split(|c: char| !c.is_ascii_digit() && c != '.'));
     let is_early = |number: &&str| {
-        [Named::parse(number), Named::parse_confluent(number)].into_iter().flatten().any(|named| named.early)
+        [NamedReleases::parse(number), NamedReleases::parse_confluent(number)]
+            .into_iter()
+            .flatten()
+            .any(|named| named.early)
     };
     let has_preview = |number: &&str| number.starts_with("2.8") || number.starts_with("6.2");
     numbers.iter().any(is_early) && !numbers.iter().any(has_preview)

@@ -1,14 +1,14 @@
 //! Downloads of Kafka in scripts and Dockerfiles.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::mention::{self, Mention};
-use kraftlint_model::Download;
+use kraftlint_knowledge::kafka::mention::{self, ReleaseMention};
+use kraftlint_model::KafkaDownload;
 
 /// They only have the newest releases.
 const SERVERS: [&str; 3] =
     ["downloads.apache.org/kafka/", "dlcdn.apache.org/kafka/", "www.apache.org/dist/kafka/"];
 
-pub(crate) fn downloads(reader: &Reader<'_>, model: &Model) -> Vec<Download> {
+pub(crate) fn downloads(reader: &Reader<'_>, model: &Model) -> Vec<KafkaDownload> {
     let sources = &reader.sources;
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let built = processes.filter_map(|process| sources.find(&process.build.as_ref()?.file()?));
@@ -24,7 +24,7 @@ pub(crate) fn downloads(reader: &Reader<'_>, model: &Model) -> Vec<Download> {
 }
 
 /// All code counts, and not only the commands: the model has none of the earlier stages of a Dockerfile.
-fn in_file(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<Download> {
+fn in_file(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<KafkaDownload> {
     let code = Some(reader.code(file)).filter(|code| !code.as_str().contains("archive.apache.org"))?;
     let lines = || code.slice().split(b'\n');
     let address = SERVERS.iter().find_map(|server| {
@@ -43,11 +43,14 @@ fn in_file(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<Download>
             mention::releases(text.as_str()).into_iter().map(|one| (number(text, &one), one.named))
         })
         .collect();
-    Some(Download { address, releases: if of_build.is_empty() { reader.releases(file) } else { of_build } })
+    Some(KafkaDownload {
+        address,
+        releases: if of_build.is_empty() { reader.releases(file) } else { of_build },
+    })
 }
 
 /// The place of the number in a mention. The name before it may be in another file.
-fn number(text: &Text, mention: &Mention) -> Span {
+fn number(text: &Text, mention: &ReleaseMention) -> Span {
     let whole = text.slice().range(mention.range.clone());
     let name = whole.as_str().trim_end_matches(|c: char| c.is_ascii_digit() || c == '.');
     whole.range(name.len()..whole.as_str().len()).span()

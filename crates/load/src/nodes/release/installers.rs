@@ -3,7 +3,7 @@
 use super::scripts::{self, comes_after_migration};
 use super::settings;
 use crate::shared::prelude::*;
-use kraftlint_model::{Clusters, Evidence};
+use kraftlint_model::{Clusters, ReleaseEvidence};
 
 /// Gives that release to the nodes on hosts for which nothing nearer names one.
 pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, clusters: &Clusters) {
@@ -29,7 +29,11 @@ pub(crate) fn share_from_installers(sources: &Sources, model: &mut Model, cluste
 }
 
 /// The releases that these scripts name. They format storage, so one before 3.0 is not what they install.
-fn named_in(sources: &Sources, model: &Model, files: impl Iterator<Item = FileId>) -> Option<Evidence> {
+fn named_in(
+    sources: &Sources,
+    model: &Model,
+    files: impl Iterator<Item = FileId>,
+) -> Option<ReleaseEvidence> {
     let named =
         distinct(files).into_iter().filter_map(|file| scripts::named_by(sources, model.scripts.get(file)?));
     named.reduce(scripts::either).filter(|found| !found.named.early)

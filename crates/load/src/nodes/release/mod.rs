@@ -18,17 +18,17 @@ mod unpacked;
 use crate::shared::prelude::*;
 pub(crate) use downloads::downloads;
 pub(crate) use installers::share_from_installers;
-use kraftlint_knowledge::kafka::mention::{self, Mention};
-use kraftlint_knowledge::kafka::version::{Named, with_kraft};
-use kraftlint_model::{Clusters, Evidence, Table, Witness};
-use scripts::Scripts;
-use unpacked::Unpacked;
+use kraftlint_knowledge::kafka::mention::{self, ReleaseMention};
+use kraftlint_knowledge::kafka::version::{NamedReleases, with_kraft};
+use kraftlint_model::{Clusters, ReleaseEvidence, ReleaseEvidenceKind, Table};
+use scripts::ScriptReleases;
+use unpacked::UnpackedReleases;
 
 /// Determines the Kafka release of each node.
 pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     tools::weigh(reader, model);
-    let scripts = Scripts::read(&reader.sources, model);
-    let unpacked = Unpacked::find(reader.files);
+    let scripts = ScriptReleases::read(&reader.sources, model);
+    let unpacked = UnpackedReleases::find(reader.files);
     let deployments = &model.deployments;
     for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
@@ -52,7 +52,9 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
                 // The settings are not for this image (KL605), so they are checked against the releases that
                 // they are for.
                 node.versions = with_kraft();
-            } else if node.process.is_none() && node.evidence.iter().all(|e| e.witness == Witness::Path) {
+            } else if node.process.is_none()
+                && node.evidence.iter().all(|e| e.witness == ReleaseEvidenceKind::Path)
+            {
                 settings::choose(node);
             }
             continue;
@@ -61,23 +63,24 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         if node.versions != VersionSet::all()
             && let Some(image) = reference(node, process)
         {
-            node.conclude(of_image(Witness::Image, image, Named::of(node.versions)));
+            node.conclude(of_image(ReleaseEvidenceKind::Image, image, NamedReleases::of(node.versions)));
         }
         settings::narrow(node);
     }
 }
 
 /// The first piece of evidence that names a node's Kafka release directly.
-fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<Evidence> {
+fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<ReleaseEvidence> {
     if let Some(versions) = reader.options_of(node).kafka_version {
-        let (words, named) = ("--kafka-version".to_owned(), Named::of(versions));
-        return Some(Evidence { witness: Witness::Option, words, span: None, named });
+        let (words, named) = ("--kafka-version".to_owned(), NamedReleases::of(versions));
+        return Some(ReleaseEvidence { witness: ReleaseEvidenceKind::Option, words, span: None, named });
     }
     if node.image.tagged
         && let Some(image) = reference(node, process)
     {
-        let witness = if node.built.is_some() { Witness::Dockerfile } else { Witness::Tag };
-        let named = Named { versions: node.versions, early: node.image.early };
+        let witness =
+            if node.built.is_some() { ReleaseEvidenceKind::Dockerfile } else { ReleaseEvidenceKind::Tag };
+        let named = NamedReleases { versions: node.versions, early: node.image.early };
         return Some(of_image(witness, image, named));
     }
     let built = node.built.iter().flat_map(|b| &b.releases);
@@ -88,24 +91,24 @@ fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Opti
     let targets = process.iter().flat_map(|s| &s.mounts).map(|m| &m.target);
     let programs = node.starts.iter().map(|start| &start.program);
     built
-        .map(|text| (Witness::Dockerfile, text))
-        .chain(words.chain(targets).chain(programs).map(|text| (Witness::Path, text)))
+        .map(|text| (ReleaseEvidenceKind::Dockerfile, text))
+        .chain(words.chain(targets).chain(programs).map(|text| (ReleaseEvidenceKind::Path, text)))
         .find_map(|(witness, text)| scripts::in_text(witness, text.slice()).next())
         .or_else(|| node.files.iter().find_map(|file| of_path(reader.sources.name(*file), *file)))
 }
 
 /// The release that a pasted text names.
-fn of_text(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
+fn of_text(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
     reader.options.caveats.files.get(reader.sources.name(node.anchor.file))?.release.clone()
 }
 
 /// The release that the scripts near a node name.
-fn of_scripts(node: &Node, scripts: &Scripts) -> Option<Evidence> {
+fn of_scripts(node: &Node, scripts: &ScriptReleases) -> Option<ReleaseEvidence> {
     scripts.near(&node.folder).filter(|found| !scripts::comes_after_migration(node, found))
 }
 
 /// The release in the Dockerfile that copies a node's start script. The settings are then mounted.
-fn of_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
+fn of_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<ReleaseEvidence> {
     let script = reader.sources.name(node.starts.first()?.span.file);
     let mut folders = path::folders_above(script).take(2);
     let file = folders.find_map(|folder| {
@@ -114,7 +117,7 @@ fn of_dockerfile(reader: &Reader<'_>, node: &Node) -> Option<Evidence> {
     if !reader.says(file, &[path::file_name(script)]) {
         return None;
     }
-    scripts::in_text(Witness::Dockerfile, reader.code(file).slice()).next()
+    scripts::in_text(ReleaseEvidenceKind::Dockerfile, reader.code(file).slice()).next()
 }
 
 /// The image that a container runs or that its own image is based on.
@@ -127,10 +130,15 @@ fn is_kraft(node: &Node) -> bool {
 }
 
 /// `kafka_2.13-4.1.0/config/server.properties`.
-fn of_path(name: &str, file: FileId) -> Option<Evidence> {
-    let Mention { range, named } = mention::releases(name).pop()?;
+fn of_path(name: &str, file: FileId) -> Option<ReleaseEvidence> {
+    let ReleaseMention { range, named } = mention::releases(name).pop()?;
     let words = name.get(range).unwrap_or("").to_owned();
-    Some(Evidence { witness: Witness::Path, words, span: Some(Span { file, start: 0, end: 0 }), named })
+    Some(ReleaseEvidence {
+        witness: ReleaseEvidenceKind::Path,
+        words,
+        span: Some(Span { file, start: 0, end: 0 }),
+        named,
+    })
 }
 
 /// Adds evidence from the commands that format a cluster's nodes, and from its other nodes: all nodes run the
@@ -150,7 +158,7 @@ pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
             for evidence in of_formats(&node.formats, versions).into_iter().chain(shared.iter().cloned()) {
                 let left = node.versions.and(evidence.named.versions);
                 if !left.is_empty() && left != node.versions {
-                    node.conclude(Evidence { named: Named::of(left), ..evidence });
+                    node.conclude(ReleaseEvidence { named: NamedReleases::of(left), ..evidence });
                 }
             }
         }
@@ -165,11 +173,11 @@ pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
             told.first().map(|first| (all(&told), *first))
         };
         let Some((versions, from)) = common else { continue };
-        let evidence = Evidence {
-            witness: Witness::Cluster,
+        let evidence = ReleaseEvidence {
+            witness: ReleaseEvidenceKind::Cluster,
             words: from.name.clone(),
             span: from.evidence.last().and_then(|e| e.span),
-            named: Named { versions, early: from.is_early() },
+            named: NamedReleases { versions, early: from.is_early() },
         };
         for n in &cluster.nodes {
             let Some(node) = nodes.get_mut(*n).filter(|n| !n.is_release_told()) else { continue };
@@ -177,18 +185,21 @@ pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
             if left.is_empty() || left == node.versions {
                 continue;
             }
-            node.conclude(Evidence { named: Named { versions: left, ..evidence.named }, ..evidence.clone() });
+            node.conclude(ReleaseEvidence {
+                named: NamedReleases { versions: left, ..evidence.named },
+                ..evidence.clone()
+            });
         }
     }
 }
 
 /// What the commands say about these releases. Of those that say the same, the first is enough.
-fn of_formats(formats: &[script::Format], versions: VersionSet) -> Vec<Evidence> {
+fn of_formats(formats: &[script::FormatCall], versions: VersionSet) -> Vec<ReleaseEvidence> {
     let mut seen = HashSet::default();
     let all = formats.iter().filter_map(|format| settings::of_format(format, versions));
     all.filter(|evidence| seen.insert(evidence.named.versions)).collect()
 }
 
-fn of_image(witness: Witness, image: &Text, named: Named) -> Evidence {
-    Evidence { witness, words: image.as_str().to_owned(), span: Some(image.span()), named }
+fn of_image(witness: ReleaseEvidenceKind, image: &Text, named: NamedReleases) -> ReleaseEvidence {
+    ReleaseEvidence { witness, words: image.as_str().to_owned(), span: Some(image.span()), named }
 }

@@ -3,23 +3,25 @@
 
 use super::is_kraft;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::accepted_values::{Verdict, accepts};
-use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, Scope, Type};
+use kraftlint_knowledge::kafka::accepted_values::{ValueVerdict, accepts};
+use kraftlint_knowledge::kafka::catalog::{self, ChangeKind, ConfigScope, ConfigType};
 use kraftlint_knowledge::kafka::mention;
-use kraftlint_knowledge::kafka::storage_tool::{self, Kind, Server, Setting as Answer};
-use kraftlint_knowledge::kafka::version::{Named, with_kraft};
-use kraftlint_knowledge::script::Format;
-use kraftlint_model::{Evidence, Witness};
+use kraftlint_knowledge::kafka::storage_tool::{
+    self, FormatErrorKind, StorageToolInput, StorageToolSetting as Answer,
+};
+use kraftlint_knowledge::kafka::version::{NamedReleases, with_kraft};
+use kraftlint_knowledge::script::FormatCall;
+use kraftlint_model::{ReleaseEvidence, ReleaseEvidenceKind};
 
 /// Keeps only the releases that know the node's keys, and the releases and classes named in their values.
 pub(super) fn narrow(node: &mut Node) {
     let kraft = is_kraft(node);
-    let mut found: Vec<Evidence> = Vec::new();
+    let mut found: Vec<ReleaseEvidence> = Vec::new();
     let mut left = node.versions;
     let mut keep = |setting: &Setting, known: VersionSet| {
         if known.meets(left) && !left.within(known) {
             left = left.and(known);
-            found.push(of_key(setting, Named::of(left)));
+            found.push(of_key(setting, NamedReleases::of(left)));
         }
     };
     if kraft && let Some(roles) = node.settings.get("process.roles") {
@@ -30,7 +32,7 @@ pub(super) fn narrow(node: &mut Node) {
     let known: Vec<(&Setting, VersionSet)> = node
         .settings
         .iter()
-        .filter(|s| s.origin != Origin::Image)
+        .filter(|s| s.origin != SettingOrigin::Image)
         .map(|s| (s, knowing(node, s, kraft)))
         .collect();
     // An old key may be a leftover, but a new one cannot be older than its release.
@@ -42,13 +44,13 @@ pub(super) fn narrow(node: &mut Node) {
 
     let is_old = |s: &&Setting| {
         let gone = |change: &catalog::KeyChange| change.kind == ChangeKind::Gone && change.key == s.key();
-        catalog::known_in(Scope::Server, s.key()) == 0
-            && catalog::key_changes(Scope::Server, s.key()).any(gone)
+        catalog::known_in(ConfigScope::Server, s.key()) == 0
+            && catalog::key_changes(ConfigScope::Server, s.key()).any(gone)
     };
     let may_be_early = !kraft && left.oldest() == VersionSet::all().oldest() && node.image.facts.is_unknown();
     if may_be_early && let Some(setting) = node.settings.iter().find(is_old) {
-        found = vec![of_key(setting, Named::early())];
-        left = Named::early().versions;
+        found = vec![of_key(setting, NamedReleases::early())];
+        left = NamedReleases::early().versions;
     }
     node.versions = left;
     node.evidence.append(&mut found);
@@ -69,12 +71,12 @@ pub(super) fn choose(node: &mut Node) {
     else {
         return;
     };
-    node.conclude(of_key(setting, Named::of(left)));
+    node.conclude(of_key(setting, NamedReleases::of(left)));
 }
 
-fn of_key(setting: &Setting, named: Named) -> Evidence {
-    Evidence {
-        witness: Witness::Setting,
+fn of_key(setting: &Setting, named: NamedReleases) -> ReleaseEvidence {
+    ReleaseEvidence {
+        witness: ReleaseEvidenceKind::Setting,
         words: setting.key().to_owned(),
         span: Some(setting.name.span()),
         named,
@@ -107,12 +109,12 @@ fn knowing(node: &Node, setting: &Setting, kraft: bool) -> VersionSet {
     if let Some(provider) = key.starts_with("config.providers.").then(|| catalog::class(value)).flatten() {
         return VersionSet::from_bits(provider.releases);
     }
-    let defs = catalog::defs(Scope::Server, key);
+    let defs = catalog::defs(ConfigScope::Server, key);
     let mut known = defs.iter().fold(0, |all, def| all | def.releases);
     if defs.iter().any(|def| def.validator.get().starts_with("[0.8.0, ")) {
-        let taking = defs.iter().filter(|def| accepts(def, value) == Verdict::Yes);
+        let taking = defs.iter().filter(|def| accepts(def, value) == ValueVerdict::Yes);
         known = taking.fold(0, |all, def| all | def.releases);
-    } else if (key.ends_with(".class.name") || defs.iter().any(|def| def.ty == Type::Class))
+    } else if (key.ends_with(".class.name") || defs.iter().any(|def| def.ty == ConfigType::Class))
         && let Some(class) = catalog::class(value)
     {
         known &= class.releases;
@@ -124,13 +126,14 @@ fn knowing(node: &Node, setting: &Setting, kraft: bool) -> VersionSet {
     // Confluent Server has some keys before Kafka does.
     let ahead = node.image.facts.has_own_keys && known.newest() == all.newest();
     let migrates = key == "zookeeper.metadata.migration.enable" && value.eq_ignore_ascii_case("true");
-    let is_zookeepers = || catalog::key_changes(Scope::Server, key).any(|f| f.kind == ChangeKind::ZooKeeper);
+    let is_zookeepers =
+        || catalog::key_changes(ConfigScope::Server, key).any(|f| f.kind == ChangeKind::ZooKeeper);
     if ahead || kraft && !migrates && is_zookeepers() { all } else { known }
 }
 
 /// An option or a value of `kafka-storage format` that only some releases accept.
-pub(super) fn of_format(format: &Format, versions: VersionSet) -> Option<Evidence> {
-    let server = Server {
+pub(super) fn of_format(format: &FormatCall, versions: VersionSet) -> Option<ReleaseEvidence> {
+    let server = StorageToolInput {
         roles: None,
         id: None,
         has_voters: None,
@@ -141,10 +144,17 @@ pub(super) fn of_format(format: &Format, versions: VersionSet) -> Option<Evidenc
     };
     let faults = storage_tool::faults(&format.words, &server, versions).into_iter();
     let (mut left, mut at) = (versions, None);
-    for (fault, refusing) in faults.filter(|(f, _)| matches!(f.kind, Kind::NotYet | Kind::Value)) {
+    for (fault, refusing) in
+        faults.filter(|(f, _)| matches!(f.kind, FormatErrorKind::NotYet | FormatErrorKind::Value))
+    {
         left = left.without(refusing);
         at = at.or(fault.at);
     }
     let (words, span) = (at.as_ref()?.as_str().to_owned(), at.as_ref().map(Text::span));
-    Some(Evidence { witness: Witness::Setting, words, span, named: Named::of(left) })
+    Some(ReleaseEvidence {
+        witness: ReleaseEvidenceKind::Setting,
+        words,
+        span,
+        named: NamedReleases::of(left),
+    })
 }

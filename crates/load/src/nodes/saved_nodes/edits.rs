@@ -2,15 +2,15 @@
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use super::{Homes, home_of_saved};
+use super::{SavedNodeFolders, home_of_saved};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use kraftlint_model::snapshots::nodes::{Digests, FOLDER};
+use kraftlint_model::snapshots::nodes::{FOLDER, FileDigests};
 
 /// A file of a general format counts if it has one of these.
 const TEXT_SIGNS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "server.properties"];
 
-impl Homes {
+impl SavedNodeFolders {
     /// Runs before the gaps are closed.
     pub(crate) fn notice_edits(&self, reader: &Reader<'_>, model: &mut Model) {
         if self.0.is_empty() || !reader.options.is_compared {
@@ -34,7 +34,7 @@ impl Homes {
         }
     }
 
-    fn digests_of_sources(&self, reader: &Reader<'_>, model: &Model) -> HashMap<&String, Digests> {
+    fn digests_of_sources(&self, reader: &Reader<'_>, model: &Model) -> HashMap<&String, FileDigests> {
         let name_of = |file| reader.sources.name(reader.sources.template_of(file));
         let of_nodes = model.nodes.iter().flat_map(|node| &node.files).copied();
         let certain: HashSet<&str> =
@@ -42,7 +42,7 @@ impl Homes {
         let on_hosts = model.clients.iter().filter(|client| client.process.is_none());
         let of_clients: HashSet<&str> = on_hosts.map(|client| name_of(client.anchor.file)).collect();
 
-        let mut digests: HashMap<&String, Digests> = HashMap::default();
+        let mut digests: HashMap<&String, FileDigests> = HashMap::default();
         for file in reader.files.listed(&|_| true).iter().filter(|file| home_of_saved(file).is_none()) {
             let Some((home, _)) = self.above(path::parent(file)) else { continue };
             let name = below(home, file);
@@ -75,7 +75,7 @@ fn may_deploy(reader: &Reader<'_>, file: &str, name: &str) -> bool {
 }
 
 /// A source that was edited, added or deleted, unless the saved files have changed, too.
-fn edited_alone<'d>(then: &'d Digests, now: &'d Digests) -> Option<&'d String> {
+fn edited_alone<'d>(then: &'d FileDigests, now: &'d FileDigests) -> Option<&'d String> {
     if then.saved != now.saved {
         return None;
     }

@@ -1,11 +1,11 @@
 //! Drops what was not read, if saved nodes stand in for it.
 
-use super::{Covers, Homes};
+use super::{Covers, SavedNodeFolders};
 use crate::shared::prelude::*;
-use kraftlint_model::{Form, Unread};
-use kraftlint_reading::compose::Problem;
+use kraftlint_model::{UnreadDeployment, UnreadKind};
+use kraftlint_reading::compose::ComposeProblem;
 
-impl Homes {
+impl SavedNodeFolders {
     /// Runs when all gaps are known.
     pub(crate) fn close_gaps(&self, reader: &Reader<'_>, model: &mut Model) {
         if self.0.is_empty() {
@@ -17,8 +17,10 @@ impl Homes {
         };
 
         let folders = folders_of_finished(reader, model);
-        let is_closed = |one: &Unread| match one.form {
-            Form::Chart(_) if folders.contains(path::parent(reader.sources.name(one.span.file))) => true,
+        let is_closed = |one: &UnreadDeployment| match one.form {
+            UnreadKind::Chart(_) if folders.contains(path::parent(reader.sources.name(one.span.file))) => {
+                true
+            }
             _ => needs(&one.form).is_some_and(|needed| covers(one.span) >= needed),
         };
         model.unread.retain(|one| !is_closed(one));
@@ -30,7 +32,7 @@ impl Homes {
 
         let saved_files = model.finished.files.clone();
         model.problems.retain(|problem| {
-            let Problem::NotSeen(gap) = problem else { return true };
+            let ComposeProblem::NotSeen(gap) = problem else { return true };
             saved_files.contains(&gap.span.file)
                 || reader.log.unseen_clients.contains(&gap.span)
                 || covers(gap.span) == Covers::Nothing
@@ -49,18 +51,20 @@ fn folders_of_finished<'r>(reader: &'r Reader<'_>, model: &Model) -> HashSet<&'r
 }
 
 /// `None` if no saved node closes this gap.
-fn needs(form: &Form) -> Option<Covers> {
+fn needs(form: &UnreadKind) -> Option<Covers> {
     match form {
-        Form::Overlay | Form::EnvFile | Form::Template | Form::Settings => Some(Covers::Settings),
-        Form::NotRendered { what: "overlay", .. } => Some(Covers::Settings),
-        Form::Chart(_)
-        | Form::Release
-        | Form::Values
-        | Form::NotRendered { .. }
-        | Form::Resource(_)
-        | Form::Pod
-        | Form::ManyPods(_)
-        | Form::Inventory => Some(Covers::Deployments),
-        Form::BrokenManifest(..) | Form::ManySources(_) | Form::LargeSource(_) => None,
+        UnreadKind::Overlay | UnreadKind::EnvFile | UnreadKind::Template | UnreadKind::Settings => {
+            Some(Covers::Settings)
+        }
+        UnreadKind::NotRendered { what: "overlay", .. } => Some(Covers::Settings),
+        UnreadKind::Chart(_)
+        | UnreadKind::Release
+        | UnreadKind::Values
+        | UnreadKind::NotRendered { .. }
+        | UnreadKind::Resource(_)
+        | UnreadKind::Pod
+        | UnreadKind::ManyPods(_)
+        | UnreadKind::Inventory => Some(Covers::Deployments),
+        UnreadKind::BrokenManifest(..) | UnreadKind::ManySources(_) | UnreadKind::LargeSource(_) => None,
     }
 }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use super::saved::Saved;
+use super::saved::SavedNode;
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
@@ -11,7 +11,7 @@ use kraftlint_knowledge::kafka::voter;
 use kraftlint_model::Platform;
 
 /// For each of the `saved` nodes, the one of `nodes` that it is. No node is given twice.
-pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Option<NodeRef>> {
+pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[SavedNode]) -> Vec<Option<NodeRef>> {
     let index = Index::new(model, &in_saved_stages(model, nodes, saved));
     let (mut matches, mut taken) = (vec![None; saved.len()], HashSet::default());
 
@@ -42,7 +42,7 @@ pub(super) fn find(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<Opt
 }
 
 /// Stages have nodes of the same names. Only those count that a saved folder is named after, or else the one that is most like the saved nodes.
-fn in_saved_stages(model: &Model, nodes: &[NodeRef], saved: &[Saved]) -> Vec<NodeRef> {
+fn in_saved_stages(model: &Model, nodes: &[NodeRef], saved: &[SavedNode]) -> Vec<NodeRef> {
     let all = || nodes.iter().filter_map(|at| model.node(*at));
     let mut values: HashSet<(&str, &str)> = HashSet::default();
     for one in saved {
@@ -161,11 +161,11 @@ impl<'m> Index<'m> {
         index
     }
 
-    fn by_name(&self, saved: &Saved) -> Option<NodeRef> {
+    fn by_name(&self, saved: &SavedNode) -> Option<NodeRef> {
         self.called(&saved.name, saved).or_else(|| self.called(path::file_name(&saved.name), saved))
     }
 
-    fn by_address(&self, saved: &Saved) -> Option<NodeRef> {
+    fn by_address(&self, saved: &SavedNode) -> Option<NodeRef> {
         let server = saved.server.as_ref()?;
         let as_voter = server.voters().zip(server.id()).and_then(|((_, voters), id)| voters.get(id)?.host());
         let mut hosts = same_node::hosts(server).chain(as_voter.map(address::lower));
@@ -175,13 +175,13 @@ impl<'m> Index<'m> {
     }
 
     /// Several nodes may share a machine, so this comes after the ids.
-    fn by_listener(&self, saved: &Saved) -> Option<NodeRef> {
+    fn by_listener(&self, saved: &SavedNode) -> Option<NodeRef> {
         let mut hosts = same_node::hosts(saved.server.as_ref()?);
         hosts.find_map(|host| only(self.addresses.get(host.as_ref())?, |node| may_be(node, saved)))
     }
 
     /// Each cluster has a node 1, so a node that only looks for controllers on its own machine needs the same list.
-    fn by_id(&self, saved: &Saved) -> Option<NodeRef> {
+    fn by_id(&self, saved: &SavedNode) -> Option<NodeRef> {
         let fits = |node: &Node| {
             let Some((server, list)) = saved.server.as_ref().zip(node.quorum_list().and_then(Text::known))
             else {
@@ -192,7 +192,7 @@ impl<'m> Index<'m> {
         only(self.ids.get(&saved.id()?)?, fits)
     }
 
-    fn called(&self, name: &str, saved: &Saved) -> Option<NodeRef> {
+    fn called(&self, name: &str, saved: &SavedNode) -> Option<NodeRef> {
         only(self.names.get(name)?, |node| may_be(node, saved))
     }
 }
@@ -204,7 +204,7 @@ fn only(nodes: &[&Node], fits: impl Fn(&Node) -> bool) -> Option<NodeRef> {
 }
 
 /// Nodes that look for different controllers are in different clusters, whatever their names.
-fn may_be(node: &Node, saved: &Saved) -> bool {
+fn may_be(node: &Node, saved: &SavedNode) -> bool {
     let Some(server) = &saved.server else { return true };
     quorum_hosts(node).is_empty() || quorum_hosts(server).is_empty() || share_controller(node, server)
 }

@@ -4,14 +4,14 @@
 //! difference in a key of the founding checks is reported, and the saved values are then judged in a view of their own.
 
 use crate::shared::prelude::*;
-use kraftlint_model::snapshots::nodes::{Difference, FOUNDING_KEYS, View};
+use kraftlint_model::snapshots::nodes::{FOUNDING_KEYS, SnapshotDifference, SnapshotView};
 
-pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: View) {
+pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: SnapshotView) {
     let Some(node) = model.nodes.get_mut(at) else { return };
     let mut differences = Vec::new();
     match node.member {
         Some(_) => fill_resource(node, &saved),
-        None if view == View::Saved => overwrite(node, &saved),
+        None if view == SnapshotView::Saved => overwrite(node, &saved),
         None => differences = fill_node(node, &saved),
     }
     node.files.extend(saved.files);
@@ -21,12 +21,13 @@ pub(super) fn complete(model: &mut Model, at: NodeRef, saved: Node, view: View) 
 
 /// What an operator adds is right, and not the user's to change. So only the values of the resource are filled in.
 fn fill_resource(node: &mut Node, saved: &Node) {
-    let kept = node.settings.iter().filter(|own| own.origin == Origin::Image || !is_left_unset(own, saved));
+    let kept =
+        node.settings.iter().filter(|own| own.origin == SettingOrigin::Image || !is_left_unset(own, saved));
     node.settings = kept.cloned().collect();
 
     for setting in saved.settings.iter() {
         let is_open = match node.settings.get(setting.key()) {
-            Some(own) => own.origin != Origin::Image && own.value.known().is_none(),
+            Some(own) => own.origin != SettingOrigin::Image && own.value.known().is_none(),
             None => node.incomplete.is_some() && setting.key() == "message.max.bytes",
         };
         if is_open {
@@ -36,7 +37,7 @@ fn fill_resource(node: &mut Node, saved: &Node) {
     node.forget_answers();
 }
 
-fn fill_node(node: &mut Node, saved: &Node) -> Vec<Difference> {
+fn fill_node(node: &mut Node, saved: &Node) -> Vec<SnapshotDifference> {
     let differences = Vec::from_iter(FOUNDING_KEYS.iter().filter_map(|key| difference(node, saved, key)));
 
     let kept = node.settings.iter().filter(|own| stays(node, own, saved));
@@ -56,7 +57,9 @@ fn fill_node(node: &mut Node, saved: &Node) -> Vec<Difference> {
 /// Only the options of the start command stay, because they are not in the file.
 fn overwrite(node: &mut Node, saved: &Node) {
     let mut settings: KafkaSettings = saved.settings.iter().cloned().collect();
-    for option in node.settings.iter().filter(|own| own.origin == Origin::Override && is_certain(node, own)) {
+    for option in
+        node.settings.iter().filter(|own| own.origin == SettingOrigin::Override && is_certain(node, own))
+    {
         settings.set(option.clone());
     }
     node.anchor = saved.anchor;
@@ -75,7 +78,7 @@ fn stays(node: &Node, own: &Setting, saved: &Node) -> bool {
         // Whatever makes the file may have dropped it. An unknown image may not even take the variable for a setting.
         None => {
             let is_passed =
-                own.origin == Origin::Override || (node.is_complete() && !is_left_unset(own, saved));
+                own.origin == SettingOrigin::Override || (node.is_complete() && !is_left_unset(own, saved));
             is_passed || (is_certain(node, own) && FOUNDING_KEYS.contains(&own.key()))
         }
     }
@@ -91,9 +94,9 @@ fn is_left_unset(own: &Setting, saved: &Node) -> bool {
 /// Has the user written this value for the node? A file may be the draft that a script edits.
 fn is_certain(node: &Node, own: &Setting) -> bool {
     let is_final = match own.origin {
-        Origin::Image => false,
-        Origin::File => node.incomplete.is_none(),
-        Origin::Environment | Origin::EnvFile | Origin::Override => true,
+        SettingOrigin::Image => false,
+        SettingOrigin::File => node.incomplete.is_none(),
+        SettingOrigin::Environment | SettingOrigin::EnvFile | SettingOrigin::Override => true,
     };
     is_final && own.value.known().is_some()
 }
@@ -102,16 +105,16 @@ fn is_same(own: &Setting, other: &Setting) -> bool {
     own.value.as_str().trim() == other.value.as_str().trim()
 }
 
-fn difference(node: &Node, saved: &Node, key: &'static str) -> Option<Difference> {
+fn difference(node: &Node, saved: &Node, key: &'static str) -> Option<SnapshotDifference> {
     let other = saved.settings.get(key);
     let written = match node.settings.get(key) {
         // An option of the start command is not in the file.
-        Some(own) if own.origin == Origin::Override || !is_certain(node, own) => return None,
+        Some(own) if own.origin == SettingOrigin::Override || !is_certain(node, own) => return None,
         Some(own) if other.is_some_and(|other| is_same(own, other)) => return None,
         Some(own) => own.value.span(),
         None if other.is_some() && node.is_complete() => node.anchor,
         None => return None,
     };
     let saved = other.map_or(saved.anchor, |other| other.value.span());
-    Some(Difference { node: node.at, key, written, saved })
+    Some(SnapshotDifference { node: node.at, key, written, saved })
 }

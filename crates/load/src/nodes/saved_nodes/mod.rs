@@ -19,15 +19,15 @@ mod saved;
 
 use std::collections::BTreeMap;
 
-use crate::select::discover::Found;
+use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
-use kraftlint_model::snapshots::nodes::{FOLDER, View};
-use saved::Saved;
+use kraftlint_model::snapshots::nodes::{FOLDER, SnapshotView};
+use saved::SavedNode;
 
 /// The folders with saved nodes, by their homes.
 #[derive(Default)]
-pub(crate) struct Homes(BTreeMap<String, Home>);
+pub(crate) struct SavedNodeFolders(BTreeMap<String, Home>);
 
 #[derive(Default)]
 struct Home {
@@ -47,10 +47,14 @@ enum Covers {
     Deployments,
 }
 
-impl Homes {
+impl SavedNodeFolders {
     /// Takes the saved files out of `found`, so that no other phase makes a node of them.
-    pub(crate) fn take(reader: &mut Reader<'_>, found: &mut Found, view: View) -> Homes {
-        let mut homes = Homes::default();
+    pub(crate) fn take(
+        reader: &mut Reader<'_>,
+        found: &mut FoundFiles,
+        view: SnapshotView,
+    ) -> SavedNodeFolders {
+        let mut homes = SavedNodeFolders::default();
         found.files.retain(|(candidate, file)| {
             if candidate.role != Role::Properties {
                 return true;
@@ -58,7 +62,7 @@ impl Homes {
             let Some(home) = home_of_saved(&candidate.path) else { return true };
 
             // Saved files show what ran in the past, while a plan is about what the other files will deploy.
-            if reader.options.is_for_plan || view == View::Source {
+            if reader.options.is_for_plan || view == SnapshotView::Source {
                 reader.log.note(&candidate.path, false, "saved from a running node");
             } else {
                 homes.0.entry(home.to_owned()).or_default().files.push(*file);
@@ -69,7 +73,7 @@ impl Homes {
     }
 
     /// Gives the saved files to their nodes. It removes nodes, so nothing may have indexed them yet.
-    pub(crate) fn apply(&mut self, reader: &mut Reader<'_>, model: &mut Model, view: View) {
+    pub(crate) fn apply(&mut self, reader: &mut Reader<'_>, model: &mut Model, view: SnapshotView) {
         if self.0.is_empty() {
             return;
         }
@@ -117,14 +121,14 @@ impl Home {
         model: &mut Model,
         folder: &str,
         nodes: &mut Vec<NodeRef>,
-        view: View,
+        view: SnapshotView,
     ) -> Vec<Node> {
         let saved = saved::read(reader, &path::child(folder, FOLDER), &self.files);
         model.finished.files.extend(&self.files);
         let matches = matching::find(model, nodes, &saved);
 
         let mut strays = Vec::new();
-        for (Saved { server, metas, .. }, at) in saved.into_iter().zip(matches) {
+        for (SavedNode { server, metas, .. }, at) in saved.into_iter().zip(matches) {
             let node = match (at, server) {
                 (Some(at), Some(server)) => {
                     self.covers = Covers::Settings;

@@ -2,7 +2,7 @@
 
 use super::matching::{is_one_node, quorum_hosts};
 use crate::shared::prelude::*;
-use kraftlint_model::Through;
+use kraftlint_model::HostPortTarget;
 use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
 
 /// Those of the `nodes` that may be what the `new` ones are made of.
@@ -43,7 +43,8 @@ pub(super) fn closed_container(model: &Model, replaced: &[&Node], new: &Node) ->
     let [container] = replaced else { return None };
     let port = new.controller_listeners()?.first()?.port()?;
     let is_on_each_host = is_one_node(model, container) && new.quorum_spans_hosts();
-    (is_on_each_host && matches!(model.through(container, port), Through::No)).then_some(container.anchor)
+    (is_on_each_host && matches!(model.through(container, port), HostPortTarget::No))
+        .then_some(container.anchor)
 }
 
 /// Removes nodes from the model, and renumbers those after them.

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
-use crate::shared::properties::owner::{self, Owner};
+use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::properties::standalone;
 use kraftlint_knowledge::secret::is_secret_key;
-use kraftlint_model::Meta;
-use kraftlint_reading::compose::Problem;
+use kraftlint_model::MetaProperties;
+use kraftlint_reading::compose::ComposeProblem;
 
 pub(super) const NO_NODE: &str =
     "no node has the name of this folder, or this node.id; save its server.properties, too";
@@ -15,14 +15,14 @@ const SECOND_SERVER: &str =
     "this folder already has the settings of a node; keep only the file that it starts with";
 
 /// The files of one node.
-pub(super) struct Saved {
+pub(super) struct SavedNode {
     /// Its folder, below `kraftlint-nodes`.
     pub(super) name: String,
     pub(super) server: Option<Node>,
-    pub(super) metas: Vec<Meta>,
+    pub(super) metas: Vec<MetaProperties>,
 }
 
-impl Saved {
+impl SavedNode {
     pub(super) fn id(&self) -> Option<i32> {
         match &self.server {
             Some(server) => server.id(),
@@ -32,7 +32,7 @@ impl Saved {
 }
 
 /// The nodes in `top`, which has these `files`.
-pub(super) fn read(reader: &mut Reader<'_>, top: &str, files: &[FileId]) -> Vec<Saved> {
+pub(super) fn read(reader: &mut Reader<'_>, top: &str, files: &[FileId]) -> Vec<SavedNode> {
     let mut files = files.to_vec();
     files.order_by_key(|file| path::file_name(reader.sources.name(*file)) != "server.properties");
 
@@ -41,13 +41,13 @@ pub(super) fn read(reader: &mut Reader<'_>, top: &str, files: &[FileId]) -> Vec<
         let name = reader.sources.name(file).to_owned();
         let (folder, parsed) = (path::parent(&name), reader.parse(file));
         match owner::of(&name, &parsed) {
-            Some(Owner::Directory) => metas.push(standalone::meta(file, folder, &parsed)),
+            Some(PropertyFileOwner::Directory) => metas.push(standalone::meta(file, folder, &parsed)),
             _ if !owner::is_server(&parsed) => reader.log.note(&name, false, "no settings of a Kafka server"),
             _ if by_folder.contains_key(folder) => leave_out(reader, file, SECOND_SERVER),
             _ => {
                 reader.log.note(&name, true, "server properties, saved from a running node");
                 let server = Some(server(reader, file, folder, &parsed));
-                by_folder.insert(folder.to_owned(), Saved { server, ..without_files(top, folder) });
+                by_folder.insert(folder.to_owned(), SavedNode { server, ..without_files(top, folder) });
             }
         }
     }
@@ -65,16 +65,16 @@ pub(super) fn read(reader: &mut Reader<'_>, top: &str, files: &[FileId]) -> Vec<
 /// Reports a saved file that is not used.
 pub(super) fn leave_out(reader: &mut Reader<'_>, file: FileId, why: &str) {
     reader.log.note(reader.sources.name(file), false, why);
-    reader.log.problems.push(Problem::NotSeen(Gap::new(
+    reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
         Span { file, start: 0, end: 0 },
         GapCause::Elsewhere,
         why,
     )));
 }
 
-fn without_files(top: &str, folder: &str) -> Saved {
+fn without_files(top: &str, folder: &str) -> SavedNode {
     let name = folder.strip_prefix(top).unwrap_or(folder).trim_start_matches('/');
-    Saved { name: name.to_lowercase(), server: None, metas: Vec::new() }
+    SavedNode { name: name.to_lowercase(), server: None, metas: Vec::new() }
 }
 
 /// Its secrets are unknown, so the user may mask them in any way.
@@ -86,7 +86,7 @@ fn server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Properties) 
     let settings = parsed.properties.iter().map(|line| {
         let is_secret = is_secret_key(line.key.as_str());
         let value = if is_secret { Text::hole(line.value.span()) } else { line.value.clone() };
-        Setting::new(line.key.clone(), value, Origin::File)
+        Setting::new(line.key.clone(), value, SettingOrigin::File)
     });
     let mut node = Node { settings: settings.collect(), incomplete: None, ..node };
     node.forget_answers();

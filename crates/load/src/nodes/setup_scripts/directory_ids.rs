@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::storage_tool;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::scripts::machine_setup::DrawnDirectories;
 
 pub(crate) fn find(sources: &Sources, model: &mut Model) {
@@ -35,7 +35,7 @@ fn is_draw(unknown: &str) -> bool {
         && !unknown.contains(['|', ';'])
 }
 
-fn runs_on(node: &Node, format: &Format, model: &Model) -> bool {
+fn runs_on(node: &Node, format: &FormatCall, model: &Model) -> bool {
     let is_in_service =
         model.deployment_of(node.process).is_some_and(|own| !own.platform.starts_one_by_one());
     let is_for_one_file = format.config.as_ref().is_some_and(|file| file.known().is_some());

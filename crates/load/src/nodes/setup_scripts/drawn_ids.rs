@@ -1,18 +1,18 @@
 //! Whether a script draws one cluster id for all nodes, or a new one for each.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::script::{ClusterId, Format};
+use kraftlint_knowledge::script::{FormatCall, FormatClusterId};
 
 /// A format command, in one round of its loop or one call of its function.
-pub(super) struct Run<'r> {
-    pub(super) format: Format,
+pub(super) struct FormatRun<'r> {
+    pub(super) format: FormatCall,
     pub(super) command: &'r Command,
     /// Those that it may format, one at a time.
     pub(super) nodes: Vec<&'r Node>,
 }
 
 /// The place of the id of `run`, if it is drawn again for another node. `all` are the runs of the script.
-pub(super) fn for_each_node(script: &Script, run: &Run<'_>, all: &[Run<'_>]) -> Option<Span> {
+pub(super) fn for_each_node(script: &Script, run: &FormatRun<'_>, all: &[FormatRun<'_>]) -> Option<Span> {
     let place = place_of_id(&run.format)?;
     let draws = draws(script, place);
     let draw = draws.first()?;
@@ -44,10 +44,10 @@ pub(super) fn are_apart(nodes: &[&Node]) -> bool {
     nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| one.is_on_other_machine_than(next))
 }
 
-fn place_of_id(format: &Format) -> Option<Span> {
+fn place_of_id(format: &FormatCall) -> Option<Span> {
     match format.cluster_id.as_ref()? {
-        ClusterId::Random(place) | ClusterId::Unknown(place) => Some(*place),
-        ClusterId::Known(_) => None,
+        FormatClusterId::Random(place) | FormatClusterId::Unknown(place) => Some(*place),
+        FormatClusterId::Known(_) => None,
     }
 }
 

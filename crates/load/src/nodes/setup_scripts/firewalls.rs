@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::nearby::is_named_in;
-use super::reach::{self, Reach};
-use crate::shared::firewall::changes::{self, Change, Step};
+use super::reach::{self, ScriptNodeFinder};
+use crate::shared::firewall::changes::{self, FirewallChange, FirewallStep};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
 use crate::shared::shell::cloud_init;
-use kraftlint_model::network::firewall::{Action, Firewall, Manager, Rule};
+use kraftlint_model::network::firewall::{Firewall, FirewallAction, FirewallManager, FirewallRule};
 
 /// What one script does to firewalls.
 struct Changes {
     /// Each with the host that its command is sent to, if that is known.
-    steps: Vec<(Option<String>, Step)>,
+    steps: Vec<(Option<String>, FirewallStep)>,
     /// Those hosts, each once.
     hosts: Vec<String>,
 }
@@ -47,7 +47,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
     // One in a folder such as `old` only counts for a machine that has no other.
     scripts.order_by_key(|(is_aside, ..)| *is_aside);
 
-    let mut reach = Reach::new(model);
+    let mut reach = ScriptNodeFinder::new(model);
     let mut machines: BTreeMap<NodeRef, Machine> = BTreeMap::new();
     let mut by_script = HashMap::default();
     for (is_aside, file, starts, changes) in scripts {
@@ -64,7 +64,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
             let is_spare = is_aside && !machine.own.is_empty();
 
             let ports = node.listener_ports();
-            let is_for_node = |step: Step| is_for_kafka || names_port(&step, &ports);
+            let is_for_node = |step: FirewallStep| is_for_kafka || names_port(&step, &ports);
             if !named.is_empty() && !is_spare && changes.in_part(&part).any(is_for_node) {
                 machine.own.push(part);
                 is_used = true;
@@ -91,7 +91,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
 impl Machine {
     /// `None` if none is on.
     fn firewalls(&self, scripts: &HashMap<FileId, Changes>) -> Option<Arc<[Firewall]>> {
-        let steps = |parts: &[Part]| -> Vec<Step> {
+        let steps = |parts: &[Part]| -> Vec<FirewallStep> {
             parts.iter().filter_map(|part| Some(scripts.get(&part.script)?.in_part(part))).flatten().collect()
         };
         let mut all = Vec::from_iter(steps(&self.possible).iter().filter_map(opening));
@@ -109,7 +109,7 @@ impl Changes {
         Changes { hosts: distinct(steps.iter().filter_map(|(host, _)| host.clone())), steps }
     }
 
-    fn in_part(&self, part: &Part) -> impl Iterator<Item = Step> {
+    fn in_part(&self, part: &Part) -> impl Iterator<Item = FirewallStep> {
         self.steps.iter().filter_map(|(host, step)| {
             if host.as_ref().is_none_or(|host| part.hosts.contains(host)) {
                 return Some(step.clone());
@@ -129,14 +129,14 @@ fn commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Option<
         }
         Role::Yaml => {
             let lines = cloud_init::commands(reader, file, "kafka")?;
-            Some(script::Shell::default().unrolled(lines.slice()).without_messages())
+            Some(script::ShellOptions::default().unrolled(lines.slice()).without_messages())
         }
         _ => None,
     }
 }
 
 /// The changes to a firewall, each with its command.
-fn steps(script: &Script) -> Vec<(&Command, Step)> {
+fn steps(script: &Script) -> Vec<(&Command, FirewallStep)> {
     let (mut commands, mut steps) = (Vec::new(), Vec::new());
     let mut is_final = false;
     for command in script.commands.iter().filter(|command| !command.delegates) {
@@ -148,7 +148,7 @@ fn steps(script: &Script) -> Vec<(&Command, Step)> {
         }
 
         // Such a script does not leave the reload to somebody else.
-        is_final |= found.iter().any(|step| matches!(step.change, Change::Reload))
+        is_final |= found.iter().any(|step| matches!(step.change, FirewallChange::Reload))
             || !steps.is_empty() && starts_kafka(command);
         steps.extend(found);
         commands.resize(steps.len(), command);
@@ -159,7 +159,7 @@ fn steps(script: &Script) -> Vec<(&Command, Step)> {
 }
 
 /// What a command may do that touches the files of a firewall, or hands rules to it in a way that is not followed.
-fn unfollowed(command: &Command) -> Option<Change> {
+fn unfollowed(command: &Command) -> Option<FirewallChange> {
     const FILES: [&str; 3] = ["/etc/ufw", "/etc/default/ufw", "/firewalld/"];
     const CLOSING: [&str; 5] = ["ufw deny", "ufw reject", "ufw delete", "--remove-port", "--add-rich"];
     const OPENING: [&str; 3] = ["ufw allow", "--add-port", "--add-service"];
@@ -172,9 +172,9 @@ fn unfollowed(command: &Command) -> Option<Change> {
         words.any(|word| parts.iter().any(|part| word.contains(part)))
     };
     if has(&FILES) || has(&CLOSING) || command.has_word("deny") {
-        return Some(Change::unknown(command.span));
+        return Some(FirewallChange::unknown(command.span));
     }
-    (has(&OPENING) || command.has_word("allow")).then(|| Change::may_open(command.span))
+    (has(&OPENING) || command.has_word("allow")).then(|| FirewallChange::may_open(command.span))
 }
 
 fn starts_kafka(command: &Command) -> bool {
@@ -185,26 +185,36 @@ fn starts_kafka(command: &Command) -> bool {
 }
 
 /// Does one of its rules name Kafka's usual port, or one of `ports`?
-fn names_port(step: &Step, ports: &[u16]) -> bool {
-    let is_for_kafka = |rule: &Rule| ports.iter().chain(&[9092]).any(|port| rule.ports.contains(port));
+fn names_port(step: &FirewallStep, ports: &[u16]) -> bool {
+    let is_for_kafka =
+        |rule: &FirewallRule| ports.iter().chain(&[9092]).any(|port| rule.ports.contains(port));
     let mut rules = step.change.rules().iter().chain(step.change.removed());
     rules.any(|rule| *rule.ports.start() > 0 && is_for_kafka(rule))
 }
 
 /// What is left of a change that may be for another machine.
-fn opening(step: &Step) -> Option<Step> {
+fn opening(step: &FirewallStep) -> Option<FirewallStep> {
     let change = match &step.change {
-        Change::Add(_) | Change::Loose(_) if !step.change.is_outgoing() => Change::Loose(
-            step.change.rules().iter().filter(|rule| rule.allows()).map(Rule::uncertain).collect(),
-        ),
-        Change::Remove(_) if step.change.removed().iter().any(|rule| rule.action == Action::Deny) => {
-            Change::may_open(step.place)
+        FirewallChange::Add(_) | FirewallChange::Loose(_) if !step.change.is_outgoing() => {
+            FirewallChange::Loose(
+                step.change
+                    .rules()
+                    .iter()
+                    .filter(|rule| rule.allows())
+                    .map(FirewallRule::uncertain)
+                    .collect(),
+            )
         }
-        Change::DefaultZone(zone) if zone != "public" => Change::may_open(step.place),
-        Change::Stop | Change::Disable => Change::may_open(step.place),
+        FirewallChange::Remove(_)
+            if step.change.removed().iter().any(|rule| rule.action == FirewallAction::Deny) =>
+        {
+            FirewallChange::may_open(step.place)
+        }
+        FirewallChange::DefaultZone(zone) if zone != "public" => FirewallChange::may_open(step.place),
+        FirewallChange::Stop | FirewallChange::Disable => FirewallChange::may_open(step.place),
         // It only counts if another script has rules for Kafka in this firewall.
-        Change::Start if step.manager == Manager::Ufw => Change::Start,
+        FirewallChange::Start if step.manager == FirewallManager::Ufw => FirewallChange::Start,
         _ => return None,
     };
-    Some(Step { change, ..*step })
+    Some(FirewallStep { change, ..*step })
 }

@@ -6,12 +6,12 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::drawn_ids::{self, Run};
+use super::drawn_ids::{self, FormatRun};
 use super::nearby::is_named_in;
-use super::reach::{self, Reach};
+use super::reach::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::scripts::machine_setup::DrawnId;
 use kraftlint_model::{Cluster, Clusters};
 use kraftlint_reading::text::Holes as _;
@@ -19,7 +19,7 @@ use kraftlint_reading::text::Holes as _;
 /// Gives each node the only command that may format it, and the id that is drawn for it alone.
 pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     let mut scripts: HashMap<FileId, Script> = HashMap::default();
-    let mut reach = Reach::new(model);
+    let mut reach = ScriptNodeFinder::new(model);
     let mut by_node = Groups::default();
     for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
         let members = LazyCell::new(|| Members::new(model, cluster));
@@ -75,12 +75,17 @@ impl<'m> Members<'m> {
 #[derive(Clone)]
 struct Choice {
     /// `None` if some of its nodes may skip it.
-    format: Option<Format>,
+    format: Option<FormatCall>,
     drawn_id: Option<DrawnId>,
 }
 
 impl Choice {
-    fn of(script: &Script, run: &Run<'_>, all: &[Run<'_>], narrowing_word: Option<&str>) -> Choice {
+    fn of(
+        script: &Script,
+        run: &FormatRun<'_>,
+        all: &[FormatRun<'_>],
+        narrowing_word: Option<&str>,
+    ) -> Choice {
         let narrowed_by = if run.nodes.len() > 1 { narrowing_word.map(str::to_owned) } else { None };
         let is_for_all = run.nodes.len() == 1 || !may_skip_hosts(script, run.command);
         let place =
@@ -115,7 +120,7 @@ fn runs<'r>(
     members: &Members<'r>,
     file: FileId,
     script: &'r Script,
-) -> Vec<Run<'r>> {
+) -> Vec<FormatRun<'r>> {
     let formats = script.formats();
     let per_format = reached.len() * reach::PER_NODE + script.commands.len();
     if !reader.log.affords(file, formats.len() * per_format) {
@@ -134,7 +139,7 @@ fn runs<'r>(
         if !nodes.iter().all(|node| members.all.contains(&node.at)) {
             nodes.clear();
         }
-        runs.push(Run { format, command, nodes });
+        runs.push(FormatRun { format, command, nodes });
     }
 
     // Each run is compared with the nodes of all others.
@@ -142,7 +147,7 @@ fn runs<'r>(
     if reader.log.affords(file, steps) { runs } else { Vec::new() }
 }
 
-fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &Format) -> Vec<&'m Node> {
+fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &FormatCall) -> Vec<&'m Node> {
     let Some(config) = format.config.as_ref().map(Text::as_str) else { return Vec::new() };
     nodes.retain(|node| is_plain(node));
     if let Some(host) = format.host.as_ref().and_then(Text::known) {
@@ -182,7 +187,7 @@ fn may_skip_hosts(script: &Script, format: &Command) -> bool {
 }
 
 /// A list of all controllers is meant for each of them, even if its script has `backup` in its name.
-fn narrowing_word<'n>(script: &'n str, format: &Format) -> Option<&'n str> {
+fn narrowing_word<'n>(script: &'n str, format: &FormatCall) -> Option<&'n str> {
     let is_for_all = format.initial_controllers.is_some() && !by_name::is_retired(path::parent(script));
     by_name::narrowing_word(script).filter(|word| !(is_for_all && by_name::is_retired(word)))
 }

@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 
 #[derive(Default)]
-pub(super) struct Nearby<'m> {
+pub(super) struct NearbyNodes<'m> {
     pub(super) all: Vec<&'m Node>,
     pub(super) by_file: HashMap<FileId, Vec<&'m Node>>,
     pub(super) by_number: HashMap<u32, Vec<&'m Node>>,
@@ -11,9 +11,9 @@ pub(super) struct Nearby<'m> {
     by_word: HashMap<&'m str, Vec<&'m Node>>,
 }
 
-impl<'m> Nearby<'m> {
-    pub(super) fn new(all: Vec<&'m Node>) -> Nearby<'m> {
-        let mut nearby = Nearby::default();
+impl<'m> NearbyNodes<'m> {
+    pub(super) fn new(all: Vec<&'m Node>) -> NearbyNodes<'m> {
+        let mut nearby = NearbyNodes::default();
         for node in &all {
             nearby.by_file.entry(node.anchor.file).or_default().push(node);
             if let Some(number) = by_name::host_number(&node.name) {
@@ -23,7 +23,7 @@ impl<'m> Nearby<'m> {
                 nearby.by_word.entry(word).or_default().push(node);
             }
         }
-        Nearby { all, ..nearby }
+        NearbyNodes { all, ..nearby }
     }
 
     /// A few nodes, among which are all that [`is_named_in`] `text`.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::reach::{self, Reach};
+use super::reach::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
 use kraftlint_model::{OtherFile, ScriptFile};
 use kraftlint_reading::text::Holes as _;
@@ -27,7 +27,7 @@ struct Paths {
 /// Notes both paths in each such node.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut by_node: BTreeMap<NodeRef, Paths> = BTreeMap::new();
-    let mut reach = Reach::new(model);
+    let mut reach = ScriptNodeFinder::new(model);
     for script in model.scripts.iter() {
         let has_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
         if has_paths
@@ -46,7 +46,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
 
 fn collect(
     reader: &mut Reader<'_>,
-    reach: &mut Reach<'_>,
+    reach: &mut ScriptNodeFinder<'_>,
     script: &ScriptFile,
     by_node: &mut BTreeMap<NodeRef, Paths>,
 ) {

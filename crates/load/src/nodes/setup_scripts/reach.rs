@@ -2,27 +2,27 @@
 
 use std::rc::Rc;
 
-use super::nearby::{Nearby, is_named_in};
+use super::nearby::{NearbyNodes, is_named_in};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node::shared_end;
 use crate::shared::shell::pipelines;
-use kraftlint_model::Stack;
+use kraftlint_model::NetworkStack;
 use kraftlint_reading::text::HOLE;
 
 /// The steps for comparing a script with one node.
 pub(super) const PER_NODE: usize = 10;
 
 /// Finds the nodes of scripts. It goes through the nodes of a setup once, however many scripts that has.
-pub(super) struct Reach<'m> {
+pub(super) struct ScriptNodeFinder<'m> {
     model: &'m Model,
     /// By setup, and by the roles in the names of a script and its folder.
-    nearby: HashMap<(String, [&'static str; 2]), Rc<Nearby<'m>>>,
+    nearby: HashMap<(String, [&'static str; 2]), Rc<NearbyNodes<'m>>>,
     has_containers: HashMap<String, bool>,
 }
 
-impl<'m> Reach<'m> {
-    pub(super) fn new(model: &'m Model) -> Reach<'m> {
-        Reach { model, nearby: HashMap::default(), has_containers: HashMap::default() }
+impl<'m> ScriptNodeFinder<'m> {
+    pub(super) fn new(model: &'m Model) -> ScriptNodeFinder<'m> {
+        ScriptNodeFinder { model, nearby: HashMap::default(), has_containers: HashMap::default() }
     }
 
     /// The nodes near a script that use the network of a host. Those of an inventory have their playbooks.
@@ -62,24 +62,26 @@ impl<'m> Reach<'m> {
         nodes.and_then(|nodes| paid(reader, file, nodes)).unwrap_or_default()
     }
 
-    fn nearby(&mut self, script: &str, roles: [&'static str; 2]) -> Rc<Nearby<'m>> {
+    fn nearby(&mut self, script: &str, roles: [&'static str; 2]) -> Rc<NearbyNodes<'m>> {
         let model = self.model;
         let known = self.nearby.entry((model.setup(script).to_owned(), roles)).or_insert_with(|| {
             let mut nodes = Vec::from_iter(model.nodes_near(script).filter(|node| is_on_plain_host(node)));
             roles.iter().for_each(|role| keep_role(&mut nodes, role));
-            Rc::new(Nearby::new(nodes))
+            Rc::new(NearbyNodes::new(nodes))
         });
         Rc::clone(known)
     }
 
     fn has_containers(&mut self, script: &str) -> bool {
         let known = self.has_containers.entry(self.model.setup(script).to_owned());
-        *known.or_insert_with(|| self.model.nodes_near(script).any(|node| node.stack == Stack::Container))
+        *known.or_insert_with(|| {
+            self.model.nodes_near(script).any(|node| node.stack == NetworkStack::Container)
+        })
     }
 }
 
 fn is_on_plain_host(node: &Node) -> bool {
-    matches!(node.stack, Stack::SomeHost | Stack::Host(_) | Stack::HostOfProject(_))
+    matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
         && node.host.as_ref().is_none_or(|host| host.place.is_none())
 }
 
@@ -148,10 +150,14 @@ pub(super) fn is_installed(written: &str) -> bool {
 pub(super) fn unrolled(reader: &Reader<'_>, file: FileId) -> Script {
     let source = reader.sources.file(file);
     if pipelines::top(source.name()).is_some() {
-        return pipelines::remote_formats(reader, file, |lines| script::Shell::default().unrolled(lines));
+        return pipelines::remote_formats(reader, file, |lines| {
+            script::ShellOptions::default().unrolled(lines)
+        });
     }
     if !script::is_shell_script(source.name()) {
         return Script::clone(&reader.script(file));
     }
-    script::Shell::default().unrolled(script::text_of(file, source.as_str()).slice()).without_messages()
+    script::ShellOptions::default()
+        .unrolled(script::text_of(file, source.as_str()).slice())
+        .without_messages()
 }

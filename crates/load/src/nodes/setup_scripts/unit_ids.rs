@@ -5,7 +5,7 @@
 
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::{id_variable, id_with_value};
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::{Cluster, Clusters};
 
@@ -28,19 +28,19 @@ pub(crate) fn fill_in(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clu
 }
 
 /// The id in the node's only format command, or else in the one of its cluster that is nearer to it than any other.
-fn written_id<'m>(sources: &Sources, node: &'m Node, cluster: &'m Cluster) -> Option<&'m ClusterId> {
+fn written_id<'m>(sources: &Sources, node: &'m Node, cluster: &'m Cluster) -> Option<&'m NodeClusterId> {
     let ids = if node.cluster_ids.is_empty() { &cluster.ids } else { &node.cluster_ids };
     if node.cluster_ids.len() > 1 || !matches!(ids.first()?.value, IdValue::Unknown) {
         return None;
     }
-    let nearness = |id: &ClusterId| path::common(&node.folder, sources.name(id.span.file)).len();
+    let nearness = |id: &NodeClusterId| path::common(&node.folder, sources.name(id.span.file)).len();
     let best = ids.iter().map(nearness).max()?;
     let mut nearest = ids.iter().filter(|id| nearness(id) == best);
     nearest.next().filter(|_| nearest.next().is_none())
 }
 
 /// A later file overrides an earlier one, so the search ends at one that is not here.
-fn look_up(reader: &mut Reader<'_>, model: &Model, node: &Node, id: &ClusterId) -> Option<ClusterId> {
+fn look_up(reader: &mut Reader<'_>, model: &Model, node: &Node, id: &NodeClusterId) -> Option<NodeClusterId> {
     let name = id_variable(&reader.sources, id)?;
     let part = reader.sources.name(id.span.file);
     let unit_name = script::unit_of_drop_in(part).unwrap_or(part).to_owned();

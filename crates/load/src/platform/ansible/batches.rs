@@ -1,19 +1,19 @@
 //! `serial`: a play runs to its end for one batch of hosts, then for the next.
 
-use kraftlint_reading::jinja::Value;
+use kraftlint_reading::jinja::JinjaValue;
 
 /// Further batches are followed together, so that the cost of a play does not multiply with its hosts.
 const MAX_BATCHES: usize = 16;
 
 /// Hosts that go through the tasks together.
-pub(super) struct Batch<'h> {
+pub(super) struct HostBatch<'h> {
     pub(super) hosts: &'h [usize],
     /// Otherwise Ansible may divide them further.
     pub(super) is_exact: bool,
 }
 
 /// The last size in `serial` is repeated.
-pub(super) fn of<'h>(all: &'h [usize], serial: &Value) -> Vec<Batch<'h>> {
+pub(super) fn of<'h>(all: &'h [usize], serial: &JinjaValue) -> Vec<HostBatch<'h>> {
     let sizes = serial.listed();
     let (mut batches, mut rest) = (Vec::new(), all);
     while !rest.is_empty() {
@@ -23,13 +23,13 @@ pub(super) fn of<'h>(all: &'h [usize], serial: &Value) -> Vec<Batch<'h>> {
             None => Some(all.len()),
         };
         let (hosts, later) = rest.split_at_checked(size.unwrap_or(rest.len())).unwrap_or((rest, &[]));
-        batches.push(Batch { hosts, is_exact: size.is_some() });
+        batches.push(HostBatch { hosts, is_exact: size.is_some() });
         rest = later;
     }
     batches
 }
 
-fn size(written: &Value, all: usize) -> Option<usize> {
+fn size(written: &JinjaValue, all: usize) -> Option<usize> {
     if let Some(percent) = written.source().strip_suffix('%') {
         return Some((all.saturating_mul(percent.parse().ok()?) / 100).max(1));
     }

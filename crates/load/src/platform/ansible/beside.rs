@@ -2,28 +2,28 @@
 
 use std::sync::Arc;
 
-use super::programs::{Programs, Target};
-use super::setup::Setup;
-use crate::platform::machines::Machines;
-use crate::shared::firewall::changes::{self, Step};
+use super::programs::{HostPrograms, PlayedHost};
+use super::setup::HostSetup;
+use crate::platform::machines::TemplatedMachines;
+use crate::shared::firewall::changes::{self, FirewallStep};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
 use kraftlint_model::Host;
 
 /// What one playbook gives the hosts. The lists are by host.
 #[derive(Default)]
-pub(super) struct Played {
+pub(super) struct PlaybookResult {
     pub(super) hosts: Vec<Arc<Host>>,
-    pub(super) each: Vec<Machines>,
+    pub(super) each: Vec<TemplatedMachines>,
     /// The last one is that of `localhost`.
-    pub(super) setups: Vec<Setup>,
+    pub(super) setups: Vec<HostSetup>,
     /// The files that it has used.
     pub(super) files: Vec<FileId>,
     /// Its nodes are those that count.
     pub(super) gives_nodes: bool,
 }
 
-impl Played {
+impl PlaybookResult {
     /// It is another way to set up the nodes, so its clients are for other settings.
     fn is_alternative(&self) -> bool {
         !self.gives_nodes && self.each.iter().any(|one| one.servers().next().is_some())
@@ -33,16 +33,16 @@ impl Played {
 /// `nodes` is what the playbooks have given the hosts of the inventory in `folder`.
 pub(super) fn programs(
     reader: &mut Reader<'_>,
-    all: Vec<Played>,
-    nodes: &Machines,
+    all: Vec<PlaybookResult>,
+    nodes: &TemplatedMachines,
     folder: &str,
-) -> Programs {
-    let mut programs = Programs::beside(nodes, &reader.sources);
+) -> HostPrograms {
+    let mut programs = HostPrograms::beside(nodes, &reader.sources);
     let local = Host::new("localhost", folder);
     for played in all.into_iter().filter(|played| !played.is_alternative()) {
         let before = programs.sources.len();
         for (host, setup) in played.hosts.iter().map(Arc::as_ref).chain([&local]).zip(&played.setups) {
-            programs.read(reader, Target { host, setup });
+            programs.read(reader, PlayedHost { host, setup });
         }
         for (host, machines) in played.hosts.iter().zip(played.each) {
             if machines.servers().next().is_none() {
@@ -60,9 +60,9 @@ pub(super) fn programs(
 }
 
 /// Gives the machines their firewalls. What is at `doubt` may change any of them.
-pub(super) fn add_firewalls(machines: &mut Machines, all: &[Played], doubt: Option<Span>) {
+pub(super) fn add_firewalls(machines: &mut TemplatedMachines, all: &[PlaybookResult], doubt: Option<Span>) {
     let elsewhere = doubt.map(changes::unknown).unwrap_or_default();
-    let mut by_machine: HashMap<&str, Vec<Step>> = HashMap::default();
+    let mut by_machine: HashMap<&str, Vec<FirewallStep>> = HashMap::default();
     // The playbook of the nodes has the last word on whether a firewall is on.
     for played in all.iter().rev() {
         for (host, setup) in

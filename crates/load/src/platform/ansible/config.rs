@@ -6,7 +6,7 @@ use crate::shared::search::kafka_signs;
 
 /// The settings of an `ansible.cfg` that are followed.
 #[derive(Default)]
-pub(super) struct Config {
+pub(super) struct AnsibleConfig {
     /// The files and folders that together are the default inventory.
     pub(super) inventory: Vec<String>,
     /// The endings of the files that are left out of such a folder.
@@ -22,9 +22,9 @@ pub(super) struct Config {
     pub(super) is_open: bool,
 }
 
-impl Config {
-    pub(super) fn parse(text: &[u8], folder: &str) -> Config {
-        let mut config = Config::default();
+impl AnsibleConfig {
+    pub(super) fn parse(text: &[u8], folder: &str) -> AnsibleConfig {
+        let mut config = AnsibleConfig::default();
         for (key, value) in kafka_signs::lines(text).filter_map(|line| line.pair()) {
             let value = value.split(';').next().unwrap_or_default();
             let words = value.split([',', ':', ' ', '[', ']', '"', '\'']);

@@ -3,18 +3,18 @@
 use std::sync::Arc;
 
 use super::inventory::Inventory;
-use super::repository::Repository;
-use super::run::{Context, Run};
-use super::variables::Layer;
+use super::repository::AnsibleRepository;
+use super::run::{PlaybookRun, TaskContext};
+use super::variables::VariableLayer;
 use super::{confluent_archive, confluent_clients, confluent_variables, nodes, rendered};
 use crate::platform::copies;
-use crate::platform::machines::Machines;
-use crate::shared::files::ansible_delivery::{Delivery, Item};
+use crate::platform::machines::TemplatedMachines;
+use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::version::Named;
-use kraftlint_model::diff::node_inputs::Takes;
-use kraftlint_model::{Evidence, Host, Witness};
-use kraftlint_reading::jinja::{Evaluator, Value};
+use kraftlint_knowledge::kafka::version::NamedReleases;
+use kraftlint_model::diff::node_inputs::TakesEffect;
+use kraftlint_model::{Host, ReleaseEvidence, ReleaseEvidenceKind};
+use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
 
 const TEMPLATE: &str = include_str!("confluent.j2");
 
@@ -49,16 +49,19 @@ pub(super) fn is_for(inventory: &Inventory) -> bool {
 
 /// Is it a playbook of cp-ansible itself? Its roles make the settings with filters in Python, so following
 /// them takes long and gives no node.
-pub(super) fn owns(repository: &mut Repository<'_, '_>, playbook: &str) -> bool {
+pub(super) fn owns(repository: &mut AnsibleRepository<'_, '_>, playbook: &str) -> bool {
     let mut stems = path::folders_above(playbook).take(2).map(|folder| path::child(folder, "galaxy"));
     let Some(file) = stems.find_map(|stem| repository.with_ending(&stem)) else { return false };
     let collection = repository.value(&file);
-    let says = |key: &str, wanted: &str| collection.get(key).and_then(Value::as_str) == Some(wanted);
+    let says = |key: &str, wanted: &str| collection.get(key).and_then(JinjaValue::as_str) == Some(wanted);
     says("namespace", "confluent") && says("name", "platform")
 }
 
 /// The variables that a playbook of the user sets around the plays or roles of cp-ansible.
-pub(super) fn variables_of_caller(repository: &mut Repository<'_, '_>, playbook: &str) -> Vec<Layer> {
+pub(super) fn variables_of_caller(
+    repository: &mut AnsibleRepository<'_, '_>,
+    playbook: &str,
+) -> Vec<VariableLayer> {
     let reader = &repository.reader;
     let calls =
         reader.sources.find(playbook).is_some_and(|file| reader.mentions(file, &["confluent.platform"]));
@@ -70,7 +73,7 @@ pub(super) fn variables_of_caller(repository: &mut Repository<'_, '_>, playbook:
     while let Some(entry) = entries.pop() {
         for (key, value) in entry.entries() {
             match key.source().rsplit('.').next() {
-                Some("vars" | "set_fact") => found.push(Layer::Doubted(value.clone())),
+                Some("vars" | "set_fact") => found.push(VariableLayer::Doubted(value.clone())),
                 Some("pre_tasks" | "roles" | "tasks" | "block") => entries.extend_from_slice(value.listed()),
                 _ => {}
             }
@@ -80,15 +83,15 @@ pub(super) fn variables_of_caller(repository: &mut Repository<'_, '_>, playbook:
 }
 
 /// A node for each host in each of the two groups.
-pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
-    let (inventory, mut found) = (&run.world.inventory.clone(), Machines::default());
+pub(super) fn read(run: &mut PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>]) -> TemplatedMachines {
+    let (inventory, mut found) = (&run.world.inventory.clone(), TemplatedMachines::default());
     // cp-ansible does not start without this setting.
     run.world.merges = true;
     let required = required_release(run);
     let template =
         [TEMPLATE, if run.repository.reader.options.is_compared { LOGINS } else { "" }, CUSTOM].concat();
     let more = inventory.group(CONTROLLERS).map(|group| {
-        Gap::new(
+        InputGap::new(
             group.name.place(),
             GapCause::CpAnsible,
             "cp-ansible adds more, such as those for TLS and authentication",
@@ -97,7 +100,7 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
     for kind in ["controller", "broker"] {
         let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
         // Text that does not come from a variable is attributed to the name of the group.
-        let (place, mut context) = (group.name.place(), Context::default());
+        let (place, mut context) = (group.name.place(), TaskContext::default());
         for (number, host) in group.hosts.iter().filter_map(|number| Some((*number, hosts.get(*number)?))) {
             let version =
                 run.evaluate(number, &context, |evaluator| evaluator.variable("confluent_package_version"));
@@ -107,11 +110,11 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             let takes = run.evaluate(number, &context, |evaluator| {
                 takes_node_id(required.as_ref().or(installed.as_ref()), has_both, evaluator)
             });
-            context.variables.parameters = vec![Layer::Known(Value::map([
-                (Value::string("kind", place), Value::string(kind, place)),
+            context.variables.parameters = vec![VariableLayer::Known(JinjaValue::map([
+                (JinjaValue::string("kind", place), JinjaValue::string(kind, place)),
                 (
-                    Value::string("takes_node_id", place),
-                    takes.map_or(Value::Unknown, |takes| Value::Bool(takes, place)),
+                    JinjaValue::string("takes_node_id", place),
+                    takes.map_or(JinjaValue::Unknown, |takes| JinjaValue::Bool(takes, place)),
                 ),
             ]))];
 
@@ -152,11 +155,12 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             if run.repository.reader.options.is_compared {
                 let mut items = confluent_variables::items(run, number, &context, kind);
                 let skips = run.evaluate(number, &context, |evaluator| skips_restarts(kind, evaluator));
-                items.extend(skips.then_some(Item::SkipsRestarts));
+                items.extend(skips.then_some(DeliveredItem::SkipsRestarts));
                 items.extend(required.as_ref().and_then(collection));
-                run.budget.keep(items.iter().map(Item::bytes).sum());
+                run.budget.keep(items.iter().map(DeliveredItem::bytes).sum());
                 let (role, source) = (kind.to_owned(), node.anchor.file);
-                let delivery = Delivery { role, source, is_for_kafka: false, takes: Takes::Restart, items };
+                let delivery =
+                    AnsibleDelivery { role, source, is_for_kafka: false, takes: TakesEffect::Restart, items };
                 found.deliveries.push((host.folder.clone(), vec![delivery]));
             }
             found.nodes.push((node, None));
@@ -171,9 +175,9 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
 
 /// Does a broker take its id from `node_id`? Before 8.1, only controllers do.
 fn takes_node_id(
-    release: Option<&Evidence>,
+    release: Option<&ReleaseEvidence>,
     is_controller: bool,
-    evaluator: &mut Evaluator<'_>,
+    evaluator: &mut JinjaEvaluator<'_>,
 ) -> Option<bool> {
     if let Some(release) = release {
         return Some(!release.words.starts_with("7.") && !release.words.starts_with("8.0"));
@@ -186,15 +190,15 @@ fn takes_node_id(
 }
 
 /// The variable of a role wins over the general one.
-fn skips_restarts(kind: &str, evaluator: &mut Evaluator<'_>) -> bool {
+fn skips_restarts(kind: &str, evaluator: &mut JinjaEvaluator<'_>) -> bool {
     let own = evaluator.variable(&format!("kafka_{kind}_skip_restarts"));
     let value = if own.is_defined() == Some(true) { own } else { evaluator.variable("skip_restarts") };
     value.truth() == Some(true)
 }
 
 /// What `resolve_hostname` calls a host, unless the user writes the voters.
-fn alias(evaluator: &mut Evaluator<'_>) -> Option<Text> {
-    let is_on = matches!(evaluator.variable("hostname_aliasing_enabled"), Value::Bool(true, _));
+fn alias(evaluator: &mut JinjaEvaluator<'_>) -> Option<Text> {
+    let is_on = matches!(evaluator.variable("hostname_aliasing_enabled"), JinjaValue::Bool(true, _));
     if !is_on || evaluator.variable("kafka_controller_quorum_voters").is_defined() != Some(false) {
         return None;
     }
@@ -203,22 +207,22 @@ fn alias(evaluator: &mut Evaluator<'_>) -> Option<Text> {
     Some(name.text(name.place()?).to_text())
 }
 
-fn collection(required: &Evidence) -> Option<Item> {
-    Some(Item::Value {
+fn collection(required: &ReleaseEvidence) -> Option<DeliveredItem> {
+    Some(DeliveredItem::Value {
         name: "cp-ansible version".to_owned(),
         value: Text::decoded(&required.words, required.span?),
     })
 }
 
 /// The release of the collection in the nearest `requirements.yml`, which is also that of the platform.
-fn required_release(run: &mut Run<'_, '_, '_>) -> Option<Evidence> {
+fn required_release(run: &mut PlaybookRun<'_, '_, '_>) -> Option<ReleaseEvidence> {
     let inventory = run.repository.reader.sources.name(*run.world.inventory.files.first()?).to_owned();
     let mut files = path::folders_above(&inventory).flat_map(|folder| {
         ["requirements", "collections/requirements"].map(|name| path::child(folder, name))
     });
     let file = files.find_map(|stem| run.repository.with_ending(&stem))?;
     let required = run.repository.value(&file);
-    let is_it = |one: &&Value| {
+    let is_it = |one: &&JinjaValue| {
         one.get("name")
             .is_some_and(|name| name.source() == "confluent.platform" || name.source().contains("cp-ansible"))
     };
@@ -226,11 +230,11 @@ fn required_release(run: &mut Run<'_, '_, '_>) -> Option<Evidence> {
     release(version.as_str()?.trim_start_matches(['v', '=']), version.place()?)
 }
 
-fn release(number: &str, place: Span) -> Option<Evidence> {
-    Some(Evidence {
-        witness: Witness::Path,
+fn release(number: &str, place: Span) -> Option<ReleaseEvidence> {
+    Some(ReleaseEvidence {
+        witness: ReleaseEvidenceKind::Path,
         words: number.to_owned(),
         span: Some(place),
-        named: Named::parse_confluent(number)?,
+        named: NamedReleases::parse_confluent(number)?,
     })
 }

@@ -2,10 +2,10 @@
 //!
 //! Source: `binary_base_path` in `roles/variables` of confluentinc/cp-ansible.
 
-use kraftlint_reading::jinja::Evaluator;
+use kraftlint_reading::jinja::JinjaEvaluator;
 
 /// The folder with Kafka's tools. `release` is that of the collection.
-pub(super) fn tools(evaluator: &mut Evaluator<'_>, release: Option<&str>) -> Option<String> {
+pub(super) fn tools(evaluator: &mut JinjaEvaluator<'_>, release: Option<&str>) -> Option<String> {
     if first_defined(evaluator, &["installation_method"], None)? != "archive" {
         return None;
     }
@@ -20,7 +20,11 @@ pub(super) fn tools(evaluator: &mut Evaluator<'_>, release: Option<&str>) -> Opt
     (is_plain && folder.starts_with('/')).then_some(folder)
 }
 
-fn first_defined(evaluator: &mut Evaluator<'_>, names: &[&str], default: Option<&str>) -> Option<String> {
+fn first_defined(
+    evaluator: &mut JinjaEvaluator<'_>,
+    names: &[&str],
+    default: Option<&str>,
+) -> Option<String> {
     for name in names {
         let value = evaluator.variable(name);
         if value.is_defined()? {

@@ -4,18 +4,18 @@
 
 use std::sync::Arc;
 
-use super::run::{Context, Run};
+use super::run::{PlaybookRun, TaskContext};
 use crate::shared::prelude::*;
-use crate::shared::programs::program::{self, Entry, Inside};
+use crate::shared::programs::program::{self, EmbeddedClientSettings, ProgramEntry};
 use crate::shared::properties::standalone;
-use kraftlint_knowledge::neighbour::{self, Program, connect};
+use kraftlint_knowledge::neighbour::{self, KnownProgram, connect};
 use kraftlint_model::{ClientKind, Host};
-use kraftlint_reading::jinja::{Evaluator, Value};
+use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
 
 #[derive(Clone, Copy)]
 enum Component {
     /// It uses the brokers of the inventory.
-    Program(&'static Program),
+    Program(&'static KnownProgram),
     /// Each side of Replicator names its own.
     Replicator(ClientKind),
 }
@@ -29,7 +29,7 @@ const COMPONENTS: [(&str, Component); 4] = [
 ];
 
 /// One client stands for all hosts of a group that have the same settings.
-pub(super) fn read(run: &Run<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) -> Vec<Client> {
+pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) -> Vec<Client> {
     let mut clients = Vec::new();
     for (name, component) in COMPONENTS {
         let Some(group) = run.world.inventory.group(name) else { continue };
@@ -38,7 +38,7 @@ pub(super) fn read(run: &Run<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) ->
 
         for number in &group.hosts {
             let Some(host) = hosts.get(*number) else { continue };
-            let custom = run.evaluate(*number, &Context::default(), |evaluator| {
+            let custom = run.evaluate(*number, &TaskContext::default(), |evaluator| {
                 component.settings(evaluator, &prefix, place)
             });
             if !run.spend(custom.size()) || !seen.insert(custom.json(place).as_str().to_owned()) {
@@ -49,11 +49,15 @@ pub(super) fn read(run: &Run<'_, '_, '_>, hosts: &[Arc<Host>], broker: &Node) ->
             let folder = if inside.bootstrap.is_empty() { &broker.folder } else { &host.folder };
             let name = path::child(&host.folder, &prefix);
             let name = run.repository.reader.names.below_root(&name);
-            let is_known = matches!(custom, Value::Map(_));
+            let is_known = matches!(custom, JinjaValue::Map(_));
             clients.push(Client {
                 anchor: place,
                 incomplete: (!is_known).then(|| {
-                    Gap::new(place, GapCause::Placeholder, "its settings are only known when Ansible runs")
+                    InputGap::new(
+                        place,
+                        GapCause::Placeholder,
+                        "its settings are only known when Ansible runs",
+                    )
                 }),
                 ..standalone::program(place.file, name, folder, inside)
             });
@@ -71,7 +75,7 @@ impl Component {
         }
     }
 
-    fn settings(self, evaluator: &mut Evaluator<'_>, prefix: &str, place: Span) -> Value {
+    fn settings(self, evaluator: &mut JinjaEvaluator<'_>, prefix: &str, place: Span) -> JinjaValue {
         let servers = match self {
             Component::Program(_) => {
                 "{'bootstrap.servers': ccloud_kafka_bootstrap_servers} \
@@ -85,10 +89,10 @@ impl Component {
         evaluator.expression(&Text::decoded(all, place))
     }
 
-    fn clients(self, settings: &Value, place: Span) -> Inside {
-        let text = |value: &Value| value.text(place).to_text();
+    fn clients(self, settings: &JinjaValue, place: Span) -> EmbeddedClientSettings {
+        let text = |value: &JinjaValue| value.text(place).to_text();
         let entries = Vec::from_iter(
-            settings.entries().map(|(key, value)| Entry { key: text(key), value: text(value) }),
+            settings.entries().map(|(key, value)| ProgramEntry { key: text(key), value: text(value) }),
         );
         let bootstrap =
             program::bootstrap(entries.iter().filter(|entry| entry.key.as_str() == "bootstrap.servers"));
@@ -104,6 +108,6 @@ impl Component {
                 vec![(side, settings.collect())]
             }
         };
-        Inside { bootstrap, parts }
+        EmbeddedClientSettings { bootstrap, parts }
     }
 }

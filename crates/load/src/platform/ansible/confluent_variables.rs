@@ -4,13 +4,13 @@
 
 use std::collections::BTreeSet;
 
-use super::marks::{Marker, leaves};
-use super::run::{Context, Run};
-use super::variables::Layer;
-use crate::shared::files::ansible_delivery::Item;
+use super::marks::{DeliveryBuilder, leaves};
+use super::run::{PlaybookRun, TaskContext};
+use super::variables::VariableLayer;
+use crate::shared::files::ansible_delivery::DeliveredItem;
 use crate::shared::prelude::*;
-use kraftlint_model::diff::subject::Subject;
-use kraftlint_reading::jinja::{Scope as _, Value};
+use kraftlint_model::diff::subject::InputSubject;
+use kraftlint_reading::jinja::{JinjaScope as _, JinjaValue};
 
 /// The first words of the names of its variables, without those that only steer a run, such as `deployment`.
 const FIRST_WORDS: &str = "\
@@ -41,24 +41,31 @@ const FOR_CONNECTIONS: [&str; 10] = [
 const FOR_RUNS: [&str; 4] = ["_deployment_strategy", "_health_check", "_pause_rolling", "_skip_restarts"];
 
 /// `kind` is `broker` or `controller`.
-pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind: &str) -> Vec<Item> {
+pub(super) fn items(
+    run: &PlaybookRun<'_, '_, '_>,
+    host: usize,
+    context: &TaskContext,
+    kind: &str,
+) -> Vec<DeliveredItem> {
     let mut names = BTreeSet::new();
     for layer in run.world.hosts.get(host).into_iter().flat_map(|host| &host.written) {
-        if let Layer::Known(all) | Layer::Doubted(all) = layer
+        if let VariableLayer::Known(all) | VariableLayer::Doubted(all) = layer
             && run.spend(all.size())
         {
             names.extend(all.entries().map(|(name, _)| name.source()).filter(|name| concerns(name, kind)));
         }
     }
 
-    let (mut marker, mut items) = (Marker::new(run, host, context), Vec::new());
+    let (mut marker, mut items) = (DeliveryBuilder::new(run, host, context), Vec::new());
     for name in names {
         let written = run.variables(host, context).variable(None, name);
         match written {
-            Value::Unknown => marker.value(name, &Value::list(run.variables(host, context).candidates(name))),
+            JinjaValue::Unknown => {
+                marker.value(name, &JinjaValue::list(run.variables(host, context).candidates(name)))
+            }
             _ => marker.holes_of_value(&written),
         }
-        marker.name(Subject::ValueIn(Box::new(Subject::field(name))));
+        marker.name(InputSubject::ValueIn(Box::new(InputSubject::field(name))));
         // These are compared as settings.
         if name == format!("kafka_{kind}_custom_properties") || name == "kafka_controller_quorum_voters" {
             continue;
@@ -67,7 +74,9 @@ pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind:
         let value = run.evaluate(host, context, |evaluator| evaluator.value(&written));
         for (name, leaf) in leaves(name, &value) {
             items.extend(files(run, context, &name, leaf));
-            items.extend(leaf.place().map(|place| Item::Value { name, value: leaf.text(place).to_text() }));
+            items.extend(
+                leaf.place().map(|place| DeliveredItem::Value { name, value: leaf.text(place).to_text() }),
+            );
         }
     }
     marker.use_vaults();
@@ -87,7 +96,12 @@ fn concerns(name: &str, kind: &str) -> bool {
 }
 
 /// The files that a value names. The playbook may run anywhere, so the longest end of the path counts.
-fn files(run: &Run<'_, '_, '_>, context: &Context, variable: &str, value: &Value) -> Vec<Item> {
+fn files(
+    run: &PlaybookRun<'_, '_, '_>,
+    context: &TaskContext,
+    variable: &str,
+    value: &JinjaValue,
+) -> Vec<DeliveredItem> {
     // A name such as `ssl_key_filepath` looks like that of a secret.
     let sources = &run.repository.reader.sources;
     let hidden = value.place().filter(|place| sources.file(place.file).hidden().contains(&place.range()));
@@ -103,7 +117,7 @@ fn files(run: &Run<'_, '_, '_>, context: &Context, variable: &str, value: &Value
     let found = each.find(|found| !found.is_empty()).unwrap_or_default();
     found
         .into_iter()
-        .map(|source| Item::Copied {
+        .map(|source| DeliveredItem::Copied {
             path: path::file_name(&source).to_owned(),
             source,
             variable: Some(variable.to_owned()),

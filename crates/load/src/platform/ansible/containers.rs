@@ -4,12 +4,12 @@
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields::at;
-use kraftlint_knowledge::script::{DockerRun, Edit};
+use kraftlint_knowledge::script::{DockerRun, ScriptEdit};
 use kraftlint_model::Platform;
-use kraftlint_reading::compose::Project;
-use kraftlint_reading::container::{OtherOption, Switches};
+use kraftlint_reading::compose::ComposeProject;
+use kraftlint_reading::container::{ContainerSwitches, OtherOption};
 use kraftlint_reading::jinja;
-use kraftlint_reading::yaml::{Kind, NodeId};
+use kraftlint_reading::yaml::{NodeId, YamlKind};
 
 pub(super) const STARTING: [&str; 2] = ["docker_container", "podman_container"];
 pub(super) const EDITING: [&str; 4] = ["lineinfile", "blockinfile", "replace", "ini_file"];
@@ -24,7 +24,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
         }
         let tree = reader.yaml(*file);
         let folder = path::parent(&candidate.path);
-        let mut found: Vec<Project> = runs(&tree)
+        let mut found: Vec<ComposeProject> = runs(&tree)
             .into_iter()
             .filter_map(|run| docker_run::project(reader, *file, folder, vec![run]))
             .collect();
@@ -40,12 +40,12 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
 }
 
 /// The containers that the tasks in a file start.
-pub(super) fn runs(tree: &Tree) -> Vec<DockerRun> {
+pub(super) fn runs(tree: &YamlTree) -> Vec<DockerRun> {
     tasks(tree, &STARTING).into_iter().filter_map(|options| Task { tree, options }.run()).collect()
 }
 
 /// How the tasks in a file change property files.
-pub(crate) fn edits(reader: &mut Reader<'_>, file: FileId) -> Vec<Edit> {
+pub(crate) fn edits(reader: &mut Reader<'_>, file: FileId) -> Vec<ScriptEdit> {
     if !reader.mentions(file, &[".properties"]) || !reader.mentions(file, &EDITING) {
         return Vec::new();
     }
@@ -54,7 +54,7 @@ pub(crate) fn edits(reader: &mut Reader<'_>, file: FileId) -> Vec<Edit> {
 }
 
 /// The options of each task with one of the modules, in the order of the file.
-fn tasks(tree: &Tree, modules: &[&str]) -> Vec<NodeId> {
+fn tasks(tree: &YamlTree, modules: &[&str]) -> Vec<NodeId> {
     let is_module = |key| {
         tree.str(key).and_then(|name| name.rsplit('.').next()).is_some_and(|name| modules.contains(&name))
     };
@@ -64,11 +64,11 @@ fn tasks(tree: &Tree, modules: &[&str]) -> Vec<NodeId> {
         tree.documents().iter().copied().filter(|root| tree.is_sequence(*root)).collect();
     while let Some(node) = rest.pop() {
         match tree.kind(node) {
-            Kind::Mapping(pairs) => {
+            YamlKind::Mapping(pairs) => {
                 found.extend(pairs.iter().filter(|pair| is_module(pair.0)).map(|pair| pair.1));
                 rest.extend(pairs.iter().map(|pair| pair.1));
             }
-            Kind::Sequence(items) => rest.extend(items),
+            YamlKind::Sequence(items) => rest.extend(items),
             _ => {}
         }
     }
@@ -77,19 +77,19 @@ fn tasks(tree: &Tree, modules: &[&str]) -> Vec<NodeId> {
 }
 
 struct Task<'t> {
-    tree: &'t Tree,
+    tree: &'t YamlTree,
     options: NodeId,
 }
 
 impl Task<'_> {
-    fn edit(&self) -> Option<Edit> {
+    fn edit(&self) -> Option<ScriptEdit> {
         let file = self.text(&["path", "dest"])?;
         let names = ["line", "block", "replace", "option", "regexp", "search_string"];
         let words = names.iter().filter_map(|name| self.text(&[name])).collect();
         // A loop fills in the whole pattern, `{{ item.regexp }}`, which may then be for any setting.
         let pattern = |text: Text| [text.as_str(), if text.known().is_some() { "" } else { "=" }].concat();
         let patterns = self.text(&["regexp", "search_string"]).map(pattern).into_iter().collect();
-        Some(Edit { patterns, ..Edit::new(file, words) })
+        Some(ScriptEdit { patterns, ..ScriptEdit::new(file, words) })
     }
 
     fn run(&self) -> Option<DockerRun> {
@@ -129,7 +129,7 @@ impl Task<'_> {
                 .collect(),
             mounts: Vec::new(),
             health: None,
-            switches: Switches::default(),
+            switches: ContainerSwitches::default(),
             other_options: self.other_options(),
             user: self.text(&["user"]),
             memory: self.text(&["memory"]),

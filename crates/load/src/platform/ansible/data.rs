@@ -3,24 +3,24 @@
 use crate::shared::prelude::*;
 use kraftlint_knowledge::schema;
 use kraftlint_knowledge::secret::is_secret_key;
-use kraftlint_reading::jinja::{Traced, Value};
-use kraftlint_reading::yaml::{Kind, NodeId, Problem, Style};
+use kraftlint_reading::jinja::{JinjaValue, TracedText};
+use kraftlint_reading::yaml::{NodeId, YamlKind, YamlProblem, YamlStyle};
 
 /// Anything that is nested deeper is unknown.
 const MAX_DEPTH: usize = 32;
 
 /// The contents of a file; unknown if it is encrypted or not valid.
-pub(super) fn read(reader: &mut Reader<'_>, file: FileId) -> Value {
+pub(super) fn read(reader: &mut Reader<'_>, file: FileId) -> JinjaValue {
     if reader.sources.file(file).bytes().starts_with(b"$ANSIBLE_VAULT") {
-        return Value::Unknown;
+        return JinjaValue::Unknown;
     }
     let tree = reader.yaml(file);
-    if tree.problems().iter().any(|problem| matches!(problem, Problem::Syntax { .. })) {
-        return Value::Unknown;
+    if tree.problems().iter().any(|problem| matches!(problem, YamlProblem::Syntax { .. })) {
+        return JinjaValue::Unknown;
     }
     let is_secret = is_vault(reader.sources.name(file));
     let mut decoder = Decoder { tree: &tree, sources: &mut reader.sources };
-    tree.documents().first().map_or(Value::Null, |root| decoder.value(*root, is_secret, 0))
+    tree.documents().first().map_or(JinjaValue::Null, |root| decoder.value(*root, is_secret, 0))
 }
 
 /// Does the name of a file of variables say that it only has secrets?
@@ -36,40 +36,42 @@ pub(super) fn is_secret(name: &str) -> bool {
 }
 
 /// What stands for a secret. Templates only refer to one, and a switch is none.
-pub(super) fn concealed(value: Value, sources: &mut Sources) -> Value {
+pub(super) fn concealed(value: JinjaValue, sources: &mut Sources) -> JinjaValue {
     match (&value, value.place()) {
-        (Value::Text(text), _) if text.as_str().is_empty() => value,
-        (Value::Text(_) | Value::Integer(..) | Value::Float(..), Some(place)) => {
+        (JinjaValue::Text(text), _) if text.as_str().is_empty() => value,
+        (JinjaValue::Text(_) | JinjaValue::Integer(..) | JinjaValue::Float(..), Some(place)) => {
             sources.hide(place);
-            Traced::hole(place).into()
+            TracedText::hole(place).into()
         }
         _ => value,
     }
 }
 
 struct Decoder<'d> {
-    tree: &'d Tree,
+    tree: &'d YamlTree,
     sources: &'d mut Sources,
 }
 
 impl Decoder<'_> {
-    fn value(&mut self, node: NodeId, is_in_secret: bool, depth: usize) -> Value {
+    fn value(&mut self, node: NodeId, is_in_secret: bool, depth: usize) -> JinjaValue {
         if depth >= MAX_DEPTH {
-            return Value::Unknown;
+            return JinjaValue::Unknown;
         }
 
         let tree = self.tree;
-        let Some(node) = tree.resolve(node) else { return Value::Unknown };
+        let Some(node) = tree.resolve(node) else { return JinjaValue::Unknown };
         match tree.kind(node) {
-            Kind::Sequence(items) => {
-                Value::list(items.iter().map(|item| self.value(*item, is_in_secret, depth + 1)))
+            YamlKind::Sequence(items) => {
+                JinjaValue::list(items.iter().map(|item| self.value(*item, is_in_secret, depth + 1)))
             }
-            Kind::Mapping(_) => Value::map(tree.entries(node).into_iter().map(|entry| {
-                let key = tree.text(entry.key).map_or(Value::Unknown, |key| match plain(&key) {
-                    Some(number @ Value::Integer(..)) if tree.style(entry.key) == Some(Style::Plain) => {
+            YamlKind::Mapping(_) => JinjaValue::map(tree.entries(node).into_iter().map(|entry| {
+                let key = tree.text(entry.key).map_or(JinjaValue::Unknown, |key| match plain(&key) {
+                    Some(number @ JinjaValue::Integer(..))
+                        if tree.style(entry.key) == Some(YamlStyle::Plain) =>
+                    {
                         number
                     }
-                    _ => Value::string(key.as_str(), key.span()),
+                    _ => JinjaValue::string(key.as_str(), key.span()),
                 });
                 // Hosts and groups may have any name.
                 let is_list_of_hosts = tree.get(entry.value, "hosts").is_some();
@@ -77,15 +79,15 @@ impl Decoder<'_> {
                 (key, self.value(entry.value, is_secret, depth + 1))
             })),
             _ => {
-                let Some(text) = tree.text(node) else { return Value::Unknown };
+                let Some(text) = tree.text(node) else { return JinjaValue::Unknown };
                 let tag = tree.tag(node).map(|(tag, _)| tag);
                 let value = match tag {
-                    Some("!unsafe" | "!vault") => Value::string(text.as_str(), text.span()),
-                    None if tree.style(node) == Some(Style::Plain) => {
-                        plain(&text).unwrap_or_else(|| Value::written(text))
+                    Some("!unsafe" | "!vault") => JinjaValue::string(text.as_str(), text.span()),
+                    None if tree.style(node) == Some(YamlStyle::Plain) => {
+                        plain(&text).unwrap_or_else(|| JinjaValue::written(text))
                     }
-                    None | Some("!!str") => Value::written(text),
-                    Some(_) => Value::Unknown,
+                    None | Some("!!str") => JinjaValue::written(text),
+                    Some(_) => JinjaValue::Unknown,
                 };
                 if is_in_secret || tag == Some("!vault") { concealed(value, self.sources) } else { value }
             }
@@ -94,16 +96,16 @@ impl Decoder<'_> {
 }
 
 /// The value of an unquoted scalar in YAML 1.1, or `None` if it is a string.
-fn plain(text: &Text) -> Option<Value> {
+fn plain(text: &Text) -> Option<JinjaValue> {
     let (word, place) = (text.as_str(), text.span());
     if matches!(word, "" | "~" | "null" | "Null" | "NULL") {
-        return Some(Value::Null);
+        return Some(JinjaValue::Null);
     }
     // PyYAML does not read `y` and `n` as booleans.
     if word.len() > 1
         && let Some(truth) = schema::boolean(word)
     {
-        return Some(Value::Bool(truth, place));
+        return Some(JinjaValue::Bool(truth, place));
     }
 
     let (sign, digits) =
@@ -117,7 +119,7 @@ fn plain(text: &Text) -> Option<Value> {
     if let Some((first, rest)) = digits.split_once(':') {
         // `22:22` is a number to the base of 60.
         let is_minutes = |part: &str| part.len() <= 2 && part.parse::<u8>().is_ok_and(|number| number < 60);
-        return (is_number(first) && rest.split(':').all(is_minutes)).then_some(Value::Unknown);
+        return (is_number(first) && rest.split(':').all(is_minutes)).then_some(JinjaValue::Unknown);
     }
 
     let (radix, whole) = match digits.split_at_checked(2) {
@@ -126,7 +128,7 @@ fn plain(text: &Text) -> Option<Value> {
         _ => (if digits.starts_with('0') { 8 } else { 10 }, digits.as_str()),
     };
     if let Ok(number) = i64::from_str_radix(whole, radix) {
-        return Some(Value::Integer(sign * number, place));
+        return Some(JinjaValue::Integer(sign * number, place));
     }
 
     let has_float_form = digits.contains('.')
@@ -134,5 +136,5 @@ fn plain(text: &Text) -> Option<Value> {
     if !has_float_form {
         return None;
     }
-    Some(Value::Float(word.replace('_', "").parse().ok()?, place))
+    Some(JinjaValue::Float(word.replace('_', "").parse().ok()?, place))
 }

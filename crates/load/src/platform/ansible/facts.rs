@@ -2,19 +2,19 @@
 
 use super::marks::leaves;
 use super::repository::prefer_yaml;
-use super::run::{Context, Hosts, Run, Step};
-use super::task::{self, Chance};
-use super::variables::{self, BYTES_OF_VARIABLE, Layer};
+use super::run::{PlaybookRun, TaskContext, TaskHosts, TaskRound};
+use super::task::{self, TaskCertainty};
+use super::variables::{self, BYTES_OF_VARIABLE, VariableLayer};
 use super::{data, rehearsal};
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::{self, Value};
+use kraftlint_reading::jinja::{self, JinjaValue};
 use kraftlint_reading::text::HOLE;
 
 /// How deep `include_vars` is taken to look into a folder.
 const LEVELS: usize = 4;
 
-impl Run<'_, '_, '_> {
-    pub(super) fn set(&mut self, host: usize, name: &str, value: Value) {
+impl PlaybookRun<'_, '_, '_> {
+    pub(super) fn set(&mut self, host: usize, name: &str, value: JinjaValue) {
         let Some(own) = self.world.hosts.get_mut(host) else { return };
 
         let bytes = value.bytes();
@@ -27,7 +27,7 @@ impl Run<'_, '_, '_> {
             self.world.hostvars = self
                 .world
                 .hostvars
-                .combine(&Value::map([(own.name.clone().into(), Value::Host(host))]), false);
+                .combine(&JinjaValue::map([(own.name.clone().into(), JinjaValue::Host(host))]), false);
         }
     }
 
@@ -36,10 +36,10 @@ impl Run<'_, '_, '_> {
         let Some(own) = self.world.hosts.get_mut(host) else { return };
         self.budget.spend(own.facts.len());
         own.facts.retain(|name, _| !script::fits(pattern, name));
-        self.add_layers(host, &[Layer::Fitting(pattern.into())]);
+        self.add_layers(host, &[VariableLayer::Fitting(pattern.into())]);
     }
 
-    pub(super) fn add_layers(&mut self, host: usize, layers: &[Layer]) {
+    pub(super) fn add_layers(&mut self, host: usize, layers: &[VariableLayer]) {
         if let Some(own) = self.world.hosts.get_mut(host)
             && self.budget.keep(layers.len() * BYTES_OF_VARIABLE)
         {
@@ -48,8 +48,8 @@ impl Run<'_, '_, '_> {
     }
 
     /// The hosts that get the variables of a step, and whether they do. `all` have come to its task.
-    pub(super) fn owners(&self, step: Step<'_>, all: &Hosts) -> (Vec<usize>, Chance) {
-        let unsure = step.chance.min(Chance::Perhaps);
+    pub(super) fn owners(&self, step: TaskRound<'_>, all: &TaskHosts) -> (Vec<usize>, TaskCertainty) {
+        let unsure = step.chance.min(TaskCertainty::Perhaps);
         match &step.context.delegate {
             Some(name) if step.context.delegates_facts => {
                 match self.text(step.host, step.context, name).as_ref().and_then(|name| name.known()) {
@@ -59,40 +59,41 @@ impl Run<'_, '_, '_> {
             }
             _ if step.context.runs_once => {
                 let hosts = self.play.batch.iter().copied();
-                let is_sure = self.play.is_in_order && all.iter().all(|(_, own)| *own > Chance::Unfollowed);
+                let is_sure =
+                    self.play.is_in_order && all.iter().all(|(_, own)| *own > TaskCertainty::Unfollowed);
                 (hosts.collect(), if is_sure { step.chance } else { unsure })
             }
             _ => (vec![step.host], step.chance),
         }
     }
 
-    pub(super) fn set_facts(&mut self, step: Step<'_>, all: &Hosts) {
+    pub(super) fn set_facts(&mut self, step: TaskRound<'_>, all: &TaskHosts) {
         let facts = self.evaluate(step.host, step.context, |evaluator| evaluator.value(&step.task.options));
         let (owners, chance) = self.owners(step, all);
         // All names come from an expression.
-        if !matches!(facts, Value::Map(_)) || step.task.option(&[""]).is_some() {
+        if !matches!(facts, JinjaValue::Map(_)) || step.task.option(&[""]).is_some() {
             return owners.iter().for_each(|owner| self.forget(*owner, &HOLE.to_string()));
         }
 
         for (key, value) in facts.entries() {
             let Some(place) = key.place() else { continue };
-            let written = Value::written(Text::decoded(key.source(), place));
+            let written = JinjaValue::written(Text::decoded(key.source(), place));
             let Some(name) = self.text(step.host, step.context, &written) else { continue };
             if !self.spend(owners.len()) {
                 return;
             }
 
-            let is_known = self.is_set_to(Step { chance, ..step }, key.source(), value);
-            let written = step.task.options.get(key.source()).unwrap_or(&Value::Null);
+            let is_known = self.is_set_to(TaskRound { chance, ..step }, key.source(), value);
+            let written = step.task.options.get(key.source()).unwrap_or(&JinjaValue::Null);
             for owner in &owners {
                 if let Some(own) = self.world.hosts.get_mut(*owner)
-                    && self.budget.keep(size_of::<(String, Value)>() + name.as_str().len())
+                    && self.budget.keep(size_of::<(String, JinjaValue)>() + name.as_str().len())
                 {
                     own.assigned.push((name.as_str().to_owned(), written.clone()));
                 }
                 match name.known() {
                     Some(name) => {
-                        self.set(*owner, name, if is_known { value.clone() } else { Value::Unknown })
+                        self.set(*owner, name, if is_known { value.clone() } else { JinjaValue::Unknown })
                     }
                     None => self.forget(*owner, &rehearsal::with_plain_holes(name.as_str())),
                 }
@@ -101,30 +102,30 @@ impl Run<'_, '_, '_> {
     }
 
     /// Is it known that a fact has this value afterwards?
-    fn is_set_to(&self, step: Step<'_>, name: &str, value: &Value) -> bool {
+    fn is_set_to(&self, step: TaskRound<'_>, name: &str, value: &JinjaValue) -> bool {
         let is_rehearsal = self.world.rehearsal.is_some();
         if value.is_defined() != Some(true)
             || (is_rehearsal && step.context.runs_once && !self.play.is_exact_batch)
         {
             return false;
         }
-        if is_rehearsal && step.chance == Chance::Perhaps {
+        if is_rehearsal && step.chance == TaskCertainty::Perhaps {
             let old = self.evaluate(step.host, step.context, |evaluator| evaluator.variable(name));
             return rehearsal::fills_gap(&old, value);
         }
-        step.chance == Chance::Always
+        step.chance == TaskCertainty::Always
     }
 
     /// A run only gets past `assert` or `fail` if the command line replaces the placeholders they refuse.
-    pub(super) fn guard(&mut self, step: Step<'_>) {
-        let demands = step.task.option(&["that"]).map(Value::listed);
-        let conditions = demands.or(step.written.get("when").map(Value::listed)).unwrap_or_default();
+    pub(super) fn guard(&mut self, step: TaskRound<'_>) {
+        let demands = step.task.option(&["that"]).map(JinjaValue::listed);
+        let conditions = demands.or(step.written.get("when").map(JinjaValue::listed)).unwrap_or_default();
 
         let mut names = Vec::new();
         self.evaluate(step.host, step.context, |evaluator| {
             for condition in conditions {
                 if demands.is_some()
-                    && task::chance(std::slice::from_ref(condition), evaluator) == Chance::Always
+                    && task::chance(std::slice::from_ref(condition), evaluator) == TaskCertainty::Always
                 {
                     continue;
                 }
@@ -135,12 +136,12 @@ impl Run<'_, '_, '_> {
         self.failures.take();
         names.retain(|name| *name != "item");
         // Otherwise a result of the run decides, which says nothing about the variables.
-        if step.chance == Chance::Always {
+        if step.chance == TaskCertainty::Always {
             self.world.from_outside.extend(names.into_iter().map(str::to_owned));
         }
     }
 
-    pub(super) fn include_variables(&mut self, step: Step<'_>, all: &Hosts) {
+    pub(super) fn include_variables(&mut self, step: TaskRound<'_>, all: &TaskHosts) {
         let (owners, chance) = self.owners(step, all);
         let mut layers = match (step.task.option(&["", "file"]), self.option(step, &["dir"])) {
             (Some(file), _) => self.variables_in(step.host, step.context, file, chance),
@@ -148,7 +149,7 @@ impl Run<'_, '_, '_> {
             (None, None) => Vec::new(),
         };
         if layers.is_empty() {
-            layers.push(Layer::Unreadable);
+            layers.push(VariableLayer::Unreadable);
         }
         if self.option(step, &["", "file"]).is_some_and(|name| name.known().is_none()) {
             layers.splice(0..0, self.variables_to_choose_from(step));
@@ -156,17 +157,17 @@ impl Run<'_, '_, '_> {
 
         if let Some(name) = self.option(step, &["name"]) {
             layers = vec![match (layers.as_slice(), chance, name.known()) {
-                ([Layer::Known(only)], Chance::Always, Some(_)) => {
-                    Layer::Known(Value::map([(name.into(), only.clone())]))
+                ([VariableLayer::Known(only)], TaskCertainty::Always, Some(_)) => {
+                    VariableLayer::Known(JinjaValue::map([(name.into(), only.clone())]))
                 }
-                _ => Layer::Fitting(name.as_str().into()),
+                _ => VariableLayer::Fitting(name.as_str().into()),
             }];
         }
         owners.iter().for_each(|owner| self.add_layers(*owner, &layers));
     }
 
     /// Those of the files and folders that a task names for `first_found` or `fileglob`, all unknown.
-    fn variables_to_choose_from(&mut self, step: Step<'_>) -> Vec<Layer> {
+    fn variables_to_choose_from(&mut self, step: TaskRound<'_>) -> Vec<VariableLayer> {
         let search = task::loop_of(step.written).filter(|(key, _)| key.source().starts_with("with_f"));
         let lists = search.map(|(_, items)| items).into_iter().chain(step.written.get("vars"));
 
@@ -183,7 +184,7 @@ impl Run<'_, '_, '_> {
     }
 
     /// Those of all files in a folder, all unknown.
-    fn variables_below(&mut self, step: Step<'_>, folder: &str) -> Vec<Layer> {
+    fn variables_below(&mut self, step: TaskRound<'_>, folder: &str) -> Vec<VariableLayer> {
         let patterns = (1..=LEVELS).map(|level| [folder, &format!("/{HOLE}").repeat(level)].concat());
         let mut files =
             Vec::from_iter(patterns.flat_map(|pattern| self.find(step.context, "vars", &pattern)));
@@ -197,12 +198,12 @@ impl Run<'_, '_, '_> {
     }
 
     /// Those of the files that fit a name with holes, all unknown.
-    fn guessed(&mut self, mut files: Vec<String>) -> Vec<Layer> {
+    fn guessed(&mut self, mut files: Vec<String>) -> Vec<VariableLayer> {
         prefer_yaml(&mut files);
         self.guess_if(true, |run| run.doubted(&files))
     }
 
-    fn doubted(&mut self, files: &[String]) -> Vec<Layer> {
+    fn doubted(&mut self, files: &[String]) -> Vec<VariableLayer> {
         files.iter().map(|file| self.repository.layer(file).doubted()).collect()
     }
 
@@ -211,19 +212,21 @@ impl Run<'_, '_, '_> {
     pub(super) fn variables_in(
         &mut self,
         host: usize,
-        context: &Context,
-        written: &Value,
-        chance: Chance,
-    ) -> Vec<Layer> {
-        let Some(name) = self.file_name(host, context, written) else { return vec![Layer::Unreadable] };
+        context: &TaskContext,
+        written: &JinjaValue,
+        chance: TaskCertainty,
+    ) -> Vec<VariableLayer> {
+        let Some(name) = self.file_name(host, context, written) else {
+            return vec![VariableLayer::Unreadable];
+        };
         let mut files = self.find(context, "vars", name.as_str());
         let has_name = !path::file_name(name.as_str()).contains(HOLE);
         files.retain(|file| has_name || !file.contains("/vars/main."));
 
-        let is_certain = has_name && chance == Chance::Always;
+        let is_certain = has_name && chance == TaskCertainty::Always;
         match files.as_slice() {
-            [] if data::is_vault(name.as_str()) => vec![Layer::Vault(None)],
-            [] if is_certain => vec![Layer::Unreadable],
+            [] if data::is_vault(name.as_str()) => vec![VariableLayer::Vault(None)],
+            [] if is_certain => vec![VariableLayer::Unreadable],
             [] => vec![self.missing(context, "vars", name.as_str())],
             [only] if is_certain => vec![self.repository.layer(only)],
             [_] if has_name => self.doubted(&files),
@@ -232,7 +235,7 @@ impl Run<'_, '_, '_> {
     }
 
     /// An undefined variable may come from the command line, so the text around it still counts.
-    fn file_name(&self, host: usize, context: &Context, written: &Value) -> Option<String> {
+    fn file_name(&self, host: usize, context: &TaskContext, written: &JinjaValue) -> Option<String> {
         let name = self.text(host, context, written)?;
         if name.as_str().chars().ne([HOLE]) || !written.source().contains("{{") {
             return Some(name.as_str().to_owned());
@@ -241,9 +244,13 @@ impl Run<'_, '_, '_> {
     }
 
     /// What stands for a file that is not here. One that git ignores is probably there when Ansible runs.
-    pub(super) fn missing(&self, context: &Context, kind: &str, written: &str) -> Layer {
+    pub(super) fn missing(&self, context: &TaskContext, kind: &str, written: &str) -> VariableLayer {
         let written = written.trim_start_matches([HOLE, '/']);
         let is_ignored = |folder: &String| self.repository.is_ignored(&path::join(folder, written));
-        if self.folders(context, kind).iter().any(is_ignored) { Layer::Unreadable } else { Layer::Unseen }
+        if self.folders(context, kind).iter().any(is_ignored) {
+            VariableLayer::Unreadable
+        } else {
+            VariableLayer::Unseen
+        }
     }
 }

@@ -4,20 +4,20 @@ use std::sync::Arc;
 
 use super::rehearsal::Rehearsal;
 use super::rendered::as_file;
-use super::run::{Context, Run};
-use super::setup::Setup;
-use crate::platform::machines::Machines;
+use super::run::{PlaybookRun, TaskContext};
+use super::setup::HostSetup;
+use crate::platform::machines::TemplatedMachines;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_model::{FirstId, Host};
-use kraftlint_reading::jinja::{StandIn, Traced};
+use kraftlint_reading::jinja::{StandIn, TracedText};
 use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// The variables of all images end like this.
 const VARIABLE: &str = "CLUSTER_ID";
 
 /// Does a node or a container of this host have an unknown cluster id?
-pub(super) fn are_needed(machines: &Machines) -> bool {
+pub(super) fn are_needed(machines: &TemplatedMachines) -> bool {
     let mut ids = machines.nodes.iter().flat_map(|(node, _)| &node.cluster_ids);
     let processes = machines.deployments.iter().flat_map(|deployment| &deployment.processes);
     let is_unknown_id = |variable: &Variable| {
@@ -28,9 +28,9 @@ pub(super) fn are_needed(machines: &Machines) -> bool {
 }
 
 /// Rehearses a playbook, and tells the hosts of `each` their ids.
-pub(super) fn add(mut run: Run<'_, '_, '_>, playbook: &str, each: &mut [Machines]) {
+pub(super) fn add(mut run: PlaybookRun<'_, '_, '_>, playbook: &str, each: &mut [TemplatedMachines]) {
     run.world.rehearsal = Some(Rehearsal::of(playbook));
-    run.playbook(playbook, &Context::default());
+    run.playbook(playbook, &TaskContext::default());
     let mut commands = run.world.rehearsal.take().unwrap_or_default().commands;
 
     for (number, (machines, setup)) in each.iter_mut().zip(&run.setups).enumerate() {
@@ -47,7 +47,7 @@ pub(super) fn add(mut run: Run<'_, '_, '_>, playbook: &str, each: &mut [Machines
     }
 }
 
-fn of_host(reader: &mut Reader<'_>, setup: &Setup, commands: Vec<Traced>) -> Vec<FirstId> {
+fn of_host(reader: &mut Reader<'_>, setup: &HostSetup, commands: Vec<TracedText>) -> Vec<FirstId> {
     let mut texts = Vec::from_iter(commands.into_iter().map(|command| ("command.sh", command)));
     for file in &setup.files {
         texts.extend(file.contents.as_ref().map(|filled| (file.path.as_str(), filled.text.clone())));
@@ -93,7 +93,7 @@ fn in_formats(script: &Script) -> Vec<FirstId> {
     let mut ids = Vec::new();
     for format in script.formats() {
         let value = match format.cluster_id {
-            Some(script::ClusterId::Known(text)) => text,
+            Some(script::FormatClusterId::Known(text)) => text,
             _ => Text::hole(format.span),
         };
         ids.push(first_id(value, IdSource::Format, format.config));
@@ -105,5 +105,5 @@ fn first_id(text: Text, source: IdSource, config: Option<Text>) -> FirstId {
     let (span, stand_in) = (text.span(), StandIn::of(text.as_str()));
     let is_known = stand_in.is_none() && !text.as_str().is_empty() && !text.as_str().has_hole();
     let value = if is_known { IdValue::Known(text) } else { IdValue::Unknown };
-    FirstId { id: ClusterId { value, source, span }, stand_in, config }
+    FirstId { id: NodeClusterId { value, source, span }, stand_in, config }
 }

@@ -2,11 +2,11 @@
 //!
 //! Source: `fattributes` of `Play` and `Task`, the modules, and `config/base.yml` of ansible-core 2.19.
 
-use kraftlint_reading::jinja::Value;
+use kraftlint_reading::jinja::JinjaValue;
 
 /// The modules that matter for Kafka, or for the variables of later tasks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Module {
+pub(super) enum AnsibleModule {
     ImportTasks,
     IncludeTasks,
     ImportRole,
@@ -63,54 +63,60 @@ const OTHER_SETTINGS: [(&str, &str); 6] = [
     ("yaml_valid_extensions", ".yml .yaml .json"),
 ];
 
-pub(super) fn module(key: &str, options: &Value) -> Option<Module> {
+pub(super) fn module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
     let says = |option: &str, word: &str| options.get(option).unwrap_or(options).source().contains(word);
     Some(match key.rsplit('.').next()? {
-        "import_tasks" => Module::ImportTasks,
-        "include_tasks" | "include" => Module::IncludeTasks,
-        "import_role" => Module::ImportRole,
-        "include_role" => Module::IncludeRole,
-        "include_vars" => Module::IncludeVars,
-        "set_fact" => Module::SetFact,
-        "add_host" | "group_by" => Module::Regroup,
-        "meta" => Module::Meta,
-        "assert" | "fail" => Module::Guard,
-        "template" => Module::Template,
-        "copy" => Module::Copy,
-        "command" | "shell" => Module::Command,
-        "file" if says("state", "link") => Module::Link,
-        "ufw" | "firewalld" | "iptables" => Module::Firewall,
+        "import_tasks" => AnsibleModule::ImportTasks,
+        "include_tasks" | "include" => AnsibleModule::IncludeTasks,
+        "import_role" => AnsibleModule::ImportRole,
+        "include_role" => AnsibleModule::IncludeRole,
+        "include_vars" => AnsibleModule::IncludeVars,
+        "set_fact" => AnsibleModule::SetFact,
+        "add_host" | "group_by" => AnsibleModule::Regroup,
+        "meta" => AnsibleModule::Meta,
+        "assert" | "fail" => AnsibleModule::Guard,
+        "template" => AnsibleModule::Template,
+        "copy" => AnsibleModule::Copy,
+        "command" | "shell" => AnsibleModule::Command,
+        "file" if says("state", "link") => AnsibleModule::Link,
+        "ufw" | "firewalld" | "iptables" => AnsibleModule::Firewall,
         "service" | "systemd" | "systemd_service"
             if says("name", "firewalld") || says("name", "ufw") || says("state", "stopped") =>
         {
-            Module::Firewall
+            AnsibleModule::Firewall
         }
-        "get_url" | "unarchive" => Module::Download,
-        "load_vars" => Module::Opaque,
+        "get_url" | "unarchive" => AnsibleModule::Download,
+        "load_vars" => AnsibleModule::Opaque,
         "action" | "local_action" => {
             let name = options.get("module").unwrap_or(options).source().split(' ').next()?;
-            module(name, &Value::Null)?.sets_variables().then_some(Module::Opaque)?
+            module(name, &JinjaValue::Null)?.sets_variables().then_some(AnsibleModule::Opaque)?
         }
-        name if super::containers::STARTING.contains(&name) => Module::Container,
-        name if super::containers::EDITING.contains(&name) => Module::Edit,
+        name if super::containers::STARTING.contains(&name) => AnsibleModule::Container,
+        name if super::containers::EDITING.contains(&name) => AnsibleModule::Edit,
         _ => return None,
     })
 }
 
-impl Module {
+impl AnsibleModule {
     fn sets_variables(self) -> bool {
-        matches!(self, Module::IncludeVars | Module::SetFact | Module::Regroup | Module::Opaque)
+        matches!(
+            self,
+            AnsibleModule::IncludeVars
+                | AnsibleModule::SetFact
+                | AnsibleModule::Regroup
+                | AnsibleModule::Opaque
+        )
     }
 
     /// Are all of these options followed, or harmless?
-    pub(super) fn follows(self, options: &Value) -> bool {
+    pub(super) fn follows(self, options: &JinjaValue) -> bool {
         let known = match self {
-            Module::ImportTasks | Module::IncludeTasks => "file apply static",
-            Module::ImportRole | Module::IncludeRole => {
+            AnsibleModule::ImportTasks | AnsibleModule::IncludeTasks => "file apply static",
+            AnsibleModule::ImportRole | AnsibleModule::IncludeRole => {
                 "name role apply public tasks_from vars_from defaults_from rolespec_validate allow_duplicates"
             }
-            Module::IncludeVars => "file name",
-            Module::Template | Module::Copy => {
+            AnsibleModule::IncludeVars => "file name",
+            AnsibleModule::Template | AnsibleModule::Copy => {
                 "src dest content force remote_src lstrip_blocks owner group mode backup validate attributes \
                  checksum decrypt directory_mode follow local_follow newline_sequence selevel serole setype \
                  seuser unsafe_writes"
@@ -123,10 +129,10 @@ impl Module {
 
 /// Is this keyword of a play, a role, a block or a task with `own` module followed, or harmless?
 /// `None` if it is not a keyword.
-pub(super) fn keyword(key: &str, value: &Value, own: Option<Module>) -> Option<bool> {
+pub(super) fn keyword(key: &str, value: &JinjaValue, own: Option<AnsibleModule>) -> Option<bool> {
     Some(match key {
-        "run_once" | "delegate_facts" | "check_mode" => matches!(value, Value::Bool(..)),
-        "until" | "retries" | "failed_when" => !own.is_some_and(Module::sets_variables),
+        "run_once" | "delegate_facts" | "check_mode" => matches!(value, JinjaValue::Bool(..)),
+        "until" | "retries" | "failed_when" => !own.is_some_and(AnsibleModule::sets_variables),
         "loop_control" => value.entries().all(|(key, _)| has(OF_LOOP_CONTROL, key.source())),
         "module_defaults" => value.entries().all(|(name, options)| {
             module(name.source(), options).is_none_or(|module| {
@@ -140,7 +146,7 @@ pub(super) fn keyword(key: &str, value: &Value, own: Option<Module>) -> Option<b
 
 /// Any other key of a task names its module, and any other key of a role's entry is a parameter.
 pub(super) fn is_keyword_of_task(key: &str) -> bool {
-    keyword(key, &Value::Null, None).is_some() && !has(ONLY_OF_PLAYS, key)
+    keyword(key, &JinjaValue::Null, None).is_some() && !has(ONLY_OF_PLAYS, key)
 }
 
 /// Is this setting of `ansible.cfg` followed, or harmless?

@@ -4,7 +4,7 @@ use super::inventory::{Inventory, UNGROUPED};
 use super::{data, words};
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::{Evaluator, Scope, Traced, Value};
+use kraftlint_reading::jinja::{JinjaEvaluator, JinjaScope, JinjaValue, TracedText};
 
 /// Adds the contents of `file`; `None` if Ansible cannot read it either.
 pub(super) fn read(
@@ -52,8 +52,8 @@ pub(super) fn read(
     Some(())
 }
 
-fn traced(word: Slice<'_>) -> Traced {
-    Traced::new(word.as_str(), word.span())
+fn traced(word: Slice<'_>) -> TracedText {
+    TracedText::new(word.as_str(), word.span())
 }
 
 /// `name=value`. On the line of a host, the quotes of the shell come off first.
@@ -62,18 +62,18 @@ fn variable(
     is_of_host: bool,
     sources: &mut Sources,
     budget: &Budget,
-) -> Option<(Value, Value)> {
+) -> Option<(JinjaValue, JinjaValue)> {
     let (name, written) = pair.split_once(b'=').map(|(name, value)| (name.trim(), value.trim()))?;
     let value = match words::unquoted(written) {
-        _ if is_of_host && written.as_str().contains('\\') => Value::Unknown,
+        _ if is_of_host && written.as_str().contains('\\') => JinjaValue::Unknown,
         Some(inside) if is_of_host => literal(inside, budget),
-        None if is_of_host && written.as_str().contains(['"', '\'']) => Value::Unknown,
+        None if is_of_host && written.as_str().contains(['"', '\'']) => JinjaValue::Unknown,
         _ => literal(written, budget),
     };
     let is_secret = data::is_secret(name.as_str());
     let value = match value {
-        Value::List(_) | Value::Map(_) | Value::Unknown if is_secret => {
-            Value::string("secret", written.span())
+        JinjaValue::List(_) | JinjaValue::Map(_) | JinjaValue::Unknown if is_secret => {
+            JinjaValue::string("secret", written.span())
         }
         value => value,
     };
@@ -81,8 +81,8 @@ fn variable(
 }
 
 /// What Python's `literal_eval` makes of a value.
-fn literal(whole: Slice<'_>, budget: &Budget) -> Value {
-    let string = || Value::written(whole.to_text());
+fn literal(whole: Slice<'_>, budget: &Budget) -> JinjaValue {
+    let string = || JinjaValue::written(whole.to_text());
     // A comment may follow a literal, but it is a part of anything else.
     let length = words::split(whole, false).last().map_or(0, |word| word.bounds().end - whole.bounds().start);
     let text = whole.range(0..length);
@@ -94,27 +94,27 @@ fn literal(whole: Slice<'_>, budget: &Budget) -> Value {
             && (!digits.starts_with('0') || digits == "0" || digits.contains('.'))
     };
     match word {
-        "True" | "False" => Value::Bool(word == "True", place),
-        "None" => Value::Null,
+        "True" | "False" => JinjaValue::Bool(word == "True", place),
+        "None" => JinjaValue::Null,
         _ if is_number(word) => word.parse().map_or_else(
-            |_| word.parse().map_or(Value::Unknown, |number| Value::Float(number, place)),
-            |number| Value::Integer(number, place),
+            |_| word.parse().map_or(JinjaValue::Unknown, |number| JinjaValue::Float(number, place)),
+            |number| JinjaValue::Integer(number, place),
         ),
         _ if word.starts_with(['"', '\'']) => words::unquoted(text)
             .filter(|inside| {
                 !inside.as_str().contains('\\') && !inside.as_str().contains(|c| word.starts_with(c))
             })
-            .map_or(Value::Unknown, |inside| Value::written(inside.to_text())),
+            .map_or(JinjaValue::Unknown, |inside| JinjaValue::written(inside.to_text())),
         _ if word.starts_with("{{") || word.starts_with("{%") => string(),
         _ if word.starts_with(['[', '{']) => {
-            let value = Evaluator::new(&NoVariables, budget).expression(&text.to_text());
+            let value = JinjaEvaluator::new(&NoVariables, budget).expression(&text.to_text());
             Some(value)
                 .filter(|value| value.json(place).known().is_some() && !word.contains("{{"))
-                .unwrap_or(Value::Unknown)
+                .unwrap_or(JinjaValue::Unknown)
         }
         // Tuples, and other ways to write a number.
         _ if word.starts_with('(') || word.starts_with("0x") || word.split([',', '_']).all(is_number) => {
-            Value::Unknown
+            JinjaValue::Unknown
         }
         _ => string(),
     }
@@ -122,8 +122,8 @@ fn literal(whole: Slice<'_>, budget: &Budget) -> Value {
 
 struct NoVariables;
 
-impl Scope for NoVariables {
-    fn variable(&self, _: Option<usize>, _: &str) -> Value {
-        Value::Unknown
+impl JinjaScope for NoVariables {
+    fn variable(&self, _: Option<usize>, _: &str) -> JinjaValue {
+        JinjaValue::Unknown
     }
 }

@@ -6,7 +6,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::{self, says_kafka};
 use crate::shared::yaml::yaml_mistakes;
 use kraftlint_knowledge::spelling;
-use kraftlint_reading::budget::{Limit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, beyond};
 
 /// The folders in which people keep their inventories.
 pub(crate) const FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];
@@ -15,14 +15,14 @@ pub(super) const KEYS_OF_GROUP: &str = "children hosts vars";
 
 /// A file with hosts.
 #[derive(Clone, Copy)]
-pub(super) struct Found {
+pub(super) struct InventoryFile {
     /// Its group for Kafka, or else its first one.
     pub(super) sign: Span,
     pub(super) is_yaml: bool,
 }
 
 /// All files that look like an inventory, by path.
-pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Found> {
+pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<InventoryFile> {
     let (files, mut found) = (reader.files, Vec::new());
     let names = files.listed(&|name| matches!(by_name::extension(name), "" | "cfg") || has_name_of_ini(name));
     let named =
@@ -35,7 +35,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
             && !files.is_ignored(name)
             && let Ok(file) = reader.open(name)
         {
-            found.push(Found { sign: Span::new(file, sign), is_yaml: false });
+            found.push(InventoryFile { sign: Span::new(file, sign), is_yaml: false });
         }
     }
 
@@ -44,7 +44,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     {
         let tree = reader.yaml(*file);
         let sign = group_in_yaml(&tree).or_else(|| start_of_broken(reader.sources.name(*file), &tree));
-        found.extend(sign.map(|sign| Found { sign, is_yaml: true }));
+        found.extend(sign.map(|sign| InventoryFile { sign, is_yaml: true }));
     }
 
     found.order_by_key(|one| reader.sources.name(one.sign.file));
@@ -52,7 +52,10 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
 }
 
 /// Names the limit that the work on the inventory at `place` has met, if any.
-pub(super) fn left_out<T>(outcome: &Result<(T, Option<Limit>), Limit>, place: Span) -> Option<Gap> {
+pub(super) fn left_out<T>(
+    outcome: &Result<(T, Option<BudgetLimit>), BudgetLimit>,
+    place: Span,
+) -> Option<InputGap> {
     Some(match outcome {
         Ok((_, noted)) => beyond((*noted)?, place, "this Ansible inventory was only checked in part"),
         Err(limit) => beyond(limit, place, "this Ansible inventory was not checked"),
@@ -109,14 +112,14 @@ fn is_named(file: &str) -> bool {
 }
 
 /// The first line of an inventory in YAML that breaks before its first host.
-fn start_of_broken(file: &str, tree: &Tree) -> Option<Span> {
+fn start_of_broken(file: &str, tree: &YamlTree) -> Option<Span> {
     let line = kafka_signs::lines(tree.source().as_bytes()).find(|line| line.text != "---")?;
     let is_it = is_named(file) && line.text.ends_with(':') && yaml_mistakes::syntax_error(tree).is_some();
     is_it.then(|| Span::new(tree.file(), line.place(line.text)))
 }
 
 /// The group for Kafka in YAML, where a group has nothing but `hosts`, `children` and `vars`.
-fn group_in_yaml(tree: &Tree) -> Option<Span> {
+fn group_in_yaml(tree: &YamlTree) -> Option<Span> {
     let groups = tree.entries(*tree.documents().first()?).into_iter().filter(|group| {
         let parts = tree.entries(group.value);
         let key = |node| tree.str(node).unwrap_or_default();

@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use crate::shared::prelude::*;
-use kraftlint_reading::budget::{Budget, Limit};
-use kraftlint_reading::jinja::{Traced, Value};
+use kraftlint_reading::budget::{Budget, BudgetLimit};
+use kraftlint_reading::jinja::{JinjaValue, TracedText};
 
 /// An inventory with more hosts, or more groups, is not read.
 const MAX_NAMES: usize = 5_000;
-const TOO_MANY_HOSTS: Limit = "it has more than 5,000 hosts, which is the limit";
-const TOO_MANY_GROUPS: Limit = "it has more than 5,000 groups, which is the limit";
+const TOO_MANY_HOSTS: BudgetLimit = "it has more than 5,000 hosts, which is the limit";
+const TOO_MANY_GROUPS: BudgetLimit = "it has more than 5,000 groups, which is the limit";
 
 /// The same for groups inside groups. A circle has more.
 const MAX_DEPTH: usize = 32;
-const TOO_DEEP: Limit = "its groups are nested beyond the limit of 32 levels, which usually means that a group lists itself under `children`. Remove or rename that child";
+const TOO_DEEP: BudgetLimit = "its groups are nested beyond the limit of 32 levels, which usually means that a group lists itself under `children`. Remove or rename that child";
 
 /// About the memory of a host in one group, or of one of its variables, with what each play makes of it.
 const BYTES_OF_ENTRY: usize = 256;
@@ -35,11 +35,11 @@ pub(super) struct Inventory {
     /// Its own file is not here, so it was made of the names in `host_vars`.
     pub(super) is_missing: bool,
     /// Not even that: each of its hosts stands for all hosts of a play.
-    pub(super) unlisted: Option<Unlisted>,
+    pub(super) unlisted: Option<MissingInventory>,
     /// What stands for it as a whole.
     pub(super) place: Span,
-    pub(super) hosts: Vec<Host>,
-    pub(super) groups: Vec<Group>,
+    pub(super) hosts: Vec<InventoryHost>,
+    pub(super) groups: Vec<InventoryGroup>,
     host_numbers: HashMap<String, usize>,
     group_numbers: HashMap<String, usize>,
 }
@@ -54,24 +54,24 @@ pub(super) struct LikelyHosts {
 
 /// What the files expect of an inventory that is not here.
 #[derive(Clone, Default)]
-pub(super) struct Unlisted {
+pub(super) struct MissingInventory {
     pub(super) groups: BTreeSet<String>,
     /// Node ids are made of these, so a default of theirs does not count.
     pub(super) id_variables: BTreeSet<String>,
 }
 
 #[derive(Clone)]
-pub(super) struct Host {
-    pub(super) name: Traced,
-    pub(super) variables: Vec<(Value, Value)>,
+pub(super) struct InventoryHost {
+    pub(super) name: TracedText,
+    pub(super) variables: Vec<(JinjaValue, JinjaValue)>,
     /// All groups above it but `all`. The variables of a later one count more.
     pub(super) groups: Vec<usize>,
 }
 
 #[derive(Clone)]
-pub(super) struct Group {
-    pub(super) name: Traced,
-    pub(super) variables: Vec<(Value, Value)>,
+pub(super) struct InventoryGroup {
+    pub(super) name: TracedText,
+    pub(super) variables: Vec<(JinjaValue, JinjaValue)>,
     /// Its hosts, followed by those of its children once the inventory is finished.
     pub(super) hosts: Vec<usize>,
     /// Only its own hosts, once the inventory is finished.
@@ -98,7 +98,7 @@ impl Inventory {
         };
         ["all", "ungrouped"]
             .into_iter()
-            .for_each(|name| _ = inventory.number_of_group(&Traced::new(name, place)));
+            .for_each(|name| _ = inventory.number_of_group(&TracedText::new(name, place)));
         inventory.add_child(ALL, UNGROUPED);
         inventory
     }
@@ -107,7 +107,7 @@ impl Inventory {
         self.host_numbers.get(name).copied()
     }
 
-    pub(super) fn group(&self, name: &str) -> Option<&Group> {
+    pub(super) fn group(&self, name: &str) -> Option<&InventoryGroup> {
         self.groups.get(*self.group_numbers.get(name)?)
     }
 
@@ -125,7 +125,7 @@ impl Inventory {
 
         let mut names = Vec::new();
         while !level.is_empty() {
-            let has_one = |group: &Group| group.children.iter().any(|child| level.contains(child));
+            let has_one = |group: &InventoryGroup| group.children.iter().any(|child| level.contains(child));
             let parents = Vec::from_iter(groups().filter(|(_, group)| has_one(group)));
             names.extend(parents.iter().map(|(_, group)| group.name.as_str().to_owned()));
             level = parents.iter().map(|(number, _)| *number).collect();
@@ -134,7 +134,7 @@ impl Inventory {
     }
 
     /// The number of the group with this name, which may be new.
-    pub(super) fn add_group(&mut self, name: &Traced, budget: &Budget) -> Option<usize> {
+    pub(super) fn add_group(&mut self, name: &TracedText, budget: &Budget) -> Option<usize> {
         let number = self.number_of_group(name);
         if number >= MAX_NAMES {
             budget.stop(TOO_MANY_GROUPS);
@@ -142,10 +142,10 @@ impl Inventory {
         budget.spend(1).then_some(number)
     }
 
-    fn number_of_group(&mut self, name: &Traced) -> usize {
+    fn number_of_group(&mut self, name: &TracedText) -> usize {
         let number = *self.group_numbers.entry(name.as_str().to_owned()).or_insert(self.groups.len());
         if number == self.groups.len() {
-            self.groups.push(Group {
+            self.groups.push(InventoryGroup {
                 name: name.clone(),
                 variables: Vec::new(),
                 hosts: Vec::new(),
@@ -164,14 +164,14 @@ impl Inventory {
     pub(super) fn add_hosts(
         &mut self,
         group: usize,
-        pattern: &Traced,
-        variables: &[(Value, Value)],
+        pattern: &TracedText,
+        variables: &[(JinjaValue, JinjaValue)],
         budget: &Budget,
     ) -> Option<()> {
         let place = pattern.place();
         let (names, port) = without_port(pattern.known()?);
-        let port =
-            port.map(|port| (Value::string("ansible_port", place), Value::Integer(port.into(), place)));
+        let port = port
+            .map(|port| (JinjaValue::string("ansible_port", place), JinjaValue::Integer(port.into(), place)));
 
         for name in expand(names, budget)? {
             if !budget.keep((1 + variables.len()) * BYTES_OF_ENTRY) {
@@ -181,8 +181,8 @@ impl Inventory {
             let number = *self.host_numbers.entry(name.clone()).or_insert(self.hosts.len());
             if number == self.hosts.len() {
                 may_have_hosts(number + 1, budget)?;
-                self.hosts.push(Host {
-                    name: Traced::new(name, place),
+                self.hosts.push(InventoryHost {
+                    name: TracedText::new(name, place),
                     variables: Vec::from_iter(port.clone()),
                     groups: Vec::new(),
                 });
@@ -194,18 +194,23 @@ impl Inventory {
     }
 
     /// Adds a group in the form of YAML, and returns its number.
-    pub(super) fn add_yaml(&mut self, name: &Value, contents: &Value, budget: &Budget) -> Option<usize> {
-        let text = |key: &Value| Some(key.text(key.place()?).into_owned());
+    pub(super) fn add_yaml(
+        &mut self,
+        name: &JinjaValue,
+        contents: &JinjaValue,
+        budget: &Budget,
+    ) -> Option<usize> {
+        let text = |key: &JinjaValue| Some(key.text(key.place()?).into_owned());
         let group = self.add_group(&text(name)?, budget)?;
         for (part, entries) in contents.entries() {
             match (part.as_str()?, entries) {
-                (_, Value::Null) => {}
+                (_, JinjaValue::Null) => {}
                 ("vars", _) => self.groups.get_mut(group)?.variables.extend(entries.entries().cloned()),
-                ("hosts", Value::Text(only)) => self.add_hosts(group, only, &[], budget)?,
-                ("hosts", Value::Map(_)) => entries.entries().try_for_each(|(pattern, own)| {
+                ("hosts", JinjaValue::Text(only)) => self.add_hosts(group, only, &[], budget)?,
+                ("hosts", JinjaValue::Map(_)) => entries.entries().try_for_each(|(pattern, own)| {
                     self.add_hosts(group, &text(pattern)?, &Vec::from_iter(own.entries().cloned()), budget)
                 })?,
-                ("children", Value::Map(_)) => {
+                ("children", JinjaValue::Map(_)) => {
                     for (name, contents) in entries.entries() {
                         let child = self.add_yaml(name, contents, budget)?;
                         self.add_child(group, child);
@@ -298,7 +303,7 @@ impl Inventory {
     }
 
     /// The names of the groups of a host, sorted.
-    pub(super) fn group_names(&self, host: usize) -> Vec<&Traced> {
+    pub(super) fn group_names(&self, host: usize) -> Vec<&TracedText> {
         let groups = self.hosts.get(host).into_iter().flat_map(|host| &host.groups);
         let mut names = Vec::from_iter(groups.filter_map(|group| Some(&self.groups.get(*group)?.name)));
         names.order_by_key(|name| name.as_str());
@@ -306,7 +311,7 @@ impl Inventory {
     }
 }
 
-impl Group {
+impl InventoryGroup {
     fn priority(&self) -> i64 {
         let set = self.variables.iter().rfind(|(name, _)| name.source() == "ansible_group_priority");
         set.and_then(|(_, value)| value.as_integer().or_else(|| value.source().parse().ok())).unwrap_or(1)

@@ -2,9 +2,9 @@
 //!
 //! They are if `ansible.cfg` names them or their folder, or if they share an inventory folder and complement each other.
 
-use super::inventories::{self, FOLDERS, Found, KEYS_OF_GROUP};
+use super::inventories::{self, FOLDERS, InventoryFile, KEYS_OF_GROUP};
 use super::inventory::{ALL, Inventory, UNGROUPED};
-use super::repository::Repository;
+use super::repository::AnsibleRepository;
 use super::{data, followed, ini};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
@@ -24,9 +24,9 @@ struct Source {
 
 /// What a file beside an inventory adds to it.
 enum Part {
-    Hosts(Found),
+    Hosts(InventoryFile),
     /// Variables, or groups of groups.
-    Variables(Found),
+    Variables(InventoryFile),
     /// The plugin `constructed`, which makes groups and variables for the hosts of other files.
     Constructed,
     /// Another plugin, a script or an encrypted file.
@@ -34,7 +34,7 @@ enum Part {
 }
 
 /// Reads the inventories that the `found` files belong to.
-pub(super) fn read(repository: &mut Repository<'_, '_>, found: &[Found]) -> Vec<Inventory> {
+pub(super) fn read(repository: &mut AnsibleRepository<'_, '_>, found: &[InventoryFile]) -> Vec<Inventory> {
     let mut by_source = Groups::default();
     for one in found {
         by_source.add(source_of(repository, one), *one);
@@ -51,7 +51,7 @@ pub(super) fn read(repository: &mut Repository<'_, '_>, found: &[Found]) -> Vec<
     all
 }
 
-fn source_of(repository: &Repository<'_, '_>, found: &Found) -> Source {
+fn source_of(repository: &AnsibleRepository<'_, '_>, found: &InventoryFile) -> Source {
     let file = repository.reader.sources.name(found.sign.file);
     let folder = path::parent(file);
     let named = &repository.config(folder).inventory;
@@ -79,9 +79,9 @@ fn has_hosts(inventory: &Inventory) -> bool {
 }
 
 fn of_source(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     source: &Source,
-    found: &[Found],
+    found: &[InventoryFile],
     budget: &Budget,
 ) -> Vec<Inventory> {
     let each = found.iter().filter_map(|one| of_files(repository.reader, &[*one], one.sign, budget));
@@ -145,7 +145,7 @@ fn belong_together(each: &[Inventory], sources: &Sources) -> bool {
 }
 
 /// In the order in which Ansible reads them.
-fn files_of(repository: &Repository<'_, '_>, source: &Source) -> Vec<String> {
+fn files_of(repository: &AnsibleRepository<'_, '_>, source: &Source) -> Vec<String> {
     let mut all = Vec::new();
     for one in &source.paths {
         let config = repository.config(one);
@@ -198,14 +198,19 @@ fn part(reader: &mut Reader<'_>, name: &str) -> Option<Part> {
         let is_for_hosts = |title: &str| !title.ends_with(":vars]") && !title.ends_with(":children]");
         is_for_hosts(lines().next()?) || lines().any(|line| line.starts_with('[') && is_for_hosts(line))
     };
-    let found = Found { sign: Span::new(file, 0..0), is_yaml };
+    let found = InventoryFile { sign: Span::new(file, 0..0), is_yaml };
     Some(if has_hosts { Part::Hosts(found) } else { Part::Variables(found) })
 }
 
-fn of_files(reader: &mut Reader<'_>, files: &[Found], place: Span, budget: &Budget) -> Option<Inventory> {
+fn of_files(
+    reader: &mut Reader<'_>,
+    files: &[InventoryFile],
+    place: Span,
+    budget: &Budget,
+) -> Option<Inventory> {
     let mut inventory = Inventory::new(files.iter().map(|one| one.sign.file).collect(), place);
     inventory.folders.push(path::parent(reader.sources.name(place.file)).to_owned());
-    for Found { sign, is_yaml } in files {
+    for InventoryFile { sign, is_yaml } in files {
         if *is_yaml {
             let groups = data::read(reader, sign.file);
             groups

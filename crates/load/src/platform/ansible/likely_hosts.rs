@@ -3,41 +3,46 @@
 //! The play is tried on all hosts. Those that bring a node id of their own are meant.
 
 use super::inventory::{ALL, Inventory, LikelyHosts};
-use super::repository::{Goal, Repository};
-use super::run::{Context, Run};
-use super::setup::Setup;
+use super::repository::{AnsibleRepository, PlaybookGoal};
+use super::run::{PlaybookRun, TaskContext};
+use super::setup::HostSetup;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::{self, says_kafka};
-use kraftlint_model::{Form, Unread};
+use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::Traced;
+use kraftlint_reading::jinja::TracedText;
 
 pub(super) const ID_KEYS: [&str; 4] = ["node.id", "broker.id", "_NODE_ID", "_BROKER_ID"];
 
 /// The hosts that each folder `host_vars` names, by the folder above it. Each name has its place in its file.
 pub(super) fn in_host_vars<'c>(
     files: impl Iterator<Item = &'c (Candidate, FileId)>,
-) -> Vec<(&'c str, Vec<Traced>)> {
+) -> Vec<(&'c str, Vec<TracedText>)> {
     let mut folders = Groups::default();
     for (candidate, file) in files {
         let is_of_host = |own: &&str| path::file_name(path::parent(own)) == "host_vars";
         let Some(own) = path::upwards(&candidate.path).find(is_of_host) else { continue };
         let name = path::file_name(own).trim_end_matches(".yml").trim_end_matches(".yaml");
         if candidate.role == Role::Yaml && !by_name::is_sample(path::file_name(own)) {
-            folders.add(path::parent(path::parent(own)), Traced::new(name, Span::new(*file, 0..0)));
+            folders.add(path::parent(path::parent(own)), TracedText::new(name, Span::new(*file, 0..0)));
         }
     }
     Vec::from_iter(folders)
 }
 
 /// An inventory in `folder` with these hosts in one group.
-pub(super) fn stand_in(folder: &str, group: &str, names: &[Traced], budget: &Budget) -> Option<Inventory> {
+pub(super) fn stand_in(
+    folder: &str,
+    group: &str,
+    names: &[TracedText],
+    budget: &Budget,
+) -> Option<Inventory> {
     let place = names.first()?.place();
     let mut inventory = Inventory::new(vec![place.file], place);
     inventory.folders.push(folder.to_owned());
     inventory.is_missing = true;
 
-    let group = inventory.add_group(&Traced::new(group, place), budget)?;
+    let group = inventory.add_group(&TracedText::new(group, place), budget)?;
     for name in names {
         inventory.add_hosts(group, name, &[], budget)?;
     }
@@ -47,7 +52,7 @@ pub(super) fn stand_in(folder: &str, group: &str, names: &[Traced], budget: &Bud
 /// The inventory with the likely hosts of the play. `None` if it needs no guess, or allows none.
 /// `playbooks` are those that are followed, and `near` also has those that they import.
 pub(super) fn choose(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     playbooks: &[&str],
     near: &[&str],
@@ -100,21 +105,22 @@ pub(super) fn report(reader: &mut Reader<'_>, inventory: &Inventory, folder: &st
     };
 
     reader.assumed.inventories.insert(folder.to_owned(), assumption);
-    let form = Form::NotRendered { what: "play", reason: reason.to_owned(), inputs: Vec::new() };
-    reader.log.unread.push(Unread { span: likely.place, form });
+    let form = UnreadKind::NotRendered { what: "play", reason: reason.to_owned(), inputs: Vec::new() };
+    reader.log.unread.push(UnreadDeployment { span: likely.place, form });
 }
 
 /// The `hosts` that all plays for Kafka have. With several, it is unknown which host gets which.
-fn only_play(repository: &mut Repository<'_, '_>, playbooks: &[&str]) -> Option<LikelyHosts> {
+fn only_play(repository: &mut AnsibleRepository<'_, '_>, playbooks: &[&str]) -> Option<LikelyHosts> {
     let mut playbooks = playbooks.to_vec();
-    playbooks.retain(|playbook| repository.leads_to(Goal::Server, playbook, path::parent(playbook), 0));
+    playbooks
+        .retain(|playbook| repository.leads_to(PlaybookGoal::Server, playbook, path::parent(playbook), 0));
     let mut plays = plays_for_kafka(repository, &playbooks)?;
     plays.pop().filter(|play| plays.is_empty() && !play.pattern.is_empty())
 }
 
 /// The different `hosts` of the plays for Kafka. Each of the `playbooks` has or imports such a play.
 pub(super) fn plays_for_kafka(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     playbooks: &[&str],
 ) -> Option<Vec<LikelyHosts>> {
     let mut found: Vec<LikelyHosts> = Vec::new();
@@ -122,7 +128,7 @@ pub(super) fn plays_for_kafka(
         let plays = repository.value(playbook);
         for play in plays.listed() {
             let Some(hosts) = play.get("hosts") else { continue };
-            if plays.listed().len() > 1 && !repository.play_leads_to(Goal::Server, play, playbook) {
+            if plays.listed().len() > 1 && !repository.play_leads_to(PlaybookGoal::Server, play, playbook) {
                 continue;
             }
             if found.iter().all(|known| known.pattern != hosts.source()) {
@@ -157,14 +163,16 @@ fn with_hosts(
 
 /// The hosts to which the first such playbook gives a node id, each with the places that its line is made of.
 fn id_sources(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     playbooks: &[&str],
     budget: &Budget,
 ) -> Vec<(usize, Vec<Span>)> {
     for playbook in playbooks {
-        let Some(mut run) = Run::new(repository, inventory, path::parent(playbook), budget) else { break };
-        run.playbook(playbook, &Context::default());
+        let Some(mut run) = PlaybookRun::new(repository, inventory, path::parent(playbook), budget) else {
+            break;
+        };
+        run.playbook(playbook, &TaskContext::default());
 
         let mut found = Vec::from_iter(run.setups.iter().map(id_lines).enumerate());
         found.retain(|(_, places)| !places.is_empty());
@@ -175,7 +183,7 @@ fn id_sources(
     Vec::new()
 }
 
-fn id_lines(setup: &Setup) -> Vec<Span> {
+fn id_lines(setup: &HostSetup) -> Vec<Span> {
     let mut places = Vec::new();
     for filled in setup.files.iter().filter_map(|file| file.contents.as_ref()) {
         for line in kafka_signs::lines(filled.text.as_str().as_bytes()) {

@@ -1,33 +1,33 @@
 //! Marks for the values of a host. An unknown value stays the same as long as its sources do.
 
-use super::run::{Context, Run};
+use super::run::{PlaybookRun, TaskContext};
 use super::variables::is_set_by_ansible;
-use crate::shared::files::ansible_delivery::{Item, Mark};
+use crate::shared::files::ansible_delivery::{DeliveredItem, SecretDigest};
 use crate::shared::prelude::*;
 use kraftlint_model::diff::node_inputs::ENCRYPTED;
-use kraftlint_model::diff::subject::Subject;
-use kraftlint_reading::jinja::{Scope as _, Value};
+use kraftlint_model::diff::subject::InputSubject;
+use kraftlint_reading::jinja::{JinjaScope as _, JinjaValue};
 use kraftlint_reading::text::HOLE;
 
 /// Makes the items of one delivery.
-pub(super) struct Marker<'m, 'u, 'r, 'a> {
-    run: &'m Run<'u, 'r, 'a>,
+pub(super) struct DeliveryBuilder<'m, 'u, 'r, 'a> {
+    run: &'m PlaybookRun<'u, 'r, 'a>,
     host: usize,
-    context: &'m Context,
-    items: Vec<Item>,
+    context: &'m TaskContext,
+    items: Vec<DeliveredItem>,
     /// Those of the next item.
-    marks: Vec<Mark>,
+    marks: Vec<SecretDigest>,
     /// The expressions whose variables and files have no marks yet.
     open: Vec<Text>,
     followed: HashSet<String>,
-    encrypted: Vec<Mark>,
+    encrypted: Vec<SecretDigest>,
     may_use_vault: bool,
 }
 
-impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
-    pub(super) fn new(run: &'m Run<'u, 'r, 'a>, host: usize, context: &'m Context) -> Self {
+impl<'m, 'u, 'r, 'a> DeliveryBuilder<'m, 'u, 'r, 'a> {
+    pub(super) fn new(run: &'m PlaybookRun<'u, 'r, 'a>, host: usize, context: &'m TaskContext) -> Self {
         let (items, marks, open, followed, encrypted) = Default::default();
-        Marker { run, host, context, items, marks, open, followed, encrypted, may_use_vault: false }
+        DeliveryBuilder { run, host, context, items, marks, open, followed, encrypted, may_use_vault: false }
     }
 
     fn sources(&self) -> &'m Sources {
@@ -35,17 +35,17 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
     }
 
     /// Marks all of a value under its `key`.
-    pub(super) fn value(&mut self, key: &str, written: &Value) {
+    pub(super) fn value(&mut self, key: &str, written: &JinjaValue) {
         for (key, leaf) in leaves(key, written) {
             for (key, text) in self.filled(&key, leaf) {
-                self.marks.push(Mark::new((key, text.as_str()), text.span()));
+                self.marks.push(SecretDigest::new((key, text.as_str()), text.span()));
                 self.holes(&text);
             }
         }
     }
 
     /// Only marks its secrets and unknown parts, because the model has the rest.
-    pub(super) fn holes_of_value(&mut self, written: &Value) {
+    pub(super) fn holes_of_value(&mut self, written: &JinjaValue) {
         for (key, leaf) in leaves("", written) {
             self.filled(&key, leaf).iter().for_each(|(_, text)| self.holes(text));
         }
@@ -81,12 +81,12 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
             return;
         }
         if written.contains("$ANSIBLE_VAULT") {
-            self.encrypted.push(Mark::new(Vec::from_iter(written.split_whitespace()), place));
+            self.encrypted.push(SecretDigest::new(Vec::from_iter(written.split_whitespace()), place));
         } else if self.sources().file(place.file).hidden().contains(&place.range()) {
-            self.marks.push(Mark::new(written, place));
+            self.marks.push(SecretDigest::new(written, place));
         } else {
             let code = Vec::from_iter(written.lines().filter(|line| !is_comment(line))).join("\n");
-            self.marks.push(Mark::new(&code, place));
+            self.marks.push(SecretDigest::new(&code, place));
             self.open.push(Text::decoded(code, place));
         }
     }
@@ -97,7 +97,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
     }
 
     /// Makes an item of the marks so far.
-    pub(super) fn name(&mut self, subject: Subject) {
+    pub(super) fn name(&mut self, subject: InputSubject) {
         while let Some(expression) = self.open.pop() {
             for word in expression.as_str().split(|c: char| !c.is_alphanumeric() && c != '_') {
                 self.follow_variable(word);
@@ -106,23 +106,24 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
                 self.follow_file(quoted, expression.span());
             }
         }
-        self.items.push(Item::Marks { subject, marks: std::mem::take(&mut self.marks) });
+        self.items.push(DeliveredItem::Marks { subject, marks: std::mem::take(&mut self.marks) });
     }
 
-    pub(super) fn finish(mut self) -> Vec<Item> {
+    pub(super) fn finish(mut self) -> Vec<DeliveredItem> {
         if self.may_use_vault {
             for file in self.run.variables(self.host, self.context).vaults() {
                 let bytes = self.sources().file(file).bytes();
                 self.run.spend(bytes.len() / 256);
-                self.encrypted.push(Mark::new(bytes, Span::new(file, 0..0)));
+                self.encrypted.push(SecretDigest::new(bytes, Span::new(file, 0..0)));
             }
         }
-        self.items.push(Item::Marks { subject: Subject::Other(ENCRYPTED), marks: self.encrypted });
+        self.items
+            .push(DeliveredItem::Marks { subject: InputSubject::Other(ENCRYPTED), marks: self.encrypted });
         self.items
     }
 
     /// The scalars that a written one gives, with their keys.
-    fn filled(&self, key: &str, leaf: &Value) -> Vec<(String, Text)> {
+    fn filled(&self, key: &str, leaf: &JinjaValue) -> Vec<(String, Text)> {
         let Some(place) = leaf.place() else { return Vec::new() };
         let value = self.run.evaluate(self.host, self.context, |evaluator| evaluator.value(leaf));
         self.run.spend(value.size());
@@ -137,9 +138,9 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
         }
         let variables = self.run.variables(self.host, self.context);
         match variables.variable(None, name) {
-            Value::Unknown => {
+            JinjaValue::Unknown => {
                 self.use_vaults();
-                self.value(name, &Value::list(variables.candidates(name)));
+                self.value(name, &JinjaValue::list(variables.candidates(name)));
             }
             written => self.value(name, &written),
         }
@@ -153,7 +154,7 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
                 && let Ok(content) = self.run.repository.reader.content(&name)
                 && self.run.spend(content.bytes().len() / 16)
             {
-                self.marks.push(Mark::new(&content, place));
+                self.marks.push(SecretDigest::new(&content, place));
                 self.open.extend(name.ends_with(".j2").then(|| Text::decoded(content.as_str(), place)));
             }
         }
@@ -166,10 +167,10 @@ fn is_comment(line: &str) -> bool {
 }
 
 /// The scalars of a value, each with the keys that lead to it. The order of a dictionary does not count.
-pub(super) fn leaves<'v>(key: &str, value: &'v Value) -> Vec<(String, &'v Value)> {
+pub(super) fn leaves<'v>(key: &str, value: &'v JinjaValue) -> Vec<(String, &'v JinjaValue)> {
     match value {
-        Value::List(_) => value.listed().iter().flat_map(|item| leaves(key, item)).collect(),
-        Value::Map(_) => {
+        JinjaValue::List(_) => value.listed().iter().flat_map(|item| leaves(key, item)).collect(),
+        JinjaValue::Map(_) => {
             let mut entries = Vec::from_iter(value.entries());
             entries.order_by_key(|(own, _)| own.source());
             entries

@@ -58,17 +58,17 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::machines::Machines;
+use super::machines::TemplatedMachines;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use crate::shared::yaml::yaml_mistakes;
-use beside::Played;
+use beside::PlaybookResult;
 use inventory::Inventory;
-use kraftlint_model::deployments::template_mistakes::{Slip, Slips};
+use kraftlint_model::deployments::template_mistakes::{TemplateMistake, TemplateMistakes};
 use kraftlint_model::{Host, Variant, VariantKind};
 use kraftlint_reading::budget::Budget;
-use repository::{Goal, Repository};
-use run::{Context, Run};
+use repository::{AnsibleRepository, PlaybookGoal};
+use run::{PlaybookRun, TaskContext};
 
 const PLAYS: &str = "Ansible plays, tasks or variables";
 
@@ -76,8 +76,8 @@ const ROLES: [&str; 2] = ["broker", "controller"];
 
 /// What was read of Ansible.
 #[derive(Default)]
-pub(crate) struct Applied {
-    pub(crate) machines: Machines,
+pub(crate) struct AnsibleResults {
+    pub(crate) machines: TemplatedMachines,
     /// The files that gave nodes, with what each of them is.
     pub(crate) used: HashMap<FileId, &'static str>,
     /// The inventories that gave none.
@@ -87,7 +87,7 @@ pub(crate) struct Applied {
 }
 
 /// Follows the playbooks for Kafka.
-pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Applied {
+pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> AnsibleResults {
     let mut applied = with_inventories(reader, candidates);
     // An inventory may have been stopped by a mistake or a limit.
     let is_explained =
@@ -99,7 +99,11 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
 }
 
 /// Follows those of each folder with one host for each play.
-fn without_inventory(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], applied: &mut Applied) {
+fn without_inventory(
+    reader: &mut Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+    applied: &mut AnsibleResults,
+) {
     let yaml = candidates
         .iter()
         .filter(|(one, _)| one.role == Role::Yaml && !is_for_tests(reader.names.below_root(&one.path)));
@@ -111,11 +115,11 @@ fn without_inventory(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]
     let Some(expected) = unlisted_hosts::expected(reader) else { return };
     let script = beside::firewall_scripts(reader, candidates).first().copied();
 
-    let mut repository = Repository::new(reader);
+    let mut repository = AnsibleRepository::new(reader);
     let paths = playbooks.iter().map(|(one, _)| one.path.as_str());
     let (mut for_kafka, mut others): (Vec<_>, Vec<_>) =
-        paths.partition(|file| repository.leads_to(Goal::Server, file, path::parent(file), 0));
-    others = first_playbooks(&mut repository, Goal::Surroundings, &others);
+        paths.partition(|file| repository.leads_to(PlaybookGoal::Server, file, path::parent(file), 0));
+    others = first_playbooks(&mut repository, PlaybookGoal::Surroundings, &others);
     roles.retain(|_| for_kafka.is_empty());
     for_kafka.retain(|playbook| !confluent::owns(&mut repository, playbook));
     let for_roles = Vec::from_iter(
@@ -123,7 +127,7 @@ fn without_inventory(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]
     );
 
     let mut folders = Groups::default();
-    let first = first_playbooks(&mut repository, Goal::Server, &for_kafka);
+    let first = first_playbooks(&mut repository, PlaybookGoal::Server, &for_kafka);
     for playbook in first.into_iter().chain(for_roles.iter().map(String::as_str)) {
         folders.add(path::parent(playbook), playbook);
     }
@@ -147,11 +151,11 @@ fn without_inventory(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]
 /// Takes the nodes of hosts that no inventory lists. The `script` may change their firewalls.
 fn apply_to_unlisted(
     reader: &mut Reader<'_>,
-    mut results: Vec<Played>,
+    mut results: Vec<PlaybookResult>,
     inventory: &Inventory,
     folder: &str,
     script: Option<Span>,
-    applied: &mut Applied,
+    applied: &mut AnsibleResults,
 ) {
     unlisted_hosts::keep_telling(&mut results);
     let (mut machines, inputs) = apply(&reader.sources, &mut results, inventory, applied);
@@ -168,9 +172,10 @@ fn apply_to_unlisted(
 }
 
 /// Follows them with each inventory that belongs to them.
-fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Applied {
+fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> AnsibleResults {
     let mut found = inventories::find(reader, candidates);
-    let mut applied = Applied { unused: found.iter().map(|one| one.sign).collect(), ..Applied::default() };
+    let mut applied =
+        AnsibleResults { unused: found.iter().map(|one| one.sign).collect(), ..AnsibleResults::default() };
     let names = reader.names;
     let is_real = |file: &str| !is_for_tests(names.below_root(file));
     found.retain(|one| {
@@ -190,8 +195,8 @@ fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)])
         .iter()
         .filter(|(c, file)| c.role == Role::Yaml && is_real(&c.path) && is_playbook(reader, *file));
     let playbooks = Vec::from_iter(playbooks.map(|(candidate, _)| candidate.path.as_str()));
-    let mut repository = Repository::new(reader);
-    let mut for_kafka = first_playbooks(&mut repository, Goal::Server, &playbooks);
+    let mut repository = AnsibleRepository::new(reader);
+    let mut for_kafka = first_playbooks(&mut repository, PlaybookGoal::Server, &playbooks);
     found.retain(|one| {
         !for_kafka.is_empty() || repository.reader.mentions(one.sign.file, &[confluent::CONTROLLERS])
     });
@@ -209,9 +214,9 @@ fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)])
         }
     }
 
-    let mut others = first_playbooks(&mut repository, Goal::Surroundings, &playbooks);
+    let mut others = first_playbooks(&mut repository, PlaybookGoal::Surroundings, &playbooks);
     others.retain(|playbook| {
-        !repository.leads_to(Goal::Server, playbook, path::parent(playbook), 0)
+        !repository.leads_to(PlaybookGoal::Server, playbook, path::parent(playbook), 0)
             && !confluent::owns(&mut repository, playbook)
     });
     let firewall_scripts = beside::firewall_scripts(repository.reader, candidates);
@@ -282,7 +287,11 @@ fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)])
                 Ok((more, _)) => results.extend(more),
                 Err(limit) => {
                     let why = format!("some playbooks for this Ansible inventory were not checked: {limit}");
-                    repository.reader.log.left_out.push(Gap::new(inventory.place, GapCause::OverLimit, why));
+                    repository.reader.log.left_out.push(InputGap::new(
+                        inventory.place,
+                        GapCause::OverLimit,
+                        why,
+                    ));
                     doubt = Some(inventory.place);
                 }
             }
@@ -307,13 +316,13 @@ fn with_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)])
 }
 
 /// Logs the slips. Returns true if Ansible stops at one, which then explains why hosts have no nodes.
-fn report(reader: &mut Reader<'_>, inventory: Option<String>, mut all: Vec<Slip>) -> bool {
+fn report(reader: &mut Reader<'_>, inventory: Option<String>, mut all: Vec<TemplateMistake>) -> bool {
     let mut places = HashSet::default();
     all.retain(|slip| places.insert(slip.span));
     slips::files::hide_secrets(&mut reader.sources, &all);
 
-    let is_refused = all.iter().any(Slip::is_refused);
-    reader.log.slips.push(Slips { program: "Ansible", inventory, all });
+    let is_refused = all.iter().any(TemplateMistake::is_refused);
+    reader.log.slips.push(TemplateMistakes { program: "Ansible", inventory, all });
     is_refused
 }
 
@@ -338,7 +347,7 @@ pub(crate) fn is_test_of_role(reader: &Reader<'_>, file: &str) -> bool {
 
 /// A list of plays.
 fn is_playbook(reader: &Reader<'_>, file: FileId) -> bool {
-    let is_play = |tree: &Tree, entry| {
+    let is_play = |tree: &YamlTree, entry| {
         tree.entries(entry)
             .iter()
             .filter_map(|part| tree.str(part.key))
@@ -354,7 +363,7 @@ fn is_playbook(reader: &Reader<'_>, file: FileId) -> bool {
 }
 
 /// It breaks before its first `hosts`.
-fn is_broken_playbook(tree: &Tree) -> bool {
+fn is_broken_playbook(tree: &YamlTree) -> bool {
     let mut lines = tree.source().lines().filter(|line| !line.trim_start().starts_with('#'));
     tree.documents().first().is_some_and(|root| tree.is_sequence(*root))
         && yaml_mistakes::syntax_error(tree).is_some()
@@ -362,7 +371,11 @@ fn is_broken_playbook(tree: &Tree) -> bool {
 }
 
 /// The playbooks for Kafka that no other one imports. Those whose name says that they set it up come first.
-fn first_playbooks<'p>(repository: &mut Repository<'_, '_>, goal: Goal, all: &[&'p str]) -> Vec<&'p str> {
+fn first_playbooks<'p>(
+    repository: &mut AnsibleRepository<'_, '_>,
+    goal: PlaybookGoal,
+    all: &[&'p str],
+) -> Vec<&'p str> {
     let mut found = all.to_vec();
     found.retain(|file| repository.leads_to(goal, file, path::parent(file), 0));
     let mut imported = HashSet::default();
@@ -413,19 +426,21 @@ fn folder_of(inventory: &Inventory, file: &str) -> String {
 
 /// Follows each of the playbooks with an inventory. Their mistakes are only looked for with `slips`.
 fn play(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     folder: &str,
     playbooks: &[&str],
     budget: &Budget,
-    mut slips: Option<&mut Vec<Slip>>,
-) -> Vec<Played> {
-    let mut results: Vec<Played> = Vec::new();
+    mut slips: Option<&mut Vec<TemplateMistake>>,
+) -> Vec<PlaybookResult> {
+    let mut results: Vec<PlaybookResult> = Vec::new();
     for playbook in playbooks {
         repository.used.clear();
-        let Some(mut run) = Run::new(repository, inventory, path::parent(playbook), budget) else { break };
+        let Some(mut run) = PlaybookRun::new(repository, inventory, path::parent(playbook), budget) else {
+            break;
+        };
         let hosts = hosts(&run, folder);
-        run.playbook(playbook, &Context::default());
+        run.playbook(playbook, &TaskContext::default());
         if let Some(slips) = &mut slips {
             slips.extend(slips::played::find(&mut run));
         }
@@ -438,7 +453,7 @@ fn play(
             budget.keep(found.bytes()).then_some(found)
         });
         let each = each.collect();
-        results.push(Played {
+        results.push(PlaybookResult {
             hosts,
             each,
             setups,
@@ -451,14 +466,14 @@ fn play(
 
 /// The same, and cp-ansible if they give no node. Any of the `callers` may run it.
 fn follow(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     folder: &str,
     playbooks: &[&str],
     callers: &[&str],
     budget: &Budget,
-    slips: &mut Vec<Slip>,
-) -> (VariantKind, Vec<Played>) {
+    slips: &mut Vec<TemplateMistake>,
+) -> (VariantKind, Vec<PlaybookResult>) {
     let mut results = play(repository, inventory, folder, playbooks, budget, Some(slips));
     if confluent::is_for(inventory)
         && results.iter().flat_map(|played| &played.each).all(|one| one.servers().next().is_none())
@@ -471,14 +486,18 @@ fn follow(
         let given =
             Vec::from_iter(callers.iter().flat_map(|one| confluent::variables_of_caller(repository, one)));
         repository.used.clear();
-        let Some(mut run) = Run::new(repository, inventory, &home, budget) else {
+        let Some(mut run) = PlaybookRun::new(repository, inventory, &home, budget) else {
             return (VariantKind::CpAnsible, results);
         };
         let hosts = hosts(&run, folder);
         slips.extend(slips::played::find(&mut run));
         run.world.hosts.iter_mut().for_each(|host| host.written.extend_from_slice(&given));
         let each = vec![confluent::read(&mut run, &hosts)];
-        results.push(Played { each, files: std::mem::take(&mut repository.used), ..Played::default() });
+        results.push(PlaybookResult {
+            each,
+            files: std::mem::take(&mut repository.used),
+            ..PlaybookResult::default()
+        });
         return (VariantKind::CpAnsible, results);
     }
     (VariantKind::Inventory, results)
@@ -486,15 +505,15 @@ fn follow(
 
 /// Rehearses the playbooks that leave a cluster id unknown.
 fn rehearse(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     inventory: &Inventory,
     playbooks: &[&str],
-    results: &mut [Played],
+    results: &mut [PlaybookResult],
     budget: &Budget,
 ) {
-    for (playbook, Played { each, .. }) in playbooks.iter().zip(results) {
+    for (playbook, PlaybookResult { each, .. }) in playbooks.iter().zip(results) {
         if each.iter().any(first_ids::are_needed)
-            && let Some(run) = Run::new(repository, inventory, path::parent(playbook), budget)
+            && let Some(run) = PlaybookRun::new(repository, inventory, path::parent(playbook), budget)
         {
             first_ids::add(run, playbook, each);
         }
@@ -505,15 +524,15 @@ fn rehearse(
 /// most nodes counts. Also returns the files that gave them.
 fn apply(
     sources: &Sources,
-    results: &mut [Played],
+    results: &mut [PlaybookResult],
     inventory: &Inventory,
-    applied: &mut Applied,
-) -> (Machines, Vec<FileId>) {
-    let mut found = Machines::default();
+    applied: &mut AnsibleResults,
+) -> (TemplatedMachines, Vec<FileId>) {
+    let mut found = TemplatedMachines::default();
     let mut inputs = inventory.files.clone();
-    results.order_by_key(|played| Reverse(played.each.iter().flat_map(Machines::servers).count()));
+    results.order_by_key(|played| Reverse(played.each.iter().flat_map(TemplatedMachines::servers).count()));
     let mut taken: HashSet<(usize, &str)> = HashSet::default();
-    for Played { each, files, gives_nodes, .. } in results {
+    for PlaybookResult { each, files, gives_nodes, .. } in results {
         for (host, machines) in each.iter_mut().enumerate() {
             let has =
                 |role: &str| machines.servers().any(|own| own.contains(role) || !contains_any(own, &ROLES));
@@ -537,10 +556,10 @@ fn apply(
 /// Adds the clients and tools of an inventory to its nodes. Returns the files that gave them.
 fn add_programs(
     reader: &mut Reader<'_>,
-    results: Vec<Played>,
-    machines: &mut Machines,
+    results: Vec<PlaybookResult>,
+    machines: &mut TemplatedMachines,
     folder: &str,
-    applied: &mut Applied,
+    applied: &mut AnsibleResults,
 ) -> HashSet<FileId> {
     let programs = beside::programs(reader, results, machines, folder);
     machines.append(programs.found);
@@ -555,11 +574,11 @@ fn add_programs(
 }
 
 /// The hosts of the inventory, for the model. Several may be names of one machine.
-fn hosts(run: &Run<'_, '_, '_>, folder: &str) -> Vec<Arc<Host>> {
+fn hosts(run: &PlaybookRun<'_, '_, '_>, folder: &str) -> Vec<Arc<Host>> {
     let inventory = &run.world.inventory;
     let mut machines: HashMap<[String; 2], String> = HashMap::default();
-    let host = |(number, own): (usize, &inventory::Host)| {
-        let [address, port] = run.evaluate(number, &Context::default(), |evaluator| {
+    let host = |(number, own): (usize, &inventory::InventoryHost)| {
+        let [address, port] = run.evaluate(number, &TaskContext::default(), |evaluator| {
             ["ansible_host", "ansible_port"]
                 .map(|name| evaluator.variable(name).text(own.name.place()).as_str().to_owned())
         });

@@ -2,72 +2,72 @@
 
 use super::config;
 use super::repository::{CLIENT_SIGNS, TOOL_SIGNS, may_configure_server};
-use super::run::{Context, Hosts, Run, Step};
-use super::setup::{Setup, Shell, ToolTask, Written};
-use super::task::{Chance, Module, Task};
-use super::variables::{BYTES_OF_VARIABLE, Layer};
+use super::run::{PlaybookRun, TaskContext, TaskHosts, TaskRound};
+use super::setup::{HostSetup, ShellTask, ToolTask, WrittenFile};
+use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
+use super::variables::{BYTES_OF_VARIABLE, VariableLayer};
 use crate::platform::copies;
 use crate::shared::files::reader::has_any;
-use crate::shared::firewall::changes::{self, Change};
+use crate::shared::firewall::changes::{self, FirewallChange};
 use crate::shared::firewall::tasks as firewall;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::mention;
-use kraftlint_reading::jinja::{Filled, Traced, Value};
+use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
 use kraftlint_reading::source::TemplateOptions;
 use kraftlint_reading::text::HOLE;
 
 /// About the memory of a task, a command or a file that is kept for a host, without its text.
 const BYTES_OF_ENTRY: usize = 1024;
 
-impl Run<'_, '_, '_> {
+impl PlaybookRun<'_, '_, '_> {
     /// Follows a task that includes no others. `task` has its parts if its module matters.
     pub(super) fn step(
         &mut self,
-        written: &Value,
-        task: Option<&Task<'_>>,
-        hosts: &Hosts,
-        context: &Context,
+        written: &JinjaValue,
+        task: Option<&AnsibleTask<'_>>,
+        hosts: &TaskHosts,
+        context: &TaskContext,
     ) {
-        let result = written.get("register").and_then(Value::as_str);
+        let result = written.get("register").and_then(JinjaValue::as_str);
         let acting = if context.runs_once { hosts.get(..1).unwrap_or_default() } else { hosts };
         if task.is_some() && !self.may_begin(written, acting, context) {
             return;
         }
 
-        if let Some(task) = task.filter(|task| task.module == Module::Regroup) {
+        if let Some(task) = task.filter(|task| task.module == AnsibleModule::Regroup) {
             self.regroup(written, task, acting, context);
         }
         for (host, chance) in acting.iter().copied() {
             let Some(task) = task else { break };
             self.each_round(written, (host, chance), context, |run, context, chance| {
-                let step = Step { task, written, host, context, chance };
+                let step = TaskRound { task, written, host, context, chance };
                 run.failures.take();
                 match task.module {
-                    Module::SetFact => run.set_facts(step, hosts),
-                    Module::IncludeVars => run.include_variables(step, hosts),
-                    Module::Guard => run.guard(step),
-                    Module::Opaque => {
+                    AnsibleModule::SetFact => run.set_facts(step, hosts),
+                    AnsibleModule::IncludeVars => run.include_variables(step, hosts),
+                    AnsibleModule::Guard => run.guard(step),
+                    AnsibleModule::Opaque => {
                         let (owners, _) = run.owners(step, hosts);
                         owners.iter().for_each(|owner| run.forget(*owner, &HOLE.to_string()));
                     }
-                    Module::Regroup => {}
+                    AnsibleModule::Regroup => {}
                     _ if context.is_dry => {}
                     // A handler often reloads the firewall.
-                    Module::Firewall if context.is_handler => run.firewall(step),
-                    Module::Command if context.is_handler => run.command_of_handler(step),
-                    Module::Command | Module::Firewall | Module::Download if chance == Chance::Unfollowed => {
-                    }
-                    Module::Command => _ = run.command(step),
-                    Module::Firewall => run.firewall(step),
+                    AnsibleModule::Firewall if context.is_handler => run.firewall(step),
+                    AnsibleModule::Command if context.is_handler => run.command_of_handler(step),
+                    AnsibleModule::Command | AnsibleModule::Firewall | AnsibleModule::Download
+                        if chance == TaskCertainty::Unfollowed => {}
+                    AnsibleModule::Command => _ = run.command(step),
+                    AnsibleModule::Firewall => run.firewall(step),
                     // It happens on another machine.
                     _ if context.delegate.is_some() => {}
-                    Module::Template | Module::Copy => _ = run.write(step),
-                    Module::Link => {
+                    AnsibleModule::Template | AnsibleModule::Copy => _ = run.write(step),
+                    AnsibleModule::Link => {
                         _ = run
                             .option(step, &["path", "dest", "name"])
                             .map(|path| run.may_write(step, path.as_str()))
                     }
-                    Module::Download => run.download(step),
+                    AnsibleModule::Download => run.download(step),
                     _ => run.keep(step),
                 }
                 run.keep_failures(step, written);
@@ -76,7 +76,7 @@ impl Run<'_, '_, '_> {
 
         self.answer_signals(written, hosts, context);
         let acting =
-            &Vec::from_iter(acting.iter().copied().filter(|(_, chance)| *chance > Chance::Unfollowed));
+            &Vec::from_iter(acting.iter().copied().filter(|(_, chance)| *chance > TaskCertainty::Unfollowed));
         let mut results = HashMap::default();
         if self.world.rehearsal.is_some() {
             results = self.rehearse(written, acting, context);
@@ -92,12 +92,12 @@ impl Run<'_, '_, '_> {
                 (true, true) => results.values().next(),
                 (true, false) => None,
             };
-            self.set(*host, name, own.cloned().unwrap_or(Value::Unknown));
+            self.set(*host, name, own.cloned().unwrap_or(JinjaValue::Unknown));
         }
     }
 
     /// Notes what would have stopped this round of a task.
-    fn keep_failures(&mut self, step: Step<'_>, written: &Value) {
+    fn keep_failures(&mut self, step: TaskRound<'_>, written: &JinjaValue) {
         let failures = self.failures.take();
         let has_own_marks = step.task.options.entries().any(|(key, _)| key.source().ends_with("_string"));
         if has_own_marks || written.get("ignore_errors").is_some() {
@@ -106,17 +106,19 @@ impl Run<'_, '_, '_> {
 
         let Some(setup) = self.setups.get_mut(step.host) else { return };
         setup.syntax_errors.extend(failures.syntax);
-        if step.chance == Chance::Always && self.budget.keep(failures.missing.len() * BYTES_OF_VARIABLE) {
+        if step.chance == TaskCertainty::Always
+            && self.budget.keep(failures.missing.len() * BYTES_OF_VARIABLE)
+        {
             setup.missing.extend(failures.missing);
         }
     }
 
-    pub(super) fn option(&self, step: Step<'_>, names: &[&str]) -> Option<Traced> {
+    pub(super) fn option(&self, step: TaskRound<'_>, names: &[&str]) -> Option<TracedText> {
         self.text(step.host, step.context, step.task.option(names)?)
     }
 
     /// The setup of the step's host, if the budget allows adding `bytes` to it.
-    fn setup(&mut self, step: Step<'_>, bytes: usize) -> Option<&mut Setup> {
+    fn setup(&mut self, step: TaskRound<'_>, bytes: usize) -> Option<&mut HostSetup> {
         let files = self.setups.get(step.host)?.files.len();
         if !self.spend(files) || !self.budget.keep(BYTES_OF_ENTRY + bytes) {
             return None;
@@ -125,12 +127,12 @@ impl Run<'_, '_, '_> {
     }
 
     /// Whether an option is on, if that is known.
-    fn switch(&self, step: Step<'_>, name: &str, default: bool) -> Option<bool> {
+    fn switch(&self, step: TaskRound<'_>, name: &str, default: bool) -> Option<bool> {
         self.option(step, &[name]).map_or(Some(default), |word| word.known().map(config::is_yes))
     }
 
     /// Runs a `template` or `copy` task.
-    fn write(&mut self, mut step: Step<'_>) -> Option<()> {
+    fn write(&mut self, mut step: TaskRound<'_>) -> Option<()> {
         let mut path = self.option(step, &["dest"])?.as_str().to_owned();
         // Property files cost the most, and have no cluster id.
         if self.world.rehearsal.is_some() && path.ends_with(".properties") {
@@ -141,14 +143,14 @@ impl Run<'_, '_, '_> {
 
         let is_new = self.setups.get(step.host)?.has(&path).opposite();
         step.chance = step.chance.min(match self.switch(step, "force", true) {
-            Some(true) => Chance::Always,
+            Some(true) => TaskCertainty::Always,
             Some(false) => is_new,
-            None => is_new.max(Chance::Perhaps),
+            None => is_new.max(TaskCertainty::Perhaps),
         });
-        if step.chance == Chance::Never {
+        if step.chance == TaskCertainty::Never {
             return None;
         }
-        if step.chance == Chance::Unfollowed || self.switch(step, "remote_src", false) != Some(false) {
+        if step.chance == TaskCertainty::Unfollowed || self.switch(step, "remote_src", false) != Some(false) {
             self.may_write(step, &path);
             return None;
         }
@@ -161,12 +163,12 @@ impl Run<'_, '_, '_> {
                 }
 
                 let value = self.evaluate(step.host, step.context, |evaluator| evaluator.value(content));
-                let mut text = Traced::new("", content.place()?);
+                let mut text = TracedText::new("", content.place()?);
                 text.push(&value.text(content.place()?), None);
-                (text.place().file, Some(Filled::certain(text)))
+                (text.place().file, Some(RenderedTemplate::certain(text)))
             }
             None => {
-                let is_template = step.task.module == Module::Template;
+                let is_template = step.task.module == AnsibleModule::Template;
                 let source = self.option(step, &["src"])?;
                 let found =
                     self.find(step.context, if is_template { "templates" } else { "files" }, source.as_str());
@@ -207,23 +209,31 @@ impl Run<'_, '_, '_> {
                 let is_usual = !strips && step.task.module.follows(&step.task.options);
                 let contents = match is_template {
                     true => self.evaluate(step.host, step.context, |evaluator| evaluator.file(text.slice())),
-                    false => Some(Filled::verbatim(text.slice())),
+                    false => Some(RenderedTemplate::verbatim(text.slice())),
                 };
                 (file, if is_usual { contents } else { None })
             }
         };
 
         let release = self.evaluate(step.host, step.context, |evaluator| evaluator.variable("kafka_version"));
-        let bytes = path.len() + release.bytes() + contents.as_ref().map_or(0, Filled::bytes);
+        let bytes = path.len() + release.bytes() + contents.as_ref().map_or(0, RenderedTemplate::bytes);
         let setup = self.setup(step, bytes)?;
         setup.releases.extend(release.place().map(|place| release.text(place).into_owned()));
-        let is_template = step.task.module == Module::Template;
+        let is_template = step.task.module == AnsibleModule::Template;
         let is_copy = !is_template && step.task.option(&["content"]).is_none();
-        setup.write(Written { path, contents, template, place, is_template, is_copy, chance: step.chance });
+        setup.write(WrittenFile {
+            path,
+            contents,
+            template,
+            place,
+            is_template,
+            is_copy,
+            chance: step.chance,
+        });
         Some(())
     }
 
-    fn mark_template(&mut self, step: Step<'_>, file: FileId) {
+    fn mark_template(&mut self, step: TaskRound<'_>, file: FileId) {
         let options = TemplateOptions {
             keeps_line_ends: self.switch(step, "trim_blocks", true) != Some(true),
             strips_indents: self.switch(step, "lstrip_blocks", false) != Some(false),
@@ -233,41 +243,43 @@ impl Run<'_, '_, '_> {
     }
 
     /// Something of unknown contents is at `path` from now on.
-    fn may_write(&mut self, step: Step<'_>, path: &str) {
+    fn may_write(&mut self, step: TaskRound<'_>, path: &str) {
         if let Some(setup) = self.setup(step, path.len()) {
             setup.other_paths.push(path.to_owned());
             // Under a condition, this mostly restores a backup.
-            if step.chance != Chance::Perhaps {
+            if step.chance != TaskCertainty::Perhaps {
                 setup.forget(path);
             }
         }
     }
 
     /// A task changes the file at `path`, which may have the rules of a firewall.
-    fn touch(&mut self, step: Step<'_>, path: &str) {
+    fn touch(&mut self, step: TaskRound<'_>, path: &str) {
         if has_any(path.as_bytes(), &firewall::SIGNS) {
             self.change_firewall(step, step.task.name.place().map(changes::unknown).unwrap_or_default());
         }
     }
 
-    fn firewall(&mut self, step: Step<'_>) {
+    fn firewall(&mut self, step: TaskRound<'_>) {
         let Some(place) = step.task.name.place() else { return };
         // `default(omit)` leaves an option out.
         let mut context = step.context.clone();
-        context
-            .variables
-            .parameters
-            .push(Layer::Known(Value::map([(Value::string("omit", place), Value::string("", place))])));
+        context.variables.parameters.push(VariableLayer::Known(JinjaValue::map([(
+            JinjaValue::string("omit", place),
+            JinjaValue::string("", place),
+        )])));
 
         let options = self.evaluate(step.host, &context, |evaluator| evaluator.value(&step.task.options));
         self.change_firewall(step, firewall::of_task(step.task.name, &options));
     }
 
-    fn change_firewall(&mut self, step: Step<'_>, mut changes: Vec<changes::Step>) {
+    fn change_firewall(&mut self, step: TaskRound<'_>, mut changes: Vec<changes::FirewallStep>) {
         for one in &mut changes {
-            one.is_conditional |= step.chance != Chance::Always;
-            if step.chance <= Chance::OnSomeHosts && matches!(one.change, Change::Start | Change::Use) {
-                one.change = Change::MayStart;
+            one.is_conditional |= step.chance != TaskCertainty::Always;
+            if step.chance <= TaskCertainty::OnSomeHosts
+                && matches!(one.change, FirewallChange::Start | FirewallChange::Use)
+            {
+                one.change = FirewallChange::MayStart;
             }
         }
 
@@ -283,7 +295,7 @@ impl Run<'_, '_, '_> {
     }
 
     /// A role that is not in the files may open ports, if its name says so.
-    pub(super) fn miss_role(&mut self, entry: &Value, hosts: &Hosts) {
+    pub(super) fn miss_role(&mut self, entry: &JinjaValue, hosts: &TaskHosts) {
         let name = entry.get("role").or(entry.get("name")).unwrap_or(entry);
         let Some(place) = name.place() else { return };
         if !has_any(name.source().as_bytes(), &firewall::SIGNS) || !self.spend(hosts.len()) {
@@ -296,7 +308,7 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    fn command_of_handler(&mut self, step: Step<'_>) {
+    fn command_of_handler(&mut self, step: TaskRound<'_>) {
         if let Some(line) = self.command_line(step.task, step.host, step.context)
             && has_any(line.as_str().as_bytes(), &firewall::SIGNS)
         {
@@ -305,7 +317,7 @@ impl Run<'_, '_, '_> {
     }
 
     /// What a command does to the firewall, and which links and copies it makes.
-    fn change_machine(&mut self, step: Step<'_>, line: &Traced) {
+    fn change_machine(&mut self, step: TaskRound<'_>, line: &TracedText) {
         let script = script::parse_words(Text::decoded(line.as_str(), line.place()).slice());
         self.change_firewall(step, firewall::of_script(&script, line.place()));
 
@@ -317,7 +329,7 @@ impl Run<'_, '_, '_> {
     }
 
     /// `command` is as it is written, and `line` is filled in.
-    fn run_tool(&mut self, step: Step<'_>, command: &Value, line: &Traced) {
+    fn run_tool(&mut self, step: TaskRound<'_>, command: &JinjaValue, line: &TracedText) {
         let mut line = line.clone();
         // Without a shell, a line break does not end the command.
         if step.task.name.source().ends_with("command") {
@@ -330,8 +342,8 @@ impl Run<'_, '_, '_> {
         let expects_failure =
             ["failed_when", "ignore_errors"].iter().any(|key| step.written.get(key).is_some());
         let task = ToolTask {
-            place: command.listed().iter().filter_map(Value::place).fold(line.place(), Span::cover),
-            may_fail: expects_failure || step.chance < Chance::Always,
+            place: command.listed().iter().filter_map(JinjaValue::place).fold(line.place(), Span::cover),
+            may_fail: expects_failure || step.chance < TaskCertainty::Always,
             is_delegated: step.context.delegate.is_some(),
             line,
         };
@@ -342,7 +354,7 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    fn download(&mut self, step: Step<'_>) {
+    fn download(&mut self, step: TaskRound<'_>) {
         let archive =
             self.option(step, &["url", "src"]).filter(|name| !mention::releases(name.as_str()).is_empty());
         if let Some(archive) = archive
@@ -354,17 +366,17 @@ impl Run<'_, '_, '_> {
     }
 
     /// A task that starts a container or edits a file.
-    fn keep(&mut self, step: Step<'_>) {
+    fn keep(&mut self, step: TaskRound<'_>) {
         let options = self.evaluate(step.host, step.context, |evaluator| evaluator.value(&step.task.options));
-        self.touch(step, options.get("path").or(options.get("dest")).map_or("", Value::source));
-        if (step.task.module == Module::Edit || step.chance > Chance::OnSomeHosts)
+        self.touch(step, options.get("path").or(options.get("dest")).map_or("", JinjaValue::source));
+        if (step.task.module == AnsibleModule::Edit || step.chance > TaskCertainty::OnSomeHosts)
             && let Some(setup) = self.setup(step, options.bytes())
         {
             setup.tasks.push((step.task.name.clone(), options));
         }
     }
 
-    fn command(&mut self, step: Step<'_>) -> Option<()> {
+    fn command(&mut self, step: TaskRound<'_>) -> Option<()> {
         let line = self.command_line(step.task, step.host, step.context)?;
         let says = |words: &[&str]| has_any(line.as_str().as_bytes(), words);
         if says(&TOOL_SIGNS) {
@@ -376,7 +388,7 @@ impl Run<'_, '_, '_> {
         if says(&["kafka-storage", ".properties", " run "]) && step.context.delegate.is_none() {
             self.setup(step, copies::bytes_of_script(line.as_str()))?
                 .commands
-                .push(Shell { line, chance: step.chance });
+                .push(ShellTask { line, chance: step.chance });
         }
         Some(())
     }

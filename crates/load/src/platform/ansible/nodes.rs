@@ -4,21 +4,21 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::rendered::{as_file, certain_text, parse};
-use super::setup::{Setup, Written};
-use super::task::Chance;
+use super::setup::{HostSetup, WrittenFile};
+use super::task::TaskCertainty;
 use super::{containers, units, written_ports};
-use crate::platform::machines::Machines;
+use crate::platform::machines::TemplatedMachines;
 use crate::platform::{docker, docker_run};
 use crate::shared::prelude::*;
 use crate::shared::properties::{owner, standalone};
 use crate::shared::search::kafka_signs;
 use crate::shared::shell::{command_kinds, server_starts};
 use kraftlint_knowledge::kafka::mention;
-use kraftlint_knowledge::kafka::version::Named;
-use kraftlint_knowledge::script::{Edit, PossibleEdits};
-use kraftlint_model::{Evidence, Host, JaasFile, Platform, Witness};
-use kraftlint_reading::compose::{self, Problem, Project};
-use kraftlint_reading::jinja::{Filled, Traced, Value};
+use kraftlint_knowledge::kafka::version::NamedReleases;
+use kraftlint_knowledge::script::{PossibleEdits, ScriptEdit};
+use kraftlint_model::{Host, JaasFile, Platform, ReleaseEvidence, ReleaseEvidenceKind};
+use kraftlint_reading::compose::{self, ComposeProblem, ComposeProject};
+use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
 use kraftlint_reading::properties;
 use kraftlint_reading::text::{HOLE, Holes as _};
 
@@ -27,21 +27,21 @@ const UNKNOWN_LINES: &str = "a part of the template depends on a value that is o
 /// A property file or a JAAS file for a server.
 #[derive(Clone)]
 struct Finished<'s> {
-    file: &'s Written,
+    file: &'s WrittenFile,
     text: Text,
 }
 
 /// Reads what `setup` has for Kafka.
-pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> Machines {
+pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &HostSetup) -> TemplatedMachines {
     let files = || {
         setup
             .files
             .iter()
-            .filter(|file| file.chance > Chance::OnSomeHosts)
+            .filter(|file| file.chance > TaskCertainty::OnSomeHosts)
             .filter_map(|file| Some((file, file.contents.as_ref()?)))
     };
     let (mut servers, mut scripts, mut projects) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut units, mut logins, mut found) = (Vec::new(), Vec::new(), Machines::default());
+    let (mut units, mut logins, mut found) = (Vec::new(), Vec::new(), TemplatedMachines::default());
     for (file, filled) in files().filter(|(file, _)| by_name::is_env_file(&file.path)) {
         let rendered = filled.text.to_file(&mut reader.sources);
         reader.sources.add_name(&on_host(host, &file.path), rendered);
@@ -80,7 +80,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
     runs.extend(
         scripts
             .iter()
-            .filter(|(_, chance)| *chance > Chance::OnSomeHosts)
+            .filter(|(_, chance)| *chance > TaskCertainty::OnSomeHosts)
             .flat_map(|(script, ..)| script.docker_runs()),
     );
     let first = runs.iter().min_by_key(|run| run.env.is_empty()).map(|run| run.span.file);
@@ -102,7 +102,7 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
     }
 
     // If several files may be written, some are probably for other hosts.
-    if servers.len() > 1 && servers.iter().any(|server| server.file.chance < Chance::Always) {
+    if servers.len() > 1 && servers.iter().any(|server| server.file.chance < TaskCertainty::Always) {
         return found;
     }
     let started = Vec::from_iter(scripts.iter().flat_map(|(script, ..)| script.server_starts()));
@@ -171,23 +171,25 @@ pub(super) fn node(
     let mut node =
         standalone::node(text.file(), "", "", &parsed, reader.options_in(text.file()).versions(), false);
     node.incomplete =
-        unknown.map(|place| Gap::new(place, GapCause::UnknownLines, UNKNOWN_LINES)).or(node.incomplete);
+        unknown.map(|place| InputGap::new(place, GapCause::UnknownLines, UNKNOWN_LINES)).or(node.incomplete);
     (standalone::on_host(reader, node, host, own), Arc::new(parsed))
 }
 
 /// The text, if it is for a server.
-pub(super) fn server_text(filled: &Filled) -> Option<Traced> {
+pub(super) fn server_text(filled: &RenderedTemplate) -> Option<TracedText> {
     let parsed = parse(filled.text.as_str(), filled.text.place().file);
     owner::is_server(&parsed).then(|| certain_text(filled, &parsed, |_| false))
 }
 
 /// The tasks as a file of YAML.
-fn as_tasks(tasks: &[(Value, Value)]) -> Option<Traced> {
-    let mut text =
-        Traced::new("", tasks.iter().min_by_key(|(_, options)| options.get("image").is_none())?.0.place()?);
+fn as_tasks(tasks: &[(JinjaValue, JinjaValue)]) -> Option<TracedText> {
+    let mut text = TracedText::new(
+        "",
+        tasks.iter().min_by_key(|(_, options)| options.get("image").is_none())?.0.place()?,
+    );
     for (name, options) in tasks {
         text.push_str("- ");
-        text.push(&Value::map([(name.clone(), options.clone())]).json(name.place()?), None);
+        text.push(&JinjaValue::map([(name.clone(), options.clone())]).json(name.place()?), None);
         text.push_str("\n");
     }
     Some(text)
@@ -207,9 +209,9 @@ fn names(path: Option<&Text>, server: &Finished<'_>) -> bool {
 fn of_compose(
     reader: &mut Reader<'_>,
     host: &Host,
-    file: &Written,
-    filled: &Filled,
-) -> Option<(Project, Vec<String>)> {
+    file: &WrittenFile,
+    filled: &RenderedTemplate,
+) -> Option<(ComposeProject, Vec<String>)> {
     let text = &filled.text;
     let (mut start, mut unknown) = (0, Vec::<Range<usize>>::new());
     for line in text.as_str().split_inclusive('\n') {
@@ -219,7 +221,7 @@ fn of_compose(
     let gap = unknown
         .first()
         .and_then(|line| text.slice(line.clone()).sources().next())
-        .map(|place| Gap::new(place, GapCause::UnknownLines, UNKNOWN_LINES));
+        .map(|place| InputGap::new(place, GapCause::UnknownLines, UNKNOWN_LINES));
     let rendered = text.replace(&unknown, "").to_file(&mut reader.sources);
     let folder = path::parent(&on_host(host, &file.path)).to_owned();
     let (mut project, profiles) = compose::project_with_profiles(
@@ -230,43 +232,46 @@ fn of_compose(
         &[rendered],
         &[],
     );
-    let is_broken = project.problems.iter().any(|problem| matches!(problem, Problem::Syntax { .. }));
+    let is_broken = project.problems.iter().any(|problem| matches!(problem, ComposeProblem::Syntax { .. }));
     if is_broken && text.as_str().has_hole() {
         return None;
     }
-    let place = |problem: &Problem| {
-        if let Problem::MissingReference { span, .. } = problem { Some(*span) } else { None }
+    let place = |problem: &ComposeProblem| {
+        if let ComposeProblem::MissingReference { span, .. } = problem { Some(*span) } else { None }
     };
     let missing: HashSet<Span> = project.problems.iter().filter_map(place).collect();
     project.problems.retain(|problem| match problem {
-        Problem::MissingReference { .. }
-        | Problem::WindowsPath(_)
-        | Problem::Unset { .. }
-        | Problem::Required { .. } => false,
-        Problem::Undeclared { .. } | Problem::Invalid { .. } => gap.is_none(),
+        ComposeProblem::MissingReference { .. }
+        | ComposeProblem::WindowsPath(_)
+        | ComposeProblem::Unset { .. }
+        | ComposeProblem::Required { .. } => false,
+        ComposeProblem::Undeclared { .. } | ComposeProblem::Invalid { .. } => gap.is_none(),
         _ => true,
     });
     for service in &mut project.services {
         if let Some(own) = service.environment_incomplete.as_mut().filter(|own| missing.contains(&own.span)) {
-            *own =
-                Gap::new(own.span, GapCause::Elsewhere, "kraftlint found no task that writes this env file");
+            *own = InputGap::new(
+                own.span,
+                GapCause::Elsewhere,
+                "kraftlint found no task that writes this env file",
+            );
         }
         service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
         service.ports_incomplete |= gap.is_some() && !written_ports::are_all(reader, service, filled);
         service.build.iter_mut().for_each(|build| build.folder = None);
     }
-    project.problems.extend(gap.map(Problem::NotSeen));
+    project.problems.extend(gap.map(ComposeProblem::NotSeen));
     Some((project, profiles))
 }
 
 /// Gives containers the JAAS files and property files that they mount. The latter then are not nodes of their
 /// own. Other paths of the host are unknown.
 fn mount<'s>(
-    project: &mut Project,
+    project: &mut ComposeProject,
     host: &Host,
     servers: &mut Vec<Finished<'s>>,
     logins: &[Finished<'s>],
-    edits: &[Edit],
+    edits: &[ScriptEdit],
 ) {
     project.home = Some(host.folder.clone());
     for service in &mut project.services {
@@ -303,12 +308,12 @@ fn mount<'s>(
 }
 
 /// Of several commands that format the node, it is unknown which one runs, so only their cluster ids count.
-fn add_format(node: &mut Node, scripts: &[(Script, Chance)], is_own: impl Fn(Option<&Text>) -> bool) {
+fn add_format(node: &mut Node, scripts: &[(Script, TaskCertainty)], is_own: impl Fn(Option<&Text>) -> bool) {
     let mut formats = Vec::new();
-    for (script, chance) in scripts.iter().filter(|(_, chance)| *chance > Chance::OnSomeHosts) {
+    for (script, chance) in scripts.iter().filter(|(_, chance)| *chance > TaskCertainty::OnSomeHosts) {
         for mut format in script.formats().into_iter().filter(|format| is_own(format.config.as_ref())) {
             // `creates` and `when` keep it from running again.
-            format.looks_for_meta |= *chance < Chance::Always || format.ignore_formatted.is_none();
+            format.looks_for_meta |= *chance < TaskCertainty::Always || format.ignore_formatted.is_none();
             formats.push(format);
         }
     }
@@ -317,15 +322,20 @@ fn add_format(node: &mut Node, scripts: &[(Script, Chance)], is_own: impl Fn(Opt
 }
 
 /// The release in a text such as `3.9.1` or `kafka_2.13-3.9.1.tgz`.
-fn release(text: &Traced) -> Option<Evidence> {
+fn release(text: &TracedText) -> Option<ReleaseEvidence> {
     let in_archive = mention::releases(text.as_str()).pop().map(|found| (found.range, found.named));
     let (range, named) =
-        in_archive.or_else(|| Some((0..text.as_str().len(), Named::parse(text.known()?)?)))?;
+        in_archive.or_else(|| Some((0..text.as_str().len(), NamedReleases::parse(text.known()?)?)))?;
     if named.early {
         return None;
     }
 
     let words = text.slice(range);
     let span = words.sources().filter(|source| *source != text.place()).last().unwrap_or(text.place());
-    Some(Evidence { witness: Witness::Path, words: words.as_str().to_owned(), span: Some(span), named })
+    Some(ReleaseEvidence {
+        witness: ReleaseEvidenceKind::Path,
+        words: words.as_str().to_owned(),
+        span: Some(span),
+        named,
+    })
 }

@@ -1,13 +1,13 @@
 //! The plays of a playbook: their hosts, their variables and their batches.
 
-use super::progress::Progress;
-use super::roles::Roles;
-use super::run::{Context, Run, STEPS_OF_ROUND};
-use super::task::{Chance, Module, Task};
-use super::variables::{Layer, PlayVariables};
+use super::progress::PlayProgress;
+use super::roles::RoleReader;
+use super::run::{PlaybookRun, STEPS_OF_ROUND, TaskContext};
+use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
+use super::variables::{PlayVariables, VariableLayer};
 use super::{batches, patterns};
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::{Evaluator, Traced, Value};
+use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue, TracedText};
 
 /// The hosts of a play.
 #[derive(Default)]
@@ -19,8 +19,8 @@ struct Chosen {
     is_complete: bool,
 }
 
-impl Run<'_, '_, '_> {
-    pub(super) fn playbook(&mut self, file: &str, context: &Context) {
+impl PlaybookRun<'_, '_, '_> {
+    pub(super) fn playbook(&mut self, file: &str, context: &TaskContext) {
         let plays = self.repository.value(file);
         for play in plays.listed() {
             match imported(play, file) {
@@ -37,28 +37,30 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    fn play(&mut self, play: &Value, imports: &Context) {
+    fn play(&mut self, play: &JinjaValue, imports: &TaskContext) {
         let mut context = imports.within(play);
         // The variables of `import_playbook` become those of the play, and the outermost count most.
         let mut own = Vec::from_iter(context.variables.own.drain(..).rev());
-        let prompts = play.get("vars_prompt").into_iter().flat_map(Value::listed);
+        let prompts = play.get("vars_prompt").into_iter().flat_map(JinjaValue::listed);
         let prompts = prompts.filter_map(|prompt| prompt.get("name"));
-        own.push(Layer::Known(Value::map(prompts.map(|name| (name.clone(), self.answer(name))))));
+        own.push(VariableLayer::Known(JinjaValue::map(
+            prompts.map(|name| (name.clone(), self.answer(name))),
+        )));
         self.play = PlayVariables { own, ..PlayVariables::default() };
-        self.progress = Progress { handlers: play.get("handlers").cloned(), ..Progress::default() };
+        self.progress = PlayProgress { handlers: play.get("handlers").cloned(), ..PlayProgress::default() };
         self.world.hosts.iter_mut().for_each(|host| host.of_play.clear());
 
         let Chosen { certain, possible, is_complete } = self.hosts_of(play);
         let numbers = [certain, possible.clone()].concat();
         let Some(first) = numbers.first() else { return };
         let is_ordered = is_complete && play.get("order").is_none_or(|order| order.source() == "inventory");
-        let strategy = play.get("strategy").map(Value::source).or(self.config.strategy.as_deref());
+        let strategy = play.get("strategy").map(JinjaValue::source).or(self.config.strategy.as_deref());
         let is_linear = strategy.is_none_or(|name| name.ends_with("linear"));
         self.play.is_in_order = is_ordered && is_linear;
-        let all = if is_ordered { self.names(&numbers) } else { Value::Unknown };
+        let all = if is_ordered { self.names(&numbers) } else { JinjaValue::Unknown };
         self.play.special.extend([("ansible_play_hosts_all", all.clone()), ("ansible_play_hosts", all)]);
 
-        let roles = Roles::new(self.repository, &self.home, self.budget).all(play.get("roles"), 0);
+        let roles = RoleReader::new(self.repository, &self.home, self.budget).all(play.get("roles"), 0);
         for role in &roles {
             self.progress.add_handlers(role);
             if !self.config.has_private_roles {
@@ -69,21 +71,26 @@ impl Run<'_, '_, '_> {
         self.read_vars_files(play, &numbers, &context);
 
         let serial = match play.get("serial") {
-            None => Value::Null,
+            None => JinjaValue::Null,
             Some(serial) if is_ordered => {
                 self.evaluate(*first, &context, |evaluator| evaluator.value(serial))
             }
-            _ => Value::Unknown,
+            _ => JinjaValue::Unknown,
         };
         for batch in batches::of(&numbers, &serial) {
-            let names = if is_ordered && batch.is_exact { self.names(batch.hosts) } else { Value::Unknown };
+            let names =
+                if is_ordered && batch.is_exact { self.names(batch.hosts) } else { JinjaValue::Unknown };
             self.play.special.extend([("ansible_play_batch", names.clone()), ("play_hosts", names)]);
             // With other strategies, `run_once` runs on every host.
             self.play.is_exact_batch = batch.is_exact && is_linear;
             self.play.batch = batch.hosts.to_vec();
 
             let chance = |host: &usize| {
-                if possible.binary_search(host).is_ok() { Chance::Unfollowed } else { Chance::Always }
+                if possible.binary_search(host).is_ok() {
+                    TaskCertainty::Unfollowed
+                } else {
+                    TaskCertainty::Always
+                }
             };
             let hosts = Vec::from_iter(batch.hosts.iter().map(|host| (*host, chance(host))));
             for part in ["pre_tasks", "tasks", "post_tasks"] {
@@ -99,17 +106,17 @@ impl Run<'_, '_, '_> {
     }
 
     /// Even the tasks before `import_role` see the variables of that role.
-    fn share_imported(&mut self, entry: &Value) {
+    fn share_imported(&mut self, entry: &JinjaValue) {
         let lists = ["pre_tasks", "tasks", "post_tasks", "block", "rescue", "always"];
-        for written in lists.into_iter().filter_map(|key| entry.get(key)).flat_map(Value::listed) {
+        for written in lists.into_iter().filter_map(|key| entry.get(key)).flat_map(JinjaValue::listed) {
             if !self.spend(1) {
                 return;
             }
             self.share_imported(written);
-            if let Some(task) =
-                Task::with(written, |key, _| key.ends_with("import_role").then_some(Module::ImportRole))
-                && self.is_public(&task)
-                && let Some(name) = task.option(&["name"]).and_then(Value::as_str)
+            if let Some(task) = AnsibleTask::with(written, |key, _| {
+                key.ends_with("import_role").then_some(AnsibleModule::ImportRole)
+            }) && self.is_public(&task)
+                && let Some(name) = task.option(&["name"]).and_then(JinjaValue::as_str)
                 && let Some(role) = self.included_role(written, &task, name)
             {
                 self.share(&role);
@@ -117,13 +124,13 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    fn read_vars_files(&mut self, play: &Value, hosts: &[usize], context: &Context) {
-        for file in play.get("vars_files").into_iter().flat_map(Value::listed) {
+    fn read_vars_files(&mut self, play: &JinjaValue, hosts: &[usize], context: &TaskContext) {
+        for file in play.get("vars_files").into_iter().flat_map(JinjaValue::listed) {
             for host in hosts {
                 if !self.spend(STEPS_OF_ROUND) {
                     return;
                 }
-                let layers = self.variables_in(*host, context, file, Chance::Always);
+                let layers = self.variables_in(*host, context, file, TaskCertainty::Always);
                 if let Some(own) = self.world.hosts.get_mut(*host) {
                     own.of_play.extend(layers);
                 }
@@ -131,17 +138,21 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    fn names(&self, hosts: &[usize]) -> Value {
-        Value::list(hosts.iter().filter_map(|host| Some(self.world.hosts.get(*host)?.name.clone().into())))
+    fn names(&self, hosts: &[usize]) -> JinjaValue {
+        JinjaValue::list(
+            hosts.iter().filter_map(|host| Some(self.world.hosts.get(*host)?.name.clone().into())),
+        )
     }
 
     /// What the user types at a prompt, which is the same for all hosts.
-    fn answer(&self, name: &Value) -> Value {
-        let (Some(_), Some(place)) = (&self.world.rehearsal, name.place()) else { return Value::Unknown };
-        Traced::hole(place).into()
+    fn answer(&self, name: &JinjaValue) -> JinjaValue {
+        let (Some(_), Some(place)) = (&self.world.rehearsal, name.place()) else {
+            return JinjaValue::Unknown;
+        };
+        TracedText::hole(place).into()
     }
 
-    fn hosts_of(&self, play: &Value) -> Chosen {
+    fn hosts_of(&self, play: &JinjaValue) -> Chosen {
         let Some(written) = play.get("hosts") else { return Chosen::default() };
         let inventory = &self.world.inventory;
         let any = || Chosen { possible: (0..inventory.hosts.len()).collect(), ..Chosen::default() };
@@ -158,9 +169,9 @@ impl Run<'_, '_, '_> {
         self.matching(written).unwrap_or_else(any)
     }
 
-    fn matching(&self, written: &Value) -> Option<Chosen> {
-        let pattern = Evaluator::new(&self.play, self.budget).value(written);
-        let pattern = pattern.listed().iter().map(Value::as_str).collect::<Option<Vec<_>>>()?;
+    fn matching(&self, written: &JinjaValue) -> Option<Chosen> {
+        let pattern = JinjaEvaluator::new(&self.play, self.budget).value(written);
+        let pattern = pattern.listed().iter().map(JinjaValue::as_str).collect::<Option<Vec<_>>>()?;
         let pattern = pattern.join(if pattern.iter().any(|part| part.contains(',')) { "," } else { ":" });
         if let Some(only) = self.host(&pattern) {
             return Some(Chosen { certain: vec![only], possible: Vec::new(), is_complete: true });
@@ -189,7 +200,7 @@ impl Run<'_, '_, '_> {
 }
 
 /// The playbook that an entry of the one in `file` imports.
-pub(super) fn imported(entry: &Value, file: &str) -> Option<String> {
+pub(super) fn imported(entry: &JinjaValue, file: &str) -> Option<String> {
     let (_, name) = entry.entries().find(|(key, _)| key.source().ends_with("import_playbook"))?;
     Some(path::join(path::parent(file), name.source()))
 }

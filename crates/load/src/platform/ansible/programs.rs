@@ -2,18 +2,18 @@
 
 use super::rendered::{as_file, certain_text, parse};
 use super::repository::{CLIENT_SIGNS, TOOL_SIGNS};
-use super::setup::{Setup, ToolTask, Written};
+use super::setup::{HostSetup, ToolTask, WrittenFile};
 use super::units;
-use crate::platform::machines::Machines;
+use crate::platform::machines::TemplatedMachines;
 use crate::shared::files::reader::has_any;
 use crate::shared::files::rendered::{ClientFile, HostScript};
 use crate::shared::prelude::*;
-use crate::shared::properties::owner::{self, Owner};
+use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::Host;
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::jinja::{Filled, Traced, Value};
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
 use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// A key with one of these tells the copies of a program apart.
@@ -21,12 +21,12 @@ const OF_ONE_COPY: [&str; 7] =
     ["advertised", "client.id", "host.name", "instance.id", "listeners", "location", "rack"];
 
 #[derive(Default)]
-pub(super) struct Programs {
+pub(super) struct HostPrograms {
     /// The folders of the hosts that have a node.
     servers: HashSet<String>,
     /// The templates that were read for nodes.
     of_nodes: HashSet<FileId>,
-    pub(super) found: Machines,
+    pub(super) found: TemplatedMachines,
     /// The files with the text of what was found.
     pub(super) sources: HashSet<FileId>,
     seen: HashSet<(FileId, String)>,
@@ -35,19 +35,19 @@ pub(super) struct Programs {
 
 /// A host, and what one playbook does to it.
 #[derive(Clone, Copy)]
-pub(super) struct Target<'t> {
+pub(super) struct PlayedHost<'t> {
     pub(super) host: &'t Host,
-    pub(super) setup: &'t Setup,
+    pub(super) setup: &'t HostSetup,
 }
 
-impl Programs {
-    pub(super) fn beside(nodes: &Machines, sources: &Sources) -> Programs {
+impl HostPrograms {
+    pub(super) fn beside(nodes: &TemplatedMachines, sources: &Sources) -> HostPrograms {
         let mut servers = HashSet::from_iter(nodes.nodes.iter().map(|(node, _)| node.folder.clone()));
         servers.extend(nodes.deployments.iter().map(|deployment| deployment.folder.clone()));
-        Programs { servers, of_nodes: nodes.templates(sources), ..Programs::default() }
+        HostPrograms { servers, of_nodes: nodes.templates(sources), ..HostPrograms::default() }
     }
 
-    pub(super) fn read(&mut self, reader: &mut Reader<'_>, target: Target<'_>) {
+    pub(super) fn read(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>) {
         // A file that is only copied is read where it is.
         for file in target.setup.files.iter().filter(|file| !file.is_copy) {
             let is_script = by_name::is_sh(&file.path) || file.path.ends_with(".service");
@@ -75,7 +75,13 @@ impl Programs {
         }
     }
 
-    fn add_client(&mut self, reader: &mut Reader<'_>, target: Target<'_>, file: &Written, filled: &Filled) {
+    fn add_client(
+        &mut self,
+        reader: &mut Reader<'_>,
+        target: PlayedHost<'_>,
+        file: &WrittenFile,
+        filled: &RenderedTemplate,
+    ) {
         let edits = target.setup.edits_of(&file.path);
         let Some(text) = client_text(&file.path, filled, &edits) else { return };
         if !self.is_new(target.host, file.template, &shared_lines(text.as_str())) {
@@ -89,13 +95,19 @@ impl Programs {
             folder: self.folder(target.host, names_its_cluster(text.as_str())),
             incomplete: edits
                 .first()
-                .map(|edit| Gap::new(edit.place(), GapCause::StartScript, "a task edits its file")),
+                .map(|edit| InputGap::new(edit.place(), GapCause::StartScript, "a task edits its file")),
         };
         self.found.rendered.clients.push(client);
         self.found.used_up.extend(file.is_template.then_some(file.template));
     }
 
-    fn add_script(&mut self, reader: &mut Reader<'_>, target: Target<'_>, file: &Written, text: &Traced) {
+    fn add_script(
+        &mut self,
+        reader: &mut Reader<'_>,
+        target: PlayedHost<'_>,
+        file: &WrittenFile,
+        text: &TracedText,
+    ) {
         let is_read = file.is_template && self.of_nodes.contains(&file.template);
         let runs_kafka =
             has_any(text.as_str().as_bytes(), &TOOL_SIGNS) || text.as_str().contains("kafka-server-start");
@@ -123,8 +135,8 @@ impl Programs {
         self.found.used_up.extend((file.is_template && !has_server).then_some(file.template));
     }
 
-    fn add_task(&mut self, reader: &mut Reader<'_>, target: Target<'_>, task: &ToolTask) {
-        let Target { host, setup } = target;
+    fn add_task(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>, task: &ToolTask) {
+        let PlayedHost { host, setup } = target;
         if !self.is_new(host, task.place.file, task.line.as_str()) {
             return;
         }
@@ -149,7 +161,7 @@ impl Programs {
         self.found.rendered.scripts.push(script);
     }
 
-    fn name_unread(&mut self, reader: &mut Reader<'_>, file: &Written) {
+    fn name_unread(&mut self, reader: &mut Reader<'_>, file: &WrittenFile) {
         let text = reader.sources.file(file.template).bytes();
         let sign = kafka_signs::lines(text).find(|line| has_any(line.text.as_bytes(), &CLIENT_SIGNS));
         if let Some(line) = sign
@@ -159,20 +171,28 @@ impl Programs {
             let key = line.pair().map_or(line.text, |(key, _)| key);
             let place = Span::new(file.template, line.place(key));
             let why = "the settings of this client are only known when Ansible runs";
-            reader.log.problems.push(Problem::NotSeen(Gap::new(place, GapCause::ClientOfPlaybook, why)));
+            reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
+                place,
+                GapCause::ClientOfPlaybook,
+                why,
+            )));
             reader.log.unseen_clients.insert(place);
         }
     }
 
     /// An edit does not say who reads the file, or for which cluster.
-    fn name_edit(&mut self, reader: &mut Reader<'_>, name: &Value, options: &Value) {
+    fn name_edit(&mut self, reader: &mut Reader<'_>, name: &JinjaValue, options: &JinjaValue) {
         let mut texts = ["line", "block", "replace", "option"].into_iter().filter_map(|key| options.get(key));
         if let Some(place) = name.place()
             && texts.any(|text| text.source().contains("max.request.size"))
             && self.seen.insert((place.file, place.start.to_string()))
         {
             let why = "this task sets max.request.size by editing a file";
-            reader.log.problems.push(Problem::NotSeen(Gap::new(place, GapCause::ClientOfPlaybook, why)));
+            reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
+                place,
+                GapCause::ClientOfPlaybook,
+                why,
+            )));
             reader.log.unseen_clients.insert(place);
         }
     }
@@ -200,7 +220,7 @@ impl Programs {
     }
 
     /// `web1/producer`. Its last part is what the template would be called as a finished file.
-    fn name(&mut self, reader: &Reader<'_>, host: &Host, file: &Written) -> String {
+    fn name(&mut self, reader: &Reader<'_>, host: &Host, file: &WrittenFile) -> String {
         let written = if file.is_template { reader.sources.name(file.template) } else { &file.path };
         let own = path::file_name(written).trim_end_matches(".j2").replace(HOLE, "_");
         let name = reader.names.of_file(&path::child(&host.folder, &own));
@@ -212,7 +232,7 @@ impl Programs {
 }
 
 /// The text, if it is for a client. The values that `edits` may change are unknown.
-fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> {
+fn client_text(path: &str, filled: &RenderedTemplate, edits: &[TracedText]) -> Option<TracedText> {
     if by_name::is_yaml(path) {
         let is_application = path::file_name(path).starts_with("application") && edits.is_empty();
         return is_application.then(|| filled.text.clone());
@@ -220,7 +240,7 @@ fn client_text(path: &str, filled: &Filled, edits: &[Traced]) -> Option<Traced> 
 
     let parsed = parse(filled.text.as_str(), filled.text.place().file);
     if by_name::is_env_file(path)
-        || !matches!(owner::of(path, &parsed)?, Owner::Client(_) | Owner::Program(_))
+        || !matches!(owner::of(path, &parsed)?, PropertyFileOwner::Client(_) | PropertyFileOwner::Program(_))
     {
         return None;
     }

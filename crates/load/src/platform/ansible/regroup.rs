@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 
 use super::inventory::Inventory;
-use super::run::{Context, Hosts, Run};
-use super::task::{Chance, Task};
+use super::run::{PlaybookRun, TaskContext, TaskHosts};
+use super::task::{AnsibleTask, TaskCertainty};
 use super::{rehearsal, variables};
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::{Traced, Value};
+use kraftlint_reading::jinja::{JinjaValue, TracedText};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::HOLE;
 
@@ -19,13 +19,19 @@ struct Joining {
     /// `None` if it is unknown, or not in the inventory.
     host: Option<usize>,
     is_certain: bool,
-    groups: Vec<Traced>,
-    parents: Vec<Traced>,
-    variables: Vec<(Value, Value)>,
+    groups: Vec<TracedText>,
+    parents: Vec<TracedText>,
+    variables: Vec<(JinjaValue, JinjaValue)>,
 }
 
-impl Run<'_, '_, '_> {
-    pub(super) fn regroup(&mut self, written: &Value, task: &Task<'_>, hosts: &Hosts, context: &Context) {
+impl PlaybookRun<'_, '_, '_> {
+    pub(super) fn regroup(
+        &mut self,
+        written: &JinjaValue,
+        task: &AnsibleTask<'_>,
+        hosts: &TaskHosts,
+        context: &TaskContext,
+    ) {
         // `add_host` only runs for the first host of a batch.
         let acting = if adds_host(task) { 1 } else { hosts.len() };
         let mut all = Vec::new();
@@ -51,7 +57,9 @@ impl Run<'_, '_, '_> {
         let listed = inventory.groups.iter().map(|group| group.name.as_str());
         let listed = listed.filter(|name| open.iter().any(|pattern| inventory.may_mean(pattern, name)));
         let names = listed.chain(open.iter().map(String::as_str).filter(|name| !name.contains(HOLE)));
-        let unknown = Value::map(names.map(|name| (Value::string(name, inventory.place), Value::Unknown)));
+        let unknown = JinjaValue::map(
+            names.map(|name| (JinjaValue::string(name, inventory.place), JinjaValue::Unknown)),
+        );
 
         self.world.groups = variables::groups(&inventory).combine(&unknown, false);
         self.world.inventory = Cow::Owned(inventory);
@@ -79,13 +87,19 @@ impl Run<'_, '_, '_> {
         self.world.open_groups.extend(names);
     }
 
-    fn joining(&self, task: &Task<'_>, host: usize, context: &Context, chance: Chance) -> Joining {
+    fn joining(
+        &self,
+        task: &AnsibleTask<'_>,
+        host: usize,
+        context: &TaskContext,
+        chance: TaskCertainty,
+    ) -> Joining {
         let options = self.evaluate(host, context, |evaluator| evaluator.value(&task.options));
         self.budget.keep(options.bytes());
-        let first = |keys: &[&str]| keys.iter().find_map(|key| options.get(key)).unwrap_or(&Value::Null);
+        let first = |keys: &[&str]| keys.iter().find_map(|key| options.get(key)).unwrap_or(&JinjaValue::Null);
         let inventory = &self.world.inventory;
-        let names = |groups: &Value| names(groups, inventory.place);
-        let is_certain = chance == Chance::Always;
+        let names = |groups: &JinjaValue| names(groups, inventory.place);
+        let is_certain = chance == TaskCertainty::Always;
 
         if !adds_host(task) {
             return Joining {
@@ -101,7 +115,7 @@ impl Run<'_, '_, '_> {
         variables.retain(|(key, _)| !FOR_HOST.contains(&key.source()) && !FOR_GROUPS.contains(&key.source()));
         let is_certain = is_certain && self.play.is_exact_batch;
         if !is_certain {
-            variables.iter_mut().for_each(|(_, value)| *value = Value::Unknown);
+            variables.iter_mut().for_each(|(_, value)| *value = JinjaValue::Unknown);
         }
         Joining {
             host: inventory.host(first(&FOR_HOST).source()),
@@ -134,19 +148,19 @@ impl Joining {
     }
 }
 
-fn adds_host(task: &Task<'_>) -> bool {
+fn adds_host(task: &AnsibleTask<'_>) -> bool {
     task.name.source().ends_with("add_host")
 }
 
 /// The names in a list, or in a string with commas. They may have holes.
-fn names(groups: &Value, place_of_unknown: Span) -> Vec<Traced> {
+fn names(groups: &JinjaValue, place_of_unknown: Span) -> Vec<TracedText> {
     let mut found = Vec::new();
     for one in groups.listed() {
         let place = one.place().unwrap_or(place_of_unknown);
         let text = one.text(place);
         let text = rehearsal::with_plain_holes(text.as_str());
         let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
-        found.extend(names.map(|name| Traced::new(name.replace(' ', "-"), place)));
+        found.extend(names.map(|name| TracedText::new(name.replace(' ', "-"), place)));
     }
     found
 }

@@ -6,16 +6,16 @@
 use std::cell::Cell;
 
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::{StandIn, StandInKind, Traced, Value};
+use kraftlint_reading::jinja::{JinjaValue, StandIn, StandInKind, TracedText};
 
 #[derive(Default)]
 pub(super) struct Rehearsal {
     playbook: String,
     draws: Cell<usize>,
     /// The contents of the files that may hold an id, by path and host.
-    pub(super) files: HashMap<String, HashMap<usize, Value>>,
+    pub(super) files: HashMap<String, HashMap<usize, JinjaValue>>,
     /// The commands that may have a cluster id, by host.
-    pub(super) commands: HashMap<usize, Vec<Traced>>,
+    pub(super) commands: HashMap<usize, Vec<TracedText>>,
 }
 
 impl Rehearsal {
@@ -28,18 +28,18 @@ impl Rehearsal {
         StandIn::new(StandInKind::Drawn, (&self.playbook, self.draws.replace(self.draws.get() + 1)))
     }
 
-    pub(super) fn file(&self, host: usize, path: &str) -> Option<&Value> {
+    pub(super) fn file(&self, host: usize, path: &str) -> Option<&JinjaValue> {
         self.files.get(path)?.get(&host)
     }
 }
 
 /// The stand-in for a variable that Ansible sets.
-pub(super) fn of_ansible(name: &str, host: usize, place: Span) -> Option<Value> {
+pub(super) fn of_ansible(name: &str, host: usize, place: Span) -> Option<JinjaValue> {
     let fact = StandIn::new(StandInKind::Fact, (name, host)).at(place);
     match name {
         "playbook_dir" | "inventory_dir" => Some(StandIn::new(StandInKind::Given, name).at(place)),
         "ansible_hostname" | "ansible_fqdn" | "ansible_nodename" | "ansible_machine_id" => Some(fact),
-        "ansible_default_ipv4" => Some(Value::map([(Value::string("address", place), fact)])),
+        "ansible_default_ipv4" => Some(JinjaValue::map([(JinjaValue::string("address", place), fact)])),
         _ => None,
     }
 }
@@ -51,10 +51,10 @@ pub(super) fn with_plain_holes(path: &str) -> String {
 
 /// Does a fact get its `new` value, although the condition of its task is unknown? Such a task supplies what
 /// is missing, or draws an id unless one was found on the machine.
-pub(super) fn fills_gap(old: &Value, new: &Value) -> bool {
+pub(super) fn fills_gap(old: &JinjaValue, new: &JinjaValue) -> bool {
     match old {
-        Value::Unknown => StandIn::of(new.source()).is_some(),
-        Value::Undefined | Value::Null => matches!(new, Value::Text(_)),
+        JinjaValue::Unknown => StandIn::of(new.source()).is_some(),
+        JinjaValue::Undefined | JinjaValue::Null => matches!(new, JinjaValue::Text(_)),
         _ => old.as_str() == Some(""),
     }
 }

@@ -1,17 +1,17 @@
 //! Makes a file of the run from what a template has given.
 
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::{ANY_LINES, Filled, Traced};
+use kraftlint_reading::jinja::{ANY_LINES, RenderedTemplate, TracedText};
 use kraftlint_reading::properties;
-use kraftlint_reading::text::{Encoding, HOLE};
+use kraftlint_reading::text::{HOLE, ValueEncoding};
 
 /// Adds a rendered file, and gives its text.
 ///
 /// A comparison must know whether old and new nodes accept each other, so there the text has the passwords of
 /// login modules. The file, which frames show, keeps its holes.
-pub(super) fn as_file(reader: &mut Reader<'_>, text: &Traced) -> Text {
+pub(super) fn as_file(reader: &mut Reader<'_>, text: &TracedText) -> Text {
     let place = Span::new(text.to_file(&mut reader.sources), 0..text.as_str().len());
-    let text = Text::literal(text.as_str(), place, Encoding::default());
+    let text = Text::literal(text.as_str(), place, ValueEncoding::default());
     if !reader.options.is_compared {
         return text;
     }
@@ -33,12 +33,16 @@ pub(super) fn as_file(reader: &mut Reader<'_>, text: &Traced) -> Text {
 /// The properties in a text that is not a file of the run yet. Their spans are positions in that text.
 pub(super) fn parse(text: &str, template: FileId) -> Properties {
     properties::parse_text(
-        Text::literal(text, Span::new(template, 0..text.len()), Encoding::default()).slice(),
+        Text::literal(text, Span::new(template, 0..text.len()), ValueEncoding::default()).slice(),
     )
 }
 
 /// A value is unknown as a whole if a statement may have added to it or may set it again, or if it is edited.
-pub(super) fn certain_text(filled: &Filled, parsed: &Properties, is_edited: impl Fn(&str) -> bool) -> Traced {
+pub(super) fn certain_text(
+    filled: &RenderedTemplate,
+    parsed: &Properties,
+    is_edited: impl Fn(&str) -> bool,
+) -> TracedText {
     let again = filled.uncertain.iter().flat_map(|text| parse(text, filled.text.place().file).properties);
     let again: HashSet<String> = again.map(|line| line.key.as_str().to_owned()).collect();
     let open = parsed.properties.iter().filter(|line| {

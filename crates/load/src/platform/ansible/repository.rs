@@ -3,15 +3,15 @@
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
-use super::config::Config;
+use super::config::AnsibleConfig;
 use super::data;
-use super::variables::Layer;
+use super::variables::VariableLayer;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use kraftlint_model::deployments::template_mistakes::Slip;
-use kraftlint_reading::budget::Limit;
-use kraftlint_reading::jinja::Value;
+use kraftlint_model::deployments::template_mistakes::TemplateMistake;
+use kraftlint_reading::budget::BudgetLimit;
+use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
 /// The endings of files with variables or tasks, in the order in which Ansible tries them.
@@ -21,7 +21,7 @@ const AROUND_NAMES: [char; 8] = [' ', '=', '"', '\'', ',', '[', ']', '}'];
 
 /// Roles and files that include each other are followed this deep.
 pub(super) const MAX_DEPTH: usize = 24;
-pub(super) const TOO_DEEP: Limit = "it has roles, includes or blocks nested more than 24 levels deep";
+pub(super) const TOO_DEEP: BudgetLimit = "it has roles, includes or blocks nested more than 24 levels deep";
 
 /// It takes about as long to ask for a file as these steps of a template do.
 const STEPS_OF_FILE: usize = 10;
@@ -45,23 +45,23 @@ pub(super) const TOOL_SIGNS: [&str; 9] = [
 
 /// What a playbook may set up.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum Goal {
+pub(super) enum PlaybookGoal {
     Server,
     /// Clients, topics or a firewall.
     Surroundings,
 }
 
-impl Goal {
+impl PlaybookGoal {
     fn is_in(self, file: &str, text: &[u8]) -> bool {
         let signs: [&[&str]; 3] = [&CLIENT_SIGNS, &TOOL_SIGNS, &["ufw", "firewall"]];
         match self {
-            Goal::Server => may_configure_server(file, text),
-            Goal::Surroundings => signs.iter().any(|words| has_any(text, words)),
+            PlaybookGoal::Server => may_configure_server(file, text),
+            PlaybookGoal::Surroundings => signs.iter().any(|words| has_any(text, words)),
         }
     }
 }
 
-pub(super) struct Repository<'r, 'a> {
+pub(super) struct AnsibleRepository<'r, 'a> {
     pub(super) reader: &'r mut Reader<'a>,
     /// The files that were asked for since somebody took this list.
     pub(super) used: Vec<FileId>,
@@ -71,15 +71,15 @@ pub(super) struct Repository<'r, 'a> {
     paths: Vec<String>,
     /// The folders of the roles with each name.
     roles: HashMap<String, Vec<String>>,
-    values: HashMap<FileId, Value>,
+    values: HashMap<FileId, JinjaValue>,
     /// The mistakes in the files that were searched for them.
-    pub(super) slips: HashMap<FileId, Vec<Slip>>,
+    pub(super) slips: HashMap<FileId, Vec<TemplateMistake>>,
     /// Empty until someone asks.
     used_words: OnceCell<HashSet<String>>,
     /// By the path of a file or a role.
-    leads_to: HashMap<(Goal, String), bool>,
+    leads_to: HashMap<(PlaybookGoal, String), bool>,
     /// By the folder for which they count.
-    configs: RefCell<HashMap<String, Rc<Config>>>,
+    configs: RefCell<HashMap<String, Rc<AnsibleConfig>>>,
     /// By a folder such as `group_vars`: the lines of `.gitignore` that may keep files out of it.
     ignore_lines: HashMap<String, Vec<String>>,
     /// The names of the repository's own modules that set variables.
@@ -87,10 +87,10 @@ pub(super) struct Repository<'r, 'a> {
     /// The variables that scripts pass to Ansible.
     pub(super) extra_variables: HashSet<String>,
     /// The playbooks for roles that come without one, by name.
-    pub(super) made_up: HashMap<String, Value>,
+    pub(super) made_up: HashMap<String, JinjaValue>,
 }
 
-impl<'r, 'a> Repository<'r, 'a> {
+impl<'r, 'a> AnsibleRepository<'r, 'a> {
     pub(super) fn new(reader: &'r mut Reader<'a>) -> Self {
         let paths = reader.files.listed(&|_| true);
         let mut roles: HashMap<String, Vec<String>> = HashMap::default();
@@ -105,7 +105,7 @@ impl<'r, 'a> Repository<'r, 'a> {
         }
         let (values, slips, used_words, leads_to, configs, ignore_lines, extra_variables) =
             Default::default();
-        Repository {
+        AnsibleRepository {
             fact_modules: fact_modules(reader, &paths),
             reader,
             used: Vec::new(),
@@ -133,27 +133,29 @@ impl<'r, 'a> Repository<'r, 'a> {
     }
 
     /// The contents of a YAML file.
-    pub(super) fn value(&mut self, name: &str) -> Value {
+    pub(super) fn value(&mut self, name: &str) -> JinjaValue {
         if let Some(playbook) = self.made_up.get(name) {
             return playbook.clone();
         }
-        let Ok(file) = self.reader.open(name) else { return Value::Unknown };
+        let Ok(file) = self.reader.open(name) else { return JinjaValue::Unknown };
         self.count(STEPS_OF_FILE);
         self.used.push(file);
         self.values.entry(file).or_insert_with(|| data::read(self.reader, file)).clone()
     }
 
     /// The variables in a file.
-    pub(super) fn layer(&mut self, name: &str) -> Layer {
+    pub(super) fn layer(&mut self, name: &str) -> VariableLayer {
         match self.value(name) {
-            Value::Unknown if data::is_vault(name) => Layer::Vault(self.reader.sources.find(name)),
-            Value::Unknown => Layer::Unreadable,
-            known => Layer::Known(known),
+            JinjaValue::Unknown if data::is_vault(name) => {
+                VariableLayer::Vault(self.reader.sources.find(name))
+            }
+            JinjaValue::Unknown => VariableLayer::Unreadable,
+            known => VariableLayer::Known(known),
         }
     }
 
     /// The variables at a path without its ending, such as `group_vars/all`. It may be a folder.
-    pub(super) fn layers(&mut self, stem: &str) -> Vec<Layer> {
+    pub(super) fn layers(&mut self, stem: &str) -> Vec<VariableLayer> {
         let kind = |name: &String| self.kind(name);
         let Some(found) =
             ENDINGS.iter().map(|ending| [stem, ending].concat()).find(|name| kind(name) != Kind::Missing)
@@ -166,7 +168,7 @@ impl<'r, 'a> Repository<'r, 'a> {
         let mut files = Vec::from_iter(path::all_below(&self.paths, &found).cloned());
         // The contents of a link to a folder are not listed.
         if files.is_empty() {
-            return vec![Layer::Unreadable];
+            return vec![VariableLayer::Unreadable];
         }
         files.retain(|file| has_variables(path::file_name(file)));
         files.order_by(|a, b| path::by_folder(a, b));
@@ -174,7 +176,7 @@ impl<'r, 'a> Repository<'r, 'a> {
     }
 
     /// What stands for the files at such a path that are missing because git ignores them.
-    pub(super) fn kept_out_of_git(&mut self, stem: &str, has_none: bool) -> Vec<Layer> {
+    pub(super) fn kept_out_of_git(&mut self, stem: &str, has_none: bool) -> Vec<VariableLayer> {
         let folder = path::parent(stem);
         if !self.ignore_lines.contains_key(folder) {
             self.ignore_lines.insert(folder.to_owned(), self.find_ignore_lines(folder));
@@ -196,15 +198,13 @@ impl<'r, 'a> Repository<'r, 'a> {
         });
         names
             .iter()
-            .map(
-                |name| {
-                    if data::is_vault(&name.replace('*', "")) {
-                        Layer::Vault(None)
-                    } else {
-                        Layer::Unreadable
-                    }
-                },
-            )
+            .map(|name| {
+                if data::is_vault(&name.replace('*', "")) {
+                    VariableLayer::Vault(None)
+                } else {
+                    VariableLayer::Unreadable
+                }
+            })
             .collect()
     }
 
@@ -308,10 +308,10 @@ impl<'r, 'a> Repository<'r, 'a> {
     }
 
     /// The `ansible.cfg` in this folder, or the nearest one above it.
-    pub(super) fn config(&self, home: &str) -> Rc<Config> {
+    pub(super) fn config(&self, home: &str) -> Rc<AnsibleConfig> {
         let read = |folder: &str| {
             let text = self.reader.content(&path::child(folder, "ansible.cfg")).ok()?;
-            Some(Config::parse(text.bytes(), folder))
+            Some(AnsibleConfig::parse(text.bytes(), folder))
         };
         let nearest = || Rc::new(path::upwards(home).find_map(read).unwrap_or_default());
         Rc::clone(self.configs.borrow_mut().entry(home.to_owned()).or_insert_with(nearest))
@@ -319,7 +319,7 @@ impl<'r, 'a> Repository<'r, 'a> {
 
     /// May this file of a playbook in `home` set up the `goal`, itself or through the roles and files that it
     /// names? Other playbooks are not followed.
-    pub(super) fn leads_to(&mut self, goal: Goal, file: &str, home: &str, depth: usize) -> bool {
+    pub(super) fn leads_to(&mut self, goal: PlaybookGoal, file: &str, home: &str, depth: usize) -> bool {
         self.once(goal, file, depth, |repository| {
             // Roles may have archives, too.
             let is_text = ends_with_any(file, &by_name::ANSIBLE_TEXTS) || file.contains("templates/");
@@ -332,7 +332,7 @@ impl<'r, 'a> Repository<'r, 'a> {
             if by_name::is_yaml(file) {
                 match repository.value(file) {
                     // In a file that does not parse, any word may name a role or a file.
-                    Value::Unknown
+                    JinjaValue::Unknown
                         if !file.contains("templates/") && !text.starts_with(b"$ANSIBLE_VAULT") =>
                     {
                         let words = kafka_signs::lines(text).flat_map(|line| line.text.split(AROUND_NAMES));
@@ -347,7 +347,7 @@ impl<'r, 'a> Repository<'r, 'a> {
     }
 
     /// The same for one play of a playbook.
-    pub(super) fn play_leads_to(&mut self, goal: Goal, play: &Value, playbook: &str) -> bool {
+    pub(super) fn play_leads_to(&mut self, goal: PlaybookGoal, play: &JinjaValue, playbook: &str) -> bool {
         let (mut roles, mut files) = (Vec::new(), Vec::new());
         references(play, false, &mut roles, &mut files);
         self.any_leads_to(goal, (&roles, &files), playbook, path::parent(playbook), 0)
@@ -356,7 +356,7 @@ impl<'r, 'a> Repository<'r, 'a> {
     /// The same for the roles and files that `file` names.
     fn any_leads_to(
         &mut self,
-        goal: Goal,
+        goal: PlaybookGoal,
         (roles, files): (&[String], &[String]),
         file: &str,
         home: &str,
@@ -371,7 +371,7 @@ impl<'r, 'a> Repository<'r, 'a> {
             || roles.iter().any(|role| self.role_leads_to(goal, role, home, depth + 1))
     }
 
-    pub(super) fn role_leads_to(&mut self, goal: Goal, role: &str, home: &str, depth: usize) -> bool {
+    pub(super) fn role_leads_to(&mut self, goal: PlaybookGoal, role: &str, home: &str, depth: usize) -> bool {
         self.once(goal, role, depth, |repository| {
             let parts = ["templates", "files", "tasks", "defaults", "vars", "meta"]
                 .map(|part| path::child(role, part));
@@ -382,7 +382,13 @@ impl<'r, 'a> Repository<'r, 'a> {
         })
     }
 
-    fn once(&mut self, goal: Goal, name: &str, depth: usize, look: impl FnOnce(&mut Self) -> bool) -> bool {
+    fn once(
+        &mut self,
+        goal: PlaybookGoal,
+        name: &str,
+        depth: usize,
+        look: impl FnOnce(&mut Self) -> bool,
+    ) -> bool {
         if let Some(known) = self.leads_to.get(&(goal, name.to_owned())) {
             return *known;
         }
@@ -436,7 +442,7 @@ fn has_variables(name: &str) -> bool {
 }
 
 /// Collects the names of roles, and the words that look like files.
-fn references(value: &Value, names_role: bool, roles: &mut Vec<String>, files: &mut Vec<String>) {
+fn references(value: &JinjaValue, names_role: bool, roles: &mut Vec<String>, files: &mut Vec<String>) {
     for (key, inner) in value.entries() {
         let names_role = match key.source() {
             "name" => names_role,
@@ -444,7 +450,7 @@ fn references(value: &Value, names_role: bool, roles: &mut Vec<String>, files: &
         };
         references(inner, names_role, roles, files);
     }
-    if let Value::List(_) = value {
+    if let JinjaValue::List(_) = value {
         value.listed().iter().for_each(|item| references(item, names_role, roles, files));
     }
     for word in value.source().split([' ', '=', '"', '\'']) {

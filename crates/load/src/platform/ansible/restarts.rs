@@ -2,12 +2,12 @@
 
 use super::config;
 use super::followed::has;
-use super::run::{Context, Run};
-use super::setup::Setup;
-use super::task::{Module, Task};
+use super::run::{PlaybookRun, TaskContext};
+use super::setup::HostSetup;
+use super::task::{AnsibleModule, AnsibleTask};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
-use kraftlint_reading::jinja::Value;
+use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
 /// Words in the names of roles and services for the programs beside Kafka.
@@ -39,7 +39,7 @@ const VERBS: &str = "restart try-restart reload-or-restart stop down --force-rec
 
 /// What a task does that may concern Kafka, the least first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Effect {
+pub(super) enum EffectOnKafka {
     /// It restarts an unknown service, or runs an unknown program.
     Unknown,
     /// It runs an unknown program that is probably for Kafka.
@@ -47,12 +47,17 @@ pub(super) enum Effect {
     RestartsKafka,
 }
 
-impl Run<'_, '_, '_> {
+impl PlaybookRun<'_, '_, '_> {
     /// With the place of the task. `None` if it leaves Kafka running.
-    pub(super) fn effect(&self, written: &Value, host: usize, context: &Context) -> Option<(Effect, Span)> {
-        let task = Task::with(written, restarting_module)?;
+    pub(super) fn effect(
+        &self,
+        written: &JinjaValue,
+        host: usize,
+        context: &TaskContext,
+    ) -> Option<(EffectOnKafka, Span)> {
+        let task = AnsibleTask::with(written, restarting_module)?;
         let (setup, place) = (self.setups.get(host)?, task.name.place()?);
-        if task.module == Module::Command {
+        if task.module == AnsibleModule::Command {
             let line = self.command_line(&task, host, context)?;
             let script = script::parse_words(Text::decoded(line.as_str(), place).slice());
             let acting = script.commands.iter().filter(|command| !harm::only_reads(command));
@@ -61,7 +66,7 @@ impl Run<'_, '_, '_> {
             return Some((effects.max()?, place));
         }
         if task.name.source().ends_with("reboot") {
-            return Some((Effect::RestartsKafka, place));
+            return Some((EffectOnKafka::RestartsKafka, place));
         }
 
         let option =
@@ -70,9 +75,9 @@ impl Run<'_, '_, '_> {
         let is_forced = option(&["restart", "restarted", "force_restart", "recreate"])
             .is_some_and(|word| word == "always" || config::is_yes(&word));
         let most = match state.as_str() {
-            "restarted" | "stopped" | "absent" => Effect::RestartsKafka,
-            _ if is_forced => Effect::RestartsKafka,
-            _ if state.contains(HOLE) => Effect::MayRestartKafka,
+            "restarted" | "stopped" | "absent" => EffectOnKafka::RestartsKafka,
+            _ if is_forced => EffectOnKafka::RestartsKafka,
+            _ if state.contains(HOLE) => EffectOnKafka::MayRestartKafka,
             _ => return None,
         };
         let name = option(&["name", "service", "unit", "services", "project_src"])?;
@@ -80,21 +85,21 @@ impl Run<'_, '_, '_> {
     }
 }
 
-fn restarting_module(key: &str, _: &Value) -> Option<Module> {
+fn restarting_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
     match key.rsplit('.').next()? {
-        "command" | "raw" | "script" | "shell" => Some(Module::Command),
-        name => has(MODULES, name).then_some(Module::Opaque),
+        "command" | "raw" | "script" | "shell" => Some(AnsibleModule::Command),
+        name => has(MODULES, name).then_some(AnsibleModule::Opaque),
     }
 }
 
-fn of_command(setup: &Setup, program: &str, words: &[&str]) -> Option<Effect> {
+fn of_command(setup: &HostSetup, program: &str, words: &[&str]) -> Option<EffectOnKafka> {
     if program == "reboot" || program.starts_with("kafka-server-stop") {
-        return Some(Effect::RestartsKafka);
+        return Some(EffectOnKafka::RestartsKafka);
     }
     if !has(MANAGERS, program) {
         let says = |part: &str| program.contains(part) || words.iter().any(|word| word.contains(part));
         let is_for_kafka = says("kafka") && ["restart", "roll", "stop", "kill"].into_iter().any(says);
-        return Some(if is_for_kafka { Effect::MayRestartKafka } else { Effect::Unknown });
+        return Some(if is_for_kafka { EffectOnKafka::MayRestartKafka } else { EffectOnKafka::Unknown });
     }
 
     words.iter().find(|word| has(VERBS, word))?;
@@ -102,16 +107,16 @@ fn of_command(setup: &Setup, program: &str, words: &[&str]) -> Option<Effect> {
         |word: &&&str| !has(VERBS, word) && path::file_name(word) != program && !word.starts_with('-');
     let names = Vec::from_iter(words.iter().filter(is_name));
     if names.is_empty() {
-        return Some(Effect::Unknown);
+        return Some(EffectOnKafka::Unknown);
     }
     names.into_iter().filter_map(|name| of_restart(setup, name)).max()
 }
 
 /// What it does to restart the unit, the container or the Compose project with this `name` or path.
-fn of_restart(setup: &Setup, name: &str) -> Option<Effect> {
+fn of_restart(setup: &HostSetup, name: &str) -> Option<EffectOnKafka> {
     let name = name.trim_end_matches(".service").trim_end_matches('/');
     if runs_kafka(setup, name) {
-        return Some(Effect::RestartsKafka);
+        return Some(EffectOnKafka::RestartsKafka);
     }
 
     let name = name.to_lowercase();
@@ -121,11 +126,11 @@ fn of_restart(setup: &Setup, name: &str) -> Option<Effect> {
     }
     let is_kafka =
         name == "confluent-server" || words.iter().any(|word| has("kafka kraft kcontroller", word));
-    Some(if is_kafka { Effect::RestartsKafka } else { Effect::Unknown })
+    Some(if is_kafka { EffectOnKafka::RestartsKafka } else { EffectOnKafka::Unknown })
 }
 
 /// Has a task set up something of this name that starts a node?
-fn runs_kafka(setup: &Setup, name: &str) -> bool {
+fn runs_kafka(setup: &HostSetup, name: &str) -> bool {
     let starts_node = |text: &str| text.contains("kafka-server-start") || text.contains("PROCESS_ROLES");
     for file in &setup.files {
         let unit = path::file_name(&file.path).strip_suffix(".service");

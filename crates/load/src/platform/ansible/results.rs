@@ -1,34 +1,34 @@
 //! What tasks return in a rehearsal, and the files in which they pass on an id.
 
-use super::run::{Context, Hosts, Run};
-use super::task::{self, Chance, Module, Task};
+use super::run::{PlaybookRun, TaskContext, TaskHosts};
+use super::task::{self, AnsibleModule, AnsibleTask, TaskCertainty};
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::{self, StandIn, StandInKind, Traced, Value};
+use kraftlint_reading::jinja::{self, JinjaValue, StandIn, StandInKind, TracedText};
 
 /// One round of a task.
 #[derive(Clone, Copy)]
 struct Round<'r> {
-    written: &'r Value,
-    task: &'r Task<'r>,
-    context: &'r Context,
+    written: &'r JinjaValue,
+    task: &'r AnsibleTask<'r>,
+    context: &'r TaskContext,
     /// Whose variables it sees.
     host: usize,
     /// Where it runs.
     machine: usize,
-    chance: Chance,
+    chance: TaskCertainty,
     place: Span,
 }
 
-impl Run<'_, '_, '_> {
+impl PlaybookRun<'_, '_, '_> {
     /// The known results of a task, by host.
     pub(super) fn rehearse(
         &mut self,
-        written: &Value,
-        hosts: &Hosts,
-        context: &Context,
-    ) -> HashMap<usize, Value> {
+        written: &JinjaValue,
+        hosts: &TaskHosts,
+        context: &TaskContext,
+    ) -> HashMap<usize, JinjaValue> {
         let mut results = HashMap::default();
-        let Some(task) = &Task::with(written, |key, _| module(key)) else { return results };
+        let Some(task) = &AnsibleTask::with(written, |key, _| module(key)) else { return results };
         let Some(place) = task.name.place() else { return results };
 
         for (host, chance) in hosts.iter().copied() {
@@ -45,20 +45,23 @@ impl Run<'_, '_, '_> {
         results
     }
 
-    fn machine(&self, host: usize, context: &Context) -> Option<usize> {
+    fn machine(&self, host: usize, context: &TaskContext) -> Option<usize> {
         let Some(delegate) = &context.delegate else { return Some(host) };
         self.host(self.text(host, context, delegate)?.as_str())
     }
 
-    fn filled(&self, round: Round<'_>, names: &[&str]) -> Option<Traced> {
+    fn filled(&self, round: Round<'_>, names: &[&str]) -> Option<TracedText> {
         self.text(round.host, round.context, round.task.option(names)?)
     }
 
-    fn result(&mut self, round: Round<'_>) -> Option<Value> {
+    fn result(&mut self, round: Round<'_>) -> Option<JinjaValue> {
         let place = round.place;
-        if round.task.module == Module::Command {
+        if round.task.module == AnsibleModule::Command {
             let output = self.output(round)?;
-            return Some(done([("stdout_lines", Value::list([output.clone()])), ("stdout", output)], place));
+            return Some(done(
+                [("stdout_lines", JinjaValue::list([output.clone()])), ("stdout", output)],
+                place,
+            ));
         }
 
         let path = self.filled(round, &["dest", "path", "src"])?;
@@ -70,37 +73,37 @@ impl Run<'_, '_, '_> {
             "stat" => {
                 let is_missing = path.as_str().ends_with("meta.properties")
                     && !rehearsal.commands.contains_key(&round.machine);
-                let exists = record([("exists", Value::Bool(contents.is_some(), place))], place);
+                let exists = record([("exists", JinjaValue::Bool(contents.is_some(), place))], place);
                 (is_missing || contents.is_some()).then(|| done([("stat", exists)], place))
             }
             _ if contents.is_some()
-                && round.task.option(&["force"]).and_then(Value::truth) == Some(false) =>
+                && round.task.option(&["force"]).and_then(JinjaValue::truth) == Some(false) =>
             {
                 None
             }
             _ => {
-                let new = self.filled(round, &["content"]).map_or(Value::Unknown, Value::from);
+                let new = self.filled(round, &["content"]).map_or(JinjaValue::Unknown, JinjaValue::from);
                 self.store(round, path.as_str(), new);
                 None
             }
         }
     }
 
-    fn store(&mut self, round: Round<'_>, path: &str, contents: Value) {
+    fn store(&mut self, round: Round<'_>, path: &str, contents: JinjaValue) {
         let Some(rehearsal) = &mut self.world.rehearsal else { return };
         let is_known = match round.chance {
-            Chance::Always => true,
-            Chance::Perhaps => rehearsal.file(round.machine, path).is_none(),
-            Chance::OnSomeHosts | Chance::Unfollowed | Chance::Never => false,
+            TaskCertainty::Always => true,
+            TaskCertainty::Perhaps => rehearsal.file(round.machine, path).is_none(),
+            TaskCertainty::OnSomeHosts | TaskCertainty::Unfollowed | TaskCertainty::Never => false,
         };
         if self.budget.keep(path.len() + contents.bytes()) {
-            let contents = if is_known { contents } else { Value::Unknown };
+            let contents = if is_known { contents } else { JinjaValue::Unknown };
             rehearsal.files.entry(path.to_owned()).or_default().insert(round.machine, contents);
         }
     }
 
     /// Follows a command, and returns what it prints.
-    fn output(&mut self, round: Round<'_>) -> Option<Value> {
+    fn output(&mut self, round: Round<'_>) -> Option<JinjaValue> {
         let line = self.command_line(round.task, round.host, round.context)?;
         let script = script::parse_words(Text::decoded(line.as_str(), line.place()).slice());
         if !script.formats().is_empty() || line.as_str().contains("CLUSTER_ID=") {
@@ -140,14 +143,14 @@ impl Run<'_, '_, '_> {
         let drawn = self.world.rehearsal.as_ref()?.draw();
         let is_shared = round.context.runs_once || round.machine != round.host;
         // Its condition may be that nobody has drawn an id yet.
-        let may_be_reused = is_shared && (is_guarded || round.chance < Chance::Always);
+        let may_be_reused = is_shared && (is_guarded || round.chance < TaskCertainty::Always);
         Some(if may_be_reused { StandIn::new(StandInKind::Given, drawn) } else { drawn })
     }
 
     /// Keeps a command as a script that needs neither its environment nor the files that it reads.
-    fn keep_command(&mut self, round: Round<'_>, line: &Traced) {
-        let mut script = Traced::new("", line.place());
-        let written = round.written.get("environment").unwrap_or(&Value::Null);
+    fn keep_command(&mut self, round: Round<'_>, line: &TracedText) {
+        let mut script = TracedText::new("", line.place());
+        let written = round.written.get("environment").unwrap_or(&JinjaValue::Null);
         let environment = self.evaluate(round.host, round.context, |evaluator| evaluator.value(written));
         for (name, value) in environment.entries() {
             script.push_str(&format!("export {}='", name.source()));
@@ -159,7 +162,8 @@ impl Run<'_, '_, '_> {
         let text = line.as_str();
         if let Some((before, rest)) = text.split_once("$(cat ")
             && let Some((path, after)) = rest.split_once(')')
-            && let Some(Value::Text(contents)) = rehearsal.file(round.machine, path.trim_matches([' ', '"']))
+            && let Some(JinjaValue::Text(contents)) =
+                rehearsal.file(round.machine, path.trim_matches([' ', '"']))
         {
             script.push(&line.slice(0..before.len()), None);
             script.push(&contents.slice(0..contents.as_str().trim_end().len()), None);
@@ -168,17 +172,17 @@ impl Run<'_, '_, '_> {
             script.push(line, None);
         }
 
-        if round.chance > Chance::OnSomeHosts && self.budget.keep(script.bytes()) {
+        if round.chance > TaskCertainty::OnSomeHosts && self.budget.keep(script.bytes()) {
             rehearsal.commands.entry(round.machine).or_default().push(script);
         }
     }
 }
 
 /// All modules that read or write a file count as `copy` here.
-fn module(key: &str) -> Option<Module> {
+fn module(key: &str) -> Option<AnsibleModule> {
     match key.rsplit('.').next()? {
-        "command" | "shell" => Some(Module::Command),
-        "stat" | "slurp" | "copy" | "template" | "lineinfile" => Some(Module::Copy),
+        "command" | "shell" => Some(AnsibleModule::Command),
+        "stat" | "slurp" | "copy" | "template" | "lineinfile" => Some(AnsibleModule::Copy),
         _ => None,
     }
 }
@@ -187,15 +191,15 @@ fn draws(command: &Command) -> bool {
     jinja::draws(&Vec::from_iter(command.words.iter().map(|word| word.text.as_str())).join(" "))
 }
 
-fn record<'k>(parts: impl IntoIterator<Item = (&'k str, Value)>, place: Span) -> Value {
-    Value::map(parts.into_iter().map(|(key, value)| (Value::string(key, place), value)))
+fn record<'k>(parts: impl IntoIterator<Item = (&'k str, JinjaValue)>, place: Span) -> JinjaValue {
+    JinjaValue::map(parts.into_iter().map(|(key, value)| (JinjaValue::string(key, place), value)))
 }
 
-fn skipped(place: Span) -> Value {
-    record([("skipped", Value::Bool(true, place)), ("changed", Value::Bool(false, place))], place)
+fn skipped(place: Span) -> JinjaValue {
+    record([("skipped", JinjaValue::Bool(true, place)), ("changed", JinjaValue::Bool(false, place))], place)
 }
 
-fn done<'k>(parts: impl IntoIterator<Item = (&'k str, Value)>, place: Span) -> Value {
-    let others = ["rc", "changed", "failed", "skipped", "stderr"].map(|key| (key, Value::Unknown));
+fn done<'k>(parts: impl IntoIterator<Item = (&'k str, JinjaValue)>, place: Span) -> JinjaValue {
+    let others = ["rc", "changed", "failed", "skipped", "stderr"].map(|key| (key, JinjaValue::Unknown));
     record(parts.into_iter().chain(others), place)
 }

@@ -1,61 +1,65 @@
 //! A role as a play or a task uses it: its folder, its variables, and the roles that it depends on.
 
 use super::followed;
-use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
-use super::variables::Layer;
+use super::repository::{AnsibleRepository, MAX_DEPTH, TOO_DEEP};
+use super::variables::VariableLayer;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::says_kafka;
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::Value;
+use kraftlint_reading::jinja::JinjaValue;
 
 /// It takes about as long to find a role as these steps of a template do.
 const STEPS_OF_ROLE: usize = 200;
 
 #[derive(Clone)]
-pub(super) struct Role {
+pub(super) struct AnsibleRole {
     /// `None` if it is not here.
     pub(super) folder: Option<String>,
     /// The entry that names it, with `when` and `vars`.
-    pub(super) entry: Value,
-    pub(super) dependencies: Vec<Role>,
+    pub(super) entry: JinjaValue,
+    pub(super) dependencies: Vec<AnsibleRole>,
     /// `allow_duplicates`
     pub(super) may_repeat: bool,
     /// A task names it, with these variables.
-    pub(super) included_with: Option<Value>,
+    pub(super) included_with: Option<JinjaValue>,
     /// Those of its dependencies, then its own.
-    pub(super) defaults: Vec<Layer>,
-    pub(super) variables: Vec<Layer>,
+    pub(super) defaults: Vec<VariableLayer>,
+    pub(super) variables: Vec<VariableLayer>,
 }
 
 /// Reads roles for a playbook in `home`.
-pub(super) struct Roles<'l, 'r, 'a> {
-    repository: &'l mut Repository<'r, 'a>,
+pub(super) struct RoleReader<'l, 'r, 'a> {
+    repository: &'l mut AnsibleRepository<'r, 'a>,
     home: &'l str,
     budget: &'l Budget,
 }
 
-impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
-    pub(super) fn new(repository: &'l mut Repository<'r, 'a>, home: &'l str, budget: &'l Budget) -> Self {
-        Roles { repository, home, budget }
+impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
+    pub(super) fn new(
+        repository: &'l mut AnsibleRepository<'r, 'a>,
+        home: &'l str,
+        budget: &'l Budget,
+    ) -> Self {
+        RoleReader { repository, home, budget }
     }
 
     /// Those in a list such as `roles`.
-    pub(super) fn all(&mut self, entries: Option<&Value>, depth: usize) -> Vec<Role> {
-        let entries = entries.into_iter().flat_map(Value::listed);
+    pub(super) fn all(&mut self, entries: Option<&JinjaValue>, depth: usize) -> Vec<AnsibleRole> {
+        let entries = entries.into_iter().flat_map(JinjaValue::listed);
         entries
             .map(|entry| self.one(entry.get("role").or(entry.get("name")).unwrap_or(entry), entry, depth))
             .collect()
     }
 
     /// `entry` may choose other files with `defaults_from` and `vars_from`.
-    pub(super) fn one(&mut self, name: &Value, entry: &Value, depth: usize) -> Role {
+    pub(super) fn one(&mut self, name: &JinjaValue, entry: &JinjaValue, depth: usize) -> AnsibleRole {
         if depth >= MAX_DEPTH {
             self.budget.stop(TOO_DEEP);
         }
         let is_paid = self.budget.spend(STEPS_OF_ROLE + self.repository.steps.take());
         let name = if is_paid { name.as_str() } else { None };
         let folder = name.and_then(|name| self.repository.role(name, self.home));
-        let mut role = Role {
+        let mut role = AnsibleRole {
             folder,
             entry: entry.clone(),
             dependencies: Vec::new(),
@@ -66,8 +70,8 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
         };
         let Some(folder) = &role.folder else {
             // A role for Java or a firewall has its own variables.
-            return Role {
-                defaults: Vec::from_iter(name.is_none_or(says_kafka).then_some(Layer::Unseen)),
+            return AnsibleRole {
+                defaults: Vec::from_iter(name.is_none_or(says_kafka).then_some(VariableLayer::Unseen)),
                 ..role
             };
         };
@@ -82,11 +86,11 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
             role.variables.extend_from_slice(&other.variables);
         }
         for (part, layers) in [("defaults", &mut role.defaults), ("vars", &mut role.variables)] {
-            match entry.get(&format!("{part}_from")).map_or(Some("main"), Value::as_str) {
+            match entry.get(&format!("{part}_from")).map_or(Some("main"), JinjaValue::as_str) {
                 Some(file) => {
                     layers.extend(self.repository.layers(&path::join(&path::child(folder, part), file)))
                 }
-                None => layers.push(Layer::Unreadable),
+                None => layers.push(VariableLayer::Unreadable),
             }
         }
         self.budget.spend(role.defaults.len() + role.variables.len());
@@ -94,7 +98,7 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
     }
 }
 
-impl Role {
+impl AnsibleRole {
     /// A play runs the roles that are the same in this only once.
     pub(super) fn identity(&self) -> String {
         let counts =
@@ -107,19 +111,19 @@ impl Role {
     }
 
     /// The keys of its entry that are variables.
-    pub(super) fn parameters(&self) -> Layer {
-        Layer::Known(Value::map(
+    pub(super) fn parameters(&self) -> VariableLayer {
+        VariableLayer::Known(JinjaValue::map(
             self.entry.entries().filter(|(key, _)| !followed::is_keyword_of_task(key.source())).cloned(),
         ))
     }
 }
 
 /// A value as it is written. A list of one item is the same as that item.
-fn spelling(value: &Value) -> String {
+fn spelling(value: &JinjaValue) -> String {
     match (value, value.place()) {
-        (Value::Template(_), _) => value.source().to_owned(),
+        (JinjaValue::Template(_), _) => value.source().to_owned(),
         (_, Some(place)) => value.text(place).as_str().to_owned(),
-        (Value::List(_), _) => Vec::from_iter(value.listed().iter().map(spelling)).join(","),
+        (JinjaValue::List(_), _) => Vec::from_iter(value.listed().iter().map(spelling)).join(","),
         _ => Vec::from_iter(value.entries().flat_map(|(key, value)| [key, value].map(spelling))).join(":"),
     }
 }

@@ -5,18 +5,20 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use super::config::Config;
+use super::config::AnsibleConfig;
 use super::inventory::Inventory;
-use super::progress::Progress;
-use super::repository::{MAX_DEPTH, Repository, TOO_DEEP, prefer_yaml};
-use super::roles::{Role, Roles};
-use super::setup::Setup;
-use super::task::{self, Chance, Module, Task};
-use super::variables::{self, HostVariables, Layer, PlayVariables, TaskVariables, Variables, World};
+use super::progress::PlayProgress;
+use super::repository::{AnsibleRepository, MAX_DEPTH, TOO_DEEP, prefer_yaml};
+use super::roles::{AnsibleRole, RoleReader};
+use super::setup::HostSetup;
+use super::task::{self, AnsibleModule, AnsibleTask, TaskCertainty};
+use super::variables::{
+    self, HostVariables, PlayVariables, PlaybookState, TaskVariables, VariableLayer, VisibleVariables,
+};
 use super::{followed, rehearsal};
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::{Evaluator, Failures, Traced, Value};
+use kraftlint_reading::jinja::{JinjaEvaluator, JinjaFailures, JinjaValue, TracedText};
 use kraftlint_reading::text::HOLE;
 
 /// It takes about as long to go to a task or a play as these steps of a template do.
@@ -32,19 +34,19 @@ const STEPS_OF_ITEM: usize = 30;
 /// The same for giving a host one of its groups or variables.
 pub(super) const STEPS_OF_MEMBER: usize = 10;
 
-pub(super) struct Run<'u, 'r, 'a> {
-    pub(super) repository: &'u mut Repository<'r, 'a>,
-    pub(super) world: World<'u>,
+pub(super) struct PlaybookRun<'u, 'r, 'a> {
+    pub(super) repository: &'u mut AnsibleRepository<'r, 'a>,
+    pub(super) world: PlaybookState<'u>,
     /// By host.
-    pub(super) setups: Vec<Setup>,
-    pub(super) config: Rc<Config>,
-    pub(super) progress: Progress,
+    pub(super) setups: Vec<HostSetup>,
+    pub(super) config: Rc<AnsibleConfig>,
+    pub(super) progress: PlayProgress,
     pub(super) play: PlayVariables,
     pub(super) budget: &'u Budget,
     /// The folder of the playbook with the current play.
     pub(super) home: String,
     /// What templates have met since somebody took this.
-    pub(super) failures: RefCell<Failures>,
+    pub(super) failures: RefCell<JinjaFailures>,
     /// Those of the files that are copied, so that each is read once.
     pub(super) digests: RefCell<HashMap<String, u64>>,
     /// The positions in `repository.used` of the files that Ansible may never open.
@@ -52,47 +54,47 @@ pub(super) struct Run<'u, 'r, 'a> {
 }
 
 /// The hosts that come to a task.
-pub(super) type Hosts = [(usize, Chance)];
+pub(super) type TaskHosts = [(usize, TaskCertainty)];
 
 /// One round of a task on one host.
 #[derive(Clone, Copy)]
-pub(super) struct Step<'s> {
-    pub(super) task: &'s Task<'s>,
+pub(super) struct TaskRound<'s> {
+    pub(super) task: &'s AnsibleTask<'s>,
     /// The task with all of its keywords.
-    pub(super) written: &'s Value,
+    pub(super) written: &'s JinjaValue,
     pub(super) host: usize,
-    pub(super) context: &'s Context,
-    pub(super) chance: Chance,
+    pub(super) context: &'s TaskContext,
+    pub(super) chance: TaskCertainty,
 }
 
 /// What a task takes over from the roles, includes and blocks around it.
 #[derive(Default, Clone)]
-pub(super) struct Context {
+pub(super) struct TaskContext {
     pub(super) variables: TaskVariables,
-    pub(super) conditions: Vec<Value>,
+    pub(super) conditions: Vec<JinjaValue>,
     /// The roles and the task files, the innermost last. Relative paths start there.
     pub(super) roles: Vec<String>,
     pub(super) files: Vec<String>,
     pub(super) runs_once: bool,
-    pub(super) delegate: Option<Value>,
+    pub(super) delegate: Option<JinjaValue>,
     pub(super) delegates_facts: bool,
     /// `check_mode`
     pub(super) is_dry: bool,
     pub(super) is_handler: bool,
-    pub(super) notifies: Vec<Value>,
+    pub(super) notifies: Vec<JinjaValue>,
     /// The handler that it is a part of.
-    pub(super) handler: Option<Value>,
+    pub(super) handler: Option<JinjaValue>,
     /// `throttle`
     pub(super) is_throttled: bool,
-    /// That of the innermost role in [`Progress`].
+    /// That of the innermost role in [`PlayProgress`].
     pub(super) role_number: Option<usize>,
-    tags: Vec<Value>,
+    tags: Vec<JinjaValue>,
     /// A keyword around it is not followed.
     is_in_doubt: bool,
     depth: usize,
 }
 
-impl Context {
+impl TaskContext {
     /// What it takes to copy it.
     fn size(&self) -> usize {
         let keywords = self.conditions.len() + self.tags.len() + self.notifies.len();
@@ -100,10 +102,10 @@ impl Context {
     }
 
     /// With the keywords of a task, a block, a role or a play.
-    pub(super) fn within(&self, entry: &Value) -> Context {
-        let mut inner = Context { depth: self.depth + 1, ..self.clone() };
+    pub(super) fn within(&self, entry: &JinjaValue) -> TaskContext {
+        let mut inner = TaskContext { depth: self.depth + 1, ..self.clone() };
         for (key, value) in entry.entries() {
-            let is_on = matches!(value, Value::Bool(true, _));
+            let is_on = matches!(value, JinjaValue::Bool(true, _));
             match key.source() {
                 "vars" => inner.variables.own.push(layer(value)),
                 "when" => inner.conditions.extend_from_slice(value.listed()),
@@ -122,7 +124,7 @@ impl Context {
     }
 
     /// With the keywords and variables of the role in `folder`.
-    pub(super) fn in_role(&self, role: &Role, folder: &str) -> Context {
+    pub(super) fn in_role(&self, role: &AnsibleRole, folder: &str) -> TaskContext {
         let mut inner = self.within(&role.entry);
         let variables = &mut inner.variables;
         variables.own.clone_from(&self.variables.own);
@@ -134,34 +136,36 @@ impl Context {
     }
 
     /// Whether a task runs, as far as its tags and its keywords that are not followed decide.
-    fn chance(&self, config: &Config) -> Chance {
-        let tags = self.tags.iter().flat_map(Value::listed).flat_map(|tags| tags.source().split(','));
+    fn chance(&self, config: &AnsibleConfig) -> TaskCertainty {
+        let tags = self.tags.iter().flat_map(JinjaValue::listed).flat_map(|tags| tags.source().split(','));
         let tags = Vec::from_iter(tags.map(str::trim));
         if tags.iter().any(|tag| tag.contains("{{")) {
-            return Chance::Perhaps;
+            return TaskCertainty::Perhaps;
         }
         if !self.is_handler && !config.runs(&tags) {
-            return Chance::Never;
+            return TaskCertainty::Never;
         }
-        if self.is_in_doubt { Chance::Perhaps } else { Chance::Always }
+        if self.is_in_doubt { TaskCertainty::Perhaps } else { TaskCertainty::Always }
     }
 }
 
-pub(super) fn layer(variables: &Value) -> Layer {
+pub(super) fn layer(variables: &JinjaValue) -> VariableLayer {
     match variables {
-        Value::Map(_) | Value::Null => Layer::Known(variables.clone()),
+        JinjaValue::Map(_) | JinjaValue::Null => VariableLayer::Known(variables.clone()),
         // Before 2.18, Ansible also takes a list of dictionaries.
-        Value::List(_) if variables.listed().iter().all(|item| matches!(item, Value::Map(_))) => {
-            Layer::Known(Value::map(variables.listed().iter().flat_map(Value::entries).cloned()))
+        JinjaValue::List(_) if variables.listed().iter().all(|item| matches!(item, JinjaValue::Map(_))) => {
+            VariableLayer::Known(JinjaValue::map(
+                variables.listed().iter().flat_map(JinjaValue::entries).cloned(),
+            ))
         }
-        _ => Layer::Unreadable,
+        _ => VariableLayer::Unreadable,
     }
 }
 
-impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
+impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
     /// A run in which no play has begun, if the budget allows one. `home` is the folder of its playbook.
     pub(super) fn new(
-        repository: &'u mut Repository<'r, 'a>,
+        repository: &'u mut AnsibleRepository<'r, 'a>,
         inventory: &'u Inventory,
         home: &str,
         budget: &'u Budget,
@@ -172,28 +176,31 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             return None;
         }
 
-        let name =
-            |host: &usize| inventory.hosts.get(*host).map_or(Value::Unknown, |host| host.name.clone().into());
-        let local = inventory.groups.first().map(|all| Traced::new("localhost", all.name.place()));
+        let name = |host: &usize| {
+            inventory.hosts.get(*host).map_or(JinjaValue::Unknown, |host| host.name.clone().into())
+        };
+        let local = inventory.groups.first().map(|all| TracedText::new("localhost", all.name.place()));
         let names = inventory.hosts.iter().map(|host| host.name.clone()).chain(local);
         let hosts = Vec::from_iter(names.map(|name| {
             let (written, of_play, included, facts, assigned, may_join) = Default::default();
             HostVariables { name, written, of_play, included, facts, assigned, may_join }
         }));
         let config = repository.config(home);
-        let world = World {
+        let world = PlaybookState {
             inventory: Cow::Borrowed(inventory),
             groups: variables::groups(inventory),
-            hostvars: Value::map((0..inventory.hosts.len()).map(|host| (name(&host), Value::Host(host)))),
+            hostvars: JinjaValue::map(
+                (0..inventory.hosts.len()).map(|host| (name(&host), JinjaValue::Host(host))),
+            ),
             open_groups: BTreeSet::new(),
             from_outside: repository.extra_variables.clone(),
             merges: config.merges,
             rehearsal: None,
             hosts,
         };
-        let setups = world.hosts.iter().map(|_| Setup::default()).collect();
-        let (progress, play, home) = (Progress::default(), PlayVariables::default(), home.to_owned());
-        let mut run = Run {
+        let setups = world.hosts.iter().map(|_| HostSetup::default()).collect();
+        let (progress, play, home) = (PlayProgress::default(), PlayVariables::default(), home.to_owned());
+        let mut run = PlaybookRun {
             repository,
             world,
             setups,
@@ -216,7 +223,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// The same for going to a play or a task.
-    pub(super) fn enter(&self, hosts: usize, context: &Context) -> bool {
+    pub(super) fn enter(&self, hosts: usize, context: &TaskContext) -> bool {
         if context.depth > MAX_DEPTH {
             self.budget.stop(TOO_DEEP);
         }
@@ -227,19 +234,19 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     pub(super) fn evaluate<T>(
         &self,
         host: usize,
-        context: &Context,
-        work: impl FnOnce(&mut Evaluator<'_>) -> T,
+        context: &TaskContext,
+        work: impl FnOnce(&mut JinjaEvaluator<'_>) -> T,
     ) -> T {
         let variables = self.variables(host, context);
-        let mut evaluator = Evaluator::new(&variables, self.budget);
+        let mut evaluator = JinjaEvaluator::new(&variables, self.budget);
         let result = work(&mut evaluator);
         self.failures.borrow_mut().append(std::mem::take(&mut evaluator.failures));
         result
     }
 
     /// Those of a task on a host, as they are written.
-    pub(super) fn variables<'v>(&'v self, host: usize, context: &'v Context) -> Variables<'v> {
-        Variables {
+    pub(super) fn variables<'v>(&'v self, host: usize, context: &'v TaskContext) -> VisibleVariables<'v> {
+        VisibleVariables {
             world: &self.world,
             play: &self.play,
             task: &context.variables,
@@ -249,14 +256,24 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// A path or a name, with holes.
-    pub(super) fn text(&self, host: usize, context: &Context, written: &Value) -> Option<Traced> {
+    pub(super) fn text(
+        &self,
+        host: usize,
+        context: &TaskContext,
+        written: &JinjaValue,
+    ) -> Option<TracedText> {
         let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
         self.budget.spend(value.size());
         Some(value.text(written.place()?).into_owned())
     }
 
     /// The line of a `command` or `shell` task.
-    pub(super) fn command_line(&self, task: &Task<'_>, host: usize, context: &Context) -> Option<Traced> {
+    pub(super) fn command_line(
+        &self,
+        task: &AnsibleTask<'_>,
+        host: usize,
+        context: &TaskContext,
+    ) -> Option<TracedText> {
         let written = task.option(&["", "cmd", "argv"])?;
         let place = written.place().or(task.name.place())?;
         let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
@@ -264,8 +281,8 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             return None;
         }
 
-        let quote = if matches!(value, Value::List(_)) { "'" } else { "" };
-        let mut line = Traced::new("", place);
+        let quote = if matches!(value, JinjaValue::List(_)) { "'" } else { "" };
+        let mut line = TracedText::new("", place);
         for word in value.listed() {
             line.push_str(quote);
             line.push(&word.text(place), None);
@@ -283,7 +300,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// The files that a task may mean. `kind` is the folder of a role that has such files.
-    pub(super) fn find(&self, context: &Context, kind: &str, written: &str) -> Vec<String> {
+    pub(super) fn find(&self, context: &TaskContext, kind: &str, written: &str) -> Vec<String> {
         self.repository.find(&self.folders(context, kind), &rehearsal::with_plain_holes(written))
     }
 
@@ -304,7 +321,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// The folders in which Ansible looks for files of this `kind`, in order.
-    pub(super) fn folders(&self, context: &Context, kind: &str) -> Vec<String> {
+    pub(super) fn folders(&self, context: &TaskContext, kind: &str) -> Vec<String> {
         let of_files = || context.files.iter().rev().map(|file| path::parent(file));
         let mut folders = Vec::new();
         if kind == "tasks" {
@@ -319,12 +336,12 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// All tasks of the play see the variables of this role.
-    pub(super) fn share(&mut self, role: &Role) {
+    pub(super) fn share(&mut self, role: &AnsibleRole) {
         self.play.defaults.extend_from_slice(&role.defaults);
         self.play.of_roles.extend_from_slice(&role.variables);
     }
 
-    pub(super) fn role(&mut self, role: &Role, first: &str, hosts: &Hosts, context: &Context) {
+    pub(super) fn role(&mut self, role: &AnsibleRole, first: &str, hosts: &TaskHosts, context: &TaskContext) {
         let Some(folder) = &role.folder else { return self.miss_role(&role.entry, hosts) };
         if !self.spend(STEPS_OF_INCLUDE + context.size() + role.entry.size()) {
             return;
@@ -338,7 +355,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         if first.contains(HOLE) {
             for file in self.repository.find(&[tasks], &format!("{first}{HOLE}")) {
                 self.guess_if(true, |run| {
-                    run.file(&file, &at_most(Chance::Unfollowed, &hosts), inner.clone())
+                    run.file(&file, &at_most(TaskCertainty::Unfollowed, &hosts), inner.clone())
                 });
             }
         } else if let Some(file) = self.repository.with_ending(&path::join(&tasks, first)) {
@@ -348,7 +365,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         self.close(left);
     }
 
-    fn file(&mut self, file: &str, hosts: &Hosts, mut context: Context) {
+    fn file(&mut self, file: &str, hosts: &TaskHosts, mut context: TaskContext) {
         if !self.spend(STEPS_OF_INCLUDE) {
             return;
         }
@@ -358,19 +375,19 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         // A file that includes itself is a loop. One more round makes unknown all that it sets.
         match times {
             0 => self.tasks(Some(&tasks), hosts, &context),
-            1 => self.tasks(Some(&tasks), &at_most(Chance::Perhaps, hosts), &context),
+            1 => self.tasks(Some(&tasks), &at_most(TaskCertainty::Perhaps, hosts), &context),
             _ => {}
         }
     }
 
-    pub(super) fn tasks(&mut self, tasks: Option<&Value>, hosts: &Hosts, context: &Context) {
-        for task in tasks.into_iter().flat_map(Value::listed) {
+    pub(super) fn tasks(&mut self, tasks: Option<&JinjaValue>, hosts: &TaskHosts, context: &TaskContext) {
+        for task in tasks.into_iter().flat_map(JinjaValue::listed) {
             if !self.enter(hosts.len() + task.size() / 4, context) {
                 return;
             }
             let present =
                 hosts.iter().map(|(host, chance)| (*host, self.progress.presence(*host).min(*chance)));
-            let present = Vec::from_iter(present.filter(|(_, chance)| *chance > Chance::Never));
+            let present = Vec::from_iter(present.filter(|(_, chance)| *chance > TaskCertainty::Never));
             if present.is_empty() {
                 return;
             }
@@ -378,33 +395,41 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         }
     }
 
-    fn task(&mut self, written: &Value, hosts: &Hosts, outer: &Context) {
+    fn task(&mut self, written: &JinjaValue, hosts: &TaskHosts, outer: &TaskContext) {
         let mut context = outer.within(written);
         if written.get("block").is_some() {
             return self.block(written, hosts, &context);
         }
 
         let own_modules = &self.repository.fact_modules;
-        let own =
-            |key: &str, _: &Value| own_modules.contains(key.rsplit('.').next()?).then_some(Module::Opaque);
-        let task = Task::of(written).or_else(|| Task::with(written, own));
+        let own = |key: &str, _: &JinjaValue| {
+            own_modules.contains(key.rsplit('.').next()?).then_some(AnsibleModule::Opaque)
+        };
+        let task = AnsibleTask::of(written).or_else(|| AnsibleTask::with(written, own));
         context.is_in_doubt |= task.as_ref().is_some_and(|task| !task.is_followed(written));
-        if let Some(import @ Task { module: Module::ImportTasks | Module::ImportRole, .. }) = &task {
+        if let Some(
+            import @ AnsibleTask { module: AnsibleModule::ImportTasks | AnsibleModule::ImportRole, .. },
+        ) = &task
+        {
             return self.include(written, import, hosts, context);
         }
 
         let chance = context.chance(&self.config);
-        if chance == Chance::Never {
+        if chance == TaskCertainty::Never {
             return;
         }
         let hosts = &at_most(chance, hosts);
-        if let Some(meta @ Task { module: Module::Meta, .. }) = &task {
+        if let Some(meta @ AnsibleTask { module: AnsibleModule::Meta, .. }) = &task {
             return self.meta(written, meta, hosts, &context);
         }
 
         self.note_task(hosts, &context);
         match &task {
-            Some(include @ Task { module: Module::IncludeTasks | Module::IncludeRole, .. }) => {
+            Some(
+                include @ AnsibleTask {
+                    module: AnsibleModule::IncludeTasks | AnsibleModule::IncludeRole, ..
+                },
+            ) => {
                 self.include_each(written, include, hosts, outer);
             }
             _ => self.step(written, task.as_ref(), hosts, &context),
@@ -412,7 +437,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// Pays for a part of each round of a task in advance, so that a loop that is far too long does not begin.
-    pub(super) fn may_begin(&self, task: &Value, hosts: &Hosts, context: &Context) -> bool {
+    pub(super) fn may_begin(&self, task: &JinjaValue, hosts: &TaskHosts, context: &TaskContext) -> bool {
         let Some((_, items)) = task::loop_of(task) else { return true };
         hosts.iter().all(|(host, _)| {
             let rounds = self.evaluate(*host, context, |evaluator| evaluator.value(items)).listed().len();
@@ -423,18 +448,18 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     /// Calls `work` for each round of a task on a host, unless its conditions rule that out. A round sees the facts of those before it.
     pub(super) fn each_round(
         &mut self,
-        task: &Value,
-        (host, chance): (usize, Chance),
-        context: &Context,
-        mut work: impl FnMut(&mut Self, &Context, Chance),
+        task: &JinjaValue,
+        (host, chance): (usize, TaskCertainty),
+        context: &TaskContext,
+        mut work: impl FnMut(&mut Self, &TaskContext, TaskCertainty),
     ) {
-        let mut attempt = |run: &mut Self, context: &Context, chance: Chance| {
+        let mut attempt = |run: &mut Self, context: &TaskContext, chance: TaskCertainty| {
             if !run.spend(STEPS_OF_ROUND + context.conditions.len()) {
                 return;
             }
             let chance = chance
                 .min(run.evaluate(host, context, |evaluator| task::chance(&context.conditions, evaluator)));
-            if chance > Chance::Never {
+            if chance > TaskCertainty::Never {
                 work(run, context, chance);
             }
         };
@@ -448,14 +473,20 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let mut inner = context.clone();
         for round in rounds {
             inner.variables.parameters.push(layer(&round));
-            attempt(self, &inner, if are_all { chance } else { chance.min(Chance::Perhaps) });
+            attempt(self, &inner, if are_all { chance } else { chance.min(TaskCertainty::Perhaps) });
             inner.variables.parameters.pop();
         }
     }
 
     /// `include_tasks` and `include_role`: their keywords only count for themselves, and their variables are
     /// parameters.
-    fn include_each(&mut self, task: &Value, include: &Task<'_>, hosts: &Hosts, outer: &Context) {
+    fn include_each(
+        &mut self,
+        task: &JinjaValue,
+        include: &AnsibleTask<'_>,
+        hosts: &TaskHosts,
+        outer: &TaskContext,
+    ) {
         let context = &outer.within(task);
         let hosts =
             if context.runs_once && !outer.runs_once { hosts.get(..1).unwrap_or_default() } else { hosts };
@@ -464,13 +495,13 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         }
 
         // The hosts with the same item go through the tasks together.
-        let mut groups: Vec<(Context, Vec<(usize, Chance)>)> = Vec::new();
+        let mut groups: Vec<(TaskContext, Vec<(usize, TaskCertainty)>)> = Vec::new();
         let mut numbers: HashMap<(usize, String), usize> = HashMap::default();
         for (host, chance) in hosts {
             let mut count = 0;
             self.each_round(task, (*host, *chance), context, |run, context, chance| {
                 let item = match (context.variables.parameters.last(), include.name.place()) {
-                    (Some(Layer::Known(item)), Some(place)) => item.json(place).as_str().to_owned(),
+                    (Some(VariableLayer::Known(item)), Some(place)) => item.json(place).as_str().to_owned(),
                     _ => String::new(),
                 };
                 count += 1;
@@ -479,7 +510,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 if number == groups.len() {
                     run.spend(STEPS_OF_TASK + context.size());
                     groups.push((
-                        Context { variables: context.variables.clone(), ..outer.clone() },
+                        TaskContext { variables: context.variables.clone(), ..outer.clone() },
                         Vec::new(),
                     ));
                 }
@@ -496,13 +527,19 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 task,
                 include,
                 &hosts,
-                context.within(include.option(&["apply"]).unwrap_or(&Value::Null)),
+                context.within(include.option(&["apply"]).unwrap_or(&JinjaValue::Null)),
             );
         }
     }
 
-    fn include(&mut self, written: &Value, include: &Task<'_>, hosts: &Hosts, context: Context) {
-        let is_role = matches!(include.module, Module::ImportRole | Module::IncludeRole);
+    fn include(
+        &mut self,
+        written: &JinjaValue,
+        include: &AnsibleTask<'_>,
+        hosts: &TaskHosts,
+        context: TaskContext,
+    ) {
+        let is_role = matches!(include.module, AnsibleModule::ImportRole | AnsibleModule::IncludeRole);
         let mut targets: Vec<([String; 2], Vec<_>)> = Vec::new();
         for (host, chance) in hosts {
             if !self.spend(STEPS_OF_ROUND + targets.len() / 4) {
@@ -524,9 +561,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             if is_role {
                 let Some(role) = self.included_role(written, include, &name) else { continue };
                 // The play has shared those that it imports itself.
-                let is_shared = include.module == Module::ImportRole
+                let is_shared = include.module == AnsibleModule::ImportRole
                     && context.files.is_empty()
-                    && include.option(&["name"]).and_then(Value::as_str).is_some();
+                    && include.option(&["name"]).and_then(JinjaValue::as_str).is_some();
                 if self.is_public(include) && !is_shared {
                     self.share(&role);
                 }
@@ -537,11 +574,11 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
 
             let mut files = self.find(&context, "tasks", &name);
             if path::file_name(&name).contains(HOLE) {
-                hosts = at_most(Chance::Perhaps, &hosts);
+                hosts = at_most(TaskCertainty::Perhaps, &hosts);
                 files.retain(|file| !path::file_name(file).starts_with("main."));
                 prefer_yaml(&mut files);
             } else if files.len() > 1 {
-                hosts = at_most(Chance::Perhaps, &hosts);
+                hosts = at_most(TaskCertainty::Perhaps, &hosts);
             } else if files.is_empty() {
                 let missing = [self.missing(&context, "tasks", &name)];
                 hosts.iter().for_each(|(host, _)| self.add_layers(*host, &missing));
@@ -553,30 +590,35 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         }
     }
 
-    pub(super) fn included_role(&mut self, written: &Value, include: &Task<'_>, name: &str) -> Option<Role> {
-        let files = Value::map(
+    pub(super) fn included_role(
+        &mut self,
+        written: &JinjaValue,
+        include: &AnsibleTask<'_>,
+        name: &str,
+    ) -> Option<AnsibleRole> {
+        let files = JinjaValue::map(
             include.options.entries().filter(|(key, _)| key.source().ends_with("s_from")).cloned(),
         );
-        let name = Value::string(name, include.name.place()?);
-        let role = Roles::new(self.repository, &self.home, self.budget).one(&name, &files, 0);
+        let name = JinjaValue::string(name, include.name.place()?);
+        let role = RoleReader::new(self.repository, &self.home, self.budget).one(&name, &files, 0);
         if role.folder.is_none() {
             self.share(&role);
         }
-        Some(Role {
-            may_repeat: include.option(&["allow_duplicates"]).and_then(Value::truth) != Some(false),
-            included_with: Some(written.get("vars").cloned().unwrap_or(Value::Null)),
+        Some(AnsibleRole {
+            may_repeat: include.option(&["allow_duplicates"]).and_then(JinjaValue::truth) != Some(false),
+            included_with: Some(written.get("vars").cloned().unwrap_or(JinjaValue::Null)),
             ..role
         })
     }
 
     /// Does the play see the variables of the role that this task names?
-    pub(super) fn is_public(&self, include: &Task<'_>) -> bool {
-        let default = include.module == Module::ImportRole && !self.config.has_private_roles;
-        include.option(&["public"]).and_then(Value::truth).unwrap_or(default)
+    pub(super) fn is_public(&self, include: &AnsibleTask<'_>) -> bool {
+        let default = include.module == AnsibleModule::ImportRole && !self.config.has_private_roles;
+        include.option(&["public"]).and_then(JinjaValue::truth).unwrap_or(default)
     }
 }
 
 /// The same hosts for tasks that may not run.
-pub(super) fn at_most(limit: Chance, hosts: &Hosts) -> Vec<(usize, Chance)> {
+pub(super) fn at_most(limit: TaskCertainty, hosts: &TaskHosts) -> Vec<(usize, TaskCertainty)> {
     hosts.iter().map(|(host, chance)| (*host, limit.min(*chance))).collect()
 }

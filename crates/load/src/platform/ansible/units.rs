@@ -1,18 +1,24 @@
 //! The systemd units and JAAS files that a playbook has left on a host.
 
 use super::rendered::as_file;
-use super::setup::{Setup, Written};
-use super::task::Chance;
+use super::setup::{HostSetup, WrittenFile};
+use super::task::TaskCertainty;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
 use kraftlint_model::OtherFile;
-use kraftlint_reading::jinja::{ANY_LINES, Traced};
+use kraftlint_reading::jinja::{ANY_LINES, TracedText};
 use kraftlint_reading::text::HOLE;
 
 /// Adds a unit with its drop-in files, so that it is read like one on disk.
-pub(super) fn add(reader: &mut Reader<'_>, setup: &Setup, unit: &Written, text: &Traced) -> FileId {
+pub(super) fn add(
+    reader: &mut Reader<'_>,
+    setup: &HostSetup,
+    unit: &WrittenFile,
+    text: &TracedText,
+) -> FileId {
     let name = path::file_name(&unit.path);
-    let is_part = |file: &&Written| script::unit_of_drop_in(&file.path).map(path::file_name) == Some(name);
+    let is_part =
+        |file: &&WrittenFile| script::unit_of_drop_in(&file.path).map(path::file_name) == Some(name);
     let mut parts = Vec::from_iter(setup.files.iter().filter(is_part));
     parts.order_by_key(|part| path::file_name(&part.path));
 
@@ -20,7 +26,7 @@ pub(super) fn add(reader: &mut Reader<'_>, setup: &Setup, unit: &Written, text: 
     let mut drop_ins = Vec::new();
     for part in parts {
         match &part.contents {
-            Some(filled) if part.chance == Chance::Always && !has_unknown_lines(&filled.text) => {
+            Some(filled) if part.chance == TaskCertainty::Always && !has_unknown_lines(&filled.text) => {
                 drop_ins.push(filled.text.to_file(&mut reader.sources));
             }
             _ => is_whole = false,
@@ -28,7 +34,7 @@ pub(super) fn add(reader: &mut Reader<'_>, setup: &Setup, unit: &Written, text: 
     }
     if !is_whole {
         // Like an env file, the unknown part may set any variable.
-        let rest = Traced::new(format!("EnvironmentFile={HOLE}"), text.place());
+        let rest = TracedText::new(format!("EnvironmentFile={HOLE}"), text.place());
         drop_ins.push(rest.to_file(&mut reader.sources));
     }
 
@@ -38,7 +44,7 @@ pub(super) fn add(reader: &mut Reader<'_>, setup: &Setup, unit: &Written, text: 
 }
 
 /// The two paths, if `start` names another file than `server`, and no task can have made them the same.
-pub(super) fn other_file(setup: &Setup, server: &Written, start: &ServerStart) -> Option<OtherFile> {
+pub(super) fn other_file(setup: &HostSetup, server: &WrittenFile, start: &ServerStart) -> Option<OtherFile> {
     let config = start.config.as_ref()?;
     let [started, written] = [config.as_str(), &server.path].map(path::normalise);
     let is_plain =
@@ -63,7 +69,7 @@ pub(super) fn other_file(setup: &Setup, server: &Written, start: &ServerStart) -
     Some(OtherFile { written: Text::decoded(written, server.place), started: config.clone() })
 }
 
-fn has_unknown_lines(text: &Traced) -> bool {
+fn has_unknown_lines(text: &TracedText) -> bool {
     let is_unknown = |line: &str| {
         let name = line.trim_start().trim_start_matches("Environment=").trim_start_matches('"');
         name.starts_with(HOLE) || line.contains(ANY_LINES)
@@ -72,8 +78,8 @@ fn has_unknown_lines(text: &Traced) -> bool {
 }
 
 /// The text of a file, if it is a JAAS file for a server that stays as it was written.
-pub(super) fn jaas_text(reader: &mut Reader<'_>, setup: &Setup, file: &Written) -> Option<Text> {
+pub(super) fn jaas_text(reader: &mut Reader<'_>, setup: &HostSetup, file: &WrittenFile) -> Option<Text> {
     let text = &file.contents.as_ref()?.text;
     let is_it = text.as_str().contains("KafkaServer") && !setup.edits(path::file_name(&file.path));
-    (is_it && file.chance > Chance::OnSomeHosts).then(|| as_file(reader, text))
+    (is_it && file.chance > TaskCertainty::OnSomeHosts).then(|| as_file(reader, text))
 }

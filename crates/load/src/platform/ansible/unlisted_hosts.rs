@@ -3,16 +3,16 @@
 //! One host stands for all hosts of a play. Its name, its node id and its peers are unknown, so the result only has what
 //! is the same on each of them, such as the ports.
 
-use super::beside::Played;
-use super::inventory::{Inventory, LikelyHosts, Unlisted};
+use super::beside::PlaybookResult;
+use super::inventory::{Inventory, LikelyHosts, MissingInventory};
 use super::likely_hosts::{self, ID_KEYS};
-use super::repository::{Goal, Repository};
-use super::setup::Setup;
-use crate::platform::machines::Machines;
+use super::repository::{AnsibleRepository, PlaybookGoal};
+use super::setup::HostSetup;
+use crate::platform::machines::TemplatedMachines;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::jinja::{Traced, Value};
+use kraftlint_reading::jinja::{JinjaValue, TracedText};
 use kraftlint_reading::text::HOLE;
 
 const QUORUMS: [&str; 4] =
@@ -26,25 +26,25 @@ pub(super) fn role_of(file: &str) -> Option<&str> {
 }
 
 /// Makes a playbook for all hosts of a role for Kafka, and returns its name.
-pub(super) fn add_playbook(repository: &mut Repository<'_, '_>, tasks: &str) -> Option<String> {
-    let role =
-        role_of(tasks).filter(|role| repository.role_leads_to(Goal::Server, role, path::parent(role), 0))?;
+pub(super) fn add_playbook(repository: &mut AnsibleRepository<'_, '_>, tasks: &str) -> Option<String> {
+    let role = role_of(tasks)
+        .filter(|role| repository.role_leads_to(PlaybookGoal::Server, role, path::parent(role), 0))?;
     let (first_key, _) = repository.value(tasks).listed().first()?.entries().next()?.clone();
     let place = first_key.place()?;
 
-    let word = |text: &str| Value::string(text, place);
-    let play = Value::map([
+    let word = |text: &str| JinjaValue::string(text, place);
+    let play = JinjaValue::map([
         (word("hosts"), word("all")),
-        (word("roles"), Value::list([word(path::file_name(role))])),
+        (word("roles"), JinjaValue::list([word(path::file_name(role))])),
     ]);
     let name = path::child(role, "(playbook)");
-    repository.made_up.insert(name.clone(), Value::list([play]));
+    repository.made_up.insert(name.clone(), JinjaValue::list([play]));
     Some(name)
 }
 
 /// What the templates and tasks expect of an inventory. `None` if none of them fills in a node id.
-pub(super) fn expected(reader: &Reader<'_>) -> Option<Unlisted> {
-    let mut expected = Unlisted::default();
+pub(super) fn expected(reader: &Reader<'_>) -> Option<MissingInventory> {
+    let mut expected = MissingInventory::default();
     for name in reader.files.listed(&|name| ends_with_any(name, &by_name::ANSIBLE_TEXTS)) {
         let Ok(content) = reader.content(&name) else { continue };
         if memchr::memmem::find(content.bytes(), b"{{").is_none() {
@@ -74,10 +74,10 @@ fn value_of<'t>(text: &'t str, keys: &[&str]) -> Option<&'t str> {
 
 /// An inventory in `folder` with one host for each `hosts` of the plays for Kafka.
 pub(super) fn inventory(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     folder: &str,
     playbooks: &[&str],
-    expected: &Unlisted,
+    expected: &MissingInventory,
     budget: &Budget,
 ) -> Option<Inventory> {
     let mut plays = likely_hosts::plays_for_kafka(repository, playbooks)?;
@@ -91,19 +91,19 @@ pub(super) fn inventory(
     inventory.likely = Some(first.clone());
     inventory.unlisted = Some(expected.clone());
     for LikelyHosts { pattern, place, .. } in &plays {
-        let group = inventory.add_group(&Traced::new(pattern, *place), budget)?;
+        let group = inventory.add_group(&TracedText::new(pattern, *place), budget)?;
         let name = match first_word(pattern) {
             Some(word) if word != "all" && !pattern.contains("{{") => format!("{word}-host"),
             _ => "kafka-host".to_owned(),
         };
-        inventory.add_hosts(group, &Traced::new(name, *place), &[], budget)?;
+        inventory.add_hosts(group, &TracedText::new(name, *place), &[], budget)?;
     }
     inventory.finish(budget)
 }
 
 /// Keeps the nodes whose peers must pass published ports or a firewall. For any other, its property file or its task
 /// says as much without a guess.
-pub(super) fn keep_telling(results: &mut [Played]) {
+pub(super) fn keep_telling(results: &mut [PlaybookResult]) {
     let has_firewall =
         results.iter().flat_map(|played| &played.setups).any(|setup| !setup.firewall.is_empty());
     for (machines, setup) in results.iter_mut().flat_map(|played| played.each.iter_mut().zip(&played.setups))
@@ -112,14 +112,14 @@ pub(super) fn keep_telling(results: &mut [Played]) {
             || machines.nodes.is_empty() && !setup.tasks.iter().any(|(_, options)| publishes_all(options));
         let has_whole_quorum = machines.servers().filter(|roles| *roles != "broker").count() > 1;
         if !has_barrier || has_whole_quorum || !is_for_several(setup) {
-            *machines = Machines::default();
+            *machines = TemplatedMachines::default();
         }
     }
 }
 
 /// Does this task start a node in a container, and publish the port of each listener as it is?
-fn publishes_all(options: &Value) -> bool {
-    let mut variables = options.get("env").into_iter().flat_map(Value::entries);
+fn publishes_all(options: &JinjaValue) -> bool {
+    let mut variables = options.get("env").into_iter().flat_map(JinjaValue::entries);
     let listeners =
         variables.find(|(name, _)| matches!(name.source(), "KAFKA_LISTENERS" | "KAFKA_CFG_LISTENERS"));
     let (Some((_, listeners)), Some(published)) =
@@ -132,7 +132,7 @@ fn publishes_all(options: &Value) -> bool {
 }
 
 /// Is it written for several hosts, each with an id of its own?
-fn is_for_several(setup: &Setup) -> bool {
+fn is_for_several(setup: &HostSetup) -> bool {
     let files = setup.files.iter().filter_map(|file| Some(file.contents.as_ref()?.text.clone()));
     let tasks = setup.tasks.iter().filter_map(|(name, options)| Some(options.json(name.place()?)));
     let commands = setup.commands.iter().map(|command| command.line.clone());

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::inventory::ALL;
-use super::repository::Repository;
-use super::run::{Run, STEPS_OF_MEMBER};
-use super::variables::Layer;
+use super::repository::AnsibleRepository;
+use super::run::{PlaybookRun, STEPS_OF_MEMBER};
+use super::variables::VariableLayer;
 use crate::shared::prelude::*;
-use kraftlint_reading::jinja::Value;
+use kraftlint_reading::jinja::JinjaValue;
 
-impl Run<'_, '_, '_> {
+impl PlaybookRun<'_, '_, '_> {
     /// Those beside the playbook count more than those beside the inventory.
     pub(super) fn read_written_variables(&mut self) {
         let mut folders = self.world.inventory.folders.clone();
@@ -31,7 +31,7 @@ impl Run<'_, '_, '_> {
 
             host.written.clear();
             if inventory.is_missing {
-                host.written.push(Layer::Unseen);
+                host.written.push(VariableLayer::Unseen);
             }
             for (places, groups) in
                 [(inside.clone(), all), (inside, groups), (beside.clone(), all), (beside, groups)]
@@ -44,7 +44,8 @@ impl Run<'_, '_, '_> {
             host.written
                 .extend(host.may_join.iter().filter_map(|name| possible.get(name)).flatten().cloned());
             let own = sources(self.repository, &folders, "host_vars", host.name.as_str(), variables);
-            host.written.extend(own.into_iter().flatten().chain(is_open.then_some(Layer::Unreadable)));
+            host.written
+                .extend(own.into_iter().flatten().chain(is_open.then_some(VariableLayer::Unreadable)));
 
             if !self.budget.spend(STEPS_OF_MEMBER + host.written.len() + variables.len()) {
                 return;
@@ -53,7 +54,7 @@ impl Run<'_, '_, '_> {
     }
 
     /// For each name of a group that hosts may have joined, the variables of all groups that fit, as unknown.
-    fn of_possible_groups(&mut self, folders: &[String]) -> HashMap<String, Vec<Layer>> {
+    fn of_possible_groups(&mut self, folders: &[String]) -> HashMap<String, Vec<VariableLayer>> {
         let (inventory, mut found) = (&self.world.inventory, HashMap::default());
         if self.world.open_groups.is_empty() {
             return found;
@@ -74,7 +75,7 @@ impl Run<'_, '_, '_> {
             for name in names.iter().filter(|name| inventory.may_mean(pattern, name)) {
                 let variables = inventory.group(name).map_or(&[][..], |group| &group.variables);
                 let all = sources(self.repository, folders, "group_vars", name, variables).concat();
-                layers.extend(all.iter().map(Layer::doubted));
+                layers.extend(all.iter().map(VariableLayer::doubted));
             }
             found.insert(pattern.clone(), layers);
         }
@@ -84,13 +85,13 @@ impl Run<'_, '_, '_> {
 
 /// The `variables` of a group or a host in the inventory, then those in each of the `folders`.
 fn sources(
-    repository: &mut Repository<'_, '_>,
+    repository: &mut AnsibleRepository<'_, '_>,
     folders: &[String],
     kind: &str,
     name: &str,
-    variables: &[(Value, Value)],
-) -> Vec<Vec<Layer>> {
-    let mut found = vec![vec![Layer::Known(Value::map(variables.iter().cloned()))]];
+    variables: &[(JinjaValue, JinjaValue)],
+) -> Vec<Vec<VariableLayer>> {
+    let mut found = vec![vec![VariableLayer::Known(JinjaValue::map(variables.iter().cloned()))]];
     for folder in folders {
         let stem = path::child(&path::child(folder, kind), name);
         let mut layers = repository.layers(&stem);

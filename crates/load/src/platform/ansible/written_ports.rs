@@ -1,12 +1,12 @@
 //! Whether the unknown lines in the template of a compose file leave the ports of a service as they are written.
 
 use crate::shared::prelude::*;
-use kraftlint_reading::compose::Service;
-use kraftlint_reading::jinja::Filled;
+use kraftlint_reading::compose::ComposeService;
+use kraftlint_reading::jinja::RenderedTemplate;
 use kraftlint_reading::text::HOLE;
 
 /// Does the service have a list of ports to which no unknown line can add? A second `ports` key would not be valid.
-pub(super) fn are_all(reader: &Reader<'_>, service: &Service, filled: &Filled) -> bool {
+pub(super) fn are_all(reader: &Reader<'_>, service: &ComposeService, filled: &RenderedTemplate) -> bool {
     // A list above the service comes from an anchor, which an unknown line may override.
     let name = service.name.span();
     let Some(key) = service.ports_key.filter(|key| key.file == name.file && key.start > name.start) else {

@@ -4,14 +4,14 @@ use super::recipes;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::storage::mounts::is_at_or_below;
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 
 /// A Dockerfile that nothing builds, and what it copies into its image.
 struct Unbuilt {
-    build: Build,
+    build: ServiceBuild,
     copies: Vec<Mount>,
     working_directory: String,
 }
@@ -29,7 +29,7 @@ pub(super) fn find(
     model: &Model,
     containers: &[ProcessRef],
     built: &HashSet<String>,
-) -> Vec<(ProcessRef, Build)> {
+) -> Vec<(ProcessRef, ServiceBuild)> {
     let by_image = users_by_image(reader, model, containers);
     if by_image.is_empty() {
         return Vec::new();
@@ -60,7 +60,7 @@ fn users_by_image<'m>(
         let Some(name) = &process.image else { continue };
         let files = Vec::from_iter(property_files_in_image(process));
         if files.is_empty()
-            || Reference::parse(name.as_str()).is_official()
+            || ImageReference::parse(name.as_str()).is_official()
             || image::identify(name, reader.options_of_process(process).images).is_kafka()
         {
             continue;
@@ -105,8 +105,12 @@ impl Unbuilt {
 }
 
 /// The build that is nearest to `folder`. `None` if several are equally near.
-fn only_nearest<'b>(builds: impl Iterator<Item = &'b Build>, folder: &str) -> Option<&'b Build> {
-    let nearness = |build: &Build| path::common(build.folder.as_deref().unwrap_or_default(), folder).len();
+fn only_nearest<'b>(
+    builds: impl Iterator<Item = &'b ServiceBuild>,
+    folder: &str,
+) -> Option<&'b ServiceBuild> {
+    let nearness =
+        |build: &ServiceBuild| path::common(build.folder.as_deref().unwrap_or_default(), folder).len();
     let mut builds = Vec::from_iter(builds);
     builds.order_by_key(|build| nearness(build));
     let nearest = builds.pop()?;

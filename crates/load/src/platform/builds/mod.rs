@@ -5,17 +5,17 @@
 mod by_hand;
 mod recipes;
 
-use crate::options::Local;
+use crate::options::FolderOptions;
 use crate::shared::files::reader::has_any;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::image::reference::{Reference, has_repository};
+use kraftlint_knowledge::image::reference::{ImageReference, has_repository};
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_model::BuildSource;
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::text::HOLE;
-use recipes::Recipe;
+use recipes::ImageRecipe;
 
 /// Gives the containers of Docker the builds of the images that they only name. Pods have theirs already.
 pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
@@ -25,7 +25,7 @@ pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         unbuilt.filter_map(|(at, process)| Some((at, process, process.image.as_ref()?.as_str()))),
     );
     let wanted = own_images(unbuilt.iter().map(|(.., image)| *image));
-    let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::No);
+    let builds = ImageBuilds::find(reader, model, candidates, &wanted, ByFolder::No);
 
     let (mut links, mut without_recipe) = (Vec::new(), Vec::new());
     for (at, process, image) in unbuilt {
@@ -54,7 +54,7 @@ pub(super) fn link(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
 /// The last parts of the names of those `images` that are not a vendor's Kafka.
 pub(super) fn own_images<'i>(images: impl Iterator<Item = &'i str>) -> HashSet<String> {
     images
-        .map(Reference::parse)
+        .map(ImageReference::parse)
         .filter(|image| !image.is_official())
         .map(|image| image.name.to_owned())
         .collect()
@@ -68,26 +68,26 @@ pub(super) enum ByFolder {
 }
 
 #[derive(Default)]
-pub(super) struct Builds {
+pub(super) struct ImageBuilds {
     /// By the last part of the image's name.
-    named: HashMap<String, Vec<Recipe>>,
+    named: HashMap<String, Vec<ImageRecipe>>,
     /// The images without Kafka, in the same way.
-    others: HashMap<String, Vec<Recipe>>,
+    others: HashMap<String, Vec<ImageRecipe>>,
     /// Those under `[images]`, by their Dockerfile.
-    declared: HashMap<String, Build>,
+    declared: HashMap<String, ServiceBuild>,
     /// The Dockerfiles that a service or a command builds, whatever the image is called.
     built: HashSet<String>,
 }
 
-impl Builds {
+impl ImageBuilds {
     pub(super) fn find(
         reader: &mut Reader<'_>,
         model: &Model,
         candidates: &[(Candidate, FileId)],
         wanted: &HashSet<String>,
         by_folder: ByFolder,
-    ) -> Builds {
-        let mut builds = Builds::default();
+    ) -> ImageBuilds {
+        let mut builds = ImageBuilds::default();
         if wanted.is_empty() {
             return builds;
         }
@@ -117,10 +117,10 @@ impl Builds {
 
         let of_services = model.processes().filter_map(|(_, process)| process.build.as_deref());
         builds.built =
-            recipes.iter().map(|one| &one.build).chain(of_services).filter_map(Build::file).collect();
+            recipes.iter().map(|one| &one.build).chain(of_services).filter_map(ServiceBuild::file).collect();
 
         for recipe in recipes {
-            let name = Reference::parse(&recipe.image).name;
+            let name = ImageReference::parse(&recipe.image).name;
             if wanted.contains(name) {
                 let all =
                     if has_kafka(reader, &recipe.build) { &mut builds.named } else { &mut builds.others };
@@ -130,20 +130,25 @@ impl Builds {
         builds
     }
 
-    fn declared(&self, image: &Reference<'_>, options: Local<'_>) -> Option<&Build> {
+    fn declared(&self, image: &ImageReference<'_>, options: FolderOptions<'_>) -> Option<&ServiceBuild> {
         let (_, file) = options.dockerfiles.iter().find(|(name, _)| has_repository(image, name))?;
         self.declared.get(file)
     }
 
     /// Whether something builds an image of this name, with any registry or tag.
     fn has_recipe_for(&self, image: &str) -> bool {
-        let name = Reference::parse(image).name;
+        let name = ImageReference::parse(image).name;
         self.named.contains_key(name) || self.others.contains_key(name)
     }
 
     /// The build of an image that Docker runs in `folder`. It must have the same repository and tag.
-    pub(super) fn of_container(&self, image: &str, folder: &str, options: Local<'_>) -> Option<&Build> {
-        let wanted = Reference::parse(image);
+    pub(super) fn of_container(
+        &self,
+        image: &str,
+        folder: &str,
+        options: FolderOptions<'_>,
+    ) -> Option<&ServiceBuild> {
+        let wanted = ImageReference::parse(image);
         if let Some(build) = self.declared(&wanted, options) {
             return Some(build);
         }
@@ -153,8 +158,8 @@ impl Builds {
             return None;
         }
 
-        let rank = |recipe: &Recipe| {
-            let own = Reference::parse(&recipe.image);
+        let rank = |recipe: &ImageRecipe| {
+            let own = ImageReference::parse(&recipe.image);
             let [built, used] = [own.tag, wanted.tag].map(|tag| tag.unwrap_or("latest"));
             let has_tag = built == used || script::fits(built, used) || script::fits(used, built);
             let fits = has_tag && local_name(&own) == local_name(&wanted);
@@ -166,8 +171,13 @@ impl Builds {
     }
 
     /// The build of an image that a pod in `folder` runs: the nearest one, if there is no choice.
-    pub(super) fn of_pod(&self, image: &str, folder: &str, options: Local<'_>) -> Option<&Build> {
-        let wanted = Reference::parse(image);
+    pub(super) fn of_pod(
+        &self,
+        image: &str,
+        folder: &str,
+        options: FolderOptions<'_>,
+    ) -> Option<&ServiceBuild> {
+        let wanted = ImageReference::parse(image);
         if let Some(build) = self.declared(&wanted, options) {
             return Some(build);
         }
@@ -176,8 +186,8 @@ impl Builds {
             return None;
         }
 
-        let rank = |recipe: &Recipe| {
-            let own = Reference::parse(&recipe.image);
+        let rank = |recipe: &ImageRecipe| {
+            let own = ImageReference::parse(&recipe.image);
             // An image often gets its registry later, from `docker tag` or a variable.
             let fits = own.space == wanted.space || own.space.is_empty() || own.space.contains([HOLE, '$']);
             fits.then_some((nearness(recipe, folder)?, own.tag == wanted.tag))
@@ -186,13 +196,18 @@ impl Builds {
     }
 
     /// The likeliest build of an image that a Dockerfile in `folder` starts from. It need not have Kafka.
-    pub(super) fn of_base(&self, image: &str, folder: &str, options: Local<'_>) -> Option<&Build> {
-        let wanted = Reference::parse(image);
+    pub(super) fn of_base(
+        &self,
+        image: &str,
+        folder: &str,
+        options: FolderOptions<'_>,
+    ) -> Option<&ServiceBuild> {
+        let wanted = ImageReference::parse(image);
         if let Some(build) = self.declared(&wanted, options) {
             return Some(build);
         }
-        let rank = |recipe: &&Recipe| {
-            let built = Reference::parse(&recipe.image);
+        let rank = |recipe: &&ImageRecipe| {
+            let built = ImageReference::parse(&recipe.image);
             (local_name(&built) == local_name(&wanted), built.tag == wanted.tag, nearness(recipe, folder))
         };
         let recipes =
@@ -201,10 +216,10 @@ impl Builds {
     }
 
     /// Some keep all of their programs in one repository, and tell them apart by the tag: `shop:1.0-web`.
-    fn is_other_program(&self, wanted: &Reference<'_>, recipes: &[Recipe]) -> bool {
+    fn is_other_program(&self, wanted: &ImageReference<'_>, recipes: &[ImageRecipe]) -> bool {
         let tag = wanted.tag.unwrap_or("latest");
-        let likeness = |recipe: &Recipe| {
-            let own = Reference::parse(&recipe.image).tag.unwrap_or("latest");
+        let likeness = |recipe: &ImageRecipe| {
+            let own = ImageReference::parse(&recipe.image).tag.unwrap_or("latest");
             let words = tag.split(['-', '_', '.']).filter(|word| word.chars().all(char::is_alphabetic));
             (own == tag, words.filter(|word| own.split(['-', '_', '.']).any(|own| own == *word)).count())
         };
@@ -214,7 +229,7 @@ impl Builds {
         }
 
         let is_named_by_tag =
-            |recipe: &Recipe| Reference::parse(&recipe.image).tag.is_some_and(mention::says_kafka);
+            |recipe: &ImageRecipe| ImageReference::parse(&recipe.image).tag.is_some_and(mention::says_kafka);
         let may_be_kafka =
             mention::says_kafka(wanted.name) || mention::says_kafka(tag) || tag.contains([HOLE, '$', '{']);
         !may_be_kafka && recipes.iter().all(is_named_by_tag)
@@ -225,19 +240,22 @@ impl Builds {
 type Rank = (usize, bool);
 
 /// `None` if the best recipes differ.
-fn only_best<'r>(recipes: &'r [Recipe], rank: &dyn Fn(&Recipe) -> Option<Rank>) -> Option<&'r Build> {
+fn only_best<'r>(
+    recipes: &'r [ImageRecipe],
+    rank: &dyn Fn(&ImageRecipe) -> Option<Rank>,
+) -> Option<&'r ServiceBuild> {
     let best = recipes.iter().filter_map(rank).max()?;
     let mut builds = recipes.iter().filter(|recipe| rank(recipe) == Some(best)).map(|recipe| &recipe.build);
     let first = builds.next()?;
     builds.all(|other| other.file() == first.file()).then_some(first)
 }
 
-fn nearness(recipe: &Recipe, folder: &str) -> Option<usize> {
+fn nearness(recipe: &ImageRecipe, folder: &str) -> Option<usize> {
     Some(path::common(recipe.build.folder.as_deref()?, folder).len())
 }
 
 /// Without the host that Docker or Podman adds by itself.
-fn local_name<'r>(image: &Reference<'r>) -> &'r str {
+fn local_name<'r>(image: &ImageReference<'r>) -> &'r str {
     let hosts = ["docker.io/library/", "docker.io/", "localhost/"];
     hosts.iter().find_map(|host| image.repository.strip_prefix(host)).unwrap_or(image.repository)
 }
@@ -251,7 +269,7 @@ fn dockerfiles_about_kafka(reader: &Reader<'_>) -> Vec<String> {
     files
 }
 
-fn has_kafka(reader: &mut Reader<'_>, build: &Build) -> bool {
+fn has_kafka(reader: &mut Reader<'_>, build: &ServiceBuild) -> bool {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return false };
     image::identify(&built.base, reader.options.at(build.folder.as_deref()).images).is_kafka()
         || built.releases.iter().any(|text| !mention::releases(text.as_str()).is_empty())

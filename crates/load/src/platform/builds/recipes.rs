@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::platform::kubernetes::commands::Call;
+use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::{self, Folder, ResolvedCommand, is_on_host};
-use crate::shared::shell::routines::{self, Routine, Step};
-use crate::shared::yaml::value::Value;
+use crate::shared::shell::resolved::{self, ResolvedCommand, ShellDirectory, is_on_host};
+use crate::shared::shell::routines::{self, Routine, RoutineStep};
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::image::dockerfile;
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::HOLE;
 
@@ -18,26 +18,26 @@ const SWITCHES: [&str; 8] =
 
 /// One image. Until it is placed, the paths in `build` are as written.
 #[derive(Clone)]
-pub(super) struct Recipe {
+pub(super) struct ImageRecipe {
     pub(super) image: String,
-    pub(super) build: Build,
+    pub(super) build: ServiceBuild,
 }
 
-pub(super) fn of_service(process: &Process) -> Option<Recipe> {
+pub(super) fn of_service(process: &Process) -> Option<ImageRecipe> {
     let build = process.build.as_deref()?.clone();
-    Some(Recipe { image: process.image.as_ref()?.as_str().to_owned(), build })
+    Some(ImageRecipe { image: process.image.as_ref()?.as_str().to_owned(), build })
 }
 
 /// `images/broker/Dockerfile` is for an image called `broker`.
-pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<Recipe> {
+pub(super) fn of_folder(reader: &Reader<'_>, dockerfile: &str) -> Option<ImageRecipe> {
     let folder = reader.names.below_root(dockerfile).strip_suffix(by_name::DOCKERFILE)?.strip_suffix('/')?;
     let image = path::file_name(folder).to_owned();
-    let build = Build { folder: Some(path::parent(dockerfile).to_owned()), ..Build::default() };
-    Some(Recipe { image, build })
+    let build = ServiceBuild { folder: Some(path::parent(dockerfile).to_owned()), ..ServiceBuild::default() };
+    Some(ImageRecipe { image, build })
 }
 
 /// The build for a Dockerfile under `[images]`. Its context is the nearest folder that has something that it copies.
-pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Build> {
+pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<ServiceBuild> {
     let file = reader.open(name).ok()?;
     let text = script::text_of(file, reader.sources.file(file).as_str());
     let copied = dockerfile::copied_patterns(text.slice());
@@ -47,10 +47,14 @@ pub(super) fn of_dockerfile(reader: &mut Reader<'_>, name: &str) -> Option<Build
 
     let folder = path::upwards(path::parent(name)).chain([""]).find(is_context).unwrap_or(path::parent(name));
     let dockerfile = Text::decoded(seen_from(folder, name)?, Span::new(file, 0..0));
-    Some(Build { folder: Some(folder.to_owned()), dockerfile: Some(dockerfile), ..Build::default() })
+    Some(ServiceBuild {
+        folder: Some(folder.to_owned()),
+        dockerfile: Some(dockerfile),
+        ..ServiceBuild::default()
+    })
 }
 
-pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Recipe> {
+pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<ImageRecipe> {
     let name = reader.sources.name(file);
     if is_makefile(name) && reader.mentions(file, &["include "]) {
         let script = with_included_files(reader, file);
@@ -68,7 +72,7 @@ pub(super) fn in_file(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Reci
         return recipes;
     }
 
-    let documents = Value::documents(&reader.yaml(file));
+    let documents = YamlValue::documents(&reader.yaml(file));
     let artifacts = documents.iter().flat_map(|root| root.items("build.artifacts"));
     let jobs = documents.iter().flat_map(|root| root.get("jobs").entries());
 
@@ -89,13 +93,14 @@ fn with_included_files(reader: &Reader<'_>, makefile: FileId) -> Script {
     script::parse_makefile(&script::text_of(makefile, source.as_str()), &read)
 }
 
-fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<Recipe> {
+fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<ImageRecipe> {
     let (mut recipes, mut seen) = (Vec::new(), HashSet::default());
     for routine in routines {
         let file = reader.sources.name(routine.file);
         for shell in &routine.shells {
             // The aliases of a step share it.
-            let is_new = |step: &&Rc<Step>| step.mentions(&["build"]) && seen.insert(Rc::as_ptr(*step));
+            let is_new =
+                |step: &&Rc<RoutineStep>| step.mentions(&["build"]) && seen.insert(Rc::as_ptr(*step));
             if role == Role::Yaml && shell.steps.iter().filter(is_new).count() == 0 {
                 continue;
             }
@@ -110,7 +115,12 @@ fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<Rec
 }
 
 /// Resolves the paths of a recipe whose command runs in `folder`. If it may also run where `file` begins, both must agree.
-fn placed_in(reader: &Reader<'_>, file: &str, folder: &Folder, recipe: &Recipe) -> Option<Recipe> {
+fn placed_in(
+    reader: &Reader<'_>,
+    file: &str,
+    folder: &ShellDirectory,
+    recipe: &ImageRecipe,
+) -> Option<ImageRecipe> {
     let start = (folder.is_conditional || is_on_host(&folder.way)).then_some("");
     let ways = [folder.way.as_str()].into_iter().chain(start);
     let mut possible = ways.filter_map(|way| placed(reader, file, way, recipe.clone()));
@@ -123,25 +133,25 @@ fn without_root(written: &str) -> &str {
     written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(written)
 }
 
-fn for_each_name<'n>(names: impl Iterator<Item = &'n str>, build: &Build) -> Vec<Recipe> {
-    names.map(|name| Recipe { image: name.trim().to_owned(), build: build.clone() }).collect()
+fn for_each_name<'n>(names: impl Iterator<Item = &'n str>, build: &ServiceBuild) -> Vec<ImageRecipe> {
+    names.map(|name| ImageRecipe { image: name.trim().to_owned(), build: build.clone() }).collect()
 }
 
 /// `docker build -t IMAGE CONTEXT`
-fn of_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<Recipe>> {
+fn of_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<ImageRecipe>> {
     const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
     let bare = resolved.bare;
     let builds = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
     if !PROGRAMS.contains(&bare.name()) || !builds || resolved.command.delegates {
         return None;
     }
-    let call = Call::of_arguments(bare.arguments, |option| !SWITCHES.contains(&option))?;
-    let build = Build {
+    let call = DeployToolCall::of_arguments(bare.arguments, |option| !SWITCHES.contains(&option))?;
+    let build = ServiceBuild {
         folder: call.arguments.last().map(|folder| without_root(folder.as_str()).to_owned()),
         dockerfile: call.all(&["-f", "--file"]).last().map(Slice::to_text),
         target: call.all(&["--target"]).last().map(Slice::to_text),
         args: call.all(&["--build-arg"]).map(argument).collect(),
-        ..Build::default()
+        ..ServiceBuild::default()
     };
     Some(for_each_name(call.all(&["-t", "--tag"]).map(|name| name.as_str()), &build))
 }
@@ -159,25 +169,25 @@ fn literal(value: Slice<'_>) -> Text {
 }
 
 /// An artifact of Skaffold. The path of its Dockerfile begins at the context.
-fn of_artifact(artifact: &Value) -> Recipe {
+fn of_artifact(artifact: &YamlValue) -> ImageRecipe {
     let context = artifact.str("context");
     let in_context = |file: Text| Text::decoded(path::join(context, file.as_str()), file.span());
     let arguments = artifact.pairs("docker.buildArgs").into_iter();
-    let build = Build {
+    let build = ServiceBuild {
         folder: Some(context.to_owned()),
         dockerfile: artifact.text("docker.dockerfile").map(in_context),
         args: arguments.map(|(name, value)| (name, Some(literal(value.slice())))).collect(),
         target: artifact.text("docker.target"),
         inline: None,
     };
-    Recipe { image: artifact.str("image").to_owned(), build }
+    ImageRecipe { image: artifact.str("image").to_owned(), build }
 }
 
 /// A step of a GitHub workflow.
-fn of_step(step: &Value) -> Option<Vec<Recipe>> {
+fn of_step(step: &YamlValue) -> Option<Vec<ImageRecipe>> {
     step.str("uses").strip_prefix("docker/build-push-action")?;
     let arguments = step.at("with.build-args").scalar().into_iter();
-    let build = Build {
+    let build = ServiceBuild {
         folder: Some(step.str("with.context").to_owned()),
         dockerfile: step.text("with.file"),
         args: arguments.flat_map(|lines| lines.slice().trim().split(b'\n')).map(argument).collect(),
@@ -188,7 +198,7 @@ fn of_step(step: &Value) -> Option<Vec<Recipe>> {
 }
 
 /// Resolves the paths of a recipe in `file`. It starts in the folder of that file or in one above, and goes this `way`.
-fn placed(reader: &Reader<'_>, file: &str, way: &str, mut recipe: Recipe) -> Option<Recipe> {
+fn placed(reader: &Reader<'_>, file: &str, way: &str, mut recipe: ImageRecipe) -> Option<ImageRecipe> {
     let build = &mut recipe.build;
     let context = build.folder.take()?;
     let written = match &build.dockerfile {

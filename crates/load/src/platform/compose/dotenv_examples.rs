@@ -1,13 +1,13 @@
 //! Chooses the examples that stand in for missing `.env` files, and which of their values to use.
 
 use super::example_values::is_left_to_fill_in;
-use super::host_identities::{Host, is_host, shared_identities};
+use super::host_identities::{HostProject, is_host, shared_identities};
 use crate::shared::files::examples::{example_of, lacks_env_file};
 use crate::shared::prelude::*;
-use kraftlint_model::{DeploymentRef, Loaded};
+use kraftlint_model::{DeploymentRef, LoadedModel};
 use kraftlint_reading::compose::DotenvExample;
 use kraftlint_reading::dotenv::{self, Dotenv};
-use kraftlint_reading::interpolate::{Unset, Value};
+use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue};
 
 /// An example of `.env`.
 struct Example {
@@ -17,8 +17,8 @@ struct Example {
 }
 
 /// The examples that set a variable of their project, by their folders. `loaded` was read without them.
-pub(crate) fn find(files: &dyn Files, loaded: &Loaded) -> HashMap<String, DotenvExample> {
-    let Loaded { model, sources, .. } = loaded;
+pub(crate) fn find(files: &dyn Files, loaded: &LoadedModel) -> HashMap<String, DotenvExample> {
+    let LoadedModel { model, sources, .. } = loaded;
     let mut projects = Groups::default();
     for (at, project) in model.deployments.entries() {
         // `docker stack deploy` does not read `.env`.
@@ -44,8 +44,8 @@ pub(crate) fn find(files: &dyn Files, loaded: &Loaded) -> HashMap<String, Dotenv
     let deployed = DeployedHost::all(files, loaded);
     let hosts = users
         .iter()
-        .filter_map(|(folder, at)| Some(Host { project: *at, values: &examples.get(folder)?.values }));
-    let others = deployed.iter().map(|host| Host { project: host.project, values: &host.example });
+        .filter_map(|(folder, at)| Some(HostProject { project: *at, values: &examples.get(folder)?.values }));
+    let others = deployed.iter().map(|host| HostProject { project: host.project, values: &host.example });
     let mut unknown = shared_identities(loaded, hosts.chain(others));
     for name in deployed.iter().flat_map(DeployedHost::changed_variables) {
         unknown.extend(users.iter().map(|(folder, _)| (*folder, name.clone())));
@@ -66,7 +66,7 @@ struct DeployedHost {
 }
 
 impl DeployedHost {
-    fn all(files: &dyn Files, loaded: &Loaded) -> Vec<DeployedHost> {
+    fn all(files: &dyn Files, loaded: &LoadedModel) -> Vec<DeployedHost> {
         let mut hosts = Vec::new();
         for (at, project) in loaded.model.deployments.entries() {
             let Some(file) = project.env_files.last().filter(|_| is_host(&loaded.model, at)) else {
@@ -86,8 +86,8 @@ impl DeployedHost {
 }
 
 /// Records which lines of the compose files have a variable. An example can only correct those.
-pub(crate) fn mark_lines_with_variables(loaded: &mut Loaded) {
-    let Loaded { model, sources, .. } = loaded;
+pub(crate) fn mark_lines_with_variables(loaded: &mut LoadedModel) {
+    let LoadedModel { model, sources, .. } = loaded;
     let mut lines = HashSet::default();
     for file in distinct(model.deployments.iter().flat_map(|project| &project.files).copied()) {
         for at in memchr::memchr_iter(b'$', sources.file(file).bytes()) {
@@ -98,7 +98,8 @@ pub(crate) fn mark_lines_with_variables(loaded: &mut Loaded) {
 }
 
 fn values_of(parsed: &Dotenv) -> HashMap<String, String> {
-    let resolved = dotenv::resolve(parsed, &|_| Value::Unset, &|_| Value::Unset, Unset::Hole);
+    let resolved =
+        dotenv::resolve(parsed, &|_| VariableValue::Unset, &|_| VariableValue::Unset, UnsetReplacement::Hole);
     let values = resolved.variables.into_iter().filter_map(|(name, value)| Some((name, value?)));
     values.map(|(name, value)| (name.to_string(), value.as_str().to_owned())).collect()
 }

@@ -2,15 +2,15 @@
 
 use super::example_values::without_placeholders;
 use super::nodes;
-use crate::shared::files::assumed::Provisional;
+use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::files::examples::example_of;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_model::DeploymentRef;
-use kraftlint_reading::compose::{Problem, Project, Service};
+use kraftlint_reading::compose::{ComposeProblem, ComposeProject, ComposeService};
 use kraftlint_reading::container::{OtherOption, VARIABLES_FROM};
 use kraftlint_reading::dotenv::{self, Dotenv};
-use kraftlint_reading::interpolate::{Unset, Value};
+use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue};
 
 /// The examples of the missing env files of all nodes.
 #[derive(Default)]
@@ -29,7 +29,7 @@ struct Example {
 impl EnvExamples {
     pub(super) fn for_projects<'p>(
         reader: &mut Reader<'_>,
-        projects: impl Iterator<Item = &'p Project>,
+        projects: impl Iterator<Item = &'p ComposeProject>,
     ) -> EnvExamples {
         let mut examples = EnvExamples::default();
         // Editing an example changes nothing that runs.
@@ -71,15 +71,20 @@ impl EnvExamples {
     }
 
     /// Gives the nodes of a project the variables of their examples. They may still have others, as the real file stays unread.
-    pub(super) fn add_to_project(&self, reader: &mut Reader<'_>, project: &mut Project, at: DeploymentRef) {
+    pub(super) fn add_to_project(
+        &self,
+        reader: &mut Reader<'_>,
+        project: &mut ComposeProject,
+        at: DeploymentRef,
+    ) {
         if self.by_real_file.is_empty() {
             return;
         }
         // Compose also fills in the compose file from a copy of this one.
         if let Some(example) = self.by_real_file.get(&path::child(&project.folder, ".env")) {
-            project
-                .problems
-                .retain(|problem| !matches!(problem, Problem::Unset { name, .. } if example.has(name)));
+            project.problems.retain(
+                |problem| !matches!(problem, ComposeProblem::Unset { name, .. } if example.has(name)),
+            );
         }
 
         for (process, service) in
@@ -107,8 +112,13 @@ impl Example {
     }
 
     /// Adds the variables for Kafka that the service does not have yet.
-    fn add_variables(&self, service: &mut Service) {
-        let resolved = dotenv::resolve(&self.parsed, &|_| Value::Unset, &|_| Value::Unset, Unset::Hole);
+    fn add_variables(&self, service: &mut ComposeService) {
+        let resolved = dotenv::resolve(
+            &self.parsed,
+            &|_| VariableValue::Unset,
+            &|_| VariableValue::Unset,
+            UnsetReplacement::Hole,
+        );
         let mut taken: HashSet<String> = service.environment.iter().map(|own| own.name.to_string()).collect();
         let mut added = Vec::new();
         for (name, value) in resolved.variables.into_iter().rev() {
@@ -130,16 +140,16 @@ impl Example {
         without_placeholders(name.as_str(), &written)
     }
 
-    fn provisional(&self, sources: &Sources, real: &str, place: Span) -> Provisional {
+    fn provisional(&self, sources: &Sources, real: &str, place: Span) -> ProvisionalSettings {
         let [real, name] = [real, sources.name(self.file)].map(path::file_name);
         let assumption =
             format!("kraftlint assumes that {real}, which is missing, has the same values as {name}.");
-        Provisional { file: Some(self.file), place, assumption }
+        ProvisionalSettings { file: Some(self.file), place, assumption }
     }
 }
 
 /// The env files of a project's nodes that do not exist.
-fn missing_for_nodes(project: &Project) -> Vec<String> {
+fn missing_for_nodes(project: &ComposeProject) -> Vec<String> {
     let missing: HashSet<&str> = project.problems.iter().filter_map(missing_file).collect();
     if missing.is_empty() {
         return Vec::new();
@@ -148,15 +158,15 @@ fn missing_for_nodes(project: &Project) -> Vec<String> {
     distinct(named.filter(|file| missing.contains(file.as_str())))
 }
 
-fn missing_file(problem: &Problem) -> Option<&str> {
+fn missing_file(problem: &ComposeProblem) -> Option<&str> {
     match problem {
-        Problem::MissingReference { path, what: "env_file", .. } => Some(path),
+        ComposeProblem::MissingReference { path, what: "env_file", .. } => Some(path),
         _ => None,
     }
 }
 
 /// The path of each `env_file`, and the place that names it.
-fn env_files(service: &Service) -> Vec<(String, Span)> {
+fn env_files(service: &ComposeService) -> Vec<(String, Span)> {
     let is_env_file = |option: &&OtherOption| option.name == VARIABLES_FROM;
     let options = service.other_options.iter().filter(is_env_file);
     options.filter_map(|option| Some((option.file.clone()?, option.value.span()))).collect()

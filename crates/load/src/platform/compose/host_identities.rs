@@ -3,13 +3,13 @@
 use super::nodes;
 use crate::shared::files::examples::variable_at_start;
 use crate::shared::prelude::*;
-use kraftlint_model::{DeploymentRef, Loaded};
+use kraftlint_model::{DeploymentRef, LoadedModel};
 
 /// One host runs at most a controller and a broker. A project with more nodes is a cluster of its own.
 const MOST_NODES_OF_HOST: usize = 2;
 
 /// A project that may be for one of several hosts, and the values in its example.
-pub(super) struct Host<'e> {
+pub(super) struct HostProject<'e> {
     pub(super) project: DeploymentRef,
     pub(super) values: &'e HashMap<String, String>,
 }
@@ -27,8 +27,8 @@ pub(super) fn is_host(model: &Model, project: DeploymentRef) -> bool {
 
 /// The variables of each identity that is the same for all hosts below some folder, each with the folder of its example.
 pub(super) fn shared_identities<'m, 'e>(
-    loaded: &'m Loaded,
-    hosts: impl Iterator<Item = Host<'e>>,
+    loaded: &'m LoadedModel,
+    hosts: impl Iterator<Item = HostProject<'e>>,
 ) -> Vec<(&'m str, String)> {
     let mut groups = Groups::default();
     for host in hosts {

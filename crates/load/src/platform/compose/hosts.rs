@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::stages::{self, Shared};
-use super::{Started, nodes};
+use super::stages::{self, SharedProjectFiles};
+use super::{StartedProject, nodes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
 use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::{DeploymentRef, Host};
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::compose::{Basis, Project, stage_in};
+use kraftlint_reading::compose::{ComposeProject, StartEvidence, stage_in};
 
 /// Where the nodes of a project are in their cluster.
 struct Seat {
@@ -23,7 +23,7 @@ struct Seat {
 }
 
 impl Seat {
-    fn of(project: &Project) -> Seat {
+    fn of(project: &ComposeProject) -> Seat {
         let entries =
             |ends| nodes::values(project, ends).flat_map(|list| list.as_str().split(',')).map(str::trim);
         let host =
@@ -64,8 +64,8 @@ struct Member {
 }
 
 /// Makes hosts of the alternatives that have different ids or addresses in one voter list.
-pub(super) fn find(sources: &Sources, all: &mut [Started], family: &[usize]) {
-    let shared = Shared::of(sources, family.iter().filter_map(|at| all.get(*at)));
+pub(super) fn find(sources: &Sources, all: &mut [StartedProject], family: &[usize]) {
+    let shared = SharedProjectFiles::of(sources, family.iter().filter_map(|at| all.get(*at)));
     let mut by_stage = Groups::default();
     for one in family.iter().filter_map(|at| member(sources, &shared, *at, all.get(*at)?)) {
         by_stage.add(stage_in(&format!("{}-{}", one.rest, one.name)).unwrap_or_default(), one);
@@ -93,9 +93,9 @@ pub(super) fn find(sources: &Sources, all: &mut [Started], family: &[usize]) {
     }
 }
 
-fn member(sources: &Sources, shared: &Shared, at: usize, one: &Started) -> Option<Member> {
+fn member(sources: &Sources, shared: &SharedProjectFiles, at: usize, one: &StartedProject) -> Option<Member> {
     let (seat, start) = (Seat::of(&one.project), stages::surest(one));
-    if start.basis == Basis::User || one.name.is_some() || seat.voters.is_empty() {
+    if start.basis == StartEvidence::User || one.name.is_some() || seat.voters.is_empty() {
         return None;
     }
 
@@ -120,7 +120,7 @@ fn member(sources: &Sources, shared: &Shared, at: usize, one: &Started) -> Optio
 }
 
 /// A base that is started without an overlay or a variable is only a host if it has a voter's id to itself.
-fn drop_base_of_placeholders(all: &[Started], group: &mut Vec<Member>) {
+fn drop_base_of_placeholders(all: &[StartedProject], group: &mut Vec<Member>) {
     let size = |one: &Member| {
         all.get(one.at).map(stages::surest).map(|start| (start.has_values(), start.files.len()))
     };
@@ -137,7 +137,7 @@ fn drop_base_of_placeholders(all: &[Started], group: &mut Vec<Member>) {
 }
 
 /// A stage of one host runs with the other hosts as they are. So those that lack the stage are read once more for it.
-pub(super) fn add_peers(reader: &mut Reader<'_>, all: &mut Vec<Started>) {
+pub(super) fn add_peers(reader: &mut Reader<'_>, all: &mut Vec<StartedProject>) {
     let budget = Budget::default();
     for MissingPeer { at, name, basis, kind } in missing_peers(all, &budget) {
         let Some(peer) = all.get_mut(at) else { continue };
@@ -174,19 +174,19 @@ pub(super) fn earlier_copy(
 struct MissingPeer {
     at: usize,
     name: String,
-    basis: Basis,
+    basis: StartEvidence,
     kind: StageKind,
 }
 
-fn missing_peers(all: &[Started], budget: &Budget) -> Vec<MissingPeer> {
+fn missing_peers(all: &[StartedProject], budget: &Budget) -> Vec<MissingPeer> {
     if all.iter().all(|one| one.stage.is_none()) {
         return Vec::new();
     }
-    let is_open = |one: &Started| one.host.is_none() && one.starts.basis() != Basis::User;
+    let is_open = |one: &StartedProject| one.host.is_none() && one.starts.basis() != StartEvidence::User;
     let members = all.iter().enumerate().filter(|(_, one)| is_open(one));
     let members = Vec::from_iter(members.map(|(at, one)| (at, one, Seat::of(&one.project))));
-    let family = |at: usize, one: &Started| if one.stage.is_some() { one.family } else { at };
-    let name = |one: &Started| one.stage.as_ref().map(|stage| stage.name.clone()).unwrap_or_default();
+    let family = |at: usize, one: &StartedProject| if one.stage.is_some() { one.family } else { at };
+    let name = |one: &StartedProject| one.stage.as_ref().map(|stage| stage.name.clone()).unwrap_or_default();
 
     let mut present: HashSet<_> = members.iter().map(|(at, one, _)| (family(*at, one), name(one))).collect();
     let mut missing = Vec::new();

@@ -21,15 +21,18 @@ use crate::shared::prelude::*;
 use env_examples::EnvExamples;
 use kraftlint_model::compose::stage::Stage;
 use kraftlint_model::{DeploymentRef, Host, Platform};
-use kraftlint_reading::compose::{self, Basis, Command, Known, Problem, Project, Start, Starts};
+use kraftlint_reading::compose::{
+    self, ComposeCommand, ComposeProblem, ComposeProject, ComposeStart, ComposeStarts, StartEvidence,
+    StartKnowledge,
+};
 use kraftlint_reading::source::ReadError;
 use kraftlint_reading::text::HOLE;
 
 /// A project, and how it is started.
 #[derive(Default)]
-pub(super) struct Started {
-    pub(super) project: Project,
-    pub(super) starts: Starts,
+pub(super) struct StartedProject {
+    pub(super) project: ComposeProject,
+    pub(super) starts: ComposeStarts,
     /// The name of its stage, if an env file gives it one.
     pub(super) name: Option<String>,
     stage: Option<Stage>,
@@ -42,11 +45,11 @@ pub(super) struct Started {
 pub(super) fn projects(
     reader: &mut Reader<'_>,
     files: &[(Candidate, FileId)],
-    commands: Vec<Command>,
-) -> Vec<Started> {
+    commands: Vec<ComposeCommand>,
+) -> Vec<StartedProject> {
     let yaml =
         Vec::from_iter(files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, file)| (*file, c.named)));
-    let known = Known { commands, is_node: nodes::is_node, purpose: nodes::purpose };
+    let known = StartKnowledge { commands, is_node: nodes::is_node, purpose: nodes::purpose };
     let (mut found, starts) = compose::projects_with_starts(
         reader.files,
         &mut reader.sources,
@@ -68,10 +71,15 @@ pub(super) fn projects(
         reader.log.note(reader.sources.name(file), true, "sets variables for Compose");
     }
     reader.log.comments.extend(found.comments);
-    found.projects.into_iter().zip(starts).map(|(project, starts)| Started::new(project, starts)).collect()
+    found
+        .projects
+        .into_iter()
+        .zip(starts)
+        .map(|(project, starts)| StartedProject::new(project, starts))
+        .collect()
 }
 
-pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Started>) {
+pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<StartedProject>) {
     for family in stages::families(&all) {
         hosts::find(&reader.sources, &mut all, &family);
     }
@@ -100,7 +108,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
                 .extend(earlier::record(&reader.sources, &one).into_iter().map(|start| (at, start)));
         }
 
-        let Started { mut project, starts, stage, family, host, earlier, .. } = one;
+        let StartedProject { mut project, starts, stage, family, host, earlier, .. } = one;
         examples.add_to_project(reader, &mut project, at);
         note_missing_env_file(&mut project, &starts);
         stages
@@ -119,34 +127,40 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, mut all: Vec<Start
 }
 
 /// A variable without a value may be in an `--env-file` that is missing.
-fn note_missing_env_file(project: &mut Project, starts: &Starts) {
+fn note_missing_env_file(project: &mut ComposeProject, starts: &ComposeStarts) {
     let Some(start) = starts.without_an_env_file() else { return };
     let Some((missing, _)) = start.missing_env_file() else { return };
-    project.problems.retain(|problem| !matches!(problem, Problem::Unset { .. } | Problem::Required { .. }));
+    project
+        .problems
+        .retain(|problem| !matches!(problem, ComposeProblem::Unset { .. } | ComposeProblem::Required { .. }));
     let path = missing.replace(HOLE, "*");
     let why = format!("env file {path} could not be read: {}", ReadError::Missing);
     project.problems.extend(
-        start.place.map(|place| Problem::NotSeen(Gap::new(place, GapCause::MissingEnvFile(path), why))),
+        start
+            .place
+            .map(|place| ComposeProblem::NotSeen(InputGap::new(place, GapCause::MissingEnvFile(path), why))),
     );
 }
 
-impl Started {
-    pub(super) fn new(project: Project, starts: Starts) -> Started {
-        Started { project, starts, ..Started::default() }
+impl StartedProject {
+    pub(super) fn new(project: ComposeProject, starts: ComposeStarts) -> StartedProject {
+        StartedProject { project, starts, ..StartedProject::default() }
     }
 
     /// All of its files, with the values that it was read with.
-    pub(super) fn whole(&self) -> Start {
+    pub(super) fn whole(&self) -> ComposeStart {
         match self.starts.all.first() {
-            Some(first) => {
-                Start { files: self.project.files.clone(), basis: self.starts.basis(), ..first.clone() }
-            }
-            None => Start::of(&self.project, Basis::Stacked),
+            Some(first) => ComposeStart {
+                files: self.project.files.clone(),
+                basis: self.starts.basis(),
+                ..first.clone()
+            },
+            None => ComposeStart::of(&self.project, StartEvidence::Stacked),
         }
     }
 
     /// The project of a `start` that is much like its own.
-    pub(super) fn again(&self, reader: &mut Reader<'_>, start: Start) -> Started {
+    pub(super) fn again(&self, reader: &mut Reader<'_>, start: ComposeStart) -> StartedProject {
         let (mut project, selected_profiles) = read(reader, &start, None);
         let templates = self.project.services.iter().filter(|service| service.template);
         keep_context(
@@ -155,12 +169,19 @@ impl Started {
             &templates.map(|service| service.name.as_str()).collect(),
         );
         project.fragment = self.project.fragment;
-        Started::new(project, Starts { all: vec![start], selected_profiles, ..self.starts.clone() })
+        StartedProject::new(
+            project,
+            ComposeStarts { all: vec![start], selected_profiles, ..self.starts.clone() },
+        )
     }
 }
 
 /// The project of one start, with `-p name`, and the profiles that its variables select.
-pub(super) fn read(reader: &mut Reader<'_>, start: &Start, name: Option<&str>) -> (Project, Vec<String>) {
+pub(super) fn read(
+    reader: &mut Reader<'_>,
+    start: &ComposeStart,
+    name: Option<&str>,
+) -> (ComposeProject, Vec<String>) {
     let last_known = reader.sources.ids().last();
     let (mut found, profiles) = start.read(name, reader.files, &mut reader.sources, reader.options.compose);
 
@@ -173,12 +194,14 @@ pub(super) fn read(reader: &mut Reader<'_>, start: &Start, name: Option<&str>) -
 }
 
 /// Gives a project that was read again what only the other files of the repository have shown about it.
-pub(super) fn keep_context(new: &mut Project, problems: &[Problem], templates: &HashSet<&str>) {
-    let unset =
-        |problem: &Problem| if let Problem::Unset { span, .. } = problem { Some(*span) } else { None };
+pub(super) fn keep_context(new: &mut ComposeProject, problems: &[ComposeProblem], templates: &HashSet<&str>) {
+    let unset = |problem: &ComposeProblem| {
+        if let ComposeProblem::Unset { span, .. } = problem { Some(*span) } else { None }
+    };
     let set_nowhere: HashSet<Span> = problems.iter().filter_map(unset).collect();
     new.problems.retain(|problem| unset(problem).is_none_or(|span| set_nowhere.contains(&span)));
-    new.problems.extend(problems.iter().filter(|one| matches!(one, Problem::Undeclared { .. })).cloned());
+    new.problems
+        .extend(problems.iter().filter(|one| matches!(one, ComposeProblem::Undeclared { .. })).cloned());
 
     for service in &mut new.services {
         service.template |= templates.contains(service.name.as_str());

@@ -2,19 +2,19 @@
 //!
 //! People may well type `docker compose up` themselves. So it becomes a further stage, if the caller asks for that.
 
-use super::{Started, hosts, nodes, stages};
-use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, Source};
+use super::{StartedProject, hosts, nodes, stages};
+use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, PlainValueSource};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::stage::{ReplacedValues, Stage, StageKind};
-use kraftlint_model::uncertainty::doubts::About;
-use kraftlint_reading::compose::{Basis, Start};
+use kraftlint_model::uncertainty::doubts::DoubtAbout;
+use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 
 /// The name of its stage, or the end of that name if its files have several.
 const NAME: &str = "plain";
 
 /// Adds the plain starts if the options ask for them, and says whether there are any.
-pub(super) fn add_plain_starts(reader: &mut Reader<'_>, all: &mut Vec<Started>) -> ReplacedValues {
+pub(super) fn add_plain_starts(reader: &mut Reader<'_>, all: &mut Vec<StartedProject>) -> ReplacedValues {
     let mut replaced = ReplacedValues::None;
     let mut families = HashSet::default();
     for (at, start, own) in find(reader, all) {
@@ -29,7 +29,7 @@ pub(super) fn add_plain_starts(reader: &mut Reader<'_>, all: &mut Vec<Started>) 
 }
 
 /// Each plain start, with the position of the project that it is made from.
-fn find(reader: &Reader<'_>, all: &[Started]) -> Vec<(usize, Start, ReplacedValues)> {
+fn find(reader: &Reader<'_>, all: &[StartedProject]) -> Vec<(usize, ComposeStart, ReplacedValues)> {
     if all.iter().flat_map(|one| &one.starts.all).all(|start| start.variables.is_empty()) {
         return Vec::new();
     }
@@ -52,9 +52,9 @@ fn find(reader: &Reader<'_>, all: &[Started]) -> Vec<(usize, Start, ReplacedValu
 /// The first start of these projects, without the variables that all of them replace. `None` if there are none.
 fn plain_start(
     reader: &Reader<'_>,
-    projects: &[&Started],
+    projects: &[&StartedProject],
     index: &CallIndex<'_>,
-) -> Option<(Start, ReplacedValues)> {
+) -> Option<(ComposeStart, ReplacedValues)> {
     // The variables of a host say which node it is.
     if projects.iter().any(|one| one.host.is_some()) {
         return None;
@@ -70,12 +70,18 @@ fn plain_start(
     }
 
     let mut usages = plain_values::usages(reader, &first.project.files, &first.project.env_files);
-    usages.retain(|usage| usage.source != Source::Nowhere && in_all.remove(usage.name.as_str()));
+    usages.retain(|usage| usage.source != PlainValueSource::Nowhere && in_all.remove(usage.name.as_str()));
     let mut doubts =
         usages.iter().filter_map(|usage| starts.doubt(reader, index, usage, &first.project.env_files));
-    let is_suspect = doubts.any(|doubt| doubt.about == About::Replaced);
+    let is_suspect = doubts.any(|doubt| doubt.about == DoubtAbout::Replaced);
 
-    let mut start = Start { basis: Basis::Plain, routine: None, place: None, series: None, ..first.whole() };
+    let mut start = ComposeStart {
+        basis: StartEvidence::Plain,
+        routine: None,
+        place: None,
+        series: None,
+        ..first.whole()
+    };
     let dropped: HashSet<&str> = usages.iter().map(|usage| usage.name.as_str()).collect();
     start.variables.retain(|(name, _)| !dropped.contains(name.as_str()));
     let replaced = if is_suspect { ReplacedValues::ProbablyUsed } else { ReplacedValues::OnlyDefaults };
@@ -83,19 +89,19 @@ fn plain_start(
 }
 
 /// The variables that a project was read with.
-fn names(one: &Started) -> HashSet<&str> {
+fn names(one: &StartedProject) -> HashSet<&str> {
     one.starts.all.iter().take(1).flat_map(|start| &start.variables).map(|(name, _)| name.as_str()).collect()
 }
 
 /// The `known` project keeps its names, so that baselines and settings still find its nodes.
 fn stage_beside(
     reader: &mut Reader<'_>,
-    known: &mut Started,
+    known: &mut StartedProject,
     position: usize,
-    start: Start,
+    start: ComposeStart,
     is_first: bool,
-) -> Started {
-    let stage = |name, start: &Start| Stage {
+) -> StartedProject {
+    let stage = |name, start: &ComposeStart| Stage {
         name,
         title: stages::title(&reader.sources, start),
         own_file: None,
@@ -113,5 +119,5 @@ fn stage_beside(
     let earlier = known.earlier.and_then(|was| hosts::earlier_copy(reader, was, &name));
     let stage = stage(name, &start);
     let stage = Some(Stage { title: format!("{} ({NAME})", stage.title), ..stage });
-    Started { stage, earlier, family: known.family, ..known.again(reader, start) }
+    StartedProject { stage, earlier, family: known.family, ..known.again(reader, start) }
 }

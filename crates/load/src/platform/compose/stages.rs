@@ -1,19 +1,19 @@
 //! Names the projects that share the lines of their nodes, by what each has to itself.
 
-use super::{Started, nodes};
+use super::{StartedProject, nodes};
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::stage::{BASE_ALONE, Stage, StageKind};
-use kraftlint_reading::compose::{Basis, Start, is_default_file, stage_in};
-use kraftlint_reading::sort::Union;
+use kraftlint_reading::compose::{ComposeStart, StartEvidence, is_default_file, stage_in};
+use kraftlint_reading::sort::DisjointSets;
 
 /// With more files, a title only has the first and the last two.
 const MAX_IN_TITLE: usize = 4;
 
 /// The positions of the projects that are stages of each other.
-pub(super) fn families(all: &[Started]) -> Vec<Vec<usize>> {
+pub(super) fn families(all: &[StartedProject]) -> Vec<Vec<usize>> {
     let mut by_node = Groups::default();
-    for (at, Started { project, .. }) in
+    for (at, StartedProject { project, .. }) in
         all.iter().enumerate().filter(|(_, one)| !one.starts.all.is_empty() && one.host.is_none())
     {
         for node in nodes::of(project).filter(|node| project.files.contains(&node.file)) {
@@ -21,7 +21,7 @@ pub(super) fn families(all: &[Started]) -> Vec<Vec<usize>> {
         }
     }
 
-    let (mut related, mut members) = (Union::new(all.len()), Vec::new());
+    let (mut related, mut members) = (DisjointSets::new(all.len()), Vec::new());
     for users in by_node.into_values() {
         // The `.env` in the folder of each host may name the same files.
         let has_homes = distinct(users.iter().filter_map(|(_, home)| *home)).len() > 1;
@@ -39,11 +39,11 @@ pub(super) fn families(all: &[Started]) -> Vec<Vec<usize>> {
     families.into_values().filter(|family| family.len() > 1 || family.iter().any(has_name)).collect()
 }
 
-pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
+pub(super) fn name(sources: &Sources, all: &mut [StartedProject], family: &[usize]) {
     let members = || family.iter().filter_map(|at| all.get(*at));
-    let shared = Shared::of(sources, members());
+    let shared = SharedProjectFiles::of(sources, members());
     let has_one_overlay = family.len() == 2
-        && members().any(|one| one.starts.basis() == Basis::BaseAlone)
+        && members().any(|one| one.starts.basis() == StartEvidence::BaseAlone)
         && members().all(|one| !one.whole().has_values());
     let has_assumed = members().any(|one| one.starts.is_assumed());
 
@@ -55,8 +55,8 @@ pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
 
         let name = match (&one.name, basis) {
             (Some(name), _) => name.clone(),
-            (_, Basis::User) => String::new(),
-            (_, Basis::BaseAlone) if has_one_overlay => BASE_ALONE.to_owned(),
+            (_, StartEvidence::User) => String::new(),
+            (_, StartEvidence::BaseAlone) if has_one_overlay => BASE_ALONE.to_owned(),
             _ if has_one_overlay => String::new(),
             _ => first_free(possible_names(sources, &start, &own), &mut taken),
         };
@@ -78,34 +78,37 @@ pub(super) fn name(sources: &Sources, all: &mut [Started], family: &[usize]) {
 }
 
 /// The start by which people know the project.
-pub(super) fn surest(one: &Started) -> Start {
+pub(super) fn surest(one: &StartedProject) -> ComposeStart {
     let start =
         one.starts.all.iter().min_by_key(|start| (start.basis, start.files.len(), start.has_values()));
     start.cloned().unwrap_or_else(|| one.whole())
 }
 
 /// The compose files and env files that all projects of a family have.
-pub(super) struct Shared(Vec<FileId>);
+pub(super) struct SharedProjectFiles(Vec<FileId>);
 
-impl Shared {
-    pub(super) fn of<'s>(sources: &Sources, family: impl Iterator<Item = &'s Started>) -> Shared {
+impl SharedProjectFiles {
+    pub(super) fn of<'s>(
+        sources: &Sources,
+        family: impl Iterator<Item = &'s StartedProject>,
+    ) -> SharedProjectFiles {
         let mut each = family.map(|one| files_of(sources, &one.whole()));
         let mut shared = each.next().unwrap_or_default();
         each.for_each(|files| shared.retain(|file| files.contains(file)));
-        Shared(shared)
+        SharedProjectFiles(shared)
     }
 
-    pub(super) fn own_files(&self, sources: &Sources, start: &Start) -> Vec<FileId> {
+    pub(super) fn own_files(&self, sources: &Sources, start: &ComposeStart) -> Vec<FileId> {
         files_of(sources, start).into_iter().filter(|file| !self.0.contains(file)).collect()
     }
 }
 
-fn files_of(sources: &Sources, start: &Start) -> Vec<FileId> {
+fn files_of(sources: &Sources, start: &ComposeStart) -> Vec<FileId> {
     start.files.iter().copied().chain(start.env_files.iter().filter_map(|name| sources.find(name))).collect()
 }
 
 /// The best first.
-fn possible_names(sources: &Sources, start: &Start, own: &[FileId]) -> Vec<String> {
+fn possible_names(sources: &Sources, start: &ComposeStart, own: &[FileId]) -> Vec<String> {
     let mut words = Vec::from_iter(own.iter().map(|file| word_for(sources.name(*file), &start.folder)));
     if let Some((file, routine)) = start.routine.as_ref().filter(|_| !start.variables.is_empty()) {
         // Any other value may be a secret.
@@ -121,9 +124,9 @@ fn possible_names(sources: &Sources, start: &Start, own: &[FileId]) -> Vec<Strin
         is_default_file(path::file_name(name)) && path::parent(name) == start.folder
     };
     let stage = stage_in(&words.join("-"));
-    let is_plain = start.basis == Basis::Dotenv
+    let is_plain = start.basis == StartEvidence::Dotenv
         || start.variables.is_empty() && own.iter().all(is_default)
-        || start.is_assumed && start.basis != Basis::Rival && stage.is_none();
+        || start.is_assumed && start.basis != StartEvidence::Rival && stage.is_none();
     let name = match words.as_slice() {
         [] => BASE_ALONE.to_owned(),
         [_, _, .., last] => last.clone(),
@@ -154,7 +157,7 @@ pub(super) fn first_free(names: Vec<String>, taken: &mut HashSet<String>) -> Str
     names.into_iter().chain(numbered).find(|name| taken.insert(name.clone())).unwrap_or_default()
 }
 
-pub(super) fn title(sources: &Sources, start: &Start) -> String {
+pub(super) fn title(sources: &Sources, start: &ComposeStart) -> String {
     let folder = path::child(&start.folder, "");
     let mut parts =
         Vec::from_iter(files_of(sources, start).iter().map(|file| sources.name(*file).to_owned()));

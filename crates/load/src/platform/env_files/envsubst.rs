@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
-use super::targets::Target;
+use super::targets::EnvTarget;
 use crate::shared::prelude::*;
 use crate::shared::properties::{owner, standalone};
 use crate::shared::shell::{command_kinds, server_starts};
 use kraftlint_knowledge::script::PossibleEdits;
-use kraftlint_reading::interpolate::{Unset, Value, interpolate};
+use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue, interpolate};
 use kraftlint_reading::{dotenv, properties};
 
 /// The node that `template` gives a host. `scripts` are those that name the template.
 pub(super) fn node(
     reader: &mut Reader<'_>,
     template: FileId,
-    target: Target,
+    target: EnvTarget,
     scripts: &[FileId],
 ) -> Option<(Node, Arc<Properties>)> {
     let (mut variables, mut files) = (HashMap::<String, Text>::default(), Vec::new());
@@ -22,8 +22,12 @@ pub(super) fn node(
         let file = reader.open(name).ok()?;
         let parse = if by_name::is_sh(name) { dotenv::parse_sourced } else { dotenv::parse };
         let parsed = parse(file, reader.sources.file(file).content());
-        let resolved =
-            dotenv::resolve(&parsed, &|_| Value::Unset, &|name| lookup(&variables, name), Unset::Hole);
+        let resolved = dotenv::resolve(
+            &parsed,
+            &|_| VariableValue::Unset,
+            &|name| lookup(&variables, name),
+            UnsetReplacement::Hole,
+        );
         variables.extend(
             resolved
                 .variables
@@ -35,7 +39,8 @@ pub(super) fn node(
     let text = script::text_with_mark(template, reader.sources.file(template).as_str());
     let mut parsed = Some(properties::parse_text(text.slice())).filter(owner::is_server)?;
     for line in parsed.properties.iter_mut().filter(|line| line.value.as_str().contains('$')) {
-        line.value = interpolate(line.value.slice(), &|name| lookup(&variables, name), Unset::Hole).text;
+        line.value =
+            interpolate(line.value.slice(), &|name| lookup(&variables, name), UnsetReplacement::Hole).text;
     }
     let open =
         parsed.properties.iter().find(|line| line.key.as_str().contains('$')).map(|line| line.key.span());
@@ -43,9 +48,10 @@ pub(super) fn node(
     let node = standalone::node(template, "", "", &parsed, reader.options_in(template).versions(), false);
     let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
     node.files.append(&mut files);
-    node.incomplete = node
-        .incomplete
-        .or(open.map(|place| Gap::new(place, GapCause::Placeholder, "this line may expand to any settings")));
+    node.incomplete =
+        node.incomplete.or(open.map(|place| {
+            InputGap::new(place, GapCause::Placeholder, "this line may expand to any settings")
+        }));
 
     let name = path::file_name(reader.sources.name(template));
     for script in scripts.iter().map(|file| reader.script(*file)) {
@@ -67,6 +73,6 @@ pub(super) fn node(
 }
 
 /// A script may set what the env files do not.
-fn lookup<'v>(variables: &'v HashMap<String, Text>, name: &str) -> Value<'v> {
-    variables.get(name).map_or(Value::Unknown, Value::Set)
+fn lookup<'v>(variables: &'v HashMap<String, Text>, name: &str) -> VariableValue<'v> {
+    variables.get(name).map_or(VariableValue::Unknown, VariableValue::Set)
 }

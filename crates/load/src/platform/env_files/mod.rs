@@ -9,20 +9,20 @@ mod targets;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::compose::Started;
-use super::machines::Machines;
+use super::compose::StartedProject;
+use super::machines::TemplatedMachines;
 use super::{copies, docker};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use kraftlint_model::Platform;
-use kraftlint_reading::budget::{Budget, Limit, beyond};
-use kraftlint_reading::compose::{self, Problem, Project, Starts};
+use kraftlint_reading::budget::{Budget, BudgetLimit, beyond};
+use kraftlint_reading::compose::{self, ComposeProblem, ComposeProject, ComposeStarts};
 use kraftlint_reading::{dotenv, jinja};
-use targets::{EnvFile, Target, Template};
+use targets::{EnvTarget, EnvTemplate, TargetEnvFile};
 
 /// How many folders are searched for the template of an env file, beginning with its own.
 const MAX_DEPTH: usize = 4;
-const TOO_DEEP: Limit = "they are beyond the limit of 3 folders below it";
+const TOO_DEEP: BudgetLimit = "they are beyond the limit of 3 folders below it";
 
 /// More templates in one place are a collection of examples.
 const MAX_NEAR: usize = 8;
@@ -30,10 +30,10 @@ const MAX_NEAR: usize = 8;
 /// Reads the `projects` and property files again for each of their hosts or stages. A project that only works that way is taken out.
 pub(super) fn read(
     reader: &mut Reader<'_>,
-    projects: &mut Vec<Started>,
+    projects: &mut Vec<StartedProject>,
     candidates: &[(Candidate, FileId)],
-) -> Machines {
-    let (options, mut found) = (reader.options.compose, Machines::default());
+) -> TemplatedMachines {
+    let (options, mut found) = (reader.options.compose, TemplatedMachines::default());
     // The user has said how Compose is started.
     let nested = reader.options.nested.values();
     let is_said_everywhere = reader.options.top.has_projects && nested.iter().all(|local| local.has_projects);
@@ -50,7 +50,8 @@ pub(super) fn read(
     // A template does not run as it is.
     let finished = projects.len();
     let unfinished = sourced::compose_templates(reader, projects, &fillers);
-    projects.extend(unfinished.into_iter().map(|project| Started::new(project, Starts::default())));
+    projects
+        .extend(unfinished.into_iter().map(|project| StartedProject::new(project, ComposeStarts::default())));
     let bases = projects::by_base(projects);
     let is_template = |(candidate, file): &&(Candidate, FileId)| {
         matches!(candidate.role, Role::Properties | Role::Lookalike)
@@ -60,7 +61,7 @@ pub(super) fn read(
     let properties = Vec::from_iter(candidates.iter().filter(is_template).map(|(_, file)| *file));
     let of_projects = bases.iter().map(|base| projects::template(&reader.sources, projects, base));
     let templates = Vec::from_iter(
-        of_projects.chain(properties.iter().map(|file| Template::new(&reader.sources, &[*file], false))),
+        of_projects.chain(properties.iter().map(|file| EnvTemplate::new(&reader.sources, &[*file], false))),
     );
 
     let shares = share_out(reader, &templates, &files);
@@ -113,13 +114,17 @@ pub(super) fn read(
 /// What is read again for each host or stage.
 enum Source<'s> {
     /// With the variables that any of its env files sets.
-    Project(&'s Project, &'s HashSet<&'s str>),
+    Project(&'s ComposeProject, &'s HashSet<&'s str>),
     /// With the scripts that name it.
     Properties(FileId, &'s [FileId]),
 }
 
-fn read_for_each(reader: &mut Reader<'_>, jobs: Vec<(Source<'_>, Target)>, budget: &Budget) -> Machines {
-    let (are_few, mut all) = (jobs.len() <= copies::FEW, Machines::default());
+fn read_for_each(
+    reader: &mut Reader<'_>,
+    jobs: Vec<(Source<'_>, EnvTarget)>,
+    budget: &Budget,
+) -> TemplatedMachines {
+    let (are_few, mut all) = (jobs.len() <= copies::FEW, TemplatedMachines::default());
     for (source, target) in jobs {
         let steps = source.steps(&reader.sources, &target);
         let one = source.read(reader, target);
@@ -132,8 +137,8 @@ fn read_for_each(reader: &mut Reader<'_>, jobs: Vec<(Source<'_>, Target)>, budge
 }
 
 impl Source<'_> {
-    fn read(&self, reader: &mut Reader<'_>, target: Target) -> Machines {
-        let mut found = Machines::default();
+    fn read(&self, reader: &mut Reader<'_>, target: EnvTarget) -> TemplatedMachines {
+        let mut found = TemplatedMachines::default();
         match self {
             Source::Project(project, set) => add_host(&mut found, reader, project, target, set),
             Source::Properties(file, scripts) => {
@@ -145,7 +150,7 @@ impl Source<'_> {
     }
 
     /// What it takes to read the files for one target.
-    fn steps(&self, sources: &Sources, target: &Target) -> usize {
+    fn steps(&self, sources: &Sources, target: &EnvTarget) -> usize {
         let mut files = match self {
             Source::Project(project, _) => project.files.clone(),
             Source::Properties(file, scripts) => [&[*file], *scripts].concat(),
@@ -169,10 +174,10 @@ fn note(reader: &mut Reader<'_>, name: &str) {
 
 /// Adds the `project` on one host. `set` has the variables of all of them.
 fn add_host(
-    found: &mut Machines,
+    found: &mut TemplatedMachines,
     reader: &mut Reader<'_>,
-    project: &Project,
-    target: Target,
+    project: &ComposeProject,
+    target: EnvTarget,
     set: &HashSet<&str>,
 ) {
     let options = reader.options.compose;
@@ -186,7 +191,9 @@ fn add_host(
     );
     // A variable that no host sets comes from elsewhere.
     own.problems.retain(|problem| match problem {
-        Problem::Unset { name, .. } | Problem::Required { name, .. } => set.contains(name.as_str()),
+        ComposeProblem::Unset { name, .. } | ComposeProblem::Required { name, .. } => {
+            set.contains(name.as_str())
+        }
         _ => true,
     });
     (own.home, own.fragment) = (Some(target.host.folder.clone()), project.fragment);
@@ -196,10 +203,10 @@ fn add_host(
 }
 
 /// The env files that no service reads. Empty if all of them are in use already.
-fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
+fn env_files(reader: &Reader<'_>, projects: &[StartedProject]) -> Vec<TargetEnvFile> {
     let mut names = reader.files.listed(&|name| name.contains("env") || !name.contains('.'));
     names.retain(|name| by_name::is_env_file(name) && !by_name::is_sample(name));
-    let is_a_choice = |one: &Started| {
+    let is_a_choice = |one: &StartedProject| {
         !one.starts.needs_env_files && one.starts.all.iter().any(|start| !start.env_files.is_empty())
     };
     if !projects.iter().any(is_a_choice) && names.iter().all(|name| reader.sources.find(name).is_some()) {
@@ -222,7 +229,7 @@ fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
         let content = reader.content(&path).ok()?;
         let names = kafka_signs::lines(content.bytes())
             .filter_map(|line| Some(line.pair()?.0.trim_start_matches("export ").to_owned()));
-        Some(EnvFile { names: names.collect(), path })
+        Some(TargetEnvFile { names: names.collect(), path })
     };
     names.into_iter().filter_map(read).collect()
 }
@@ -230,9 +237,9 @@ fn env_files(reader: &Reader<'_>, projects: &[Started]) -> Vec<EnvFile> {
 /// The env files of each template, by its number. An env file is for the nearest one: in its own folder, above it, or beside these.
 fn share_out<'f>(
     reader: &mut Reader<'_>,
-    templates: &[Option<Template>],
-    files: &'f [EnvFile],
-) -> BTreeMap<usize, Vec<&'f EnvFile>> {
+    templates: &[Option<EnvTemplate>],
+    files: &'f [TargetEnvFile],
+) -> BTreeMap<usize, Vec<&'f TargetEnvFile>> {
     let (mut inside, mut beside) = <(HashMap<&str, Vec<_>>, HashMap<&str, Vec<_>>)>::default();
     for (number, template) in
         templates.iter().enumerate().filter_map(|(number, one)| Some((number, one.as_ref()?)))

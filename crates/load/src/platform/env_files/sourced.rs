@@ -1,10 +1,10 @@
 //! What a script hands to `envsubst`: templates of compose files, and variables in shell files.
 
-use super::targets::EnvFile;
-use crate::platform::compose::Started;
+use super::targets::TargetEnvFile;
+use crate::platform::compose::StartedProject;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use kraftlint_reading::compose::{self, Project};
+use kraftlint_reading::compose::{self, ComposeProject};
 use kraftlint_reading::dotenv;
 
 /// The scripts that run `envsubst`.
@@ -18,7 +18,7 @@ pub(super) fn env_files(
     reader: &Reader<'_>,
     candidates: &[(Candidate, FileId)],
     fillers: &[FileId],
-) -> Vec<EnvFile> {
+) -> Vec<TargetEnvFile> {
     let homes: HashSet<&str> = fillers.iter().map(|file| home(reader.sources.name(*file))).collect();
 
     let mut found = Vec::new();
@@ -31,13 +31,13 @@ pub(super) fn env_files(
         let lines = lines
             .filter(|line| !dotenv::changes_no_variable(line.text.as_bytes()) || line.text.contains('>'));
         let names: Option<Vec<String>> = lines.map(assigned).collect();
-        found.extend(names.map(|names| EnvFile { path: path.clone(), names }));
+        found.extend(names.map(|names| TargetEnvFile { path: path.clone(), names }));
     }
     found
 }
 
 /// The variable that a line sets, if it means the same in an env file.
-fn assigned(line: kafka_signs::Line<'_>) -> Option<String> {
+fn assigned(line: kafka_signs::BareLine<'_>) -> Option<String> {
     let (name, value) = line.text.trim_start_matches("export ").split_once('=')?;
     let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     let is_one_word = !value.contains(' ') || value.starts_with(['"', '\'']);
@@ -47,9 +47,9 @@ fn assigned(line: kafka_signs::Line<'_>) -> Option<String> {
 /// The files such as `compose.yml.tpl` that the `fillers` name, unless they are among the `known` projects.
 pub(super) fn compose_templates(
     reader: &mut Reader<'_>,
-    known: &[Started],
+    known: &[StartedProject],
     fillers: &[FileId],
-) -> Vec<Project> {
+) -> Vec<ComposeProject> {
     if fillers.is_empty() {
         return Vec::new();
     }

@@ -11,7 +11,7 @@ use kraftlint_knowledge::image::variable::has_prefix;
 use kraftlint_model::Host;
 
 /// A compose project or a property file, with the variables that it uses for a server.
-pub(super) struct Template {
+pub(super) struct EnvTemplate {
     /// Its first file, and the path of that.
     pub(super) file: FileId,
     pub(super) name: String,
@@ -23,7 +23,7 @@ pub(super) struct Template {
 
 /// A host or a stage.
 #[derive(Clone)]
-pub(super) struct Target {
+pub(super) struct EnvTarget {
     pub(super) host: Host,
     pub(super) is_stage: bool,
     /// Its own env file comes last.
@@ -31,17 +31,17 @@ pub(super) struct Target {
 }
 
 /// An env file, with the names of the variables that it sets.
-pub(super) struct EnvFile {
+pub(super) struct TargetEnvFile {
     pub(super) path: String,
     pub(super) names: Vec<String>,
 }
 
-impl Template {
-    pub(super) fn new(sources: &Sources, files: &[FileId], lacks_env_file: bool) -> Option<Template> {
+impl EnvTemplate {
+    pub(super) fn new(sources: &Sources, files: &[FileId], lacks_env_file: bool) -> Option<EnvTemplate> {
         let (of_id, of_server) = Default::default();
         let file = *files.first()?;
         let mut template =
-            Template { file, name: sources.name(file).to_owned(), of_id, of_server, lacks_env_file };
+            EnvTemplate { file, name: sources.name(file).to_owned(), of_id, of_server, lacks_env_file };
         for line in files.iter().flat_map(|file| kafka_signs::lines(sources.file(*file).bytes())) {
             // `- KAFKA_NODE_ID` passes on the variable with that name.
             let passed =
@@ -57,21 +57,21 @@ impl Template {
         (lacks_env_file || !template.of_server.is_empty() || !template.of_id.is_empty()).then_some(template)
     }
 
-    pub(super) fn gets_id(&self, file: &EnvFile) -> bool {
+    pub(super) fn gets_id(&self, file: &TargetEnvFile) -> bool {
         file.names
             .iter()
             .any(|name| self.of_id.contains(name) || self.lacks_env_file && has_prefix(name) && is_id(name))
     }
 
-    fn uses(&self, file: &EnvFile) -> bool {
+    fn uses(&self, file: &TargetEnvFile) -> bool {
         self.gets_id(file) || file.names.iter().any(|name| self.of_server.contains(name))
     }
 
     /// Its hosts and stages among `files`. One host alone is more likely a sample, unless its folder is
     /// for hosts.
-    pub(super) fn targets(&self, files: &[&EnvFile]) -> Vec<Target> {
+    pub(super) fn targets(&self, files: &[&TargetEnvFile]) -> Vec<EnvTarget> {
         let folder = path::parent(&self.name);
-        let mut hosts: BTreeMap<String, Vec<(&EnvFile, String)>> = BTreeMap::new();
+        let mut hosts: BTreeMap<String, Vec<(&TargetEnvFile, String)>> = BTreeMap::new();
         let (mut shared, mut stages) = (Vec::new(), Vec::new());
         for file in files {
             let (inventory, name) = place(folder, &file.path);
@@ -90,7 +90,7 @@ impl Template {
                 all.iter().filter(|(file, _)| self.gets_id(file)).map(|(_, name)| stem(name)).collect();
             all.retain(|(_, name)| stems.contains(&stem(name)));
         }
-        let is_host = |file: &EnvFile| by_name::is_for_hosts(path::file_name(path::parent(&file.path)));
+        let is_host = |file: &TargetEnvFile| by_name::is_for_hosts(path::file_name(path::parent(&file.path)));
         hosts.retain(|_, all| all.len() > 1 || all.iter().any(|(file, _)| is_host(file)));
         // `prod.env` beside `prod/kafka1.env`
         shared.extend(
@@ -101,14 +101,14 @@ impl Template {
         for (inventory, all) in &hosts {
             let above =
                 shared.iter().filter(|(own, _)| path::is_below(inventory, own)).map(|(_, file)| *file);
-            targets.extend(all.iter().map(|(file, name)| Target {
+            targets.extend(all.iter().map(|(file, name)| EnvTarget {
                 host: Host::new(name, inventory),
                 is_stage: false,
                 env_files: above.clone().chain([*file]).map(|file| file.path.clone()).collect(),
             }));
         }
         let stages = stages.into_iter().filter(|(.., file)| hosts.is_empty() && self.uses(file));
-        targets.extend(stages.map(|(inventory, name, file)| Target {
+        targets.extend(stages.map(|(inventory, name, file)| EnvTarget {
             host: Host { inventory: inventory.clone(), ..Host::new(&name, path::parent(&inventory)) },
             is_stage: true,
             env_files: vec![file.path.clone()],
@@ -123,7 +123,7 @@ fn is_id(key: &str) -> bool {
 }
 
 /// The number of the template among `near` that an env file is for. Of several, the names decide.
-pub(super) fn owner(file: &EnvFile, near: &[(usize, &Template)]) -> Option<usize> {
+pub(super) fn owner(file: &TargetEnvFile, near: &[(usize, &EnvTemplate)]) -> Option<usize> {
     let users = Vec::from_iter(near.iter().filter(|(_, template)| template.uses(file)));
     let role = |name: &str| ["broker", "controller"].into_iter().find(|role| name.contains(role));
     let own = path::upwards(&file.path).take(2).find_map(|part| role(path::file_name(part)));
@@ -140,7 +140,7 @@ pub(super) fn owner(file: &EnvFile, near: &[(usize, &Template)]) -> Option<usize
 }
 
 /// Does it have values for all hosts, by its name?
-pub(super) fn is_shared(file: &EnvFile) -> bool {
+pub(super) fn is_shared(file: &TargetEnvFile) -> bool {
     let name = own_name(path::file_name(&file.path));
     by_name::is_for_all_hosts(&name) || by_name::is_stage(&name)
 }

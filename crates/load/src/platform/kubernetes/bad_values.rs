@@ -2,16 +2,16 @@
 //!
 //! `oracle/platforms` compares these with a real one.
 
-use super::objects::Object;
-use super::services::Services;
+use super::objects::KubernetesObject;
+use super::services::GroupServices;
 use super::substitution::is_plain;
-use super::workload::Workload;
+use super::workload::WorkloadObject;
 use super::{ordinals, updates, validation};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::schema::Type;
-use kraftlint_model::kubernetes::updates::{BadValue, Fault};
-use kraftlint_reading::size::Units;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::schema::KubernetesType;
+use kraftlint_model::kubernetes::updates::{BadValue, BadValueReason};
+use kraftlint_reading::size::SizeNotation;
 
 const LONGEST_CONTAINER_PORT: usize = 15;
 const LONGEST_SERVICE_PORT: usize = 63;
@@ -30,7 +30,7 @@ const FIELD_PATHS: [&str; 10] = [
     "status.podIPs",
 ];
 
-pub(super) fn find<'m>(workloads: &[Workload<'m>], services: &Services<'m>) -> Vec<BadValue> {
+pub(super) fn find<'m>(workloads: &[WorkloadObject<'m>], services: &GroupServices<'m>) -> Vec<BadValue> {
     let (mut all, mut seen) = (Vec::new(), HashSet::default());
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
         for object in updates::objects_of(workload, services) {
@@ -53,12 +53,12 @@ pub(super) fn find<'m>(workloads: &[Workload<'m>], services: &Services<'m>) -> V
 }
 
 struct Found<'f> {
-    object: &'f Object,
+    object: &'f KubernetesObject,
     all: &'f mut Vec<BadValue>,
 }
 
 impl Found<'_> {
-    fn add(&mut self, value: &Value, fault: Fault) {
+    fn add(&mut self, value: &YamlValue, fault: BadValueReason) {
         let Some(value) = value.scalar().filter(|value| is_plain(value.as_str())) else { return };
         self.all.push(BadValue {
             title: format!("{} {}", self.object.kind, self.object.name()),
@@ -68,7 +68,7 @@ impl Found<'_> {
         });
     }
 
-    fn in_workload(&mut self, workload: &Workload<'_>) {
+    fn in_workload(&mut self, workload: &WorkloadObject<'_>) {
         let templates = workload.object.root.items("spec.volumeClaimTemplates");
         for template in templates {
             self.in_claim(template.at("spec"));
@@ -89,59 +89,59 @@ impl Found<'_> {
         }
         for mount in workload.main.items("volumeMounts") {
             if !volumes.contains(&mount.str("name")) {
-                self.add(mount.at("name"), Fault::MissingVolume);
+                self.add(mount.at("name"), BadValueReason::MissingVolume);
             }
         }
     }
 
-    fn in_service(&mut self, spec: &Value) {
+    fn in_service(&mut self, spec: &YamlValue) {
         let ports = spec.items("ports");
         self.in_ports(ports, LONGEST_SERVICE_PORT);
         if ports.len() > 1
             && let Some(unnamed) = ports.iter().find(|port| port.str("name").is_empty())
         {
-            self.add(unnamed.at("port"), Fault::UnnamedPort);
+            self.add(unnamed.at("port"), BadValueReason::UnnamedPort);
         }
 
         if spec.str("clusterIP") == "None" && ["LoadBalancer", "NodePort"].contains(&spec.str("type")) {
-            self.add(spec.at("type"), Fault::Headless);
+            self.add(spec.at("type"), BadValueReason::Headless);
         }
     }
 
-    fn in_ports(&mut self, ports: &[Value], longest: usize) {
+    fn in_ports(&mut self, ports: &[YamlValue], longest: usize) {
         let mut names = HashSet::default();
         for port in ports {
             let (value, name) = (port.at("name"), port.str("name"));
-            if value.kind() != Some(Type::Text) || name.is_empty() {
+            if value.kind() != Some(KubernetesType::Text) || name.is_empty() {
                 continue;
             }
 
             if !is_port_name(name, longest == LONGEST_CONTAINER_PORT) {
-                self.add(value, Fault::InvalidPortName);
+                self.add(value, BadValueReason::InvalidPortName);
             } else if name.len() > longest {
-                self.add(value, Fault::LongPortName(longest));
+                self.add(value, BadValueReason::LongPortName(longest));
             } else if !names.insert(name) {
-                self.add(value, Fault::RepeatedPortName);
+                self.add(value, BadValueReason::RepeatedPortName);
             }
         }
     }
 
-    fn in_claim(&mut self, spec: &Value) {
+    fn in_claim(&mut self, spec: &YamlValue) {
         let size = spec.at("resources.requests.storage");
         // Any other text may be a placeholder that a script fills in.
-        let is_amount =
-            size.kind() == Some(Type::Text) && size.as_str().starts_with(|c: char| c.is_ascii_digit());
-        if is_amount && Units::Kubernetes.bytes(size.as_str()).is_none() {
-            self.add(size, Fault::InvalidSize);
+        let is_amount = size.kind() == Some(KubernetesType::Text)
+            && size.as_str().starts_with(|c: char| c.is_ascii_digit());
+        if is_amount && SizeNotation::Kubernetes.bytes(size.as_str()).is_none() {
+            self.add(size, BadValueReason::InvalidSize);
         }
     }
 
-    fn in_field_path(&mut self, value: &Value) {
+    fn in_field_path(&mut self, value: &YamlValue) {
         let path = value.as_str();
         let is_entry = path.ends_with("']")
             && (path.starts_with("metadata.labels['") || path.starts_with("metadata.annotations['"));
         if !is_entry && !FIELD_PATHS.contains(&path) {
-            self.add(value, Fault::UnknownFieldPath);
+            self.add(value, BadValueReason::UnknownFieldPath);
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::shared::search::kafka_signs::{self, names_server};
 use kraftlint_reading::source::render::Release;
 
 /// A folder with a `Chart.yaml`.
-pub(crate) struct Chart {
+pub(crate) struct ChartFolder {
     pub(crate) folder: String,
     /// That file.
     pub(crate) file: FileId,
@@ -19,14 +19,14 @@ pub(crate) struct Chart {
 }
 
 /// All charts, by their folders.
-pub(crate) struct Charts(BTreeMap<String, Chart>);
+pub(crate) struct ChartFolders(BTreeMap<String, ChartFolder>);
 
-impl Charts {
-    pub(super) fn find(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Charts {
+impl ChartFolders {
+    pub(super) fn find(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> ChartFolders {
         let mut all = BTreeMap::new();
         for (candidate, file) in candidates.iter().filter(|(c, _)| path::file_name(&c.path) == "Chart.yaml") {
             let folder = path::parent(&candidate.path).to_owned();
-            all.insert(folder.clone(), Chart { folder, file: *file, parts: Vec::new(), sign: None });
+            all.insert(folder.clone(), ChartFolder { folder, file: *file, parts: Vec::new(), sign: None });
         }
         for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
             let folder = path::folders_above(&candidate.path).find(|folder| all.contains_key(*folder));
@@ -37,7 +37,7 @@ impl Charts {
         }
         all.values_mut()
             .for_each(|chart| chart.sign = sign(reader, chart).or_else(|| in_braces(reader, chart)));
-        let mut charts = Charts(all);
+        let mut charts = ChartFolders(all);
         charts.mark_umbrellas(reader);
         charts
     }
@@ -64,7 +64,7 @@ impl Charts {
         }
     }
 
-    pub(super) fn for_kafka(&self) -> impl Iterator<Item = &Chart> {
+    pub(super) fn for_kafka(&self) -> impl Iterator<Item = &ChartFolder> {
         self.iter().filter(|chart| chart.sign.is_some())
     }
 
@@ -82,7 +82,7 @@ impl Charts {
         self.0.contains_key(folder)
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Chart> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &ChartFolder> {
         self.0.values()
     }
 
@@ -96,7 +96,7 @@ impl Charts {
     }
 
     /// The dependencies that a chart has unpacked.
-    pub(super) fn inside(&self, chart: &Chart) -> impl Iterator<Item = &Chart> {
+    pub(super) fn inside(&self, chart: &ChartFolder) -> impl Iterator<Item = &ChartFolder> {
         let start = path::child(&chart.folder, "charts/");
         self.0
             .range(start.clone()..)
@@ -105,7 +105,7 @@ impl Charts {
     }
 
     /// The chart that has this one among its dependencies in `charts`.
-    fn parent(&self, chart: &Chart) -> Option<&Chart> {
+    fn parent(&self, chart: &ChartFolder) -> Option<&ChartFolder> {
         let above = path::parent(&chart.folder);
         if path::file_name(above) != "charts" {
             return None;
@@ -114,7 +114,7 @@ impl Charts {
     }
 
     /// The outermost charts around those for Kafka, and those that the user has `declared`. Each has the place that stands for it.
-    pub(super) fn to_install(&self, declared: &[Release]) -> impl Iterator<Item = (&Chart, Span)> {
+    pub(super) fn to_install(&self, declared: &[Release]) -> impl Iterator<Item = (&ChartFolder, Span)> {
         let mut found = BTreeMap::new();
         for chart in self.for_kafka() {
             found.extend(
@@ -129,7 +129,7 @@ impl Charts {
 }
 
 /// A chart deploys Kafka if its name, that of a dependency, or one of its parts says so.
-fn sign(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
+fn sign(reader: &Reader<'_>, chart: &ChartFolder) -> Option<Span> {
     let lines = || kafka_signs::lines(reader.sources.file(chart.file).bytes());
     let names = || {
         lines()
@@ -147,7 +147,7 @@ fn sign(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
 }
 
 /// A dependency such as `- {name: kafka}`, which has no line for its name.
-fn in_braces(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
+fn in_braces(reader: &Reader<'_>, chart: &ChartFolder) -> Option<Span> {
     if !reader.mentions(chart.file, &["{"]) {
         return None;
     }

@@ -1,8 +1,8 @@
 //! What scripts do with `kubectl`, `helm` and the tools for a local cluster.
 
-use super::objects::{Object, Objects};
+use super::objects::{KubernetesObject, KubernetesObjects};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::script::Input;
+use kraftlint_knowledge::script::CommandInput;
 
 /// The options whose value may be the next word.
 const WITH_VALUE: [&str; 23] = [
@@ -32,7 +32,7 @@ const WITH_VALUE: [&str; 23] = [
 ];
 
 /// A call of kubectl, Helm or `docker build`.
-pub(crate) struct Call<'c> {
+pub(crate) struct DeployToolCall<'c> {
     pub(crate) verb: &'c str,
     /// The words after it, without options.
     pub(crate) arguments: Vec<Slice<'c>>,
@@ -40,23 +40,26 @@ pub(crate) struct Call<'c> {
     options: Vec<(&'c str, Slice<'c>)>,
 }
 
-impl<'c> Call<'c> {
+impl<'c> DeployToolCall<'c> {
     /// The command, if it runs one of these programs. Another one may come first, as in `microk8s kubectl`.
-    pub(crate) fn of(command: &'c Command, programs: &[&str]) -> Option<Call<'c>> {
-        Call::with(command, programs, |option| WITH_VALUE.contains(&option))
+    pub(crate) fn of(command: &'c Command, programs: &[&str]) -> Option<DeployToolCall<'c>> {
+        DeployToolCall::with(command, programs, |option| WITH_VALUE.contains(&option))
     }
 
     pub(crate) fn with(
         command: &'c Command,
         programs: &[&str],
         takes_value: fn(&str) -> bool,
-    ) -> Option<Call<'c>> {
+    ) -> Option<DeployToolCall<'c>> {
         let program = command.texts().take(2).position(|word| programs.contains(&path::file_name(word)))?;
-        Call::of_arguments(command.words.get(program + 1..)?, takes_value)
+        DeployToolCall::of_arguments(command.words.get(program + 1..)?, takes_value)
     }
 
     /// The call with these words behind its program.
-    pub(crate) fn of_arguments(words: &'c [script::Word], takes_value: fn(&str) -> bool) -> Option<Call<'c>> {
+    pub(crate) fn of_arguments(
+        words: &'c [script::ShellWord],
+        takes_value: fn(&str) -> bool,
+    ) -> Option<DeployToolCall<'c>> {
         let mut words = words.iter().map(|word| word.text.slice());
         let (mut arguments, mut options) = (Vec::new(), Vec::new());
         while let Some(word) = words.next() {
@@ -70,7 +73,7 @@ impl<'c> Call<'c> {
             }
         }
         let (verb, arguments) = arguments.split_first()?;
-        Some(Call { verb: verb.as_str(), arguments: arguments.to_vec(), options })
+        Some(DeployToolCall { verb: verb.as_str(), arguments: arguments.to_vec(), options })
     }
 
     /// The values of these options.
@@ -78,8 +81,8 @@ impl<'c> Call<'c> {
         self.options.iter().filter(move |(option, _)| names.contains(option)).map(|(_, value)| *value)
     }
 
-    pub(crate) fn of_kubectl(command: &'c Command) -> Option<Call<'c>> {
-        Call::of(command, &["kubectl", "oc"])
+    pub(crate) fn of_kubectl(command: &'c Command) -> Option<DeployToolCall<'c>> {
+        DeployToolCall::of(command, &["kubectl", "oc"])
     }
 
     /// The kind and the name in `statefulset kafka` or `statefulset/kafka`, if they are known.
@@ -93,7 +96,7 @@ impl<'c> Call<'c> {
 
 /// What the scripts of a run do.
 #[derive(Default)]
-pub(super) struct Commands {
+pub(super) struct DeployToolCalls {
     /// Each verb of kubectl with the kind and the name of its object.
     calls: HashSet<[String; 3]>,
     /// The folders whose manifests are for a cluster on a developer's machine.
@@ -102,12 +105,12 @@ pub(super) struct Commands {
     pub(super) substituted: HashSet<String>,
 }
 
-impl Commands {
+impl DeployToolCalls {
     pub(super) fn find(
         reader: &Reader<'_>,
         candidates: &[(Candidate, FileId)],
-        objects: &Objects,
-    ) -> Commands {
+        objects: &KubernetesObjects,
+    ) -> DeployToolCalls {
         let of_kafka = objects.all.iter().filter(|object| object.root.says_kafka());
         let folders: HashSet<&str> =
             of_kafka.flat_map(|object| path::upwards(reader.sources.name(object.file()))).collect();
@@ -118,7 +121,7 @@ impl Commands {
                 .unwrap_or("")
                 .to_owned()
         };
-        let mut found = Commands::default();
+        let mut found = DeployToolCalls::default();
         for object in &objects.all {
             let mut containers = object.pod().into_iter().flat_map(|pod| pod.items("spec.containers"));
             if object.root.str("apiVersion").starts_with("kind.x-k8s.io/")
@@ -146,7 +149,7 @@ impl Commands {
 
     fn add(&mut self, script: &Script) {
         self.substituted.extend(substituted(script).map(|file| path::file_name(file.as_str()).into()));
-        for call in script.commands.iter().filter_map(Call::of_kubectl) {
+        for call in script.commands.iter().filter_map(DeployToolCall::of_kubectl) {
             if let Some((kind, name)) = call.object() {
                 self.calls.insert([call.verb.to_owned(), plain_kind(kind), name.to_owned()]);
             }
@@ -154,7 +157,7 @@ impl Commands {
     }
 
     /// Does kubectl do one of these with the object?
-    pub(super) fn have(&self, verbs: &[&str], object: &Object) -> bool {
+    pub(super) fn have(&self, verbs: &[&str], object: &KubernetesObject) -> bool {
         verbs.iter().any(|verb| {
             self.calls.contains(&[
                 (*verb).to_owned(),
@@ -177,9 +180,9 @@ fn is_for_local_cluster(command: &Command) -> bool {
 fn substituted(script: &Script) -> impl Iterator<Item = &Text> {
     let calls = script.commands.iter().enumerate().filter(|(_, command)| command.program() == "envsubst");
     calls.filter_map(|(at, command)| match command.input.as_ref()? {
-        Input::File(file) => Some(file),
-        Input::Pipe => Some(&script.commands.get(at.checked_sub(1)?)?.words.last()?.text),
-        Input::Text(_) => None,
+        CommandInput::File(file) => Some(file),
+        CommandInput::Pipe => Some(&script.commands.get(at.checked_sub(1)?)?.words.last()?.text),
+        CommandInput::Text(_) => None,
     })
 }
 

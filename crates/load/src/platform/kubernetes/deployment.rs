@@ -2,26 +2,26 @@
 
 use std::sync::Arc;
 
-use super::groups::Group;
-use super::network_policies::Direction;
-use super::services::Services;
-use super::workload::{Workload, is_kafka};
+use super::groups::ObjectGroup;
+use super::network_policies::PolicyDirection;
+use super::services::GroupServices;
+use super::workload::{WorkloadObject, is_kafka};
 use super::{bad_values, network_policies, operators, ordinals, pods, processes, updates, validation};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour;
-use kraftlint_model::kubernetes::updates::Admission;
-use kraftlint_model::uncertainty::doubts::{Cause, Doubt};
-use kraftlint_model::{Aspect, Phase, Platform, Resources, Unread};
+use kraftlint_model::kubernetes::updates::AdmissionFacts;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause};
+use kraftlint_model::{DoubtAspect, KubernetesResources, Platform, ProcessPhase, UnreadDeployment};
 
 pub(super) fn read<'m>(
-    group: &'m Group<'m>,
-    unread: &mut Vec<Unread>,
-    left_out: &mut Vec<Gap>,
-) -> (Deployment, Admission, Vec<Doubt>) {
-    let services = Services::new(group);
-    let mut workloads: Vec<Workload<'_>> =
-        group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
-    let is_known = |workload: &Workload<'_>| {
+    group: &'m ObjectGroup<'m>,
+    unread: &mut Vec<UnreadDeployment>,
+    left_out: &mut Vec<InputGap>,
+) -> (Deployment, AdmissionFacts, Vec<Doubt>) {
+    let services = GroupServices::new(group);
+    let mut workloads: Vec<WorkloadObject<'_>> =
+        group.own.iter().filter_map(|object| WorkloadObject::of(group, object)).collect();
+    let is_known = |workload: &WorkloadObject<'_>| {
         is_kafka(group, workload.main) || neighbour::of_image(workload.main.str("image")).is_some()
     };
     workloads.retain(|workload| group.is_for_kafka || is_known(workload));
@@ -32,11 +32,11 @@ pub(super) fn read<'m>(
         .iter()
         .flat_map(|object| object.root.walk())
         .filter(|(key, _)| matches!(*key, "nodePort" | "hostPort"));
-    let mut resources = Resources {
+    let mut resources = KubernetesResources {
         pods: Vec::new(),
         services: services.iter().map(|(_, service)| Arc::clone(service)).collect(),
-        network_policies: network_policies::of(group, Direction::Ingress),
-        egress_policies: network_policies::of(group, Direction::Egress),
+        network_policies: network_policies::of(group, PolicyDirection::Ingress),
+        egress_policies: network_policies::of(group, PolicyDirection::Egress),
         invalid: validation::invalid_objects(group),
         strimzi: operators::strimzi::read(group),
         machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
@@ -52,7 +52,7 @@ pub(super) fn read<'m>(
     for workload in &workloads {
         for processes in processes::of(workload, &services, scaled.contains(workload.name.as_str()), left_out)
         {
-            let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);
+            let main = processes.iter().position(|process| process.phase == ProcessPhase::Main).unwrap_or(0);
             resources.pods.push(pods::read(
                 workload,
                 &services,
@@ -71,7 +71,7 @@ pub(super) fn read<'m>(
     }
     deployment.platform = Platform::Kubernetes(Box::new(resources));
 
-    let admission = Admission {
+    let admission = AdmissionFacts {
         workloads: updates::read(group, &workloads, &services),
         bad_values: bad_values::find(&workloads, &services),
     };
@@ -79,9 +79,9 @@ pub(super) fn read<'m>(
 }
 
 /// The namespace of all workloads, if it is certain and decides which names they know.
-fn namespace(group: &Group<'_>, workloads: &[Workload<'_>]) -> Option<String> {
+fn namespace(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Option<String> {
     let space = group.namespace_of(workloads.first()?.object);
-    let is_there = |Workload { object, spec, .. }: &Workload<'_>| {
+    let is_there = |WorkloadObject { object, spec, .. }: &WorkloadObject<'_>| {
         group.namespace_of(object) == space
             && !object.is_template
             && !spec.has("dnsConfig")
@@ -94,7 +94,7 @@ fn namespace(group: &Group<'_>, workloads: &[Workload<'_>]) -> Option<String> {
 }
 
 /// What overlays may do to the workloads and to the resources of operators.
-fn doubts(group: &Group<'_>, workloads: &[Workload<'_>]) -> Vec<Doubt> {
+fn doubts(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -> Vec<Doubt> {
     let changeable = || {
         workloads
             .iter()
@@ -103,13 +103,13 @@ fn doubts(group: &Group<'_>, workloads: &[Workload<'_>]) -> Vec<Doubt> {
     };
     let mut found = Vec::new();
     for overlay in group.patches() {
-        found.extend(overlay.renames.map(|key| Cause::Overlay.may_change(Aspect::Names, key)));
+        found.extend(overlay.renames.map(|key| DoubtCause::Overlay.may_change(DoubtAspect::Names, key)));
         let Some(patch) = overlay.patches else { continue };
         for object in changeable().filter(|object| overlay.may_edit(object)) {
-            let doubt = |aspect| Cause::Overlay.may_change(aspect, patch).workload(Some(object.name()));
-            found.push(doubt(Aspect::Settings));
+            let doubt = |aspect| DoubtCause::Overlay.may_change(aspect, patch).workload(Some(object.name()));
+            found.push(doubt(DoubtAspect::Settings));
             if overlay.may_scale(object) {
-                found.push(doubt(Aspect::Count));
+                found.push(doubt(DoubtAspect::Count));
             }
         }
     }

@@ -1,14 +1,14 @@
 //! What cannot change once an object exists, in a form that two revisions can be compared in.
 
-use super::groups::Group;
-use super::objects::Object;
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
 use super::substitution::is_plain;
-use super::workload::Workload;
+use super::workload::WorkloadObject;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_model::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::{ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
 
-pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {
+pub(super) fn name_of(group: &ObjectGroup<'_>, object: &KubernetesObject) -> ObjectName {
     let overlays = group.all.overlays.of([object.file()]);
     let mut name = uniform(object.root.at("metadata.name"), &object.kind);
     if overlays.iter().any(|overlay| overlay.renames.is_some()) {
@@ -31,13 +31,15 @@ pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {
 }
 
 /// The name of the first pod of a StatefulSet.
-pub(super) fn first_pod(set: &ObjectName, object: &Object) -> String {
+pub(super) fn first_pod(set: &ObjectName, object: &KubernetesObject) -> String {
     let start = or_default(uniform(object.root.at("spec.ordinals.start"), &set.name), "0");
     format!("{}-{}", set.name.as_str(), start.as_str())
 }
 
 /// `None` unless Kubernetes can create a StatefulSet of the object. A patch has no selector.
-pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) -> Option<FixedSpec> {
+pub(super) fn of_stateful_set(
+    &WorkloadObject { group, object, .. }: &WorkloadObject<'_>,
+) -> Option<FixedSpec> {
     let spec = object.root.at("spec");
     if !object.is("StatefulSet") || !spec.has("selector") {
         return None;
@@ -58,7 +60,7 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
         vec![field("selector", ""), field("serviceName", ""), field("podManagementPolicy", "OrderedReady")];
 
     let claims = spec.at("volumeClaimTemplates");
-    let are_claims_known = matches!(claims, Value::List(..) | Value::Missing)
+    let are_claims_known = matches!(claims, YamlValue::List(..) | YamlValue::Missing)
         && !group.all.may_set(object, "volumeClaimTemplates");
     let templates = if are_claims_known {
         claims.list().iter().map(|template| claim_template(template, gets_labels)).collect()
@@ -72,7 +74,7 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
             && !group.all.may_set(object, when)
     };
     let policy = spec.at("persistentVolumeClaimRetentionPolicy");
-    let is_written = matches!(policy, Value::Missing | Value::Map(..))
+    let is_written = matches!(policy, YamlValue::Missing | YamlValue::Map(..))
         && policy.text("whenScaled").is_none_or(|value| ["Retain", "Delete"].contains(&value.as_str()));
     if !is_written || group.all.may_set(object, "whenScaled") {
         fields.push(("whenScaled", Text::hole(name.name.span())));
@@ -88,7 +90,7 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
     })
 }
 
-fn claim_template(template: &Value, gets_labels: bool) -> Option<ClaimTemplate> {
+fn claim_template(template: &YamlValue, gets_labels: bool) -> Option<ClaimTemplate> {
     let name = template.text("metadata.name").filter(|name| is_plain(name.as_str()))?;
     let at = |path: &str| uniform(template.at(path), &name);
 
@@ -104,11 +106,13 @@ fn claim_template(template: &Value, gets_labels: bool) -> Option<ClaimTemplate> 
 }
 
 /// What cannot change in the `spec` of a claim.
-pub(super) fn of_claim(spec: &Value, name: &Text) -> Vec<Field> {
+pub(super) fn of_claim(spec: &YamlValue, name: &Text) -> Vec<ObjectField> {
     let at = |path: &str| uniform(spec.at(path), name);
     // An empty class means none, and a missing one means the default.
     let class = match spec.at("storageClassName") {
-        Value::Scalar(class, Some(_)) if class.as_str().is_empty() => Text::decoded("\"\"", class.place()),
+        YamlValue::Scalar(class, Some(_)) if class.as_str().is_empty() => {
+            Text::decoded("\"\"", class.place())
+        }
         _ => at("storageClassName"),
     };
     vec![
@@ -124,9 +128,9 @@ pub(super) fn of_claim(spec: &Value, name: &Text) -> Vec<Field> {
 }
 
 /// `storage` of a node pool.
-pub(super) fn of_pool(storage: &Value) -> Option<PoolStorage> {
+pub(super) fn of_pool(storage: &YamlValue) -> Option<PoolStorage> {
     let kind = storage.text("type").filter(|kind| is_plain(kind.as_str()))?;
-    let volume = |volume: &Value, id: Option<u32>, anchor: Text| PoolVolume {
+    let volume = |volume: &YamlValue, id: Option<u32>, anchor: Text| PoolVolume {
         id,
         size: uniform(volume.at("size"), &anchor),
         fields: ["type", "class", "selector"].map(|key| (key, uniform(volume.at(key), &anchor))).into(),
@@ -135,7 +139,7 @@ pub(super) fn of_pool(storage: &Value) -> Option<PoolStorage> {
         metadata: volume.text("kraftMetadata"),
         anchor,
     };
-    let numbered = |one: &Value| one.text("id").and_then(|id| Some(volume(one, Some(id.number()?), id)));
+    let numbered = |one: &YamlValue| one.text("id").and_then(|id| Some(volume(one, Some(id.number()?), id)));
     let volumes = match kind.as_str() {
         "jbod" => storage.items("volumes").iter().map(numbered).collect::<Option<_>>()?,
         _ => vec![volume(storage, None, kind.clone())],
@@ -144,19 +148,19 @@ pub(super) fn of_pool(storage: &Value) -> Option<PoolStorage> {
 }
 
 /// A value as one line. If it is missing, it has the place of its `owner`.
-pub(super) fn uniform(value: &Value, owner: &Text) -> Text {
+pub(super) fn uniform(value: &YamlValue, owner: &Text) -> Text {
     let span = value.scalar().map(Text::span).or(value.place()).unwrap_or(owner.span());
     line(value).map_or_else(|| Text::hole(span), |line| Text::decoded(line, span))
 }
 
 /// As Kubernetes compares: order counts in a list but not in a mapping, and an empty one is as good as none.
-fn line(value: &Value) -> Option<String> {
+fn line(value: &YamlValue) -> Option<String> {
     let (open, parts, close) = match value {
-        Value::Missing | Value::Scalar(_, None) => return Some(String::new()),
-        Value::Unknown(_) => return None,
-        Value::Scalar(text, _) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
-        Value::List(items, _) => ('[', items.iter().map(line).collect::<Option<Vec<_>>>()?, ']'),
-        Value::Map(entries, _) => {
+        YamlValue::Missing | YamlValue::Scalar(_, None) => return Some(String::new()),
+        YamlValue::Unknown(_) => return None,
+        YamlValue::Scalar(text, _) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
+        YamlValue::List(items, _) => ('[', items.iter().map(line).collect::<Option<Vec<_>>>()?, ']'),
+        YamlValue::Map(entries, _) => {
             let mut parts = Vec::new();
             for (key, value) in entries {
                 let text = line(value)?;

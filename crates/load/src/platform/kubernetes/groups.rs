@@ -2,32 +2,33 @@
 
 use std::collections::BTreeMap;
 
-use super::commands::Commands;
-use super::kustomize::{Overlay, Overlays};
+use super::commands::DeployToolCalls;
+use super::kustomize::{KustomizeOverlay, KustomizeOverlays};
 use super::nearby_services::NearbyServices;
-use super::objects::{Made, Object, Objects};
-use super::operators::{kinds, release::Installed};
+use super::objects::{GeneratedObjects, KubernetesObject, KubernetesObjects};
+use super::operators::kinds;
+use super::operators::release::InstalledOperators;
 use super::substitution::is_plain;
-use crate::platform::builds::Builds;
+use crate::platform::builds::ImageBuilds;
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
 
 /// Objects by kind and name.
-type Named<'m> = HashMap<(&'m str, &'m str), Vec<&'m Object>>;
+type Named<'m> = HashMap<(&'m str, &'m str), Vec<&'m KubernetesObject>>;
 
-fn by_name<'m>(objects: impl Iterator<Item = &'m Object>) -> Named<'m> {
+fn by_name<'m>(objects: impl Iterator<Item = &'m KubernetesObject>) -> Named<'m> {
     let mut named = Named::default();
     objects.for_each(|object| named.entry((object.kind.as_str(), object.name())).or_default().push(object));
     named
 }
 
 /// What counts beyond one folder.
-pub(super) struct Everywhere<'m> {
+pub(super) struct SharedObjects<'m> {
     pub(super) reader: &'m Reader<'m>,
-    pub(super) commands: &'m Commands,
-    pub(super) builds: &'m Builds,
-    pub(super) overlays: &'m Overlays,
-    pub(super) strimzi: &'m Installed,
+    pub(super) commands: &'m DeployToolCalls,
+    pub(super) builds: &'m ImageBuilds,
+    pub(super) overlays: &'m KustomizeOverlays,
+    pub(super) strimzi: &'m InstalledOperators,
     /// For the pods of all StatefulSets and operators.
     pub(super) budget: &'m Budget,
     /// Without those in samples, which are not applied as they are, and without those that were made.
@@ -38,23 +39,23 @@ pub(super) struct Everywhere<'m> {
     labels: HashSet<(String, Option<String>)>,
 }
 
-impl<'m> Everywhere<'m> {
+impl<'m> SharedObjects<'m> {
     pub(super) fn new(
         reader: &'m Reader<'m>,
-        objects: &'m Objects,
-        overlays: &'m Overlays,
-        commands: &'m Commands,
-        builds: &'m Builds,
-        strimzi: &'m Installed,
+        objects: &'m KubernetesObjects,
+        overlays: &'m KustomizeOverlays,
+        commands: &'m DeployToolCalls,
+        builds: &'m ImageBuilds,
+        strimzi: &'m InstalledOperators,
         budget: &'m Budget,
-    ) -> Everywhere<'m> {
-        let is_sample = |object: &Object| {
+    ) -> SharedObjects<'m> {
+        let is_sample = |object: &KubernetesObject| {
             let name = path::file_name(reader.sources.name(object.file()));
             contains_any(name, &["example.", "sample.", "template."])
         };
         let applied = objects.applied(&reader.sources).map(|(_, object)| object);
         let external = applied.clone().filter(|object| object.is("ExternalSecret"));
-        Everywhere {
+        SharedObjects {
             reader,
             commands,
             builds,
@@ -66,7 +67,7 @@ impl<'m> Everywhere<'m> {
                 .flat_map(|object| [object.name(), object.root.str("spec.target.name")])
                 .collect(),
             labels: applied
-                .filter_map(Object::pod)
+                .filter_map(KubernetesObject::pod)
                 .flat_map(|pod| pod.labels("metadata.labels"))
                 .map(|(key, value)| (key, is_plain(&value).then_some(value)))
                 .collect(),
@@ -80,7 +81,7 @@ impl<'m> Everywhere<'m> {
     }
 
     /// The only object of this kind and name, unless a script or an operator makes another.
-    pub(super) fn only(&self, kind: &'m str, name: &'m str) -> Option<&'m Object> {
+    pub(super) fn only(&self, kind: &'m str, name: &'m str) -> Option<&'m KubernetesObject> {
         let [object] = self.named.get(&(kind, name))?.as_slice() else { return None };
         let is_filled = self.commands.have(&["create", "patch"], object)
             || kind == "Secret" && self.filled.contains(name);
@@ -88,19 +89,19 @@ impl<'m> Everywhere<'m> {
     }
 
     /// May a patch or a command change the object?
-    pub(super) fn is_patched(&self, object: &Object) -> bool {
+    pub(super) fn is_patched(&self, object: &KubernetesObject) -> bool {
         self.overlays.of([object.file()]).iter().any(|overlay| overlay.may_edit(object))
             || self.commands.have(&["patch"], object)
     }
 
     /// Is Flux or `envsubst` known to replace the variables in the object?
-    pub(super) fn is_substituted(&self, object: &Object) -> bool {
+    pub(super) fn is_substituted(&self, object: &KubernetesObject) -> bool {
         self.overlays.of([object.file()]).iter().any(|overlay| overlay.substitutes)
             || self.commands.substituted.contains(path::file_name(self.reader.sources.name(object.file())))
     }
 
     /// May a patch or a command set this key of the object? Anything may follow a syntax error.
-    pub(super) fn may_set(&self, object: &Object, key: &str) -> bool {
+    pub(super) fn may_set(&self, object: &KubernetesObject, key: &str) -> bool {
         object.is_broken
             || self.overlays.of([object.file()]).iter().any(|overlay| overlay.may_set(object, key))
             || self.commands.have(&["patch"], object)
@@ -108,25 +109,25 @@ impl<'m> Everywhere<'m> {
 }
 
 /// Objects of one folder that are applied together.
-pub(super) struct Group<'m> {
-    pub(super) all: &'m Everywhere<'m>,
+pub(super) struct ObjectGroup<'m> {
+    pub(super) all: &'m SharedObjects<'m>,
     pub(super) folder: &'m str,
     /// The set that they are in, if a chart or an overlay made them.
-    pub(super) made: Option<&'m Made>,
+    pub(super) made: Option<&'m GeneratedObjects>,
     /// Some object of the folder speaks of Kafka.
     pub(super) is_for_kafka: bool,
-    pub(super) own: Vec<&'m Object>,
+    pub(super) own: Vec<&'m KubernetesObject>,
     /// Its own, those of the folder that may be applied with any of its groups, and its Services nearby.
-    pub(super) visible: Vec<&'m Object>,
+    pub(super) visible: Vec<&'m KubernetesObject>,
     /// Those that include one of its files.
-    pub(super) overlays: Vec<&'m Overlay>,
+    pub(super) overlays: Vec<&'m KustomizeOverlay>,
     named: Named<'m>,
     /// The namespaces that its workloads name.
     spaces: HashSet<&'m str>,
 }
 
 /// The groups of all folders, then those of all sets that were made.
-pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group<'m>> {
+pub(super) fn of<'m>(all: &'m SharedObjects<'m>, objects: &'m KubernetesObjects) -> Vec<ObjectGroup<'m>> {
     let mut groups = Vec::new();
     let plain = Vec::from_iter(objects.plain());
     let nearby = NearbyServices::new(&all.reader.sources, &plain);
@@ -143,38 +144,50 @@ pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group
         {
             // Objects without a namespace belong to the only one that the others name.
             let has_several =
-                split(&own, Object::namespace).keys().filter(|space| !space.is_empty()).count() > 1;
+                split(&own, KubernetesObject::namespace).keys().filter(|space| !space.is_empty()).count() > 1;
             let spaces = split(&own, |object| if has_several { object.namespace() } else { "" });
             for (space, own) in &spaces {
-                let fits = |object: &&&Object| space.is_empty() || ["", *space].contains(&object.namespace());
+                let fits = |object: &&&KubernetesObject| {
+                    space.is_empty() || ["", *space].contains(&object.namespace())
+                };
                 let open = if space.is_empty() { None } else { spaces.get("") };
                 let mut shared =
                     Vec::from_iter(open.into_iter().flatten().chain(beside.iter().filter(fits)).copied());
                 if is_for_kafka && made.is_none() {
-                    let is_new = |service: &&Object| !services.contains(service.name());
+                    let is_new = |service: &&KubernetesObject| !services.contains(service.name());
                     shared.extend(nearby.for_workloads(folder, own).into_iter().filter(is_new));
                 }
-                groups.push(Group { made, is_for_kafka, ..Group::new(all, folder, own.clone(), shared) });
+                groups.push(ObjectGroup {
+                    made,
+                    is_for_kafka,
+                    ..ObjectGroup::new(all, folder, own.clone(), shared)
+                });
             }
         }
     }
     groups
 }
 
-fn split<'m, K: Ord>(objects: &[&'m Object], key: impl Fn(&'m Object) -> K) -> BTreeMap<K, Vec<&'m Object>> {
-    let mut parts: BTreeMap<K, Vec<&Object>> = BTreeMap::new();
+fn split<'m, K: Ord>(
+    objects: &[&'m KubernetesObject],
+    key: impl Fn(&'m KubernetesObject) -> K,
+) -> BTreeMap<K, Vec<&'m KubernetesObject>> {
+    let mut parts: BTreeMap<K, Vec<&KubernetesObject>> = BTreeMap::new();
     objects.iter().for_each(|object| parts.entry(key(object)).or_default().push(object));
     parts
 }
 
 /// Files that define the same workload cannot be applied together, so each is a part of its own. The other files form one more part, which
 /// is beside each of them.
-fn alternatives<'m>(objects: &[&'m Object]) -> Vec<(Vec<&'m Object>, Vec<&'m Object>)> {
-    let workloads: Vec<&Object> =
+fn alternatives<'m>(
+    objects: &[&'m KubernetesObject],
+) -> Vec<(Vec<&'m KubernetesObject>, Vec<&'m KubernetesObject>)> {
+    let workloads: Vec<&KubernetesObject> =
         objects.iter().copied().filter(|object| object.pod().is_some() || kinds::has_nodes(object)).collect();
     let same =
         split(&workloads, |object| (object.namespace(), object.name(), object.pod().is_some())).into_values();
-    let files: HashSet<FileId> = same.filter(|same| same.len() > 1).flatten().map(Object::file).collect();
+    let files: HashSet<FileId> =
+        same.filter(|same| same.len() > 1).flatten().map(KubernetesObject::file).collect();
     let mut parts = split(objects, |object| Some(object.file()).filter(|file| files.contains(file)));
     let rest = parts.remove(&None).unwrap_or_default();
     let mut found: Vec<_> = parts.into_values().map(|own| (own, rest.clone())).collect();
@@ -182,20 +195,20 @@ fn alternatives<'m>(objects: &[&'m Object]) -> Vec<(Vec<&'m Object>, Vec<&'m Obj
     found
 }
 
-impl<'m> Group<'m> {
+impl<'m> ObjectGroup<'m> {
     fn new(
-        all: &'m Everywhere<'m>,
+        all: &'m SharedObjects<'m>,
         folder: &'m str,
-        own: Vec<&'m Object>,
-        shared: Vec<&'m Object>,
-    ) -> Group<'m> {
+        own: Vec<&'m KubernetesObject>,
+        shared: Vec<&'m KubernetesObject>,
+    ) -> ObjectGroup<'m> {
         let has = by_name(own.iter().copied());
         let shared = shared.into_iter().filter(|object| {
             object.pod().is_none() && !has.contains_key(&(object.kind.as_str(), object.name()))
         });
-        let visible: Vec<&Object> = own.iter().copied().chain(shared).collect();
+        let visible: Vec<&KubernetesObject> = own.iter().copied().chain(shared).collect();
         let spaces = own.iter().filter(|object| object.pod().is_some()).map(|object| object.namespace());
-        Group {
+        ObjectGroup {
             all,
             folder,
             made: None,
@@ -209,24 +222,24 @@ impl<'m> Group<'m> {
     }
 
     /// The name of a node that `object` defines.
-    pub(super) fn node_name(&self, object: &Object, name: &str) -> String {
+    pub(super) fn node_name(&self, object: &KubernetesObject, name: &str) -> String {
         let reader = self.all.reader;
         let made = self.made.map(|_| path::child(self.folder, name));
         let place = made.as_deref().unwrap_or(reader.sources.name(object.file()));
         path::join(path::parent(reader.names.below_root(place)), name)
     }
 
-    pub(super) fn of_kind(&self, kind: &str) -> impl Iterator<Item = &'m Object> {
+    pub(super) fn of_kind(&self, kind: &str) -> impl Iterator<Item = &'m KubernetesObject> {
         self.visible.iter().copied().filter(move |object| object.is(kind))
     }
 
     /// The first object of this kind and name.
-    pub(super) fn get(&self, kind: &'m str, name: &'m str) -> Option<&'m Object> {
+    pub(super) fn get(&self, kind: &'m str, name: &'m str) -> Option<&'m KubernetesObject> {
         self.named.get(&(kind, name))?.first().copied()
     }
 
     /// The overlays that may change containers.
-    pub(super) fn patches(&self) -> impl Iterator<Item = &'m Overlay> {
+    pub(super) fn patches(&self) -> impl Iterator<Item = &'m KustomizeOverlay> {
         self.overlays.iter().copied().filter(|overlay| overlay.patches.is_some())
     }
 
@@ -235,7 +248,7 @@ impl<'m> Group<'m> {
     }
 
     /// Empty if neither the object nor the kustomization beside it names one. An overlay is only one way to apply it.
-    pub(super) fn namespace_of(&self, object: &'m Object) -> &'m str {
+    pub(super) fn namespace_of(&self, object: &'m KubernetesObject) -> &'m str {
         let beside = || {
             self.all
                 .overlays
@@ -251,7 +264,7 @@ impl<'m> Group<'m> {
 
     /// The data of a ConfigMap, or of a Secret that is written in plain text. It may be in another folder, or be generated.
     pub(super) fn data(&self, kind: &'m str, name: &'m str) -> Option<Vec<(Text, Text)>> {
-        let fits = |object: &&Object| {
+        let fits = |object: &&KubernetesObject| {
             let space = object.namespace();
             (space.is_empty() || self.spaces.iter().all(|own| *own == space))
                 && !self.patches().any(|overlay| overlay.may_edit(object))

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::objects::{Object, Objects, is_kustomization};
+use super::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use crate::shared::yaml::yaml_mistakes;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::deployments::template_mistakes::{NameKind, Slip, Slips};
+use kraftlint_model::deployments::template_mistakes::{NameKind, TemplateMistake, TemplateMistakes};
 
 const FIELDS: &str = "\
     apiVersion bases buildMetadata commonAnnotations commonLabels components configMapGenerator \
@@ -23,7 +23,7 @@ const FIELDS_OF_ITEMS: [(&str, &str); 4] = [
     ("replicas", "count name"),
 ];
 
-pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Slips {
+pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjects) -> TemplateMistakes {
     let mut all = Vec::new();
     for file in leading_to_nodes(reader, model, objects) {
         let tree = reader.yaml(file);
@@ -40,7 +40,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> Sli
             }
         }
     }
-    Slips { program: "Kustomize", inventory: None, all }
+    TemplateMistakes { program: "Kustomize", inventory: None, all }
 }
 
 fn has_tag(line: &str) -> bool {
@@ -48,10 +48,12 @@ fn has_tag(line: &str) -> bool {
 }
 
 /// Any word may be a path, because the key before it may be the one that is broken.
-fn leading_to_nodes(reader: &Reader<'_>, model: &Model, objects: &Objects) -> BTreeSet<FileId> {
+fn leading_to_nodes(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjects) -> BTreeSet<FileId> {
     let sources = &reader.sources;
     let mut named_by: HashMap<String, Vec<FileId>> = HashMap::default();
-    for file in objects.all.iter().map(Object::file).filter(|file| is_kustomization(sources.name(*file))) {
+    for file in
+        objects.all.iter().map(KubernetesObject::file).filter(|file| is_kustomization(sources.name(*file)))
+    {
         let lines = kafka_signs::lines(sources.file(file).bytes());
         for word in lines.flat_map(|line| line.text.split([' ', '\t', ',', '[', ']', '"', '\''])) {
             named_by.entry(path::join(path::parent(sources.name(file)), word)).or_default().push(file);
@@ -69,7 +71,7 @@ fn leading_to_nodes(reader: &Reader<'_>, model: &Model, objects: &Objects) -> BT
     found
 }
 
-pub(super) fn misspelt(object: &Object) -> Vec<Slip> {
+pub(super) fn misspelt(object: &KubernetesObject) -> Vec<TemplateMistake> {
     let mut mappings = vec![(&object.root, FIELDS)];
     for (list, known) in FIELDS_OF_ITEMS {
         mappings.extend(object.root.items(list).iter().map(|item| (item, known)));
@@ -82,7 +84,7 @@ pub(super) fn misspelt(object: &Object) -> Vec<Slip> {
             if let Some(meant) = spelling::meant(key.as_str(), known)
                 && !meant.eq_ignore_ascii_case(key.as_str())
             {
-                found.push(Slip::misspelt(NameKind::Field, key.place(), key.as_str(), meant));
+                found.push(TemplateMistake::misspelt(NameKind::Field, key.place(), key.as_str(), meant));
             }
         }
     }

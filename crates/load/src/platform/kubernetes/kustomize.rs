@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::objects::{Object, Objects, is_kustomization};
+use super::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
 use super::operators::kinds;
 use super::patch_reach::{self, OTHER_KINDS};
-use super::replaced::{self, Replaced};
+use super::replaced::{self, ReplacedEntries};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::names_server;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::neighbour;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_reading::source::Content;
+use kraftlint_reading::source::FileContent;
 use kraftlint_reading::yaml;
 
 /// The keys of a kustomization that leave the containers as they are.
@@ -49,7 +49,7 @@ const OF_FLUX: [&str; 9] = [
 ];
 
 /// What one kustomization does.
-pub(crate) struct Overlay {
+pub(crate) struct KustomizeOverlay {
     /// Its folder; `None` for a resource of Flux or Argo CD.
     pub(crate) folder: Option<String>,
     /// The entries of its own `resources`, as they are written.
@@ -65,7 +65,7 @@ pub(crate) struct Overlay {
     pub(super) renames: Option<Span>,
     /// Its first key that may change a container.
     pub(crate) patches: Option<Span>,
-    targets: Vec<Target>,
+    targets: Vec<PatchTarget>,
     /// The folders of all kustomizations that it applies, its own included.
     layers: Vec<String>,
     /// The files of its patches, which look like manifests.
@@ -79,7 +79,7 @@ pub(crate) struct Overlay {
 }
 
 /// The objects that a patch or a generator is for. An empty kind or name stands for any.
-pub(crate) struct Target {
+pub(crate) struct PatchTarget {
     pub(crate) kind: String,
     pub(crate) name: String,
     /// Its kind or its fields show that it changes no node.
@@ -89,32 +89,34 @@ pub(crate) struct Target {
     sets_replicas: bool,
     /// The keys that it names; `None` if it may set any.
     keys: Option<HashSet<String>>,
-    replaced: Replaced,
+    replaced: ReplacedEntries,
 }
 
-impl Target {
-    fn new(kind: &str, name: &str, sets_replicas: bool) -> Target {
+impl PatchTarget {
+    fn new(kind: &str, name: &str, sets_replicas: bool) -> PatchTarget {
         // A regular expression may match any.
         let plain =
             |text: &str| if text.contains(['*', '|', '[', '(', '+', '^']) { "" } else { text }.to_owned();
-        Target {
+        PatchTarget {
             kind: plain(kind),
             name: plain(name),
             spares_nodes: false,
             leaves_settings: false,
             sets_replicas,
             keys: None,
-            replaced: Replaced::default(),
+            replaced: ReplacedEntries::default(),
         }
     }
 
     /// That of one document of an entry in `patches`.
-    pub(crate) fn of_patch(patch: &Value, body: &Value) -> Target {
+    pub(crate) fn of_patch(patch: &YamlValue, body: &YamlValue) -> PatchTarget {
         let sets_replicas =
             body.has("spec.replicas") || body.list().iter().any(|step| step.str("path") == "/spec/replicas");
         let mut target = match patch.at("target") {
-            Value::Missing => Target::new(body.str("kind"), body.str("metadata.name"), sets_replicas),
-            target => Target::new(target.str("kind"), target.str("name"), sets_replicas),
+            YamlValue::Missing => {
+                PatchTarget::new(body.str("kind"), body.str("metadata.name"), sets_replicas)
+            }
+            target => PatchTarget::new(target.str("kind"), target.str("name"), sets_replicas),
         };
 
         target.spares_nodes =
@@ -136,31 +138,36 @@ impl Target {
     }
 
     /// The same, if it only sets what `body` names: as a key, or in the path of a JSON patch.
-    fn limited_to(self, body: &Value) -> Target {
+    fn limited_to(self, body: &YamlValue) -> PatchTarget {
         let paths = body.list().iter().flat_map(|step| step.str("path").split('/'));
         let keys = body.walk().map(|(key, _)| key).chain(paths).map(str::to_owned);
         let is_read = !body.entries().is_empty() || !body.list().is_empty();
-        Target { keys: is_read.then(|| keys.collect()), replaced: Replaced::by(body), ..self }
+        PatchTarget { keys: is_read.then(|| keys.collect()), replaced: ReplacedEntries::by(body), ..self }
     }
 
-    fn fits(&self, object: &Object) -> bool {
+    fn fits(&self, object: &KubernetesObject) -> bool {
         ["", object.kind.as_str()].contains(&self.kind.as_str())
             && ["", object.name()].contains(&self.name.as_str())
     }
 }
 
-impl Overlay {
+impl KustomizeOverlay {
     /// `keys` are those of a kustomization, which Flux has, too.
-    fn new(reader: &Reader<'_>, objects: &Objects, keys: &Value, folder: Option<&str>) -> Overlay {
-        let mut overlay = Overlay::without_components(reader, objects, keys, folder);
+    fn new(
+        reader: &Reader<'_>,
+        objects: &KubernetesObjects,
+        keys: &YamlValue,
+        folder: Option<&str>,
+    ) -> KustomizeOverlay {
+        let mut overlay = KustomizeOverlay::without_components(reader, objects, keys, folder);
         let components = components(reader, objects, keys, folder);
         if components.has_others {
-            overlay.targets.push(Target::new("", "", false));
+            overlay.targets.push(PatchTarget::new("", "", false));
             overlay.is_open = true;
         }
 
         for (folder, keys) in components.here {
-            let part = Overlay::without_components(reader, objects, keys, Some(&folder));
+            let part = KustomizeOverlay::without_components(reader, objects, keys, Some(&folder));
             overlay.targets.extend(part.targets);
             overlay.patch_files.extend(part.patch_files);
             overlay.renames = overlay.renames.or(part.renames);
@@ -175,10 +182,10 @@ impl Overlay {
 
     fn without_components(
         reader: &Reader<'_>,
-        objects: &Objects,
-        keys: &Value,
+        objects: &KubernetesObjects,
+        keys: &YamlValue,
         folder: Option<&str>,
-    ) -> Overlay {
+    ) -> KustomizeOverlay {
         let is_change =
             |key: &str| if folder.is_some() { !HARMLESS.contains(&key) } else { OF_FLUX.contains(&key) };
         let changes = || keys.entries().iter().filter(|(key, _)| is_change(key.as_str()));
@@ -190,16 +197,16 @@ impl Overlay {
         let named = |key: &str, kind: &'static str| {
             keys.items(key)
                 .iter()
-                .map(move |one| Target::new(kind, one.str("name"), one.has("count")).limited_to(one))
+                .map(move |one| PatchTarget::new(kind, one.str("name"), one.has("count")).limited_to(one))
         };
-        let mut targets: Vec<Target> = named("replicas", "")
+        let mut targets: Vec<PatchTarget> = named("replicas", "")
             .chain(named("configMapGenerator", "ConfigMap"))
             .chain(named("secretGenerator", "Secret"))
             .collect();
         let mut patch_files = HashSet::default();
         for patch in PATCHES.into_iter().flat_map(|key| keys.items(key)) {
             for body in bodies(reader, objects, folder.unwrap_or(""), patch) {
-                let target = Target::of_patch(patch, &body);
+                let target = PatchTarget::of_patch(patch, &body);
                 may_change_kafka |= !target.spares_nodes
                     && !target.may_be_client()
                     && (patch.says_kafka() || body.says_kafka());
@@ -211,11 +218,11 @@ impl Overlay {
             ["replacements", "transformers"]
                 .iter()
                 .filter(|key| keys.has(key))
-                .map(|_| Target::new("", "", false)),
+                .map(|_| PatchTarget::new("", "", false)),
         );
 
         let generators = if are_all(&[&GENERATING]) { keys.items("configMapGenerator") } else { &[] };
-        Overlay {
+        KustomizeOverlay {
             folder: folder.map(str::to_owned),
             resources: keys.texts("resources"),
             namespace: keys.text("namespace").map(|name| name.as_str().to_owned()),
@@ -240,23 +247,23 @@ impl Overlay {
     }
 
     /// May one of its patches or generators be for this object?
-    pub(super) fn may_edit(&self, object: &Object) -> bool {
+    pub(super) fn may_edit(&self, object: &KubernetesObject) -> bool {
         // A patch looks like a manifest, but is never all of one.
         let is_resource = kinds::is_resource(object) && !self.patch_files.contains(&object.file());
         self.targets.iter().any(|target| target.fits(object) && !(is_resource && target.leaves_settings))
     }
 
     /// May one of its patches set this key of the object, at any depth?
-    pub(super) fn may_set(&self, object: &Object, key: &str) -> bool {
-        let names = |target: &Target| target.keys.as_ref().is_none_or(|keys| keys.contains(key));
+    pub(super) fn may_set(&self, object: &KubernetesObject, key: &str) -> bool {
+        let names = |target: &PatchTarget| target.keys.as_ref().is_none_or(|keys| keys.contains(key));
         self.targets.iter().any(|target| target.fits(object) && names(target))
     }
 
-    fn replaces(&self, object: &Object, setting: &str) -> bool {
+    fn replaces(&self, object: &KubernetesObject, setting: &str) -> bool {
         self.targets.iter().any(|target| target.fits(object) && target.replaced.has(setting))
     }
 
-    pub(super) fn may_scale(&self, workload: &Object) -> bool {
+    pub(super) fn may_scale(&self, workload: &KubernetesObject) -> bool {
         self.targets.iter().any(|target| target.sets_replicas && target.fits(workload))
     }
 
@@ -267,7 +274,7 @@ impl Overlay {
 }
 
 /// Does this key of a kustomization change Kafka or an existing ConfigMap? Patches are judged one by one.
-fn is_for_kafka(key: &str, value: &Value) -> bool {
+fn is_for_kafka(key: &str, value: &YamlValue) -> bool {
     if key == "images" {
         return value
             .list()
@@ -279,22 +286,23 @@ fn is_for_kafka(key: &str, value: &Value) -> bool {
 }
 
 /// The components of a kustomization, and theirs.
-pub(crate) struct Components<'o> {
+pub(crate) struct KustomizeComponents<'o> {
     /// Each with its folder.
-    pub(crate) here: Vec<(String, &'o Value)>,
+    pub(crate) here: Vec<(String, &'o YamlValue)>,
     has_others: bool,
 }
 
 pub(crate) fn components<'o>(
     reader: &Reader<'_>,
-    objects: &'o Objects,
-    keys: &Value,
+    objects: &'o KubernetesObjects,
+    keys: &YamlValue,
     folder: Option<&str>,
-) -> Components<'o> {
-    let listed = |folder: &str, keys: &Value| {
+) -> KustomizeComponents<'o> {
+    let listed = |folder: &str, keys: &YamlValue| {
         Vec::from_iter(keys.items("components").iter().map(|entry| path::join(folder, entry.as_str())))
     };
-    let mut found = Components { here: Vec::new(), has_others: folder.is_none() && keys.has("components") };
+    let mut found =
+        KustomizeComponents { here: Vec::new(), has_others: folder.is_none() && keys.has("components") };
     let mut open = folder.map(|folder| listed(folder, keys)).unwrap_or_default();
 
     let mut seen = HashSet::default();
@@ -314,16 +322,21 @@ pub(crate) fn components<'o>(
 }
 
 /// The documents of a patch, which is written out or in a file. One that cannot be read is missing.
-pub(crate) fn bodies(reader: &Reader<'_>, objects: &Objects, folder: &str, patch: &Value) -> Vec<Value> {
-    let text = [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(Value::scalar);
+pub(crate) fn bodies(
+    reader: &Reader<'_>,
+    objects: &KubernetesObjects,
+    folder: &str,
+    patch: &YamlValue,
+) -> Vec<YamlValue> {
+    let text = [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(YamlValue::scalar);
     let found = text.map(|text| match reader.sources.find(&path::join(folder, text.as_str())) {
         Some(file) => objects.values(reader, file).into_iter().map(|value| value.into_owned()).collect(),
-        None => Value::documents(&yaml::parse(text.file(), &Content::utf8(text.as_str()), false)),
+        None => YamlValue::documents(&yaml::parse(text.file(), &FileContent::utf8(text.as_str()), false)),
     });
-    found.filter(|all: &Vec<Value>| !all.is_empty()).unwrap_or_else(|| vec![Value::Missing])
+    found.filter(|all: &Vec<YamlValue>| !all.is_empty()).unwrap_or_else(|| vec![YamlValue::Missing])
 }
 
-fn generated(entry: &Value) -> Option<(String, Vec<(Text, Text)>)> {
+fn generated(entry: &YamlValue) -> Option<(String, Vec<(Text, Text)>)> {
     if ["envs", "env", "files", "behavior"].iter().any(|key| entry.has(key)) {
         return None;
     }
@@ -342,34 +355,37 @@ fn generated(entry: &Value) -> Option<(String, Vec<(Text, Text)>)> {
 
 /// All overlays, and the files that each one includes.
 #[derive(Default)]
-pub(crate) struct Overlays {
-    all: Vec<Overlay>,
+pub(crate) struct KustomizeOverlays {
+    all: Vec<KustomizeOverlay>,
     by_file: HashMap<FileId, Vec<usize>>,
 }
 
-impl Overlays {
-    pub(super) fn find(reader: &Reader<'_>, objects: &Objects) -> Overlays {
-        let name = |object: &Object| reader.sources.name(object.file());
+impl KustomizeOverlays {
+    pub(super) fn find(reader: &Reader<'_>, objects: &KubernetesObjects) -> KustomizeOverlays {
+        let name = |object: &KubernetesObject| reader.sources.name(object.file());
         let files: BTreeMap<&str, FileId> =
             objects.all.iter().map(|object| (name(object), object.file())).collect();
         let kustomizations = objects.all.iter().filter(|object| is_kustomization(name(object)));
         let listed: HashMap<&str, Vec<String>> = kustomizations
             .map(|object| (path::parent(name(object)), entries(path::parent(name(object)), &object.root)))
             .collect();
-        let mut found = Overlays::default();
+        let mut found = KustomizeOverlays::default();
         for object in &objects.all {
             let (root, folder) = (&object.root, path::parent(name(object)));
             // Flux and Argo CD name folders from the top of the repository, which may be any folder above.
             let from_top =
                 |named: &str| path::upwards(folder).chain([""]).map(|top| path::join(top, named)).collect();
-            let (mut overlay, mut open): (Overlay, Vec<String>) = if is_kustomization(name(object)) {
-                (Overlay::new(reader, objects, root, Some(folder)), vec![folder.to_owned()])
+            let (mut overlay, mut open): (KustomizeOverlay, Vec<String>) = if is_kustomization(name(object)) {
+                (KustomizeOverlay::new(reader, objects, root, Some(folder)), vec![folder.to_owned()])
             } else if root.str("apiVersion").starts_with("kustomize.toolkit.fluxcd.io/") {
-                (Overlay::new(reader, objects, root.at("spec"), None), from_top(root.str("spec.path")))
-            } else if let Some(keys) = root.span("spec.source.kustomize") {
-                let overlay = Overlay::new(reader, objects, root.at("spec.source.kustomize"), None);
                 (
-                    Overlay { patches: Some(keys), is_open: true, ..overlay },
+                    KustomizeOverlay::new(reader, objects, root.at("spec"), None),
+                    from_top(root.str("spec.path")),
+                )
+            } else if let Some(keys) = root.span("spec.source.kustomize") {
+                let overlay = KustomizeOverlay::new(reader, objects, root.at("spec.source.kustomize"), None);
+                (
+                    KustomizeOverlay { patches: Some(keys), is_open: true, ..overlay },
                     from_top(root.str("spec.source.path")),
                 )
             } else {
@@ -398,7 +414,7 @@ impl Overlays {
             found.all.push(overlay);
         }
         // Flux and Argo CD may still change what Kustomize has built.
-        for file in objects.made.iter().flat_map(|made| &made.objects).map(Object::file) {
+        for file in objects.made.iter().flat_map(|made| &made.objects).map(KubernetesObject::file) {
             let Some(rendering) = reader.sources.file(file).rendering() else { continue };
             let is_outer = |at: &usize| found.all.get(*at).is_some_and(|overlay| overlay.folder.is_none());
             let outer = found
@@ -415,7 +431,7 @@ impl Overlays {
     }
 
     /// The places of the values that are replaced, whichever overlay is applied.
-    pub(super) fn replaced_values(&self, objects: &Objects) -> BTreeSet<Span> {
+    pub(super) fn replaced_values(&self, objects: &KubernetesObjects) -> BTreeSet<Span> {
         let mut places = BTreeSet::new();
         for object in objects.plain() {
             if !self.of([object.file()]).iter().any(|overlay| overlay.may_edit(object)) {
@@ -431,11 +447,11 @@ impl Overlays {
     }
 
     /// Is this setting of the object replaced, whichever overlay is applied?
-    fn always_replace(&self, object: &Object, setting: &str) -> bool {
-        let (replacing, others): (Vec<&Overlay>, Vec<&Overlay>) =
+    fn always_replace(&self, object: &KubernetesObject, setting: &str) -> bool {
+        let (replacing, others): (Vec<&KustomizeOverlay>, Vec<&KustomizeOverlay>) =
             self.of([object.file()]).into_iter().partition(|overlay| overlay.replaces(object, setting));
         // A patch looks like a manifest, but does not replace its own values.
-        let is_patch = |overlay: &&Overlay| overlay.patch_files.contains(&object.file());
+        let is_patch = |overlay: &&KustomizeOverlay| overlay.patch_files.contains(&object.file());
         if replacing.is_empty() || replacing.iter().any(is_patch) {
             return false;
         }
@@ -449,9 +465,10 @@ impl Overlays {
     }
 
     /// The patches that look like a cluster of an operator, but have nothing for a rule to check.
-    pub(super) fn patches_without_settings(&self, objects: &Objects) -> HashSet<FileId> {
-        let has_none =
-            |object: &Object| kinds::has_nodes(object) && patch_reach::leaves_settings(&object.root);
+    pub(super) fn patches_without_settings(&self, objects: &KubernetesObjects) -> HashSet<FileId> {
+        let has_none = |object: &KubernetesObject| {
+            kinds::has_nodes(object) && patch_reach::leaves_settings(&object.root)
+        };
         let patches = self.all.iter().flat_map(|overlay| &overlay.patch_files).copied();
         patches
             .filter(|file| !objects.of(*file).is_empty() && objects.of(*file).iter().all(has_none))
@@ -459,12 +476,12 @@ impl Overlays {
     }
 
     /// Is it a patch that only looks like a manifest?
-    pub(super) fn is_patch(&self, object: &Object) -> bool {
+    pub(super) fn is_patch(&self, object: &KubernetesObject) -> bool {
         self.of([object.file()]).iter().any(|overlay| overlay.patch_files.contains(&object.file()))
     }
 
     /// Those that include any of these files, in their order.
-    pub(crate) fn of(&self, files: impl IntoIterator<Item = FileId>) -> Vec<&Overlay> {
+    pub(crate) fn of(&self, files: impl IntoIterator<Item = FileId>) -> Vec<&KustomizeOverlay> {
         let files: HashSet<FileId> = files.into_iter().collect();
         let mut found: Vec<usize> =
             files.iter().filter_map(|file| self.by_file.get(file)).flatten().copied().collect();
@@ -475,8 +492,8 @@ impl Overlays {
 }
 
 /// The files and folders that a kustomization names. Patches look like manifests, so they count, too.
-pub(crate) fn entries(folder: &str, root: &Value) -> Vec<String> {
-    let is_entry = |(key, value): &(&str, &Value)| {
+pub(crate) fn entries(folder: &str, root: &YamlValue) -> Vec<String> {
+    let is_entry = |(key, value): &(&str, &YamlValue)| {
         value.scalar().is_some()
             && ["resources", "bases", "components", "path", "patchesStrategicMerge"].contains(key)
     };

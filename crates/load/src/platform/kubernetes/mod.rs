@@ -42,28 +42,28 @@ mod workload;
 
 use std::cell::LazyCell;
 
-use super::builds::{Builds, ByFolder, own_images};
+use super::builds::{ByFolder, ImageBuilds, own_images};
 use crate::shared::prelude::*;
-use applied::releases::Releases;
+use applied::releases::ReleasesInFiles;
 use applied::without_kustomize::OtherAppliers;
-use charts::Charts;
-use commands::Commands;
-use groups::Everywhere;
-use kraftlint_model::uncertainty::doubts::{Cause, Target};
-use kraftlint_model::{Aspect, Operator, Platform};
+use charts::ChartFolders;
+use commands::DeployToolCalls;
+use groups::SharedObjects;
+use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
+use kraftlint_model::{DoubtAspect, Operator, Platform};
 use kraftlint_reading::budget::Budget;
-use kustomize::Overlays;
-use objects::Objects;
-use operators::release::{Installed, STRIMZI};
+use kustomize::KustomizeOverlays;
+use objects::KubernetesObjects;
+use operators::release::{InstalledOperators, STRIMZI};
 use operators::strimzi_clients;
-use render::Rendered;
+use render::RenderResults;
 
 /// What later phases need of the manifests.
 pub(crate) struct Manifests {
-    pub(crate) objects: Objects,
-    pub(crate) overlays: Overlays,
-    pub(crate) charts: Charts,
-    pub(crate) rendered: Rendered,
+    pub(crate) objects: KubernetesObjects,
+    pub(crate) overlays: KustomizeOverlays,
+    pub(crate) charts: ChartFolders,
+    pub(crate) rendered: RenderResults,
 }
 
 /// Adds the deployments in the manifests among the `candidates`, and the nodes that operators make.
@@ -72,25 +72,25 @@ pub(crate) fn read(
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
-    let mut objects = Objects::decode(reader, candidates);
+    let mut objects = KubernetesObjects::decode(reader, candidates);
     let mut ways = applied::ways::find(reader, candidates, &objects, &mut model.applied);
     let dropped = applied::dropped::find(reader, &mut model.applied);
     objects.leave_out(&dropped);
     ways.leave_out(&reader.sources, &dropped);
     let candidates = &Vec::from_iter(candidates.iter().filter(|(_, file)| !dropped.contains(file)).cloned());
 
-    let charts = Charts::find(reader, candidates);
+    let charts = ChartFolders::find(reader, candidates);
     installs::slips::of_files(reader, &charts.values_files(&reader.sources));
     model.broken_beside_nodes = objects.errors.iter().map(|error| error.span.file).collect();
     model.broken_beside_nodes.retain(|file| !uses::may_be_for_nodes(reader.sources.file(*file).bytes()));
 
-    let mut releases = Releases { ways: &ways, applied: &mut model.applied };
+    let mut releases = ReleasesInFiles { ways: &ways, applied: &mut model.applied };
     let mut rendered = render::all(reader, &mut objects, &charts, candidates, &mut releases);
     rendered.inputs.extend(dropped);
     releases.applied.not_rendered = rendered.failed_files(&reader.sources);
     let (written, candidates) = (candidates, &rendered.instead_of_inputs(&reader.sources, candidates));
     let (overlays, commands) =
-        (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
+        (KustomizeOverlays::find(reader, &objects), DeployToolCalls::find(reader, candidates, &objects));
     objects.leave_out(&overlays.patches_without_settings(&objects));
     let replaced_values = overlays.replaced_values(&objects);
     let budget = Budget::default();
@@ -119,20 +119,20 @@ pub(crate) fn read(
         }
     }
 
-    let strimzi = Installed::find(&STRIMZI, reader, candidates, &objects);
+    let strimzi = InstalledOperators::find(&STRIMZI, reader, candidates, &objects);
     let pods = objects.applied(&reader.sources).filter_map(|(_, object)| object.pod());
     let wanted = own_images(pods.flat_map(|pod| pod.items("spec.containers")).map(|one| one.str("image")));
-    let builds = Builds::find(reader, model, candidates, &wanted, ByFolder::Yes);
-    let all = Everywhere::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);
+    let builds = ImageBuilds::find(reader, model, candidates, &wanted, ByFolder::Yes);
+    let all = SharedObjects::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);
     let groups = groups::of(&all, &objects);
     let (mut unread, mut left_out) = (Vec::new(), Vec::new());
     let mut deployed = Vec::new();
     for group in &groups {
         let (deployment, admission, mut doubts) = deployment::read(group, &mut unread, &mut left_out);
         let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
-        doubts.extend(other_name.map(|place| Cause::Code.may_change(Aspect::Names, *place)));
+        doubts.extend(other_name.map(|place| DoubtCause::Code.may_change(DoubtAspect::Names, *place)));
         let at = model.deployments.push(Deployment { admission: Some(Box::new(admission)), ..deployment });
-        model.doubts.add_all(doubts, [Target::Deployment(at)]);
+        model.doubts.add_all(doubts, [DoubtTarget::Deployment(at)]);
         deployed.push((at, group));
     }
     model.chart_notes.guessed_releases.clone_from(&rendered.guessed_names);
@@ -161,7 +161,7 @@ fn contributing_files(model: &Model) -> HashSet<FileId> {
 }
 
 /// Notes the files that gave something to a node, a client or a known program.
-pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &Objects) {
+pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model, objects: &KubernetesObjects) {
     let contributing = LazyCell::new(|| contributing_files(model));
     let has_operator = model.nodes.iter().any(|node| node.member.is_some());
     for object in objects.plain() {

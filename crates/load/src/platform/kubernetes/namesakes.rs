@@ -1,15 +1,15 @@
 //! Two objects of one kind and name, of which Kubernetes can only have one.
 
-use super::groups::Group;
-use super::objects::Object;
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
 use super::substitution::is_plain;
-use super::uses::Uses;
+use super::uses::ObjectTexts;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::InvalidObject;
 
 /// The objects of a group that replace an earlier one.
-pub(super) fn find<'m>(group: &Group<'m>, uses: &Uses<'m>) -> Vec<InvalidObject> {
+pub(super) fn find<'m>(group: &ObjectGroup<'m>, uses: &ObjectTexts<'m>) -> Vec<InvalidObject> {
     let (mut found, mut earlier) = (Vec::new(), HashMap::default());
     for object in group.own.iter().copied() {
         if !object.is_whole() || object.name().is_empty() || !is_plain(object.name()) {
@@ -24,10 +24,10 @@ pub(super) fn find<'m>(group: &Group<'m>, uses: &Uses<'m>) -> Vec<InvalidObject>
 }
 
 fn clash<'m>(
-    group: &Group<'m>,
-    uses: &Uses<'m>,
-    first: &'m Object,
-    second: &'m Object,
+    group: &ObjectGroup<'m>,
+    uses: &ObjectTexts<'m>,
+    first: &'m KubernetesObject,
+    second: &'m KubernetesObject,
 ) -> Option<InvalidObject> {
     if !second.root.says_kafka() || is_patch(group, first) || is_patch(group, second) {
         return None;
@@ -52,24 +52,29 @@ fn clash<'m>(
     })
 }
 
-fn contents(object: &Object) -> impl Iterator<Item = [&str; 2]> {
+fn contents(object: &KubernetesObject) -> impl Iterator<Item = [&str; 2]> {
     object.root.walk().map(|(key, value)| [key, value.as_str()])
 }
 
-fn is_patch(group: &Group<'_>, object: &Object) -> bool {
+fn is_patch(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
     group.overlays.iter().any(|overlay| overlay.patch_files.contains(&object.file()))
 }
 
 /// Is it among the resources of the kustomization beside it?
-fn is_listed(group: &Group<'_>, object: &Object) -> bool {
+fn is_listed(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
     let overlays = group.all.overlays.of([object.file()]);
     overlays.iter().any(|overlay| overlay.folder.as_deref() == Some(group.folder))
 }
 
 /// Do they belong to two clusters of Strimzi that run side by side? Those of two stages do not.
-fn are_for_two_clusters<'m>(group: &Group<'m>, first: &'m Object, second: &'m Object) -> bool {
-    let cluster = |object: &'m Object| object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
-    let runs_here = |object: &'m Object| {
+fn are_for_two_clusters<'m>(
+    group: &ObjectGroup<'m>,
+    first: &'m KubernetesObject,
+    second: &'m KubernetesObject,
+) -> bool {
+    let cluster =
+        |object: &'m KubernetesObject| object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str();
+    let runs_here = |object: &'m KubernetesObject| {
         let file = path::file_name(group.all.reader.sources.name(object.file()));
         let mut words = file.split(['-', '_', '.']).chain(cluster(object).split('-'));
         group.get("Kafka", cluster(object)).is_some() && !words.any(by_name::is_stage)

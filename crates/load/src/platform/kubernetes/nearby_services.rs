@@ -1,14 +1,14 @@
 //! Services that are not in the folder of their pods, as with `services/` beside `workloads/`.
 
-use super::labels::{Label, for_set, pod_labels};
-use super::objects::Object;
+use super::labels::{PodLabel, for_set, pod_labels};
+use super::objects::KubernetesObject;
 use crate::shared::prelude::*;
 
 /// What ties a Service to a workload.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Tie<'m> {
     Name(&'m str),
-    Label(Label),
+    Label(PodLabel),
     /// The Service selects no pod anywhere, but has Kafka's usual port.
     Port,
 }
@@ -17,19 +17,19 @@ enum Tie<'m> {
 pub(super) struct NearbyServices<'m> {
     sources: &'m Sources,
     /// Each under its own folder, and under the one above.
-    by_tie: HashMap<(&'m str, Tie<'m>), Vec<&'m Object>>,
+    by_tie: HashMap<(&'m str, Tie<'m>), Vec<&'m KubernetesObject>>,
 }
 
 impl<'m> NearbyServices<'m> {
-    pub(super) fn new(sources: &'m Sources, objects: &[&'m Object]) -> NearbyServices<'m> {
-        let folder_of = |object: &Object| path::parent(sources.name(object.file()));
+    pub(super) fn new(sources: &'m Sources, objects: &[&'m KubernetesObject]) -> NearbyServices<'m> {
+        let folder_of = |object: &KubernetesObject| path::parent(sources.name(object.file()));
         let mut used = HashSet::default();
         for workload in objects {
             used.extend(ties_of_workload(workload).into_iter().map(|tie| (folder_of(workload), tie)));
         }
         let anywhere: HashSet<&Tie<'m>> = used.iter().map(|(_, tie)| tie).collect();
 
-        let mut by_tie: HashMap<_, Vec<&Object>> = HashMap::default();
+        let mut by_tie: HashMap<_, Vec<&KubernetesObject>> = HashMap::default();
         for &service in objects.iter().filter(|object| object.is("Service")) {
             let (folder, name, selector) = (folder_of(service), Tie::Name(service.name()), selector(service));
             let is_used = |tie: &Tie<'m>| used.contains(&(folder, tie.clone()));
@@ -49,7 +49,11 @@ impl<'m> NearbyServices<'m> {
     }
 
     /// Those for the workloads among `objects`. Of two with one name, it is unclear which is applied.
-    pub(super) fn for_workloads(&self, folder: &'m str, objects: &[&'m Object]) -> Vec<&'m Object> {
+    pub(super) fn for_workloads(
+        &self,
+        folder: &'m str,
+        objects: &[&'m KubernetesObject],
+    ) -> Vec<&'m KubernetesObject> {
         let mut by_name = Groups::default();
         for workload in objects {
             let ties = ties_of_workload(workload);
@@ -69,11 +73,11 @@ impl<'m> NearbyServices<'m> {
             }
         }
 
-        let is_one = |same: &Vec<&Object>| same.is_sorted_by(|a, b| std::ptr::eq(*a, *b));
+        let is_one = |same: &Vec<&KubernetesObject>| same.is_sorted_by(|a, b| std::ptr::eq(*a, *b));
         by_name.into_values().filter(is_one).filter_map(|same| same.first().copied()).collect()
     }
 
-    fn tied_to(&self, folder: &'m str, ties: &[Tie<'m>]) -> Vec<&'m Object> {
+    fn tied_to(&self, folder: &'m str, ties: &[Tie<'m>]) -> Vec<&'m KubernetesObject> {
         let mut found = Vec::new();
         for place in path::upwards(folder).chain([""]).take(2) {
             for tie in ties {
@@ -84,7 +88,7 @@ impl<'m> NearbyServices<'m> {
     }
 
     /// Not if it is in another namespace, a sample, or for another stage.
-    fn may_be_applied_with(&self, service: &Object, workload: &Object) -> bool {
+    fn may_be_applied_with(&self, service: &KubernetesObject, workload: &KubernetesObject) -> bool {
         let spaces = [service.namespace(), workload.namespace()];
         if !spaces.contains(&"") && service.namespace() != workload.namespace() {
             return false;
@@ -101,7 +105,7 @@ impl<'m> NearbyServices<'m> {
 }
 
 /// Its names, and the labels of its pods. Empty for any other object.
-fn ties_of_workload(object: &Object) -> Vec<Tie<'_>> {
+fn ties_of_workload(object: &KubernetesObject) -> Vec<Tie<'_>> {
     if object.pod().is_none() {
         return Vec::new();
     }
@@ -109,10 +113,10 @@ fn ties_of_workload(object: &Object) -> Vec<Tie<'_>> {
     names.into_iter().chain(pod_labels(object).into_iter().map(Tie::Label)).collect()
 }
 
-fn selector<'m>(service: &Object) -> Vec<Tie<'m>> {
+fn selector<'m>(service: &KubernetesObject) -> Vec<Tie<'m>> {
     service.root.labels("spec.selector").iter().map(for_set).map(Tie::Label).collect()
 }
 
-fn has_kafkas_port(service: &Object) -> bool {
+fn has_kafkas_port(service: &KubernetesObject) -> bool {
     service.root.items("spec.ports").iter().any(|port| port.port("port") == Some(9092))
 }

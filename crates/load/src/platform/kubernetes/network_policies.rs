@@ -2,22 +2,22 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 
-use super::groups::Group;
-use super::objects::Object;
-use crate::shared::yaml::value::Value;
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
-use kraftlint_model::{NetworkPolicy, Peer, Rule};
+use kraftlint_model::{NetworkPolicy, NetworkPolicyPeer, NetworkPolicyRule};
 
 #[derive(Clone, Copy)]
-pub(super) enum Direction {
+pub(super) enum PolicyDirection {
     Ingress,
     Egress,
 }
 
 /// The policies of a group. Labels that an overlay adds may make any policy fit its pods.
-pub(super) fn of(group: &Group<'_>, direction: Direction) -> Vec<NetworkPolicy> {
+pub(super) fn of(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<NetworkPolicy> {
     let adds_labels = group.overlays.iter().any(|overlay| overlay.adds_labels);
-    let read = |object: &&Object| match object.kind.as_str() {
+    let read = |object: &&KubernetesObject| match object.kind.as_str() {
         // Calico has policies of this kind, too.
         "NetworkPolicy"
             if object.is_whole()
@@ -33,13 +33,13 @@ pub(super) fn of(group: &Group<'_>, direction: Direction) -> Vec<NetworkPolicy> 
     group.own.iter().filter_map(read).collect()
 }
 
-fn policy(object: &Object, direction: Direction) -> Option<NetworkPolicy> {
+fn policy(object: &KubernetesObject, direction: PolicyDirection) -> Option<NetworkPolicy> {
     let (name, rules, peers) = match direction {
-        Direction::Ingress => ("Ingress", object.root.items("spec.ingress"), "from"),
-        Direction::Egress => ("Egress", object.root.items("spec.egress"), "to"),
+        PolicyDirection::Ingress => ("Ingress", object.root.items("spec.ingress"), "from"),
+        PolicyDirection::Egress => ("Egress", object.root.items("spec.egress"), "to"),
     };
     let applies = match object.root.items("spec.policyTypes") {
-        [] => matches!(direction, Direction::Ingress) || !rules.is_empty(),
+        [] => matches!(direction, PolicyDirection::Ingress) || !rules.is_empty(),
         types => types.iter().any(|one| one.as_str() == name),
     };
     applies.then(|| NetworkPolicy {
@@ -51,17 +51,17 @@ fn policy(object: &Object, direction: Direction) -> Option<NetworkPolicy> {
 }
 
 /// One that may allow anything.
-fn unknown(object: &Object) -> NetworkPolicy {
+fn unknown(object: &KubernetesObject) -> NetworkPolicy {
     NetworkPolicy {
         name: object.title(),
         namespace: String::new(),
         pods: None,
-        rules: vec![Rule { ports: None, from: None }],
+        rules: vec![NetworkPolicyRule { ports: None, from: None }],
     }
 }
 
 /// `None` if the manifests cannot show which pods it means.
-fn selector(selector: &Value) -> Option<Vec<(String, String)>> {
+fn selector(selector: &YamlValue) -> Option<Vec<(String, String)>> {
     let mut labels = selector.labels("matchLabels");
     for entry in selector.items("matchExpressions") {
         labels.push((entry.str("key").to_owned(), expression(entry)?));
@@ -72,8 +72,8 @@ fn selector(selector: &Value) -> Option<Vec<(String, String)>> {
     Some(labels)
 }
 
-fn expression(entry: &Value) -> Option<String> {
-    let values = Vec::from_iter(entry.items("values").iter().map(Value::as_str)).join(",");
+fn expression(entry: &YamlValue) -> Option<String> {
+    let values = Vec::from_iter(entry.items("values").iter().map(YamlValue::as_str)).join(",");
     match entry.str("operator") {
         "In" => Some(format!("in ({values})")),
         "NotIn" => Some(format!("notin ({values})")),
@@ -89,20 +89,21 @@ fn is_added(key: &str) -> bool {
 }
 
 /// Reads one rule. `peers` is the key that lists the other end of the connection.
-fn rule(rule: &Value, peers: &str) -> Rule {
+fn rule(rule: &YamlValue, peers: &str) -> NetworkPolicyRule {
     let list = |key: &str| Some(rule.items(key)).filter(|list| !list.is_empty());
-    let range = |port: &Value| port.port("port").map(|first| first..=port.port("endPort").unwrap_or(first));
-    let is_tcp = |port: &&Value| !matches!(port.str("protocol"), "UDP" | "SCTP");
+    let range =
+        |port: &YamlValue| port.port("port").map(|first| first..=port.port("endPort").unwrap_or(first));
+    let is_tcp = |port: &&YamlValue| !matches!(port.str("protocol"), "UDP" | "SCTP");
     // Any pod may be in a namespace or in a block of addresses.
-    let peer = |peer: &Value| {
+    let peer = |peer: &YamlValue| {
         if !peer.has("podSelector") {
             return None;
         }
         let labels = selector(peer.at("podSelector"))?;
-        Some(Peer { labels, is_local: !peer.has("namespaceSelector") })
+        Some(NetworkPolicyPeer { labels, is_local: !peer.has("namespaceSelector") })
     };
 
-    Rule {
+    NetworkPolicyRule {
         ports: list("ports").and_then(|ports| ports.iter().filter(is_tcp).map(range).collect()),
         from: list(peers).and_then(|peers| peers.iter().map(peer).collect()),
     }

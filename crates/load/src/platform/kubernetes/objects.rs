@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::bitnami_chart::Version;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::bitnami_chart::ChartVersion;
 use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::parallel;
 use kraftlint_reading::source::File;
-use kraftlint_reading::text::Encoding;
-use kraftlint_reading::yaml::{self, Problem};
+use kraftlint_reading::text::ValueEncoding;
+use kraftlint_reading::yaml::{self, YamlProblem};
 
 /// A resource of Kubernetes, or a kustomization.
-pub(crate) struct Object {
+pub(crate) struct KubernetesObject {
     pub(crate) kind: Text,
     /// Missing if a syntax error has left only the kind.
-    pub(crate) root: Value,
+    pub(crate) root: YamlValue,
     /// A template or a generator fills in a part of it.
     pub(super) is_template: bool,
     /// It has a syntax error, behind which anything may follow.
@@ -26,17 +26,18 @@ pub(crate) struct Object {
     pub(super) repeated: Vec<(Span, Text)>,
 }
 
-impl Object {
+impl KubernetesObject {
     /// An object that kraftlint puts together itself. `None` without a `kind`.
-    pub(super) fn of(root: Value) -> Option<Object> {
-        Some(Object::new(root.text("kind")?, root, false))
+    pub(super) fn of(root: YamlValue) -> Option<KubernetesObject> {
+        Some(KubernetesObject::new(root.text("kind")?, root, false))
     }
 
-    fn new(kind: Text, root: Value, is_broken: bool) -> Object {
-        let is_open =
-            |(_, value): (_, &Value)| matches!(value, Value::Unknown(_)) || value.as_str().contains("{{");
+    fn new(kind: Text, root: YamlValue, is_broken: bool) -> KubernetesObject {
+        let is_open = |(_, value): (_, &YamlValue)| {
+            matches!(value, YamlValue::Unknown(_)) || value.as_str().contains("{{")
+        };
         let is_template = root.walk().any(is_open);
-        Object { kind, root, is_template, is_broken, repeated: Vec::new() }
+        KubernetesObject { kind, root, is_template, is_broken, repeated: Vec::new() }
     }
 
     pub(crate) fn file(&self) -> FileId {
@@ -75,8 +76,8 @@ impl Object {
 
     /// Takes out a namespace that was only assumed.
     pub(super) fn forget_namespace(&mut self) {
-        let Value::Map(entries, _) = &mut self.root else { return };
-        if let Some((_, Value::Map(metadata, _))) =
+        let YamlValue::Map(entries, _) = &mut self.root else { return };
+        if let Some((_, YamlValue::Map(metadata, _))) =
             entries.iter_mut().find(|(key, _)| key.as_str() == "metadata")
         {
             metadata.retain(|(key, _)| key.as_str() != "namespace");
@@ -89,7 +90,7 @@ impl Object {
     }
 
     /// The `metadata` and `spec` of its pods, if it is a workload.
-    pub(crate) fn pod(&self) -> Option<&Value> {
+    pub(crate) fn pod(&self) -> Option<&YamlValue> {
         let places =
             [self.root.at("spec.template"), self.root.at("spec.jobTemplate.spec.template"), &self.root];
         places.into_iter().find(|pod| pod.has("spec.containers"))
@@ -97,7 +98,7 @@ impl Object {
 }
 
 /// A fault at which kubectl's parser stops.
-pub(crate) struct SyntaxError {
+pub(crate) struct ManifestSyntaxError {
     pub(crate) span: Span,
     pub(crate) message: String,
     /// The construct around it.
@@ -105,21 +106,21 @@ pub(crate) struct SyntaxError {
 }
 
 /// The objects that a chart makes of its values, or an overlay of its bases. They are applied together, and never meet another such set.
-pub(crate) struct Made {
+pub(crate) struct GeneratedObjects {
     /// They count as the manifests of this folder, which need not exist: `overlays/prod`, `chart/values-dev`. It names their nodes.
     pub(crate) folder: String,
-    pub(crate) objects: Vec<Object>,
+    pub(crate) objects: Vec<KubernetesObject>,
     /// The files that they are made of, and that are not applied as they are.
     pub(crate) inputs: Vec<FileId>,
     /// The places of the holes whose value is random, and another one each time that the set is applied.
     pub(crate) redrawn: Vec<Span>,
     pub(crate) variant: kraftlint_model::Variant,
-    pub(crate) installers: Vec<Installer>,
+    pub(crate) installers: Vec<ChartInstaller>,
 }
 
 /// A resource or a command that installs a chart.
 #[derive(Clone)]
-pub(crate) struct Installer {
+pub(crate) struct ChartInstaller {
     pub(crate) place: Span,
     pub(crate) deployer: Option<Deployer>,
     pub(crate) namespace: Option<String>,
@@ -131,16 +132,16 @@ pub(crate) struct Installer {
 pub(crate) struct ChartInput {
     pub(crate) version: Option<Text>,
     /// The newest version that it may get, whose defaults count.
-    pub(crate) newest: Version,
-    pub(crate) values: Value,
+    pub(crate) newest: ChartVersion,
+    pub(crate) values: YamlValue,
 }
 
 /// The objects of all manifests, and those that were made of other files.
 #[derive(Default)]
-pub(crate) struct Objects {
+pub(crate) struct KubernetesObjects {
     /// Those that are written in the files, in the order of their paths.
-    pub(crate) all: Vec<Object>,
-    pub(crate) made: Vec<Made>,
+    pub(crate) all: Vec<KubernetesObject>,
+    pub(crate) made: Vec<GeneratedObjects>,
     /// For the folder of a set that only sketches Bitnami's chart, what the real chart gets.
     pub(crate) chart_inputs: HashMap<String, ChartInput>,
     /// The inputs of all that was made.
@@ -148,14 +149,14 @@ pub(crate) struct Objects {
     /// How many sets have asked for each folder.
     folders: HashMap<String, usize>,
     /// The first of each manifest that has any.
-    pub(crate) errors: Vec<SyntaxError>,
+    pub(crate) errors: Vec<ManifestSyntaxError>,
     by_file: HashMap<FileId, Range<usize>>,
     /// Each ConfigMap and the workloads that mount it, by their folder and its name.
     by_config_map: HashMap<String, Vec<usize>>,
 }
 
-impl Objects {
-    pub(super) fn decode(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Objects {
+impl KubernetesObjects {
+    pub(super) fn decode(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> KubernetesObjects {
         let may_be_manifest = |(candidate, file): &&(Candidate, FileId)| {
             candidate.role == Role::Yaml
                 && (is_kustomization(&candidate.path) || reader.mentions(*file, &["apiVersion"]))
@@ -170,7 +171,7 @@ impl Objects {
                 tree.comments().to_vec(),
             )
         });
-        let mut found = Objects::default();
+        let mut found = KubernetesObjects::default();
         for (file, (objects, error, comments)) in files.into_iter().zip(decoded) {
             found.errors.extend(error);
             if !objects.is_empty() {
@@ -189,7 +190,7 @@ impl Objects {
     }
 
     /// Adds a set. If another one has its folder, it gets a number.
-    pub(super) fn add(&mut self, mut made: Made) {
+    pub(super) fn add(&mut self, mut made: GeneratedObjects) {
         let count = self.folders.entry(made.folder.clone()).or_default();
         *count += 1;
         if *count > 1 {
@@ -210,7 +211,7 @@ impl Objects {
     }
 
     /// The objects that are applied as they are written.
-    pub(crate) fn plain(&self) -> impl Iterator<Item = &Object> + Clone {
+    pub(crate) fn plain(&self) -> impl Iterator<Item = &KubernetesObject> + Clone {
         self.all.iter().filter(|object| !self.is_input(object.file()))
     }
 
@@ -218,7 +219,7 @@ impl Objects {
     pub(crate) fn applied<'o>(
         &'o self,
         sources: &'o Sources,
-    ) -> impl Iterator<Item = (&'o str, &'o Object)> + Clone {
+    ) -> impl Iterator<Item = (&'o str, &'o KubernetesObject)> + Clone {
         let made = self
             .made
             .iter()
@@ -226,12 +227,12 @@ impl Objects {
         self.plain().map(|object| (path::parent(sources.name(object.file())), object)).chain(made)
     }
 
-    pub(crate) fn of(&self, file: FileId) -> &[Object] {
+    pub(crate) fn of(&self, file: FileId) -> &[KubernetesObject] {
         self.by_file.get(&file).and_then(|range| self.all.get(range.clone())).unwrap_or_default()
     }
 
     /// The objects in a manifest, the workloads beside it that mount them, and the other ConfigMaps that these mount.
-    pub(crate) fn used_with(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, Value>> {
+    pub(crate) fn used_with(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, YamlValue>> {
         let folder = path::parent(reader.sources.name(file));
         let linked = |object| {
             config_maps(object)
@@ -245,16 +246,16 @@ impl Objects {
     }
 
     /// The objects in a YAML file, or its documents if it is not a manifest.
-    pub(crate) fn values(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, Value>> {
+    pub(crate) fn values(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, YamlValue>> {
         match self.of(file) {
-            [] => Value::documents(&reader.yaml(file)).into_iter().map(Cow::Owned).collect(),
+            [] => YamlValue::documents(&reader.yaml(file)).into_iter().map(Cow::Owned).collect(),
             objects => objects.iter().map(|object| Cow::Borrowed(&object.root)).collect(),
         }
     }
 }
 
 /// The name of a ConfigMap, or of those that a workload mounts.
-fn config_maps(object: &Object) -> impl Iterator<Item = &str> {
+fn config_maps(object: &KubernetesObject) -> impl Iterator<Item = &str> {
     let volumes = object.pod().into_iter().flat_map(|pod| pod.items("spec.volumes"));
     volumes
         .map(|volume| volume.str("configMap.name"))
@@ -275,20 +276,22 @@ fn is_for_generator(file: &str) -> bool {
 }
 
 /// The objects in a file that a tool has printed. Braces in them are meant for another program.
-pub(super) fn in_file(sources: &Sources, file: FileId) -> Vec<Object> {
+pub(super) fn in_file(sources: &Sources, file: FileId) -> Vec<KubernetesObject> {
     let objects = objects(&parse(file, sources.file(file)), "").into_iter();
-    objects.map(|object| Object { is_template: object.is_broken, ..object }).collect()
+    objects.map(|object| KubernetesObject { is_template: object.is_broken, ..object }).collect()
 }
 
-fn parse(file: FileId, source: &File) -> Tree {
+fn parse(file: FileId, source: &File) -> YamlTree {
     yaml::parse(file, source.content(), source.may_have_directive())
 }
 
-fn objects(tree: &Tree, name: &str) -> Vec<Object> {
-    let documents = Value::documents(tree);
+fn objects(tree: &YamlTree, name: &str) -> Vec<KubernetesObject> {
+    let documents = YamlValue::documents(tree);
     if is_kustomization(name) {
         let kind = Text::decoded("Kustomization", Span::new(tree.file(), 0..0));
-        return Vec::from_iter(documents.into_iter().next().map(|root| Object::new(kind, root, false)));
+        return Vec::from_iter(
+            documents.into_iter().next().map(|root| KubernetesObject::new(kind, root, false)),
+        );
     }
     // Each error breaks the document that starts last before it.
     let broken: Vec<usize> = syntax_errors(tree)
@@ -301,9 +304,10 @@ fn objects(tree: &Tree, name: &str) -> Vec<Object> {
         unpack(document, None, broken.binary_search(&number).is_ok(), &mut found);
     }
     for problem in tree.problems() {
-        let Problem::DuplicateKey { first, second } = problem else { continue };
-        let is_before =
-            |object: &Object| object.root.place().is_some_and(|own| own.end <= tree.span(*second).start);
+        let YamlProblem::DuplicateKey { first, second } = problem else { continue };
+        let is_before = |object: &KubernetesObject| {
+            object.root.place().is_some_and(|own| own.end <= tree.span(*second).start)
+        };
         let at = found.partition_point(is_before);
         if let Some((object, key)) = found.get_mut(at).zip(tree.text(*second)) {
             object.repeated.push((tree.span(*first), key));
@@ -314,33 +318,33 @@ fn objects(tree: &Tree, name: &str) -> Vec<Object> {
     }
     if !broken.is_empty() {
         let lost = lost_kinds(tree, &found);
-        found.extend(lost.into_iter().map(|kind| Object::new(kind, Value::Missing, true)));
+        found.extend(lost.into_iter().map(|kind| KubernetesObject::new(kind, YamlValue::Missing, true)));
     }
     found
 }
 
 /// Adds an object, or the items of a list. Those of a typed list, such as `ServiceList`, need no kind of their own.
-fn unpack(value: Value, implied: Option<&Text>, is_broken: bool, out: &mut Vec<Object>) {
+fn unpack(value: YamlValue, implied: Option<&Text>, is_broken: bool, out: &mut Vec<KubernetesObject>) {
     let Some(kind) = value.text("kind").or_else(|| implied.cloned()) else { return };
     let has_items = value.has("items");
     match (kind.as_str().strip_suffix("List"), value) {
-        (Some(of_items), Value::Map(entries, _)) if has_items => {
+        (Some(of_items), YamlValue::Map(entries, _)) if has_items => {
             for (_, items) in entries.into_iter().filter(|(key, _)| key.as_str() == "items") {
-                let Value::List(items, _) = items else { continue };
+                let YamlValue::List(items, _) = items else { continue };
                 for item in items {
                     let implied = item.place().map(|place| Text::decoded(of_items, place));
                     unpack(item, implied.as_ref(), is_broken, out);
                 }
             }
         }
-        (_, value) => out.push(Object::new(kind, value, is_broken)),
+        (_, value) => out.push(KubernetesObject::new(kind, value, is_broken)),
     }
 }
 
 /// The kinds of the documents that did not parse that far, as in a template with `{{ if … }}` around it.
-fn lost_kinds(tree: &Tree, found: &[Object]) -> Vec<Text> {
+fn lost_kinds(tree: &YamlTree, found: &[KubernetesObject]) -> Vec<Text> {
     let source = tree.source();
-    let all = Text::literal(source, Span::new(tree.file(), 0..source.len()), Encoding::default());
+    let all = Text::literal(source, Span::new(tree.file(), 0..source.len()), ValueEncoding::default());
     let lines = all.slice().split(b'\n').filter(|line| line.as_str().starts_with("kind:"));
     let kinds = lines.filter_map(|line| Some(line.split_once(b':')?.1.trim().to_text()));
     let is_lost = |kind: &Text| {
@@ -349,17 +353,17 @@ fn lost_kinds(tree: &Tree, found: &[Object]) -> Vec<Text> {
     kinds.filter(is_lost).collect()
 }
 
-fn syntax_errors(tree: &Tree) -> impl Iterator<Item = SyntaxError> {
+fn syntax_errors(tree: &YamlTree) -> impl Iterator<Item = ManifestSyntaxError> {
     tree.problems().iter().filter_map(|problem| {
         let (message, inside) = match problem {
-            Problem::Syntax { message, inside, .. } => (message.as_str(), *inside),
-            Problem::UnknownAlias { .. } => {
+            YamlProblem::Syntax { message, inside, .. } => (message.as_str(), *inside),
+            YamlProblem::UnknownAlias { .. } => {
                 ("there is no anchor for this alias; text that starts with `*` needs quotes", None)
             }
             // Only Compose refuses the rest, such as an empty document.
-            Problem::Refused { message, is_tab: true, .. } => (message.as_str(), None),
+            YamlProblem::Refused { message, is_tab: true, .. } => (message.as_str(), None),
             _ => return None,
         };
-        Some(SyntaxError { span: tree.place(problem), message: message.to_owned(), inside })
+        Some(ManifestSyntaxError { span: tree.place(problem), message: message.to_owned(), inside })
     })
 }

@@ -4,23 +4,23 @@
 
 use std::ops::Range;
 
-use super::objects::Object;
+use super::objects::KubernetesObject;
 use super::substitution::is_plain;
-use super::workload::{self, Workload, is_kafka};
+use super::workload::{self, WorkloadObject, is_kafka};
 use kraftlint_knowledge::image::scripts::uses_entrypoint;
-use kraftlint_model::{Form, Unread};
+use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::text::Text;
 
 /// With more pods, one instance stands for all.
 const MAX_PODS: u32 = 100;
 
 /// The number of the first pod, if it is known.
-pub(super) fn first(object: &Object) -> Option<u32> {
+pub(super) fn first(object: &KubernetesObject) -> Option<u32> {
     number(object, "spec.ordinals.start", 0)
 }
 
 /// The numbers as the manifest has them, if they are known and not too many.
-pub(super) fn written(object: &Object) -> Option<Range<u32>> {
+pub(super) fn written(object: &KubernetesObject) -> Option<Range<u32>> {
     if !object.is("StatefulSet") {
         return None;
     }
@@ -31,7 +31,7 @@ pub(super) fn written(object: &Object) -> Option<Range<u32>> {
 }
 
 /// The number of each instance. Only pods that may be nodes get one each. `count` is what the deployment knows about `replicas`.
-pub(super) fn of(workload: &Workload<'_>, count: Option<&Text>) -> Vec<Option<u32>> {
+pub(super) fn of(workload: &WorkloadObject<'_>, count: Option<&Text>) -> Vec<Option<u32>> {
     let is_known = count.is_none_or(|count| count.known().is_some()) && is_plain(workload.name.as_str());
     match written(workload.object) {
         Some(numbers) if is_known && may_be_node(workload) => numbers.map(Some).collect(),
@@ -40,7 +40,7 @@ pub(super) fn of(workload: &Workload<'_>, count: Option<&Text>) -> Vec<Option<u3
 }
 
 /// Reports a StatefulSet that has too many pods to read one by one.
-pub(super) fn too_many(workload: &Workload<'_>) -> Option<Unread> {
+pub(super) fn too_many(workload: &WorkloadObject<'_>) -> Option<UnreadDeployment> {
     if !workload.object.is("StatefulSet") {
         return None;
     }
@@ -49,13 +49,13 @@ pub(super) fn too_many(workload: &Workload<'_>) -> Option<Unread> {
     if count.number::<u32>()? <= MAX_PODS || !may_be_node(workload) {
         return None;
     }
-    Some(Unread { span: count.span(), form: Form::ManyPods(MAX_PODS) })
+    Some(UnreadDeployment { span: count.span(), form: UnreadKind::ManyPods(MAX_PODS) })
 }
 
-pub(super) fn may_be_node(workload: &Workload<'_>) -> bool {
+pub(super) fn may_be_node(workload: &WorkloadObject<'_>) -> bool {
     is_kafka(workload.group, workload.main) || uses_entrypoint(&workload::script(workload.main))
 }
 
-fn number(object: &Object, path: &str, default: u32) -> Option<u32> {
+fn number(object: &KubernetesObject, path: &str, default: u32) -> Option<u32> {
     if object.root.has(path) { object.root.str(path).parse().ok() } else { Some(default) }
 }

@@ -1,6 +1,6 @@
 //! What a patch cannot change.
 
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// The parts of Strimzi's resource `Kafka` that are for other pods.
 const FOR_OTHER_PODS: [&str; 3] =
@@ -42,15 +42,15 @@ pub(super) const OTHER_KINDS: [&str; 16] = [
     "ServiceMonitor",
 ];
 
-pub(super) fn is_for_other_pods(patch: &Value) -> bool {
+pub(super) fn is_for_other_pods(patch: &YamlValue) -> bool {
     stays_in(patch, &FOR_OTHER_PODS)
 }
 
-pub(super) fn leaves_settings(patch: &Value) -> bool {
+pub(super) fn leaves_settings(patch: &YamlValue) -> bool {
     stays_in(patch, &[FOR_OTHER_PODS.as_slice(), &WITHOUT_SETTINGS].concat())
 }
 
-fn stays_in(patch: &Value, parts: &[&str]) -> bool {
+fn stays_in(patch: &YamlValue, parts: &[&str]) -> bool {
     let is_inside = |path: &String| {
         // The operators take orders from labels and annotations.
         let is_order = path.contains("strimzi.io") || path.contains("confluent.io");
@@ -61,9 +61,9 @@ fn stays_in(patch: &Value, parts: &[&str]) -> bool {
 }
 
 /// What a strategic patch or a JSON patch sets: `/spec/replicas/`.
-fn paths(patch: &Value) -> Vec<String> {
+fn paths(patch: &YamlValue) -> Vec<String> {
     let mut paths = Vec::new();
-    let Value::List(steps, _) = patch else {
+    let YamlValue::List(steps, _) = patch else {
         add_leaves("/".to_owned(), patch, &mut paths);
         paths.retain(|path| !IDENTITY.contains(&path.as_str()));
         return paths;
@@ -76,7 +76,7 @@ fn paths(patch: &Value) -> Vec<String> {
     paths
 }
 
-fn add_leaves(path: String, value: &Value, paths: &mut Vec<String>) {
+fn add_leaves(path: String, value: &YamlValue, paths: &mut Vec<String>) {
     for (key, below) in value.entries() {
         add_leaves(format!("{path}{key}/"), below, paths);
     }

@@ -2,29 +2,29 @@
 
 use std::sync::Arc;
 
-use super::services::Services;
-use super::workload::{self, Workload};
+use super::services::GroupServices;
+use super::workload::{self, WorkloadObject};
 use super::{fixed, ordinals, service_links, substitution, variables, volumes};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::storage::mounts::provider;
-use kraftlint_model::{Action, Phase, Pod, PodCommand, Probe, StatefulSet};
+use kraftlint_model::{Pod, PodCommand, Probe, ProbeAction, ProcessPhase, StatefulSet};
 
 /// Reads the pod of a workload. `main` is the index of its main process in the deployment.
 pub(super) fn read<'m>(
-    workload: &'m Workload<'m>,
-    services: &Services<'m>,
+    workload: &'m WorkloadObject<'m>,
+    services: &GroupServices<'m>,
     processes: &[Process],
     main: usize,
 ) -> Pod {
-    let Workload { group, object, spec, main: container, .. } = *workload;
+    let WorkloadObject { group, object, spec, main: container, .. } = *workload;
     let ordinal = processes.first().and_then(|process| process.instance.ordinal);
     let is_alone = spec.items("containers").len() == 1;
     let starts_in_order =
         object.is("StatefulSet") && object.root.str("spec.podManagementPolicy") != "Parallel";
     let words = workload::words(container);
     let sets_owner =
-        |place: &Value| place.has("securityContext.fsGroup") || place.has("securityContext.runAsUser");
+        |place: &YamlValue| place.has("securityContext.fsGroup") || place.has("securityContext.runAsUser");
 
     let (mut shell_variables, mut name_variables) = (Vec::new(), Vec::new());
     if !workload::has_own_entrypoint(group, container) {
@@ -34,7 +34,7 @@ pub(super) fn read<'m>(
         name_variables = variables::with_pod_name(container);
     }
 
-    let main_process = processes.iter().find(|process| process.phase == Phase::Main);
+    let main_process = processes.iter().find(|process| process.phase == ProcessPhase::Main);
     let is_prepared_by_init = main_process.is_some_and(Process::init_may_change_rights);
 
     let mut hostname = spec.text("hostname");
@@ -99,14 +99,14 @@ pub(super) fn read<'m>(
     }
 }
 
-fn probe(container: &Value, probe: &Value) -> Option<Probe> {
+fn probe(container: &YamlValue, probe: &YamlValue) -> Option<Probe> {
     let port = |way: &str| port_number(container, Some(probe.at(way)).filter(|action| !action.has("host"))?);
     let words = probe.words("exec.command").map(script::without_preamble);
     let script = words.as_ref().map(|all| script::parse_argv(&all.words)).unwrap_or_default();
     let action = words
-        .map(Action::Run)
-        .or_else(|| port("tcpSocket").map(Action::Connect))
-        .or_else(|| port("httpGet").map(Action::Get))?;
+        .map(ProbeAction::Run)
+        .or_else(|| port("tcpSocket").map(ProbeAction::Connect))
+        .or_else(|| port("httpGet").map(ProbeAction::Get))?;
 
     Some(Probe {
         action,
@@ -116,7 +116,7 @@ fn probe(container: &Value, probe: &Value) -> Option<Probe> {
 }
 
 /// A probe may ask for a port by its name.
-fn port_number(container: &Value, action: &Value) -> Option<Text> {
+fn port_number(container: &YamlValue, action: &YamlValue) -> Option<Text> {
     let asked = action.text("port")?;
     match container.items("ports").iter().find(|port| port.str("name") == asked.as_str()) {
         Some(port) => Some(port.text("containerPort")?.placed(asked.span())),
@@ -124,7 +124,7 @@ fn port_number(container: &Value, action: &Value) -> Option<Text> {
     }
 }
 
-fn command<'m>(workload: &'m Workload<'m>, container: &'m Value) -> Option<PodCommand> {
+fn command<'m>(workload: &'m WorkloadObject<'m>, container: &'m YamlValue) -> Option<PodCommand> {
     let words = Some(workload::words(container)).filter(|words| !words.is_empty())?;
     let mounts =
         volumes::of(workload, container).map(|mounted| (mounted.target.clone(), mounted.config().is_some()));
@@ -133,7 +133,7 @@ fn command<'m>(workload: &'m Workload<'m>, container: &'m Value) -> Option<PodCo
 }
 
 /// Does a command of the pod, or a script that it mounts, name this folder?
-fn removes_lost_found<'m>(workload: &'m Workload<'m>) -> bool {
+fn removes_lost_found<'m>(workload: &'m WorkloadObject<'m>) -> bool {
     const FOLDER: &str = "lost+found";
     let containers = workload.spec.items("initContainers").iter().chain([workload.main]);
     let files = containers
@@ -149,7 +149,7 @@ fn removes_lost_found<'m>(workload: &'m Workload<'m>) -> bool {
 }
 
 /// The first word of the container's command, if it is a file from a ConfigMap without a mode.
-fn plain_file<'m>(workload: &'m Workload<'m>) -> Option<Text> {
+fn plain_file<'m>(workload: &'m WorkloadObject<'m>) -> Option<Text> {
     let file = workload.main.items("command").first()?.scalar()?;
     let mounts = Vec::from_iter(volumes::of(workload, workload.main));
     let options = provider(&mounts, file.as_str(), |mounted| &mounted.target)?.config()?;
@@ -157,7 +157,7 @@ fn plain_file<'m>(workload: &'m Workload<'m>) -> Option<Text> {
         .then(|| file.clone())
 }
 
-fn stateful_set(Workload { object, spec, .. }: &Workload<'_>) -> Option<StatefulSet> {
+fn stateful_set(WorkloadObject { object, spec, .. }: &WorkloadObject<'_>) -> Option<StatefulSet> {
     // These change how names are resolved.
     let is_special = ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
     let (name, service) = (object.root.text("metadata.name")?, object.root.text("spec.serviceName")?);

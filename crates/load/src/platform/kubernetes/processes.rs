@@ -3,31 +3,31 @@
 use std::cell::LazyCell;
 use std::sync::Arc;
 
-use super::services::Services;
+use super::services::GroupServices;
 use super::substitution;
-use super::workload::{self, Workload, is_kafka};
+use super::workload::{self, WorkloadObject, is_kafka};
 use super::{bitnami, ordinals, variables, volumes};
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::certificate;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::{may_read_from, only_leads_to_entrypoint};
 use kraftlint_knowledge::image::variable::without_prefix;
-use kraftlint_knowledge::image::{self, Facts};
-use kraftlint_model::{Endpoint, EndpointKind, Instance, Networking, Phase};
+use kraftlint_knowledge::image::{self, ImageFacts};
+use kraftlint_model::{Endpoint, EndpointKind, Instance, Networking, ProcessPhase};
 use kraftlint_reading::budget::beyond;
-use kraftlint_reading::container::{OtherOption, Words};
+use kraftlint_reading::container::{CommandWords, OtherOption};
 use kraftlint_reading::{comments, jinja};
 
 /// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
 pub(super) fn of<'m>(
-    workload: &'m Workload<'m>,
-    services: &Services<'m>,
+    workload: &'m WorkloadObject<'m>,
+    services: &GroupServices<'m>,
     is_scaled: bool,
-    left_out: &mut Vec<Gap>,
+    left_out: &mut Vec<InputGap>,
 ) -> Vec<Vec<Process>> {
-    let Workload { group, object, name, main, .. } = workload;
+    let WorkloadObject { group, object, name, main, .. } = workload;
     let may_scale =
         group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
     let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
@@ -49,26 +49,27 @@ pub(super) fn of<'m>(
     first.into_iter().chain(instances.map(|instance| vec![main_in(workload, &instance)])).collect()
 }
 
-fn main_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Process {
-    let Workload { group, object, name, spec, main, .. } = workload;
+fn main_in<'m>(workload: &'m WorkloadObject<'m>, instance: &Arc<Instance>) -> Process {
+    let WorkloadObject { group, object, name, spec, main, .. } = workload;
     let named = |phase| Process::named(name.clone(), object.file(), Arc::clone(instance), phase);
-    let mut found = process(workload, main, named(Phase::Main));
+    let mut found = process(workload, main, named(ProcessPhase::Main));
     if is_kafka(group, main) && !group.has_patches() {
         let first = spec.items("initContainers").iter().filter(|container| !container.has("restartPolicy"));
         found.preparations =
-            first.map(|container| process(workload, container, named(Phase::Init))).collect();
+            first.map(|container| process(workload, container, named(ProcessPhase::Init))).collect();
     }
     found
 }
 
-fn all_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Vec<Process> {
-    let Workload { group, object, name, spec, main, .. } = workload;
-    let own_name = |container: &Value| container.text("name").filter(|own| own.as_str() != name.as_str());
+fn all_in<'m>(workload: &'m WorkloadObject<'m>, instance: &Arc<Instance>) -> Vec<Process> {
+    let WorkloadObject { group, object, name, spec, main, .. } = workload;
+    let own_name = |container: &YamlValue| container.text("name").filter(|own| own.as_str() != name.as_str());
     let running = workload.containers.iter().filter_map(|container| {
         if std::ptr::eq(*container, *main) {
             return Some(main_in(workload, instance));
         }
-        let named = Process::named(own_name(container)?, object.file(), Arc::clone(instance), Phase::Sidecar);
+        let named =
+            Process::named(own_name(container)?, object.file(), Arc::clone(instance), ProcessPhase::Sidecar);
         Some(process(workload, container, named))
     });
 
@@ -89,7 +90,7 @@ fn all_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Vec<Proce
         let tool = process(
             workload,
             container,
-            Process::named(name, object.file(), Arc::clone(instance), Phase::Init),
+            Process::named(name, object.file(), Arc::clone(instance), ProcessPhase::Init),
         );
         let script = tool.actions();
         let asks = script
@@ -101,8 +102,12 @@ fn all_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Vec<Proce
     running.chain(tools).collect()
 }
 
-fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, mut instance: Instance) -> Instance {
-    let Workload { object, name, spec, .. } = workload;
+fn instance<'m>(
+    workload: &WorkloadObject<'m>,
+    services: &GroupServices<'m>,
+    mut instance: Instance,
+) -> Instance {
+    let WorkloadObject { object, name, spec, .. } = workload;
     // A Service decides which ports others see.
     instance.ports_incomplete = true;
     if spec.is_true("hostNetwork") {
@@ -121,7 +126,7 @@ fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, mut instance: 
 }
 
 /// Fills in what a container says.
-fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Process) -> Process {
+fn process<'m>(workload: &'m WorkloadObject<'m>, container: &'m YamlValue, mut process: Process) -> Process {
     let is_kafka = is_kafka(workload.group, container);
     let (mut environment, is_all) = variables::environment(workload, &process.instance, container);
     let word = |word: &Text| {
@@ -132,13 +137,13 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
         if is_setting { substitution::in_pod(&word, is_own) } else { word }
     };
     let words = |key: &str| {
-        container.words(key).map(|all| Words { words: all.words.iter().map(word).collect(), ..all })
+        container.words(key).map(|all| CommandWords { words: all.words.iter().map(word).collect(), ..all })
     };
     process.image = container.text("image");
     process.build = workload::build(workload.group, container).cloned().map(Box::new);
     (process.entrypoint, process.command) = (words("command"), words("args"));
-    process.mounts = volumes::of(workload, container).flat_map(volumes::Mounted::mounts).collect();
-    if is_kafka || process.phase == Phase::Init {
+    process.mounts = volumes::of(workload, container).flat_map(volumes::MountedVolume::mounts).collect();
+    if is_kafka || process.phase == ProcessPhase::Init {
         substitute_files(workload, &environment, &mut process.mounts);
     }
     process.shared_volumes =
@@ -176,13 +181,14 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
                 "the container's start command or a Kubernetes operator may add settings",
             ),
         };
-        process.environment_incomplete = container.span("image").map(|place| Gap::new(place, cause, why));
+        process.environment_incomplete =
+            container.span("image").map(|place| InputGap::new(place, cause, why));
     }
     process
 }
 
 /// Makes unknown what is filled into property files before Kubernetes gets them.
-fn substitute_files<'m>(workload: &'m Workload<'m>, environment: &[Variable], mounts: &mut [Mount]) {
+fn substitute_files<'m>(workload: &'m WorkloadObject<'m>, environment: &[Variable], mounts: &mut [Mount]) {
     let own = LazyCell::new(|| own_names(workload, environment));
     for Mount { target, source, .. } in mounts {
         let MountSource::Content(content) = source else { continue };
@@ -193,7 +199,7 @@ fn substitute_files<'m>(workload: &'m Workload<'m>, environment: &[Variable], mo
 }
 
 /// The names that the pod itself may fill in: its variables, and the words of its commands and scripts.
-fn own_names<'m>(workload: &'m Workload<'m>, environment: &[Variable]) -> HashSet<String> {
+fn own_names<'m>(workload: &'m WorkloadObject<'m>, environment: &[Variable]) -> HashSet<String> {
     let mut texts = Vec::from_iter(environment.iter().map(|variable| variable.name.clone()));
     for container in workload.spec.items("initContainers").iter().chain([workload.main]) {
         let files = volumes::of(workload, container).filter_map(|mounted| mounted.files()).flatten();
@@ -213,7 +219,7 @@ fn own_names<'m>(workload: &'m Workload<'m>, environment: &[Variable]) -> HashSe
 }
 
 /// The user of a container, with its group unless it may also be in others.
-fn user(pod: &Value, container: &Value) -> Option<Text> {
+fn user(pod: &YamlValue, container: &YamlValue) -> Option<Text> {
     let get = |key: &str| {
         [container, pod]
             .into_iter()
@@ -224,14 +230,14 @@ fn user(pod: &Value, container: &Value) -> Option<Text> {
     let has_more =
         get("supplementalGroups").is_some() || get("fsGroup").is_some_and(|group| group.as_str() == "0");
 
-    match get("runAsGroup").and_then(Value::scalar) {
+    match get("runAsGroup").and_then(YamlValue::scalar) {
         Some(group) if !has_more => Some(Text::decoded(format!("{user}:{group}"), user.span())),
         _ => Some(user.clone()),
     }
 }
 
 /// May a container have more settings than its manifest shows?
-fn may_have_hidden_settings(workload: &Workload<'_>, process: &Process, is_kafka: bool) -> bool {
+fn may_have_hidden_settings(workload: &WorkloadObject<'_>, process: &Process, is_kafka: bool) -> bool {
     // A patch reaches another program through its ConfigMaps, too.
     let is_patched =
         workload.group.patches().any(|overlay| !is_kafka || overlay.may_change_node(process.name.as_str()));
@@ -240,7 +246,7 @@ fn may_have_hidden_settings(workload: &Workload<'_>, process: &Process, is_kafka
 
 /// Do the files show all that happens before Kafka starts?
 fn starts_plainly(process: &Process) -> bool {
-    let official = process.image.as_ref().filter(|image| Reference::parse(image.as_str()).is_official());
+    let official = process.image.as_ref().filter(|image| ImageReference::parse(image.as_str()).is_official());
     if mounts_files(process, official.map(|name| image::identify(name, &[]))) {
         return false;
     }
@@ -264,7 +270,7 @@ fn is_number(variable: &Variable) -> bool {
 }
 
 /// Whether the image may find its configuration in a mounted file that is not here.
-fn mounts_files(process: &Process, official: Option<&Facts>) -> bool {
+fn mounts_files(process: &Process, official: Option<&ImageFacts>) -> bool {
     const PARTS: [&str; 7] = ["config", "conf", "/etc", "/mnt", "script", "/opt/kafka", "secret"];
     process.mounts.iter().any(|mount| {
         !matches!(mount.source, MountSource::Content(_))

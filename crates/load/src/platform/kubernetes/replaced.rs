@@ -1,14 +1,14 @@
 //! The settings of a base that a patch or a generator of Kustomize replaces.
 
-use super::objects::Object;
+use super::objects::KubernetesObject;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// The keys whose entries are settings.
 const MAPPINGS: [&str; 3] = ["data", "stringData", "config"];
 
 /// The settings of an object, under each name that a patch may use.
-pub(super) fn settings(object: &Object) -> Vec<(String, &Value)> {
+pub(super) fn settings(object: &KubernetesObject) -> Vec<(String, &YamlValue)> {
     let mut found = Vec::new();
     for (key, value) in object.root.walk() {
         if MAPPINGS.contains(&key) {
@@ -24,15 +24,15 @@ pub(super) fn settings(object: &Object) -> Vec<(String, &Value)> {
 
 /// Variables, entries of a ConfigMap or a Secret, and keys in Strimzi's `config`.
 #[derive(Default)]
-pub(super) struct Replaced {
+pub(super) struct ReplacedEntries {
     /// A JSON patch names a variable by its position: `env/3`.
     names: HashSet<String>,
     /// It may be any of them.
     is_open: bool,
 }
 
-impl Replaced {
-    pub(super) fn by(body: &Value) -> Replaced {
+impl ReplacedEntries {
+    pub(super) fn by(body: &YamlValue) -> ReplacedEntries {
         let mut names = HashSet::default();
         for (key, value) in body.walk() {
             let text = value.as_str();
@@ -51,7 +51,7 @@ impl Replaced {
         names.extend(body.list().iter().map(of_step));
 
         let behavior = body.str("behavior");
-        Replaced { names, is_open: behavior == "replace" || behavior == "merge" && body.has("envs") }
+        ReplacedEntries { names, is_open: behavior == "replace" || behavior == "merge" && body.has("envs") }
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
@@ -60,7 +60,7 @@ impl Replaced {
 }
 
 /// The setting that one step of a JSON patch is for.
-fn of_step(step: &Value) -> String {
+fn of_step(step: &YamlValue) -> String {
     let path = step.str("path");
     let Some((_, rest)) = path.split_once("/env/") else { return path::file_name(path).to_owned() };
     match rest.split_once('/') {

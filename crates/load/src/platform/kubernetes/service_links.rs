@@ -1,16 +1,16 @@
 //! The names of Services become variables in every pod: `KAFKA_PORT` exists if a Service is called `kafka`, and some images refuse it.
 
-use super::services::Services;
-use super::workload::Workload;
-use kraftlint_knowledge::image::reference::Reference;
+use super::services::GroupServices;
+use super::workload::WorkloadObject;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::image::scripts::only_leads_to_entrypoint;
 use kraftlint_knowledge::{image, neighbour};
 use kraftlint_model::{Process, ServiceLink};
 
 /// The first Service because of which a container does not start.
 pub(super) fn find(
-    workload: &Workload<'_>,
-    services: &Services<'_>,
+    workload: &WorkloadObject<'_>,
+    services: &GroupServices<'_>,
     process: &Process,
 ) -> Option<ServiceLink> {
     let is_on = !workload.spec.has("enableServiceLinks") || workload.spec.is_true("enableServiceLinks");
@@ -32,7 +32,7 @@ pub(super) fn find(
 }
 
 /// The variables that its image refuses and that it does not set itself, and whether the program expects its own port in each.
-fn refused(workload: &Workload<'_>, process: &Process) -> Option<Vec<(String, bool)>> {
+fn refused(workload: &WorkloadObject<'_>, process: &Process) -> Option<Vec<(String, bool)>> {
     let image = process.image.as_ref()?;
     let program = neighbour::of_image(image.as_str());
     let is_set = |name: &str| process.variable(name).is_some();
@@ -48,7 +48,7 @@ fn refused(workload: &Workload<'_>, process: &Process) -> Option<Vec<(String, bo
             || (only_leads_to_entrypoint(process.actions()) && !process.actions().mentions(name))
     };
     let by_script = of_kafka.map(|(name, _)| (*name).to_owned()).chain(of_others).filter(reaches_script);
-    let release = Reference::parse(image.as_str()).numbers();
+    let release = ImageReference::parse(image.as_str()).numbers();
     // Karapace's start script takes the port from the variable for its part.
     let may_have_own = process.environment_incomplete.is_some()
         || process.has_command() && ["KARAPACE_REGISTRY_PORT", "KARAPACE_REST_PORT"].into_iter().any(is_set);

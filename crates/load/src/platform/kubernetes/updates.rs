@@ -1,30 +1,30 @@
 //! Finds the objects that the pods of Kafka depend on, and reads the fields that limit their updates.
 
 use super::fixed::{self, or_default, uniform};
-use super::groups::Group;
-use super::objects::Object;
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
 use super::operators::kinds;
 use super::ordinals;
-use super::services::Services;
-use super::workload::Workload;
+use super::services::GroupServices;
+use super::workload::WorkloadObject;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::decoded;
-use kraftlint_model::Field;
-use kraftlint_model::kubernetes::updates::{FixedObject, Updates};
+use kraftlint_model::ObjectField;
+use kraftlint_model::kubernetes::updates::{FixedObject, UpdateLimits};
 
 /// By the name of the workload, or of the resource that Confluent's operator makes one of.
 pub(super) fn read<'m>(
-    group: &'m Group<'m>,
-    workloads: &[Workload<'m>],
-    services: &Services<'m>,
-) -> HashMap<String, Updates> {
+    group: &'m ObjectGroup<'m>,
+    workloads: &[WorkloadObject<'m>],
+    services: &GroupServices<'m>,
+) -> HashMap<String, UpdateLimits> {
     let mut found = HashMap::default();
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
         let objects =
             objects_of(workload, services).into_iter().filter_map(|object| fixed_object(group, object));
         let updates =
-            Updates { objects: objects.collect(), first_updated: first_updated(workload).unwrap_or(0) };
+            UpdateLimits { objects: objects.collect(), first_updated: first_updated(workload).unwrap_or(0) };
         found.insert(workload.name.as_str().to_owned(), updates);
     }
 
@@ -34,14 +34,17 @@ pub(super) fn read<'m>(
         .filter(|object| kinds::has_nodes(object) && object.root.has("spec.dataVolumeCapacity"))
     {
         let objects = Vec::from_iter(fixed_object(group, object));
-        found.insert(object.name().to_owned(), Updates { objects, first_updated: 0 });
+        found.insert(object.name().to_owned(), UpdateLimits { objects, first_updated: 0 });
     }
     found
 }
 
 /// The workload itself, its Services, and the claims, ConfigMaps and Secrets that its pods name.
-pub(super) fn objects_of<'m>(workload: &Workload<'m>, services: &Services<'m>) -> Vec<&'m Object> {
-    let Workload { group, object, spec, .. } = *workload;
+pub(super) fn objects_of<'m>(
+    workload: &WorkloadObject<'m>,
+    services: &GroupServices<'m>,
+) -> Vec<&'m KubernetesObject> {
+    let WorkloadObject { group, object, spec, .. } = *workload;
     let mut named = Vec::new();
     for (key, value) in spec.walk() {
         named.push(match key {
@@ -61,7 +64,7 @@ pub(super) fn objects_of<'m>(workload: &Workload<'m>, services: &Services<'m>) -
     objects
 }
 
-fn first_updated(&Workload { group, object, .. }: &Workload<'_>) -> Option<u32> {
+fn first_updated(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>) -> Option<u32> {
     let partition: u32 = object.root.str("spec.updateStrategy.rollingUpdate.partition").parse().ok()?;
     if group.all.may_set(object, "updateStrategy") {
         return None;
@@ -69,7 +72,7 @@ fn first_updated(&Workload { group, object, .. }: &Workload<'_>) -> Option<u32> 
     ordinals::first(object)?.checked_add(partition)
 }
 
-fn fixed_object(group: &Group<'_>, object: &Object) -> Option<FixedObject> {
+fn fixed_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Option<FixedObject> {
     if !object.is_whole() || is_recreated(object) {
         return None;
     }
@@ -86,7 +89,7 @@ fn fixed_object(group: &Group<'_>, object: &Object) -> Option<FixedObject> {
 }
 
 /// Helm, Flux or Argo CD deletes it instead of updating it. For a claim, that is no way out.
-fn is_recreated(object: &Object) -> bool {
+fn is_recreated(object: &KubernetesObject) -> bool {
     let annotation = |name: &str| object.root.at("metadata.annotations").get(name).as_str();
     let is_forced = !annotation("helm.sh/hook").is_empty()
         || annotation("kustomize.toolkit.fluxcd.io/force").eq_ignore_ascii_case("enabled")
@@ -95,7 +98,7 @@ fn is_recreated(object: &Object) -> bool {
 }
 
 /// `None` for other kinds, and for a patch, which lacks what each object of its kind has.
-fn fields_of(object: &Object, name: &Text) -> Option<Vec<Field>> {
+fn fields_of(object: &KubernetesObject, name: &Text) -> Option<Vec<ObjectField>> {
     let (root, spec) = (&object.root, object.root.at("spec"));
     let field = |key: &'static str| (key, uniform(spec.at(key), name));
 
@@ -121,7 +124,7 @@ fn fields_of(object: &Object, name: &Text) -> Option<Vec<Field>> {
 }
 
 /// Its type only matters while the files leave `rollingUpdate` to the server.
-fn strategy(strategy: &Value, owner: &Text) -> Text {
+fn strategy(strategy: &YamlValue, owner: &Text) -> Text {
     match strategy.span("rollingUpdate") {
         Some(place) => Text::hole(place),
         None => uniform(strategy.at("type"), owner),
@@ -129,7 +132,7 @@ fn strategy(strategy: &Value, owner: &Text) -> Text {
 }
 
 /// It is only compared, and never shown.
-fn immutable_data(object: &Object) -> String {
+fn immutable_data(object: &KubernetesObject) -> String {
     if !object.root.is_true("immutable") {
         return String::new();
     }

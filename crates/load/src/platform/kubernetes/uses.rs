@@ -2,8 +2,8 @@
 
 use std::cell::OnceCell;
 
-use super::groups::Group;
-use super::objects::Object;
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
 use super::operators::kinds;
 use super::workload::is_kafka;
 use crate::shared::prelude::*;
@@ -12,27 +12,27 @@ use crate::shared::search::kafka_signs;
 /// All texts in the objects that make the nodes of a group. Among them are their labels, and the names of
 /// what they refer to.
 #[derive(Default)]
-pub(super) struct Uses<'m>(OnceCell<HashSet<&'m str>>);
+pub(super) struct ObjectTexts<'m>(OnceCell<HashSet<&'m str>>);
 
-impl<'m> Uses<'m> {
-    fn texts(group: &Group<'m>) -> HashSet<&'m str> {
+impl<'m> ObjectTexts<'m> {
+    fn texts(group: &ObjectGroup<'m>) -> HashSet<&'m str> {
         let makers = group.own.iter().copied().filter(|object| runs_kafka(group, object));
         makers.flat_map(|object| object.root.walk()).map(|(_, value)| value.as_str()).collect()
     }
 
-    pub(super) fn have(&self, group: &Group<'m>, object: &Object) -> bool {
+    pub(super) fn have(&self, group: &ObjectGroup<'m>, object: &KubernetesObject) -> bool {
         if object.pod().is_some() || kinds::is_resource(object) {
             return runs_kafka(group, object);
         }
 
-        let texts = self.0.get_or_init(|| Uses::texts(group));
+        let texts = self.0.get_or_init(|| ObjectTexts::texts(group));
         let selector = object.root.at("spec.selector").entries();
         let selects = !selector.is_empty() && selector.iter().all(|(_, own)| texts.contains(own.as_str()));
         selects || texts.contains(object.name())
     }
 }
 
-fn runs_kafka(group: &Group<'_>, object: &Object) -> bool {
+fn runs_kafka(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
     let mut containers = object.pod().into_iter().flat_map(|pod| pod.items("spec.containers"));
     kinds::is_resource(object) || containers.any(|container| is_kafka(group, container))
 }

@@ -1,30 +1,34 @@
 //! Compares the objects that concern Kafka with what Kubernetes demands of them.
 
-use super::groups::Group;
+use super::groups::ObjectGroup;
 use super::namesakes;
-use super::objects::Object;
+use super::objects::KubernetesObject;
 use super::substitution::is_plain;
-use super::uses::Uses;
+use super::uses::ObjectTexts;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::schema::{self, Demand, Field, Type};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::schema::{self, FieldRequirement, KubernetesType, SchemaField};
 use kraftlint_knowledge::{field_names, spelling};
-use kraftlint_model::{Flaw, InvalidField, InvalidObject};
+use kraftlint_model::{FieldFlaw, InvalidField, InvalidObject};
 
-pub(super) fn invalid_objects(group: &Group<'_>) -> Vec<InvalidObject> {
+pub(super) fn invalid_objects(group: &ObjectGroup<'_>) -> Vec<InvalidObject> {
     if !group.is_for_kafka {
         return Vec::new();
     }
-    let uses = Uses::default();
+    let uses = ObjectTexts::default();
     let whole = group.own.iter().filter(|object| object.is_whole());
     whole.filter_map(|object| validate(group, &uses, object)).chain(namesakes::find(group, &uses)).collect()
 }
 
-fn validate<'m>(group: &Group<'m>, uses: &Uses<'m>, object: &Object) -> Option<InvalidObject> {
+fn validate<'m>(
+    group: &ObjectGroup<'m>,
+    uses: &ObjectTexts<'m>,
+    object: &KubernetesObject,
+) -> Option<InvalidObject> {
     let root = &object.root;
     let own = schema::fields(root.str("apiVersion"), object.kind.as_str())?;
     let mut found = Vec::new();
-    let mut check = |value: &Value, path: &str, fields: &[Field]| {
+    let mut check = |value: &YamlValue, path: &str, fields: &[SchemaField]| {
         for (pattern, demand) in fields {
             visit(value, pattern, &mut vec![Step::Key(path)], &mut |steps, value| {
                 found.extend(judge(*demand, value).and_then(|flaw| field(steps, value, flaw)));
@@ -43,14 +47,14 @@ fn validate<'m>(group: &Group<'m>, uses: &Uses<'m>, object: &Object) -> Option<I
     let is_patched = is_patched(group, object);
     let gets_labels = overlays.iter().any(|overlay| overlay.adds_labels);
     found.retain(|field| match field.flaw {
-        Flaw::Type { .. } => true,
-        Flaw::SelectsOthers(_) => !is_patched && !gets_labels,
+        FieldFlaw::Type { .. } => true,
+        FieldFlaw::SelectsOthers(_) => !is_patched && !gets_labels,
         _ => !is_patched,
     });
     found.extend(object.repeated.iter().map(|(first, key)| InvalidField {
         path: key.as_str().to_owned(),
         place: key.place(),
-        flaw: Flaw::Repeated(*first),
+        flaw: FieldFlaw::Repeated(*first),
     }));
 
     let misspelt = misspelt(object);
@@ -68,13 +72,13 @@ fn validate<'m>(group: &Group<'m>, uses: &Uses<'m>, object: &Object) -> Option<I
 }
 
 /// A patch only has what it changes, and may correct anything else.
-pub(super) fn is_patched(group: &Group<'_>, object: &Object) -> bool {
+pub(super) fn is_patched(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
     let file = path::file_name(group.all.reader.sources.name(object.file()));
     group.all.is_patched(object) || file.split(['-', '_', '.']).any(|word| word == "patch")
 }
 
 /// A field that is only unknown may be newer than our lists.
-fn misspelt(object: &Object) -> Vec<(Text, &'static str)> {
+fn misspelt(object: &KubernetesObject) -> Vec<(Text, &'static str)> {
     let root = &object.root;
     let own = field_names::of(root.str("apiVersion"), object.kind.as_str());
     let mut parts = vec![(root, field_names::OBJECT), (root, own)];
@@ -101,15 +105,15 @@ fn misspelt(object: &Object) -> Vec<(Text, &'static str)> {
 enum Step<'v> {
     Key(&'v str),
     Entry(&'v Text),
-    Item(usize, &'v Value),
+    Item(usize, &'v YamlValue),
 }
 
 /// Calls `see` with each value that matches `pattern`, and the path to it.
 fn visit<'v>(
-    value: &'v Value,
+    value: &'v YamlValue,
     pattern: &str,
     steps: &mut Vec<Step<'v>>,
-    see: &mut impl FnMut(&[Step<'v>], &'v Value),
+    see: &mut impl FnMut(&[Step<'v>], &'v YamlValue),
 ) {
     if pattern.is_empty() {
         return see(steps, value);
@@ -126,7 +130,7 @@ fn visit<'v>(
     }
 }
 
-fn field(steps: &[Step<'_>], value: &Value, flaw: Flaw) -> Option<InvalidField> {
+fn field(steps: &[Step<'_>], value: &YamlValue, flaw: FieldFlaw) -> Option<InvalidField> {
     let spell = |step: &Step<'_>| match step {
         Step::Key(key) => (*key).to_owned(),
         Step::Entry(key) => format!(".{key}"),
@@ -139,7 +143,7 @@ fn field(steps: &[Step<'_>], value: &Value, flaw: Flaw) -> Option<InvalidField> 
         Some(Step::Entry(key)) => Some(*key),
         _ => value.entries().first().map(|(key, _)| key),
     };
-    let is_about_value = value.scalar().is_some() && !matches!(flaw, Flaw::Removed(_));
+    let is_about_value = value.scalar().is_some() && !matches!(flaw, FieldFlaw::Removed(_));
     let place = match key {
         Some(key) if !is_about_value => key.place(),
         _ => value.place()?,
@@ -149,34 +153,44 @@ fn field(steps: &[Step<'_>], value: &Value, flaw: Flaw) -> Option<InvalidField> 
     Some(InvalidField { path: path.trim_start_matches('.').to_owned(), place, flaw })
 }
 
-fn judge(demand: Demand, value: &Value) -> Option<Flaw> {
+fn judge(demand: FieldRequirement, value: &YamlValue) -> Option<FieldFlaw> {
     let (found, text) = (value.kind()?, value.as_str());
     match demand {
         // Any other text may be a placeholder that a script fills in.
-        Demand::Is(Type::Number) if found == Type::Text && text.parse::<i64>().is_err() => None,
-        Demand::Is(Type::Boolean) if found == Type::Text && schema::boolean(text).is_none() => None,
-        Demand::Is(wanted) => (found != wanted && is_plain(text)).then_some(Flaw::Type { found, wanted }),
-        Demand::Has(keys) => {
-            let missing = Vec::from_iter(keys.iter().copied().filter(|key| !value.has(key)));
-            (found == Type::Mapping && !missing.is_empty()).then_some(Flaw::Lacks(missing))
+        FieldRequirement::Is(KubernetesType::Number)
+            if found == KubernetesType::Text && text.parse::<i64>().is_err() =>
+        {
+            None
         }
-        Demand::OneOf(words) => {
+        FieldRequirement::Is(KubernetesType::Boolean)
+            if found == KubernetesType::Text && schema::boolean(text).is_none() =>
+        {
+            None
+        }
+        FieldRequirement::Is(wanted) => {
+            (found != wanted && is_plain(text)).then_some(FieldFlaw::Type { found, wanted })
+        }
+        FieldRequirement::Has(keys) => {
+            let missing = Vec::from_iter(keys.iter().copied().filter(|key| !value.has(key)));
+            (found == KubernetesType::Mapping && !missing.is_empty()).then_some(FieldFlaw::Lacks(missing))
+        }
+        FieldRequirement::OneOf(words) => {
             let is_word = text.contains(char::is_lowercase)
                 && text.chars().all(|c| c.is_alphanumeric() || "-, ".contains(c));
-            (is_word && !words.contains(&text)).then(|| Flaw::NotOneOf(text.to_owned(), words))
+            (is_word && !words.contains(&text)).then(|| FieldFlaw::NotOneOf(text.to_owned(), words))
         }
-        Demand::Removed(advice) => Some(Flaw::Removed(advice)),
+        FieldRequirement::Removed(advice) => Some(FieldFlaw::Removed(advice)),
     }
 }
 
 /// A workload must select its own pods.
-fn stray_selector(root: &Value) -> Option<InvalidField> {
+fn stray_selector(root: &YamlValue) -> Option<InvalidField> {
     let labels = Some(root.at("spec.template.metadata.labels")).filter(|all| !all.entries().is_empty())?;
     let mut wanted = root.at("spec.selector.matchLabels").entries().iter();
     let (key, value) = wanted.find(|(key, value)| {
         let (wanted, own) = (value.as_str(), labels.get(key.as_str()).as_str());
         wanted != own && [key.as_str(), wanted, own].into_iter().all(is_plain)
     })?;
-    let flaw = Flaw::SelectsOthers(format!("{key}: {}", value.as_str()));
+    let flaw = FieldFlaw::SelectsOthers(format!("{key}: {}", value.as_str()));
     Some(InvalidField { path: "spec.selector".to_owned(), place: value.place()?, flaw })
 }

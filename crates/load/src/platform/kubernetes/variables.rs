@@ -1,11 +1,11 @@
 //! The variables of a container, and the references in them that lead nowhere.
 
-use super::groups::Group;
+use super::groups::ObjectGroup;
 use super::substitution::{self, is_plain};
-use super::workload::{self, Workload, has_kafka_image};
+use super::workload::{self, WorkloadObject, has_kafka_image};
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::{self, without_references};
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::{self, POD_INDEX_LABEL, POD_NAME_LABEL};
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::secret::is_secret_key;
@@ -21,9 +21,9 @@ const MAX_COMPARED: usize = 256;
 ///
 /// Source: `makeEnvironmentVariables` in Kubernetes' `pkg/kubelet/kubelet_pods.go`.
 pub(super) fn environment<'m>(
-    workload: &Workload<'m>,
+    workload: &WorkloadObject<'m>,
     instance: &Instance,
-    container: &'m Value,
+    container: &'m YamlValue,
 ) -> (Vec<Variable>, bool) {
     let (group, is_kafka) = (workload.group, has_kafka_image(workload.group, container));
     // A variable that is set again moves to the end, and leaves `None` behind.
@@ -63,7 +63,7 @@ pub(super) fn environment<'m>(
         let (Some(name), Some(place)) = (entry.text("name"), entry.place()) else { continue };
         is_all &= !substitution::is_in(name.as_str());
         // `show` prints the values, so only addresses are taken from a Secret.
-        let is_open = |(kind, from): (&str, &Value)| {
+        let is_open = |(kind, from): (&str, &YamlValue)| {
             kind != "Secret" || names_servers(name.as_str()) && names_servers(from.str("key"))
         };
         let mut value = entry.text("value").or_else(|| field(workload, instance, entry));
@@ -82,7 +82,7 @@ pub(super) fn environment<'m>(
 }
 
 /// Makes unknown what is filled in before Kubernetes gets the manifest.
-fn substitute(workload: &Workload<'_>, variables: &mut [Variable]) {
+fn substitute(workload: &WorkloadObject<'_>, variables: &mut [Variable]) {
     let values =
         || variables.iter().filter_map(|one| Some((one.name.as_str(), one.value.as_ref()?.as_str())));
     if !values().any(|(_, value)| substitution::is_in(value)) {
@@ -118,8 +118,8 @@ fn shown(variable: &Variable) -> Option<&Text> {
 }
 
 /// What the downward API says about the pod, if that is known before it runs.
-fn field(workload: &Workload<'_>, instance: &Instance, variable: &Value) -> Option<Text> {
-    let Workload { group, object, .. } = workload;
+fn field(workload: &WorkloadObject<'_>, instance: &Instance, variable: &YamlValue) -> Option<Text> {
+    let WorkloadObject { group, object, .. } = workload;
     let path = variable.text("valueFrom.fieldRef.fieldPath")?;
     let label = path.as_str().strip_prefix("metadata.labels['").and_then(|rest| rest.strip_suffix("']"));
     let value = match (path.as_str(), label) {
@@ -137,14 +137,15 @@ fn field(workload: &Workload<'_>, instance: &Instance, variable: &Value) -> Opti
 }
 
 /// See [`kraftlint_model::Pod`].
-pub(super) fn own_values(container: &Value) -> Vec<Span> {
-    let differs =
-        |entry: &&Value| matches!(entry.str("valueFrom.fieldRef.fieldPath"), "metadata.uid" | "status.podIP");
-    container.items("env").iter().filter(differs).filter_map(Value::place).collect()
+pub(super) fn own_values(container: &YamlValue) -> Vec<Span> {
+    let differs = |entry: &&YamlValue| {
+        matches!(entry.str("valueFrom.fieldRef.fieldPath"), "metadata.uid" | "status.podIP")
+    };
+    container.items("env").iter().filter(differs).filter_map(YamlValue::place).collect()
 }
 
 /// The variables of an entry of `envFrom`, if they are known. Of the values that a Secret has encoded, only addresses are.
-fn all_of<'m>(group: &Group<'m>, entry: &'m Value) -> Option<Vec<(Text, Text)>> {
+fn all_of<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -> Option<Vec<(Text, Text)>> {
     let (kind, from) = source(entry, "configMapRef", "secretRef")?;
     let hidden = |(key, value): (Text, Text)| {
         let value = if names_servers(key.as_str()) { value } else { Text::hole(value.span()) };
@@ -159,7 +160,7 @@ fn all_of<'m>(group: &Group<'m>, entry: &'m Value) -> Option<Vec<(Text, Text)>> 
 }
 
 /// `data` of a Secret, decoded. `stringData` overrides it.
-fn encoded<'m>(group: &Group<'m>, kind: &'m str, name: &'m str) -> Vec<(Text, Text)> {
+fn encoded<'m>(group: &ObjectGroup<'m>, kind: &'m str, name: &'m str) -> Vec<(Text, Text)> {
     let object = group
         .get(kind, name)
         .filter(|object| kind == "Secret" && !object.is_broken && !group.all.is_patched(object));
@@ -171,7 +172,7 @@ fn encoded<'m>(group: &Group<'m>, kind: &'m str, name: &'m str) -> Vec<(Text, Te
 }
 
 /// The value that an entry of `env` takes from a ConfigMap or a Secret.
-fn referred<'m>(group: &Group<'m>, variable: &'m Value) -> Option<Text> {
+fn referred<'m>(group: &ObjectGroup<'m>, variable: &'m YamlValue) -> Option<Text> {
     let (kind, from) = key_source(variable)?;
     let plain = group.data(kind, from.str("name")).into_iter().flatten();
     let mut all = plain.chain(encoded(group, kind, from.str("name")));
@@ -179,7 +180,10 @@ fn referred<'m>(group: &Group<'m>, variable: &'m Value) -> Option<Text> {
 }
 
 /// See [`kraftlint_model::Pod`].
-pub(super) fn secret_cluster_id<'m>(group: &Group<'m>, container: &'m Value) -> Option<(Span, String)> {
+pub(super) fn secret_cluster_id<'m>(
+    group: &ObjectGroup<'m>,
+    container: &'m YamlValue,
+) -> Option<(Span, String)> {
     let variable =
         container.items("env").iter().rfind(|variable| variable.str("name").ends_with("CLUSTER_ID"))?;
     let (kind, from) = key_source(variable).filter(|(kind, _)| *kind == "Secret")?;
@@ -190,7 +194,10 @@ pub(super) fn secret_cluster_id<'m>(group: &Group<'m>, container: &'m Value) -> 
 }
 
 /// Each `$(NAME)` for a variable of the container in the values that it takes from ConfigMaps, where Kubernetes replaces nothing.
-pub(super) fn unreplaced_in_sources<'m>(group: &Group<'m>, container: &'m Value) -> Vec<(Span, String)> {
+pub(super) fn unreplaced_in_sources<'m>(
+    group: &ObjectGroup<'m>,
+    container: &'m YamlValue,
+) -> Vec<(Span, String)> {
     let variables = container.items("env");
     let is_own = |name: &str| variables.iter().any(|variable| variable.str("name") == name);
     let maps = container.items("envFrom").iter().filter(|entry| entry.has("configMapRef"));
@@ -212,7 +219,7 @@ pub(super) fn unreplaced_in_sources<'m>(group: &Group<'m>, container: &'m Value)
 }
 
 /// The keys of the ConfigMaps and Secrets that the container takes all or some of its variables from.
-fn imported_names<'m>(group: &Group<'m>, container: &'m Value) -> HashSet<String> {
+fn imported_names<'m>(group: &ObjectGroup<'m>, container: &'m YamlValue) -> HashSet<String> {
     let whole = container.items("envFrom").iter().filter_map(|entry| all_of(group, entry));
     let sources = container.items("env").iter().filter_map(key_source);
     let sources = distinct(sources.map(|(kind, from)| (kind, from.str("name"))));
@@ -227,20 +234,20 @@ fn references_in(value: &str) -> impl Iterator<Item = (usize, &str)> {
 }
 
 /// The kind of object that an entry refers to with one of these keys, and the reference.
-fn source<'v>(entry: &'v Value, map: &str, secret: &str) -> Option<(&'static str, &'v Value)> {
+fn source<'v>(entry: &'v YamlValue, map: &str, secret: &str) -> Option<(&'static str, &'v YamlValue)> {
     [("ConfigMap", map), ("Secret", secret)]
         .into_iter()
         .find(|(_, key)| entry.has(key))
         .map(|(kind, key)| (kind, entry.at(key)))
 }
 
-fn key_source(variable: &Value) -> Option<(&'static str, &Value)> {
+fn key_source(variable: &YamlValue) -> Option<(&'static str, &YamlValue)> {
     source(variable.at("valueFrom"), "configMapKeyRef", "secretKeyRef")
 }
 
 /// The keys that the container takes from a ConfigMap or Secret beside it which does not have them.
-pub(super) fn missing_keys<'m>(group: &Group<'m>, container: &'m Value) -> Vec<MissingKey> {
-    let missing = |variable: &'m Value| {
+pub(super) fn missing_keys<'m>(group: &ObjectGroup<'m>, container: &'m YamlValue) -> Vec<MissingKey> {
+    let missing = |variable: &'m YamlValue| {
         let (kind, from) = key_source(variable).filter(|(_, from)| !from.has("optional"))?;
         let object = group.get(kind, from.str("name")).and(group.all.only(kind, from.str("name")))?;
         let is_generated = object
@@ -273,7 +280,7 @@ pub(super) fn missing_keys<'m>(group: &Group<'m>, container: &'m Value) -> Vec<M
 }
 
 /// `HOSTNAME`, unless the container has another value in it, and those from `metadata.name`.
-pub(super) fn with_pod_name(container: &Value) -> Vec<String> {
+pub(super) fn with_pod_name(container: &YamlValue) -> Vec<String> {
     let mut found = vec!["HOSTNAME".to_owned()];
     for variable in container.items("env") {
         found.retain(|known| known != variable.str("name"));
@@ -291,7 +298,7 @@ pub(super) fn with_pod_name(container: &Value) -> Vec<String> {
 /// - `$(NAME)` without such a variable, if it is in an address or a similar name exists.
 ///
 /// Values that the command replaces do not count.
-pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
+pub(super) fn unreplaced(container: &YamlValue) -> Vec<(Span, String)> {
     let variables = container.items("env");
     let names: Vec<Text> = variables.iter().filter_map(|v| v.text("name")).collect();
     let first: HashMap<&str, Span> = names.iter().rev().map(|name| (name.as_str(), name.span())).collect();
@@ -303,7 +310,8 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     let script = LazyCell::new(|| workload::script(container));
 
     // A shell runs the value of a variable such as Bitnami's `KAFKA_NODE_ID_COMMAND`.
-    let is_command = |v: &&Value| v.str("name").ends_with("_COMMAND") && !v.str("value").starts_with("${");
+    let is_command =
+        |v: &&YamlValue| v.str("name").ends_with("_COMMAND") && !v.str("value").starts_with("${");
     let values = variables.iter().filter(|v| !is_command(v));
     let values = values.filter_map(|v| v.text("name").zip(v.text("value")));
     for (own, value) in

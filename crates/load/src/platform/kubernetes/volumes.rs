@@ -2,32 +2,35 @@
 
 use super::fixed;
 use super::substitution;
-use super::workload::{self, Workload};
+use super::workload::{self, WorkloadObject};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::{MISSING, Value};
+use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::kubernetes::decoded;
-use kraftlint_model::{Backing, PodVolume, VolumeClaim};
+use kraftlint_model::{PodVolume, VolumeClaim, VolumeSource};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::jinja;
 
 /// An entry of `volumeMounts`, with its volume.
-pub(super) struct Mounted<'m> {
-    workload: &'m Workload<'m>,
+pub(super) struct MountedVolume<'m> {
+    workload: &'m WorkloadObject<'m>,
     name: Text,
     pub(super) target: Text,
-    mount: &'m Value,
+    mount: &'m YamlValue,
     /// The entry of `volumes`, which is missing for a claim of a StatefulSet.
-    volume: &'m Value,
+    volume: &'m YamlValue,
     /// The claim behind it, which is missing if it is not in the files.
-    claim: Option<&'m Value>,
+    claim: Option<&'m YamlValue>,
     /// That claim is an entry of `volumeClaimTemplates`.
     is_template: bool,
 }
 
-pub(super) fn of<'m>(workload: &'m Workload<'m>, container: &'m Value) -> impl Iterator<Item = Mounted<'m>> {
+pub(super) fn of<'m>(
+    workload: &'m WorkloadObject<'m>,
+    container: &'m YamlValue,
+) -> impl Iterator<Item = MountedVolume<'m>> {
     container.items("volumeMounts").iter().filter_map(move |mount| {
         let name = mount.text("name")?;
-        let named = |all: &'m [Value], key: &str| all.iter().find(|one| one.str(key) == name.as_str());
+        let named = |all: &'m [YamlValue], key: &str| all.iter().find(|one| one.str(key) == name.as_str());
         let volume = named(workload.spec.items("volumes"), "name").unwrap_or(&MISSING);
         let claimed = volume.has("persistentVolumeClaim").then(|| {
             let object =
@@ -37,13 +40,13 @@ pub(super) fn of<'m>(workload: &'m Workload<'m>, container: &'m Value) -> impl I
         let template = named(workload.object.root.items("spec.volumeClaimTemplates"), "metadata.name");
         let (claim, is_template) = (template.or(claimed), template.is_some());
         let target = substitution::with_holes(&mount.text("mountPath")?);
-        Some(Mounted { workload, target, name, mount, volume, claim, is_template })
+        Some(MountedVolume { workload, target, name, mount, volume, claim, is_template })
     })
 }
 
 /// The files of a ConfigMap or a Secret that a volume with these `options` has, under their paths there.
-fn chosen(data: Vec<(Text, Text)>, options: &Value) -> Vec<(Text, Text)> {
-    let file = |item: &Value| {
+fn chosen(data: Vec<(Text, Text)>, options: &YamlValue) -> Vec<(Text, Text)> {
+    let file = |item: &YamlValue| {
         let (_, text) = data.iter().find(|(key, _)| key.as_str() == item.str("key"))?;
         Some((item.text("path")?, text.clone()))
     };
@@ -54,7 +57,7 @@ fn chosen(data: Vec<(Text, Text)>, options: &Value) -> Vec<(Text, Text)> {
 }
 
 /// Does a container do more than prepare folders?
-fn may_write(container: &Value) -> bool {
+fn may_write(container: &YamlValue) -> bool {
     let prepares = |command: &Command| {
         command.writes.is_empty()
             && (command.delegates
@@ -63,9 +66,9 @@ fn may_write(container: &Value) -> bool {
     !container.has("command") || !workload::script(container).commands.iter().all(prepares)
 }
 
-impl<'m> Mounted<'m> {
+impl<'m> MountedVolume<'m> {
     /// Its options, if it is a ConfigMap or a Secret.
-    pub(super) fn config(&self) -> Option<&'m Value> {
+    pub(super) fn config(&self) -> Option<&'m YamlValue> {
         ["configMap", "secret"].into_iter().find(|key| self.volume.has(key)).map(|key| self.volume.at(key))
     }
 
@@ -156,15 +159,15 @@ impl<'m> Mounted<'m> {
     }
 
     /// Is it an `emptyDir` in which only the command of its own `container` can put files?
-    pub(super) fn starts_empty(&self, container: &Value) -> bool {
-        let Workload { group, object, spec, .. } = self.workload;
+    pub(super) fn starts_empty(&self, container: &YamlValue) -> bool {
+        let WorkloadObject { group, object, spec, .. } = self.workload;
         let is_known = object.is_whole() && !group.has_patches() && !container.has("lifecycle.postStart");
         if !self.volume.has("emptyDir") || self.is_template || !is_known {
             return false;
         }
 
         let is_writable =
-            |mount: &Value| mount.str("name") == self.name.as_str() && !mount.is_true("readOnly");
+            |mount: &YamlValue| mount.str("name") == self.name.as_str() && !mount.is_true("readOnly");
         let all = spec.items("initContainers").iter().chain(spec.items("containers"));
         let mut others = all.filter(|other| !std::ptr::eq(*other, container));
         !others.any(|other| other.items("volumeMounts").iter().any(is_writable) && may_write(other))
@@ -204,19 +207,19 @@ impl<'m> Mounted<'m> {
         self.if_unknown(self.volume.at(field))
     }
 
-    fn if_unknown(&self, value: &Value) -> Option<Text> {
+    fn if_unknown(&self, value: &YamlValue) -> Option<Text> {
         Some(fixed::uniform(value, &self.name)).filter(|text| text.known().is_none())
     }
 
-    fn backing(&self, ordinal: Option<u32>) -> Backing {
-        let Workload { group, object, .. } = self.workload;
+    fn backing(&self, ordinal: Option<u32>) -> VolumeSource {
+        let WorkloadObject { group, object, .. } = self.workload;
         let owner = match () {
             () if self.claim.is_some() => fixed::name_of(group, object),
             () if self.volume.has("hostPath") => {
-                return Backing::Machine(self.text(self.volume.at("hostPath.path")));
+                return VolumeSource::Machine(self.text(self.volume.at("hostPath.path")));
             }
-            () if self.volume.has("emptyDir") || self.volume.has("ephemeral") => return Backing::Pod,
-            () => return Backing::Other,
+            () if self.volume.has("emptyDir") || self.volume.has("ephemeral") => return VolumeSource::Pod,
+            () => return VolumeSource::Other,
         };
         let name = match self.is_template {
             true => {
@@ -226,16 +229,16 @@ impl<'m> Mounted<'m> {
             }
             false => self.text(self.volume.at("persistentVolumeClaim.claimName")),
         };
-        Backing::Claim(path::child(owner.namespace.as_ref().map_or("", Text::as_str), &name))
+        VolumeSource::Claim(path::child(owner.namespace.as_ref().map_or("", Text::as_str), &name))
     }
 
     /// A value, or a hole if a template fills it in.
-    fn text(&self, value: &Value) -> String {
+    fn text(&self, value: &YamlValue) -> String {
         fixed::uniform(value, &self.name).as_str().to_owned()
     }
 
     /// The `spec` of a PersistentVolume of this class that is a folder of the machine.
-    fn host_path_of(&self, class: &str) -> Option<&'m Value> {
+    fn host_path_of(&self, class: &str) -> Option<&'m YamlValue> {
         let specs = self.workload.group.of_kind("PersistentVolume").map(|volume| volume.root.at("spec"));
         let mut of_class =
             specs.filter(|spec| spec.has("storageClassName") && spec.str("storageClassName") == class);

@@ -8,16 +8,16 @@ use kraftlint_reading::compose;
 
 /// A project is known by its first file.
 #[derive(Default)]
-pub(crate) struct Projects {
+pub(crate) struct LaunchedProjects {
     by_file: HashMap<String, FileId>,
     /// Those that Compose finds by itself.
     by_folder: HashMap<String, FileId>,
 }
 
 /// One call of Compose, for one project.
-pub(super) struct Call {
+pub(super) struct ProjectCall {
     pub(super) project: FileId,
-    pub(super) verb: Verb,
+    pub(super) verb: ComposeVerb,
     /// The verb.
     pub(super) place: Span,
     pub(super) options: StartOptions,
@@ -27,14 +27,14 @@ pub(super) struct Call {
 }
 
 #[derive(PartialEq, Eq)]
-pub(super) enum Verb {
+pub(super) enum ComposeVerb {
     Up,
     Down,
 }
 
-impl Projects {
-    pub(crate) fn of(sources: &Sources, model: &Model) -> Projects {
-        let mut projects = Projects::default();
+impl LaunchedProjects {
+    pub(crate) fn of(sources: &Sources, model: &Model) -> LaunchedProjects {
+        let mut projects = LaunchedProjects::default();
         for project in model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose)) {
             project.files.first().into_iter().for_each(|first| projects.add(sources, project, *first));
         }
@@ -53,9 +53,9 @@ impl Projects {
     }
 
     /// The call for the project in whose folder it runs, or whose files it names.
-    pub(super) fn call(&self, call: &ComposeCall) -> Option<Call> {
+    pub(super) fn call(&self, call: &ComposeCall) -> Option<ProjectCall> {
         let (project, folder) = self.locate(call)?;
-        Call::new(call, project, folder)
+        ProjectCall::new(call, project, folder)
     }
 
     /// The first file of the project of a call, and the folder of the repository in which the call runs.
@@ -86,19 +86,19 @@ impl Projects {
     }
 }
 
-impl Call {
+impl ProjectCall {
     /// `None` unless it is `up` or `down`. It runs in `folder`.
-    fn new(call: &ComposeCall, project: FileId, folder: &str) -> Option<Call> {
+    fn new(call: &ComposeCall, project: FileId, folder: &str) -> Option<ProjectCall> {
         let verb = match call.verb.as_str() {
-            "up" => Verb::Up,
-            "down" => Verb::Down,
+            "up" => ComposeVerb::Up,
+            "down" => ComposeVerb::Down,
             _ => return None,
         };
         let mut written = Vec::from_iter(call.project_name.iter().map(|name| format!("-p {name}")));
         written.extend(call.values("--env-file").map(|file| format!("--env-file {file}")));
         let env_files = call.values("--env-file").map(|file| path_in(folder, file)).collect();
 
-        Some(Call {
+        Some(ProjectCall {
             project,
             verb,
             place: call.handover.place,

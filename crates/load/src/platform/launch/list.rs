@@ -4,9 +4,9 @@ use super::demands::demanded_variables;
 use crate::shared::compose::compose_calls::{ComposeCall, RoutineCalls};
 use crate::shared::compose::dotenv_loaders::DotenvLoaders;
 use crate::shared::prelude::*;
-use crate::shared::shell::resolved::inherited::Surroundings;
+use crate::shared::shell::resolved::inherited::EnclosingFile;
 use crate::shared::shell::resolved::make::MakeExports;
-use crate::shared::shell::resolved::variables::{Loader, Value};
+use crate::shared::shell::resolved::variables::{CommandVariable, VariableResolver};
 use crate::shared::shell::routines::Routine;
 use kraftlint_reading::budget::{Budget, beyond};
 use kraftlint_reading::compose;
@@ -25,10 +25,10 @@ const OF_CALLERS: [&str; 2] = ["make ", ".sh"];
 pub(crate) fn list_calls(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
-) -> Vec<compose::Command> {
+) -> Vec<compose::ComposeCommand> {
     let (mut all, mut commands) = (Vec::new(), Vec::new());
     let (loader, budget) =
-        (Loader::new(reader.files, &reader.sources, &reader.full_of_nuls), Budget::default());
+        (VariableResolver::new(reader.files, &reader.sources, &reader.full_of_nuls), Budget::default());
     let follows_callers = reader.options.is_compared || has_defaults_of_make(reader, candidates);
     let mut left_out = None;
     for (candidate, file) in candidates {
@@ -56,7 +56,7 @@ pub(crate) fn list_calls(
 }
 
 /// Tells each `docker stack deploy` what its shell may get from elsewhere: a `.env`, or variables with unknown values.
-fn note_outside_variables(reader: &Reader<'_>, commands: &mut [compose::Command]) {
+fn note_outside_variables(reader: &Reader<'_>, commands: &mut [compose::ComposeCommand]) {
     let calls = reader.calls.iter().flat_map(RoutineCalls::compose_calls);
     let deploys = Vec::from_iter(calls.filter(|call| call.is_stack()));
     if deploys.is_empty() {
@@ -83,7 +83,8 @@ fn note_outside_variables(reader: &Reader<'_>, commands: &mut [compose::Command]
 
 /// The variables that always reach the command, but with an unknown value, as after `HOURS: ${{ vars.HOURS }}`.
 fn computed_variables(deploy: &ComposeCall) -> Vec<String> {
-    let is_computed = |value: &Value| matches!(value, Value::Written { .. }) && value.known().is_none();
+    let is_computed =
+        |value: &CommandVariable| matches!(value, CommandVariable::Written { .. }) && value.known().is_none();
     let computed = deploy.variables.by_name.iter().filter(|(_, value)| is_computed(value));
     computed.map(|(name, _)| name.clone()).collect()
 }
@@ -99,7 +100,7 @@ fn calls_in(
     reader: &Reader<'_>,
     candidate: &Candidate,
     file: FileId,
-    loader: &Loader<'_>,
+    loader: &VariableResolver<'_>,
     budget: &Budget,
 ) -> Vec<RoutineCalls> {
     let (around, routines) =
@@ -149,12 +150,12 @@ fn is_worth_parsing(reader: &Reader<'_>, role: Role, routine: &Routine) -> bool 
 }
 
 /// The variables that the commands in a file inherit from it.
-pub(crate) fn surroundings(reader: &Reader<'_>, role: Role, file: FileId) -> Surroundings {
+pub(crate) fn surroundings(reader: &Reader<'_>, role: Role, file: FileId) -> EnclosingFile {
     match role {
-        Role::Yaml => Surroundings::of_pipeline(reader.yaml(file)),
+        Role::Yaml => EnclosingFile::of_pipeline(reader.yaml(file)),
         _ if is_makefile(reader.sources.name(file)) => {
-            Surroundings::Makefile(MakeExports::read(&reader.code(file)))
+            EnclosingFile::Makefile(MakeExports::read(&reader.code(file)))
         }
-        _ => Surroundings::Plain,
+        _ => EnclosingFile::Plain,
     }
 }

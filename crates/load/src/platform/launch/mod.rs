@@ -5,7 +5,7 @@ mod demands;
 mod list;
 mod reread;
 
-pub(crate) use calls::Projects;
+pub(crate) use calls::LaunchedProjects;
 pub(super) use list::list_calls;
 pub(crate) use list::surroundings;
 
@@ -14,20 +14,20 @@ use std::sync::Arc;
 
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::Routine;
-use calls::{Call, Verb};
-use kraftlint_model::compose::launch::{Disks, Launch, Start, StartOptions};
+use calls::{ComposeVerb, ProjectCall};
+use kraftlint_model::compose::launch::{LaunchCommand, MountedDisks, ProjectLaunch, StartOptions};
 use kraftlint_model::files::note::FileNote;
 use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::budget::{Budget, beyond};
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 use kraftlint_reading::text::Holes as _;
 use list::NOT_FOLLOWED;
 
 /// A `docker compose up` that leaves its project running.
-type Up<'r> = (&'r Routine, &'r Call);
+type Up<'r> = (&'r Routine, &'r ProjectCall);
 
 /// A routine, and its calls for known projects.
-type Read<'r> = (&'r Routine, Vec<Call>);
+type Read<'r> = (&'r Routine, Vec<ProjectCall>);
 
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model) {
     let mut all = Vec::new();
@@ -41,7 +41,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model) {
         return;
     }
 
-    let (listed, projects) = (Rc::clone(&reader.calls), Projects::of(&reader.sources, model));
+    let (listed, projects) = (Rc::clone(&reader.calls), LaunchedProjects::of(&reader.sources, model));
     let mut routines = Vec::new();
     for one in listed.iter().filter(|one| one.is_lasting()) {
         routines.push((&one.routine, one.compose_calls().filter_map(|call| projects.call(call)).collect()));
@@ -76,25 +76,29 @@ fn add_launches(
     let of_hosts: HashSet<String> =
         model.deployments.iter().filter_map(|one| env_file_of_host(reader, one)).collect();
     let earlier = reader.options.earlier.into_iter().flat_map(|side| side.model.compose.launches.values());
-    let earlier: HashMap<&str, &Launch> = earlier.map(|launch| (launch.key.as_str(), launch)).collect();
+    let earlier: HashMap<&str, &ProjectLaunch> =
+        earlier.map(|launch| (launch.key.as_str(), launch)).collect();
     let mut disks = KnownDisks { known: HashMap::default(), budget };
 
     for (at, first) in all {
         let stages = &model.compose.stages;
-        let stage =
-            stages.all.get(at).filter(|stage| stage.basis != Basis::User).map(|stage| stage.name.clone());
+        let stage = stages
+            .all
+            .get(at)
+            .filter(|stage| stage.basis != StartEvidence::User)
+            .map(|stage| stage.name.clone());
         let starts = stages.starts.get(at).map(|starts| starts.all.clone()).unwrap_or_default();
         let was =
             stages.earlier.get(at).and_then(|was| reader.options.earlier?.model.compose.launches.get(was));
         let Some(project) = model.deployments.get_mut(*at) else { continue };
         let ups = ups.get(first).map_or(&[][..], Vec::as_slice);
-        if !budget.keep(ups.len() * size_of::<Start>()) {
+        if !budget.keep(ups.len() * size_of::<LaunchCommand>()) {
             return;
         }
 
         let own_file = env_file_of_host(reader, project);
         let is_one_of_several = stage.is_some() || project.host.is_some() && !starts.is_empty();
-        let is_own = |call: &Call| match &own_file {
+        let is_own = |call: &ProjectCall| match &own_file {
             _ if is_one_of_several => starts.iter().any(|start| start.place == Some(call.place)),
             Some(file) => call.options.env_files.contains(file),
             None => !call.options.env_files.iter().any(|file| of_hosts.contains(file)),
@@ -113,7 +117,7 @@ fn add_launches(
         }
 
         let own_commands = own.iter().map(|(_, call)| call.place).collect();
-        let mut launch = Launch { key, options, own_commands, ..Launch::default() };
+        let mut launch = ProjectLaunch { key, options, own_commands, ..ProjectLaunch::default() };
         if is_compared {
             launch.starts = ups.iter().map(|up| disks.start(reader, project, *up, is_own(up.1))).collect();
         }
@@ -133,7 +137,7 @@ fn ups_by_project<'r>(routines: &'r [Read<'r>]) -> HashMap<FileId, Vec<Up<'r>>> 
         calls.iter().for_each(|call| copies.add((call.project, &call.options.name), call));
 
         let lasting = copies.into_values().filter(|calls| leave_running(calls)).flatten();
-        for call in lasting.filter(|call| call.verb == Verb::Up) {
+        for call in lasting.filter(|call| call.verb == ComposeVerb::Up) {
             ups.entry(call.project).or_default().push((routine, call));
         }
     }
@@ -141,14 +145,14 @@ fn ups_by_project<'r>(routines: &'r [Read<'r>]) -> HashMap<FileId, Vec<Up<'r>>> 
 }
 
 /// Do these calls for one project leave it running? A test takes it down in the end.
-fn leave_running(calls: &[&Call]) -> bool {
-    let last = calls.iter().rfind(|call| call.verb == Verb::Up || !call.is_conditional);
-    last.is_some_and(|call| call.verb == Verb::Up)
+fn leave_running(calls: &[&ProjectCall]) -> bool {
+    let last = calls.iter().rfind(|call| call.verb == ComposeVerb::Up || !call.is_conditional);
+    last.is_some_and(|call| call.verb == ComposeVerb::Up)
 }
 
 /// Those on which all commands agree. A command that is only added or removed does not move a cluster that
 /// runs, so the earlier options stay unless the commands agree in both revisions.
-fn options_to_follow(reader: &Reader<'_>, own: &[Up<'_>], earlier: Option<&Launch>) -> StartOptions {
+fn options_to_follow(reader: &Reader<'_>, own: &[Up<'_>], earlier: Option<&ProjectLaunch>) -> StartOptions {
     let mut chosen = agreed(own.iter().map(|(_, call)| &call.options));
     if let Some(earlier) = earlier {
         let before = agreed(earlier.starts.iter().filter(|start| start.is_own).map(|start| &start.options));
@@ -173,7 +177,7 @@ fn agreed<'o>(mut all: impl Iterator<Item = &'o StartOptions>) -> Option<&'o Sta
 
 /// Reads a project once for each set of options.
 struct KnownDisks<'r> {
-    known: HashMap<(Vec<FileId>, &'r StartOptions), Arc<Disks>>,
+    known: HashMap<(Vec<FileId>, &'r StartOptions), Arc<MountedDisks>>,
     budget: &'r Budget,
 }
 
@@ -184,7 +188,7 @@ impl<'r> KnownDisks<'r> {
         project: &Deployment,
         (routine, call): Up<'r>,
         is_own: bool,
-    ) -> Start {
+    ) -> LaunchCommand {
         let disks = self.known.entry((project.files.clone(), &call.options)).or_insert_with(|| {
             let bytes = project.files.iter().map(|file| reader.sources.file(*file).bytes().len()).sum();
             if self.budget.spend(bytes) {
@@ -194,7 +198,7 @@ impl<'r> KnownDisks<'r> {
             }
         });
 
-        Start {
+        LaunchCommand {
             routine: routine.key(&reader.sources),
             place: call.place,
             options: call.options.clone(),

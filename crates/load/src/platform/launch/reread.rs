@@ -6,8 +6,8 @@ use crate::platform::{compose, docker};
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::PROJECT_NAME;
 use kraftlint_model::Platform;
-use kraftlint_model::compose::launch::{Disks, StartOptions};
-use kraftlint_reading::compose::Start;
+use kraftlint_model::compose::launch::{MountedDisks, StartOptions};
+use kraftlint_reading::compose::ComposeStart;
 use kraftlint_reading::text::Holes as _;
 
 /// The env files of a command that are not in the repository.
@@ -16,7 +16,12 @@ pub(super) fn unread(reader: &Reader<'_>, options: &StartOptions) -> Vec<String>
 }
 
 /// Gives `project` the `name` of `-p`, also where its files use that. It was read with the values of `first`.
-pub(super) fn rename(reader: &mut Reader<'_>, project: &mut Deployment, first: Option<&Start>, name: &str) {
+pub(super) fn rename(
+    reader: &mut Reader<'_>,
+    project: &mut Deployment,
+    first: Option<&ComposeStart>,
+    name: &str,
+) {
     if project.files.iter().any(|file| reader.mentions(*file, &[PROJECT_NAME]))
         && !is_settled(reader, project)
     {
@@ -40,7 +45,7 @@ fn is_settled(reader: &Reader<'_>, project: &Deployment) -> bool {
 }
 
 /// What the services mount with these options, apart from the env files that are not there.
-pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOptions) -> Arc<Disks> {
+pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOptions) -> Arc<MountedDisks> {
     if options.name.as_ref().is_some_and(|name| name.has_hole()) {
         return Arc::default();
     }
@@ -50,9 +55,9 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
     let copy =
         |file: &FileId| sources.add(reader.sources.name(*file), reader.sources.file(*file).bytes().to_vec());
     let files = Vec::from_iter(project.files.iter().map(copy));
-    let start = Start { files, env_files: options.env_files.clone(), ..start_of(project, None) };
+    let start = ComposeStart { files, env_files: options.env_files.clone(), ..start_of(project, None) };
 
-    let mut disks = Disks::default();
+    let mut disks = MountedDisks::default();
     for again in
         start.read(options.name.as_deref(), reader.files, &mut sources, reader.options.compose).0.projects
     {
@@ -67,8 +72,8 @@ pub(super) fn disks(reader: &Reader<'_>, project: &Deployment, options: &StartOp
     Arc::new(disks)
 }
 
-fn start_of(project: &Deployment, first: Option<&Start>) -> Start {
-    Start {
+fn start_of(project: &Deployment, first: Option<&ComposeStart>) -> ComposeStart {
+    ComposeStart {
         folder: project.folder.clone(),
         home: project.home.clone().filter(|_| project.host.is_none()),
         files: project.files.clone(),

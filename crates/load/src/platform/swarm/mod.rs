@@ -10,12 +10,14 @@ use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use kraftlint_model::compose::launch::StackDeploy;
 use kraftlint_model::{DeploymentRef, Platform};
-use kraftlint_reading::compose::{self, Basis, ComposeOnly, Creates, Feature, Start};
+use kraftlint_reading::compose::{
+    self, ComposeOnly, ComposeStart, CreatedContainers, StartEvidence, UnsupportedStackFeature,
+};
 use kraftlint_reading::dotenv;
 use kraftlint_reading::source::role_of;
 use kraftlint_reading::text::Holes as _;
 use named_files::{existing_paths, projects_with_files, words_in};
-use rendered::Rendered;
+use rendered::RenderedStack;
 
 const DEPLOY: [&str; 2] = ["stack deploy", "docker stack up"];
 
@@ -87,7 +89,7 @@ fn parsed_command(
     model: &Model,
     project: DeploymentRef,
     calls: &[&ComposeCall],
-    rendered: Option<&Rendered<'_>>,
+    rendered: Option<&RenderedStack<'_>>,
 ) -> Option<StackDeploy> {
     let (deploys, ups): (Vec<&ComposeCall>, Vec<_>) = calls.iter().partition(|call| call.is_stack());
     let first = deploys.first()?;
@@ -144,7 +146,7 @@ fn renames_file(line: &str) -> bool {
 fn compose_only_parts(reader: &Reader<'_>, files: &[FileId], script: &str) -> Vec<ComposeOnly> {
     let edits = Vec::from_iter(script.lines().filter(|line| contains_any(line, &["perl ", "sed ", "yq "])));
     let may_be_edited = |part: &ComposeOnly| {
-        part.feature == Feature::NestedVariable && script.contains("envsubst")
+        part.feature == UnsupportedStackFeature::NestedVariable && script.contains("envsubst")
             || edits.iter().any(|line| line.contains(part.key.as_str()))
     };
     let parts = files
@@ -227,16 +229,17 @@ fn calls_by_project<'r>(
 
 /// Whether a guide or an env file shows that the project is started with Compose.
 fn is_described_with_compose(model: &Model, project: DeploymentRef) -> bool {
-    compose_starts(model, project).any(|start| matches!(start.basis, Basis::Described | Basis::Dotenv))
+    compose_starts(model, project)
+        .any(|start| matches!(start.basis, StartEvidence::Described | StartEvidence::Dotenv))
 }
 
 fn is_started_with_compose(model: &Model, project: DeploymentRef) -> bool {
-    compose_starts(model, project).any(|start| start.basis.is_proved() && start.basis != Basis::User)
+    compose_starts(model, project).any(|start| start.basis.is_proved() && start.basis != StartEvidence::User)
 }
 
-fn compose_starts(model: &Model, project: DeploymentRef) -> impl Iterator<Item = &Start> {
+fn compose_starts(model: &Model, project: DeploymentRef) -> impl Iterator<Item = &ComposeStart> {
     let starts = model.compose.stages.starts.get(&project).into_iter().flat_map(|starts| &starts.all);
-    starts.filter(|start| !start.is_stack && start.creates != Creates::Nothing)
+    starts.filter(|start| !start.is_stack && start.creates != CreatedContainers::Nothing)
 }
 
 /// The uses of the variables in `.env`, if the project was read without that file, apart from those that its command sets.

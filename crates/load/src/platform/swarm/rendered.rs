@@ -7,7 +7,7 @@ use kraftlint_model::DeploymentRef;
 use kraftlint_reading::text::Holes as _;
 
 /// A project that is rendered for a `docker stack deploy`.
-pub(super) struct Rendered<'r> {
+pub(super) struct RenderedStack<'r> {
     pub(super) project: DeploymentRef,
     pub(super) deploy: &'r ComposeCall,
     /// The `docker compose config` in the same routine, or in one that it needs.
@@ -19,7 +19,7 @@ pub(super) fn find<'r>(
     reader: &'r Reader<'_>,
     model: &Model,
     known: &HashMap<DeploymentRef, Vec<&ComposeCall>>,
-) -> Vec<Rendered<'r>> {
+) -> Vec<RenderedStack<'r>> {
     let with_project: HashSet<Span> = known.values().flatten().map(|call| call.span).collect();
     let mut found = Vec::new();
     for routine in reader.calls.iter() {
@@ -32,7 +32,7 @@ pub(super) fn find<'r>(
 
         let config = config_call(reader, routine);
         for project in projects_with_files(reader, model, &rendered_paths(reader, routine, deploy, config)) {
-            found.push(Rendered { project, deploy, config });
+            found.push(RenderedStack { project, deploy, config });
         }
     }
     found
@@ -62,7 +62,7 @@ fn rendered_paths(
     existing_paths(reader, config.unwrap_or(deploy).command.folders.iter().map(String::as_str), &written)
 }
 
-impl Rendered<'_> {
+impl RenderedStack<'_> {
     /// Whether Compose prints the project for the stack. Otherwise the script only mentions or validates its files.
     pub(super) fn is_printed_by_compose(&self, sources: &Sources) -> bool {
         let Some(config) = self.config else { return false };

@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use kraftlint_model::compose::launch::{IgnoredKey, IgnoredOption};
 use kraftlint_model::compose::swarm::host_network;
 use kraftlint_model::{EndpointKind, Instance, Networking};
-use kraftlint_reading::compose::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS, Problem};
+use kraftlint_reading::compose::{ComposeProblem, MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
 
 /// Returns the options that Swarm ignores, and that a node may depend on.
 pub(super) fn ignored_options(project: &Deployment) -> Vec<IgnoredOption> {
@@ -42,8 +42,8 @@ pub(super) fn drop_ignored_options(project: &mut Deployment) {
         drop_network_mode(instance);
     }
     project.problems.retain(|problem| match problem {
-        Problem::ContainerNameTwice { .. } => false,
-        Problem::Invalid { message, .. } => {
+        ComposeProblem::ContainerNameTwice { .. } => false,
+        ComposeProblem::Invalid { message, .. } => {
             ![MODE_WITH_NETWORKS, NAME_WITH_REPLICAS].contains(&message.as_str())
         }
         _ => true,

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use kraftlint_model::diff::accepted_deletions::{Accepted, Deletions, LIST};
+use kraftlint_model::diff::accepted_deletions::{AcceptedDeletion, AcceptedDeletions, LIST};
 use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::{Files, Kind, path};
 
 /// Those in, above and below the normalised `roots`.
-pub(crate) fn read(files: &dyn Files, roots: &[String]) -> Deletions {
+pub(crate) fn read(files: &dyn Files, roots: &[String]) -> AcceptedDeletions {
     // A root may be a file, or be deleted.
     let is_folder = |name: &&str| !matches!(files.kind(name), Kind::File | Kind::Missing);
     let folders = roots.iter().map(|root| path::upwards(root).find(is_folder).unwrap_or(""));
@@ -21,7 +21,9 @@ pub(crate) fn read(files: &dyn Files, roots: &[String]) -> Deletions {
     let mut accepted = Vec::new();
     for list in lists {
         let Ok(content) = files.content(&list) else { continue };
-        accepted.extend(content.body().lines().filter_map(|line| Accepted::parse(line, path::parent(&list))));
+        accepted.extend(
+            content.body().lines().filter_map(|line| AcceptedDeletion::parse(line, path::parent(&list))),
+        );
     }
-    Deletions { accepted, folders: folders.into_iter().map(str::to_owned).collect() }
+    AcceptedDeletions { accepted, folders: folders.into_iter().map(str::to_owned).collect() }
 }

@@ -9,13 +9,13 @@ pub(crate) mod unusual_names;
 use crate::shared::files::reader::has_any;
 use crate::shared::image::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::{
-    Content, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
+    FileContent, ReadError, is_cloud_config, is_user_data, may_be_tracked, role_of_named,
 };
 
 /// The files below the roots.
-pub(crate) struct Found {
+pub(crate) struct FoundFiles {
     /// All but Dockerfiles, sorted by path.
     pub(crate) files: Vec<(Candidate, FileId)>,
     /// The Dockerfiles that the user has named.
@@ -27,7 +27,7 @@ pub(crate) struct Found {
 }
 
 /// Opens the files below the normalised `roots`, and those that the options name. Unlike the reader, `all` has foreign files.
-pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) -> Found {
+pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) -> FoundFiles {
     let mut candidates: Vec<(Candidate, FileId)> = Vec::new();
     let (mut seen, mut named): (HashSet<FileId>, HashSet<FileId>) = Default::default();
     let mut gitignored = Vec::new();
@@ -82,7 +82,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, all: &dyn Files, roots: &[String]) 
     named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
     unusual_names::give_roles(reader, &mut candidates);
     open_drop_ins(reader, &candidates);
-    Found { files: candidates, dockerfiles, named, gitignored }
+    FoundFiles { files: candidates, dockerfiles, named, gitignored }
 }
 
 /// Why a file is not the user's. Only its path below the nearest of the normalised `roots` counts, so whoever names it gets it checked.
@@ -116,7 +116,7 @@ fn by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, File
     found
 }
 
-fn role_by_content(path: &str, content: &Content) -> Option<Role> {
+fn role_by_content(path: &str, content: &FileContent) -> Option<Role> {
     // A manifest of Kubernetes may be written in JSON, which is YAML, too.
     if path.ends_with(".json") {
         return has_any(content.bytes(), &["\"apiVersion\""]).then_some(Role::Yaml);
@@ -150,5 +150,5 @@ fn unreadable(reader: &mut Reader<'_>, name: String, reason: ReadError) {
     }
     // A finding needs a file to point at, even if only the name is known.
     reader.sources.add(&name, Vec::new());
-    reader.log.problems.push(Problem::Unreadable { asked: None, path: name, reason });
+    reader.log.problems.push(ComposeProblem::Unreadable { asked: None, path: name, reason });
 }

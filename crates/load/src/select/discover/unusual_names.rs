@@ -3,12 +3,12 @@
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use crate::shared::properties::owner;
-use crate::shared::properties::owner::Owner;
+use crate::shared::properties::owner::PropertyFileOwner;
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::properties;
-use kraftlint_reading::source::{Content, role_of, role_of_named};
+use kraftlint_reading::source::{FileContent, role_of, role_of_named};
 
 /// The keys that say which node a file is for.
 const OF_NODE: [&str; 7] = [
@@ -30,7 +30,7 @@ pub(crate) fn is_worth_a_look(name: &str) -> bool {
 }
 
 /// How to read the file, if it is that of a server, or has a size limit. An unfinished one is only a lookalike.
-pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
+pub(super) fn role(path: &str, content: &FileContent) -> Option<Role> {
     let text = content.bytes();
     if has_size_limit(path, content) {
         return Some(Role::Properties);
@@ -49,7 +49,7 @@ pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
 }
 
 /// Is it the file of a topic or a producer, such as `orders.conf`?
-fn has_size_limit(path: &str, content: &Content) -> bool {
+fn has_size_limit(path: &str, content: &FileContent) -> bool {
     let is_in_use = by_name::has_plain_extension(path) && !by_name::is_sample(path);
     if !is_in_use || !has_any(content.bytes(), &["max.message.bytes", "max.request.size"]) {
         return false;
@@ -57,11 +57,11 @@ fn has_size_limit(path: &str, content: &Content) -> bool {
 
     // Notes and logs have other lines, too.
     let file = properties::parse_file(FileId(0), content);
-    let is_setting = |line: kafka_signs::Line<'_>| {
+    let is_setting = |line: kafka_signs::BareLine<'_>| {
         line.text.contains('=') && !line.text.ends_with("= null") && !is_output_of_tool(line.text)
     };
     kafka_signs::lines(content.bytes()).all(is_setting)
-        && matches!(owner::of(path, &file), Some(Owner::Topic | Owner::Client(_)))
+        && matches!(owner::of(path, &file), Some(PropertyFileOwner::Topic | PropertyFileOwner::Client(_)))
 }
 
 /// Notes, logs and templates have such settings, too.
@@ -114,7 +114,7 @@ fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
     } else {
         let why = "this file has the settings of a Kafka server, but also placeholders or other text";
         reader.log.note(path, false, why);
-        reader.log.problems.push(Problem::NotSeen(Gap::new(
+        reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
             Span { file, start: 0, end: 0 },
             GapCause::Placeholder,
             why,

@@ -1,4 +1,4 @@
-//! Decides what a property file next to containers is, if nothing seems to run it ([`Unused`]). It may still become a node.
+//! Decides what a property file next to containers is, if nothing seems to run it ([`UnusedFile`]). It may still become a node.
 //!
 //! [`decide`] applies this table. The manual has a summary of it.
 //!
@@ -16,10 +16,10 @@
 //! | it shares a voter with containers, and has an address of its own | a node of their cluster, in doubt | at most warnings |
 
 use super::contradictions::{find_contradictions, has_address_of};
-use super::projects::Projects;
-use super::servers::{Server, Verdict};
+use super::projects::NearbyProjects;
+use super::servers::{FileVerdict, ServerFile};
 use super::templates::find_templates;
-use super::unused::{Sign, Unused, find_unused, have_all_controllers};
+use super::unused::{UnusedFile, UnusedSign, find_unused, have_all_controllers};
 use super::{drafts, references, samples};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
@@ -32,12 +32,12 @@ pub(super) const WITHOUT_CONTAINERS: &str = "without containers";
 pub(super) fn decide<'s>(
     reader: &Reader<'_>,
     model: &Model,
-    files: &'s [Server],
-) -> Vec<(&'s Server, Verdict)> {
-    let projects = Projects::of(model, &reader.sources);
+    files: &'s [ServerFile],
+) -> Vec<(&'s ServerFile, FileVerdict)> {
+    let projects = NearbyProjects::of(model, &reader.sources);
     let mut verdicts = Vec::new();
     for (file, what) in find_templates(reader, model, &projects, files) {
-        verdicts.push((file, Verdict::SetAside { what: what.to_owned(), is_guess: true }));
+        verdicts.push((file, FileVerdict::SetAside { what: what.to_owned(), is_guess: true }));
     }
     verdicts.extend(notes(&projects, files));
     let others = without_verdict(files, &verdicts);
@@ -47,19 +47,19 @@ pub(super) fn decide<'s>(
     let unused = find_unused(reader, model, &projects, &open);
     let in_second_cluster = second_clusters(reader, &projects, &unused);
 
-    for Unused { file, sign } in unused {
+    for UnusedFile { file, sign } in unused {
         let verdict = match sign {
-            Sign::Sample => Verdict::SetAside { what: samples::UNUSED.to_owned(), is_guess: false },
-            Sign::AmongMounted => spare(),
-            Sign::OtherForm(container) => {
-                Verdict::Variant { of: container.name.clone(), group: WITHOUT_CONTAINERS.to_owned() }
+            UnusedSign::Sample => FileVerdict::SetAside { what: samples::UNUSED.to_owned(), is_guess: false },
+            UnusedSign::AmongMounted => spare(),
+            UnusedSign::OtherForm(container) => {
+                FileVerdict::Variant { of: container.name.clone(), group: WITHOUT_CONTAINERS.to_owned() }
             }
-            _ if in_second_cluster.contains(&file.file) => Verdict::InSecondCluster,
-            Sign::Draft(container) => unused_copy(model, file, container),
-            Sign::Twin(container) => {
-                Verdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
+            _ if in_second_cluster.contains(&file.file) => FileVerdict::InSecondCluster,
+            UnusedSign::Draft(container) => unused_copy(model, file, container),
+            UnusedSign::Twin(container) => {
+                FileVerdict::SetAside { what: format!("the same node as {container}"), is_guess: false }
             }
-            Sign::ListsContainers => {
+            UnusedSign::ListsContainers => {
                 with_voters_of_containers(reader, model, &projects, file).unwrap_or_else(spare)
             }
         };
@@ -69,22 +69,25 @@ pub(super) fn decide<'s>(
 }
 
 /// The excerpts that the containers do not need. They are only compared with each other.
-fn notes<'s>(projects: &Projects<'_>, files: &'s [Server]) -> Vec<(&'s Server, Verdict)> {
-    let is_needed = |file: &Server| {
+fn notes<'s>(projects: &NearbyProjects<'_>, files: &'s [ServerFile]) -> Vec<(&'s ServerFile, FileVerdict)> {
+    let is_needed = |file: &ServerFile| {
         let containers = projects.containers_with_voter_of(file);
         !containers.is_empty() && file.node.is_needed_by(&containers)
     };
     let excerpts =
-        files.iter().filter(|file| matches!(file.verdict, Verdict::Excerpt) && !projects.may_read(file));
+        files.iter().filter(|file| matches!(file.verdict, FileVerdict::Excerpt) && !projects.may_read(file));
     let notes = Vec::from_iter(excerpts.filter(|file| projects.has_one_near(file) && !is_needed(file)));
     let verdict = || match notes.len() {
-        1 => Verdict::SetAside { what: "a note with a few settings".to_owned(), is_guess: false },
-        _ => Verdict::InSecondCluster,
+        1 => FileVerdict::SetAside { what: "a note with a few settings".to_owned(), is_guess: false },
+        _ => FileVerdict::InSecondCluster,
     };
     notes.iter().map(|file| (*file, verdict())).collect()
 }
 
-fn without_verdict<'s>(files: &'s [Server], verdicts: &[(&Server, Verdict)]) -> Vec<&'s Server> {
+fn without_verdict<'s>(
+    files: &'s [ServerFile],
+    verdicts: &[(&ServerFile, FileVerdict)],
+) -> Vec<&'s ServerFile> {
     let decided: HashSet<FileId> = verdicts.iter().map(|(file, _)| file.file).collect();
     files.iter().filter(|file| !decided.contains(&file.file)).collect()
 }
@@ -94,9 +97,9 @@ fn without_verdict<'s>(files: &'s [Server], verdicts: &[(&Server, Verdict)]) -> 
 fn copies_at_same_address<'s>(
     reader: &Reader<'_>,
     model: &Model,
-    projects: &Projects<'_>,
-    files: &[&'s Server],
-) -> Vec<(&'s Server, Verdict)> {
+    projects: &NearbyProjects<'_>,
+    files: &[&'s ServerFile],
+) -> Vec<(&'s ServerFile, FileVerdict)> {
     let (mut by_cluster, mut other_quorums) = (Groups::default(), HashSet::default());
     let mut elsewhere = HashSet::default();
     for &file in files {
@@ -128,14 +131,15 @@ fn copies_at_same_address<'s>(
             continue;
         }
         // With further files of its own quorum, it is for a real host of that name.
-        let has_peers =
-            |file: &Server| same_node::coordinator(&file.node).is_some_and(|own| other_quorums.contains(own));
+        let has_peers = |file: &ServerFile| {
+            same_node::coordinator(&file.node).is_some_and(|own| other_quorums.contains(own))
+        };
         let alone = copies.into_iter().filter(|(file, _)| !has_peers(file));
         verdicts.extend(alone.map(|(file, container)| (file, unused_copy(model, file, container))));
     }
     verdicts.retain(|(file, verdict)| {
         elsewhere.contains(&file.file)
-            || matches!(verdict, Verdict::Copy { contradictions, .. } if !contradictions.is_empty())
+            || matches!(verdict, FileVerdict::Copy { contradictions, .. } if !contradictions.is_empty())
     });
     if !verdicts.is_empty() {
         let used = references::find(reader, model, verdicts.iter().map(|(file, _)| *file));
@@ -145,7 +149,11 @@ fn copies_at_same_address<'s>(
 }
 
 /// The container at the address of a file, if each machine has its own project.
-fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &Server) -> Option<&'m Node> {
+fn container_of_one_machine<'m>(
+    model: &Model,
+    projects: &NearbyProjects<'m>,
+    file: &ServerFile,
+) -> Option<&'m Node> {
     let containers = projects.containers_with_voter_of(file);
     let is_one_machine = |container: &Node| {
         projects.project_of(container).is_some_and(|own| !own.has_all_controllers(container))
@@ -170,7 +178,7 @@ fn container_of_one_machine<'m>(model: &Model, projects: &Projects<'m>, file: &S
 }
 
 /// Whether the file is numbered for another host than that of the container, as `host4.properties` beside `host3/`.
-fn has_number_of_other_host(file: &Server, container: &Node) -> bool {
+fn has_number_of_other_host(file: &ServerFile, container: &Node) -> bool {
     // A number further away is a port, a year or a part of an address.
     const MOST_HOSTS: u32 = 9;
     let mut from_end = path::file_name(&file.path).rsplit(|sign: char| !sign.is_ascii_digit());
@@ -180,21 +188,21 @@ fn has_number_of_other_host(file: &Server, container: &Node) -> bool {
     !own.contains(&Some(number)) && own.into_iter().flatten().any(|own| own.abs_diff(number) <= MOST_HOSTS)
 }
 
-fn spare() -> Verdict {
-    Verdict::SetAside { what: "an unused file that no container mounts".to_owned(), is_guess: false }
+fn spare() -> FileVerdict {
+    FileVerdict::SetAside { what: "an unused file that no container mounts".to_owned(), is_guess: false }
 }
 
 /// The files that repeat several containers of one cluster, and have all of its controllers.
 fn second_clusters(
     reader: &Reader<'_>,
-    projects: &Projects<'_>,
-    unused: &[Unused<'_, '_>],
+    projects: &NearbyProjects<'_>,
+    unused: &[UnusedFile<'_, '_>],
 ) -> HashSet<FileId> {
     let mut by_cluster = Groups::default();
-    for &Unused { file, sign } in unused {
+    for &UnusedFile { file, sign } in unused {
         let (container, project) = match sign {
-            Sign::Draft(container) => (container, container.project()),
-            Sign::Twin(container) => (container, None),
+            UnusedSign::Draft(container) => (container, container.project()),
+            UnusedSign::Twin(container) => (container, None),
             _ => continue,
         };
         if !is_foreign(reader, projects, file, container) {
@@ -204,7 +212,7 @@ fn second_clusters(
 
     let mut found = HashSet::default();
     for copies in by_cluster.into_values() {
-        let (files, containers): (Vec<&Server>, Vec<&Node>) = copies.into_iter().unzip();
+        let (files, containers): (Vec<&ServerFile>, Vec<&Node>) = copies.into_iter().unzip();
         let repeats_several = containers.iter().any(|container| Some(container) != containers.first());
         if repeats_several && have_all_controllers(&files) {
             found.extend(files.iter().map(|file| file.file));
@@ -217,9 +225,9 @@ fn second_clusters(
 fn with_voters_of_containers(
     reader: &Reader<'_>,
     model: &Model,
-    projects: &Projects<'_>,
-    file: &Server,
-) -> Option<Verdict> {
+    projects: &NearbyProjects<'_>,
+    file: &ServerFile,
+) -> Option<FileVerdict> {
     // Stages have the same voters, and the file can only be in one of them.
     let peers = projects.sharing_voter(file).into_iter();
     let peer = peers.min_by_key(|peer| differing_keys(&file.node, peer).len())?;
@@ -230,11 +238,16 @@ fn with_voters_of_containers(
     if is_foreign(reader, projects, file, peer) || is_left_out_by_user(reader, file, peer) {
         return None;
     }
-    Some(Verdict::InClusterOf(peer.process?))
+    Some(FileVerdict::InClusterOf(peer.process?))
 }
 
 /// Whether the way from a container to the file shows that it is a backup, test data or part of another project.
-fn is_foreign(reader: &Reader<'_>, projects: &Projects<'_>, file: &Server, container: &Node) -> bool {
+fn is_foreign(
+    reader: &Reader<'_>,
+    projects: &NearbyProjects<'_>,
+    file: &ServerFile,
+    container: &Node,
+) -> bool {
     let common = path::common(file.folder(), &container.folder);
     let mut between = path::upwards(file.folder()).take_while(|folder| folder.len() > common.len());
     file.suspicion.is_some()
@@ -247,7 +260,7 @@ fn has_build_file(reader: &Reader<'_>, folder: &str) -> bool {
 }
 
 /// Whether a `[[cluster]]` lists the container, but not the file.
-fn is_left_out_by_user(reader: &Reader<'_>, file: &Server, container: &Node) -> bool {
+fn is_left_out_by_user(reader: &Reader<'_>, file: &ServerFile, container: &Node) -> bool {
     let lists = |paths: &[String], name: &str| paths.iter().any(|listed| path::is_below(name, listed));
     reader.options.clusters.iter().any(|cluster| {
         container.files.iter().any(|own| lists(&cluster.paths, reader.sources.name(*own)))
@@ -258,8 +271,8 @@ fn is_left_out_by_user(reader: &Reader<'_>, file: &Server, container: &Node) -> 
 /// The container beside `peer` whose address the file has. Without an address, the id decides.
 fn repeated_container<'m>(
     model: &Model,
-    projects: &Projects<'m>,
-    file: &Server,
+    projects: &NearbyProjects<'m>,
+    file: &ServerFile,
     peer: &Node,
 ) -> Option<&'m Node> {
     let (node, project) = (&file.node, projects.project_of(peer)?);
@@ -281,20 +294,20 @@ fn repeated_container<'m>(
 }
 
 /// A controller need not advertise an address, so `bus3.properties` may be the only sign that it is the voter at `bus3`.
-fn is_named_after_other_voter(file: &Server, is_other: impl Fn(&str) -> bool) -> bool {
+fn is_named_after_other_voter(file: &ServerFile, is_other: impl Fn(&str) -> bool) -> bool {
     let voters = file.node.quorum_addresses().unwrap_or_default();
     let is_in_path = |host: &str| file.path.split(['/', '.']).any(|part| part.eq_ignore_ascii_case(host));
     voters.iter().any(|voter| is_other(&voter.host) && is_in_path(&voter.host))
 }
 
-fn unused_copy(model: &Model, file: &Server, container: &Node) -> Verdict {
+fn unused_copy(model: &Model, file: &ServerFile, container: &Node) -> FileVerdict {
     let mut what = format!("an unused copy of the settings of the container `{}`", container.name);
     let keys = differing_keys(&file.node, container);
     if let Some((last, others)) = keys.split_last() {
         let listed = if others.is_empty() { String::new() } else { format!("{} and ", others.join(", ")) };
         what.push_str(&format!(" (it differs in {listed}{last})"));
     }
-    Verdict::Copy { what, contradictions: find_contradictions(model, file, container) }
+    FileVerdict::Copy { what, contradictions: find_contradictions(model, file, container) }
 }
 
 /// The keys of the founding checks that a file sets to another value than the container has.

@@ -1,11 +1,11 @@
 //! Where the unused copy of a container's settings says something else in one of the six checks.
 
-use super::servers::Server;
+use super::servers::ServerFile;
 use super::templates::is_named_like_example;
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_model::files::selection::Contradiction;
+use kraftlint_model::files::selection::ContradictingCopy;
 use kraftlint_model::kafka::quorum;
 
 /// Their values are compared as they are written.
@@ -13,7 +13,11 @@ const PLAIN_KEYS: [&str; 4] =
     ["node.id", "message.max.bytes", "controller.listener.names", "inter.broker.listener.name"];
 
 /// Empty unless the `file` has the address of the container. Only values that both write out are compared.
-pub(super) fn find_contradictions(model: &Model, file: &Server, container: &Node) -> Vec<Contradiction> {
+pub(super) fn find_contradictions(
+    model: &Model,
+    file: &ServerFile,
+    container: &Node,
+) -> Vec<ContradictingCopy> {
     let Some(process) = container.process.filter(|_| has_address_of(model, &file.node, container)) else {
         return Vec::new();
     };
@@ -29,7 +33,7 @@ pub(super) fn find_contradictions(model: &Model, file: &Server, container: &Node
 
     let contradiction = |(key, values): (_, Option<[Text; 2]>)| {
         let [of_copy, of_container] = values?;
-        Some(Contradiction { key, of_copy, of_container, container: process })
+        Some(ContradictingCopy { key, of_copy, of_container, container: process })
     };
     pairs.into_iter().filter_map(contradiction).collect()
 }
@@ -49,7 +53,7 @@ pub(super) fn has_address_of(model: &Model, node: &Node, container: &Node) -> bo
 }
 
 fn written<'n>(node: &'n Node, key: &str) -> Option<&'n Text> {
-    let setting = node.settings.get(key).filter(|setting| setting.origin != Origin::Image)?;
+    let setting = node.settings.get(key).filter(|setting| setting.origin != SettingOrigin::Image)?;
     setting.value.known().is_some_and(|value| !value.trim().is_empty()).then_some(&setting.value)
 }
 
@@ -62,7 +66,7 @@ fn voter_lists(copy: &Node, container: &Node) -> Option<[Text; 2]> {
     let lists = plain_values(copy, container, "controller.quorum.voters")?;
     let (own, other) = (copy.quorum_addresses()?, container.quorum_addresses()?);
     // A node may call itself `localhost`.
-    let is_same = |(a, b): (&quorum::Address<'_>, &quorum::Address<'_>)| {
+    let is_same = |(a, b): (&quorum::ControllerAddress<'_>, &quorum::ControllerAddress<'_>)| {
         let is_local = own.len() == 1 && (address::is_loopback(&a.host) || address::is_loopback(&b.host));
         a.id == b.id && a.port == b.port && (a.host == b.host || is_local)
     };

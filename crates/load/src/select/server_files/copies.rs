@@ -1,18 +1,18 @@
 //! Files that are named like copies or backups. A browser also calls the file of the second host `server (1).properties`, so
 //! the name only decides if the cluster has no use for the file.
 
-use super::servers::{self, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
-use crate::select::discover::Found;
+use super::servers::{self, FileVerdict, PathSuspicion, ServerFile, ServerFiles, is_at, missing_voters};
+use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
-use crate::shared::properties::owner::{self, Owner};
+use crate::shared::properties::owner::{self, PropertyFileOwner};
 use crate::shared::properties::same_node;
 
-pub(super) fn decide(servers: &mut Servers) {
+pub(super) fn decide(servers: &mut ServerFiles) {
     // Until it is shown to run, a copy is no evidence for another one.
     servers.decide(|servers, copy| match &copy.suspicion {
-        Some(Suspicion::Copy(original)) if is_of_other_cluster(servers, copy, original) => None,
-        Some(Suspicion::Copy(original) | Suspicion::Backup(original)) if !copy.is_known_to_run() => {
-            Some(Verdict::SetAside { what: by_name(original), is_guess: false })
+        Some(PathSuspicion::Copy(original)) if is_of_other_cluster(servers, copy, original) => None,
+        Some(PathSuspicion::Copy(original) | PathSuspicion::Backup(original)) if !copy.is_known_to_run() => {
+            Some(FileVerdict::SetAside { what: by_name(original), is_guess: false })
         }
         _ => None,
     });
@@ -22,7 +22,7 @@ pub(super) fn decide(servers: &mut Servers) {
 }
 
 /// Has it other voters than its `original`, and is on another host?
-fn is_of_other_cluster(servers: &Servers, copy: &Server, original: &str) -> bool {
+fn is_of_other_cluster(servers: &ServerFiles, copy: &ServerFile, original: &str) -> bool {
     let path = path::child(copy.folder(), original);
     let Some(original) = servers.at(&path) else { return false };
     copy.node.quorum_spans_hosts()
@@ -35,14 +35,18 @@ fn by_name(original: &str) -> String {
 }
 
 /// The copies of other files than those of servers. There, only the name can decide.
-pub(super) fn without_nodes(reader: &mut Reader<'_>, found: &Found, servers: &Servers) -> HashSet<FileId> {
+pub(super) fn without_nodes(
+    reader: &mut Reader<'_>,
+    found: &FoundFiles,
+    servers: &ServerFiles,
+) -> HashSet<FileId> {
     let with_nodes: HashSet<FileId> = servers.all.iter().map(|server| server.file).collect();
 
     let mut copies = HashSet::default();
     for (Candidate { path, role, .. }, file) in &found.files {
         if matches!(role, Role::Properties | Role::Yaml)
             && !with_nodes.contains(file)
-            && let Some(Suspicion::Copy(original) | Suspicion::Backup(original)) =
+            && let Some(PathSuspicion::Copy(original) | PathSuspicion::Backup(original)) =
                 servers::suspect_name(found, path)
             && !servers::is_declared(reader, found, path, *file)
             && !is_collected_meta(reader, path, *file)
@@ -57,22 +61,22 @@ pub(super) fn without_nodes(reader: &mut Reader<'_>, found: &Found, servers: &Se
 /// `meta (1).properties` says itself which node it is from.
 fn is_collected_meta(reader: &mut Reader<'_>, name: &str, file: FileId) -> bool {
     reader.mentions(file, &["cluster.id"])
-        && matches!(owner::of(name, &reader.parse(file)), Some(Owner::Directory))
+        && matches!(owner::of(name, &reader.parse(file)), Some(PropertyFileOwner::Directory))
 }
 
 /// The files near a copy that may be of its cluster.
 #[derive(Default)]
 struct Peers<'s> {
-    running: Vec<&'s Server>,
+    running: Vec<&'s ServerFile>,
     /// There is a file for each voter, if the copies count.
     are_enough: bool,
 }
 
 impl<'s> Peers<'s> {
     /// Those in the nearest folder in which each voter has a file.
-    fn of(servers: &'s Servers, copy: &Server) -> Peers<'s> {
+    fn of(servers: &'s ServerFiles, copy: &ServerFile) -> Peers<'s> {
         let voters = copy.node.quorum_addresses().map_or(0, |voters| voters.len());
-        let is_peer = |other: &&Server| {
+        let is_peer = |other: &&ServerFile| {
             (other.runs() || other.is_named_like_copy()) && same_node::share_quorum(&copy.node, &other.node)
         };
 
@@ -95,12 +99,12 @@ impl<'s> Peers<'s> {
     }
 }
 
-fn controllers(files: &[&Server]) -> usize {
+fn controllers(files: &[&ServerFile]) -> usize {
     files.iter().flat_map(|file| file.nodes()).filter(|node| node.is_meant_as_controller()).count()
 }
 
 /// Was it copied from the folder of another host, and then left behind?
-fn repeats_neighbour(servers: &Servers, copy: &Server) -> bool {
+fn repeats_neighbour(servers: &ServerFiles, copy: &ServerFile) -> bool {
     let mut twins =
         servers.below(path::parent(copy.folder())).filter(|other| other.runs() && other.has_id_of(copy));
     same_node::coordinator(&copy.node).is_some()
@@ -111,12 +115,12 @@ fn repeats_neighbour(servers: &Servers, copy: &Server) -> bool {
 }
 
 /// A copy that was given an id or an address of its own.
-fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
+fn as_own_node(servers: &ServerFiles, copy: &ServerFile) -> Option<FileVerdict> {
     let is_backup = match copy.suspicion {
         _ if copy.runs() || copy.node.id().is_none() => return None,
-        Some(Suspicion::Copy(_)) => false,
-        Some(Suspicion::Backup(_)) => true,
-        Some(Suspicion::Folder(_)) | None => return None,
+        Some(PathSuspicion::Copy(_)) => false,
+        Some(PathSuspicion::Backup(_)) => true,
+        Some(PathSuspicion::Folder(_)) | None => return None,
     };
     let running = Peers::of(servers, copy).running;
     let missing = missing_voters(&running.first()?.node, &running);
@@ -127,7 +131,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
     // A backup may be from before the id or the address was corrected.
     let is_voter = if is_backup { has_id_of_voter && is_at_voter } else { has_id_of_voter || is_at_voter };
     if is_voter {
-        return Some(Verdict::Needed {
+        return Some(FileVerdict::Needed {
             why: "is named like a backup, but is the only file for one of the voters",
             is_assumed: false,
         });
@@ -135,7 +139,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
 
     let has_own_id = !running.iter().any(|other| other.has_id_of(copy)) && !repeats_neighbour(servers, copy);
     if !is_backup && has_own_id && (has_own_place || same_node::ports(&copy.node).is_none()) {
-        return Some(Verdict::Needed {
+        return Some(FileVerdict::Needed {
             why: "is named like a backup, but has its own node id",
             is_assumed: false,
         });
@@ -144,7 +148,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
 }
 
 /// A copy that still has the id of another node.
-fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
+fn as_unedited_copy(servers: &ServerFiles, copy: &ServerFile) -> Option<FileVerdict> {
     if copy.runs() || copy.node.id().is_none() || !copy.is_named_like_copy() {
         return None;
     }
@@ -155,7 +159,7 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
         return None;
     }
 
-    let assume = |why| Verdict::Needed { why, is_assumed: true };
+    let assume = |why| FileVerdict::Needed { why, is_assumed: true };
     let is_among_nodes = peers.running.iter().any(|other| !other.has_id_of(copy));
     if copy.node.is_meant_as_controller() && copy.node.quorum_list().is_some() {
         let lacks_voter = !missing_voters(&copy.node, &peers.running).is_empty();
@@ -175,17 +179,17 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
 }
 
 /// A file in `backup/` that repeats a node of a cluster outside of it. The backup of a whole cluster is checked as a cluster.
-fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
-    let Some(Suspicion::Folder(folder)) = &copy.suspicion else { return None };
+fn in_backup_folder(servers: &ServerFiles, copy: &ServerFile) -> Option<FileVerdict> {
+    let Some(PathSuspicion::Folder(folder)) = &copy.suspicion else { return None };
     if !copy.runs() || copy.is_declared || copy.node.id().is_none() {
         return None;
     }
 
     let peers =
         servers.below(path::parent(folder)).filter(|other| same_node::share_quorum(&copy.node, &other.node));
-    let (inside, mut outside): (Vec<&Server>, Vec<&Server>) =
+    let (inside, mut outside): (Vec<&ServerFile>, Vec<&ServerFile>) =
         peers.partition(|other| path::is_below(&other.path, folder));
-    outside.retain(|other| other.runs() && !matches!(other.suspicion, Some(Suspicion::Folder(_))));
+    outside.retain(|other| other.runs() && !matches!(other.suspicion, Some(PathSuspicion::Folder(_))));
 
     // `host2 - Copy` may have been made for the third host.
     let may_be_for_voter =
@@ -198,5 +202,5 @@ fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
         .iter()
         .find(|other| other.has_id_of(copy) && !same_node::have_own_places(&copy.node, &other.node))?;
     let original = twin.path.strip_prefix(path::parent(folder))?.trim_start_matches('/');
-    Some(Verdict::SetAside { what: format!("a backup of {original}"), is_guess: true })
+    Some(FileVerdict::SetAside { what: format!("a backup of {original}"), is_guess: true })
 }

@@ -5,9 +5,9 @@
 use std::borrow::Cow;
 
 use super::references;
-use super::servers::Server;
+use super::servers::ServerFile;
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::{self, Address, advertised};
+use crate::shared::properties::same_node::{self, HostAndPort, advertised};
 use kraftlint_model::DeploymentRef;
 
 /// A file is compared with this many containers that have its id, and as many that have its address.
@@ -17,8 +17,8 @@ const MOST_COMPARED: usize = 16;
 pub(super) fn find_drafts<'s: 'm, 'm>(
     reader: &Reader<'_>,
     model: &'m Model,
-    files: &[&'s Server],
-) -> Vec<(&'s Server, &'m Node)> {
+    files: &[&'s ServerFile],
+) -> Vec<(&'s ServerFile, &'m Node)> {
     if files.is_empty() {
         return Vec::new();
     }
@@ -38,12 +38,12 @@ pub(super) fn find_drafts<'s: 'm, 'm>(
 }
 
 /// Does the user, a script or a mount say that it runs?
-pub(super) fn is_claimed(reader: &Reader<'_>, file: &Server) -> bool {
+pub(super) fn is_claimed(reader: &Reader<'_>, file: &ServerFile) -> bool {
     file.is_declared || is_given_a_use(reader, file)
 }
 
 /// Whether a script, a mount or a `[[cluster]]` says that it runs.
-pub(super) fn is_given_a_use(reader: &Reader<'_>, file: &Server) -> bool {
+pub(super) fn is_given_a_use(reader: &Reader<'_>, file: &ServerFile) -> bool {
     let mut declared = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
     !file.users.is_empty()
         || reader.assumed.perhaps_mounted.contains(&file.path)
@@ -51,7 +51,7 @@ pub(super) fn is_given_a_use(reader: &Reader<'_>, file: &Server) -> bool {
 }
 
 /// A file is not a draft if it forms a cluster with one that stays.
-fn keep_clusters_whole(drafts: &mut Vec<(&Server, &Node)>, files: &[&Server]) {
+fn keep_clusters_whole(drafts: &mut Vec<(&ServerFile, &Node)>, files: &[&ServerFile]) {
     let leaving: HashSet<FileId> = drafts.iter().map(|(file, _)| file.file).collect();
 
     let mut needed = HashSet::default();
@@ -77,7 +77,7 @@ fn needs_other_files(node: &Node) -> bool {
 }
 
 /// Its voters, or else its ZooKeeper.
-fn coordinators(node: &Node) -> Vec<Address<'_>> {
+fn coordinators(node: &Node) -> Vec<HostAndPort<'_>> {
     match node.quorum_addresses() {
         Some(voters) => voters.into_iter().map(|voter| (voter.host, voter.port)).collect(),
         None => Vec::from_iter(same_node::zookeeper(node).map(|servers| (Cow::from(servers), 0))),
@@ -85,7 +85,7 @@ fn coordinators(node: &Node) -> Vec<Address<'_>> {
 }
 
 /// Where its containers may be: `config/kafka1/` is also beside the compose file above `config/`.
-fn homes(file: &Server) -> [&str; 2] {
+fn homes(file: &ServerFile) -> [&str; 2] {
     let own = by_name::home(file.folder());
     [own, by_name::home(path::parent(own))]
 }
@@ -156,7 +156,7 @@ impl<'m> Containers<'m> {
         }
     }
 
-    fn repeated_by(&self, file: &'m Server) -> Option<&'m Node> {
+    fn repeated_by(&self, file: &'m ServerFile) -> Option<&'m Node> {
         let node = &file.node;
         for home in homes(file) {
             let mut lists = Vec::new();
@@ -174,7 +174,7 @@ impl<'m> Containers<'m> {
         None
     }
 
-    fn is_same_node(&self, file: &Server, container: &Node) -> bool {
+    fn is_same_node(&self, file: &ServerFile, container: &Node) -> bool {
         let node = &file.node;
         let Some(deployed) = container.process.and_then(|at| self.deployments.get(&at.deployment)) else {
             return false;
@@ -214,13 +214,13 @@ fn may_need_file(node: &Node, process: &Process) -> bool {
         && process.mounts.iter().any(|mount| mount.beside().is_none() && is_for_settings(mount))
 }
 
-pub(super) fn is_for_other_stage(file: &Server, container: &Node) -> bool {
+pub(super) fn is_for_other_stage(file: &ServerFile, container: &Node) -> bool {
     let below = file.path.strip_prefix(path::common(file.folder(), &container.folder));
     below.and_then(by_name::stage).is_some()
 }
 
 /// Every example is on `localhost`, so that only counts right beside the container.
-fn has_same_local_port(file: &Server, container: &Node) -> bool {
+fn has_same_local_port(file: &ServerFile, container: &Node) -> bool {
     let local = Vec::from_iter(advertised(container).filter(|(host, _)| address::is_loopback(host)));
     let ports = same_node::ports(&file.node).unwrap_or_default();
     by_name::home(file.folder()) == by_name::home(&container.folder)

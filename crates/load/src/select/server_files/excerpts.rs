@@ -1,18 +1,18 @@
 //! A few lines of a server's settings in a file such as `notes.txt`. They are no whole node, so nothing is missing from them.
 
-use super::servers::{Server, Servers, Verdict};
+use super::servers::{FileVerdict, ServerFile, ServerFiles};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 
 /// What a file that starts a node nearly always has.
 const NEEDED: [&str; 3] = ["listeners", "controller.listener.names", "log.dirs"];
 
-pub(super) fn decide(servers: &mut Servers) {
+pub(super) fn decide(servers: &mut ServerFiles) {
     servers.decide(|servers, file| is_excerpt(file).then(|| verdict(servers, file)));
 }
 
-fn is_excerpt(file: &Server) -> bool {
-    let may_run = matches!(file.verdict, Verdict::Runs) && !file.is_compose && !file.is_known_to_run();
+fn is_excerpt(file: &ServerFile) -> bool {
+    let may_run = matches!(file.verdict, FileVerdict::Runs) && !file.is_compose && !file.is_known_to_run();
     let missing = NEEDED.iter().filter(|key| file.node.settings.get(key).is_none());
     let is_incomplete = match missing.count() {
         0 => false,
@@ -27,18 +27,18 @@ fn is_called_like_settings(file: &str) -> bool {
     name.contains(".properties") || by_name::has_plain_extension(&name) && by_name::extension(&name) != "txt"
 }
 
-fn verdict(servers: &Servers, excerpt: &Server) -> Verdict {
+fn verdict(servers: &ServerFiles, excerpt: &ServerFile) -> FileVerdict {
     let mut whole_files = servers.below(by_name::home(excerpt.folder())).filter(|other| !is_excerpt(other));
     match whole_files.find(|other| other.runs() && is_taken_from(excerpt, other)) {
         Some(original) => {
             let what = format!("an excerpt of {}", path::file_name(&original.path));
-            Verdict::SetAside { what, is_guess: true }
+            FileVerdict::SetAside { what, is_guess: true }
         }
-        None => Verdict::Excerpt,
+        None => FileVerdict::Excerpt,
     }
 }
 
-fn is_taken_from(excerpt: &Server, original: &Server) -> bool {
+fn is_taken_from(excerpt: &ServerFile, original: &ServerFile) -> bool {
     original.has_id_of(excerpt)
         && same_node::share_quorum(&excerpt.node, &original.node)
         && !same_node::have_own_hosts(&excerpt.node, &original.node)

@@ -1,25 +1,25 @@
 //! The settings that Kafka prints at its start, saved under the name of a property file.
 
-use super::servers::{Server, Servers, Verdict, is_declared};
-use crate::select::discover::Found;
+use super::servers::{FileVerdict, ServerFile, ServerFiles, is_declared};
+use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 
 const WHAT: &str = "a saved log of settings, which nothing uses";
 
 /// Takes the unused logs out of the `servers`, so that no other file is compared with them.
-pub(super) fn take(reader: &Reader<'_>, servers: &mut Servers) -> Vec<Server> {
+pub(super) fn take(reader: &Reader<'_>, servers: &mut ServerFiles) -> Vec<ServerFile> {
     let is_unused_log =
-        |one: &mut Server| !one.is_compose && !one.is_known_to_run() && is_log(reader, one.file);
+        |one: &mut ServerFile| !one.is_compose && !one.is_known_to_run() && is_log(reader, one.file);
     let mut logs = Vec::from_iter(servers.all.extract_if(.., is_unused_log));
     for log in &mut logs {
-        log.verdict = Verdict::SetAside { what: WHAT.to_owned(), is_guess: true };
+        log.verdict = FileVerdict::SetAside { what: WHAT.to_owned(), is_guess: true };
     }
     logs
 }
 
 /// The logs of clients that no other file names.
-pub(super) fn of_clients(reader: &mut Reader<'_>, found: &Found) -> Vec<FileId> {
+pub(super) fn of_clients(reader: &mut Reader<'_>, found: &FoundFiles) -> Vec<FileId> {
     let mut named = HashMap::default();
     let mut logs = Vec::new();
     for (Candidate { path, role, .. }, file) in &found.files {

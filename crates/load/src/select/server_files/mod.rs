@@ -27,17 +27,17 @@ mod unused;
 mod uses;
 mod variants;
 
-use super::discover::Found;
-use crate::shared::files::load_log::Log;
+use super::discover::FoundFiles;
+use crate::shared::files::load_log::LoadLog;
 use crate::shared::prelude::*;
 use kraftlint_model::files::note::FileNote;
-use kraftlint_model::files::selection::{Contradiction, SetAside};
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
-use servers::{Server, Servers, Verdict};
+use kraftlint_model::files::selection::{ContradictingCopy, SetAside};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget};
+use servers::{FileVerdict, ServerFile, ServerFiles};
 
 /// What the later phases need to know of the decisions.
 #[derive(Default)]
-pub(crate) struct Selected {
+pub(crate) struct ServerFileSelection {
     /// Why a file is a node, or why it is apart from the others, if that is not plain.
     pub(crate) reasons: HashMap<FileId, String>,
     /// The variants, each with what it shares with the files that it may run with.
@@ -52,14 +52,14 @@ pub(crate) struct Selected {
     pub(crate) in_second_cluster: HashSet<FileId>,
     excerpts: HashSet<FileId>,
     pub(crate) set_aside: Vec<SetAside>,
-    pub(crate) contradictions: Vec<Contradiction>,
+    pub(crate) contradictions: Vec<ContradictingCopy>,
     /// The property files that run, unless a container speaks against it.
-    on_hosts: Vec<Server>,
+    on_hosts: Vec<ServerFile>,
 }
 
 /// Removes the files that do not run from `found`.
-pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
-    let mut servers = Servers::read(reader, found);
+pub(crate) fn files(reader: &mut Reader<'_>, found: &mut FoundFiles) -> ServerFileSelection {
+    let mut servers = ServerFiles::read(reader, found);
     uses::mark(reader, found, &mut servers);
     let logs = logs::take(reader, &mut servers);
     samples::decide(&mut servers);
@@ -72,7 +72,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
     removed.extend(logs::of_clients(reader, found));
     reader.log.left_out.append(&mut servers.left_out);
 
-    let mut selected = Selected::default();
+    let mut selected = ServerFileSelection::default();
     for server in servers.all.into_iter().chain(logs) {
         selected.record(&mut reader.log, &server, &server.verdict);
         if server.runs() && !server.is_compose {
@@ -85,7 +85,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, found: &mut Found) -> Selected {
     selected
 }
 
-impl Selected {
+impl ServerFileSelection {
     /// Decides case 6 in the list at the top of this file. `phases.rs` calls it once the `model` has the nodes of all containers.
     pub(crate) fn compare_with_containers(&mut self, reader: &mut Reader<'_>, model: &Model) {
         let mut files = std::mem::take(&mut self.on_hosts);
@@ -98,7 +98,7 @@ impl Selected {
 
         for (server, verdict) in beside_containers::decide(reader, model, &files) {
             self.record(&mut reader.log, server, &verdict);
-            if let Verdict::Copy { contradictions, .. } = verdict
+            if let FileVerdict::Copy { contradictions, .. } = verdict
                 && !contradictions.is_empty()
             {
                 let parsed = reader.parse(server.file);
@@ -117,7 +117,11 @@ impl Selected {
             let is_excerpt = self.excerpts.contains(&file);
             if is_excerpt {
                 node.incomplete.get_or_insert_with(|| {
-                    Gap::new(node.anchor, GapCause::PartialFile, "its file only has some of its settings")
+                    InputGap::new(
+                        node.anchor,
+                        GapCause::PartialFile,
+                        "its file only has some of its settings",
+                    )
                 });
             }
             if is_excerpt || self.containers.contains_key(&file) || self.in_second_cluster.contains(&file) {
@@ -132,9 +136,9 @@ impl Selected {
             );
             let doubts = &mut model.doubts;
             if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
-                doubts.add(Doubt::assumed(About::Note, text.clone()), [Target::File(file)]);
+                doubts.add(Doubt::assumed(DoubtAbout::Note, text.clone()), [DoubtTarget::File(file)]);
             }
-            doubts.add(Doubt::assumed(About::InUse, text), [Target::File(file)]);
+            doubts.add(Doubt::assumed(DoubtAbout::InUse, text), [DoubtTarget::File(file)]);
         }
     }
 
@@ -153,39 +157,39 @@ impl Selected {
         }
     }
 
-    fn record(&mut self, log: &mut Log, server: &Server, verdict: &Verdict) {
+    fn record(&mut self, log: &mut LoadLog, server: &ServerFile, verdict: &FileVerdict) {
         match verdict {
-            Verdict::Runs => {}
-            Verdict::Needed { why, is_assumed } => {
+            FileVerdict::Runs => {}
+            FileVerdict::Needed { why, is_assumed } => {
                 self.reasons.insert(server.file, (*why).to_owned());
                 self.assumed.extend(is_assumed.then_some(server.file));
             }
-            Verdict::ForMissingVoter => {
+            FileVerdict::ForMissingVoter => {
                 self.for_missing_voters.insert(server.file);
             }
-            Verdict::Variant { of, group } => {
+            FileVerdict::Variant { of, group } => {
                 self.reasons.insert(server.file, format!("is a variant of {of}, and is checked separately"));
                 self.variants.insert(server.file, group.clone());
             }
-            Verdict::InClusterOf(container) => {
+            FileVerdict::InClusterOf(container) => {
                 self.containers.insert(server.file, *container);
             }
-            Verdict::InSecondCluster => {
+            FileVerdict::InSecondCluster => {
                 self.in_second_cluster.insert(server.file);
                 self.variants.insert(server.file, beside_containers::WITHOUT_CONTAINERS.to_owned());
             }
-            Verdict::Excerpt => {
+            FileVerdict::Excerpt => {
                 self.excerpts.insert(server.file);
             }
-            Verdict::SetAside { what, is_guess } => self.put_aside(log, server, what, *is_guess),
+            FileVerdict::SetAside { what, is_guess } => self.put_aside(log, server, what, *is_guess),
             // The warning about a contradiction says all that the hint would.
-            Verdict::Copy { what, contradictions } => {
+            FileVerdict::Copy { what, contradictions } => {
                 self.put_aside(log, server, what, contradictions.is_empty())
             }
         }
     }
 
-    fn put_aside(&mut self, log: &mut Log, server: &Server, what: &str, is_guess: bool) {
+    fn put_aside(&mut self, log: &mut LoadLog, server: &ServerFile, what: &str, is_guess: bool) {
         log.note(&server.path, false, what);
         self.set_aside.push(SetAside { place: server.node.anchor, what: what.to_owned(), is_guess });
     }

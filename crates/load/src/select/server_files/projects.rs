@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use super::servers::Server;
+use super::servers::ServerFile;
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::{self, Address};
+use crate::shared::properties::same_node::{self, HostAndPort};
 use kraftlint_model::{DeploymentRef, Platform};
 
 /// A file is compared with this many projects that have one of its voters.
@@ -13,7 +13,7 @@ const MOST_COMPARED: usize = 16;
 /// A project is near its own folder, and the two above it.
 const NEAR: usize = 3;
 
-pub(super) struct Project<'m> {
+pub(super) struct NearbyProject<'m> {
     pub(super) at: DeploymentRef,
     pub(super) folder: &'m str,
     pub(super) first: &'m Node,
@@ -27,10 +27,10 @@ pub(super) struct Project<'m> {
     mounted: Option<&'m str>,
 }
 
-impl<'m> Project<'m> {
-    fn new(at: DeploymentRef, first: &'m Node) -> Project<'m> {
+impl<'m> NearbyProject<'m> {
+    fn new(at: DeploymentRef, first: &'m Node) -> NearbyProject<'m> {
         let (folder, names) = (first.folder.as_str(), HashMap::default());
-        Project {
+        NearbyProject {
             at,
             folder,
             first,
@@ -68,20 +68,20 @@ impl<'m> Project<'m> {
         node.quorum_addresses().is_some_and(|voters| voters.len() <= self.controllers)
     }
 
-    pub(super) fn mounts_files_beside(&self, file: &Server) -> bool {
+    pub(super) fn mounts_files_beside(&self, file: &ServerFile) -> bool {
         self.mounted.is_some_and(|folder| path::is_below(&file.path, folder))
     }
 }
 
 /// Each key starts with a folder.
 #[derive(Default)]
-pub(super) struct Projects<'m> {
-    all: HashMap<DeploymentRef, Project<'m>>,
+pub(super) struct NearbyProjects<'m> {
+    all: HashMap<DeploymentRef, NearbyProject<'m>>,
     /// The first node of each project that lists the voter.
-    by_voter: HashMap<(&'m str, Address<'m>), Vec<&'m Node>>,
+    by_voter: HashMap<(&'m str, HostAndPort<'m>), Vec<&'m Node>>,
     /// The projects that list a voter, also under the two folders above their own. Each host may have a project.
-    near_voter: HashMap<(&'m str, Address<'m>), Vec<DeploymentRef>>,
-    by_advertised: HashMap<(&'m str, Address<'m>), &'m Node>,
+    near_voter: HashMap<(&'m str, HostAndPort<'m>), Vec<DeploymentRef>>,
+    by_advertised: HashMap<(&'m str, HostAndPort<'m>), &'m Node>,
     by_id: HashMap<(&'m str, i32), &'m Node>,
     by_name: HashMap<(&'m str, Cow<'m, str>), &'m Node>,
     /// By the folder above that of the node, its voter list and its id.
@@ -93,9 +93,9 @@ pub(super) struct Projects<'m> {
     with_nodes: HashSet<&'m str>,
 }
 
-impl<'m> Projects<'m> {
-    pub(super) fn of(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
-        let mut projects = Projects::default();
+impl<'m> NearbyProjects<'m> {
+    pub(super) fn of(model: &'m Model, sources: &'m Sources) -> NearbyProjects<'m> {
+        let mut projects = NearbyProjects::default();
         let mut understood = HashSet::default();
         projects.folders.extend(model.deployments.iter().map(|deployment| deployment.folder.as_str()));
 
@@ -112,7 +112,7 @@ impl<'m> Projects<'m> {
             }
 
             let project =
-                projects.all.entry(at.deployment).or_insert_with(|| Project::new(at.deployment, node));
+                projects.all.entry(at.deployment).or_insert_with(|| NearbyProject::new(at.deployment, node));
             project.add(node, process, sources);
             let mounted = project.mounted;
             projects.with_nodes.extend(path::upwards(&node.folder).take(NEAR));
@@ -157,17 +157,17 @@ impl<'m> Projects<'m> {
     }
 
     /// Does a container mount the file, or may one pick it from a mounted folder?
-    pub(super) fn may_read(&self, file: &Server) -> bool {
+    pub(super) fn may_read(&self, file: &ServerFile) -> bool {
         path::upwards(&file.path).any(|path| self.readable.contains(path))
     }
 
     /// The nearest project above a file that has a voter in common with it.
-    pub(super) fn around(&self, file: &Server) -> Option<&Project<'m>> {
+    pub(super) fn around(&self, file: &ServerFile) -> Option<&NearbyProject<'m>> {
         self.project_of(self.sharing_voter(file).first()?)
     }
 
     /// A node of each project that has a voter in common with a file, in the nearest folder above it.
-    pub(super) fn sharing_voter(&self, file: &Server) -> Vec<&'m Node> {
+    pub(super) fn sharing_voter(&self, file: &ServerFile) -> Vec<&'m Node> {
         let voters = file.node.quorum_addresses().unwrap_or_default();
         for folder in path::upwards(file.folder()) {
             for voter in &voters {
@@ -180,7 +180,7 @@ impl<'m> Projects<'m> {
     }
 
     /// The nodes of the nearest projects that have a voter in common with a file, loopback aside.
-    pub(super) fn containers_with_voter_of(&self, file: &Server) -> Vec<&'m Node> {
+    pub(super) fn containers_with_voter_of(&self, file: &ServerFile) -> Vec<&'m Node> {
         let voters = file.node.quorum_addresses().unwrap_or_default();
         let in_folder = |folder| {
             voters.iter().find_map(|voter| self.near_voter.get(&(folder, (voter.host.clone(), voter.port))))
@@ -190,7 +190,7 @@ impl<'m> Projects<'m> {
     }
 
     /// The container whose name is in a listener of a file, in the nearest folder above it. Its project has all controllers.
-    pub(super) fn called_like_near(&self, file: &Server) -> Option<&'m Node> {
+    pub(super) fn called_like_near(&self, file: &ServerFile) -> Option<&'m Node> {
         let in_folder =
             |folder| same_node::hosts(&file.node).find_map(|host| self.by_name.get(&(folder, host)).copied());
         let container = path::upwards(file.folder()).find_map(in_folder)?;
@@ -198,12 +198,12 @@ impl<'m> Projects<'m> {
         (project.has_all_controllers(container) && !project.has_unknown_node).then_some(container)
     }
 
-    pub(super) fn project_of(&self, container: &Node) -> Option<&Project<'m>> {
+    pub(super) fn project_of(&self, container: &Node) -> Option<&NearbyProject<'m>> {
         self.all.get(&container.project()?)
     }
 
     /// Whether a project with nodes is near the folder of a file, or near one above it.
-    pub(super) fn has_one_near(&self, file: &Server) -> bool {
+    pub(super) fn has_one_near(&self, file: &ServerFile) -> bool {
         path::upwards(file.folder()).any(|folder| self.with_nodes.contains(folder))
     }
 
@@ -213,17 +213,17 @@ impl<'m> Projects<'m> {
     }
 
     /// The container in the project's folder that advertises an address of `node`.
-    pub(super) fn advertising_like(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
+    pub(super) fn advertising_like(&self, project: &NearbyProject<'m>, node: &Node) -> Option<&'m Node> {
         advertised(node).find_map(|address| self.by_advertised.get(&(project.folder, address)).copied())
     }
 
     /// The container in the project's folder with the id of `node`.
-    pub(super) fn with_id_in(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
+    pub(super) fn with_id_in(&self, project: &NearbyProject<'m>, node: &Node) -> Option<&'m Node> {
         self.by_id.get(&(project.folder, node.id()?)).copied()
     }
 
     /// A container in that folder or one beside it, with the id and the voters of `node`.
-    pub(super) fn with_id_beside(&self, project: &Project<'m>, node: &Node) -> Option<&'m Node> {
+    pub(super) fn with_id_beside(&self, project: &NearbyProject<'m>, node: &Node) -> Option<&'m Node> {
         self.neighbours
             .get(&(path::parent(project.folder), same_node::coordinator(node)?, node.id()?))
             .copied()
@@ -231,6 +231,6 @@ impl<'m> Projects<'m> {
 }
 
 /// The advertised addresses that say where a node is.
-fn advertised(node: &Node) -> impl Iterator<Item = Address<'_>> {
+fn advertised(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
     same_node::advertised(node).filter(|(host, _)| !address::is_loopback(host))
 }

@@ -1,6 +1,6 @@
 //! The server files that something may copy, deploy or start, in a way that no reader follows.
 
-use super::servers::Server;
+use super::servers::ServerFile;
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
@@ -19,7 +19,7 @@ const ANY: &str = "*";
 pub(super) fn find<'s>(
     reader: &Reader<'_>,
     model: &Model,
-    files: impl Iterator<Item = &'s Server>,
+    files: impl Iterator<Item = &'s ServerFile>,
 ) -> HashSet<FileId> {
     let files = Vec::from_iter(files);
     let wanted: HashSet<&str> = files.iter().flat_map(|file| names(reader, file)).collect();
@@ -57,7 +57,7 @@ pub(super) fn find<'s>(
 }
 
 /// What may stand for the file: its name, or that of a folder with it.
-fn names<'s>(reader: &Reader<'_>, file: &'s Server) -> impl Iterator<Item = &'s str> + use<'s> {
+fn names<'s>(reader: &Reader<'_>, file: &'s ServerFile) -> impl Iterator<Item = &'s str> + use<'s> {
     let depth = reader.names.below_root(&file.path).split('/').count();
     file.path.rsplit('/').take(depth).chain([ANY])
 }

@@ -1,9 +1,9 @@
 //! Property files beside containers that only show what a node might look like: templates and examples that nothing uses.
 
 use super::drafts::is_claimed;
-use super::projects::Projects;
+use super::projects::NearbyProjects;
 use super::references;
-use super::servers::{Server, Verdict};
+use super::servers::{FileVerdict, ServerFile};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::placeholder;
@@ -17,10 +17,10 @@ const FOR_EXAMPLES: &str =
 pub(super) fn find_templates<'s>(
     reader: &Reader<'_>,
     model: &Model,
-    projects: &Projects<'_>,
-    files: &'s [Server],
-) -> Vec<(&'s Server, &'static str)> {
-    let whole_files = files.iter().filter(|file| !matches!(file.verdict, Verdict::Excerpt));
+    projects: &NearbyProjects<'_>,
+    files: &'s [ServerFile],
+) -> Vec<(&'s ServerFile, &'static str)> {
+    let whole_files = files.iter().filter(|file| !matches!(file.verdict, FileVerdict::Excerpt));
     let unclaimed = whole_files.filter(|file| !projects.may_read(file) && !is_claimed(reader, file));
     let mut found = Vec::from_iter(unclaimed.filter_map(|file| Some((file, what_it_is(projects, file)?))));
     if !found.is_empty() {
@@ -30,7 +30,7 @@ pub(super) fn find_templates<'s>(
     found
 }
 
-fn what_it_is(projects: &Projects<'_>, file: &Server) -> Option<&'static str> {
+fn what_it_is(projects: &NearbyProjects<'_>, file: &ServerFile) -> Option<&'static str> {
     let containers = projects.containers_with_voter_of(file);
     let folder = &containers.first().filter(|_| containers.iter().all(|one| one.id().is_some()))?.folder;
     if has_placeholders(&file.node) {
@@ -49,7 +49,7 @@ fn has_placeholders(node: &Node) -> bool {
 }
 
 /// Whether its name says so, or a folder that the compose file in `folder` is not in.
-pub(super) fn is_named_like_example(file: &Server, folder: &str) -> bool {
+pub(super) fn is_named_like_example(file: &ServerFile, folder: &str) -> bool {
     let own_part = file.path.strip_prefix(path::common(file.folder(), folder)).unwrap_or(&file.path);
     let is_telling = |word: &str| is_listed(&word.to_ascii_lowercase(), FOR_EXAMPLES);
     // `docs-search` is no folder with docs, and `example.com` is a domain.

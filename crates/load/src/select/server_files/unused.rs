@@ -1,21 +1,21 @@
 //! Finds the property files beside containers that nothing seems to run. Any other file is a node on a further host.
 
-use super::projects::{Project, Projects};
-use super::servers::Server;
+use super::projects::{NearbyProject, NearbyProjects};
+use super::servers::ServerFile;
 use super::{drafts, samples};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_model::uncertainty::doubts;
 
 /// A property file that no container reads, and that may not be a further node.
-pub(super) struct Unused<'s, 'm> {
-    pub(super) file: &'s Server,
-    pub(super) sign: Sign<'m>,
+pub(super) struct UnusedFile<'s, 'm> {
+    pub(super) file: &'s ServerFile,
+    pub(super) sign: UnusedSign<'m>,
 }
 
 /// What speaks against a file being a further node.
 #[derive(Clone, Copy)]
-pub(super) enum Sign<'m> {
+pub(super) enum UnusedSign<'m> {
     /// It lies among Kafka's other samples.
     Sample,
     /// Containers mount the files around it.
@@ -32,35 +32,38 @@ pub(super) enum Sign<'m> {
 
 /// A file that describes the same node as a container.
 struct Twin<'s, 'm> {
-    file: &'s Server,
+    file: &'s ServerFile,
     container: &'m Node,
 }
 
-/// Those of the `files` that have a [`Sign`].
+/// Those of the `files` that have a [`UnusedSign`].
 pub(super) fn find_unused<'s: 'm, 'm>(
     reader: &Reader<'_>,
     model: &'m Model,
-    projects: &Projects<'m>,
-    files: &[&'s Server],
-) -> Vec<Unused<'s, 'm>> {
+    projects: &NearbyProjects<'m>,
+    files: &[&'s ServerFile],
+) -> Vec<UnusedFile<'s, 'm>> {
     let mut unread = Vec::from_iter(files.iter().copied().filter(|file| !projects.may_read(file)));
     let samples = samples::sets_beside_containers(model, &unread).into_iter();
-    let mut unused = Vec::from_iter(samples.map(|file| Unused { file, sign: Sign::Sample }));
+    let mut unused = Vec::from_iter(samples.map(|file| UnusedFile { file, sign: UnusedSign::Sample }));
     remove_found(&mut unread, &unused);
     unused.extend(with_voters_of_project(projects, &unread));
     remove_found(&mut unread, &unused);
     let drafts = drafts::find_drafts(reader, model, &unread).into_iter();
-    unused.extend(drafts.map(|(file, container)| Unused { file, sign: Sign::Draft(container) }));
+    unused.extend(drafts.map(|(file, container)| UnusedFile { file, sign: UnusedSign::Draft(container) }));
     unused
 }
 
-fn remove_found(files: &mut Vec<&Server>, unused: &[Unused<'_, '_>]) {
+fn remove_found(files: &mut Vec<&ServerFile>, unused: &[UnusedFile<'_, '_>]) {
     let found: HashSet<FileId> = unused.iter().map(|one| one.file.file).collect();
     files.retain(|file| !found.contains(&file.file));
 }
 
 /// The unused files among those that grouping would add to the cluster of a project.
-fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]) -> Vec<Unused<'s, 'm>> {
+fn with_voters_of_project<'s, 'm>(
+    projects: &NearbyProjects<'m>,
+    unread: &[&'s ServerFile],
+) -> Vec<UnusedFile<'s, 'm>> {
     let unread = Vec::from_iter(unread.iter().filter_map(|file| Some((*file, projects.around(file)?))));
 
     // One such file shows how the hosts in a folder are laid out, so a slip in another makes no further node.
@@ -75,11 +78,11 @@ fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]
     let (mut by_project, mut twins) = (Groups::default(), Groups::default());
     for (file, project) in unread {
         if with_all_files.contains(path::parent(project.folder)) && may_be_for_other_host(project, file) {
-            unused.push(Unused { file, sign: Sign::AmongMounted });
+            unused.push(UnusedFile { file, sign: UnusedSign::AmongMounted });
         } else if has_id_of_only_voter(projects, project, file) {
-            unused.push(Unused { file, sign: Sign::ListsContainers });
+            unused.push(UnusedFile { file, sign: UnusedSign::ListsContainers });
         } else if let Some(sign) = sign_of_voters(project, file) {
-            by_project.add(project.at, Unused { file, sign });
+            by_project.add(project.at, UnusedFile { file, sign });
         } else if let Some(container) = same_node(projects, project, file) {
             twins.add(same_node::coordinator(container), Twin { file, container });
         }
@@ -98,7 +101,11 @@ fn with_voters_of_project<'s, 'm>(projects: &Projects<'m>, unread: &[&'s Server]
 }
 
 /// Whether the file and a container at another address both claim to be the one voter that they list.
-fn has_id_of_only_voter(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
+fn has_id_of_only_voter(
+    projects: &NearbyProjects<'_>,
+    project: &NearbyProject<'_>,
+    file: &ServerFile,
+) -> bool {
     let Some(container) = projects.with_id_in(project, &file.node) else { return false };
     let (Some(own), Some(other)) = (file.node.quorum_addresses(), container.quorum_addresses()) else {
         return false;
@@ -117,7 +124,11 @@ fn has_id_of_only_voter(projects: &Projects<'_>, project: &Project<'_>, file: &S
 }
 
 /// Each host has the files of all hosts, and mounts its own.
-fn is_mounted_on_other_host(projects: &Projects<'_>, project: &Project<'_>, file: &Server) -> bool {
+fn is_mounted_on_other_host(
+    projects: &NearbyProjects<'_>,
+    project: &NearbyProject<'_>,
+    file: &ServerFile,
+) -> bool {
     if !may_be_for_other_host(project, file) {
         return false;
     }
@@ -125,12 +136,12 @@ fn is_mounted_on_other_host(projects: &Projects<'_>, project: &Project<'_>, file
     container.folder != project.folder && !same_node::have_own_hosts(&file.node, container)
 }
 
-fn may_be_for_other_host(project: &Project<'_>, file: &Server) -> bool {
+fn may_be_for_other_host(project: &NearbyProject<'_>, file: &ServerFile) -> bool {
     !file.is_known_to_run() && project.mounts_files_beside(file) && !project.has_all_controllers(&file.node)
 }
 
 /// The sign of a file whose voters seem to be written for the inside of the project.
-fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>> {
+fn sign_of_voters(project: &NearbyProject<'_>, file: &ServerFile) -> Option<UnusedSign<'static>> {
     let voters = file.node.quorum_addresses()?;
     let has_own_host =
         same_node::hosts(&file.node).next().is_some() && project.called_like(&file.node).is_none();
@@ -144,16 +155,17 @@ fn sign_of_voters(project: &Project<'_>, file: &Server) -> Option<Sign<'static>>
     if !project.mounts_files_beside(file) {
         // A machine publishes a port only once, so another machine needs a way into the network of the containers.
         let share_port = distinct(containers.iter().map(|voter| voter.port)).len() < containers.len();
-        return (share_port || has_own_host && is_optional(project, file)).then_some(Sign::ListsContainers);
+        return (share_port || has_own_host && is_optional(project, file))
+            .then_some(UnusedSign::ListsContainers);
     }
     let lists_containers = containers.len() > 1 || containers.len() == voters.len();
     let is_on_same_machine =
         project.has_all_controllers(&file.node) && !same_node::have_own_hosts(&file.node, project.first);
-    (lists_containers || is_on_same_machine).then_some(Sign::AmongMounted)
+    (lists_containers || is_on_same_machine).then_some(UnusedSign::AmongMounted)
 }
 
 /// Whether the project is a whole cluster without the file. Voters at the addresses of machines are meant for nodes outside it.
-fn is_optional(project: &Project<'_>, file: &Server) -> bool {
+fn is_optional(project: &NearbyProject<'_>, file: &ServerFile) -> bool {
     let voters = project.first.quorum_addresses().unwrap_or_default();
     project.has_all_controllers(project.first)
         && voters.iter().any(|voter| project.has_name(&voter.host))
@@ -161,7 +173,11 @@ fn is_optional(project: &Project<'_>, file: &Server) -> bool {
 }
 
 /// The container that is at the same address as the file's node.
-fn same_node<'m>(projects: &Projects<'m>, project: &Project<'m>, file: &Server) -> Option<&'m Node> {
+fn same_node<'m>(
+    projects: &NearbyProjects<'m>,
+    project: &NearbyProject<'m>,
+    file: &ServerFile,
+) -> Option<&'m Node> {
     let node = &file.node;
     // Such a project is a whole cluster, so grouping never adds one of its nodes again.
     if project.has_all_controllers(node) {
@@ -176,12 +192,12 @@ fn same_node<'m>(projects: &Projects<'m>, project: &Project<'m>, file: &Server) 
 }
 
 /// Whether there are as many controllers among the files as one of them lists.
-pub(super) fn have_all_controllers(files: &[&Server]) -> bool {
+pub(super) fn have_all_controllers(files: &[&ServerFile]) -> bool {
     let controllers = files.iter().filter(|file| file.node.is_meant_as_controller()).count();
     files.iter().filter_map(|file| file.node.quorum_addresses()).any(|voters| voters.len() <= controllers)
 }
 
-fn signs_of_twins<'s, 'm>(twins: &[Twin<'s, 'm>]) -> Vec<Unused<'s, 'm>> {
+fn signs_of_twins<'s, 'm>(twins: &[Twin<'s, 'm>]) -> Vec<UnusedFile<'s, 'm>> {
     let files = Vec::from_iter(twins.iter().map(|twin| twin.file));
     let is_second_cluster = have_all_controllers(&files)
         && twins.iter().any(|twin| twin.file.is_known_to_run() || twin.other_keys().next().is_some());
@@ -190,8 +206,8 @@ fn signs_of_twins<'s, 'm>(twins: &[Twin<'s, 'm>]) -> Vec<Unused<'s, 'm>> {
     for twin @ &Twin { file, container } in twins {
         let may_break_cluster = twin.other_keys().any(|key| doubts::KEYS.contains(&key));
         let differs = is_second_cluster || may_break_cluster || file.is_known_to_run();
-        let sign = if differs { Sign::OtherForm(container) } else { Sign::Twin(container) };
-        unused.push(Unused { file, sign });
+        let sign = if differs { UnusedSign::OtherForm(container) } else { UnusedSign::Twin(container) };
+        unused.push(UnusedFile { file, sign });
     }
     unused
 }

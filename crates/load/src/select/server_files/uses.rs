@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use super::servers::Servers;
-use crate::select::discover::Found;
+use super::servers::ServerFiles;
+use crate::select::discover::FoundFiles;
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node::shared_end;
 use kraftlint_reading::text::HOLE;
@@ -12,7 +12,7 @@ use kraftlint_reading::text::HOLE;
 type ByName = HashMap<String, Vec<usize>>;
 
 /// Gives each server file its users.
-pub(super) fn mark(reader: &mut Reader<'_>, found: &Found, servers: &mut Servers) {
+pub(super) fn mark(reader: &mut Reader<'_>, found: &FoundFiles, servers: &mut ServerFiles) {
     if servers.all.is_empty() {
         return;
     }
@@ -70,7 +70,7 @@ fn possible_files(by_name: &ByName, near: Range<usize>, config: &str) -> Vec<usi
 }
 
 /// Those whose paths end most like `config`. There are several if all hosts share the script.
-fn meant_by(servers: &Servers, mut possible: Vec<usize>, config: &str) -> Vec<usize> {
+fn meant_by(servers: &ServerFiles, mut possible: Vec<usize>, config: &str) -> Vec<usize> {
     let likeness = |at: &usize| servers.all.get(*at).map_or(0, |server| shared_end(config, &server.path));
     let best = possible.iter().map(likeness).max().unwrap_or(0);
     possible.retain(|at| best > 0 && likeness(at) == best);

@@ -1,12 +1,12 @@
 //! Files in one folder that set up the same node in different ways, such as `server-ssl` and `server-sasl`. Only one of
 //! them runs at a time, so they do not share an id within a cluster.
 
-use super::servers::{Server, Servers, Suspicion, Verdict, is_at, missing_voters};
+use super::servers::{FileVerdict, PathSuspicion, ServerFile, ServerFiles, is_at, missing_voters};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_reading::compose;
 
-pub(super) fn decide(servers: &mut Servers) {
+pub(super) fn decide(servers: &mut ServerFiles) {
     let mut by_id: HashMap<_, Vec<usize>> = HashMap::default();
     for (at, server) in servers.all.iter().enumerate() {
         if server.node.id().is_some() && may_be_variant(server) {
@@ -39,14 +39,14 @@ pub(super) fn decide(servers: &mut Servers) {
 }
 
 /// A compose file that is a variant on one host is one on the others too, even if it has a wrong id there.
-fn follow_other_hosts(servers: &mut Servers) {
-    let key = |server: &Server| {
+fn follow_other_hosts(servers: &mut ServerFiles) {
+    let key = |server: &ServerFile| {
         (path::parent(server.folder()).to_owned(), path::file_name(&server.path).to_owned())
     };
 
     let mut known = HashMap::default();
     for (at, server) in servers.all.iter().enumerate() {
-        if server.is_compose && matches!(server.verdict, Verdict::Variant { .. }) {
+        if server.is_compose && matches!(server.verdict, FileVerdict::Variant { .. }) {
             known.insert(key(server), at);
         }
     }
@@ -56,37 +56,37 @@ fn follow_other_hosts(servers: &mut Servers) {
 
     servers.decide(|servers, server| {
         let other = servers.all.get(*known.get(&key(server))?)?;
-        let Verdict::Variant { of, group } = &other.verdict else { return None };
+        let FileVerdict::Variant { of, group } = &other.verdict else { return None };
         let main = path::child(server.folder(), of);
         let is_alike = may_be_variant(server)
             && same_node::share_quorum(&server.node, &other.node)
             && servers.below(server.folder()).any(|beside| beside.path == main);
-        is_alike.then(|| Verdict::Variant { of: of.clone(), group: group.clone() })
+        is_alike.then(|| FileVerdict::Variant { of: of.clone(), group: group.clone() })
     });
 }
 
 /// What the variants of one node share.
-fn place(server: &Server) -> (String, bool, Option<i32>) {
+fn place(server: &ServerFile) -> (String, bool, Option<i32>) {
     (server.folder().to_owned(), server.is_compose, server.node.id())
 }
 
 /// A copy that is still here was found to be needed, or the user has named it.
-fn may_be_variant(server: &Server) -> bool {
-    matches!(server.verdict, Verdict::Runs)
-        && !matches!(server.suspicion, Some(Suspicion::Copy(_) | Suspicion::Backup(_)))
+fn may_be_variant(server: &ServerFile) -> bool {
+    matches!(server.verdict, FileVerdict::Runs)
+        && !matches!(server.suspicion, Some(PathSuspicion::Copy(_) | PathSuspicion::Backup(_)))
 }
 
 /// The lowest stays with the other nodes: a file that is used, has a plain name, and is numbered like them.
-fn rank(server: &Server) -> (bool, usize, bool, bool) {
+fn rank(server: &ServerFile) -> (bool, usize, bool, bool) {
     let is_default = compose::is_default_file(path::file_name(&server.path));
     (server.users.is_empty(), words(server).len(), by_name::number(&server.path).is_none(), !is_default)
 }
 
-fn words(server: &Server) -> Vec<String> {
+fn words(server: &ServerFile) -> Vec<String> {
     by_name::variant(path::file_name(&server.path))
 }
 
-fn verdict(servers: &Servers, server: &Server, main: &Server) -> Option<Verdict> {
+fn verdict(servers: &ServerFiles, server: &ServerFile, main: &ServerFile) -> Option<FileVerdict> {
     let run_together =
         server.users.iter().any(|user| main.users.contains(user)) && words(server) == words(main);
     if run_together || server.node.roles() != main.node.roles() {
@@ -96,16 +96,16 @@ fn verdict(servers: &Servers, server: &Server, main: &Server) -> Option<Verdict>
         return None;
     }
     if may_be_for_missing_voter(servers, server, main) {
-        return Some(Verdict::ForMissingVoter);
+        return Some(FileVerdict::ForMissingVoter);
     }
 
     let words = words(server);
     let group = if words.is_empty() { path::file_name(&server.path).to_owned() } else { words.join("-") };
-    Some(Verdict::Variant { of: path::file_name(&main.path).to_owned(), group })
+    Some(FileVerdict::Variant { of: path::file_name(&main.path).to_owned(), group })
 }
 
 /// Is one of the two the file of a voter that has no other?
-fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bool {
+fn is_for_missing_voter(servers: &ServerFiles, server: &ServerFile, main: &ServerFile) -> bool {
     if !server.node.is_meant_as_controller() {
         return false;
     }
@@ -123,7 +123,7 @@ fn is_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bo
 }
 
 /// Whether nothing but their id makes variants of two property files, while a voter that they list has no file.
-fn may_be_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -> bool {
+fn may_be_for_missing_voter(servers: &ServerFiles, server: &ServerFile, main: &ServerFile) -> bool {
     let is_unused_beside_used = server.users.is_empty() && !main.users.is_empty();
     if server.is_compose || is_unused_beside_used || words(server) != words(main) {
         return false;
@@ -138,7 +138,7 @@ fn may_be_for_missing_voter(servers: &Servers, server: &Server, main: &Server) -
         && [server, main].iter().any(|one| !missing_voters(&one.node, &beside).is_empty())
 }
 
-fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
+fn is_variant(servers: &ServerFiles, server: &ServerFile, main: &ServerFile) -> bool {
     let (node, other) = (&server.node, &main.node);
     if words(server) != words(main) {
         // `server-5-new` is one more machine, however it is tuned.
@@ -174,13 +174,13 @@ fn is_variant(servers: &Servers, server: &Server, main: &Server) -> bool {
         && (same_node::zookeeper(node).is_some() || !same_node::have_same_tuning(node, other))
 }
 
-fn has_folder_per_host(servers: &Servers, server: &Server) -> bool {
+fn has_folder_per_host(servers: &ServerFiles, server: &ServerFile) -> bool {
     let mut others =
         servers.below(path::parent(server.folder())).filter(|other| other.folder() != server.folder());
     others.any(|other| !other.has_id_of(server) && same_node::share_quorum(&server.node, &other.node))
 }
 
-fn stem(server: &Server) -> &str {
+fn stem(server: &ServerFile) -> &str {
     let name = path::file_name(&server.path);
     name.rsplit_once('.').map_or(name, |(stem, _)| stem)
 }

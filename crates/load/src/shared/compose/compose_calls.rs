@@ -4,17 +4,17 @@
 
 use std::rc::Rc;
 
-use crate::shared::shell::resolved::exports::{BYTES_OF_VARIABLE, Exports, Load};
-use crate::shared::shell::resolved::inherited::Surroundings;
-use crate::shared::shell::resolved::variables::{Loader, Value, Variables};
-use crate::shared::shell::resolved::{self, Folder, ResolvedCommand};
-use crate::shared::shell::routines::{PROJECT_NAME, Purpose, Routine, Shell};
-use crate::shared::shell::transfers::{self, Transfer};
-use kraftlint_knowledge::script::{self, Input, Word};
-use kraftlint_model::scripts::commands::Origin;
+use crate::shared::shell::resolved::exports::{BYTES_OF_VARIABLE, ExportedVariables, VariableImport};
+use crate::shared::shell::resolved::inherited::EnclosingFile;
+use crate::shared::shell::resolved::variables::{CommandVariable, CommandVariables, VariableResolver};
+use crate::shared::shell::resolved::{self, ResolvedCommand, ShellDirectory};
+use crate::shared::shell::routines::{PROJECT_NAME, Routine, RoutinePurpose, ShellSession};
+use crate::shared::shell::transfers::{self, FileTransfer};
+use kraftlint_knowledge::script::{self, CommandInput, ShellWord};
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::by_name;
-use kraftlint_reading::compose::{self, Basis, CommandLine};
+use kraftlint_reading::compose::{self, CommandLine, StartEvidence};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Sources, Span, path};
 use kraftlint_reading::text::{HOLE, Holes as _, Text};
@@ -23,27 +23,27 @@ use kraftlint_reading::text::{HOLE, Holes as _, Text};
 pub(crate) struct RoutineCalls {
     pub(crate) routine: Routine,
     /// In their order. For a target of make, its prerequisites come first.
-    pub(crate) actions: Vec<Action>,
+    pub(crate) actions: Vec<RoutineAction>,
 }
 
 /// A command that may lead to Compose.
-pub(crate) enum Action {
+pub(crate) enum RoutineAction {
     Compose(Box<ComposeCall>),
-    Run(Callee, Handover),
+    Run(CalledRoutine, PassedEnvironment),
 }
 
-impl Action {
-    pub(crate) fn handover(&self) -> &Handover {
+impl RoutineAction {
+    pub(crate) fn handover(&self) -> &PassedEnvironment {
         match self {
-            Action::Compose(call) => &call.handover,
-            Action::Run(_, handover) => handover,
+            RoutineAction::Compose(call) => &call.handover,
+            RoutineAction::Run(_, handover) => handover,
         }
     }
 }
 
 /// A routine that another one runs.
 #[derive(PartialEq, Eq, Hash)]
-pub(crate) enum Callee {
+pub(crate) enum CalledRoutine {
     /// The target of make with this name.
     Target(String),
     /// The script with this path.
@@ -52,17 +52,17 @@ pub(crate) enum Callee {
 
 /// What a command gives to the program that it starts.
 #[derive(Clone)]
-pub(crate) struct Handover {
+pub(crate) struct PassedEnvironment {
     /// For Compose, its verb.
     pub(crate) place: Span,
     /// The variables of its shell.
-    pub(crate) exports: Rc<Exports>,
+    pub(crate) exports: Rc<ExportedVariables>,
     /// The variables of make or a pipeline, unless `ssh` or `sudo` drops them.
-    pub(crate) inherited: Rc<Exports>,
+    pub(crate) inherited: Rc<ExportedVariables>,
     pub(crate) is_conditional: bool,
 }
 
-impl Handover {
+impl PassedEnvironment {
     /// The value of `COMPOSE_PROJECT_NAME`.
     pub(crate) fn project_name(&self) -> Option<&Text> {
         let mut layers = [&self.exports, &self.inherited].into_iter();
@@ -72,10 +72,10 @@ impl Handover {
 
 /// One call of Compose, or of `docker stack deploy`.
 pub(crate) struct ComposeCall {
-    pub(crate) handover: Handover,
+    pub(crate) handover: PassedEnvironment,
     /// The whole command.
     pub(crate) span: Span,
-    pub(crate) origin: Origin,
+    pub(crate) origin: CommandOrigin,
     /// See [`Routine::is_trial`].
     pub(crate) is_trial: bool,
     /// The function of the shell that it is in.
@@ -83,15 +83,15 @@ pub(crate) struct ComposeCall {
     /// `docker stack up` has the verb `deploy`.
     pub(crate) verb: Text,
     /// The words after the verb.
-    pub(crate) arguments: Vec<Word>,
+    pub(crate) arguments: Vec<ShellWord>,
     /// Its `-f`, `--project-directory` and `--env-file`, as they are written.
     pub(crate) options: Vec<(&'static str, String)>,
     /// `-p`, or `COMPOSE_PROJECT_NAME`. It may have holes.
     pub(crate) project_name: Option<String>,
     /// Its files, profiles and values, from its options and its variables.
-    pub(crate) command: compose::Command,
-    pub(crate) variables: Variables,
-    pub(crate) folder: Rc<Folder>,
+    pub(crate) command: compose::ComposeCommand,
+    pub(crate) variables: CommandVariables,
+    pub(crate) folder: Rc<ShellDirectory>,
     /// It is written as `$(COMPOSE) up`, and that variable may have options, too.
     pub(crate) is_in_variable: bool,
 }
@@ -121,11 +121,11 @@ impl RoutineCalls {
     /// Once the `budget` is used up, no further commands are listed.
     pub(crate) fn read(
         routine: &Routine,
-        around: &Surroundings,
-        loader: &Loader<'_>,
+        around: &EnclosingFile,
+        loader: &VariableResolver<'_>,
         budget: &Budget,
     ) -> RoutineCalls {
-        let mut search = Search::new(routine, around, loader, budget);
+        let mut search = ComposeCallFinder::new(routine, around, loader, budget);
         search.add_prerequisites();
         for shell in &routine.shells {
             for command in resolved::commands_as_called(shell, budget).take_while(|_| budget.spend(1)) {
@@ -141,25 +141,25 @@ impl RoutineCalls {
 
     pub(crate) fn compose_calls(&self) -> impl Iterator<Item = &ComposeCall> {
         self.actions.iter().filter_map(|action| match action {
-            Action::Compose(call) => Some(&**call),
-            Action::Run(..) => None,
+            RoutineAction::Compose(call) => Some(&**call),
+            RoutineAction::Run(..) => None,
         })
     }
 
     /// Is what it starts meant to stay?
     pub(crate) fn is_lasting(&self) -> bool {
-        self.routine.purpose != Purpose::Test
+        self.routine.purpose != RoutinePurpose::Test
     }
 }
 
 /// Reads the commands of one routine, in their order.
-pub(crate) struct Search<'s, 'l> {
+pub(crate) struct ComposeCallFinder<'s, 'l> {
     sources: &'l Sources,
     routine: &'s Routine,
-    around: &'s Surroundings,
-    loader: &'s Loader<'l>,
+    around: &'s EnclosingFile,
+    loader: &'s VariableResolver<'l>,
     budget: &'s Budget,
-    actions: Vec<Action>,
+    actions: Vec<RoutineAction>,
     /// The first `up` for each project whose containers still run.
     series: HashMap<ProjectKey, Span>,
     /// For each folder on a host, the local one that is copied there.
@@ -173,15 +173,15 @@ pub(crate) struct Search<'s, 'l> {
 /// The name, the files, the folder and the hosts of a project, as a command has them.
 type ProjectKey = (Option<String>, Vec<String>, String, Vec<String>);
 
-impl<'s, 'l> Search<'s, 'l> {
+impl<'s, 'l> ComposeCallFinder<'s, 'l> {
     pub(crate) fn new(
         routine: &'s Routine,
-        around: &'s Surroundings,
-        loader: &'s Loader<'l>,
+        around: &'s EnclosingFile,
+        loader: &'s VariableResolver<'l>,
         budget: &'s Budget,
     ) -> Self {
         let (sources, (actions, series, originals)) = (loader.sources, Default::default());
-        Search {
+        ComposeCallFinder {
             sources,
             routine,
             around,
@@ -196,7 +196,11 @@ impl<'s, 'l> Search<'s, 'l> {
     }
 
     /// The actions of the next command.
-    pub(crate) fn actions_of(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) -> Vec<Action> {
+    pub(crate) fn actions_of(
+        &mut self,
+        shell: &ShellSession,
+        resolved: &ResolvedCommand<'_>,
+    ) -> Vec<RoutineAction> {
         self.add(shell, resolved);
         std::mem::take(&mut self.actions)
     }
@@ -205,11 +209,11 @@ impl<'s, 'l> Search<'s, 'l> {
     fn add_prerequisites(&mut self) {
         for target in &self.routine.needs {
             let handover = self.handover(self.routine.place, Rc::default(), false);
-            self.actions.push(Action::Run(Callee::Target(target.clone()), handover));
+            self.actions.push(RoutineAction::Run(CalledRoutine::Target(target.clone()), handover));
         }
     }
 
-    fn add(&mut self, shell: &Shell, resolved: &ResolvedCommand<'_>) {
+    fn add(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'_>) {
         // The command inside `sh -c` or `ssh` is in the list by itself.
         if resolved.command.delegates {
             return;
@@ -223,7 +227,7 @@ impl<'s, 'l> Search<'s, 'l> {
         self.printed_file = self.file_printed_by(resolved);
         if let Some(mut call) = call {
             call.command.series = self.series_of(&call, resolved);
-            return self.actions.push(Action::Compose(Box::new(call)));
+            return self.actions.push(RoutineAction::Compose(Box::new(call)));
         }
 
         let callees = self.callees(resolved);
@@ -231,11 +235,11 @@ impl<'s, 'l> Search<'s, 'l> {
         // The other routine may stop containers.
         self.series.clear();
         let mut exports = resolved.exports();
-        if matches!(callees.first(), Some(Callee::Target(_))) {
+        if matches!(callees.first(), Some(CalledRoutine::Target(_))) {
             Rc::make_mut(&mut exports).add_arguments(resolved.command);
         }
         let handover = self.handover(last.span, exports, resolved.is_conditional);
-        self.actions.extend(callees.into_iter().map(|callee| Action::Run(callee, handover.clone())));
+        self.actions.extend(callees.into_iter().map(|callee| RoutineAction::Run(callee, handover.clone())));
     }
 
     /// The file that a command prints with its structure unchanged, as `cat stack.yml` and `envsubst < stack.yml` do.
@@ -250,13 +254,13 @@ impl<'s, 'l> Search<'s, 'l> {
     /// The file that a command gets on its standard input.
     fn input_file(&self, resolved: &ResolvedCommand<'_>) -> Option<String> {
         match resolved.command.input.as_ref()? {
-            Input::File(file) => Some(file.to_string()),
-            Input::Pipe => self.printed_file.clone(),
-            Input::Text(_) => None,
+            CommandInput::File(file) => Some(file.to_string()),
+            CommandInput::Pipe => self.printed_file.clone(),
+            CommandInput::Text(_) => None,
         }
     }
 
-    fn note_copy(&mut self, Transfer { from, to, .. }: Transfer) {
+    fn note_copy(&mut self, FileTransfer { from, to, .. }: FileTransfer) {
         let name = path::file_name(&from);
         if compose::is_default_file(name) {
             let folder = if compose::is_default_file(path::file_name(&to)) { path::parent(&to) } else { &to };
@@ -272,7 +276,8 @@ impl<'s, 'l> Search<'s, 'l> {
     pub(crate) fn folders(&self, resolved: &ResolvedCommand<'_>) -> Vec<String> {
         let file = self.sources.name(self.routine.file);
         let original = self.originals.get(&resolved.folder.path).filter(|from| !from.has_hole());
-        let copied = original.map(|from| Folder::default().enter(from).candidates(file)).unwrap_or_default();
+        let copied =
+            original.map(|from| ShellDirectory::default().enter(from).candidates(file)).unwrap_or_default();
         [copied, resolved.folder.candidates(file)].concat()
     }
 
@@ -291,16 +296,21 @@ impl<'s, 'l> Search<'s, 'l> {
         Some(first)
     }
 
-    fn handover(&self, place: Span, exports: Rc<Exports>, is_conditional: bool) -> Handover {
+    fn handover(
+        &self,
+        place: Span,
+        exports: Rc<ExportedVariables>,
+        is_conditional: bool,
+    ) -> PassedEnvironment {
         let inherited =
             if exports.is_cut_off { Rc::default() } else { self.around.exports_at(self.routine, place) };
-        let handover = Handover { place, exports, inherited, is_conditional };
+        let handover = PassedEnvironment { place, exports, inherited, is_conditional };
         self.pay_for_copies(&handover);
         handover
     }
 
     /// Commands share their lists of variables, unless something between them changes one.
-    fn pay_for_copies(&self, handover: &Handover) {
+    fn pay_for_copies(&self, handover: &PassedEnvironment) {
         for list in [&handover.exports, &handover.inherited] {
             if self.loader.is_new(list) {
                 self.budget.keep((list.variables.len() + list.loads.len()) * BYTES_OF_VARIABLE);
@@ -311,13 +321,13 @@ impl<'s, 'l> Search<'s, 'l> {
     /// The variables that reach a call with this `line`.
     fn variables(
         &self,
-        handover: &Handover,
+        handover: &PassedEnvironment,
         line: &CommandLine<'_>,
         resolved: &ResolvedCommand<'_>,
-    ) -> Variables {
+    ) -> CommandVariables {
         let layers = [&*handover.inherited, &*handover.exports];
         let own_files = self.own_env_files(line, resolved);
-        let is_own = |load: &Load| {
+        let is_own = |load: &VariableImport| {
             load.possible_paths(self.sources).first().is_some_and(|path| own_files.contains(path))
         };
         let mut variables = self.loader.variables(layers, &is_own);
@@ -350,7 +360,7 @@ impl<'s, 'l> Search<'s, 'l> {
     /// The call, if the command runs Compose.
     pub(crate) fn compose_call(
         &mut self,
-        shell: &Shell,
+        shell: &ShellSession,
         resolved: &ResolvedCommand<'_>,
     ) -> Option<ComposeCall> {
         let mut words = resolved.bare.texts();
@@ -366,7 +376,7 @@ impl<'s, 'l> Search<'s, 'l> {
         let handover = self.handover(verb.span, resolved.exports(), resolved.is_conditional);
         let variables = self.variables(&handover, &line, resolved);
         let file = self.sources.name(self.routine.file);
-        let mut command = compose::Command::new(&line, &words, self.basis(&line, is_in_variable));
+        let mut command = compose::ComposeCommand::new(&line, &words, self.basis(&line, is_in_variable));
         (command.file, command.routine) = (file.to_owned(), self.routine.name.clone());
         (command.place, command.folders) = (Some(verb.span), self.folders(resolved));
         if let Some(input) = self.input_file(resolved).filter(|_| command.is_stack) {
@@ -384,7 +394,7 @@ impl<'s, 'l> Search<'s, 'l> {
         command.has_unread_source |= shell.defines(resolved.bare.name());
         command.is_remote = self.may_be_remote(shell, resolved, &variables);
         command.hosts = resolved.hosts();
-        command.is_in_test = self.routine.purpose == Purpose::Test;
+        command.is_in_test = self.routine.purpose == RoutinePurpose::Test;
 
         Some(ComposeCall {
             span: resolved.command.span,
@@ -404,7 +414,12 @@ impl<'s, 'l> Search<'s, 'l> {
     }
 
     /// Whether a call of Compose may act on another machine than the one of a developer.
-    fn may_be_remote(&self, shell: &Shell, resolved: &ResolvedCommand<'_>, variables: &Variables) -> bool {
+    fn may_be_remote(
+        &self,
+        shell: &ShellSession,
+        resolved: &ResolvedCommand<'_>,
+        variables: &CommandVariables,
+    ) -> bool {
         let is_socket = |host: &str| host.starts_with("unix:");
         shell.is_remote
             || self.runs_on_server(shell)
@@ -415,31 +430,31 @@ impl<'s, 'l> Search<'s, 'l> {
     }
 
     /// Whether a unit, a playbook or a pipeline leaves containers behind on the machine that runs it.
-    fn runs_on_server(&self, shell: &Shell) -> bool {
+    fn runs_on_server(&self, shell: &ShellSession) -> bool {
         let file = path::file_name(self.sources.name(self.routine.file));
-        matches!(shell.origin, Origin::Job | Origin::Task | Origin::Unit)
-            && self.routine.purpose != Purpose::Test
+        matches!(shell.origin, CommandOrigin::Job | CommandOrigin::Task | CommandOrigin::Unit)
+            && self.routine.purpose != RoutinePurpose::Test
             && !file.to_ascii_lowercase().starts_with("taskfile")
     }
 
-    fn basis(&self, line: &CommandLine<'_>, is_in_variable: bool) -> Basis {
+    fn basis(&self, line: &CommandLine<'_>, is_in_variable: bool) -> StartEvidence {
         match self.routine.purpose {
-            Purpose::Test => Basis::Mentioned,
+            RoutinePurpose::Test => StartEvidence::Mentioned,
             // The variable may have further files.
-            _ if is_in_variable && line.files().next().is_none() => Basis::Mentioned,
-            _ if is_in_variable => Basis::Described,
-            _ => Basis::Command,
+            _ if is_in_variable && line.files().next().is_none() => StartEvidence::Mentioned,
+            _ if is_in_variable => StartEvidence::Described,
+            _ => StartEvidence::Command,
         }
     }
 
-    fn callees(&self, resolved: &ResolvedCommand<'_>) -> Vec<Callee> {
+    fn callees(&self, resolved: &ResolvedCommand<'_>) -> Vec<CalledRoutine> {
         let command = resolved.command;
         if command.program() == "make" || self.runs_variable(resolved, "MAKE") {
             // That would be another makefile.
             if command.has_word("-C") || command.has_word("-f") || !resolved.folder.way.is_empty() {
                 return Vec::new();
             }
-            return command.texts().skip(1).map(|target| Callee::Target(target.to_owned())).collect();
+            return command.texts().skip(1).map(|target| CalledRoutine::Target(target.to_owned())).collect();
         }
 
         // A plain name is a program in the PATH.
@@ -449,7 +464,7 @@ impl<'s, 'l> Search<'s, 'l> {
         };
         let folders = resolved.folder.candidates(self.sources.name(self.routine.file));
         let mut paths = folders.iter().map(|folder| path_in(folder, script));
-        Vec::from_iter(paths.find(|path| self.is_script(path)).map(Callee::Script))
+        Vec::from_iter(paths.find(|path| self.is_script(path)).map(CalledRoutine::Script))
     }
 
     fn is_script(&self, path: &str) -> bool {
@@ -480,7 +495,11 @@ fn options_of(line: &CommandLine<'_>) -> Vec<(&'static str, String)> {
     options
 }
 
-fn project_name(line: &CommandLine<'_>, handover: &Handover, is_in_variable: bool) -> Option<String> {
+fn project_name(
+    line: &CommandLine<'_>,
+    handover: &PassedEnvironment,
+    is_in_variable: bool,
+) -> Option<String> {
     if let Some(name) = line.values("-p").chain(line.values("--project-name")).last() {
         return Some(name.to_owned());
     }
@@ -491,22 +510,22 @@ fn project_name(line: &CommandLine<'_>, handover: &Handover, is_in_variable: boo
 }
 
 /// Gives `command`, which is written at `span`, the values that are known.
-fn add_variables(command: &mut compose::Command, variables: &Variables, span: Span) {
+fn add_variables(command: &mut compose::ComposeCommand, variables: &CommandVariables, span: Span) {
     command.has_unread_source = variables.unread.is_some();
     command.has_open_variables = variables.unread.is_some()
         || variables.absent.is_some()
-        || variables.by_name.values().any(|value| matches!(value, Value::MayBeLoaded(_)));
+        || variables.by_name.values().any(|value| matches!(value, CommandVariable::MayBeLoaded(_)));
     for (key, value) in &variables.by_name {
         match value {
-            Value::Written { name, value, .. } if value.known().is_some() => {
+            CommandVariable::Written { name, value, .. } if value.known().is_some() => {
                 command.set(key, value.as_str());
                 command.variables.push((name.clone(), value.clone()));
             }
             // The known part of a path right before the command still says something about its files.
-            Value::Written { name, value, .. } if span.contains(name.span()) => {
+            CommandVariable::Written { name, value, .. } if span.contains(name.span()) => {
                 command.set(key, value.as_str())
             }
-            Value::Loaded(assignment) => {
+            CommandVariable::Loaded(assignment) => {
                 command.set(key, &assignment.value);
                 command.assignments.push(assignment.clone());
             }

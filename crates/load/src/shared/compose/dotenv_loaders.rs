@@ -14,9 +14,9 @@ const PLAIN_LOADS: [&str; 3] = ["source ", ". ", "include "];
 const OTHER_LOADS: [&str; 7] = ["$(", "`cat", "<", "=", "xargs", "GITHUB_ENV", "env-cmd"];
 
 /// The scripts, pipelines and guides that load a `.env`.
-pub(crate) struct DotenvLoaders(Vec<Loader>);
+pub(crate) struct DotenvLoaders(Vec<DotenvLoader>);
 
-pub(crate) struct Loader {
+pub(crate) struct DotenvLoader {
     pub(crate) path: String,
     /// Its text without comments, and without the messages that a shell script prints.
     pub(crate) text: String,
@@ -36,18 +36,18 @@ impl DotenvLoaders {
         for path in distinct(paths) {
             let Ok(content) = reader.content(&path) else { continue };
             if has_any(content.bytes(), &[".env", "dotenv"]) {
-                loaders.extend(Loader::of(reader, path, content.as_str()));
+                loaders.extend(DotenvLoader::of(reader, path, content.as_str()));
             }
         }
         DotenvLoaders(loaders)
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Loader> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &DotenvLoader> {
         self.0.iter()
     }
 
     /// The loader for the file at `path`, if that loads a `.env` itself.
-    pub(crate) fn at(&self, path: &str) -> Option<&Loader> {
+    pub(crate) fn at(&self, path: &str) -> Option<&DotenvLoader> {
         self.iter().find(|loader| loader.path == path)
     }
 
@@ -59,8 +59,8 @@ impl DotenvLoaders {
     }
 }
 
-impl Loader {
-    fn of(reader: &Reader<'_>, path: String, content: &str) -> Option<Loader> {
+impl DotenvLoader {
+    fn of(reader: &Reader<'_>, path: String, content: &str) -> Option<DotenvLoader> {
         let text = match reader.sources.find(&path).filter(|_| by_name::is_sh(&path)) {
             Some(script) => reader.code(script).to_string(),
             None => comments::blank(&path, content).into_owned(),
@@ -74,7 +74,7 @@ impl Loader {
             content.lines().next().is_some_and(|line| line.starts_with("#!") && line.contains(" -"));
         // The jobs of other pipelines inherit commands, for example from `before_script`.
         let has_shared_steps = by_name::is_yaml(&path) && !path.contains(".github/workflows/");
-        Some(Loader { is_followed: !has_other_load && !exports_all && !has_shared_steps, path, text })
+        Some(DotenvLoader { is_followed: !has_other_load && !exports_all && !has_shared_steps, path, text })
     }
 
     fn may_call(&self, file: &str) -> bool {

@@ -1,12 +1,12 @@
 //! The calls of Compose that certainly start one known project, as the rules about starts get them.
 
-use super::compose_calls::{Action, ComposeCall, RoutineCalls, path_in};
+use super::compose_calls::{ComposeCall, RoutineAction, RoutineCalls, path_in};
 use super::env_writers::WrittenVariables;
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
 use crate::shared::shell::resolved::is_on_host;
-use kraftlint_model::scripts::commands::Origin;
-use kraftlint_model::{DeploymentRef, Platform, Start};
+use kraftlint_model::scripts::commands::CommandOrigin;
+use kraftlint_model::{ComposeUpCall, DeploymentRef, Platform};
 
 const PROFILES: &str = "COMPOSE_PROFILES";
 
@@ -14,7 +14,10 @@ const PROFILES: &str = "COMPOSE_PROFILES";
 type Projects<'m> = HashMap<&'m str, Option<DeploymentRef>>;
 
 /// Each start with its call, and the file of its routine.
-pub(crate) fn find<'r>(reader: &'r Reader<'_>, model: &Model) -> Vec<(FileId, &'r ComposeCall, Start)> {
+pub(crate) fn find<'r>(
+    reader: &'r Reader<'_>,
+    model: &Model,
+) -> Vec<(FileId, &'r ComposeCall, ComposeUpCall)> {
     if reader.calls.is_empty() {
         return Vec::new();
     }
@@ -44,16 +47,16 @@ fn files_with_profiles(reader: &Reader<'_>) -> HashSet<FileId> {
     with_calls.chain(files.into_iter().filter(|file| is_from_outside(*file))).collect()
 }
 
-fn passes_profiles(action: &Action) -> bool {
+fn passes_profiles(action: &RoutineAction) -> bool {
     match action {
-        Action::Compose(call) => {
+        RoutineAction::Compose(call) => {
             // An unknown word in place of the verb may be an option.
             let may_have_options = call.is_in_variable || call.verb.known().is_none();
             !call.command.profiles.is_empty()
                 || call.variables.by_name.contains_key(PROFILES)
                 || may_have_options
         }
-        Action::Run(_, handover) => [&handover.exports, &handover.inherited]
+        RoutineAction::Run(_, handover) => [&handover.exports, &handover.inherited]
             .iter()
             .any(|exports| exports.variables.contains_key(PROFILES)),
     }
@@ -75,7 +78,12 @@ fn projects<'m>(model: &'m Model, sources: &'m Sources) -> Projects<'m> {
     found
 }
 
-fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &ComposeCall) -> Option<Start> {
+fn start(
+    reader: &Reader<'_>,
+    model: &Model,
+    projects: &Projects<'_>,
+    call: &ComposeCall,
+) -> Option<ComposeUpCall> {
     let deployment = project_of(call, projects)?;
     let project = model.deployments.get(deployment)?;
     let is_guess = may_be_other_folder(call, project);
@@ -83,7 +91,7 @@ fn start(reader: &Reader<'_>, model: &Model, projects: &Projects<'_>, call: &Com
         return None;
     }
 
-    Some(Start {
+    Some(ComposeUpCall {
         deployment,
         span: call.span,
         verb: call.verb.clone(),
@@ -124,12 +132,13 @@ fn project_of(call: &ComposeCall, projects: &Projects<'_>) -> Option<DeploymentR
 fn may_be_other_folder(call: &ComposeCall, project: &Deployment) -> bool {
     let path = &call.folder.path;
     let name = project.name.as_deref().unwrap_or(path::file_name(&project.folder));
-    let is_elsewhere = is_on_host(path) && call.origin != Origin::Unit && path::file_name(path) != name;
+    let is_elsewhere =
+        is_on_host(path) && call.origin != CommandOrigin::Unit && path::file_name(path) != name;
     is_elsewhere || call.options.iter().any(|(_, written)| is_on_host(written))
 }
 
 /// The value of each `--scale`.
-fn scaled(arguments: &[script::Word]) -> Vec<Text> {
+fn scaled(arguments: &[script::ShellWord]) -> Vec<Text> {
     let values = arguments.iter().enumerate().filter_map(|(at, word)| match word.text.as_str() {
         "--scale" => arguments.get(at + 1),
         option => option.starts_with("--scale=").then_some(word),

@@ -11,32 +11,32 @@
 //! Of several starts, the most severe result counts. A replaced value still gets a warning, because people rarely commit one that
 //! nothing uses.
 
-use super::compose_calls::{Action, Callee, ComposeCall};
+use super::compose_calls::{CalledRoutine, ComposeCall, RoutineAction};
 use super::env_writers::WrittenVariables;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::variables_in;
-use crate::shared::shell::resolved::variables::Value;
-use kraftlint_model::uncertainty::doubts::{About, Doubt};
-use kraftlint_reading::compose::{Basis, Start};
+use crate::shared::shell::resolved::variables::CommandVariable;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 use kraftlint_reading::dotenv;
 
 /// A `${NAME…}` in a compose file.
-pub(crate) struct Usage {
+pub(crate) struct VariableInCompose {
     pub(crate) name: String,
     pub(crate) place: Span,
-    pub(crate) source: Source,
+    pub(crate) source: PlainValueSource,
 }
 
 /// Where a variable gets its value if no command sets it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Source {
+pub(crate) enum PlainValueSource {
     EnvFile,
     Default,
     Nowhere,
 }
 
 /// The variables in the compose `files` of a project with these `env_files`, apart from those that the user gives.
-pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]) -> Vec<Usage> {
+pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]) -> Vec<VariableInCompose> {
     let mut in_env_files = HashSet::default();
     for file in env_files {
         let entries = dotenv::parse(*file, reader.sources.file(*file).content()).entries;
@@ -50,11 +50,11 @@ pub(crate) fn usages(reader: &Reader<'_>, files: &[FileId], env_files: &[FileId]
             let written = code.as_str().get(range.clone()).unwrap_or_default();
             let behind_name = written.split_once(name).map_or("", |(_, rest)| rest);
             let source = match behind_name.trim_start_matches(':').starts_with('-') {
-                _ if in_env_files.contains(name) => Source::EnvFile,
-                true => Source::Default,
-                false => Source::Nowhere,
+                _ if in_env_files.contains(name) => PlainValueSource::EnvFile,
+                true => PlainValueSource::Default,
+                false => PlainValueSource::Nowhere,
             };
-            usages.push(Usage { name: name.to_owned(), place: Span::new(*file, range), source });
+            usages.push(VariableInCompose { name: name.to_owned(), place: Span::new(*file, range), source });
         }
     }
     usages.retain(|usage| reader.options.compose.env.iter().all(|(given, _)| *given != usage.name));
@@ -89,8 +89,8 @@ impl<'r> CallIndex<'r> {
         let mut seen = HashSet::default();
         for action in reader.calls.iter().flat_map(|one| &one.actions) {
             match action {
-                Action::Compose(call) => index.add_call(reader, call),
-                Action::Run(Callee::Target(_), handover) => {
+                RoutineAction::Compose(call) => index.add_call(reader, call),
+                RoutineAction::Run(CalledRoutine::Target(_), handover) => {
                     let lists = [&handover.exports, &handover.inherited];
                     for list in lists.into_iter().filter(|list| seen.insert(std::rc::Rc::as_ptr(list))) {
                         let given = list
@@ -102,7 +102,7 @@ impl<'r> CallIndex<'r> {
                             .extend(given.map(|(name, _)| (name.as_str(), handover.place.file)));
                     }
                 }
-                Action::Run(..) => {}
+                RoutineAction::Run(..) => {}
             }
         }
         index
@@ -118,7 +118,7 @@ impl<'r> CallIndex<'r> {
     }
 
     /// Whether `call` loads a missing `.env`, which its script may create with another value than the default of `usage`.
-    fn may_create_value(&self, sources: &Sources, call: &ComposeCall, usage: &Usage) -> bool {
+    fn may_create_value(&self, sources: &Sources, call: &ComposeCall, usage: &VariableInCompose) -> bool {
         let Some(Some(written)) = self.written.get(&call.span.file) else { return false };
         call.variables.lacks_own_file
             && written.may_change(&usage.name, |value| is_default(sources, usage, value))
@@ -126,8 +126,10 @@ impl<'r> CallIndex<'r> {
 
     /// The file of a command that replaces the value which `call` has for this variable from make's `?=`.
     pub(crate) fn replaces_default(&self, call: &ComposeCall, name: &str) -> Option<FileId> {
-        let is_default =
-            matches!(call.variables.by_name.get(name), Some(Value::Written { is_default: true, .. }));
+        let is_default = matches!(
+            call.variables.by_name.get(name),
+            Some(CommandVariable::Written { is_default: true, .. })
+        );
         self.given_to_make.get(name).copied().filter(|_| is_default)
     }
 }
@@ -137,17 +139,19 @@ impl<'r> CallIndex<'r> {
 pub(crate) struct KnownStarts<'s> {
     pub(crate) calls: Vec<&'s ComposeCall>,
     /// Those in guides and in other text that was only searched.
-    described: Vec<&'s Start>,
+    described: Vec<&'s ComposeStart>,
     /// The user has named the files, so no script has a say.
     is_given: bool,
 }
 
 impl<'s> KnownStarts<'s> {
-    pub(crate) fn add(&mut self, start: &'s Start, index: &CallIndex<'s>) {
-        self.is_given |= start.basis == Basis::User;
+    pub(crate) fn add(&mut self, start: &'s ComposeStart, index: &CallIndex<'s>) {
+        self.is_given |= start.basis == StartEvidence::User;
         match start.place {
             Some(place) if start.basis.is_proved() => self.calls.extend(index.by_place.get(&place)),
-            None if start.basis == Basis::Described && start.routine.is_some() => self.described.push(start),
+            None if start.basis == StartEvidence::Described && start.routine.is_some() => {
+                self.described.push(start)
+            }
             _ => {}
         }
     }
@@ -165,7 +169,7 @@ impl<'s> KnownStarts<'s> {
         &self,
         reader: &Reader<'_>,
         index: &CallIndex<'_>,
-        usage: &Usage,
+        usage: &VariableInCompose,
         env_files: &[FileId],
     ) -> Option<Doubt> {
         let of_calls =
@@ -173,23 +177,27 @@ impl<'s> KnownStarts<'s> {
         let of_guides = self.described.iter().filter_map(|start| effect_of_guide(reader, start, usage));
         let mut effects = Vec::from_iter(of_calls.chain(of_guides));
         // Without a plain value, a start that sets none is no reason to believe in an empty one.
-        effects.retain(|effect| usage.source != Source::Nowhere || matches!(effect, Effect::Replaces { .. }));
+        effects.retain(|effect| {
+            usage.source != PlainValueSource::Nowhere || matches!(effect, Effect::Replaces { .. })
+        });
 
         let is_for_use = |effect: &Effect<'_>| matches!(effect, Effect::Replaces { is_trial: false, .. });
         let is_suspect = match usage.source {
-            Source::EnvFile => true,
-            Source::Default => !effects.iter().any(is_for_use),
-            Source::Nowhere => false,
+            PlainValueSource::EnvFile => true,
+            PlainValueSource::Default => !effects.iter().any(is_for_use),
+            PlainValueSource::Nowhere => false,
         };
         let name = &usage.name;
         let (about, why) = match effects.into_iter().min_by_key(|effect| effect.rank(is_suspect))? {
             Effect::Keeps => return None,
-            Effect::LacksFile(file, absent) => (About::Placed, format!("{file} loads {absent} if it exists")),
+            Effect::LacksFile(file, absent) => {
+                (DoubtAbout::Placed, format!("{file} loads {absent} if it exists"))
+            }
             Effect::LoadsUnread(file) => {
-                (About::AsWritten, format!("{file} loads variables that were not read"))
+                (DoubtAbout::AsWritten, format!("{file} loads variables that were not read"))
             }
             Effect::Replaces { file, .. } if is_suspect => return Some(replaced_by(name, file)),
-            Effect::Replaces { file, .. } => (About::AsWritten, format!("{file} sets it")),
+            Effect::Replaces { file, .. } => (DoubtAbout::AsWritten, format!("{file} sets it")),
         };
         let text =
             format!("kraftlint assumes that {name} keeps this value, but {why}. Pass its value with --env.");
@@ -202,7 +210,7 @@ pub(crate) fn replaced_by(name: &str, file: &str) -> Doubt {
     let text = format!(
         "kraftlint assumes that someone also starts the project with this value of {name}, although {file} sets another. If nobody does, remove the value."
     );
-    Doubt::assumed(About::Replaced, text)
+    Doubt::assumed(DoubtAbout::Replaced, text)
 }
 
 impl Effect<'_> {
@@ -222,7 +230,7 @@ fn effect_of_call<'c>(
     sources: &Sources,
     index: &CallIndex<'_>,
     call: &'c ComposeCall,
-    usage: &Usage,
+    usage: &VariableInCompose,
     env_files: &[FileId],
 ) -> Effect<'c> {
     let (file, variables) = (path::file_name(&call.command.file), &call.variables);
@@ -233,7 +241,7 @@ fn effect_of_call<'c>(
         return Effect::Replaces { file, is_trial: call.is_trial };
     }
     match &variables.absent {
-        _ if usage.source != Source::Default => Effect::Keeps,
+        _ if usage.source != PlainValueSource::Default => Effect::Keeps,
         _ if variables.unread.is_some() || index.may_create_value(sources, call, usage) => {
             Effect::LoadsUnread(file)
         }
@@ -243,24 +251,33 @@ fn effect_of_call<'c>(
 }
 
 /// Whether a command only passes on what Compose would find by itself.
-fn is_plain_value(sources: &Sources, value: &Value, usage: &Usage, env_files: &[FileId]) -> bool {
+fn is_plain_value(
+    sources: &Sources,
+    value: &CommandVariable,
+    usage: &VariableInCompose,
+    env_files: &[FileId],
+) -> bool {
     let is_own = |path: &str| sources.find(path).is_some_and(|file| env_files.contains(&file));
     match value {
-        Value::Loaded(assignment) if is_own(&assignment.file) => true,
-        Value::MayBeLoaded(file) => is_own(file),
+        CommandVariable::Loaded(assignment) if is_own(&assignment.file) => true,
+        CommandVariable::MayBeLoaded(file) => is_own(file),
         _ => {
-            usage.source == Source::Default
+            usage.source == PlainValueSource::Default
                 && value.known().is_some_and(|own| is_default(sources, usage, own))
         }
     }
 }
 
-fn is_default(sources: &Sources, usage: &Usage, value: &str) -> bool {
+fn is_default(sources: &Sources, usage: &VariableInCompose, value: &str) -> bool {
     sources.text(usage.place).ends_with(&format!("-{value}}}"))
 }
 
 /// `None` if the guide speaks of the variable elsewhere, so that its reader may have set it.
-fn effect_of_guide<'s>(reader: &Reader<'_>, start: &'s Start, usage: &Usage) -> Option<Effect<'s>> {
+fn effect_of_guide<'s>(
+    reader: &Reader<'_>,
+    start: &'s ComposeStart,
+    usage: &VariableInCompose,
+) -> Option<Effect<'s>> {
     let (file, _) = start.routine.as_ref()?;
     if start.variables.iter().any(|(name, _)| name.as_str() == usage.name) {
         return Some(Effect::Replaces { file: path::file_name(file), is_trial: false });

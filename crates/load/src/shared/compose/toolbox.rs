@@ -1,10 +1,10 @@
 //! Services with an image of Kafka that are only there for `docker compose run`, which replaces their command.
 
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::Facts;
+use kraftlint_knowledge::image::ImageFacts;
 
 /// Is a service without the settings of a server such a toolbox? `up` does not start it, and nobody expects a broker there.
-pub(crate) fn is_toolbox(deployment: &Deployment, process: &Process, image: &Facts) -> bool {
+pub(crate) fn is_toolbox(deployment: &Deployment, process: &Process, image: &ImageFacts) -> bool {
     if process.workload().profiles.is_empty() || !process.instance.ports.is_empty() {
         return false;
     }

@@ -2,24 +2,24 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use kraftlint_model::diff::node_inputs::Takes;
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::node_inputs::TakesEffect;
+use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 
 /// One round of a task, or all variables of cp-ansible for one node.
-pub(crate) struct Delivery {
+pub(crate) struct AnsibleDelivery {
     /// The role that it belongs to; empty for a task of a play.
     pub(crate) role: String,
     /// Its template, or else the file with its task.
     pub(crate) source: FileId,
     /// It concerns Kafka even if its role does not set up the node.
     pub(crate) is_for_kafka: bool,
-    pub(crate) takes: Takes,
-    pub(crate) items: Vec<Item>,
+    pub(crate) takes: TakesEffect,
+    pub(crate) items: Vec<DeliveredItem>,
 }
 
-pub(crate) enum Item {
+pub(crate) enum DeliveredItem {
     /// A filled-in template, and its path on the host.
     Rendered { path: String, text: Text },
     /// The same for a file that is copied from `source`, with the `variable` of cp-ansible that names it.
@@ -31,34 +31,36 @@ pub(crate) enum Item {
     /// cp-ansible is told to restart nothing.
     SkipsRestarts,
     /// Anything else.
-    Marks { subject: Subject, marks: Vec<Mark> },
+    Marks { subject: InputSubject, marks: Vec<SecretDigest> },
 }
 
-impl Item {
+impl DeliveredItem {
     /// About the memory that it takes.
     pub(crate) fn bytes(&self) -> usize {
         let own = match self {
-            Item::Rendered { text, .. } | Item::Value { value: text, .. } | Item::Removal(text) => {
-                2 * text.as_str().len()
+            DeliveredItem::Rendered { text, .. }
+            | DeliveredItem::Value { value: text, .. }
+            | DeliveredItem::Removal(text) => 2 * text.as_str().len(),
+            DeliveredItem::SkipsRestarts => 0,
+            DeliveredItem::Copied { path, source, .. } => path.len() + source.len(),
+            DeliveredItem::Marks { subject, marks } => {
+                subject.to_string().len() + size_of_val(marks.as_slice())
             }
-            Item::SkipsRestarts => 0,
-            Item::Copied { path, source, .. } => path.len() + source.len(),
-            Item::Marks { subject, marks } => subject.to_string().len() + size_of_val(marks.as_slice()),
         };
-        size_of::<Item>() + own
+        size_of::<DeliveredItem>() + own
     }
 }
 
 /// Stands for a value that may be a secret. It only tells whether that has changed, and where it is.
 #[derive(Clone, Copy)]
-pub(crate) struct Mark {
+pub(crate) struct SecretDigest {
     pub(crate) digest: u64,
     pub(crate) place: Span,
 }
 
-impl Mark {
-    pub(crate) fn new(value: impl Hash, place: Span) -> Mark {
-        Mark { digest: digest(value), place }
+impl SecretDigest {
+    pub(crate) fn new(value: impl Hash, place: Span) -> SecretDigest {
+        SecretDigest { digest: digest(value), place }
     }
 }
 

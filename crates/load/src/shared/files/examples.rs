@@ -3,7 +3,7 @@
 use super::reader::Reader;
 use kraftlint_model::{Deployment, Platform};
 use kraftlint_reading::by_name;
-use kraftlint_reading::compose::{DotenvExample, Problem};
+use kraftlint_reading::compose::{ComposeProblem, DotenvExample};
 use kraftlint_reading::source::{FileId, Files, Kind, path};
 
 /// A file beside `file` with a similar name, which is meant to be copied: `.env.example` for `.env`.
@@ -40,7 +40,7 @@ pub(crate) fn as_dotenv_example<'r>(reader: &'r Reader<'_>, file: FileId) -> Opt
 pub(crate) fn lacks_env_file(project: &Deployment) -> bool {
     matches!(project.platform, Platform::Compose)
         && project.env_files.is_empty()
-        && !project.problems.iter().any(|problem| matches!(problem, Problem::NotSeen(_)))
+        && !project.problems.iter().any(|problem| matches!(problem, ComposeProblem::NotSeen(_)))
 }
 
 /// The name in a text that starts with `${NAME}`, `${NAME:?error}` or `$NAME`.

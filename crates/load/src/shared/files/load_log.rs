@@ -1,34 +1,34 @@
 //! What loading has to say about the files themselves. Every stage adds to it.
 
-use kraftlint_model::Unread;
+use kraftlint_model::UnreadDeployment;
 use kraftlint_model::files::note::FileNote;
 use kraftlint_reading::budget::{Budget, beyond};
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::gap::Gap;
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 
 #[derive(Default)]
-pub(crate) struct Log {
+pub(crate) struct LoadLog {
     notes: Vec<FileNote>,
     /// Problems in files that do not belong to a deployment.
-    pub(crate) problems: Vec<Problem>,
+    pub(crate) problems: Vec<ComposeProblem>,
     /// The places of those among them that are about a client, and not about a node.
     pub(crate) unseen_clients: HashSet<Span>,
     /// Mistakes in the files of Ansible.
-    pub(crate) slips: Vec<kraftlint_model::deployments::template_mistakes::Slips>,
+    pub(crate) slips: Vec<kraftlint_model::deployments::template_mistakes::TemplateMistakes>,
     /// What a stage had to leave out.
-    pub(crate) unread: Vec<Unread>,
+    pub(crate) unread: Vec<UnreadDeployment>,
     /// The same for what was beyond a limit. It is always named, whatever else is said about its file.
-    pub(crate) left_out: Vec<Gap>,
+    pub(crate) left_out: Vec<InputGap>,
     /// For comparing scripts with nodes.
     budget: Budget,
     /// Comments that may have instructions for kraftlint.
     pub(crate) comments: Vec<Span>,
 }
 
-impl Log {
+impl LoadLog {
     /// Records how a file was used. A later note replaces an earlier one.
     pub(crate) fn note(&mut self, path: &str, used: bool, what: impl Into<String>) {
         self.notes.push(FileNote { path: path.to_owned(), used, what: what.into() });

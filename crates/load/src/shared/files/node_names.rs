@@ -5,15 +5,15 @@ use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
 
 #[derive(Clone, Copy)]
-pub(crate) struct Names<'a> {
+pub(crate) struct NodeNamer<'a> {
     /// The root that the user gave or, for several roots, the folder that contains them all.
     pub(crate) root: &'a str,
 }
 
-impl<'a> Names<'a> {
+impl<'a> NodeNamer<'a> {
     /// `roots` are normalised.
-    pub(crate) fn new(roots: &'a [String]) -> Names<'a> {
-        Names { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("") }
+    pub(crate) fn new(roots: &'a [String]) -> NodeNamer<'a> {
+        NodeNamer { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("") }
     }
 
     /// What a cluster is called if its nodes share no folder below the root.

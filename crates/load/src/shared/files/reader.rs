@@ -4,49 +4,49 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use super::ansible_delivery::Delivery;
-use super::assumed::Assumed;
+use super::ansible_delivery::AnsibleDelivery;
+use super::assumed::AssumedFiles;
 use super::full_of_nuls::FullOfNuls;
-use super::load_log::Log;
-use super::node_names::Names;
-use super::rendered::Rendered;
-use crate::options::{Local, Options};
+use super::load_log::LoadLog;
+use super::node_names::NodeNamer;
+use super::rendered::RenderedFiles;
+use crate::options::{FolderOptions, LoadOptions};
 use crate::shared::compose::compose_calls::RoutineCalls;
 use crate::shared::search::without_comments;
 use crate::shared::shell::routines::{self, Routine};
 use kraftlint_knowledge::image::dockerfile;
 use kraftlint_knowledge::kafka::mention;
-use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_knowledge::script::{self, DropIns, Script};
 use kraftlint_model::files::config_scope;
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_model::{Node, Process};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::properties::{self, Properties};
-use kraftlint_reading::source::{Content, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
-use kraftlint_reading::text::{Encoding, Text};
-use kraftlint_reading::words::Triples;
-use kraftlint_reading::yaml::{self, Tree};
+use kraftlint_reading::source::{FileContent, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
+use kraftlint_reading::text::{Text, ValueEncoding};
+use kraftlint_reading::words::TrigramFilter;
+use kraftlint_reading::yaml::{self, YamlTree};
 use kraftlint_reading::{by_name, comments};
 use memchr::memmem;
 
 /// The files of a run, and what the user has said about them.
 pub(crate) struct Reader<'a> {
     pub(crate) files: &'a dyn Files,
-    pub(crate) options: Options<'a>,
-    pub(crate) names: Names<'a>,
+    pub(crate) options: LoadOptions<'a>,
+    pub(crate) names: NodeNamer<'a>,
     /// The files that were opened so far.
     pub(crate) sources: Sources,
-    pub(crate) log: Log,
+    pub(crate) log: LoadLog,
     parsed: HashMap<FileId, Arc<Properties>>,
     /// Several modules look for different things in one file.
-    trees: RefCell<HashMap<FileId, Rc<Tree>>>,
-    triples: RefCell<HashMap<FileId, Triples>>,
+    trees: RefCell<HashMap<FileId, Rc<YamlTree>>>,
+    triples: RefCell<HashMap<FileId, TrigramFilter>>,
     /// The same for the files without their comments.
     codes: RefCell<HashMap<FileId, Text>>,
     scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     whole_scripts: RefCell<HashMap<FileId, Arc<Script>>>,
-    pub(crate) assumed: Assumed,
+    pub(crate) assumed: AssumedFiles,
     routines: RefCell<HashMap<FileId, Rc<[Routine]>>>,
     /// The routines that may lead to Compose, with their calls of it.
     pub(crate) calls: Rc<[RoutineCalls]>,
@@ -59,43 +59,43 @@ pub(crate) struct Reader<'a> {
     /// The units that were filled in for a host, and start a node there.
     pub(crate) rendered_units: Vec<FileId>,
     /// The same for clients and tools, until they are read.
-    pub(crate) rendered: Rendered,
+    pub(crate) rendered: RenderedFiles,
     /// What Ansible gives the host with each folder. Empty unless it is for a plan.
-    pub(crate) deliveries: HashMap<String, Vec<Delivery>>,
+    pub(crate) deliveries: HashMap<String, Vec<AnsibleDelivery>>,
     /// The source files that were searched; `None` for those without any sign.
-    pub(crate) searched: RefCell<HashMap<String, Option<Searched>>>,
+    pub(crate) searched: RefCell<HashMap<String, Option<SearchedSource>>>,
     pub(crate) full_of_nuls: FullOfNuls,
 }
 
 /// A source file that may matter.
 #[derive(Clone)]
-pub(crate) struct Searched {
-    pub(crate) content: Content,
+pub(crate) struct SearchedSource {
+    pub(crate) content: FileContent,
     pub(crate) is_about_kafka: bool,
 }
 
 impl<'a> Reader<'a> {
-    pub(crate) fn new(files: &'a dyn Files, options: Options<'a>, names: Names<'a>) -> Reader<'a> {
+    pub(crate) fn new(files: &'a dyn Files, options: LoadOptions<'a>, names: NodeNamer<'a>) -> Reader<'a> {
         Reader {
             files,
             options,
             names,
             sources: Sources::default(),
-            log: Log::default(),
+            log: LoadLog::default(),
             parsed: HashMap::default(),
             trees: RefCell::default(),
             triples: RefCell::default(),
             codes: RefCell::default(),
             scripts: RefCell::default(),
             whole_scripts: RefCell::default(),
-            assumed: Assumed::default(),
+            assumed: AssumedFiles::default(),
             routines: RefCell::default(),
             calls: Rc::new([]),
             in_containers: HashSet::default(),
             sourced: HashSet::default(),
             drop_ins: DropIns::default(),
             rendered_units: Vec::new(),
-            rendered: Rendered::default(),
+            rendered: RenderedFiles::default(),
             deliveries: HashMap::default(),
             searched: RefCell::default(),
             full_of_nuls: FullOfNuls::default(),
@@ -103,15 +103,15 @@ impl<'a> Reader<'a> {
     }
 
     /// The options that count in a file.
-    pub(crate) fn options_in(&self, file: FileId) -> Local<'a> {
+    pub(crate) fn options_in(&self, file: FileId) -> FolderOptions<'a> {
         self.options.at(config_scope::of_file(&self.sources, file))
     }
 
-    pub(crate) fn options_of(&self, node: &Node) -> Local<'a> {
+    pub(crate) fn options_of(&self, node: &Node) -> FolderOptions<'a> {
         self.options.at(config_scope::of_node(&self.sources, node))
     }
 
-    pub(crate) fn options_of_process(&self, process: &Process) -> Local<'a> {
+    pub(crate) fn options_of_process(&self, process: &Process) -> FolderOptions<'a> {
         self.options.at(config_scope::of_process(&self.sources, process))
     }
 
@@ -120,7 +120,7 @@ impl<'a> Reader<'a> {
         // The stages ask each file for dozens of words.
         let text = self.sources.file(file).bytes();
         let mut known = self.triples.borrow_mut();
-        let triples = known.entry(file).or_insert_with(|| Triples::of(text));
+        let triples = known.entry(file).or_insert_with(|| TrigramFilter::of(text));
         words.iter().any(|word| triples.allow(word) && has_any(text, &[word]))
     }
 
@@ -138,7 +138,7 @@ impl<'a> Reader<'a> {
     }
 
     /// What is in a file, without making it one of the sources.
-    pub(crate) fn content(&self, name: &str) -> Result<Content, ReadError> {
+    pub(crate) fn content(&self, name: &str) -> Result<FileContent, ReadError> {
         match (self.sources.find(name), self.searched.borrow().get(name)) {
             (Some(file), _) => Ok(self.sources.file(file).content().clone()),
             (None, Some(Some(found))) => Ok(found.content.clone()),
@@ -152,7 +152,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The file as YAML.
-    pub(crate) fn yaml(&self, file: FileId) -> Rc<Tree> {
+    pub(crate) fn yaml(&self, file: FileId) -> Rc<YamlTree> {
         let source = self.sources.file(file);
         let parse = || Rc::new(yaml::parse(file, source.content(), source.may_have_directive()));
         Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
@@ -170,7 +170,11 @@ impl<'a> Reader<'a> {
             } else {
                 Vec::new()
             };
-            Text::literal(without_comments::without_prose(&text, file, &scripts), place, Encoding::default())
+            Text::literal(
+                without_comments::without_prose(&text, file, &scripts),
+                place,
+                ValueEncoding::default(),
+            )
         };
         self.codes.borrow_mut().entry(file).or_insert_with(blank).clone()
     }
@@ -201,12 +205,12 @@ impl<'a> Reader<'a> {
             return Rc::clone(known);
         }
         let sources = &self.sources;
-        let found = match (role, Origin::of_file(sources.name(file))) {
+        let found = match (role, CommandOrigin::of_file(sources.name(file))) {
             (Role::Yaml, _) => routines::in_yaml(sources, &self.yaml(file)),
-            (Role::Script, Origin::Target) => {
+            (Role::Script, CommandOrigin::Target) => {
                 routines::targets(sources, file, &self.script(file), &self.code(file))
             }
-            (Role::Script, Origin::Unit) => vec![routines::unit(sources, file, &self.script(file))],
+            (Role::Script, CommandOrigin::Unit) => vec![routines::unit(sources, file, &self.script(file))],
             (Role::Script, _) => vec![routines::whole(sources, file, self.script(file))],
             _ => Vec::new(),
         };
@@ -218,8 +222,8 @@ impl<'a> Reader<'a> {
         &self,
         file: FileId,
         words: &[&str],
-        wanted: &dyn Fn(Origin) -> bool,
-    ) -> Vec<(Origin, Arc<Script>)> {
+        wanted: &dyn Fn(CommandOrigin) -> bool,
+    ) -> Vec<(CommandOrigin, Arc<Script>)> {
         if !self.mentions(file, words) {
             return Vec::new();
         }
@@ -256,7 +260,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The releases of Kafka that a file names outside of its comments.
-    pub(crate) fn releases(&self, file: FileId) -> Vec<(Span, Named)> {
+    pub(crate) fn releases(&self, file: FileId) -> Vec<(Span, NamedReleases)> {
         let found = mention::releases(self.code(file).as_str());
         found.into_iter().map(|one| (Span::new(file, one.range), one.named)).collect()
     }
@@ -282,7 +286,7 @@ impl<'a> Reader<'a> {
         let file = self.open(name).ok()?;
         let text = self.sources.file(file).as_str();
         (!text.contains('\0'))
-            .then(|| Text::literal(text, Span::new(file, 0..text.len()), Encoding::default()))
+            .then(|| Text::literal(text, Span::new(file, 0..text.len()), ValueEncoding::default()))
     }
 
     /// The property file at `name`, parsed.

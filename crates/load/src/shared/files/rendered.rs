@@ -1,6 +1,6 @@
 //! The files for clients and tools that were filled in for a host. They are read like those on disk.
 
-use kraftlint_reading::gap::Gap;
+use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
@@ -16,7 +16,7 @@ pub(crate) struct ClientFile {
     /// The folder from which it looks for its cluster.
     pub(crate) folder: String,
     /// Why it may have more settings.
-    pub(crate) incomplete: Option<Gap>,
+    pub(crate) incomplete: Option<InputGap>,
 }
 
 /// A script, a unit or the command of a task.
@@ -33,7 +33,7 @@ pub(crate) struct HostScript {
 }
 
 #[derive(Default)]
-pub(crate) struct Rendered {
+pub(crate) struct RenderedFiles {
     pub(crate) clients: Vec<ClientFile>,
     pub(crate) scripts: Vec<HostScript>,
 }

@@ -1,19 +1,19 @@
 //! What one task or command does to a firewall.
 
 use crate::shared::prelude::*;
-use kraftlint_model::network::firewall::{Action, Manager, Rule};
+use kraftlint_model::network::firewall::{FirewallAction, FirewallManager, FirewallRule};
 
 #[derive(Clone)]
-pub(crate) struct Step {
-    pub(crate) manager: Manager,
-    pub(crate) change: Change,
+pub(crate) struct FirewallStep {
+    pub(crate) manager: FirewallManager,
+    pub(crate) change: FirewallChange,
     pub(crate) place: Span,
     /// Its task or command may not run.
     pub(crate) is_conditional: bool,
 }
 
 #[derive(Clone)]
-pub(crate) enum Change {
+pub(crate) enum FirewallChange {
     /// Turns it on.
     Start,
     /// Only works if it is on.
@@ -31,27 +31,27 @@ pub(crate) enum Change {
     /// Drops all rules and policies.
     Reset,
     DefaultZone(String),
-    Add(Entry),
-    Remove(Entry),
+    Add(FirewallEntry),
+    Remove(FirewallEntry),
     /// Rules that no later command changes: they are uncertain, or lost.
-    Loose(Vec<Rule>),
+    Loose(Vec<FirewallRule>),
 }
 
 /// What a firewall stores for one command.
 #[derive(Clone)]
-pub(crate) struct Entry {
+pub(crate) struct FirewallEntry {
     /// The zone of firewalld, which is empty for the default zone. For ufw, the direction.
     pub(super) zone: String,
     /// A command with the same zone and key replaces or removes it.
     pub(super) key: String,
-    pub(super) kind: Kind,
-    pub(super) store: Store,
-    pub(super) rules: Vec<Rule>,
+    pub(super) kind: FirewallEntryKind,
+    pub(super) store: FirewalldStore,
+    pub(super) rules: Vec<FirewallRule>,
 }
 
 /// Entries are tried in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum FirewallEntryKind {
     /// Sends the callers of its rule to its zone.
     Source,
     /// Sends an unknown part of the callers to its zone.
@@ -65,7 +65,7 @@ pub(super) enum Kind {
 
 /// Which configuration of firewalld a command changes.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Store {
+pub(super) enum FirewalldStore {
     Runtime,
     Permanent,
     Both,
@@ -74,64 +74,71 @@ pub(super) enum Store {
 /// The zone of ufw's rules for outgoing connections.
 pub(super) const OUTGOING: &str = "out";
 
-impl Change {
+impl FirewallChange {
     /// It was not understood, so it may open or close any port.
-    pub(crate) fn unknown(place: Span) -> Change {
-        Change::Loose(
-            [Action::Allow, Action::Deny].map(|action| Rule::for_all(action, place).uncertain()).into(),
+    pub(crate) fn unknown(place: Span) -> FirewallChange {
+        FirewallChange::Loose(
+            [FirewallAction::Allow, FirewallAction::Deny]
+                .map(|action| FirewallRule::for_all(action, place).uncertain())
+                .into(),
         )
     }
 
-    pub(crate) fn may_open(place: Span) -> Change {
-        Change::Loose(vec![Rule::for_all(Action::Allow, place).uncertain()])
+    pub(crate) fn may_open(place: Span) -> FirewallChange {
+        FirewallChange::Loose(vec![FirewallRule::for_all(FirewallAction::Allow, place).uncertain()])
     }
 
     /// The rules that it adds.
-    pub(crate) fn rules(&self) -> &[Rule] {
+    pub(crate) fn rules(&self) -> &[FirewallRule] {
         match self {
-            Change::Add(Entry { rules, .. }) | Change::Loose(rules) => rules,
+            FirewallChange::Add(FirewallEntry { rules, .. }) | FirewallChange::Loose(rules) => rules,
             _ => &[],
         }
     }
 
     /// The rules that it takes away.
-    pub(crate) fn removed(&self) -> &[Rule] {
+    pub(crate) fn removed(&self) -> &[FirewallRule] {
         match self {
-            Change::Remove(entry) => &entry.rules,
+            FirewallChange::Remove(entry) => &entry.rules,
             _ => &[],
         }
     }
 
     pub(crate) fn is_outgoing(&self) -> bool {
-        matches!(self, Change::Add(entry) if entry.zone == OUTGOING)
+        matches!(self, FirewallChange::Add(entry) if entry.zone == OUTGOING)
     }
 
     /// Does it add a rule that blocks something, or take rules away?
     pub(crate) fn closes(&self) -> bool {
-        matches!(self, Change::Remove(_) | Change::Reset)
-            || self.rules().iter().any(|rule| rule.action == Action::Deny)
+        matches!(self, FirewallChange::Remove(_) | FirewallChange::Reset)
+            || self.rules().iter().any(|rule| rule.action == FirewallAction::Deny)
     }
 }
 
-pub(super) fn steps(manager: Manager, changes: Vec<Change>, place: Span) -> Vec<Step> {
-    changes.into_iter().map(|change| Step { manager, change, place, is_conditional: false }).collect()
+pub(super) fn steps(
+    manager: FirewallManager,
+    changes: Vec<FirewallChange>,
+    place: Span,
+) -> Vec<FirewallStep> {
+    changes.into_iter().map(|change| FirewallStep { manager, change, place, is_conditional: false }).collect()
 }
 
 /// The same change in whichever firewall the machine has.
-pub(crate) fn in_any(change: &Change, place: Span) -> Vec<Step> {
-    [Manager::Ufw, Manager::Firewalld]
+pub(crate) fn in_any(change: &FirewallChange, place: Span) -> Vec<FirewallStep> {
+    [FirewallManager::Ufw, FirewallManager::Firewalld]
         .into_iter()
         .flat_map(|manager| steps(manager, vec![change.clone()], place))
         .collect()
 }
 
 /// Something that may open or close any port in any firewall.
-pub(crate) fn unknown(place: Span) -> Vec<Step> {
-    in_any(&Change::unknown(place), place)
+pub(crate) fn unknown(place: Span) -> Vec<FirewallStep> {
+    in_any(&FirewallChange::unknown(place), place)
 }
 
 /// What removing these rules may do, if it is unknown whether they are removed.
-pub(super) fn opposites(rules: &[Rule]) -> Vec<Rule> {
-    let opposite = |rule: &Rule| if rule.allows() { Action::Deny } else { Action::Allow };
-    rules.iter().map(|rule| Rule { action: opposite(rule), ..rule.uncertain() }).collect()
+pub(super) fn opposites(rules: &[FirewallRule]) -> Vec<FirewallRule> {
+    let opposite =
+        |rule: &FirewallRule| if rule.allows() { FirewallAction::Deny } else { FirewallAction::Allow };
+    rules.iter().map(|rule| FirewallRule { action: opposite(rule), ..rule.uncertain() }).collect()
 }

@@ -1,9 +1,9 @@
 //! The command `ufw`, as its `parser.py` reads it in 0.36.2, and the module of community.general that runs it.
 
-use super::changes::{Change, Entry, Kind, OUTGOING, Store};
-use super::values::{Options, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp, network};
+use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind, FirewalldStore, OUTGOING};
+use super::values::{TaskOptions, for_addresses, for_ports, is_numeric, is_true, lost, may_be_tcp, network};
 use crate::shared::prelude::*;
-use kraftlint_model::network::firewall::{Action, Loss, Rule};
+use kraftlint_model::network::firewall::{FirewallAction, FirewallRule, IneffectiveRuleReason};
 use kraftlint_reading::text::Holes as _;
 
 /// The parts of a rule. Those that it does not have are empty.
@@ -28,13 +28,13 @@ enum Operation {
     Delete,
 }
 
-pub(super) fn of_task(option: Options<'_>, place: Span) -> Vec<Change> {
+pub(super) fn of_task(option: TaskOptions<'_>, place: Span) -> Vec<FirewallChange> {
     let mut changes = match option(&["state"]).as_str() {
         "" | "reloaded" => Vec::new(),
-        "enabled" => vec![Change::Start],
-        "disabled" => vec![Change::Stop],
-        "reset" => vec![Change::Reset, Change::Stop],
-        _ => vec![Change::Start, Change::may_open(place)],
+        "enabled" => vec![FirewallChange::Start],
+        "disabled" => vec![FirewallChange::Stop],
+        "reset" => vec![FirewallChange::Reset, FirewallChange::Stop],
+        _ => vec![FirewallChange::Start, FirewallChange::may_open(place)],
     };
 
     let (direction, default) = (option(&["direction"]), option(&["default", "policy"]));
@@ -64,13 +64,13 @@ pub(super) fn of_task(option: Options<'_>, place: Span) -> Vec<Change> {
         _ => Operation::Insert,
     };
     if delete.as_str().has_hole() {
-        changes.push(Change::unknown(place));
+        changes.push(FirewallChange::unknown(place));
     }
     changes.extend(parts.changes(operation, place));
     changes
 }
 
-pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<Change> {
+pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<FirewallChange> {
     if arguments.contains(&"--dry-run") {
         return Vec::new();
     }
@@ -80,9 +80,9 @@ pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<Change> {
     }
 
     match words.strip_prefix(&["rule"]).unwrap_or(&words) {
-        ["enable"] => vec![Change::Start],
-        ["disable"] => vec![Change::Stop],
-        ["reset"] => vec![Change::Reset, Change::Stop],
+        ["enable"] => vec![FirewallChange::Start],
+        ["disable"] => vec![FirewallChange::Stop],
+        ["reset"] => vec![FirewallChange::Reset, FirewallChange::Stop],
         ["default", verb] => Vec::from_iter(policy(verb, "", place)),
         ["default", verb, direction, ..] => Vec::from_iter(policy(verb, direction, place)),
         [] | ["app" | "help" | "logging" | "reload" | "route" | "show" | "status" | "version", ..] => {
@@ -95,23 +95,23 @@ pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<Change> {
     }
 }
 
-fn policy(verb: &str, direction: &str, place: Span) -> Option<Change> {
+fn policy(verb: &str, direction: &str, place: Span) -> Option<FirewallChange> {
     let zone = zone(direction)?.to_owned();
     let rule = match action(verb) {
-        Some(Action::Deny) => Rule::for_all(Action::DenyRest, place),
-        Some(_) if !direction.has_hole() => Rule::for_all(Action::Allow, place),
-        _ => Rule::for_all(Action::Allow, place).uncertain(),
+        Some(FirewallAction::Deny) => FirewallRule::for_all(FirewallAction::DenyRest, place),
+        Some(_) if !direction.has_hole() => FirewallRule::for_all(FirewallAction::Allow, place),
+        _ => FirewallRule::for_all(FirewallAction::Allow, place).uncertain(),
     };
-    Some(Change::Add(Entry {
+    Some(FirewallChange::Add(FirewallEntry {
         zone,
         key: String::new(),
-        kind: Kind::Policy,
-        store: Store::Both,
+        kind: FirewallEntryKind::Policy,
+        store: FirewalldStore::Both,
         rules: vec![rule],
     }))
 }
 
-fn of_rule(words: &[&str], operation: Operation, place: Span) -> Vec<Change> {
+fn of_rule(words: &[&str], operation: Operation, place: Span) -> Vec<FirewallChange> {
     if let Some(parts) = Parts::parse(words) {
         return parts.changes(operation, place);
     }
@@ -121,9 +121,13 @@ fn of_rule(words: &[&str], operation: Operation, place: Span) -> Vec<Change> {
         |word: &&str| word.chars().all(|sign| sign.is_ascii_alphanumeric() || "./:,-".contains(sign));
     match words.first().copied().and_then(action) {
         Some(action) if words.iter().all(is_plain) => {
-            vec![Change::Loose(lost(&words.join(" "), &Rule::for_all(action, place), Loss::Refused))]
+            vec![FirewallChange::Loose(lost(
+                &words.join(" "),
+                &FirewallRule::for_all(action, place),
+                IneffectiveRuleReason::Refused,
+            ))]
         }
-        _ => vec![Change::unknown(place)],
+        _ => vec![FirewallChange::unknown(place)],
     }
 }
 
@@ -169,35 +173,49 @@ impl<'p> Parts<'p> {
         Some(self)
     }
 
-    fn changes(&self, operation: Operation, place: Span) -> Vec<Change> {
+    fn changes(&self, operation: Operation, place: Span) -> Vec<FirewallChange> {
         let Some(zone) = zone(self.direction) else { return Vec::new() };
         if self.interface == "lo" || !may_be_tcp(self.protocol) {
             return Vec::new();
         }
-        let Some(action) = action(self.verb) else { return vec![Change::unknown(place)] };
+        let Some(action) = action(self.verb) else { return vec![FirewallChange::unknown(place)] };
 
-        let mut rule = for_addresses(self.source, self.target, &Rule::for_all(action, place));
+        let mut rule = for_addresses(self.source, self.target, &FirewallRule::for_all(action, place));
         if self.has_bad_ports() {
-            return vec![Change::Loose(lost(self.ports, &rule, Loss::Refused))];
+            return vec![FirewallChange::Loose(lost(self.ports, &rule, IneffectiveRuleReason::Refused))];
         }
         // A node calls from a random port.
         if self.source_ports.parse::<u16>().is_ok() {
-            return vec![Change::Loose(lost(self.source_ports, &rule, Loss::SourcePort))];
+            return vec![FirewallChange::Loose(lost(
+                self.source_ports,
+                &rule,
+                IneffectiveRuleReason::SourcePort,
+            ))];
         }
         rule.is_certain &= self.interface.is_empty()
             && is_any(self.source_ports)
             && (is_any(self.protocol) || self.protocol == "tcp");
 
         let rules = for_ports(self.ports, &rule);
-        let entry =
-            Entry { zone: zone.to_owned(), key: self.key(), kind: Kind::Last, store: Store::Both, rules };
+        let entry = FirewallEntry {
+            zone: zone.to_owned(),
+            key: self.key(),
+            kind: FirewallEntryKind::Last,
+            store: FirewalldStore::Both,
+            rules,
+        };
         match operation {
-            Operation::Append => vec![Change::Add(entry)],
-            Operation::Prepend => vec![Change::Add(Entry { kind: Kind::First, ..entry })],
-            Operation::Insert => {
-                vec![Change::Loose(entry.rules.iter().map(Rule::uncertain).collect()), Change::Add(entry)]
+            Operation::Append => vec![FirewallChange::Add(entry)],
+            Operation::Prepend => {
+                vec![FirewallChange::Add(FirewallEntry { kind: FirewallEntryKind::First, ..entry })]
             }
-            Operation::Delete => vec![Change::Remove(entry)],
+            Operation::Insert => {
+                vec![
+                    FirewallChange::Loose(entry.rules.iter().map(FirewallRule::uncertain).collect()),
+                    FirewallChange::Add(entry),
+                ]
+            }
+            Operation::Delete => vec![FirewallChange::Remove(entry)],
         }
     }
 
@@ -229,10 +247,10 @@ fn is_any(part: &str) -> bool {
     matches!(part, "" | "any")
 }
 
-fn action(verb: &str) -> Option<Action> {
+fn action(verb: &str) -> Option<FirewallAction> {
     match verb {
-        "allow" | "limit" => Some(Action::Allow),
-        "deny" | "reject" => Some(Action::Deny),
+        "allow" | "limit" => Some(FirewallAction::Allow),
+        "deny" | "reject" => Some(FirewallAction::Deny),
         _ => None,
     }
 }

@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, Ipv6Addr};
 use std::ops::RangeInclusive;
 
-use kraftlint_model::network::firewall::{Action, Addresses, Loss, Rule};
+use kraftlint_model::network::firewall::{AddressRange, FirewallAction, FirewallRule, IneffectiveRuleReason};
 use kraftlint_reading::text::Holes as _;
 
 /// How the names of services and profiles start that have no port of Kafka.
@@ -12,11 +12,11 @@ const OTHER_SERVICES: [&str; 12] = [
 ];
 
 /// The rules for `9092,9093`, `9092:9094`, `9092-9094` or `ssh`. An empty text means all ports.
-pub(super) fn for_ports(written: &str, rule: &Rule) -> Vec<Rule> {
+pub(super) fn for_ports(written: &str, rule: &FirewallRule) -> Vec<FirewallRule> {
     let mut rules = Vec::new();
     for part in written.to_lowercase().split(',').map(str::trim) {
         if let Some(ports) = port_range(part) {
-            rules.push(Rule { ports, ..rule.clone() });
+            rules.push(FirewallRule { ports, ..rule.clone() });
         } else if may_be_kafka(part, rule) {
             rules.push(rule.uncertain());
         }
@@ -24,7 +24,7 @@ pub(super) fn for_ports(written: &str, rule: &Rule) -> Vec<Rule> {
     rules
 }
 
-fn may_be_kafka(service: &str, rule: &Rule) -> bool {
+fn may_be_kafka(service: &str, rule: &FirewallRule) -> bool {
     if rule.allows() {
         return !OTHER_SERVICES.iter().any(|name| service.starts_with(name));
     }
@@ -32,12 +32,19 @@ fn may_be_kafka(service: &str, rule: &Rule) -> bool {
 }
 
 /// Rules that explain why the ports in `text` stay closed, although `rule` was meant to open them.
-pub(super) fn lost(text: &str, rule: &Rule, loss: Loss) -> Vec<Rule> {
+pub(super) fn lost(text: &str, rule: &FirewallRule, loss: IneffectiveRuleReason) -> Vec<FirewallRule> {
     if !rule.allows() {
         return Vec::new();
     }
     let ranges = text.split([' ', ',', '/']).filter(|word| is_numeric(word)).filter_map(port_range);
-    ranges.map(|ports| Rule { ports, action: Action::Lost(loss), is_certain: true, ..rule.clone() }).collect()
+    ranges
+        .map(|ports| FirewallRule {
+            ports,
+            action: FirewallAction::Lost(loss),
+            is_certain: true,
+            ..rule.clone()
+        })
+        .collect()
 }
 
 /// Is it meant as a port, or as a list or range of ports?
@@ -60,14 +67,14 @@ fn port_range(text: &str) -> Option<RangeInclusive<u16>> {
 }
 
 /// Limits a rule to these addresses.
-pub(super) fn for_addresses(source: &str, target: &str, rule: &Rule) -> Rule {
+pub(super) fn for_addresses(source: &str, target: &str, rule: &FirewallRule) -> FirewallRule {
     let (callers, targets) = (network(source), network(target));
     let is_certain = rule.is_certain && callers.is_some() && targets.is_some();
-    Rule { callers: callers.flatten(), targets: targets.flatten(), is_certain, ..rule.clone() }
+    FirewallRule { callers: callers.flatten(), targets: targets.flatten(), is_certain, ..rule.clone() }
 }
 
 /// The addresses of `10.0.0.0/24`, `10.0.0.7` or `any`.
-pub(super) fn network(text: &str) -> Option<Addresses> {
+pub(super) fn network(text: &str) -> Option<AddressRange> {
     if matches!(text, "" | "any" | "0.0.0.0/0") {
         return Some(None);
     }
@@ -83,7 +90,7 @@ pub(super) fn network(text: &str) -> Option<Addresses> {
 }
 
 /// Gives the first of these options that a task has, or an empty text.
-pub(super) type Options<'o> = &'o dyn Fn(&[&str]) -> String;
+pub(super) type TaskOptions<'o> = &'o dyn Fn(&[&str]) -> String;
 
 pub(super) fn is_true(option: &str) -> bool {
     matches!(option.to_lowercase().as_str(), "true" | "yes" | "on" | "1")

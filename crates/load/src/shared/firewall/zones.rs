@@ -2,9 +2,9 @@
 //!
 //! A caller gets the zone of its address, else that of the network interface, else the default zone.
 
-use super::changes::{Change, Entry, Kind};
+use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind};
 use crate::shared::prelude::*;
-use kraftlint_model::network::firewall::{Action, Rule};
+use kraftlint_model::network::firewall::{FirewallAction, FirewallRule};
 
 /// The zones that come with firewalld, and only let a few services in.
 const STRICT: [&str; 8] = ["block", "dmz", "drop", "external", "home", "internal", "public", "work"];
@@ -13,9 +13,10 @@ const STRICT: [&str; 8] = ["block", "dmz", "drop", "external", "home", "internal
 const MOST_RULES: usize = 20_000;
 
 /// The `entries` are sorted by their kind. `started` is where the firewall is turned on.
-pub(super) fn rules(entries: &[Entry], default_zone: &str, started: Span) -> Vec<Rule> {
-    let (bindings, contents) = entries.split_at(entries.partition_point(|entry| entry.kind < Kind::First));
-    let mut zones: HashMap<&str, Vec<Rule>> = HashMap::default();
+pub(super) fn rules(entries: &[FirewallEntry], default_zone: &str, started: Span) -> Vec<FirewallRule> {
+    let (bindings, contents) =
+        entries.split_at(entries.partition_point(|entry| entry.kind < FirewallEntryKind::First));
+    let mut zones: HashMap<&str, Vec<FirewallRule>> = HashMap::default();
     for entry in contents {
         zones.entry(&entry.zone).or_default().extend_from_slice(&entry.rules);
     }
@@ -29,9 +30,9 @@ pub(super) fn rules(entries: &[Entry], default_zone: &str, started: Span) -> Vec
 
             // Up to firewalld 0.9, most zones could pass the rest on to the next one.
             let is_certain = callers.is_certain && matches!(binding.zone.as_str(), "block" | "drop");
-            rules.push(Rule { action: Action::Deny, is_certain, ..callers.clone() });
+            rules.push(FirewallRule { action: FirewallAction::Deny, is_certain, ..callers.clone() });
             if rules.len() > MOST_RULES {
-                return Change::unknown(callers.place).rules().to_vec();
+                return FirewallChange::unknown(callers.place).rules().to_vec();
             }
         }
     }
@@ -40,7 +41,7 @@ pub(super) fn rules(entries: &[Entry], default_zone: &str, started: Span) -> Vec
     let bound: HashSet<&str> =
         bindings.iter().map(|binding| binding.zone.as_str()).chain([default_zone]).collect();
     for entry in contents.iter().filter(|entry| !bound.contains(entry.zone.as_str())) {
-        rules.extend(entry.rules.iter().map(Rule::uncertain));
+        rules.extend(entry.rules.iter().map(FirewallRule::uncertain));
     }
 
     rules.extend(of_zone(default_zone, started));
@@ -48,17 +49,20 @@ pub(super) fn rules(entries: &[Entry], default_zone: &str, started: Span) -> Vec
 }
 
 /// What a zone lets in without any command.
-fn built_in(zone: &str, place: Span) -> Option<Rule> {
+fn built_in(zone: &str, place: Span) -> Option<FirewallRule> {
     if STRICT.contains(&zone) {
         return None;
     }
-    Some(Rule { is_certain: zone == "trusted", ..Rule::for_all(Action::Allow, place) })
+    Some(FirewallRule {
+        is_certain: zone == "trusted",
+        ..FirewallRule::for_all(FirewallAction::Allow, place)
+    })
 }
 
-fn for_callers(rule: Rule, binding: &Rule) -> Rule {
+fn for_callers(rule: FirewallRule, binding: &FirewallRule) -> FirewallRule {
     let callers = match (&rule.callers, &binding.callers) {
         (Some(own), Some(bound)) => Some(*own.start().max(bound.start())..=*own.end().min(bound.end())),
         (own, bound) => own.as_ref().or(bound.as_ref()).cloned(),
     };
-    Rule { callers, is_certain: rule.is_certain && binding.is_certain, ..rule }
+    FirewallRule { callers, is_certain: rule.is_certain && binding.is_certain, ..rule }
 }

@@ -5,7 +5,7 @@
 
 use std::cell::OnceCell;
 
-use kraftlint_reading::compose::Build;
+use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::source::{Files, Kind, path};
 use regex::Regex;
 
@@ -24,7 +24,7 @@ struct Pattern {
 }
 
 impl BuildContext {
-    pub(crate) fn new(build: &Build) -> Option<BuildContext> {
+    pub(crate) fn new(build: &ServiceBuild) -> Option<BuildContext> {
         Some(BuildContext {
             folder: build.folder.clone()?,
             dockerfile: build.file(),

@@ -7,7 +7,7 @@ use kraftlint_reading::text::HOLE;
 
 /// The files that the user adds to an image.
 #[derive(Clone, Copy)]
-pub(crate) struct Contents<'c> {
+pub(crate) struct AddedFiles<'c> {
     pub(crate) files: &'c dyn Files,
     pub(crate) mounts: &'c [Mount],
     /// The files that init containers have written.
@@ -18,15 +18,20 @@ pub(crate) struct Contents<'c> {
     pub(crate) context: Option<&'c BuildContext>,
 }
 
-impl<'c> Contents<'c> {
+impl<'c> AddedFiles<'c> {
     pub(crate) fn all(self) -> impl Iterator<Item = &'c Mount> {
         self.mounts.iter().chain(self.prepared).chain(self.copies)
     }
 
     /// Those that a `RUN` at this place sees.
-    pub(crate) fn in_build(self, place: Span) -> Contents<'c> {
+    pub(crate) fn in_build(self, place: Span) -> AddedFiles<'c> {
         let later = self.copies.partition_point(|copy| copy.target.span().start > place.start);
-        Contents { mounts: &[], prepared: &[], copies: self.copies.get(later..).unwrap_or_default(), ..self }
+        AddedFiles {
+            mounts: &[],
+            prepared: &[],
+            copies: self.copies.get(later..).unwrap_or_default(),
+            ..self
+        }
     }
 
     /// The whole path of a file. A relative one starts at an unknown folder, so any file that ends with it counts.
@@ -78,7 +83,7 @@ impl<'c> Contents<'c> {
     }
 
     /// Does the file at `path` come from another mount or `COPY` than it did `earlier`?
-    pub(crate) fn replaces(self, earlier: Contents<'_>, path: &str) -> bool {
+    pub(crate) fn replaces(self, earlier: AddedFiles<'_>, path: &str) -> bool {
         let place = |mount: Mount| mount.target.span();
         self.mount_at(path).map(place) != earlier.mount_at(path).map(place)
     }

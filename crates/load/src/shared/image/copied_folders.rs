@@ -1,8 +1,8 @@
 //! The files that a container gets because its commands copy whole folders. Each is looked up when it is needed.
 
-use super::container_files::Contents;
+use super::container_files::AddedFiles;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::script::{Disk, FolderCopy, may_hold_settings};
+use kraftlint_knowledge::script::{FolderCopy, SimulatedDisk, may_hold_settings};
 use kraftlint_reading::text::Holes as _;
 
 /// Each is compared with those before it. After more, all files are unknown.
@@ -15,7 +15,7 @@ pub(super) struct CopiedFolders<'c>(Vec<Copied<'c>>);
 struct Copied<'c> {
     copy: FolderCopy,
     /// The user's files at that time.
-    contents: Contents<'c>,
+    contents: AddedFiles<'c>,
     /// Those that commands had written by then.
     written: Vec<String>,
     /// It is in the build and names none of the user's archives, so an unknown source is a program, such as Kafka.
@@ -23,9 +23,9 @@ struct Copied<'c> {
 }
 
 /// What a copy has put at a path.
-pub(super) enum Source<'c> {
+pub(super) enum CopiedSource<'c> {
     /// The user's file with this path.
-    File(Contents<'c>, String),
+    File(AddedFiles<'c>, String),
     /// The command at this place may have put anything there.
     Unknown(Span),
 }
@@ -35,8 +35,8 @@ impl<'c> CopiedFolders<'c> {
     pub(super) fn add(
         &mut self,
         command: &Command,
-        contents: Contents<'c>,
-        disk: &mut Disk,
+        contents: AddedFiles<'c>,
+        disk: &mut SimulatedDisk,
         is_in_build: bool,
     ) {
         for copy in script::folder_copies(command, &|name| disk.path(name)) {
@@ -53,7 +53,7 @@ impl<'c> CopiedFolders<'c> {
     }
 
     /// The last copy to `path`, unless the container `now` has a later mount or `COPY` there.
-    pub(super) fn source_of(&self, path: &str, now: Contents<'_>) -> Option<Source<'c>> {
+    pub(super) fn source_of(&self, path: &str, now: AddedFiles<'_>) -> Option<CopiedSource<'c>> {
         let mut rest = self.0.as_slice();
         while let Some((last, earlier)) = rest.split_last() {
             if let Some(source) = last.source_of(path, earlier) {
@@ -65,10 +65,10 @@ impl<'c> CopiedFolders<'c> {
     }
 
     /// The command that has made a part of this text unknown.
-    pub(super) fn gap_in(&self, text: &Text) -> Option<Gap> {
+    pub(super) fn gap_in(&self, text: &Text) -> Option<InputGap> {
         let spans = text.slice().spans();
         let place = self.0.iter().map(|copied| copied.copy.place).find(|place| spans.contains(place))?;
-        Some(Gap::new(
+        Some(InputGap::new(
             place,
             GapCause::StartScript,
             "this command may replace the file that Kafka starts with",
@@ -77,12 +77,12 @@ impl<'c> CopiedFolders<'c> {
 }
 
 impl<'c> Copied<'c> {
-    fn source_of(&self, path: &str, earlier: &[Copied<'_>]) -> Option<Source<'c>> {
+    fn source_of(&self, path: &str, earlier: &[Copied<'_>]) -> Option<CopiedSource<'c>> {
         let source = self.copy.source_of(path)?;
         if self.contents.mount_at(path).is_some_and(|mount| mount.read_only) {
             return None;
         }
-        let unknown = Source::Unknown(self.copy.place);
+        let unknown = CopiedSource::Unknown(self.copy.place);
         if source.has_hole() || source.contains('*') {
             return (!self.installs).then_some(unknown);
         }
@@ -97,6 +97,6 @@ impl<'c> Copied<'c> {
         }
         let is_inline = matches!(self.contents.mount_at(&source)?.source, MountSource::Content(_));
         let is_known = self.copy.is_certain && (is_inline || self.contents.source_of(&source).is_some());
-        Some(if is_known { Source::File(self.contents, source) } else { unknown })
+        Some(if is_known { CopiedSource::File(self.contents, source) } else { unknown })
     }
 }

@@ -2,11 +2,11 @@
 
 use crate::shared::files::reader::Reader;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::image::dockerfile::{self, Built};
-use kraftlint_reading::compose::Build;
+use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
+use kraftlint_reading::compose::ServiceBuild;
 
 /// The image that `build` describes, and the Dockerfile if it is a separate file.
-pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Option<FileId>)> {
+pub(crate) fn read(reader: &mut Reader<'_>, build: &ServiceBuild) -> Option<(BuiltImage, Option<FileId>)> {
     let files = reader.files;
     let is_folder = |path: &str| files.kind(path) == Kind::Directory;
     if let Some(text) = &build.inline {

@@ -19,19 +19,19 @@
 //! A program that you copy or mount is yours, whatever it is called. Only copies of Kafka's scripts, `wait-for-it.sh` and `wait-for` count as harmless.
 //! After a program that cannot be read, placeholders are not judged, nor is the id in a file that several nodes share.
 
-use super::container_files::Contents;
-use super::copied_folders::{CopiedFolders, Source};
+use super::container_files::AddedFiles;
+use super::copied_folders::{CopiedFolders, CopiedSource};
 use crate::shared::prelude::*;
 use crate::shared::properties::edited;
-use kraftlint_knowledge::image::dockerfile::{self, Built};
+use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
 use kraftlint_knowledge::image::scripts::mentions_entrypoint;
-use kraftlint_knowledge::script::{Disk, Launch, OwnProgram, ScriptFiles, Shell};
-use kraftlint_model::deployments::start_commands::{Called, Started, WholeStart};
+use kraftlint_knowledge::script::{OwnProgram, ScriptFiles, ScriptLaunch, ShellOptions, SimulatedDisk};
+use kraftlint_model::deployments::start_commands::{StartCommands, StartScriptCall, WholeStart};
 
 /// What a container starts with.
-pub(crate) struct Start<'c> {
-    pub(crate) contents: Contents<'c>,
-    pub(crate) built: Option<&'c Built>,
+pub(crate) struct ContainerStart<'c> {
+    pub(crate) contents: AddedFiles<'c>,
+    pub(crate) built: Option<&'c BuiltImage>,
     /// Its entrypoint and its command.
     pub(crate) words: &'c [Text],
     /// Its working directory; empty if that is unknown.
@@ -50,29 +50,29 @@ pub(crate) struct Start<'c> {
 }
 
 /// A container after its build, and perhaps after some commands of its start.
-pub(crate) struct Walk<'w, 'r> {
+pub(crate) struct ScriptWalk<'w, 'r> {
     reader: &'w mut Reader<'r>,
-    start: &'w Start<'w>,
+    start: &'w ContainerStart<'w>,
     /// The files that are there so far.
-    contents: Contents<'w>,
+    contents: AddedFiles<'w>,
     copied: CopiedFolders<'w>,
     is_in_build: bool,
-    called: Vec<Called>,
+    called: Vec<StartScriptCall>,
     /// The scripts so far, during the walk for a [`WholeStart`].
     followed: Option<Vec<Text>>,
-    pub(crate) disk: Disk,
+    pub(crate) disk: SimulatedDisk,
     /// The commands of each `RUN`.
     pub(crate) build: Vec<Command>,
     /// The user's files that commands have read.
     pub(crate) read: Vec<FileId>,
 }
 
-impl<'w, 'r> Walk<'w, 'r> {
+impl<'w, 'r> ScriptWalk<'w, 'r> {
     /// Builds the image, and mounts the container's files.
-    pub(crate) fn new(reader: &'w mut Reader<'r>, start: &'w Start<'w>) -> Self {
-        let contents = Contents { mounts: &[], prepared: &[], copies: &[], ..start.contents };
-        let disk = Disk::new(&[]);
-        let mut walk = Walk {
+    pub(crate) fn new(reader: &'w mut Reader<'r>, start: &'w ContainerStart<'w>) -> Self {
+        let contents = AddedFiles { mounts: &[], prepared: &[], copies: &[], ..start.contents };
+        let disk = SimulatedDisk::new(&[]);
+        let mut walk = ScriptWalk {
             reader,
             start,
             contents,
@@ -105,11 +105,11 @@ impl<'w, 'r> Walk<'w, 'r> {
     }
 
     /// Finds the commands of the start.
-    pub(crate) fn started(&mut self) -> Started {
+    pub(crate) fn started(&mut self) -> StartCommands {
         let script = self.commands(self.start.words, self.start.folder, self.start.variables.clone());
         let called = std::mem::take(&mut self.called);
         let whole = if self.reader.options.is_compared { self.whole_start() } else { WholeStart::default() };
-        Started { script: script.without_messages(), called, whole, preparations: Vec::new() }
+        StartCommands { script: script.without_messages(), called, whole, preparations: Vec::new() }
     }
 
     fn whole_start(&mut self) -> WholeStart {
@@ -128,7 +128,7 @@ impl<'w, 'r> Walk<'w, 'r> {
     }
 
     /// See [`script::last_known`].
-    pub(crate) fn file(&mut self, name: &str) -> (Option<script::File>, script::Uncertainty) {
+    pub(crate) fn file(&mut self, name: &str) -> (Option<script::SimulatedFile>, script::FileUncertainty) {
         let wanted = self.disk.path(name);
         let (file, mut doubt) =
             self.on_disk(Some(&wanted), |disk, original| script::last_known(disk, name, original));
@@ -140,13 +140,13 @@ impl<'w, 'r> Walk<'w, 'r> {
     fn on_disk<T>(
         &mut self,
         wanted: Option<&str>,
-        work: impl FnOnce(&mut Disk, &mut script::Original<'_>) -> T,
+        work: impl FnOnce(&mut SimulatedDisk, &mut script::OriginalFiles<'_>) -> T,
     ) -> T {
-        let Walk { reader, start, contents, copied, disk, read, .. } = self;
+        let ScriptWalk { reader, start, contents, copied, disk, read, .. } = self;
         work(disk, &mut |name| {
             let (contents, path) = match copied.source_of(name, *contents) {
-                Some(Source::File(contents, path)) => (contents, path),
-                Some(Source::Unknown(place)) => return Some(unknown_lines(place)),
+                Some(CopiedSource::File(contents, path)) => (contents, path),
+                Some(CopiedSource::Unknown(place)) => return Some(unknown_lines(place)),
                 None => (*contents, contents.whole_path(name)),
             };
             let Some(mount) = contents.mount_at(&path) else {
@@ -161,9 +161,9 @@ impl<'w, 'r> Walk<'w, 'r> {
     }
 
     /// Copies or mounts what `all` has beyond the files so far.
-    fn add_files(&mut self, all: Contents<'w>) {
+    fn add_files(&mut self, all: AddedFiles<'w>) {
         let copies = all.copies.get(..all.copies.len().saturating_sub(self.contents.copies.len()));
-        let new = Contents { copies: copies.unwrap_or_default(), ..all };
+        let new = AddedFiles { copies: copies.unwrap_or_default(), ..all };
         self.disk.forget(|path| all.replaces(self.contents, path));
         // Docker fills a new volume from the finished image, so what the build did still counts there.
         let is_volume =
@@ -182,7 +182,7 @@ impl<'w, 'r> Walk<'w, 'r> {
         if !folder.is_empty() {
             variables.push((Text::decoded("PWD", place), Text::decoded(path::normalise(folder), place)));
         }
-        let shell = Shell {
+        let shell = ShellOptions {
             variables: &variables,
             has_no_others: self.start.has_no_others && !self.is_in_build,
             repeats: true,
@@ -191,22 +191,22 @@ impl<'w, 'r> Walk<'w, 'r> {
     }
 
     /// The script as the user has it, if it is one for a shell.
-    fn given_script(&mut self, path: &str, word: &Text, launch: Launch) -> Option<Text> {
+    fn given_script(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<Text> {
         let mount = self.contents.mount_at(path)?;
         if let MountSource::Content(text) = mount.source {
             return Some(text).filter(|text| {
                 !text.as_str().starts_with("#!") || by_name::has_shebang(text.as_str().as_bytes())
             });
         }
-        if self.is_in_build && launch == Launch::Direct && !by_name::is_for_shell(path) {
+        if self.is_in_build && launch == ScriptLaunch::Direct && !by_name::is_for_shell(path) {
             return None;
         }
         let file = self.reader.open(&mount.on_host(path)?).ok()?;
         // A comparison must not change what the checks see.
         self.reader.in_containers.extend(self.followed.is_none().then_some(file));
         if !self.called.iter().any(|call| call.file == file && call.launch == launch) {
-            let is_copied = Contents { copies: &[], ..self.contents }.mount_at(path).is_none();
-            self.called.push(Called {
+            let is_copied = AddedFiles { copies: &[], ..self.contents }.mount_at(path).is_none();
+            self.called.push(StartScriptCall {
                 file,
                 word: word.clone(),
                 path: path.to_owned(),
@@ -218,7 +218,7 @@ impl<'w, 'r> Walk<'w, 'r> {
 
         let source = self.reader.sources.file(file);
         let is_shell =
-            launch != Launch::Direct || by_name::is_sh(path) || by_name::has_shebang(source.bytes());
+            launch != ScriptLaunch::Direct || by_name::is_sh(path) || by_name::has_shebang(source.bytes());
         is_shell.then(|| script::text_of(file, source.as_str()))
     }
 }
@@ -237,8 +237,8 @@ fn is_known_helper(name: &str, text: &str) -> bool {
     by_name::without_sh(name) == "kafka-run-class" || script::only_waits(name) && !is_about_kafka()
 }
 
-impl ScriptFiles for Walk<'_, '_> {
-    fn program(&mut self, name: &str, word: &Text, launch: Launch) -> Option<OwnProgram> {
+impl ScriptFiles for ScriptWalk<'_, '_> {
+    fn program(&mut self, name: &str, word: &Text, launch: ScriptLaunch) -> Option<OwnProgram> {
         let path = self.contents.whole_path(name);
         if self.is_entrypoint(&path) && self.followed.is_none() {
             return None;

@@ -4,33 +4,33 @@
 //! A file may have several documents, and a document may be for one profile only: it then overrides those for
 //! all profiles. In the same way, `application-prod.yml` overrides `application.yml` next to it.
 
-use super::program::{self, Entry, Inside};
+use super::program::{self, EmbeddedClientSettings, ProgramEntry};
 use super::spring_binding;
-use crate::shared::files::node_names::Names;
+use crate::shared::files::node_names::NodeNamer;
 use crate::shared::files::reader::Reader;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::is_local;
 use kraftlint_knowledge::neighbour::variables::names_servers;
-use kraftlint_knowledge::neighbour::{self, Parser, Program, application};
-use kraftlint_reading::yaml::{Kind, NodeId};
+use kraftlint_knowledge::neighbour::{self, KnownProgram, PropertiesParser, application};
+use kraftlint_reading::yaml::{NodeId, YamlKind};
 
 /// What the configuration file of an application sets for one profile, or for all.
-pub(crate) struct Application {
+pub(crate) struct ApplicationProfile {
     pub(crate) file: FileId,
-    pub(crate) program: &'static Program,
-    pub(crate) entries: Vec<Entry>,
+    pub(crate) program: &'static KnownProgram,
+    pub(crate) entries: Vec<ProgramEntry>,
     /// The profile that its documents name.
     pub(crate) profile: Option<String>,
 }
 
-impl Application {
+impl ApplicationProfile {
     /// From a property file, in which `#---` separates documents.
     pub(crate) fn of_properties(
         file: FileId,
-        program: &'static Program,
+        program: &'static KnownProgram,
         properties: &Properties,
         sources: &Sources,
-    ) -> Vec<Application> {
+    ) -> Vec<ApplicationProfile> {
         let is_border = |comment: &&Span| matches!(sources.text(**comment).trim_end(), "#---" | "!---");
         let mut borders = properties.comments.iter().filter(is_border).map(|c| c.start).peekable();
         let mut documents = vec![Vec::new()];
@@ -39,24 +39,29 @@ impl Application {
                 documents.push(Vec::new());
             }
             if let Some(document) = documents.last_mut() {
-                document.push(Entry { key: property.key.clone(), value: property.value.clone() });
+                document.push(ProgramEntry { key: property.key.clone(), value: property.value.clone() });
             }
         }
-        Application::by_profile(file, program, documents)
+        ApplicationProfile::by_profile(file, program, documents)
     }
 
     /// From a YAML file, if it configures an application.
-    pub(crate) fn of_yaml(tree: &Tree) -> Option<Vec<Application>> {
+    pub(crate) fn of_yaml(tree: &YamlTree) -> Option<Vec<ApplicationProfile>> {
         top_keys(tree).find(|key| neighbour::may_be_for_framework(key))?;
         let read = |form: Form| -> Vec<_> { documents(tree, form).collect() };
         let written = read(Form::Written);
         let keys: Vec<&str> = written.iter().flatten().map(|entry| entry.key.as_str()).collect();
-        let program = neighbour::of_keys(&keys).filter(|program| program.parser == Parser::Framework)?;
+        let program =
+            neighbour::of_keys(&keys).filter(|program| program.parser == PropertiesParser::Framework)?;
         let documents = if program.name == application::QUARKUS.name { written } else { read(Form::Typed) };
-        Some(Application::by_profile(tree.file(), program, documents))
+        Some(ApplicationProfile::by_profile(tree.file(), program, documents))
     }
 
-    fn by_profile(file: FileId, program: &'static Program, documents: Vec<Vec<Entry>>) -> Vec<Application> {
+    fn by_profile(
+        file: FileId,
+        program: &'static KnownProgram,
+        documents: Vec<Vec<ProgramEntry>>,
+    ) -> Vec<ApplicationProfile> {
         let mut all = Groups::default();
         for document in documents.into_iter().map(spring_binding::keys) {
             let named = document
@@ -68,11 +73,13 @@ impl Application {
                 all.add(profile, entry);
             }
         }
-        all.into_iter().map(|(profile, entries)| Application { file, program, entries, profile }).collect()
+        all.into_iter()
+            .map(|(profile, entries)| ApplicationProfile { file, program, entries, profile })
+            .collect()
     }
 
     /// Its name, for display.
-    pub(crate) fn name(&self, sources: &Sources, names: Names<'_>) -> String {
+    pub(crate) fn name(&self, sources: &Sources, names: NodeNamer<'_>) -> String {
         let file = names.of_file(sources.name(self.file));
         self.profile.as_ref().map_or_else(|| file.clone(), |profile| format!("{file}:{profile}"))
     }
@@ -88,13 +95,13 @@ impl Application {
 }
 
 /// Quarkus puts the profile before a key. On `localhost`, another profile than `dev` has a broker of its own.
-fn profile_of_address(entry: &Entry) -> Option<&str> {
+fn profile_of_address(entry: &ProgramEntry) -> Option<&str> {
     let (profile, key) = entry.key.as_str().strip_prefix('%')?.split_once('.')?;
     (profile != "dev" && names_servers(key) && is_local(&entry.value)).then_some(profile)
 }
 
 /// The settings in a YAML or JSON file that hold for all profiles.
-pub(crate) fn common(tree: &Tree) -> Vec<Entry> {
+pub(crate) fn common(tree: &YamlTree) -> Vec<ProgramEntry> {
     documents(tree, Form::Written).filter(|entries| !entries.iter().any(names_profile)).flatten().collect()
 }
 
@@ -103,7 +110,7 @@ pub(crate) fn read_yaml(
     reader: &mut Reader<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
-    applications: &mut Vec<Application>,
+    applications: &mut Vec<ApplicationProfile>,
 ) {
     let used = model.files_of_deployments();
     for (_, file) in candidates.iter().filter(|(c, file)| c.role == Role::Yaml && !used.contains(file)) {
@@ -112,7 +119,7 @@ pub(crate) fn read_yaml(
             continue;
         }
         let tree = reader.yaml(*file);
-        if let Some(found) = Application::of_yaml(&tree) {
+        if let Some(found) = ApplicationProfile::of_yaml(&tree) {
             reader.log.comments.extend(tree.comments());
             applications.extend(found);
         }
@@ -121,10 +128,10 @@ pub(crate) fn read_yaml(
 
 /// The clients in each application, if it has any, and the profile that somebody has to choose for it.
 pub(crate) fn clients(
-    applications: &[Application],
+    applications: &[ApplicationProfile],
     sources: &Sources,
-) -> Vec<(Option<Inside>, Option<String>)> {
-    let mut common: HashMap<String, Vec<Entry>> = HashMap::default();
+) -> Vec<(Option<EmbeddedClientSettings>, Option<String>)> {
+    let mut common: HashMap<String, Vec<ProgramEntry>> = HashMap::default();
     let mut with_address: HashSet<(String, &str)> = HashSet::default();
     for application in applications {
         match application.place(sources) {
@@ -133,21 +140,21 @@ pub(crate) fn clients(
             (home, Some(profile)) => _ = with_address.insert((home, profile)),
         }
     }
-    let inside = |application: &Application| {
-        let Application { program, entries, .. } = application;
+    let inside = |application: &ApplicationProfile| {
+        let ApplicationProfile { program, entries, .. } = application;
         // A later document overrides an earlier one.
         let mut keys = HashSet::default();
         let mut bootstrap =
             program::bootstrap(entries.iter().rev().filter(|entry| keys.insert(entry.key.as_str())));
         bootstrap.reverse();
         let (home, profile) = application.place(sources);
-        let below: &[Entry] = common.get(&home).map_or(&[], Vec::as_slice);
+        let below: &[ProgramEntry] = common.get(&home).map_or(&[], Vec::as_slice);
         let parts = match profile {
             None => program::parts(program, below),
             Some(_) if program::parts(program, entries).is_empty() => Vec::new(),
             Some(_) => program::parts(program, &[below, entries].concat()),
         };
-        let inside = Inside { bootstrap, parts };
+        let inside = EmbeddedClientSettings { bootstrap, parts };
         let active = active(below);
         let to_choose = match profile {
             Some(profile) => (!is_on(profile, &active)).then(|| profile.to_owned()),
@@ -165,7 +172,7 @@ pub(crate) fn clients(
 }
 
 /// The profiles that these settings turn on, also as the default of a variable.
-fn active(entries: &[Entry]) -> Vec<&str> {
+fn active(entries: &[ProgramEntry]) -> Vec<&str> {
     const KEYS: [&str; 3] = ["spring.profiles.active", "spring.profiles.default", "spring.profiles.include"];
     let values = entries.iter().filter(|entry| KEYS.contains(&entry.key.as_str()));
     let lists = values.filter_map(|entry| entry.value.as_str().trim_end_matches('}').rsplit(':').next());
@@ -180,7 +187,7 @@ pub(crate) fn is_on(profiles: &str, active: &[&str]) -> bool {
     })
 }
 
-fn names_profile(entry: &Entry) -> bool {
+fn names_profile(entry: &ProgramEntry) -> bool {
     let key = entry.key.as_str();
     key == "spring.profiles" || key.starts_with("spring.config.activate.")
 }
@@ -191,7 +198,7 @@ pub(crate) fn is_one_profile(text: &str) -> bool {
 }
 
 /// The entries of the documents for this profile; `None` if it is unclear which these are.
-pub(crate) fn for_profile(tree: &Tree, profile: &str) -> Option<Vec<Entry>> {
+pub(crate) fn for_profile(tree: &YamlTree, profile: &str) -> Option<Vec<ProgramEntry>> {
     let mut all = Vec::new();
     for mut entries in documents(tree, Form::Written) {
         let Some(named) = entries.iter().position(names_profile).map(|at| entries.remove(at).value) else {
@@ -205,7 +212,7 @@ pub(crate) fn for_profile(tree: &Tree, profile: &str) -> Option<Vec<Entry>> {
 }
 
 /// All settings of a YAML file. In a list of mappings, the number of an item is a part of its keys: `kafka.clusters.0.name`.
-pub(crate) fn settings(tree: &Tree) -> Vec<Entry> {
+pub(crate) fn settings(tree: &YamlTree) -> Vec<ProgramEntry> {
     documents(tree, Form::WithLists).flatten().collect()
 }
 
@@ -220,7 +227,7 @@ enum Form {
     WithLists,
 }
 
-fn documents(tree: &Tree, form: Form) -> impl Iterator<Item = Vec<Entry>> {
+fn documents(tree: &YamlTree, form: Form) -> impl Iterator<Item = Vec<ProgramEntry>> {
     tree.documents().iter().map(move |root| {
         let mut entries = Vec::new();
         flatten(tree, *root, "", form, &mut entries);
@@ -229,18 +236,18 @@ fn documents(tree: &Tree, form: Form) -> impl Iterator<Item = Vec<Entry>> {
 }
 
 /// Keys joined by dots, as Spring and Quarkus read YAML. A list of plain values becomes a single value with commas.
-fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Entry>) {
+fn flatten(tree: &YamlTree, node: NodeId, above: &str, form: Form, out: &mut Vec<ProgramEntry>) {
     for entry in tree.entries(node) {
         let Some(name) = tree.str(entry.key) else { continue };
         // `"[a.b]"` is a key that contains a dot.
         let name = name.strip_prefix('[').and_then(|name| name.strip_suffix(']')).unwrap_or(name);
         let key = if above.is_empty() { name.to_owned() } else { [above, ".", name].concat() };
         let value = match tree.resolve(entry.value).map(|id| tree.kind(id)) {
-            Some(Kind::Mapping(_)) => {
+            Some(YamlKind::Mapping(_)) => {
                 flatten(tree, entry.value, &key, form, out);
                 continue;
             }
-            Some(Kind::Sequence(items))
+            Some(YamlKind::Sequence(items))
                 if form == Form::WithLists && items.iter().any(|item| tree.is_mapping(*item)) =>
             {
                 for (i, item) in items.iter().enumerate() {
@@ -248,7 +255,7 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Ent
                 }
                 continue;
             }
-            Some(Kind::Sequence(items)) => {
+            Some(YamlKind::Sequence(items)) => {
                 let mut list = Text::at(tree.span(entry.value));
                 for (i, item) in items.iter().filter_map(|item| tree.text(*item)).enumerate() {
                     if i > 0 {
@@ -262,12 +269,12 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Ent
             _ => tree.text(entry.value),
         };
         let Some(value) = value else { continue };
-        out.push(Entry { key: Text::decoded(key, tree.span(entry.key)), value });
+        out.push(ProgramEntry { key: Text::decoded(key, tree.span(entry.key)), value });
     }
 }
 
 /// The keys with which all settings start. They rule out most files.
-pub(crate) fn top_keys(tree: &Tree) -> impl Iterator<Item = &str> {
+pub(crate) fn top_keys(tree: &YamlTree) -> impl Iterator<Item = &str> {
     let entries = tree.documents().iter().flat_map(|root| tree.entries(*root));
     entries.filter_map(|entry| tree.str(entry.key)).map(|key| key.trim_matches(['[', ']']))
 }

@@ -21,7 +21,7 @@ static PARTS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| ["ax", "MAX", "BatchB
 
 /// A key, variable, option or identifier that contains the name of a limit.
 #[derive(Clone)]
-pub(crate) struct Name {
+pub(crate) struct LimitName {
     pub(crate) range: Range<usize>,
     pub(crate) written: String,
     /// The known name inside it, without case, `.`, `-` and `_`.
@@ -31,8 +31,8 @@ pub(crate) struct Name {
     pub(crate) unit: Option<i64>,
 }
 
-impl Name {
-    fn at(text: &[u8], range: Range<usize>) -> Option<Name> {
+impl LimitName {
+    fn at(text: &[u8], range: Range<usize>) -> Option<LimitName> {
         let written = std::str::from_utf8(text.get(range.clone())?).ok()?;
         let plain = bare(written);
         let stem =
@@ -46,7 +46,7 @@ impl Name {
             _ => None,
         };
         let written = written.strip_prefix("-D").unwrap_or(written).trim_start_matches('.').to_owned();
-        Some(Name { range, written, stem, has_prefix: !prefix.is_empty(), unit })
+        Some(LimitName { range, written, stem, has_prefix: !prefix.is_empty(), unit })
     }
 
     pub(crate) fn is_shared(&self) -> bool {
@@ -64,14 +64,14 @@ pub(crate) fn has_limit(text: &[u8]) -> bool {
 }
 
 /// The names in a text, from its start to its end.
-pub(crate) fn all(text: &[u8]) -> Vec<Name> {
+pub(crate) fn all(text: &[u8]) -> Vec<LimitName> {
     let mut all = Vec::from_iter(unordered(text));
     all.order_by_key(|name| name.range.start);
     all.dedup_by_key(|name| name.range.start);
     all
 }
 
-fn unordered(text: &[u8]) -> impl Iterator<Item = Name> {
+fn unordered(text: &[u8]) -> impl Iterator<Item = LimitName> {
     const LONGEST: usize = 120;
     let is_inside = |byte: &&u8| is_in_name(char::from(**byte));
     PARTS.iter().flat_map(move |part| part.find_iter(text)).filter_map(move |at| {
@@ -82,7 +82,7 @@ fn unordered(text: &[u8]) -> impl Iterator<Item = Name> {
             return None;
         }
         let start = at - before.iter().rev().take(LONGEST).take_while(is_inside).count();
-        Name::at(text, start..end)
+        LimitName::at(text, start..end)
     })
 }
 

@@ -1,69 +1,69 @@
 //! What the file or the variables of a program say about the Kafka clients inside it. The facts about programs are in
 //! [`kraftlint_knowledge::neighbour`].
 
-use kraftlint_knowledge::kafka::catalog::Scope;
-use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use kraftlint_knowledge::neighbour::clients::{ClientSetting, Clients};
+use kraftlint_knowledge::kafka::catalog::ConfigScope;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
+use kraftlint_knowledge::neighbour::clients::{ClientSetting, EmbeddedClients};
 use kraftlint_knowledge::neighbour::variables::{bare, names_servers};
-use kraftlint_knowledge::neighbour::{self, Program, application};
+use kraftlint_knowledge::neighbour::{self, KnownProgram, application};
 use kraftlint_model::{ClientKind, Neighbour};
 use kraftlint_reading::properties::{Properties, Property};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
 
 /// A setting as in the file; in YAML, with the keys on its path joined by dots.
 #[derive(Debug, Clone)]
-pub(crate) struct Entry {
+pub(crate) struct ProgramEntry {
     pub(crate) key: Text,
     pub(crate) value: Text,
 }
 
 /// The entries of a property file.
-pub(crate) fn entries(properties: &Properties) -> Vec<Entry> {
-    let entry = |p: &Property| Entry { key: p.key.clone(), value: p.value.clone() };
+pub(crate) fn entries(properties: &Properties) -> Vec<ProgramEntry> {
+    let entry = |p: &Property| ProgramEntry { key: p.key.clone(), value: p.value.clone() };
     properties.properties.iter().map(entry).collect()
 }
 
 /// A file's settings for the clients in a program.
 #[derive(Debug)]
-pub(crate) struct Inside {
+pub(crate) struct EmbeddedClientSettings {
     /// The values with brokers' addresses, and their keys.
     pub(crate) bootstrap: Vec<(Text, Text)>,
     /// Their settings, by kind of client.
     pub(crate) parts: Vec<(ClientKind, KafkaSettings)>,
 }
 
-impl Inside {
+impl EmbeddedClientSettings {
     /// The client settings in `entries`; `None` if there are none.
-    pub(crate) fn new(program: &Program, entries: &[Entry]) -> Option<Inside> {
-        Inside { bootstrap: bootstrap(entries), parts: parts(program, entries) }.filled()
+    pub(crate) fn new(program: &KnownProgram, entries: &[ProgramEntry]) -> Option<EmbeddedClientSettings> {
+        EmbeddedClientSettings { bootstrap: bootstrap(entries), parts: parts(program, entries) }.filled()
     }
 
-    pub(crate) fn filled(self) -> Option<Inside> {
+    pub(crate) fn filled(self) -> Option<EmbeddedClientSettings> {
         (!self.bootstrap.is_empty() || !self.parts.is_empty()).then_some(self)
     }
 }
 
-pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e Entry>) -> Vec<(Text, Text)> {
+pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e ProgramEntry>) -> Vec<(Text, Text)> {
     let named =
         entries.into_iter().filter(|e| names_servers(e.key.as_str()) && !e.value.as_str().trim().is_empty());
     named.map(|e| (e.key.clone(), e.value.clone())).collect()
 }
 
 /// How the list of files calls a program's file.
-pub(crate) fn title(program: &Program) -> String {
+pub(crate) fn title(program: &KnownProgram) -> String {
     format!("settings of {}", program.name)
 }
 
 /// The settings of the clients in a program, by kind.
-pub(crate) fn parts(program: &Program, entries: &[Entry]) -> Vec<(ClientKind, KafkaSettings)> {
+pub(crate) fn parts(program: &KnownProgram, entries: &[ProgramEntry]) -> Vec<(ClientKind, KafkaSettings)> {
     let mut found = Vec::new();
     for (rank, clients) in program.clients.iter().enumerate() {
         for entry in entries {
             let Some(key) = clients.key(entry.key.as_str(), entry.value.as_str()) else { continue };
-            let setting = Setting::new(entry.key.clone(), entry.value.clone(), Origin::File);
+            let setting = Setting::new(entry.key.clone(), entry.value.clone(), SettingOrigin::File);
             found.push((ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank }, setting));
         }
     }
@@ -74,7 +74,7 @@ pub(crate) fn parts(program: &Program, entries: &[Entry]) -> Vec<(ClientKind, Ka
 }
 
 /// The size limit of a librdkafka producer. It has the same name as the broker's limit.
-fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
+fn limit_of_librdkafka(entries: &[ProgramEntry]) -> Option<(ClientSetting, Setting)> {
     let get = |key: &str| entries.iter().rfind(|entry| entry.key.as_str() == key);
     // Consumers have this setting, too. With compression, the broker gets less.
     let is_other = |key: &str| {
@@ -84,9 +84,9 @@ fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
         return None;
     }
 
-    let Entry { key: name, value } = get("message.max.bytes")?.clone();
-    let of = ClientSetting { key: "max.request.size".to_owned(), kinds: &[Scope::Producer], rank: 0 };
-    Some((of, Setting::new(name, value, Origin::File)))
+    let ProgramEntry { key: name, value } = get("message.max.bytes")?.clone();
+    let of = ClientSetting { key: "max.request.size".to_owned(), kinds: &[ConfigScope::Producer], rank: 0 };
+    Some((of, Setting::new(name, value, SettingOrigin::File)))
 }
 
 /// Gives each kind of client its settings. Those that none of them knows are the program's own.
@@ -95,7 +95,9 @@ pub(crate) fn by_kind(mut found: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKi
     let kinds = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin].into_iter();
     let of_kind = kinds.filter_map(|kind| {
         let scope = kind.scope()?;
-        let own = found.iter().filter(|(of, _)| of.kinds.contains(&scope) && Clients::knows(scope, &of.key));
+        let own = found
+            .iter()
+            .filter(|(of, _)| of.kinds.contains(&scope) && EmbeddedClients::knows(scope, &of.key));
         let settings: KafkaSettings =
             own.map(|(of, setting)| setting.clone().for_key(of.key.as_str())).collect();
         (!settings.is_empty()).then_some((kind, settings))
@@ -105,11 +107,11 @@ pub(crate) fn by_kind(mut found: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKi
 
 /// The program that a file configures. Its keys are as written.
 pub(crate) fn of_file(
-    program: &'static Program,
+    program: &'static KnownProgram,
     file: FileId,
     name: &str,
     folder: &str,
-    entries: Vec<Entry>,
+    entries: Vec<ProgramEntry>,
 ) -> Neighbour {
     let first = entries.first().map(|entry| entry.key.span());
     let mut settings = entries.into_iter().map(|entry| in_file(entry.key, entry.value, false)).collect();
@@ -137,7 +139,7 @@ pub(crate) fn of_file(
 /// A setting from a file. Programs that also read variables ignore the case of their keys.
 pub(crate) fn in_file(key: Text, value: Text, is_folded: bool) -> Setting {
     let folded = is_folded.then(|| key.as_str().to_lowercase().into());
-    Setting { name: key, mapped: folded, value, origin: Origin::File, overrides: Vec::new() }
+    Setting { name: key, mapped: folded, value, origin: SettingOrigin::File, overrides: Vec::new() }
 }
 
 /// Does this key, variable or option set a part of a login?
@@ -163,6 +165,6 @@ pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
             },
         };
         let name = Text::decoded(format!("--{key}"), key.span());
-        settings.set(Setting::new(name, value, Origin::Override).for_key(key.as_str().to_lowercase()));
+        settings.set(Setting::new(name, value, SettingOrigin::Override).for_key(key.as_str().to_lowercase()));
     }
 }

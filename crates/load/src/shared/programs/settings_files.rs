@@ -1,10 +1,10 @@
 //! The configuration files of programs beside the brokers, in the format of each program.
 
 use super::framework;
-use super::program::{Entry, in_file};
+use super::program::{ProgramEntry, in_file};
 use crate::shared::prelude::*;
-use kraftlint_reading::source::Content;
-use kraftlint_reading::text::Encoding;
+use kraftlint_reading::source::FileContent;
+use kraftlint_reading::text::ValueEncoding;
 use kraftlint_reading::{fluent_bit, logstash, toml, yaml};
 
 /// Is the file in YAML, by its name?
@@ -23,7 +23,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Vec<Setting>> 
         return Some(in_text(&Text::literal(
             content.body(),
             Span::new(file, content.mark_len()..content.bytes().len()),
-            Encoding::default(),
+            ValueEncoding::default(),
         )));
     }
     let entries = framework::settings(&reader.yaml(file));
@@ -38,11 +38,11 @@ pub(crate) fn in_content(name: &str, text: &Text) -> Vec<Setting> {
 /// The settings in a text in YAML, such as a whole file in a variable; none if a part of it is unknown.
 pub(crate) fn in_yaml(text: &Text) -> Vec<Setting> {
     let Some(known) = text.known() else { return Vec::new() };
-    let tree = yaml::parse(text.file(), &Content::utf8(known), false);
+    let tree = yaml::parse(text.file(), &FileContent::utf8(known), false);
     // The tree counts from the start of the text.
     let at = |span: Span| text.slice().range(span.start as usize..span.end as usize).span();
     let placed = |own: &Text| Text::decoded(own.as_str(), at(own.span()));
-    let setting = |entry: Entry| in_file(placed(&entry.key), placed(&entry.value), true);
+    let setting = |entry: ProgramEntry| in_file(placed(&entry.key), placed(&entry.value), true);
     framework::settings(&tree).into_iter().map(setting).collect()
 }
 

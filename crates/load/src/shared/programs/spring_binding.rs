@@ -1,19 +1,19 @@
 //! How Spring reads keys and values: brackets in keys, lists with an index, and the numbers and switches of YAML 1.1.
 
-use super::program::Entry;
+use super::program::ProgramEntry;
 use kraftlint_knowledge::neighbour::variables::without_index;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Text;
-use kraftlint_reading::yaml::{NodeId, Style, Tree};
+use kraftlint_reading::yaml::{NodeId, YamlStyle, YamlTree};
 
 /// With `a.b.c` for `a[b.c]`, and one list `a` for `a[0]` and `a[1]`.
-pub(crate) fn keys(entries: Vec<Entry>) -> Vec<Entry> {
+pub(crate) fn keys(entries: Vec<ProgramEntry>) -> Vec<ProgramEntry> {
     let plain = |(key, value): (Text, Text)| {
         if !key.as_str().ends_with(']') {
-            return Entry { key, value };
+            return ProgramEntry { key, value };
         }
         let dotted = without_index(key.as_str()).replace(".[", ".").replace('[', ".").replace(']', "");
-        Entry { key: Text::decoded(dotted, key.span()), value }
+        ProgramEntry { key: Text::decoded(dotted, key.span()), value }
     };
     lists(entries.into_iter().map(|entry| (entry.key, entry.value))).into_iter().map(plain).collect()
 }
@@ -38,9 +38,9 @@ pub(crate) fn lists(pairs: impl IntoIterator<Item = (Text, Text)>) -> Vec<(Text,
 }
 
 /// A value in YAML as the application gets it.
-pub(crate) fn value(tree: &Tree, node: NodeId) -> Option<Text> {
+pub(crate) fn value(tree: &YamlTree, node: NodeId) -> Option<Text> {
     let text = tree.text(node)?;
-    let is_plain = tree.style(node) == Some(Style::Plain) && tree.tag(node).is_none();
+    let is_plain = tree.style(node) == Some(YamlStyle::Plain) && tree.tag(node).is_none();
     let read = is_plain.then(|| unquoted(text.as_str())).flatten().filter(|read| read != text.as_str());
     Some(read.map_or_else(|| text.clone(), |read| Text::decoded(read, text.span())))
 }

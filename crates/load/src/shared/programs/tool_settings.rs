@@ -6,7 +6,7 @@ use crate::shared::files::reader::Reader;
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::script::Call;
+use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_reading::properties;
 
 /// The settings in the `text` of such a file, if all of its keys are known.
@@ -19,9 +19,9 @@ pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSett
 }
 
 /// The settings on a tool's command line, if they decide its protocol.
-pub(crate) fn of_options(call: &Call) -> Option<Arc<KafkaSettings>> {
+pub(crate) fn of_options(call: &BrokerToolCall) -> Option<Arc<KafkaSettings>> {
     let setting = |(name, value): &(Text, Text)| {
-        Setting::new(name.clone(), placeholder::unknown(value), Origin::Override)
+        Setting::new(name.clone(), placeholder::unknown(value), SettingOrigin::Override)
     };
     let settings: KafkaSettings = call.properties.iter().map(setting).collect();
     // kcat may find the rest in a file of its own.
@@ -35,7 +35,7 @@ pub(crate) fn of_options(call: &Call) -> Option<Arc<KafkaSettings>> {
 }
 
 /// The text of the file that is written before a call: in one of the `words` of a container's command, or else in a script.
-pub(crate) fn written(reader: &mut Reader<'_>, words: &[Text], call: &Call) -> Option<Text> {
+pub(crate) fn written(reader: &mut Reader<'_>, words: &[Text], call: &BrokerToolCall) -> Option<Text> {
     let inline = words.iter().find(|word| word.place().contains(call.span)).cloned();
     let name = reader.sources.name(call.span.file).to_owned();
     let script = inline.or_else(|| reader.text(&name))?;

@@ -3,12 +3,12 @@
 use super::standalone;
 use crate::shared::files::reader::Reader;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_knowledge::kafka::{mention, placeholder};
-use kraftlint_knowledge::script::{File, Uncertainty, is_template};
+use kraftlint_knowledge::script::{FileUncertainty, SimulatedFile, is_template};
 use kraftlint_model::Node;
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::properties::{self, Properties, Property};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
@@ -42,7 +42,7 @@ pub(crate) fn parse(text: &Text) -> Option<Properties> {
 }
 
 /// `log.dirs` in a file.
-pub(crate) fn log_dirs(file: &File) -> Option<Box<Text>> {
+pub(crate) fn log_dirs(file: &SimulatedFile) -> Option<Box<Text>> {
     let property =
         parse(&file.text)?.properties.into_iter().rfind(|property| property.key.as_str() == "log.dirs")?;
     Some(Box::new(property.value))
@@ -54,14 +54,14 @@ pub(crate) fn apply(node: &mut Node, parsed: &Properties, sample: Span, value: i
     for setting in standalone::settings(parsed, value).iter() {
         let is_sample = setting.name.span() == sample && setting.value.span() == sample;
         node.sample = node.sample.or(is_sample.then_some(sample));
-        let origin = if is_sample { Origin::Image } else { Origin::File };
+        let origin = if is_sample { SettingOrigin::Image } else { SettingOrigin::File };
         settings.set(Setting { origin, overrides: Vec::new(), ..setting.clone() });
     }
     node.replace_settings(settings);
 }
 
 /// The properties in `text`. A line whose key is not known adds to the `doubt`.
-pub(crate) fn parse_known(text: &Text, doubt: &mut Uncertainty) -> Properties {
+pub(crate) fn parse_known(text: &Text, doubt: &mut FileUncertainty) -> Properties {
     let mut parsed = properties::parse_text(text.slice());
     let mut known: Vec<Property> = Vec::new();
     for property in std::mem::take(&mut parsed.properties) {
@@ -75,7 +75,7 @@ pub(crate) fn parse_known(text: &Text, doubt: &mut Uncertainty) -> Properties {
 }
 
 /// Makes the settings unknown that commands may have changed.
-pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, doubt: &Uncertainty) {
+pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, doubt: &FileUncertainty) {
     if let Some(edit) = &doubt.edit {
         forget(node, |setting| doubt.concerns(setting.key()));
         node.incomplete.get_or_insert_with(|| edit.clone());
@@ -84,7 +84,7 @@ pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, doubt: &Unce
         mark_rewritten(
             reader,
             node,
-            Gap::new(
+            InputGap::new(
                 program,
                 GapCause::StartScript,
                 "this command may edit the configuration before Kafka starts",
@@ -94,7 +94,7 @@ pub(crate) fn apply_doubt(reader: &mut Reader<'_>, node: &mut Node, doubt: &Unce
 }
 
 /// A program that was not read may change any setting. What looks unfinished is probably left for it to fill in.
-pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, why: Gap) {
+pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, why: InputGap) {
     let has_sample = node.sample.take().is_some();
     let is_unfinished = |setting: &Setting| {
         let value = setting.value.as_str().trim();
@@ -104,7 +104,10 @@ pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, why: Gap)
     let filled =
         |setting: &Setting| Setting { value: placeholder::unknown(&setting.value), ..setting.clone() };
     node.replace_settings(node.settings.iter().map(filled).collect());
-    forget(node, |setting| if setting.origin == Origin::Image { has_sample } else { is_unfinished(setting) });
+    forget(
+        node,
+        |setting| if setting.origin == SettingOrigin::Image { has_sample } else { is_unfinished(setting) },
+    );
 
     node.incomplete.get_or_insert(why);
     reader.assumed.rewritten.insert((node.process, node.anchor));

@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Key {
+pub(crate) enum IdentityKey {
     Roles,
     /// Also the bootstrap servers of a dynamic quorum.
     Voters,
@@ -11,18 +11,18 @@ pub(crate) enum Key {
     Advertised,
 }
 
-const NAMES: [(&str, Key); 6] = [
-    ("process.roles", Key::Roles),
-    ("controller.quorum.voters", Key::Voters),
-    ("controller.quorum.bootstrap.servers", Key::Voters),
-    ("node.id", Key::Id),
-    ("broker.id", Key::Id),
-    ("advertised.listeners", Key::Advertised),
+const NAMES: [(&str, IdentityKey); 6] = [
+    ("process.roles", IdentityKey::Roles),
+    ("controller.quorum.voters", IdentityKey::Voters),
+    ("controller.quorum.bootstrap.servers", IdentityKey::Voters),
+    ("node.id", IdentityKey::Id),
+    ("broker.id", IdentityKey::Id),
+    ("advertised.listeners", IdentityKey::Advertised),
 ];
 
-impl Key {
+impl IdentityKey {
     /// The key that a name ends in.
-    pub(crate) fn of(name: &str) -> Option<Key> {
+    pub(crate) fn of(name: &str) -> Option<IdentityKey> {
         let plain =
             || name.bytes().rev().map(|byte| if byte == b'_' { b'.' } else { byte.to_ascii_lowercase() });
         NAMES.into_iter().find(|(end, _)| plain().take(end.len()).eq(end.bytes().rev())).map(|(_, key)| key)
@@ -30,12 +30,13 @@ impl Key {
 
     /// Does nothing but a node of KRaft have it?
     pub(crate) fn makes_node(self) -> bool {
-        matches!(self, Key::Roles | Key::Voters)
+        matches!(self, IdentityKey::Roles | IdentityKey::Voters)
     }
 
     /// What these variables give it.
     pub(crate) fn value_in(self, variables: &[Variable]) -> Option<&str> {
-        let variable = variables.iter().find(|variable| Key::of(variable.name.as_str()) == Some(self))?;
+        let variable =
+            variables.iter().find(|variable| IdentityKey::of(variable.name.as_str()) == Some(self))?;
         variable.value.as_ref().map(Text::as_str)
     }
 }

@@ -42,10 +42,10 @@ pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
 }
 
 /// A host in lower case, and a port.
-pub(crate) type Address<'n> = (Cow<'n, str>, u16);
+pub(crate) type HostAndPort<'n> = (Cow<'n, str>, u16);
 
 /// The addresses that it advertises, as far as they are known.
-pub(crate) fn advertised(node: &Node) -> impl Iterator<Item = Address<'_>> {
+pub(crate) fn advertised(node: &Node) -> impl Iterator<Item = HostAndPort<'_>> {
     let listeners = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
     let known = listeners.filter_map(|listener| Some((address::lower(listener.host()?), listener.port()?)));
     known.filter(|(host, _)| !address::is_wildcard(host))
@@ -78,7 +78,7 @@ pub(crate) fn have_own_places(a: &Node, b: &Node) -> bool {
 }
 
 /// The voters or bootstrap servers of a node that mean the same machine in every file, by host and port.
-pub(crate) fn named_voters(node: &Node) -> Vec<Address<'_>> {
+pub(crate) fn named_voters(node: &Node) -> Vec<HostAndPort<'_>> {
     let mut named = Vec::new();
     for voter in node.quorum_addresses().unwrap_or_default() {
         if names_one_machine(&voter.host) {

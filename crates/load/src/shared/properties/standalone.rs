@@ -4,25 +4,29 @@
 use std::sync::Arc;
 
 use crate::shared::files::reader::Reader;
-use crate::shared::programs::program::Inside;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use kraftlint_knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use crate::shared::programs::program::EmbeddedClientSettings;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_knowledge::kafka::{placeholder, provider};
-use kraftlint_model::{Client, ClientKind, Host, Meta, Node, Stack};
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_model::{Client, ClientKind, Host, MetaProperties, NetworkStack, Node};
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::properties::Properties;
 use kraftlint_reading::source::{FileId, Span, path};
 use kraftlint_reading::text::Text;
 
 /// The settings of a file, each with the `value` that its text stands for.
 pub(crate) fn settings(properties: &Properties, value: impl Fn(&Text) -> Text) -> KafkaSettings {
-    properties.properties.iter().map(|p| Setting::new(p.key.clone(), value(&p.value), Origin::File)).collect()
+    properties
+        .properties
+        .iter()
+        .map(|p| Setting::new(p.key.clone(), value(&p.value), SettingOrigin::File))
+        .collect()
 }
 
 /// Why there may be more settings than in the file. A server needs its listeners or its quorum: a file without
 /// any of these is only part of its configuration.
-fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<Gap> {
+fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<InputGap> {
     const NEEDED: [&str; 7] = [
         "process.roles",
         "listeners",
@@ -33,12 +37,16 @@ fn incomplete(properties: &Properties, to_fill: Option<Span>) -> Option<Gap> {
         "zookeeper.connect",
     ];
     if let Some(span) = to_fill {
-        return Some(Gap::unfilled_template(span));
+        return Some(InputGap::unfilled_template(span));
     }
     let first = properties.properties.first()?;
     let is_part = !properties.properties.iter().any(|p| NEEDED.contains(&p.key.as_str()));
     is_part.then(|| {
-        Gap::new(first.key.span(), GapCause::PartialFile, "its file sets no roles, listeners or controllers")
+        InputGap::new(
+            first.key.span(),
+            GapCause::PartialFile,
+            "its file sets no roles, listeners or controllers",
+        )
     })
 }
 
@@ -91,7 +99,7 @@ pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, own: Op
         template: Some(names.of_file(reader.sources.name(template))),
         files: vec![template],
         folder: host.folder.clone(),
-        stack: Stack::Host(names.below_root(&host.machine).to_owned()),
+        stack: NetworkStack::Host(names.below_root(&host.machine).to_owned()),
         host: Some(Arc::clone(host)),
         ..node
     }
@@ -112,13 +120,13 @@ pub(crate) fn client(
         kind,
         anchor: anchor(file, properties),
         settings,
-        ..program(file, name, folder, Inside { bootstrap, parts: Vec::new() })
+        ..program(file, name, folder, EmbeddedClientSettings { bootstrap, parts: Vec::new() })
     }
 }
 
 /// A program whose file has the brokers' addresses and other settings for its clients.
-pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: Inside) -> Client {
-    let Inside { bootstrap, parts } = inside;
+pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: EmbeddedClientSettings) -> Client {
+    let EmbeddedClientSettings { bootstrap, parts } = inside;
     let first = bootstrap.first().map(|(key, _)| key.span());
     Client {
         name: name.to_owned(),
@@ -142,11 +150,11 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: Inside) ->
 }
 
 /// The formatted directory that a `meta.properties` describes.
-pub(crate) fn meta(file: FileId, folder: &str, properties: &Properties) -> Meta {
+pub(crate) fn meta(file: FileId, folder: &str, properties: &Properties) -> MetaProperties {
     let get = |key: &str| -> Option<Text> {
         properties.properties.iter().rev().find(|p| p.key.as_str() == key).map(|p| p.value.clone())
     };
-    Meta {
+    MetaProperties {
         file,
         cluster_id: get("cluster.id"),
         node_id: get("node.id"),
@@ -158,9 +166,12 @@ pub(crate) fn meta(file: FileId, folder: &str, properties: &Properties) -> Meta 
 }
 
 /// Gives a node a formatted directory, with its cluster id.
-pub(crate) fn add_meta(node: &mut Node, meta: Meta) {
-    let id =
-        |id: &Text| ClusterId { value: IdValue::Known(id.clone()), source: IdSource::Meta, span: id.span() };
+pub(crate) fn add_meta(node: &mut Node, meta: MetaProperties) {
+    let id = |id: &Text| NodeClusterId {
+        value: IdValue::Known(id.clone()),
+        source: IdSource::Meta,
+        span: id.span(),
+    };
     node.files.push(meta.file);
     node.cluster_ids.extend(meta.cluster_id.as_ref().map(id));
     node.metas.push(meta);

@@ -1,13 +1,13 @@
 //! What a template of a property file says for certain.
 
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::jinja::{self, Syntax};
+use kraftlint_reading::jinja::{self, TemplateSyntax};
 use kraftlint_reading::properties::{self, Properties};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 /// The properties that every host gets, and whether there are no others. One that a condition may set again is unknown.
-pub(crate) fn certain(template: &Text, syntax: Syntax) -> (Properties, bool) {
+pub(crate) fn certain(template: &Text, syntax: TemplateSyntax) -> (Properties, bool) {
     let rendered = jinja::render(template.slice(), syntax);
     let again = rendered.uncertain.iter().flat_map(|part| properties::parse_text(*part).properties);
     let again: HashSet<String> = again.map(|property| property.key.as_str().to_owned()).collect();

@@ -64,12 +64,12 @@ pub(crate) fn is_local(value: &Text) -> bool {
 mod tests {
     use super::*;
     use kraftlint_reading::source::{FileId, Span};
-    use kraftlint_reading::text::{Encoding, Text};
+    use kraftlint_reading::text::{Text, ValueEncoding};
 
     #[test]
     fn finds_addresses() {
         let all = |s: &str| -> Vec<String> {
-            let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), Encoding::default());
+            let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default());
             addresses_in_content("a.yml", &text).map(|a| a.as_str().to_owned()).collect()
         };
         for (text, found) in [

@@ -31,12 +31,12 @@ pub(crate) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftCo
 
 /// A line without its indentation and its comment.
 #[derive(Clone, Copy)]
-pub(crate) struct Line<'t> {
+pub(crate) struct BareLine<'t> {
     pub(crate) text: &'t str,
     start: usize,
 }
 
-impl<'t> Line<'t> {
+impl<'t> BareLine<'t> {
     /// The bytes of the first `word` in it.
     pub(crate) fn place(&self, word: &str) -> Range<usize> {
         let start = self.start + self.text.find(word).unwrap_or(0);
@@ -79,7 +79,7 @@ impl<'t> Line<'t> {
 }
 
 /// The lines that are neither empty nor comments.
-pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
+pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = BareLine<'_>> {
     let mut next = 0;
     text.split(|byte| matches!(byte, b'\n' | b'\r')).filter_map(move |bytes| {
         let start = next;
@@ -87,7 +87,7 @@ pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
         let whole = bytes.utf8_chunks().next()?.valid();
         let text = without_mark(whole).trim_ascii_start();
         let code = if text.contains('#') { text.split(" #").next()? } else { text };
-        let line = Line { text: code.trim_end(), start: start + whole.len() - text.len() };
+        let line = BareLine { text: code.trim_end(), start: start + whole.len() - text.len() };
         (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)
     })
 }
@@ -121,8 +121,9 @@ pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     }
 
     let earliest = *named.iter().min()?;
-    let keys =
-        || lines(text).skip_while(|line| line.start + line.text.len() < earliest).flat_map(Line::server_keys);
+    let keys = || {
+        lines(text).skip_while(|line| line.start + line.text.len() < earliest).flat_map(BareLine::server_keys)
+    };
     let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
     keys().any(|(key, _)| key != first).then_some(place)
 }

@@ -8,18 +8,18 @@ use kraftlint_reading::source::role_of;
 use memchr::memmem;
 
 /// The model and its files.
-pub(crate) struct Search<'a> {
+pub(crate) struct NameSearch<'a> {
     pub(crate) reader: &'a Reader<'a>,
     pub(crate) model: &'a Model,
-    /// See [`Search::paths_in_use`].
+    /// See [`NameSearch::paths_in_use`].
     in_use: OnceCell<HashSet<&'a str>>,
     /// See [`yaml_parts::effective`].
     effective: RefCell<HashMap<FileId, Vec<Span>>>,
 }
 
-impl<'a> Search<'a> {
-    pub(crate) fn new(reader: &'a Reader<'a>, model: &'a Model) -> Search<'a> {
-        Search { reader, model, in_use: OnceCell::new(), effective: RefCell::default() }
+impl<'a> NameSearch<'a> {
+    pub(crate) fn new(reader: &'a Reader<'a>, model: &'a Model) -> NameSearch<'a> {
+        NameSearch { reader, model, in_use: OnceCell::new(), effective: RefCell::default() }
     }
 
     /// The places of a name in all files, without comments, messages and YAML for other purposes.
@@ -73,7 +73,7 @@ impl<'a> Search<'a> {
 
     /// The files that define something in the model, and what containers mount.
     fn paths_in_use(&self) -> HashSet<&'a str> {
-        let Search { reader, model, .. } = *self;
+        let NameSearch { reader, model, .. } = *self;
         let mut files = model.files_of_deployments();
         files.extend(model.nodes.iter().map(|node| node.anchor.file));
         files.extend(model.neighbours.iter().map(|neighbour| neighbour.anchor.file));

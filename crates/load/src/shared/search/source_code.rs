@@ -2,11 +2,11 @@
 
 use std::sync::LazyLock;
 
-use crate::shared::files::reader::{Searched, has_any};
+use crate::shared::files::reader::{SearchedSource, has_any};
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::has_limit;
 use kraftlint_reading::comments;
-use kraftlint_reading::source::Content;
+use kraftlint_reading::source::FileContent;
 use memchr::memmem::Finder;
 
 /// Two libraries for Go do not have Kafka in their names.
@@ -29,7 +29,7 @@ static SIGNS: LazyLock<Vec<Finder<'_>>> = LazyLock::new(|| {
 });
 
 /// The text of a file, unless it has no sign of a client, a login, a size limit or a start.
-pub(crate) fn with_sign(reader: &Reader<'_>, name: &str) -> Option<Content> {
+pub(crate) fn with_sign(reader: &Reader<'_>, name: &str) -> Option<FileContent> {
     search(reader, name).map(|found| found.content)
 }
 
@@ -38,7 +38,7 @@ pub(crate) fn is_about_kafka(reader: &Reader<'_>, name: &str) -> bool {
     search(reader, name).is_some_and(|found| found.is_about_kafka)
 }
 
-fn search(reader: &Reader<'_>, name: &str) -> Option<Searched> {
+fn search(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
     if reader.options.unchanged.is_ruled_out(name) {
         return None;
     }
@@ -54,14 +54,14 @@ fn search(reader: &Reader<'_>, name: &str) -> Option<Searched> {
     found
 }
 
-fn look_at(name: &str, content: Content) -> Option<Searched> {
+fn look_at(name: &str, content: FileContent) -> Option<SearchedSource> {
     let lower = content.as_str().to_ascii_lowercase();
     if !SIGNS.iter().any(|sign| sign.find(lower.as_bytes()).is_some()) && !has_limit(content.bytes()) {
         return None;
     }
     let is_about_kafka =
         has_any(lower.as_bytes(), &OF_CLIENTS) && speaks_of_kafka(&comments::blank(name, &lower));
-    Some(Searched { content, is_about_kafka })
+    Some(SearchedSource { content, is_about_kafka })
 }
 
 pub(crate) fn speaks_of_kafka(text: &str) -> bool {

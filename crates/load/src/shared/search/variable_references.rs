@@ -1,6 +1,6 @@
 //! References in a value that another program replaces, such as `$(NAME)` in a pod.
 
-use kraftlint_reading::text::{Text, Use};
+use kraftlint_reading::text::{Text, VariableReference};
 
 /// Values that refer to each other could grow without end.
 const LONGEST: usize = 1024;
@@ -83,7 +83,7 @@ pub(crate) fn in_command<'v>(word: &Text, variable: impl Fn(&str) -> Option<Opti
             out.push(word.slice().range(done..start));
             let span = word.slice().range(start..at).span();
             match value.filter(|value| value.as_str().len() <= LONGEST) {
-                Some(value) => out.push_use(value.slice(), Use { span, name: name.into() }),
+                Some(value) => out.push_use(value.slice(), VariableReference { span, name: name.into() }),
                 None => out.push_hole(span),
             }
             done = at;
@@ -111,7 +111,7 @@ pub(crate) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'
         let span = rest.range(start..start + 1 + length).span();
         let name = after.range(0..length).as_str().trim_matches(['{', '}']);
         match known(name).filter(|found| found.as_str().len() <= LONGEST) {
-            Some(found) => out.push_use(found.slice(), Use { span, name: name.into() }),
+            Some(found) => out.push_use(found.slice(), VariableReference { span, name: name.into() }),
             None if matches!(name, "" | "$") => out.push_decoded("$", span),
             None => out.push_hole(span),
         }
@@ -132,9 +132,10 @@ fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> O
         let name =
             text.get(start + open.len()..after).and_then(|name| name.strip_suffix(close)).unwrap_or("");
         match known(name) {
-            Some(found) => {
-                out.push_use(found.slice(), Use { span: rest.range(start..after).span(), name: name.into() })
-            }
+            Some(found) => out.push_use(
+                found.slice(),
+                VariableReference { span: rest.range(start..after).span(), name: name.into() },
+            ),
             None => out.push_hole(value.span()),
         }
         rest = rest.range(after..end);

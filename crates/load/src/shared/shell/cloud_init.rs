@@ -3,7 +3,7 @@
 use crate::shared::files::reader::Reader;
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields::{at, items};
-use kraftlint_reading::yaml::Kind;
+use kraftlint_reading::yaml::YamlKind;
 
 /// The script that cloud-init makes of `runcmd`, if the file contains `word`.
 pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<Text> {
@@ -14,7 +14,7 @@ pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<
     let mut lines = Text::at(tree.span(list));
     for item in items(&tree, Some(list)) {
         let words = match tree.resolve(item).map(|node| tree.kind(node)) {
-            Some(Kind::Sequence(words)) => words.iter().filter_map(|word| tree.text(*word)).collect(),
+            Some(YamlKind::Sequence(words)) => words.iter().filter_map(|word| tree.text(*word)).collect(),
             _ => tree.text(item).into_iter().collect::<Vec<Text>>(),
         };
         for word in words {
@@ -27,6 +27,6 @@ pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<
 }
 
 /// Does it put files on the machine before its commands run?
-pub(crate) fn writes_files(tree: &Tree) -> bool {
+pub(crate) fn writes_files(tree: &YamlTree) -> bool {
     tree.documents().iter().any(|root| tree.get(*root, "write_files").is_some())
 }

@@ -1,8 +1,9 @@
 //! Sorts the commands of a script or a container by what they do.
 
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_knowledge::script::{
-    self, Call, CreateTopic, DockerRun, Edit, Format, Request, ScramUser, Script, ServerStart,
+    self, BrokerToolCall, ConnectRequest, CreateTopic, DockerRun, FormatCall, ScramUser, Script, ScriptEdit,
+    ServerStart,
 };
 use kraftlint_model::JaasFile;
 use kraftlint_reading::source::{Sources, Span};
@@ -10,17 +11,17 @@ use kraftlint_reading::text::{Slice, Text};
 
 /// The commands that matter for a cluster.
 #[derive(Debug, Default)]
-pub(crate) struct Commands {
-    pub(crate) formats: Vec<Format>,
+pub(crate) struct ClusterCommands {
+    pub(crate) formats: Vec<FormatCall>,
     pub(crate) topics: Vec<CreateTopic>,
-    pub(crate) calls: Vec<Call>,
-    pub(crate) requests: Vec<Request>,
+    pub(crate) calls: Vec<BrokerToolCall>,
+    pub(crate) requests: Vec<ConnectRequest>,
     pub(crate) scram_users: Vec<ScramUser>,
     pub(crate) starts: Vec<ServerStart>,
     pub(crate) docker_runs: Vec<DockerRun>,
-    pub(crate) edits: Vec<Edit>,
+    pub(crate) edits: Vec<ScriptEdit>,
     /// See [`Script::possible_edits`]. Only filled for a script on a host.
-    pub(crate) possible_edits: Vec<Edit>,
+    pub(crate) possible_edits: Vec<ScriptEdit>,
     /// `export NAME=value`, in order.
     pub(crate) exports: Vec<(Text, Text)>,
     /// See [`Script::uncertain`].
@@ -31,9 +32,9 @@ pub(crate) struct Commands {
     pub(crate) jaas: Option<String>,
 }
 
-impl Commands {
-    pub(crate) fn of(script: &Script) -> Commands {
-        Commands {
+impl ClusterCommands {
+    pub(crate) fn of(script: &Script) -> ClusterCommands {
+        ClusterCommands {
             formats: script.formats(),
             topics: script.created_topics().into_iter().chain(altered_topics(script)).collect(),
             calls: script.calls(),
@@ -99,17 +100,17 @@ fn altered_topics(script: &Script) -> Vec<CreateTopic> {
 }
 
 /// The cluster id of a format command, if it has one.
-pub(crate) fn cluster_id(format: &Format) -> Option<ClusterId> {
+pub(crate) fn cluster_id(format: &FormatCall) -> Option<NodeClusterId> {
     let (value, span) = match format.cluster_id.as_ref()? {
-        script::ClusterId::Known(text) => (IdValue::Known(text.clone()), text.span()),
-        script::ClusterId::Random(span) => (IdValue::Random, *span),
-        script::ClusterId::Unknown(span) => (IdValue::Unknown, *span),
+        script::FormatClusterId::Known(text) => (IdValue::Known(text.clone()), text.span()),
+        script::FormatClusterId::Random(span) => (IdValue::Random, *span),
+        script::FormatClusterId::Unknown(span) => (IdValue::Unknown, *span),
     };
-    Some(ClusterId { value, source: IdSource::Format, span })
+    Some(NodeClusterId { value, source: IdSource::Format, span })
 }
 
 /// The variable that an unknown id is written as: `$ID`, `${ID}`, `${ID:?}`.
-pub(crate) fn id_variable(sources: &Sources, id: &ClusterId) -> Option<String> {
+pub(crate) fn id_variable(sources: &Sources, id: &NodeClusterId) -> Option<String> {
     let written = sources.text(id.span);
     let inside = written.trim_matches('"').strip_prefix('$')?.trim_start_matches(['$', '{']);
     let rest = inside.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
@@ -119,13 +120,13 @@ pub(crate) fn id_variable(sources: &Sources, id: &ClusterId) -> Option<String> {
 }
 
 /// An id that a format command gets from a variable, if its `value` is known.
-pub(crate) fn id_with_value(value: &Text) -> Option<ClusterId> {
+pub(crate) fn id_with_value(value: &Text) -> Option<NodeClusterId> {
     value.known()?;
-    Some(ClusterId { value: IdValue::Known(value.clone()), source: IdSource::Format, span: value.span() })
+    Some(NodeClusterId { value: IdValue::Known(value.clone()), source: IdSource::Format, span: value.span() })
 }
 
 /// The contents of a script, and its place.
-pub(crate) struct ScriptFile {
+pub(crate) struct LocatedScript {
     pub(crate) folder: String,
-    pub(crate) script: Commands,
+    pub(crate) script: ClusterCommands,
 }

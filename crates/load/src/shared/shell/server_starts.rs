@@ -11,7 +11,7 @@ pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
                 other.value(key.as_str()).is_some_and(|v| v.as_str() == value.as_str())
             };
             let value = if starts.iter().all(same) { value.clone() } else { Text::hole(value.span()) };
-            node.settings.set(Setting::new(key.clone(), value, Origin::Override));
+            node.settings.set(Setting::new(key.clone(), value, SettingOrigin::Override));
         }
         node.starts.push((*start).clone());
     }

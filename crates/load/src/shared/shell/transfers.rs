@@ -4,7 +4,7 @@ use super::resolved::{ResolvedCommand, is_on_host, path_on_host};
 use kraftlint_reading::source::{FileId, path};
 
 /// One source of `rsync`, `scp` or `cp`.
-pub(crate) struct Transfer {
+pub(crate) struct FileTransfer {
     pub(crate) script: FileId,
     /// Seen from the folder in which the script is started.
     pub(crate) from: String,
@@ -13,7 +13,7 @@ pub(crate) struct Transfer {
 }
 
 /// One for each source, if the command of this `script` copies files to a host.
-pub(crate) fn made_by(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<Transfer> {
+pub(crate) fn made_by(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<FileTransfer> {
     if !resolved.command.hosts.is_empty() || resolved.command.delegates {
         return Vec::new();
     }
@@ -23,7 +23,7 @@ pub(crate) fn made_by(script: FileId, resolved: &ResolvedCommand<'_>) -> Vec<Tra
         Some((_, folder)) => path_on_host("~", folder),
         None => path_on_host(here, target),
     };
-    let transfer = |from: &&str| Transfer { script, from: path_on_host(here, from), to: to.clone() };
+    let transfer = |from: &&str| FileTransfer { script, from: path_on_host(here, from), to: to.clone() };
     sources.iter().filter(|_| is_on_host(&to)).map(transfer).collect()
 }
 

@@ -1,59 +1,59 @@
 //! A YAML or JSON value that owns its parts. Each scalar knows its own place, so the parts may come from different files.
 
 use kraftlint_knowledge::kafka::mention::says_kafka;
-use kraftlint_knowledge::schema::{self, Type};
-use kraftlint_reading::container::Words;
+use kraftlint_knowledge::schema::{self, KubernetesType};
+use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
-use kraftlint_reading::yaml::{Kind, NodeId, Plain, Style, Tree};
+use kraftlint_reading::yaml::{NodeId, ScalarType, YamlKind, YamlStyle, YamlTree};
 
 /// Anything that is nested deeper is unknown.
 const MAX_DEPTH: usize = 64;
 
-/// Lookups never fail: what is not there is [`Value::Missing`].
+/// Lookups never fail: what is not there is [`YamlValue::Missing`].
 #[derive(Debug, Clone)]
-pub(crate) enum Value {
+pub(crate) enum YamlValue {
     Missing,
     /// Such as `{{ .Values.port }}` without quotes.
     Unknown(Span),
     /// Without a type, it is null.
-    Scalar(Text, Option<Type>),
-    List(Vec<Value>, Span),
-    Map(Vec<(Text, Value)>, Span),
+    Scalar(Text, Option<KubernetesType>),
+    List(Vec<YamlValue>, Span),
+    Map(Vec<(Text, YamlValue)>, Span),
 }
 
-pub(crate) static MISSING: Value = Value::Missing;
+pub(crate) static MISSING: YamlValue = YamlValue::Missing;
 
-impl Value {
+impl YamlValue {
     /// The documents of a file.
-    pub(crate) fn documents(tree: &Tree) -> Vec<Value> {
-        tree.documents().iter().map(|root| Value::of(tree, *root, MAX_DEPTH)).collect()
+    pub(crate) fn documents(tree: &YamlTree) -> Vec<YamlValue> {
+        tree.documents().iter().map(|root| YamlValue::of(tree, *root, MAX_DEPTH)).collect()
     }
 
-    fn of(tree: &Tree, node: NodeId, depth: usize) -> Value {
-        let (span, below) = (tree.span(node), |node| Value::of(tree, node, depth - 1));
+    fn of(tree: &YamlTree, node: NodeId, depth: usize) -> YamlValue {
+        let (span, below) = (tree.span(node), |node| YamlValue::of(tree, node, depth - 1));
         let value = match tree.resolve(node).map(|node| tree.kind(node)) {
-            Some(Kind::Sequence(items)) if depth > 0 => {
-                Some(Value::List(items.iter().copied().map(below).collect(), span))
+            Some(YamlKind::Sequence(items)) if depth > 0 => {
+                Some(YamlValue::List(items.iter().copied().map(below).collect(), span))
             }
-            Some(Kind::Mapping(_)) if depth > 0 => {
+            Some(YamlKind::Mapping(_)) if depth > 0 => {
                 let entries =
                     tree.entries(node).into_iter().map(|e| Some((tree.text(e.key)?, below(e.value))));
-                entries.collect::<Option<_>>().map(|entries| Value::Map(entries, span))
+                entries.collect::<Option<_>>().map(|entries| YamlValue::Map(entries, span))
             }
-            _ => tree.text(node).map(|text| Value::Scalar(text, type_of(tree, node))),
+            _ => tree.text(node).map(|text| YamlValue::Scalar(text, type_of(tree, node))),
         };
-        value.unwrap_or(Value::Unknown(span))
+        value.unwrap_or(YamlValue::Unknown(span))
     }
 
     /// The value of one key, which may have dots.
-    pub(crate) fn get(&self, key: &str) -> &Value {
+    pub(crate) fn get(&self, key: &str) -> &YamlValue {
         self.entries().iter().find(|(own, _)| own.as_str() == key).map_or(&MISSING, |(_, value)| value)
     }
 
     /// The value at a path such as `spec.replicas`.
-    pub(crate) fn at(&self, path: &str) -> &Value {
-        path.split('.').fold(self, Value::get)
+    pub(crate) fn at(&self, path: &str) -> &YamlValue {
+        path.split('.').fold(self, YamlValue::get)
     }
 
     pub(crate) fn has(&self, path: &str) -> bool {
@@ -82,18 +82,19 @@ impl Value {
         schema::boolean(self.str(path)) == Some(true)
     }
 
-    pub(crate) fn items(&self, path: &str) -> &[Value] {
+    pub(crate) fn items(&self, path: &str) -> &[YamlValue] {
         self.at(path).list()
     }
 
     /// The scalars in a list.
     pub(crate) fn texts(&self, path: &str) -> Vec<Text> {
-        self.items(path).iter().filter_map(Value::scalar).cloned().collect()
+        self.items(path).iter().filter_map(YamlValue::scalar).cloned().collect()
     }
 
     /// A command.
-    pub(crate) fn words(&self, path: &str) -> Option<Words> {
-        Some(Words { words: self.texts(path), span: self.span(path)? }).filter(|all| !all.words.is_empty())
+    pub(crate) fn words(&self, path: &str) -> Option<CommandWords> {
+        Some(CommandWords { words: self.texts(path), span: self.span(path)? })
+            .filter(|all| !all.words.is_empty())
     }
 
     /// The scalars in a mapping, with their keys.
@@ -109,32 +110,32 @@ impl Value {
 
     pub(crate) fn place(&self) -> Option<Span> {
         match self {
-            Value::Missing => None,
-            Value::Scalar(text, _) => Some(text.place()),
-            Value::Unknown(span) | Value::List(_, span) | Value::Map(_, span) => Some(*span),
+            YamlValue::Missing => None,
+            YamlValue::Scalar(text, _) => Some(text.place()),
+            YamlValue::Unknown(span) | YamlValue::List(_, span) | YamlValue::Map(_, span) => Some(*span),
         }
     }
 
     /// `None` if it is missing, null or unknown.
-    pub(crate) fn kind(&self) -> Option<Type> {
+    pub(crate) fn kind(&self) -> Option<KubernetesType> {
         match self {
-            Value::Missing | Value::Unknown(_) => None,
-            Value::Scalar(_, kind) => *kind,
-            Value::List(..) => Some(Type::List),
-            Value::Map(..) => Some(Type::Mapping),
+            YamlValue::Missing | YamlValue::Unknown(_) => None,
+            YamlValue::Scalar(_, kind) => *kind,
+            YamlValue::List(..) => Some(KubernetesType::List),
+            YamlValue::Map(..) => Some(KubernetesType::Mapping),
         }
     }
 
     pub(crate) fn scalar(&self) -> Option<&Text> {
-        if let Value::Scalar(text, _) = self { Some(text) } else { None }
+        if let YamlValue::Scalar(text, _) = self { Some(text) } else { None }
     }
 
     /// A scalar as kubectl and Helm pass it on. They read YAML 1.1: `off` is `false`, and `1_000` is `1000`.
     pub(crate) fn parsed(&self) -> Option<Text> {
         let text = self.scalar()?;
         let usual = match self.kind() {
-            Some(Type::Boolean) => schema::boolean(text.as_str()).map(|is| is.to_string()),
-            Some(Type::Number) => decimal(text.as_str()),
+            Some(KubernetesType::Boolean) => schema::boolean(text.as_str()).map(|is| is.to_string()),
+            Some(KubernetesType::Number) => decimal(text.as_str()),
             _ => None,
         };
         Some(match usual {
@@ -147,16 +148,16 @@ impl Value {
         self.scalar().map_or("", Text::as_str)
     }
 
-    pub(crate) fn list(&self) -> &[Value] {
-        if let Value::List(items, _) = self { items } else { &[] }
+    pub(crate) fn list(&self) -> &[YamlValue] {
+        if let YamlValue::List(items, _) = self { items } else { &[] }
     }
 
-    pub(crate) fn entries(&self) -> &[(Text, Value)] {
-        if let Value::Map(entries, _) = self { entries } else { &[] }
+    pub(crate) fn entries(&self) -> &[(Text, YamlValue)] {
+        if let YamlValue::Map(entries, _) = self { entries } else { &[] }
     }
 
     /// Itself and all values below it, in their order, each with the nearest key above it.
-    pub(crate) fn walk(&self) -> impl Iterator<Item = (&str, &Value)> {
+    pub(crate) fn walk(&self) -> impl Iterator<Item = (&str, &YamlValue)> {
         let mut open = vec![("", self)];
         std::iter::from_fn(move || {
             let (key, value) = open.pop()?;
@@ -191,15 +192,16 @@ fn decimal(written: &str) -> Option<String> {
 }
 
 /// The type of a scalar for kubectl and Helm.
-fn type_of(tree: &Tree, node: NodeId) -> Option<Type> {
+fn type_of(tree: &YamlTree, node: NodeId) -> Option<KubernetesType> {
     let is_bare = || {
-        tree.style(node) == Some(Style::Plain) && tree.resolve(node).and_then(|own| tree.tag(own)).is_none()
+        tree.style(node) == Some(YamlStyle::Plain)
+            && tree.resolve(node).and_then(|own| tree.tag(own)).is_none()
     };
     match tree.plain(node)? {
-        Plain::Null => None,
-        Plain::Bool => Some(Type::Boolean),
-        Plain::Integer | Plain::Float => Some(Type::Number),
-        _ if tree.str(node).and_then(schema::boolean).is_some() && is_bare() => Some(Type::Boolean),
-        _ => Some(Type::Text),
+        ScalarType::Null => None,
+        ScalarType::Bool => Some(KubernetesType::Boolean),
+        ScalarType::Integer | ScalarType::Float => Some(KubernetesType::Number),
+        _ if tree.str(node).and_then(schema::boolean).is_some() && is_bare() => Some(KubernetesType::Boolean),
+        _ => Some(KubernetesType::Text),
     }
 }

@@ -3,9 +3,9 @@
 use super::yaml_fields::at;
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_reading::by_name;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Span, path};
-use kraftlint_reading::yaml::{Kind, NodeId, Problem, Tree};
+use kraftlint_reading::yaml::{NodeId, YamlKind, YamlProblem, YamlTree};
 
 /// The keys of commands in containers, pipelines, playbooks and task runners.
 const COMMANDS: [&str; 17] = [
@@ -52,9 +52,9 @@ const OF_ANSIBLE: [&str; 5] = ["defaults", "group_vars", "host_vars", "tasks", "
 /// The places of the keys and values that may have an effect, in order.
 ///
 /// `is_read`: a known program reads the file.
-pub(crate) fn effective(tree: &Tree, name: &str, is_read: bool) -> Vec<Span> {
+pub(crate) fn effective(tree: &YamlTree, name: &str, is_read: bool) -> Vec<Span> {
     // Any part of a template may count.
-    if tree.problems().iter().any(|problem| matches!(problem, Problem::Syntax { .. })) {
+    if tree.problems().iter().any(|problem| matches!(problem, YamlProblem::Syntax { .. })) {
         return vec![Span::new(tree.file(), 0..tree.source().len())];
     }
     let is_configuration = is_read || is_named_like_settings(name);
@@ -64,8 +64,8 @@ pub(crate) fn effective(tree: &Tree, name: &str, is_read: bool) -> Vec<Span> {
     let mut places = Vec::new();
     while let Some((node, counts)) = open.pop() {
         match tree.kind(node) {
-            Kind::Sequence(items) => open.extend(items.iter().map(|item| (*item, counts))),
-            Kind::Mapping(pairs) => {
+            YamlKind::Sequence(items) => open.extend(items.iter().map(|item| (*item, counts))),
+            YamlKind::Mapping(pairs) => {
                 for (key, value) in pairs {
                     let name = tree.str(*key).unwrap_or_default();
                     if !is_prose(name, tree.str(*value)) {
@@ -82,8 +82,8 @@ pub(crate) fn effective(tree: &Tree, name: &str, is_read: bool) -> Vec<Span> {
     places
 }
 
-pub(crate) fn pairs(tree: &Tree, node: NodeId) -> &[(NodeId, NodeId)] {
-    if let Kind::Mapping(pairs) = tree.kind(node) { pairs } else { &[] }
+pub(crate) fn pairs(tree: &YamlTree, node: NodeId) -> &[(NodeId, NodeId)] {
+    if let YamlKind::Mapping(pairs) = tree.kind(node) { pairs } else { &[] }
 }
 
 /// Also `ansible.builtin.shell`, and `start.sh` in a ConfigMap.
@@ -107,13 +107,13 @@ fn is_named_like_settings(file: &str) -> bool {
 }
 
 /// It describes keys, and sets none.
-fn is_schema(tree: &Tree, root: NodeId) -> bool {
+fn is_schema(tree: &YamlTree, root: NodeId) -> bool {
     ["openapi", "swagger", "asyncapi"].iter().any(|key| tree.get(root, key).is_some())
         || at(tree, root, &["kind"]).and_then(|kind| tree.str(kind)) == Some("CustomResourceDefinition")
 }
 
 /// Is it a manifest, an inventory, a playbook or a list of tasks?
-fn deploys(tree: &Tree, root: NodeId) -> bool {
+fn deploys(tree: &YamlTree, root: NodeId) -> bool {
     let has = |node: NodeId, key: &str| tree.get(node, key).is_some();
     let is_task = |item: NodeId| {
         has(item, "name") && pairs(tree, item).iter().any(|(_, value)| tree.is_mapping(*value))

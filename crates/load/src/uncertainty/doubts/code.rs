@@ -1,6 +1,6 @@
 //! What source code, templates and the files of other programs do to a cluster. They are searched, not parsed.
 
-use super::notes::{Aspect, Cause, Notes, Whom};
+use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 
@@ -15,7 +15,7 @@ const CREATING: [&str; 6] =
 /// A volume may be called `kafka-storage` too.
 const FORMATTING: [&str; 3] = ["kafka-storage.", "kafka-storage format", "StorageTool"];
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     formats(notes);
     rights(notes);
     topics(notes);
@@ -24,7 +24,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 }
 
 /// Format commands that no node has got, as in a unit that a script writes.
-fn formats(notes: &mut Notes<'_>) {
+fn formats(notes: &mut DoubtCollector<'_>) {
     let (search, nodes) = (notes.search, &notes.model.nodes);
     // The scripts of known images format the storage themselves.
     if !nodes.iter().any(|node| node.formats.is_empty() && (node.process.is_none() || node.built.is_some())) {
@@ -35,8 +35,8 @@ fn formats(notes: &mut Notes<'_>) {
     for place in FORMATTING.iter().flat_map(|call| search.places(call)) {
         if !known.contains(&place.file) {
             notes.add(
-                Whom::All,
-                Cause::Code.may_change(Aspect::Files, place).subject(Some("meta.properties")),
+                DoubtReach::All,
+                DoubtCause::Code.may_change(DoubtAspect::Files, place).subject(Some("meta.properties")),
             );
         }
     }
@@ -60,7 +60,7 @@ fn has_authorizer(model: &Model) -> bool {
 }
 
 /// ACLs are in the cluster's metadata, and not in its settings.
-fn rights(notes: &mut Notes<'_>) {
+fn rights(notes: &mut DoubtCollector<'_>) {
     let search = notes.search;
     if !has_authorizer(search.model) {
         return;
@@ -78,14 +78,16 @@ fn rights(notes: &mut Notes<'_>) {
         let mut users: Vec<String> = own.map(|place| search.name_at(place.file, place.end)).collect();
         users.extend(users.is_empty().then(String::new));
         let doubt = |user: &String| {
-            Cause::Code.may_change(Aspect::Rights, grant).subject((!user.is_empty()).then_some(user))
+            DoubtCause::Code
+                .may_change(DoubtAspect::Rights, grant)
+                .subject((!user.is_empty()).then_some(user))
         };
-        users.iter().for_each(|user| notes.add(Whom::All, doubt(user)));
+        users.iter().for_each(|user| notes.add(DoubtReach::All, doubt(user)));
     }
 }
 
 /// Topics whose names the model does not have.
-fn topics(notes: &mut Notes<'_>) {
+fn topics(notes: &mut DoubtCollector<'_>) {
     let search = notes.search;
     // Otherwise any client creates topics, and no list of them can be complete.
     let is_strict = |node: &Node| {
@@ -117,11 +119,13 @@ fn topics(notes: &mut Notes<'_>) {
     let places = (unnamed.chain(from_lists.map(|command| command.span)))
         .chain(search.places_where("--create", is_unread))
         .chain(CREATING.iter().flat_map(|call| search.places(call)));
-    places.for_each(|place| notes.add(Whom::All, Cause::Code.may_change(Aspect::Topics, place)));
+    places.for_each(|place| {
+        notes.add(DoubtReach::All, DoubtCause::Code.may_change(DoubtAspect::Topics, place))
+    });
 }
 
 /// The ports of its own machine to which nginx or HAProxy passes connections on.
-fn proxies(notes: &mut Notes<'_>) {
+fn proxies(notes: &mut DoubtCollector<'_>) {
     let reader = notes.reader;
     for file in reader
         .sources
@@ -135,18 +139,18 @@ fn proxies(notes: &mut Notes<'_>) {
                 .skip_while(|word| !matches!(*word, "proxy_pass" | "server"));
             let Some((host, port)) = words.find_map(|word| word.rsplit_once(':')) else { continue };
             if address::is_loopback(host) && port.parse::<u16>().is_ok() {
-                let doubt = Cause::Code.may_change(Aspect::Ports, directive.trim().span());
-                notes.add(Whom::All, doubt.subject(Some(port)));
+                let doubt = DoubtCause::Code.may_change(DoubtAspect::Ports, directive.trim().span());
+                notes.add(DoubtReach::All, doubt.subject(Some(port)));
             }
         }
     }
 }
 
 /// The Services whose names a template fills in.
-fn unnamed_services(notes: &mut Notes<'_>) {
+fn unnamed_services(notes: &mut DoubtCollector<'_>) {
     let names = notes.model.kubernetes().flat_map(|all| &all.services).map(|service| &service.name);
     let releases = notes.model.bitnami_releases.iter().filter(|one| one.is_unnamed).map(|one| one.place);
     for place in names.filter(|name| name.known().is_none()).map(Text::span).chain(releases) {
-        notes.add(Whom::Pods, Cause::Code.may_change(Aspect::Names, place));
+        notes.add(DoubtReach::Pods, DoubtCause::Code.may_change(DoubtAspect::Names, place));
     }
 }

@@ -1,20 +1,20 @@
 //! Cluster ids that may not be the ones compared: each container computes its own, or a node is formatted twice.
 
-use super::notes::{Cause, Notes};
+use super::notes::{DoubtCause, DoubtCollector};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let (sources, model) = (&notes.reader.sources, notes.model);
     for node in &model.nodes {
         if let Some(place) = second_id(node).or_else(|| second_id_in_container(node)) {
-            notes.give(node, Cause::Edit.may_set("cluster.id", place));
+            notes.give(node, DoubtCause::Edit.may_set("cluster.id", place));
         }
 
         let Some(process) = model.process_of(node) else { continue };
         let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Variable);
         if let Some(id) = ids.find(|id| is_computed(sources, process, id)) {
-            notes.give(node, Cause::Computed.may_set("cluster.id", id.span));
+            notes.give(node, DoubtCause::Computed.may_set("cluster.id", id.span));
         }
     }
 }
@@ -26,7 +26,7 @@ fn second_id(node: &Node) -> Option<Span> {
     }
     let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Format);
     let first = ids.next()?;
-    let differs = |other: &ClusterId| match (&first.value, &other.value) {
+    let differs = |other: &NodeClusterId| match (&first.value, &other.value) {
         (IdValue::Known(one), IdValue::Known(other)) => one.as_str() != other.as_str(),
         _ => true,
     };
@@ -40,12 +40,11 @@ fn second_id_in_container(node: &Node) -> Option<Span> {
     }
     let first = node.cluster_ids.iter().find(|id| id.source == IdSource::Format)?;
     let IdValue::Known(compared) = &first.value else { return None };
-    let differs =
-        |id: &&ClusterId| !matches!(&id.value, IdValue::Known(other) if other.as_str() == compared.as_str());
+    let differs = |id: &&NodeClusterId| !matches!(&id.value, IdValue::Known(other) if other.as_str() == compared.as_str());
     node.cluster_ids.iter().filter(|id| id.source != IdSource::Image).find(differs).map(|_| first.span)
 }
 
-fn is_computed(sources: &Sources, process: &Process, id: &ClusterId) -> bool {
+fn is_computed(sources: &Sources, process: &Process, id: &NodeClusterId) -> bool {
     match &id.value {
         // Swarm fills in `{{.Task.Slot}}` for each container.
         IdValue::Known(text) => text.as_str().contains("{{"),

@@ -1,19 +1,19 @@
 //! Nodes that run once on each machine.
 
-use super::notes::{Aspect, Cause, Notes, Whom};
+use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields::at;
 
 /// With these, Terraform, Vagrant or Packer makes several machines of one text.
 const REPEATING: [&str; 6] = ["count ", "count=", "for_each", ".each", "autoscaling", "provisioner \"file\""];
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     workloads(notes);
     delivered_files(notes);
 }
 
 /// A DaemonSet, or a global service of Swarm.
-fn workloads(notes: &mut Notes<'_>) {
+fn workloads(notes: &mut DoubtCollector<'_>) {
     let (reader, model) = (notes.reader, notes.model);
     let mut is_global: HashMap<FileId, bool> = HashMap::default();
 
@@ -31,13 +31,13 @@ fn workloads(notes: &mut Notes<'_>) {
                 .find_map(|file| global_mode(&reader.yaml(file), process.name.as_str()))
         };
         if let Some(place) = place {
-            notes.give(node, Cause::EachMachine.may_change(Aspect::Count, place));
+            notes.give(node, DoubtCause::EachMachine.may_change(DoubtAspect::Count, place));
         }
     }
 }
 
 /// The place of `mode: global`, unless a constraint names one machine.
-fn global_mode(tree: &Tree, service: &str) -> Option<Span> {
+fn global_mode(tree: &YamlTree, service: &str) -> Option<Span> {
     let deploy = at(tree, *tree.documents().first()?, &["services", service, "deploy"])?;
     let mode = at(tree, deploy, &["mode"]).filter(|mode| tree.str(*mode) == Some("global"))?;
 
@@ -51,7 +51,7 @@ fn global_mode(tree: &Tree, service: &str) -> Option<Span> {
 }
 
 /// The file of one node, which a command or another tool gives to several machines.
-fn delivered_files(notes: &mut Notes<'_>) {
+fn delivered_files(notes: &mut DoubtCollector<'_>) {
     let reader = notes.reader;
     let mut files =
         Vec::from_iter(notes.model.all_scripts().flat_map(|(_, script)| sent_again(script)).cloned());
@@ -62,8 +62,8 @@ fn delivered_files(notes: &mut Notes<'_>) {
     }
 
     for file in files {
-        let doubt = Cause::EachMachine.may_change(Aspect::Count, file.span());
-        notes.add(Whom::PlainHosts, doubt.workload(Some(path::file_name(file.as_str()))));
+        let doubt = DoubtCause::EachMachine.may_change(DoubtAspect::Count, file.span());
+        notes.add(DoubtReach::PlainHosts, doubt.workload(Some(path::file_name(file.as_str()))));
     }
 }
 

@@ -1,6 +1,6 @@
 //! Firewalls of machines and clouds that were not followed. Their rules are not read.
 
-use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
+use super::notes::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_reading::source::role_of;
@@ -72,9 +72,9 @@ fn is_zone(file: &str) -> bool {
     file.contains(".xml") && (file.contains("firewalld") || file.contains("zones/"))
 }
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let (reader, model) = (notes.reader, notes.model);
-    if !model.nodes.iter().any(|node| Whom::Machines.includes(model, node)) {
+    if !model.nodes.iter().any(|node| DoubtReach::Machines.includes(model, node)) {
         return;
     }
 
@@ -89,16 +89,19 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             continue;
         }
         if let Some(place) = first(reader, file, &OF_CLOUDS) {
-            notes.add(Whom::Machines, doubt(place));
+            notes.add(DoubtReach::Machines, doubt(place));
         }
         if let Some(place) = packet_filter(reader, file).or_else(|| first(reader, file, &ALLOW_LISTS)) {
             // Only this chain sees the connections to a published port.
             let is_for_docker = reader.says(file, &["DOCKER-USER"]);
-            notes.add(if is_for_docker { Whom::Machines } else { Whom::BareMachines }, doubt(place));
+            notes.add(
+                if is_for_docker { DoubtReach::Machines } else { DoubtReach::BareMachines },
+                doubt(place),
+            );
         }
         for (place, port) in denied_ports(reader, file) {
             if !is_followed(notes, place) {
-                notes.add(Whom::BareMachines, doubt(place).subject(port.as_deref()));
+                notes.add(DoubtReach::BareMachines, doubt(place).subject(port.as_deref()));
             }
         }
         if let Some(place) = first(reader, file, &MANAGED).or_else(|| first(reader, file, &MANAGED_BY_TASKS))
@@ -106,7 +109,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             && judged.insert((model.setup(notes.path(place)), is_playbook(notes, place)))
             && !is_followed(notes, place)
         {
-            notes.add(Whom::BareMachines, doubt(place));
+            notes.add(DoubtReach::BareMachines, doubt(place));
         }
     }
 }
@@ -140,17 +143,17 @@ fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<(Span, Option<String>)
 }
 
 /// Whether a reader has found out what ufw or firewalld at this place does to the nodes near it.
-fn is_followed(notes: &mut Notes<'_>, place: Span) -> bool {
+fn is_followed(notes: &mut DoubtCollector<'_>, place: Span) -> bool {
     let model = notes.model;
     let is_playbook = is_playbook(notes, place);
     let is_followed = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
         Some(host) => is_playbook || model.hosts.firewalls.contains_key(&host.machine),
         None => node.scripted.firewalls.is_some(),
     };
-    notes.near(&Whom::BareMachines, place).iter().any(is_followed)
+    notes.near(&DoubtReach::BareMachines, place).iter().any(is_followed)
 }
 
-fn is_playbook(notes: &Notes<'_>, place: Span) -> bool {
+fn is_playbook(notes: &DoubtCollector<'_>, place: Span) -> bool {
     role_of(notes.path(place)) == Some(Role::Yaml)
 }
 
@@ -164,5 +167,5 @@ fn first(reader: &Reader<'_>, file: FileId, signs: &[&str]) -> Option<Span> {
 }
 
 fn doubt(place: Span) -> Doubt {
-    Cause::Firewall.may_change(Aspect::Ports, place)
+    DoubtCause::Firewall.may_change(DoubtAspect::Ports, place)
 }

@@ -21,16 +21,16 @@ mod sites;
 mod unread;
 mod variables;
 
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
-use kraftlint_model::uncertainty::doubts::{Cause, Target};
-use kraftlint_model::{Aspect, Clusters};
+use crate::shared::search::name_uses::NameSearch;
+use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
+use kraftlint_model::{Clusters, DoubtAspect};
 use kraftlint_reading::budget::{Budget, beyond};
-use notes::Notes;
+use notes::DoubtCollector;
 
 /// An answer names the first doubt that concerns it, so the plainest come first.
-const FINDERS: &[fn(&mut Notes<'_>)] = &[
+const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[
     unread::find,
     programs::find,
     code::find,
@@ -45,13 +45,18 @@ const FINDERS: &[fn(&mut Notes<'_>)] = &[
     assumed::find,
 ];
 
-pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters, objects: &Objects) {
+pub(crate) fn add(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    clusters: &Clusters,
+    objects: &KubernetesObjects,
+) {
     let of_other_tools = if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
     code::open_instructions(reader, model);
     let doubts = std::mem::take(&mut model.doubts);
-    let (search, budget) = (Search::new(reader, model), &Budget::default());
+    let (search, budget) = (NameSearch::new(reader, model), &Budget::default());
     let (likely, served, followed) = Default::default();
-    let mut notes = Notes {
+    let mut notes = DoubtCollector {
         reader,
         model,
         search: &search,
@@ -66,10 +71,10 @@ pub(crate) fn add(reader: &mut Reader<'_>, model: &mut Model, clusters: &Cluster
     };
 
     let outcome = budget.part(|| FINDERS.iter().for_each(|find| find(&mut notes)));
-    let Notes { mut doubts, likely, .. } = notes;
+    let DoubtCollector { mut doubts, likely, .. } = notes;
     if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
-        let nodes = model.nodes.iter().map(|node| Target::Node(node.at));
-        doubts.add(Cause::Unread.may_change(Aspect::Settings, first.anchor), nodes);
+        let nodes = model.nodes.iter().map(|node| DoubtTarget::Node(node.at));
+        doubts.add(DoubtCause::Unread.may_change(DoubtAspect::Settings, first.anchor), nodes);
         model.left_out.push(beyond(
             limit,
             first.anchor,

@@ -3,36 +3,36 @@
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
-pub(super) use super::reach::Whom;
-use crate::platform::kubernetes::objects::Objects;
+pub(super) use super::reach::DoubtReach;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
-pub(super) use kraftlint_model::Aspect;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-pub(super) use kraftlint_model::uncertainty::doubts::{Cause, Doubt};
-use kraftlint_model::uncertainty::doubts::{Doubts, KEYS, Target};
+pub(super) use kraftlint_model::DoubtAspect;
+pub(super) use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause};
+use kraftlint_model::uncertainty::doubts::{DoubtTarget, Doubts, KEYS};
 use kraftlint_reading::budget::Budget;
 
-pub(super) struct Notes<'a> {
+pub(super) struct DoubtCollector<'a> {
     pub(super) reader: &'a Reader<'a>,
     pub(super) model: &'a Model,
-    pub(super) search: &'a Search<'a>,
+    pub(super) search: &'a NameSearch<'a>,
     pub(super) clusters: &'a Clusters,
-    pub(super) objects: &'a Objects,
+    pub(super) objects: &'a KubernetesObjects,
     pub(super) budget: &'a Budget,
     /// The files of tools without a reader, and templates, if they have a sign.
     pub(super) of_other_tools: HashSet<FileId>,
     pub(super) doubts: Doubts,
     /// These go to their deployments in the end.
-    pub(super) likely: Vec<(Whom, Doubt)>,
+    pub(super) likely: Vec<(DoubtReach, Doubt)>,
     /// What the nodes of each setup have already. One place is enough for each doubt.
-    pub(super) served: BTreeSet<(&'a str, Whom, Doubt)>,
+    pub(super) served: BTreeSet<(&'a str, DoubtReach, Doubt)>,
     pub(super) followed: OnceCell<HashSet<(FileId, &'static str)>>,
 }
 
-impl<'a> Notes<'a> {
+impl<'a> DoubtCollector<'a> {
     /// Records a doubt for those in the setup of its place.
-    pub(super) fn add(&mut self, whom: Whom, doubt: Doubt) {
+    pub(super) fn add(&mut self, whom: DoubtReach, doubt: Doubt) {
         let Some(place) = doubt.place else { return };
         if doubt.cause.is_likely() {
             return self.likely.push((whom, doubt));
@@ -46,27 +46,27 @@ impl<'a> Notes<'a> {
 
         let mut nodes = self.near(&whom, place);
         nodes.retain(|node| doubt.workload.as_ref().is_none_or(|name| self.is_called(node, name)));
-        self.doubts.add(doubt, nodes.iter().map(|node| Target::Node(node.at)));
+        self.doubts.add(doubt, nodes.iter().map(|node| DoubtTarget::Node(node.at)));
     }
 
     /// Records it for one node.
     pub(super) fn give(&mut self, node: &Node, doubt: Doubt) {
         let is_same = |other: &Doubt| other.about == doubt.about && other.subject == doubt.subject;
-        if !self.is_drill(&doubt) && !self.doubts.about(Target::Node(node.at)).any(is_same) {
-            self.doubts.add(doubt, [Target::Node(node.at)]);
+        if !self.is_drill(&doubt) && !self.doubts.about(DoubtTarget::Node(node.at)).any(is_same) {
+            self.doubts.add(doubt, [DoubtTarget::Node(node.at)]);
         }
     }
 
     /// A test only edits a copy.
     fn is_drill(&self, doubt: &Doubt) -> bool {
-        doubt.cause == Cause::Edit
+        doubt.cause == DoubtCause::Edit
             && doubt
                 .place
                 .is_some_and(|place| by_name::is_for_tests(self.reader.names.below_root(self.path(place))))
     }
 
     /// The nodes in the setup of a place. The budget pays for comparing something with each of them.
-    pub(super) fn near(&self, whom: &Whom, place: Span) -> Vec<&'a Node> {
+    pub(super) fn near(&self, whom: &DoubtReach, place: Span) -> Vec<&'a Node> {
         const STEPS_PER_NODE: usize = 16;
         let near = self.model.nodes_near(self.path(place)).take_while(|_| self.budget.spend(STEPS_PER_NODE));
         near.filter(|node| whom.includes(self.model, node)).collect()

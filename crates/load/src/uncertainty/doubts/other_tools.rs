@@ -1,6 +1,6 @@
 //! The keys of the founding checks in files for Terraform, Vagrant, cloud-init and other tools without a reader.
 
-use super::notes::{Cause, Notes, Whom};
+use super::notes::{DoubtCause, DoubtCollector, DoubtReach};
 use super::{firewalls, keys, policies, variables};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
@@ -22,7 +22,7 @@ pub(super) fn open(reader: &mut Reader<'_>) -> HashSet<FileId> {
     files.into_iter().chain(open_code(reader, has_sign)).collect()
 }
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let reader = notes.reader;
     for file in reader.sources.ids() {
         let source = reader.sources.file(file);
@@ -39,16 +39,16 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         for (key, range) in keys::named_in(reader.code(file).as_str()) {
             if !notes.is_followed(file, key) {
                 let place = Span::new(file, range);
-                notes.add(whom.clone(), Cause::OtherTool.may_set(key, place));
+                notes.add(whom.clone(), DoubtCause::OtherTool.may_set(key, place));
             }
         }
     }
 }
 
 /// Variables alone are for containers that the tool starts itself.
-fn whom(reader: &Reader<'_>, file: FileId) -> Option<Whom> {
+fn whom(reader: &Reader<'_>, file: FileId) -> Option<DoubtReach> {
     if reader.says(file, &["kubernetes_", "kubectl", "helm_release", "apiVersion"]) {
-        return Some(Whom::Pods);
+        return Some(DoubtReach::Pods);
     }
-    reader.says(file, &[".properties", "/kafka"]).then_some(Whom::WithFile)
+    reader.says(file, &[".properties", "/kafka"]).then_some(DoubtReach::WithFile)
 }

@@ -1,8 +1,8 @@
 //! Policies of Cilium, Calico, Istio and others. Only the pods that they select are read, and not their rules.
 
-use super::notes::{Aspect, Cause, Doubt, Notes, Whom};
+use super::notes::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_reading::source::role_of;
 
@@ -19,7 +19,7 @@ pub(super) const KINDS: [&str; 6] = [
 /// Where they choose their pods.
 const SELECTORS: [&str; 5] = ["endpointSelector", "podSelector", "selector", "subject", "appliedTo"];
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let (reader, model, objects) = (notes.reader, notes.model, notes.objects);
     if !model.nodes.iter().any(|node| model.is_pod(node)) {
         return;
@@ -32,23 +32,23 @@ pub(super) fn find(notes: &mut Notes<'_>) {
         }
         let is_yaml = role_of(source.name()) == Some(Role::Yaml) || source.rendering().is_some();
         if is_yaml && !objects.is_input(file) {
-            Value::documents(&reader.yaml(file)).iter().for_each(|root| in_object(notes, root));
+            YamlValue::documents(&reader.yaml(file)).iter().for_each(|root| in_object(notes, root));
         }
     }
 }
 
-fn in_other_tool(notes: &mut Notes<'_>, file: FileId) {
+fn in_other_tool(notes: &mut DoubtCollector<'_>, file: FileId) {
     let code = notes.reader.code(file);
     // `enableNetworkPolicy` makes none.
     let is_switch = |start: usize| code.as_str().get(..start).is_some_and(|before| before.ends_with("nable"));
     for sign in KINDS {
         if let Some((start, _)) = code.as_str().match_indices(sign).find(|(start, _)| !is_switch(*start)) {
-            notes.add(Whom::Pods, doubt(Span::new(file, start..start + sign.len())));
+            notes.add(DoubtReach::Pods, doubt(Span::new(file, start..start + sign.len())));
         }
     }
 }
 
-fn in_object(notes: &mut Notes<'_>, root: &Value) {
+fn in_object(notes: &mut DoubtCollector<'_>, root: &YamlValue) {
     let Some(kind) = root.text("kind").filter(|kind| ends_with_any(kind.as_str(), &KINDS)) else {
         return;
     };
@@ -58,7 +58,7 @@ fn in_object(notes: &mut Notes<'_>, root: &Value) {
     }
 
     let (model, labels) = (notes.model, wanted_labels(root.at("spec")));
-    for node in notes.near(&Whom::Pods, kind.span()) {
+    for node in notes.near(&DoubtReach::Pods, kind.span()) {
         if !is_elsewhere(model, root, node) && may_have(model, node, &labels) {
             notes.give(node, doubt(kind.span()));
         }
@@ -66,7 +66,7 @@ fn in_object(notes: &mut Notes<'_>, root: &Value) {
 }
 
 /// The labels that each selected pod has. None if that is not plain to see.
-fn wanted_labels(spec: &Value) -> Vec<(String, String)> {
+fn wanted_labels(spec: &YamlValue) -> Vec<(String, String)> {
     let Some(selector) = SELECTORS.iter().map(|key| spec.get(key)).find(|value| value.place().is_some())
     else {
         return Vec::new();
@@ -83,7 +83,7 @@ fn wanted_labels(spec: &Value) -> Vec<(String, String)> {
     labels
 }
 
-fn is_elsewhere(model: &Model, policy: &Value, node: &Node) -> bool {
+fn is_elsewhere(model: &Model, policy: &YamlValue, node: &Node) -> bool {
     let own = node.process.and_then(|at| model.namespace(at));
     // A policy in Istio's own namespace is for the whole mesh.
     own.is_some_and(|own| !["", "istio-system", own].contains(&policy.str("metadata.namespace")))
@@ -107,5 +107,5 @@ fn may_have(model: &Model, node: &Node, wanted: &[(String, String)]) -> bool {
 }
 
 fn doubt(place: Span) -> Doubt {
-    Cause::Policy.may_change(Aspect::Ports, place)
+    DoubtCause::Policy.may_change(DoubtAspect::Ports, place)
 }

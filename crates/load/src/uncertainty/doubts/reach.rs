@@ -5,14 +5,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Target};
-use kraftlint_model::{Aspect, DeploymentRef, Platform, Resolved, Stack};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget};
+use kraftlint_model::{DeploymentRef, DoubtAspect, NetworkStack, Platform, ResolvedHost};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Whom {
+pub(super) enum DoubtReach {
     All,
     /// This one.
     Deployment(DeploymentRef),
@@ -35,46 +35,55 @@ pub(super) enum Whom {
     BareMachines,
 }
 
-impl Whom {
+impl DoubtReach {
     pub(super) fn includes(&self, model: &Model, node: &Node) -> bool {
         match self {
-            Whom::All | Whom::Deployment(_) | Whom::Own | Whom::Mounting(_) => true,
-            Whom::Pods => model.is_pod(node),
-            Whom::Containers => node.process.is_some() && !model.is_pod(node),
-            Whom::Hosts => node.process.is_none() && node.never_added.is_empty(),
-            Whom::PlainHosts => node.process.is_none() && node.host.is_none(),
-            Whom::WithFile => node.process.is_none() || !node.mounted_files.is_empty(),
-            Whom::Machines => !model.is_pod(node) && leaves_machine(model, node),
-            Whom::BareMachines => node.stack != Stack::Container && Whom::Machines.includes(model, node),
+            DoubtReach::All | DoubtReach::Deployment(_) | DoubtReach::Own | DoubtReach::Mounting(_) => true,
+            DoubtReach::Pods => model.is_pod(node),
+            DoubtReach::Containers => node.process.is_some() && !model.is_pod(node),
+            DoubtReach::Hosts => node.process.is_none() && node.never_added.is_empty(),
+            DoubtReach::PlainHosts => node.process.is_none() && node.host.is_none(),
+            DoubtReach::WithFile => node.process.is_none() || !node.mounted_files.is_empty(),
+            DoubtReach::Machines => !model.is_pod(node) && leaves_machine(model, node),
+            DoubtReach::BareMachines => {
+                node.stack != NetworkStack::Container && DoubtReach::Machines.includes(model, node)
+            }
         }
     }
 }
 
 fn leaves_machine(model: &Model, node: &Node) -> bool {
-    let Some(controllers) = node.quorum_addresses() else { return node.stack != Stack::Container };
+    let Some(controllers) = node.quorum_addresses() else { return node.stack != NetworkStack::Container };
     let mut hosts = controllers.iter().map(|one| &*one.host).filter(|host| !address::stays_on_machine(host));
-    hosts.any(|host| node.process.is_none() || matches!(model.resolve(node, host), Resolved::Outside(_)))
+    hosts.any(|host| node.process.is_none() || matches!(model.resolve(node, host), ResolvedHost::Outside(_)))
 }
 
 /// Adds the doubts to the deployments, and the deployments for what runs outside containers.
-pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sources, objects: &Objects) {
+pub(super) fn give(
+    found: Vec<(DoubtReach, Doubt)>,
+    model: &mut Model,
+    sources: &Sources,
+    objects: &KubernetesObjects,
+) {
     if found.is_empty() {
         return;
     }
     let (users, compose_files) = (users(model, sources), compose_files(model));
     // Who is asked for, and the path at which to look for them.
-    let mut groups: BTreeMap<(Whom, String), Vec<Doubt>> = BTreeMap::new();
+    let mut groups: BTreeMap<(DoubtReach, String), Vec<Doubt>> = BTreeMap::new();
     for (whom, doubt) in found {
         let file = doubt.place.map_or("", |place| sources.name(place.file));
         let key = match whom {
-            Whom::Own if users.contains_key(file) => (Whom::Own, file),
-            Whom::Own | Whom::All => (platform_of(&doubt, objects, &compose_files), model.setup(file)),
-            Whom::Deployment(_) | Whom::Mounting(_) => (whom, ""),
+            DoubtReach::Own if users.contains_key(file) => (DoubtReach::Own, file),
+            DoubtReach::Own | DoubtReach::All => {
+                (platform_of(&doubt, objects, &compose_files), model.setup(file))
+            }
+            DoubtReach::Deployment(_) | DoubtReach::Mounting(_) => (whom, ""),
             _ => (whom, model.setup(file)),
         };
         groups.entry((key.0, key.1.to_owned())).or_default().push(doubt);
     }
-    for (_, setup) in groups.keys().filter(|(whom, _)| matches!(whom, Whom::All | Whom::Hosts)) {
+    for (_, setup) in groups.keys().filter(|(whom, _)| matches!(whom, DoubtReach::All | DoubtReach::Hosts)) {
         let host = || model.deployments.push(Deployment { folder: setup.clone(), ..Deployment::default() });
         model.hosts.deployments.entry(setup.clone()).or_insert_with(host);
     }
@@ -84,14 +93,14 @@ pub(super) fn give(found: Vec<(Whom, Doubt)>, model: &mut Model, sources: &Sourc
         doubts.order();
         doubts.dedup_by(|a, b| what(a) == what(b));
         let candidates = match &whom {
-            Whom::Deployment(at) => Some(&vec![*at]),
-            Whom::Own => users.get(&place),
-            Whom::Mounting(path) => users.get(&format!("{path}/")),
+            DoubtReach::Deployment(at) => Some(&vec![*at]),
+            DoubtReach::Own => users.get(&place),
+            DoubtReach::Mounting(path) => users.get(&format!("{path}/")),
             _ => below.get(&place),
         };
         let mut own = candidates.cloned().unwrap_or_default();
         own.retain(|at| model.deployments.get(*at).is_some_and(|one| runs_on(one, &whom)));
-        model.doubts.add_all(doubts, own.into_iter().map(Target::Deployment));
+        model.doubts.add_all(doubts, own.into_iter().map(DoubtTarget::Deployment));
     }
 }
 
@@ -101,15 +110,17 @@ fn compose_files(model: &Model) -> HashSet<FileId> {
 }
 
 /// Whom a manifest or a compose file can reach. Topics, rights and ports are changed over the network, so these may concern all.
-fn platform_of(doubt: &Doubt, objects: &Objects, compose_files: &HashSet<FileId>) -> Whom {
+fn platform_of(doubt: &Doubt, objects: &KubernetesObjects, compose_files: &HashSet<FileId>) -> DoubtReach {
     let is_local = matches!(
         doubt.about,
-        About::Aspect(Aspect::Settings | Aspect::Files | Aspect::Owners | Aspect::Modes)
+        DoubtAbout::Aspect(
+            DoubtAspect::Settings | DoubtAspect::Files | DoubtAspect::Owners | DoubtAspect::Modes
+        )
     );
     match doubt.place.filter(|_| is_local) {
-        Some(place) if !objects.of(place.file).is_empty() => Whom::Pods,
-        Some(place) if compose_files.contains(&place.file) => Whom::Containers,
-        _ => Whom::All,
+        Some(place) if !objects.of(place.file).is_empty() => DoubtReach::Pods,
+        Some(place) if compose_files.contains(&place.file) => DoubtReach::Containers,
+        _ => DoubtReach::All,
     }
 }
 
@@ -117,11 +128,11 @@ fn what(doubt: &Doubt) -> impl Ord {
     (&doubt.about, &doubt.subject, &doubt.workload)
 }
 
-fn runs_on(deployment: &Deployment, whom: &Whom) -> bool {
+fn runs_on(deployment: &Deployment, whom: &DoubtReach) -> bool {
     match deployment.platform {
-        Platform::Kubernetes(_) => !matches!(whom, Whom::Containers | Whom::Hosts),
-        Platform::Host => !matches!(whom, Whom::Containers | Whom::Pods),
-        _ => !matches!(whom, Whom::Pods | Whom::Hosts),
+        Platform::Kubernetes(_) => !matches!(whom, DoubtReach::Containers | DoubtReach::Hosts),
+        Platform::Host => !matches!(whom, DoubtReach::Containers | DoubtReach::Pods),
+        _ => !matches!(whom, DoubtReach::Pods | DoubtReach::Hosts),
     }
 }
 

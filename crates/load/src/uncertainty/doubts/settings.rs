@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use super::notes::{Aspect, Cause, Notes, Whom};
+use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
 
@@ -54,7 +54,7 @@ const KEYS: [(Applies, &[&str]); 8] = [
     ),
 ];
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     keys(notes);
     references(notes);
     exports(notes);
@@ -69,7 +69,7 @@ fn has_spring(model: &Model) -> bool {
 }
 
 /// The keys in any other place than the settings and variables of the model.
-fn keys(notes: &mut Notes<'_>) {
+fn keys(notes: &mut DoubtCollector<'_>) {
     let search = notes.search;
     let known = LazyCell::new(|| known_places(search.model));
     let is_known = |place: Span| {
@@ -85,10 +85,11 @@ fn keys(notes: &mut Notes<'_>) {
             && of_ansible.contains(&search.reader.sources.template_of(place.file))
     };
     for key in KEYS.iter().filter(|(applies, _)| applies(search.model)).flat_map(|(_, keys)| *keys) {
-        let doubt = |place| Cause::Code.may_change(Aspect::Settings, place).subject(key.split('=').next());
+        let doubt =
+            |place| DoubtCause::Code.may_change(DoubtAspect::Settings, place).subject(key.split('=').next());
         for name in [*key, &key.to_uppercase().replace('.', "_")] {
             let places = search.places_where(name, |place| !is_known(place) && !is_followed(key, place));
-            places.into_iter().for_each(|place| notes.add(Whom::Own, doubt(place)));
+            places.into_iter().for_each(|place| notes.add(DoubtReach::Own, doubt(place)));
         }
     }
 }
@@ -112,7 +113,7 @@ fn known_places(model: &Model) -> BTreeMap<(FileId, u32), u32> {
 }
 
 /// Code may take a key that Spring would not use as it is, and pass it on: `@Value("${spring.kafka.bootstrap}")`.
-fn references(notes: &mut Notes<'_>) {
+fn references(notes: &mut DoubtCollector<'_>) {
     let search = notes.search;
     if !has_spring(search.model) {
         return;
@@ -121,12 +122,12 @@ fn references(notes: &mut Notes<'_>) {
     let starts = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
     for place in starts.iter().flat_map(|start| search.places(start)) {
         let key = search.name_at(place.file, place.start + 2);
-        notes.add(Whom::All, Cause::Code.may_set(&key, place));
+        notes.add(DoubtReach::All, DoubtCause::Code.may_set(&key, place));
     }
 }
 
 /// A variable of a known program is only empty by default, `${NAME:-}`, while a script exports `NAME`.
-fn exports(notes: &mut Notes<'_>) {
+fn exports(notes: &mut DoubtCollector<'_>) {
     let (reader, model) = (notes.reader, notes.model);
     let exported = LazyCell::new(|| {
         let mut all: HashMap<&str, Vec<Span>> = HashMap::default();
@@ -143,8 +144,8 @@ fn exports(notes: &mut Notes<'_>) {
             let written = reader.sources.text(empty.place());
             let used = written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
             for place in used.and_then(|name| exported.get(name)).into_iter().flatten() {
-                let doubt = Cause::Code.may_set(variable.name.as_str(), *place);
-                notes.add(Whom::Containers, doubt.workload(Some(process.name.as_str())));
+                let doubt = DoubtCause::Code.may_set(variable.name.as_str(), *place);
+                notes.add(DoubtReach::Containers, doubt.workload(Some(process.name.as_str())));
             }
         }
     }

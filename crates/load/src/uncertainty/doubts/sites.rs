@@ -1,11 +1,11 @@
 //! Clusters of Confluent's operator that span several sites. There the user chooses the ids and the voters, site by site.
 
-use super::notes::{Cause, Notes};
+use super::notes::{DoubtCause, DoubtCollector};
 use kraftlint_model::Operator;
 
 const OFFSET: &str = "platform.confluent.io/broker-id-offset";
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let (model, objects) = (notes.model, notes.objects);
     for node in &model.nodes {
         if !node.member.as_ref().is_some_and(|own| own.operator == Operator::Confluent && !own.is_whole) {
@@ -18,7 +18,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             let chosen = [("node.id", offset), ("controller.quorum.voters", voters), ("cluster.id", voters)];
             for (key, place) in chosen {
                 let Some(place) = place else { continue };
-                notes.give(node, Cause::OtherSites.may_set(key, place));
+                notes.give(node, DoubtCause::OtherSites.may_set(key, place));
             }
         }
     }

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use super::notes::{Aspect, Cause, Notes, Whom};
-use crate::shared::compose::compose_calls::{Action, RoutineCalls};
+use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use crate::shared::compose::compose_calls::{RoutineAction, RoutineCalls};
 use crate::shared::compose::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
-use crate::shared::shell::resolved::exports::Export;
+use crate::shared::shell::resolved::exports::ExportedValue;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
-use kraftlint_model::Form;
+use kraftlint_model::UnreadKind;
 use kraftlint_model::uncertainty::doubts::KEYS;
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 use kraftlint_reading::source::role_of;
 
 /// A value of a node that depends on a variable.
@@ -24,7 +24,7 @@ struct User<'m> {
     default: Option<String>,
 }
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let (reader, model) = (notes.reader, notes.model);
     let others = other_files(reader, model);
     if others.is_empty() && model.unread.is_empty() {
@@ -41,7 +41,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 
     let followed = model.compose.stages.followed_variables();
     let handed_over = handed_over(reader);
-    let env_files = model.unread.iter().filter(|unread| unread.form == Form::EnvFile);
+    let env_files = model.unread.iter().filter(|unread| unread.form == UnreadKind::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
         if !notes.budget.spend(users.len())
             || !users.keys().any(|name| reader.mentions(file, &[name]))
@@ -62,8 +62,11 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             };
             for user in users.iter().filter(|user| !is_script || !is_started_by_user(model, user.node)) {
                 if model.concerns(reader.sources.name(file), user.node) && !user.has(value) {
-                    let aspect = if user.key.is_some() { Aspect::Settings } else { Aspect::Count };
-                    notes.give(user.node, Cause::Variable.may_change(aspect, name.span()).subject(user.key));
+                    let aspect = if user.key.is_some() { DoubtAspect::Settings } else { DoubtAspect::Count };
+                    notes.give(
+                        user.node,
+                        DoubtCause::Variable.may_change(aspect, name.span()).subject(user.key),
+                    );
                 }
             }
         }
@@ -73,7 +76,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 /// Whether the user has named the files of its project. No script has a say then.
 fn is_started_by_user(model: &Model, node: &Node) -> bool {
     let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
-    starts.is_some_and(|starts| starts.basis() == Basis::User)
+    starts.is_some_and(|starts| starts.basis() == StartEvidence::User)
 }
 
 /// For each parsed script that runs Compose, the variables that reach Compose or another routine, each with its value.
@@ -86,11 +89,12 @@ fn handed_over<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<(Slice<'r>, &'
     let (mut lists, mut places) = (HashSet::default(), HashSet::default());
     for one in reader.calls.iter() {
         let Some(found) = by_file.get_mut(&one.routine.file) else { continue };
-        let all = one.actions.iter().map(Action::handover).flat_map(|own| [&own.exports, &own.inherited]);
+        let all =
+            one.actions.iter().map(RoutineAction::handover).flat_map(|own| [&own.exports, &own.inherited]);
         for list in all.filter(|list| lists.insert(Rc::as_ptr(list))) {
             let exports = list.variables.values().flatten();
             // The included file that replaces a `?=` is read by Compose, or has a doubt of its own.
-            let counts = |export: &&Export| !export.is_default || list.loads.is_empty();
+            let counts = |export: &&ExportedValue| !export.is_default || list.loads.is_empty();
             for export in exports.filter(counts).filter(|export| places.insert(export.name.span())) {
                 found.push((export.name.slice(), export.value.as_str()));
             }
@@ -110,7 +114,7 @@ impl User<'_> {
 /// By the name of the variable.
 fn users<'m>(model: &'m Model, sources: &Sources) -> HashMap<String, Vec<User<'m>>> {
     let mut all: HashMap<_, Vec<User<'_>>> = HashMap::default();
-    for node in model.nodes.iter().filter(|node| Whom::Containers.includes(model, node)) {
+    for node in model.nodes.iter().filter(|node| DoubtReach::Containers.includes(model, node)) {
         for (key, value) in values(model, node) {
             for (name, default) in variables_in(sources, value) {
                 all.entry(name).or_default().push(User { node, key, value, default });

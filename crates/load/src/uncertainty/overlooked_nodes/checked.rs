@@ -1,19 +1,19 @@
 //! What the nodes of the model account for: their lines, and whatever describes one of them again.
 
-use super::written::Written;
+use super::written::WrittenIdentity;
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, addresses};
 
 /// The lines that reach a node, also those that a later line replaces.
 pub(super) fn lines(model: &Model, sources: &Sources) -> HashSet<(FileId, usize)> {
     let mut places = Vec::new();
     for node in &model.nodes {
-        for setting in node.settings.iter().filter(|setting| Key::of(setting.key()).is_some()) {
+        for setting in node.settings.iter().filter(|setting| IdentityKey::of(setting.key()).is_some()) {
             places.push(setting.name.span());
             places.extend(setting.value.slice().spans());
             places.extend(&setting.overrides);
         }
-        for variable in variables(model, node).filter(|one| Key::of(one.name.as_str()).is_some()) {
+        for variable in variables(model, node).filter(|one| IdentityKey::of(one.name.as_str()).is_some()) {
             places.push(variable.name.span());
             places.extend(&variable.overrides);
         }
@@ -33,10 +33,10 @@ enum Mark {
 }
 
 /// Each voter, with the advertised addresses and the ids of the nodes that list it.
-pub(super) struct Identities(HashMap<Mark, HashSet<Mark>>);
+pub(super) struct CheckedIdentities(HashMap<Mark, HashSet<Mark>>);
 
-impl Identities {
-    pub(super) fn of(model: &Model, sources: &Sources) -> Identities {
+impl CheckedIdentities {
+    pub(super) fn of(model: &Model, sources: &Sources) -> CheckedIdentities {
         /// The first few show which quorum it is.
         const MOST_VOTERS: usize = 9;
 
@@ -50,17 +50,18 @@ impl Identities {
                     .extend(own.iter().flatten().flat_map(|one| marks_of_text(&one.value, sources)));
             }
         }
-        Identities(all)
+        CheckedIdentities(all)
     }
 
     /// Is each of its nodes a checked one, with the same voters and the same advertised address? Without an address, the id counts.
-    pub(super) fn include(&self, written: &Written) -> bool {
-        let voters = HashSet::from_iter(written.values(Key::Voters).flat_map(marks));
+    pub(super) fn include(&self, written: &WrittenIdentity) -> bool {
+        let voters = HashSet::from_iter(written.values(IdentityKey::Voters).flat_map(marks));
         let peers = Vec::from_iter(voters.iter().filter_map(|voter| self.0.get(voter)));
         let is_checked =
             |value| telling_marks(value).iter().any(|mark| peers.iter().any(|known| known.contains(mark)));
 
-        let key = if written.has(Key::Advertised) { Key::Advertised } else { Key::Id };
+        let key =
+            if written.has(IdentityKey::Advertised) { IdentityKey::Advertised } else { IdentityKey::Id };
         !peers.is_empty() && written.values(key).all(is_checked)
     }
 }

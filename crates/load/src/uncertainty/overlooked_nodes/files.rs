@@ -11,7 +11,7 @@ use crate::shared::properties::standalone;
 use crate::shared::search::kafka_signs;
 use crate::uncertainty::unread;
 use kraftlint_knowledge::image::samples::is_sample;
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::properties;
 use kraftlint_reading::source::role_of;
 
@@ -71,12 +71,12 @@ pub(super) fn reported(model: &Model, sources: &Sources) -> HashSet<FileId> {
     places.extend(model.left_out.iter().map(|gap| gap.span));
     places.extend(model.selection.set_aside.iter().filter(|file| file.is_guess).map(|file| file.place));
     for problem in &model.problems {
-        if let Problem::NotSeen(gap) = problem {
+        if let ComposeProblem::NotSeen(gap) = problem {
             places.push(gap.span);
         }
     }
     for problem in model.deployments.iter().flat_map(|deployment| &deployment.problems) {
-        if let Problem::Syntax { span, .. } | Problem::NotUtf8 { span } = problem {
+        if let ComposeProblem::Syntax { span, .. } | ComposeProblem::NotUtf8 { span } = problem {
             places.push(*span);
         }
     }

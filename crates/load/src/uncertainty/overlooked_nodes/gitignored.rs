@@ -3,8 +3,8 @@
 use super::written::SIGNS;
 use crate::select::discover::unusual_names::is_worth_a_look;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, Line, OPERATOR_KINDS};
-use kraftlint_reading::compose::Problem;
+use crate::shared::search::kafka_signs::{self, BareLine, OPERATOR_KINDS};
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::{may_be_tracked, role_of};
 
 /// Names each of the `skipped` files that may be a node, and was not read for another reason.
@@ -14,7 +14,7 @@ pub(crate) fn report(reader: &mut Reader<'_>, skipped: &[String]) {
             continue;
         }
         let Ok(file) = reader.open(name) else { continue };
-        reader.log.problems.push(Problem::NotSeen(Gap::new(
+        reader.log.problems.push(ComposeProblem::NotSeen(InputGap::new(
             Span::new(file, 0..0),
             GapCause::Elsewhere,
             may_be_tracked().to_string(),
@@ -35,7 +35,7 @@ fn has_sign_of_node(text: &[u8]) -> bool {
 }
 
 /// Does the line name an image or a chart of Kafka, or the resource of an operator?
-fn deploys_kafka(line: Line<'_>) -> bool {
+fn deploys_kafka(line: BareLine<'_>) -> bool {
     match line.pair() {
         Some(("image" | "chart", reference)) => kafka_signs::names_server(reference),
         Some(("kind", kind)) => OPERATOR_KINDS.contains(&kind),

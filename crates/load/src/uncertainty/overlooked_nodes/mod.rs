@@ -13,28 +13,28 @@ mod written;
 use std::cell::OnceCell;
 
 use super::unread;
-use crate::nodes::container::Containers;
+use crate::nodes::container::ContainerResults;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
-use checked::Identities;
-use formatters::Formatters;
+use checked::CheckedIdentities;
+use formatters::FormattingContainers;
 use kraftlint_knowledge::image;
-use kraftlint_model::Phase;
-use kraftlint_model::files::selection::{Obstacle, Overlooked};
+use kraftlint_model::ProcessPhase;
+use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings};
 pub(crate) use unfollowed::note_windows_scripts;
-use written::{Entry, SIGNS, Written};
+use written::{IdentityEntry, SIGNS, WrittenIdentity};
 
 /// The places with roles or voters that are neither part of a node nor reported.
 pub(crate) fn find_overlooked(
     reader: &mut Reader<'_>,
     model: &Model,
     manifests: &Manifests,
-    containers: &Containers,
-) -> Vec<Overlooked> {
+    containers: &ContainerResults,
+) -> Vec<OverlookedSettings> {
     files::open_rest(reader);
     let windows_formats = unfollowed::formats_for_windows(reader, model);
     let reported = files::reported(model, &reader.sources);
-    let formatters = Formatters::new(model, &containers.formatted);
+    let formatters = FormattingContainers::new(model, &containers.formatted);
     let account =
         Account { reader, model, reported, formatters, lines: OnceCell::new(), identities: OnceCell::new() };
 
@@ -54,10 +54,10 @@ struct Account<'a> {
     reader: &'a Reader<'a>,
     model: &'a Model,
     reported: HashSet<FileId>,
-    formatters: Formatters<'a>,
+    formatters: FormattingContainers<'a>,
     /// Most runs leave nothing over, and never need these two.
     lines: OnceCell<HashSet<Line>>,
-    identities: OnceCell<Identities>,
+    identities: OnceCell<CheckedIdentities>,
 }
 
 impl Account<'_> {
@@ -66,12 +66,12 @@ impl Account<'_> {
         &self,
         without_server: &HashSet<ProcessRef>,
         judged: &mut HashSet<Line>,
-    ) -> Vec<Overlooked> {
+    ) -> Vec<OverlookedSettings> {
         let mut found = Vec::new();
         for (at, process) in self.model.processes().filter(|(at, _)| self.model.node_of(*at).is_none()) {
-            let (mut written, place) = (Written::in_variables(process), process.name.span());
+            let (mut written, place) = (WrittenIdentity::in_variables(process), process.name.span());
             let may_serve = !without_server.contains(&at);
-            if may_serve && process.phase == Phase::Main {
+            if may_serve && process.phase == ProcessPhase::Main {
                 written.add_command(process);
             }
             if written.place().is_none() {
@@ -90,16 +90,16 @@ impl Account<'_> {
             }
 
             let obstacle = match &process.image {
-                _ if !may_serve => Obstacle::Command,
-                Some(name) if image::identify(name, &[]).is_kafka() => Obstacle::IgnoredByImage,
-                _ => Obstacle::UnknownImage,
+                _ if !may_serve => OverlookedReason::Command,
+                Some(name) if image::identify(name, &[]).is_kafka() => OverlookedReason::IgnoredByImage,
+                _ => OverlookedReason::UnknownImage,
             };
-            found.push(Overlooked { place, obstacle, process: Some(at), voters: written.voters() });
+            found.push(OverlookedSettings { place, obstacle, process: Some(at), voters: written.voters() });
         }
         found
     }
 
-    fn in_files(&self, manifests: &Manifests, judged: &HashSet<Line>) -> Vec<Overlooked> {
+    fn in_files(&self, manifests: &Manifests, judged: &HashSet<Line>) -> Vec<OverlookedSettings> {
         let Account { reader, model, .. } = *self;
         let followed = files::followed(reader, model);
         let of_nodes = OnceCell::new();
@@ -118,7 +118,7 @@ impl Account<'_> {
                 continue;
             }
 
-            let mut written = Written::in_file(file, &unread::without_prose(reader, file));
+            let mut written = WrittenIdentity::in_file(file, &unread::without_prose(reader, file));
             written.0.retain(|entry| !self.is_in_node(entry) && !judged.contains(&self.line(entry.place)));
             self.formatters.take_own(&mut written);
             let Some(place) = written.place() else { continue };
@@ -131,9 +131,10 @@ impl Account<'_> {
                 continue;
             }
 
-            let obstacle =
-                set_aside.get(&file).map_or(Obstacle::UnknownUse, |what| Obstacle::SetAside((*what).clone()));
-            found.push(Overlooked { place, obstacle, process: None, voters: written.voters() });
+            let obstacle = set_aside
+                .get(&file)
+                .map_or(OverlookedReason::UnknownUse, |what| OverlookedReason::SetAside((*what).clone()));
+            found.push(OverlookedSettings { place, obstacle, process: None, voters: written.voters() });
         }
         found
     }
@@ -142,13 +143,15 @@ impl Account<'_> {
         self.reader.sources.line(self.reader.sources.origin(place))
     }
 
-    fn is_in_node(&self, entry: &Entry) -> bool {
+    fn is_in_node(&self, entry: &IdentityEntry) -> bool {
         self.lines
             .get_or_init(|| checked::lines(self.model, &self.reader.sources))
             .contains(&self.line(entry.place))
     }
 
-    fn only_repeats_nodes(&self, written: &Written) -> bool {
-        self.identities.get_or_init(|| Identities::of(self.model, &self.reader.sources)).include(written)
+    fn only_repeats_nodes(&self, written: &WrittenIdentity) -> bool {
+        self.identities
+            .get_or_init(|| CheckedIdentities::of(self.model, &self.reader.sources))
+            .include(written)
     }
 }

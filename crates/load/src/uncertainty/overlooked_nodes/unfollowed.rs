@@ -3,12 +3,12 @@
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_model::files::note::FileNote;
-use kraftlint_model::files::selection::{Obstacle, Overlooked};
+use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings};
 
 const TOOL: &str = "kafka-storage";
 
 /// The first service of each compose file that was read without a base, and changes a service with the name of a node.
-pub(super) fn overlays(model: &Model) -> Vec<Overlooked> {
+pub(super) fn overlays(model: &Model) -> Vec<OverlookedSettings> {
     let mut changes = Vec::new();
     for (at, process) in model.processes() {
         let Some(project) = model.deployment_of(at) else { continue };
@@ -27,9 +27,9 @@ pub(super) fn overlays(model: &Model) -> Vec<Overlooked> {
     for (at, process) in changes {
         let place = process.name.span();
         if services.contains(process.name.as_str()) && files.insert(place.file) {
-            found.push(Overlooked {
+            found.push(OverlookedSettings {
                 place,
-                obstacle: Obstacle::UnknownBase,
+                obstacle: OverlookedReason::UnknownBase,
                 process: Some(at),
                 voters: Vec::new(),
             });
@@ -39,7 +39,7 @@ pub(super) fn overlays(model: &Model) -> Vec<Overlooked> {
 }
 
 /// The first format command of each batch file or PowerShell script that has one.
-pub(super) fn formats_for_windows(reader: &mut Reader<'_>, model: &Model) -> Vec<Overlooked> {
+pub(super) fn formats_for_windows(reader: &mut Reader<'_>, model: &Model) -> Vec<OverlookedSettings> {
     let mut found = Vec::new();
     for name in reader.files.listed(&by_name::is_for_windows) {
         let Ok(file) = reader.open(&name) else { continue };
@@ -50,9 +50,9 @@ pub(super) fn formats_for_windows(reader: &mut Reader<'_>, model: &Model) -> Vec
         let code = reader.code(file);
         if let Some(line) = code.slice().split(b'\n').find(|line| formats_storage(line.as_str())) {
             let place = line.trim().span();
-            found.push(Overlooked {
+            found.push(OverlookedSettings {
                 place,
-                obstacle: Obstacle::WindowsScript,
+                obstacle: OverlookedReason::WindowsScript,
                 process: None,
                 voters: Vec::new(),
             });
@@ -70,8 +70,11 @@ fn formats_storage(line: &str) -> bool {
 
 /// Lists those scripts among the `notes`, which are sorted by path.
 pub(crate) fn note_windows_scripts(sources: &Sources, model: &Model, notes: &mut Vec<FileNote>) {
-    for script in
-        model.selection.overlooked.iter().filter(|one| matches!(one.obstacle, Obstacle::WindowsScript))
+    for script in model
+        .selection
+        .overlooked
+        .iter()
+        .filter(|one| matches!(one.obstacle, OverlookedReason::WindowsScript))
     {
         let path = sources.name(script.place.file).to_owned();
         if let Err(position) = notes.binary_search_by(|note| note.path.cmp(&path)) {

@@ -4,7 +4,7 @@ use crate::shared::programs::limit_names::is_in_name;
 use std::ops::Range;
 
 use crate::shared::prelude::*;
-use crate::shared::properties::identity_keys::{Key, addresses};
+use crate::shared::properties::identity_keys::{IdentityKey, addresses};
 use crate::shared::search::kafka_signs;
 use kraftlint_reading::text::HOLE;
 
@@ -12,31 +12,31 @@ use kraftlint_reading::text::HOLE;
 pub(super) const SIGNS: [&str; 4] =
     ["process.roles", "PROCESS_ROLES", "controller.quorum.", "CONTROLLER_QUORUM_"];
 
-pub(super) struct Entry {
-    pub(super) key: Key,
+pub(super) struct IdentityEntry {
+    pub(super) key: IdentityKey,
     /// The place of its name.
     pub(super) place: Span,
     pub(super) value: String,
 }
 
-pub(super) struct Written(pub(super) Vec<Entry>);
+pub(super) struct WrittenIdentity(pub(super) Vec<IdentityEntry>);
 
-impl Written {
+impl WrittenIdentity {
     /// `code` has neither comments nor prose.
-    pub(super) fn in_file(file: FileId, code: &[u8]) -> Written {
-        Written(entries(code, &|range| Span::new(file, range)))
+    pub(super) fn in_file(file: FileId, code: &[u8]) -> WrittenIdentity {
+        WrittenIdentity(entries(code, &|range| Span::new(file, range)))
     }
 
-    pub(super) fn in_variables(process: &Process) -> Written {
+    pub(super) fn in_variables(process: &Process) -> WrittenIdentity {
         let mut entries = Vec::new();
         for Variable { name, value, .. } in &process.environment {
-            if let Some((key, value)) = Key::of(name.as_str()).zip(value.as_ref())
+            if let Some((key, value)) = IdentityKey::of(name.as_str()).zip(value.as_ref())
                 && is_plausible(key, value.as_str())
             {
-                entries.push(Entry { key, place: name.span(), value: value.as_str().to_owned() });
+                entries.push(IdentityEntry { key, place: name.span(), value: value.as_str().to_owned() });
             }
         }
-        Written(entries)
+        WrittenIdentity(entries)
     }
 
     pub(super) fn add_command(&mut self, process: &Process) {
@@ -54,48 +54,48 @@ impl Written {
         self.0.iter().find(|entry| entry.key.makes_node()).map(|entry| entry.place)
     }
 
-    pub(super) fn values(&self, key: Key) -> impl Iterator<Item = &str> {
+    pub(super) fn values(&self, key: IdentityKey) -> impl Iterator<Item = &str> {
         self.0.iter().filter(move |entry| entry.key == key).map(|entry| entry.value.as_str())
     }
 
-    pub(super) fn has(&self, key: Key) -> bool {
+    pub(super) fn has(&self, key: IdentityKey) -> bool {
         self.values(key).next().is_some()
     }
 
     /// Does it say which node it is for? The file of a format step only has a computed id.
     pub(super) fn names_node(&self) -> bool {
-        self.values(Key::Id).any(|id| id.starts_with(|sign: char| sign.is_ascii_digit()))
-            || self.has(Key::Id) && self.has(Key::Advertised)
+        self.values(IdentityKey::Id).any(|id| id.starts_with(|sign: char| sign.is_ascii_digit()))
+            || self.has(IdentityKey::Id) && self.has(IdentityKey::Advertised)
     }
 
     pub(super) fn voters(&self) -> Vec<(String, u16)> {
         distinct(
-            self.values(Key::Voters)
+            self.values(IdentityKey::Voters)
                 .flat_map(addresses)
                 .map(|(host, port)| (host.to_ascii_lowercase(), port)),
         )
     }
 }
 
-fn entries(code: &[u8], place: &dyn Fn(Range<usize>) -> Span) -> Vec<Entry> {
+fn entries(code: &[u8], place: &dyn Fn(Range<usize>) -> Span) -> Vec<IdentityEntry> {
     let mut found = Vec::new();
     let mut lines = kafka_signs::lines(code).peekable();
     while let Some(line) = lines.next() {
         let next = lines.peek().map_or("", |next| next.text);
         for (key, name, value) in assignments(line.text, next) {
-            found.push(Entry { key, place: place(line.place(name)), value: value.to_owned() });
+            found.push(IdentityEntry { key, place: place(line.place(name)), value: value.to_owned() });
         }
     }
     found
 }
 
 /// Each key in a line, with its name and its value. After `name: KEY`, the value may be in the `next` line.
-fn assignments<'t>(line: &'t str, next: &'t str) -> Vec<(Key, &'t str, &'t str)> {
+fn assignments<'t>(line: &'t str, next: &'t str) -> Vec<(IdentityKey, &'t str, &'t str)> {
     const MOST_IN_LINE: usize = 16;
     const BETWEEN: [char; 8] = [' ', '\t', '"', '\'', '=', ':', ',', '['];
 
     let mut found = Vec::new();
-    let names = line.split(|sign| !is_in_name(sign)).filter_map(|name| Some((Key::of(name)?, name)));
+    let names = line.split(|sign| !is_in_name(sign)).filter_map(|name| Some((IdentityKey::of(name)?, name)));
     for (key, name) in names.take(MOST_IN_LINE) {
         let Some((before, after)) = line.split_once(name) else { continue };
         if before.trim_end_matches(['{', '(']).ends_with('$') {
@@ -115,14 +115,16 @@ fn assignments<'t>(line: &'t str, next: &'t str) -> Vec<(Key, &'t str, &'t str)>
 }
 
 /// Tools get `KAFKA_PROCESS_ROLES: ignored`, and a list of keys has no values at all.
-fn is_plausible(key: Key, value: &str) -> bool {
+fn is_plausible(key: IdentityKey, value: &str) -> bool {
     let first = value.split_whitespace().next().unwrap_or_default();
     if first.starts_with(['$', '{', '%', HOLE]) {
         return true;
     }
     match key {
-        Key::Roles => matches!(first.split([',', ']', '}', ';']).next(), Some("broker" | "controller")),
-        Key::Voters | Key::Advertised => first.contains([':', '@']),
-        Key::Id => first.starts_with(|sign: char| sign.is_ascii_digit()),
+        IdentityKey::Roles => {
+            matches!(first.split([',', ']', '}', ';']).next(), Some("broker" | "controller"))
+        }
+        IdentityKey::Voters | IdentityKey::Advertised => first.contains([':', '@']),
+        IdentityKey::Id => first.starts_with(|sign: char| sign.is_ascii_digit()),
     }
 }

@@ -5,7 +5,7 @@ mod starters;
 
 use crate::shared::prelude::*;
 use folder::DataFile;
-use starters::Started;
+use starters::StartedPaths;
 
 /// `roots` are normalised. A file that the user has `named` is never test data.
 pub(crate) fn find(
@@ -24,7 +24,7 @@ pub(crate) fn find(
         return HashSet::default();
     }
 
-    let started = Started::find(reader);
+    let started = StartedPaths::find(reader);
     data.retain(|_, file| !started.includes(file));
     remove_deployed(&mut data, model, sources);
     data.into_keys().collect()

@@ -8,10 +8,10 @@ use crate::shared::search::source_code;
 use kraftlint_reading::comments;
 
 /// The paths as they are written, without what leads to them: `../testdata/` is `testdata`.
-pub(super) struct Started(HashSet<String>);
+pub(super) struct StartedPaths(HashSet<String>);
 
-impl Started {
-    pub(super) fn find(reader: &Reader<'_>) -> Started {
+impl StartedPaths {
+    pub(super) fn find(reader: &Reader<'_>) -> StartedPaths {
         let mut paths = HashSet::default();
         for name in reader.files.listed(&|_| true).iter().filter(|name| is_runner(reader, name)) {
             let Some(content) = source_code::with_sign(reader, name) else { continue };
@@ -21,7 +21,7 @@ impl Started {
                 paths.extend(paths_in(&code).map(str::to_owned));
             }
         }
-        Started(paths)
+        StartedPaths(paths)
     }
 
     /// Is the file named, or one of its folders? The path of a folder must show that it is for data: `io/shop` may mean anything.

@@ -3,13 +3,13 @@
 use crate::shared::files::ignore_comments::directives;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments::{directive, template};
-use kraftlint_reading::compose::Problem;
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::role_of;
 
 /// Adds the comments for kraftlint in the files with a gap, unless a reader has found those already.
 pub(crate) fn add(reader: &mut Reader<'_>, model: &Model) {
     let problems = model.problems.iter().filter_map(|problem| match problem {
-        Problem::NotSeen(gap) => Some(gap),
+        ComposeProblem::NotSeen(gap) => Some(gap),
         _ => None,
     });
     let gaps = model.nodes.iter().filter_map(|node| node.incomplete.as_ref()).chain(&model.left_out);

@@ -5,15 +5,15 @@ use std::ops::Range;
 use super::{kafka_signs, open_where};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::has_prefix;
-use kraftlint_model::{Form, Unread};
+use kraftlint_model::{UnreadDeployment, UnreadKind};
 
 /// Those with a variable for a node, or for one of the `others`.
 pub(super) fn find(
     reader: &mut Reader<'_>,
     model: &Model,
-    others: &[Unread],
+    others: &[UnreadDeployment],
     is_unused: impl Fn(&str) -> bool,
-) -> Vec<Unread> {
+) -> Vec<UnreadDeployment> {
     let users: HashSet<FileId> = model
         .nodes
         .iter()
@@ -28,7 +28,7 @@ pub(super) fn find(
         .filter(|file| memchr::memchr(b'$', file.bytes()).is_some())
     {
         let folder = path::parent(file.name());
-        for name in kafka_signs::lines(file.bytes()).flat_map(kafka_signs::Line::variables_for_server) {
+        for name in kafka_signs::lines(file.bytes()).flat_map(kafka_signs::BareLine::variables_for_server) {
             used.extend([folder, path::parent(folder)].map(|folder| (folder.to_owned(), name.to_owned())));
         }
     }
@@ -46,5 +46,9 @@ pub(super) fn find(
     let place = |file: FileId| {
         Some(Span::new(file, variable(reader.sources.name(file), reader.sources.file(file).bytes())?))
     };
-    files.into_iter().filter_map(place).map(|span| Unread { span, form: Form::EnvFile }).collect()
+    files
+        .into_iter()
+        .filter_map(place)
+        .map(|span| UnreadDeployment { span, form: UnreadKind::EnvFile })
+        .collect()
 }

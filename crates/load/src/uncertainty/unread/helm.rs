@@ -3,11 +3,11 @@
 use std::ops::Range;
 
 use crate::platform::kubernetes::Manifests;
-use crate::platform::kubernetes::charts::{Chart, Charts};
+use crate::platform::kubernetes::charts::{ChartFolder, ChartFolders};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::{self, names_server};
 use crate::shared::yaml::yaml_fields::at;
-use kraftlint_model::{Form, Unread};
+use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::yaml::NodeId;
 
 /// Values that only a chart for Kafka has (bitnami/charts `kafka`, 22 to 32).
@@ -42,11 +42,11 @@ const COMMON_VALUES: [&[&str]; 6] = [
 const WORDS: [&[&str]; 2] = [&["helm", "chart", "Chart"], &["kafka", "kraft", "cp-"]];
 
 /// The charts for Kafka that were not given to Helm.
-pub(super) fn charts(reader: &Reader<'_>, manifests: &Manifests) -> Vec<Unread> {
-    let unread = |chart: &Chart| {
+pub(super) fn charts(reader: &Reader<'_>, manifests: &Manifests) -> Vec<UnreadDeployment> {
+    let unread = |chart: &ChartFolder| {
         let values = chart.parts.iter().map(|part| reader.sources.name(*part)).filter(|name| is_values(name));
-        let form = Form::Chart(values.map(|name| path::relative(name, &chart.folder)).collect());
-        Some(Unread { span: chart.sign?, form })
+        let form = UnreadKind::Chart(values.map(|name| path::relative(name, &chart.folder)).collect());
+        Some(UnreadDeployment { span: chart.sign?, form })
     };
     manifests
         .charts
@@ -57,7 +57,7 @@ pub(super) fn charts(reader: &Reader<'_>, manifests: &Manifests) -> Vec<Unread> 
 }
 
 /// Is the file a template or the values of a chart that is reported as a whole?
-pub(crate) fn is_part_of_chart(charts: &Charts, file: &str) -> bool {
+pub(crate) fn is_part_of_chart(charts: &ChartFolders, file: &str) -> bool {
     let is_part = |folder: &str| is_values(file) || path::is_below(file, &path::child(folder, "templates"));
     path::folders_above(file).any(|folder| charts.is_for_kafka(folder) && is_part(folder))
 }
@@ -124,7 +124,7 @@ pub(super) fn releases_and_values(
     reader: &Reader<'_>,
     candidates: &[(Candidate, FileId)],
     files: &[FileId],
-) -> Vec<Unread> {
+) -> Vec<UnreadDeployment> {
     let place = |file: &FileId| {
         // Most files are ruled out before they are parsed.
         if !WORDS.iter().all(|words| reader.mentions(*file, words)) {
@@ -133,8 +133,11 @@ pub(super) fn releases_and_values(
         release(reader.sources.file(*file).bytes())?;
         Some(Span::new(*file, release(reader.code(*file).as_str().as_bytes())?))
     };
-    let mut found: Vec<Unread> =
-        files.iter().filter_map(place).map(|span| Unread { span, form: Form::Release }).collect();
+    let mut found: Vec<UnreadDeployment> = files
+        .iter()
+        .filter_map(place)
+        .map(|span| UnreadDeployment { span, form: UnreadKind::Release })
+        .collect();
     let with_release: HashSet<&str> =
         found.iter().map(|one| path::parent(reader.sources.name(one.span.file))).collect();
     let may_be_values = |(candidate, file): &&(Candidate, FileId)| {
@@ -149,13 +152,16 @@ pub(super) fn releases_and_values(
         let stem = name.split('.').next().unwrap_or(name).replace("values", "");
         let is_named = names_server(&stem)
             || name.starts_with("values") && (names_server(folder) || with_release.contains(folder));
-        found.extend(values(&reader.yaml(*file), is_named).map(|span| Unread { span, form: Form::Values }));
+        found.extend(
+            values(&reader.yaml(*file), is_named)
+                .map(|span| UnreadDeployment { span, form: UnreadKind::Values }),
+        );
     }
     found
 }
 
 /// A key that shows values for Kafka: at the top, or one level down as in an umbrella chart.
-fn values(tree: &Tree, is_named: bool) -> Option<Span> {
+fn values(tree: &YamlTree, is_named: bool) -> Option<Span> {
     let sign = |node: NodeId, is_named: bool| {
         let has_both_roles =
             ["controller", "broker"].iter().all(|role| at(tree, node, &[role, "replicaCount"]).is_some());

@@ -1,15 +1,22 @@
 //! Manifests that do not parse, resources for operators, and overlays.
 
 use crate::platform::kubernetes::Manifests;
-use crate::platform::kubernetes::charts::Charts;
-use crate::platform::kubernetes::objects::{Object, Objects, SyntaxError, is_kustomization};
+use crate::platform::kubernetes::charts::ChartFolders;
+use crate::platform::kubernetes::objects::{
+    KubernetesObject, KubernetesObjects, ManifestSyntaxError, is_kustomization,
+};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::{self, names_server, says_kafka};
-use crate::shared::yaml::value::Value;
-use kraftlint_model::{Form, Unread};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::source::File;
 
-pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts: &Charts) -> Vec<Unread> {
+pub(super) fn find(
+    reader: &Reader<'_>,
+    model: &Model,
+    objects: &KubernetesObjects,
+    charts: &ChartFolders,
+) -> Vec<UnreadDeployment> {
     let clusters = || model.strimzi().flat_map(|strimzi| &strimzi.clusters).map(|cluster| &cluster.name);
     let names: HashSet<&str> = clusters().map(|name| name.as_str()).collect();
     let pools = model
@@ -18,7 +25,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts
         .filter(|pool| names.contains(pool.cluster.as_str()));
     let read: HashSet<Span> =
         pools.map(|pool| pool.name.span()).chain(model.nodes.iter().map(|node| node.anchor)).collect();
-    let broken = |SyntaxError { span, message, inside }: &SyntaxError| {
+    let broken = |ManifestSyntaxError { span, message, inside }: &ManifestSyntaxError| {
         let source = reader.sources.file(span.file);
         let lines = || kafka_signs::lines(source.bytes());
         let is_for_helm = charts.have(source.name()) && lines().any(|line| line.text.contains("{{"));
@@ -27,16 +34,16 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts
             && lines().any(|line| says_kafka(line.text))
             && !is_for_helm
             && !is_template(source, *span))
-        .then(|| Unread { span: *span, form: Form::BrokenManifest(message.clone(), *inside) })
+        .then(|| UnreadDeployment { span: *span, form: UnreadKind::BrokenManifest(message.clone(), *inside) })
     };
-    let is_unread = |object: &&Object| {
+    let is_unread = |object: &&KubernetesObject| {
         kafka_signs::OPERATOR_KINDS.contains(&object.kind.as_str())
             && object.root.place().is_some()
             && !read.contains(&object.title().span())
     };
-    let resource = |object: &Object| Unread {
+    let resource = |object: &KubernetesObject| UnreadDeployment {
         span: object.kind.span(),
-        form: Form::Resource(object.kind.as_str().to_owned()),
+        form: UnreadKind::Resource(object.kind.as_str().to_owned()),
     };
     objects
         .errors
@@ -67,12 +74,13 @@ pub(super) fn overlays(
     reader: &Reader<'_>,
     model: &Model,
     manifests: &Manifests,
-    others: &[Unread],
-) -> Vec<Unread> {
+    others: &[UnreadDeployment],
+) -> Vec<UnreadDeployment> {
     let nodes = model.nodes.iter().filter(|node| model.is_pod(node));
     let pools = model.strimzi().flat_map(|strimzi| &strimzi.pools).map(|pool| pool.name.span());
-    let others =
-        others.iter().filter(|one| matches!(one.form, Form::Resource(_) | Form::Pod | Form::Release));
+    let others = others
+        .iter()
+        .filter(|one| matches!(one.form, UnreadKind::Resource(_) | UnreadKind::Pod | UnreadKind::Release));
     let mut places = Vec::new();
     for name in nodes.map(|node| node.anchor).chain(pools).chain(others.map(|one| one.span)) {
         let kustomizations =
@@ -85,12 +93,12 @@ pub(super) fn overlays(
     let kustomizations =
         manifests.objects.all.iter().filter(|object| is_kustomization(reader.sources.name(object.file())));
     places.extend(kustomizations.filter_map(|object| remote(&object.root)));
-    places.into_iter().map(|span| Unread { span, form: Form::Overlay }).collect()
+    places.into_iter().map(|span| UnreadDeployment { span, form: UnreadKind::Overlay }).collect()
 }
 
 /// The key of a list with Kafka as a chart or as a remote base. The address itself may have a token.
-fn remote(root: &Value) -> Option<Span> {
-    let is_kafka = |item: &Value| match item.as_str() {
+fn remote(root: &YamlValue) -> Option<Span> {
+    let is_kafka = |item: &YamlValue| match item.as_str() {
         "" => names_server(item.str("name")),
         base => {
             (base.contains("://") || base.starts_with("github.com/"))

@@ -23,8 +23,8 @@ use crate::shared::shell::pipelines;
 use crate::shared::yaml::yaml_parts;
 pub(crate) use helm::is_part_of_chart;
 use kraftlint_model::files::note::FileNote;
-use kraftlint_model::{Form, Unread};
-use kraftlint_reading::compose::Problem;
+use kraftlint_model::{UnreadDeployment, UnreadKind};
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::role_of;
 use other_tools::is_data;
 
@@ -36,7 +36,7 @@ pub(crate) fn find(
     manifests: &Manifests,
     inventories: &[Span],
     notes: &[FileNote],
-) -> Vec<Unread> {
+) -> Vec<UnreadDeployment> {
     let options = reader.options;
     let note = |name: &str| notes.get(notes.binary_search_by(|note| note.path.as_str().cmp(name)).ok()?);
     let is_used = |name: &str| note(name).is_some_and(|note| note.used);
@@ -79,8 +79,9 @@ pub(crate) fn find(
             && !of_nodes.contains(file)
             && let Some(sign) = sign_of_server(source.name(), &without_prose(reader, *file))
         {
-            let form = if by_name::is_template(source.name()) { Form::Template } else { Form::Settings };
-            found.push(Unread { span: Span::new(*file, sign), form });
+            let form =
+                if by_name::is_template(source.name()) { UnreadKind::Template } else { UnreadKind::Settings };
+            found.push(UnreadDeployment { span: Span::new(*file, sign), form });
         }
     }
     found.retain(|one| !ansible::is_test_of_role(reader, reader.sources.name(one.span.file)));
@@ -99,22 +100,23 @@ pub(crate) fn find(
     found.extend(helm::charts(reader, manifests));
     found.retain(|one| {
         !manifests.objects.is_input(one.span.file)
-            || matches!(one.form, Form::Pod | Form::ManyPods(_) | Form::Resource(_))
+            || matches!(one.form, UnreadKind::Pod | UnreadKind::ManyPods(_) | UnreadKind::Resource(_))
     });
     // A release of Bitnami's chart says itself what it lacks. Only the other templates of an umbrella chart remain.
     let of_bitnami: HashSet<FileId> =
         model.bitnami_releases.iter().flat_map(|release| release.files.iter().copied()).collect();
     found.retain(|one| match one.form {
-        Form::Chart(_) if charts_with_own_part.contains(&one.span.file) => true,
-        Form::Chart(_) | Form::Release | Form::Values | Form::Settings => {
+        UnreadKind::Chart(_) if charts_with_own_part.contains(&one.span.file) => true,
+        UnreadKind::Chart(_) | UnreadKind::Release | UnreadKind::Values | UnreadKind::Settings => {
             !of_bitnami.contains(&one.span.file)
         }
         _ => true,
     });
     found.splice(0..0, rendered.failures.iter().cloned());
     // The first sign in a file is the most telling one.
-    let told =
-        |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };
+    let told = |problem: &ComposeProblem| {
+        if let ComposeProblem::NotSeen(gap) = problem { Some(gap.span.file) } else { None }
+    };
     let mut seen: HashSet<FileId> = reader.log.problems.iter().filter_map(told).collect();
     seen.extend(reader.log.left_out.iter().map(|gap| gap.span.file));
     found.retain(|one| seen.insert(one.span.file));

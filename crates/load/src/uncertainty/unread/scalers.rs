@@ -1,16 +1,16 @@
 //! KEDA's scalers, which are not read as clients. Its operator connects for them, from a namespace that these files rarely show.
 
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::host_and_port;
-use kraftlint_model::{Form, Unread};
+use kraftlint_model::{UnreadDeployment, UnreadKind};
 
 /// The scalers for which that namespace matters, because their broker advertises a short name.
 pub(super) fn scalers_sent_to_short_names(
     reader: &Reader<'_>,
     model: &Model,
-    objects: &Objects,
-) -> Vec<Unread> {
+    objects: &KubernetesObjects,
+) -> Vec<UnreadDeployment> {
     let mut found = Vec::new();
     for (_, object) in objects.applied(&reader.sources) {
         if !object.is("ScaledObject") && !object.is("ScaledJob") {
@@ -20,9 +20,9 @@ pub(super) fn scalers_sent_to_short_names(
         for servers in triggers.filter_map(|trigger| trigger.text("metadata.bootstrapServers")) {
             let mut nodes = model.nodes_near(reader.sources.name(object.file()));
             if nodes.any(|node| answers_with_short_name(model, node, &servers)) {
-                found.push(Unread {
+                found.push(UnreadDeployment {
                     span: servers.span(),
-                    form: Form::Resource(object.kind.as_str().to_owned()),
+                    form: UnreadKind::Resource(object.kind.as_str().to_owned()),
                 });
             }
         }

@@ -2,28 +2,28 @@
 
 use std::borrow::Cow;
 
-use super::{Entry, Program, Read};
+use super::{ConfiguredProgram, EffectiveEntry, Read};
 use crate::deployments::deployment::{Deployment, Process};
-use crate::{Document, DocumentKind, Model, Node, ProcessRef};
-use kraftlint_knowledge::kafka::catalog::Scope;
+use crate::{Model, Node, ProcessRef, PropertyFile, PropertyFileKind};
+use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::version::VersionSet;
-use kraftlint_reading::container::Port;
+use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::invisible;
-use kraftlint_reading::properties::Problem;
+use kraftlint_reading::properties::PropertiesProblem;
 use kraftlint_reading::source::{FileId, Sources, Span};
-use kraftlint_reading::text::{Part, Text};
+use kraftlint_reading::text::{PropertyPart, Text};
 
 /// The model has settings as they were meant, without invisible characters. These are the ones that Kafka sees, by the name of the setting.
-type Invisible<'m, Owner> = HashMap<(Owner, &'m str), Vec<(Part, char)>>;
+type Invisible<'m, Owner> = HashMap<(Owner, &'m str), Vec<(PropertyPart, char)>>;
 
 /// Every program of `model`. The nodes come first, in their order.
-pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> {
+pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<ConfiguredProgram<'m>> {
     let mut in_files: Invisible<'_, FileId> = HashMap::default();
     for problem in model.documents.iter().flat_map(|document| &document.properties.problems) {
-        if let Problem::Invisible { span, character, key, part } = problem {
+        if let PropertiesProblem::Invisible { span, character, key, part } = problem {
             in_files.entry((span.file, key)).or_default().push((*part, *character));
         }
     }
@@ -35,7 +35,7 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
     }
     let in_file = |name: &'m Text| in_files.get(&(name.file(), name.as_str()));
     let read = |s: &'m Setting| setting(s, in_file(&s.name));
-    let new = |name: Cow<'m, str>, home: FileId, entries| Program {
+    let new = |name: Cow<'m, str>, home: FileId, entries| ConfiguredProgram {
         name,
         home: sources.name(home),
         files: [home].into(),
@@ -62,7 +62,12 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         program.files.extend(node.evidence.iter().filter_map(|evidence| Some(evidence.span?.file)));
         containers.extend(node.process.map(|at| (at, all.len())));
         let is_complete = node.incomplete.is_none() && node.image_known;
-        all.push(Program { scope: Some(Scope::Server), versions: node.versions, is_complete, ..program });
+        all.push(ConfiguredProgram {
+            scope: Some(ConfigScope::Server),
+            versions: node.versions,
+            is_complete,
+            ..program
+        });
     }
     for client in &model.clients {
         let parts = client.parts.iter().map(|(kind, settings)| (*kind, settings, false));
@@ -72,7 +77,12 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
             program.files.extend(&client.files);
             // A program may give the clients inside it other defaults.
             let is_complete = is_own && client.incomplete.is_none();
-            all.push(Program { scope: kind.scope(), versions: client.releases(), is_complete, ..program });
+            all.push(ConfiguredProgram {
+                scope: kind.scope(),
+                versions: client.releases(),
+                is_complete,
+                ..program
+            });
         }
     }
     for neighbour in &model.neighbours {
@@ -87,7 +97,8 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         let entries = topic.configs.iter().map(|(key, value)| entry(key, value, None));
         all.push(new(format!("topic {}", topic.name).into(), topic.span.file, entries.collect()));
     }
-    let is_alone = |d: &&Document| d.kind == DocumentKind::Meta || d.node.is_none() && d.client.is_none();
+    let is_alone =
+        |d: &&PropertyFile| d.kind == PropertyFileKind::Meta || d.node.is_none() && d.client.is_none();
     for document in model.documents.iter().filter(is_alone) {
         let entries = document.properties.properties.iter().map(|p| entry(&p.key, &p.value, in_file(&p.key)));
         all.push(new(sources.name(document.file).into(), document.file, entries.collect()));
@@ -109,31 +120,35 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
     all
 }
 
-fn setting<'m>(setting: &'m Setting, invisible: Option<&Vec<(Part, char)>>) -> Entry<'m> {
-    let mut entry = Entry { key: setting.key(), ..entry(&setting.name, &setting.value, invisible) };
+fn setting<'m>(setting: &'m Setting, invisible: Option<&Vec<(PropertyPart, char)>>) -> EffectiveEntry<'m> {
+    let mut entry = EffectiveEntry { key: setting.key(), ..entry(&setting.name, &setting.value, invisible) };
     if matches!(entry.read, Read::Ignored) && !setting.overrides.is_empty() {
         entry.read = Read::Unknown;
     }
     entry
 }
 
-fn entry<'m>(name: &'m Text, value: &'m Text, invisible: Option<&Vec<(Part, char)>>) -> Entry<'m> {
+fn entry<'m>(
+    name: &'m Text,
+    value: &'m Text,
+    invisible: Option<&Vec<(PropertyPart, char)>>,
+) -> EffectiveEntry<'m> {
     let text = value.as_str().trim_ascii();
     let read = match invisible {
         None => Read::As(text.into()),
-        Some(all) if all.iter().any(|(part, _)| *part == Part::Key) => Read::Ignored,
+        Some(all) if all.iter().any(|(part, _)| *part == PropertyPart::Key) => Read::Ignored,
         Some(all) => Read::As(text.chars().chain(all.iter().map(|(_, character)| *character)).collect()),
     };
-    Entry { key: name.as_str(), name: (name.as_str(), name.span()), span: value.span(), read }
+    EffectiveEntry { key: name.as_str(), name: (name.as_str(), name.span()), span: value.span(), read }
 }
 
 /// A value that is not a setting.
-fn fact<'m>(key: &'static str, span: Span, read: Read<'m>) -> Entry<'m> {
-    Entry { key, name: (key, span), span, read }
+fn fact<'m>(key: &'static str, span: Span, read: Read<'m>) -> EffectiveEntry<'m> {
+    EffectiveEntry { key, name: (key, span), span, read }
 }
 
 /// The id with which the node is formatted.
-fn cluster_id(node: &Node) -> Option<Entry<'_>> {
+fn cluster_id(node: &Node) -> Option<EffectiveEntry<'_>> {
     let of = |source| node.cluster_ids.iter().find(|id| id.source == source);
     let id = [IdSource::Format, IdSource::Variable, IdSource::Image].into_iter().find_map(of)?;
     Some(match &id.value {
@@ -144,7 +159,7 @@ fn cluster_id(node: &Node) -> Option<Entry<'_>> {
 
 /// Adds the published ports, and the variables that the program does not have as a setting or as its id.
 fn add_container<'m>(
-    program: &mut Program<'m>,
+    program: &mut ConfiguredProgram<'m>,
     deployment: &Deployment,
     process: &'m Process,
     node: Option<&'m Node>,
@@ -177,6 +192,6 @@ fn unset_variables(node: &Node) -> impl Iterator<Item = &str> {
     rest.filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str())
 }
 
-fn published(port: &Port) -> Option<String> {
+fn published(port: &PortMapping) -> Option<String> {
     Some(format!("{}:{}", port.published?.start, port.target.start))
 }

@@ -1,13 +1,13 @@
 //! Which listener answers at a port of a node. Clients, voters, tools and probes all end here.
 
-use crate::{Model, Node, Through};
+use crate::{HostPortTarget, Model, Node};
 use kraftlint_knowledge::kafka::address::{is_loopback, is_wildcard};
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_reading::text::Slice;
 
 /// A listener of a node that answers.
 #[derive(Debug, Clone, Copy)]
-pub struct Answer<'m> {
+pub struct AnsweringListener<'m> {
     /// The node.
     pub node: &'m Node,
     /// The listener that it opens.
@@ -16,11 +16,11 @@ pub struct Answer<'m> {
 
 /// What answers at an address.
 #[derive(Debug, Clone, Copy)]
-pub enum Route<'m> {
+pub enum AddressTarget<'m> {
     /// A broker's listener.
-    Broker(Answer<'m>),
+    Broker(AnsweringListener<'m>),
     /// A listener that only the quorum uses.
-    Controller(Answer<'m>),
+    Controller(AnsweringListener<'m>),
     /// This node, but none of its listeners.
     NoListener(&'m Node),
     /// This node, but the two share no network.
@@ -31,7 +31,7 @@ pub enum Route<'m> {
     Unknown,
 }
 
-impl Answer<'_> {
+impl AnsweringListener<'_> {
     /// Does the listener accept connections to `host`, a name of its node? Any name but `localhost` means
     /// the address on the network. An unknown address may be either.
     pub fn accepts(&self, host: &str) -> bool {
@@ -40,11 +40,11 @@ impl Answer<'_> {
     }
 }
 
-impl<'m> Route<'m> {
+impl<'m> AddressTarget<'m> {
     /// The listener that answers, of either kind.
-    pub fn answer(self) -> Option<Answer<'m>> {
+    pub fn answer(self) -> Option<AnsweringListener<'m>> {
         match self {
-            Route::Broker(answer) | Route::Controller(answer) => Some(answer),
+            AddressTarget::Broker(answer) | AddressTarget::Controller(answer) => Some(answer),
             _ => None,
         }
     }
@@ -52,26 +52,26 @@ impl<'m> Route<'m> {
 
 /// Whom a caller looks for. If several may answer, it gets the benefit of the doubt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wanted {
+pub enum WantedRole {
     /// A listener for clients and brokers.
     Broker,
     /// A listener of the quorum.
     Controller,
 }
 
-impl Wanted {
+impl WantedRole {
     /// What answers at a port inside the node's network stack.
-    pub fn on_port(self, node: &Node, port: u16) -> Route<'_> {
-        let Some((_, listeners)) = node.listeners() else { return Route::Unknown };
+    pub fn on_port(self, node: &Node, port: u16) -> AddressTarget<'_> {
+        let Some((_, listeners)) = node.listeners() else { return AddressTarget::Unknown };
         let names = node.controller_names().map(|(_, names)| names).unwrap_or_default();
         let route_to = |listener| {
-            let answer = Answer { node, listener };
+            let answer = AnsweringListener { node, listener };
             if names.iter().any(|name| name.as_str().eq_ignore_ascii_case(answer.listener.name)) {
-                Route::Controller(answer)
+                AddressTarget::Controller(answer)
             } else if names.iter().any(Slice::has_hole) {
-                Route::Unknown
+                AddressTarget::Unknown
             } else {
-                Route::Broker(answer)
+                AddressTarget::Broker(answer)
             }
         };
 
@@ -82,38 +82,43 @@ impl Wanted {
 
         // With port 0, the system chooses one.
         let has_unknown_port = listeners.iter().any(|listener| matches!(listener.port(), None | Some(0)));
-        if listeners.incomplete || has_unknown_port { Route::Unknown } else { Route::NoListener(node) }
+        if listeners.incomplete || has_unknown_port {
+            AddressTarget::Unknown
+        } else {
+            AddressTarget::NoListener(node)
+        }
     }
 
     /// What answers at a port of the node's host, seen from outside.
-    pub fn on_host_port<'m>(self, model: &Model, node: &'m Node, port: u16) -> Route<'m> {
+    pub fn on_host_port<'m>(self, model: &Model, node: &'m Node, port: u16) -> AddressTarget<'m> {
         let through = match self {
-            Wanted::Broker => model.through_to_broker(node, port),
-            Wanted::Controller => model.through_to_controller(node, port),
+            WantedRole::Broker => model.through_to_broker(node, port),
+            WantedRole::Controller => model.through_to_controller(node, port),
         };
         match through {
-            Through::Direct => self.on_port(node, port),
-            Through::To(_, target) => self.on_port(node, target),
+            HostPortTarget::Direct => self.on_port(node, port),
+            HostPortTarget::To(_, target) => self.on_port(node, target),
             // Not published by this service, but a proxy in front of it may publish it.
-            Through::No => Route::NoListener(node),
-            Through::Unknown => Route::Unknown,
+            HostPortTarget::No => AddressTarget::NoListener(node),
+            HostPortTarget::Unknown => AddressTarget::Unknown,
         }
     }
 
     /// The first of the routes that get furthest.
-    pub(super) fn best<'m>(self, routes: impl IntoIterator<Item = Route<'m>>) -> Route<'m> {
-        let rank = |route: &Route<'_>| match (route, self) {
-            (Route::Broker(_), Wanted::Broker) | (Route::Controller(_), Wanted::Controller) => 0,
-            (Route::Unknown, _) => 1,
-            (Route::Broker(_) | Route::Controller(_), _) => 2,
-            (Route::NoListener(_) | Route::OutOfReach(_), _) => 3,
-            (Route::Nobody, _) => 4,
+    pub(super) fn best<'m>(self, routes: impl IntoIterator<Item = AddressTarget<'m>>) -> AddressTarget<'m> {
+        let rank = |route: &AddressTarget<'_>| match (route, self) {
+            (AddressTarget::Broker(_), WantedRole::Broker)
+            | (AddressTarget::Controller(_), WantedRole::Controller) => 0,
+            (AddressTarget::Unknown, _) => 1,
+            (AddressTarget::Broker(_) | AddressTarget::Controller(_), _) => 2,
+            (AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_), _) => 3,
+            (AddressTarget::Nobody, _) => 4,
         };
-        routes.into_iter().min_by_key(rank).unwrap_or(Route::Nobody)
+        routes.into_iter().min_by_key(rank).unwrap_or(AddressTarget::Nobody)
     }
 }
 
 /// What answers a client, a tool or a probe at a port inside the node's network stack.
-pub fn on_port(node: &Node, port: u16) -> Route<'_> {
-    Wanted::Broker.on_port(node, port)
+pub fn on_port(node: &Node, port: u16) -> AddressTarget<'_> {
+    WantedRole::Broker.on_port(node, port)
 }

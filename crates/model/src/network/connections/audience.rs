@@ -1,13 +1,13 @@
 //! Who is meant to use the address that a broker advertises for a listener.
 
-use super::{Connection, Place};
-use crate::{AdvertisedListener, Cluster, Model, Networking, Node, Resolved};
+use super::{CallerLocation, ClientConnection};
+use crate::{AdvertisedListener, Cluster, Model, Networking, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::HashMap;
 
 /// The users of a listener that are farthest away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Audience {
+pub enum ListenerAudience {
     /// Nobody but the broker's own container, as with a listener for its health check.
     Itself,
     /// Brokers and clients on the networks of its project.
@@ -17,8 +17,8 @@ pub enum Audience {
 }
 
 /// The audience of each listener of the cluster, by its name. A client that reaches one broker is sent to all.
-pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m str, Audience> {
-    let mut known: HashMap<&str, Audience> = HashMap::default();
+pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m str, ListenerAudience> {
+    let mut known: HashMap<&str, ListenerAudience> = HashMap::default();
     for connection in super::of(model, cluster) {
         if let Some(answer) = connection.answer() {
             widen(&mut known, answer.listener.name, of_caller(model, &connection, answer.node));
@@ -33,7 +33,7 @@ pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m st
     for broker in brokers {
         for advertised in broker.advertised_listeners() {
             let name = advertised.listener.name;
-            let has_callers = known.get(name) == Some(&Audience::Containers);
+            let has_callers = known.get(name) == Some(&ListenerAudience::Containers);
             widen(&mut all, name, of_address(model, broker, &advertised, has_callers));
             if broker.is_between_brokers(name) {
                 widen(&mut all, name, peers);
@@ -43,33 +43,33 @@ pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m st
     all
 }
 
-fn widen<'m>(all: &mut HashMap<&'m str, Audience>, listener: &'m str, audience: Audience) {
+fn widen<'m>(all: &mut HashMap<&'m str, ListenerAudience>, listener: &'m str, audience: ListenerAudience) {
     let widest = all.entry(listener).or_insert(audience);
     *widest = audience.max(*widest);
 }
 
-fn of_caller(model: &Model, connection: &Connection<'_>, broker: &Node) -> Audience {
-    let Place::Container(at) = connection.place else { return Audience::Outside };
+fn of_caller(model: &Model, connection: &ClientConnection<'_>, broker: &Node) -> ListenerAudience {
+    let CallerLocation::Container(at) = connection.place else { return ListenerAudience::Outside };
     if broker.process == Some(at) {
-        return Audience::Itself;
+        return ListenerAudience::Itself;
     }
 
     // Any other name leads through the host.
     match model.resolve_from(Some(at), address::host_of(connection.asked.as_str())) {
-        Resolved::Node(_) => Audience::Containers,
-        _ => Audience::Outside,
+        ResolvedHost::Node(_) => ListenerAudience::Containers,
+        _ => ListenerAudience::Outside,
     }
 }
 
-fn of_peers(brokers: &[&Node], cluster: &Cluster) -> Audience {
+fn of_peers(brokers: &[&Node], cluster: &Cluster) -> ListenerAudience {
     let deployment = |node: &Node| node.process.map(|at| at.deployment);
     match brokers {
-        _ if !cluster.complete => Audience::Outside,
-        [_] => Audience::Itself,
+        _ if !cluster.complete => ListenerAudience::Outside,
+        [_] => ListenerAudience::Itself,
         [first, rest @ ..] if rest.iter().all(|node| deployment(node) == deployment(first)) => {
-            Audience::Containers
+            ListenerAudience::Containers
         }
-        _ => Audience::Outside,
+        _ => ListenerAudience::Outside,
     }
 }
 
@@ -79,13 +79,13 @@ fn of_address(
     broker: &Node,
     advertised: &AdvertisedListener<'_>,
     has_callers: bool,
-) -> Audience {
-    let Some(host) = advertised.listener.host() else { return Audience::Outside };
+) -> ListenerAudience {
+    let Some(host) = advertised.listener.host() else { return ListenerAudience::Outside };
     if !is_for_containers(model, broker, host) && !address::is_loopback(host) {
-        return Audience::Outside;
+        return ListenerAudience::Outside;
     }
     if !may_be_published(model, broker, advertised) {
-        return Audience::Itself;
+        return ListenerAudience::Itself;
     }
 
     // People publish a port out of habit. That only says whom a listener is for if nothing else does.
@@ -95,12 +95,12 @@ fn of_address(
     };
     let is_spare = broker.is_between_brokers(advertised.listener.name)
         && broker.advertised_listeners().iter().any(serves_outside);
-    if has_callers || is_spare { Audience::Containers } else { Audience::Outside }
+    if has_callers || is_spare { ListenerAudience::Containers } else { ListenerAudience::Outside }
 }
 
 /// Without a host, a broker advertises the id of its container.
 fn is_for_containers(model: &Model, broker: &Node, host: &str) -> bool {
-    let is_name = || matches!(model.resolve(broker, host), Resolved::Own | Resolved::Node(_));
+    let is_name = || matches!(model.resolve(broker, host), ResolvedHost::Own | ResolvedHost::Node(_));
     host.is_empty() || (!address::is_loopback(host) && is_name())
 }
 

@@ -1,13 +1,13 @@
 //! Where a program ends up that goes on to an advertised address.
 
-use super::Place;
-use crate::{Model, Node, ProcessRef, Resolved, Stack, Through};
+use super::CallerLocation;
+use crate::{HostPortTarget, Model, NetworkStack, Node, ProcessRef, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::listener::Listener;
 
 /// Where an advertised address leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Onward {
+pub enum AdvertisedTarget {
     /// To the broker, or the files do not say.
     There,
     /// To the program itself.
@@ -22,42 +22,53 @@ pub enum Onward {
     NoListener,
 }
 
-pub(super) fn follow(model: &Model, from: Place, node: &Node, advertised: &Listener<'_>) -> Onward {
-    let (Some(host), Some(port)) = (advertised.host(), advertised.port()) else { return Onward::There };
+pub(super) fn follow(
+    model: &Model,
+    from: CallerLocation,
+    node: &Node,
+    advertised: &Listener<'_>,
+) -> AdvertisedTarget {
+    let (Some(host), Some(port)) = (advertised.host(), advertised.port()) else {
+        return AdvertisedTarget::There;
+    };
     if address::is_wildcard(host) || port == 0 {
-        return Onward::There;
+        return AdvertisedTarget::There;
     }
     match from {
-        Place::Container(at) => from_container(model, at, node, host, port),
-        Place::Host if address::is_loopback(host) => match model.through_to_broker(node, port) {
-            Through::To(_, target) => on_port(node, target),
-            _ => Onward::There,
+        CallerLocation::Container(at) => from_container(model, at, node, host, port),
+        CallerLocation::Host if address::is_loopback(host) => match model.through_to_broker(node, port) {
+            HostPortTarget::To(_, target) => on_port(node, target),
+            _ => AdvertisedTarget::There,
         },
-        Place::Elsewhere if address::is_loopback(host) => Onward::Itself,
-        Place::Host | Place::Elsewhere if is_name_of_container(model, node, host) => Onward::UnknownName,
-        Place::Host | Place::Elsewhere | Place::Unknown => Onward::There,
+        CallerLocation::Elsewhere if address::is_loopback(host) => AdvertisedTarget::Itself,
+        CallerLocation::Host | CallerLocation::Elsewhere if is_name_of_container(model, node, host) => {
+            AdvertisedTarget::UnknownName
+        }
+        CallerLocation::Host | CallerLocation::Elsewhere | CallerLocation::Unknown => AdvertisedTarget::There,
     }
 }
 
-fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: u16) -> Onward {
+fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: u16) -> AdvertisedTarget {
     match model.resolve_from(Some(at), host) {
-        Resolved::Own if node.process == Some(at) => on_port(node, port),
-        Resolved::Own => Onward::Itself,
-        Resolved::Node(other) if model.missing_namespace(at, other, host).is_some() => Onward::UnknownName,
-        Resolved::Node(other) if other == node => on_port(node, port),
-        Resolved::Node(_) => Onward::Other,
-        Resolved::Outside(_) if is_out_of_reach(model, at, node, host) => Onward::OutOfReach,
-        Resolved::Outside(name) => {
+        ResolvedHost::Own if node.process == Some(at) => on_port(node, port),
+        ResolvedHost::Own => AdvertisedTarget::Itself,
+        ResolvedHost::Node(other) if model.missing_namespace(at, other, host).is_some() => {
+            AdvertisedTarget::UnknownName
+        }
+        ResolvedHost::Node(other) if other == node => on_port(node, port),
+        ResolvedHost::Node(_) => AdvertisedTarget::Other,
+        ResolvedHost::Outside(_) if is_out_of_reach(model, at, node, host) => AdvertisedTarget::OutOfReach,
+        ResolvedHost::Outside(name) => {
             let is_plain = !name.contains(['.', ':']);
             let is_nobodys =
                 is_plain && model.is_nobodys(at.deployment, &name) && !model.joins_other_deployments(at);
             if is_nobodys && !is_one_of_several_machines(model, at, node, &name) {
-                Onward::UnknownName
+                AdvertisedTarget::UnknownName
             } else {
-                Onward::There
+                AdvertisedTarget::There
             }
         }
-        Resolved::OtherService | Resolved::Unknown => Onward::There,
+        ResolvedHost::OtherService | ResolvedHost::Unknown => AdvertisedTarget::There,
     }
 }
 
@@ -80,15 +91,15 @@ fn is_one_of_several_machines(model: &Model, at: ProcessRef, node: &Node, name: 
 }
 
 /// Does the node open this port?
-fn on_port(node: &Node, port: u16) -> Onward {
-    let Some((_, listeners)) = node.listeners() else { return Onward::There };
+fn on_port(node: &Node, port: u16) -> AdvertisedTarget {
+    let Some((_, listeners)) = node.listeners() else { return AdvertisedTarget::There };
     let is_open = listeners.iter().any(|l| l.port().is_none_or(|p| p == 0 || p == port));
-    if is_open || listeners.incomplete { Onward::There } else { Onward::NoListener }
+    if is_open || listeners.incomplete { AdvertisedTarget::There } else { AdvertisedTarget::NoListener }
 }
 
 /// Is this a name that only the networks of containers know? A machine may have it too, if the user enters it there.
 pub(super) fn is_name_of_container(model: &Model, node: &Node, host: &str) -> bool {
     let Some(process) = node.process.and_then(|at| model.process(at)) else { return false };
 
-    node.stack == Stack::Container && !host.contains(['.', ':']) && process.is_called(host)
+    node.stack == NetworkStack::Container && !host.contains(['.', ':']) && process.is_called(host)
 }

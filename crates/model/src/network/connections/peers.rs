@@ -1,7 +1,7 @@
 //! What is at an address that a node names. For its connections to other nodes, see `links`.
 
-use super::answer::{Answer, Wanted};
-use crate::{Aspect, Cluster, Model, Node, Resolved};
+use super::answer::{AnsweringListener, WantedRole};
+use crate::{Cluster, DoubtAspect, Model, Node, ResolvedHost};
 
 /// The listener that answers a health check of `node`.
 pub fn answer_to_probe<'m>(
@@ -10,15 +10,15 @@ pub fn answer_to_probe<'m>(
     node: &'m Node,
     host: &str,
     port: u16,
-) -> Option<Answer<'m>> {
+) -> Option<AnsweringListener<'m>> {
     match model.resolve(node, host) {
-        Resolved::Node(other) => Wanted::Broker.on_port(other, port).answer(),
-        Resolved::Own => Wanted::Broker.on_port(node, port).answer(),
-        Resolved::Outside(host) => {
+        ResolvedHost::Node(other) => WantedRole::Broker.on_port(other, port).answer(),
+        ResolvedHost::Own => WantedRole::Broker.on_port(node, port).answer(),
+        ResolvedHost::Outside(host) => {
             let mut there = model.claimed_by(cluster, &host).into_iter();
-            there.find_map(|other| Wanted::Broker.on_host_port(model, other, port).answer())
+            there.find_map(|other| WantedRole::Broker.on_host_port(model, other, port).answer())
         }
-        Resolved::OtherService | Resolved::Unknown => None,
+        ResolvedHost::OtherService | ResolvedHost::Unknown => None,
     }
 }
 
@@ -29,6 +29,6 @@ impl Model {
         let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
 
         let exists = ordinal.checked_sub(set.first).is_some_and(|place| place < count);
-        count > 0 && !exists && !self.is_in_doubt(node, Aspect::Count, None)
+        count > 0 && !exists && !self.is_in_doubt(node, DoubtAspect::Count, None)
     }
 }

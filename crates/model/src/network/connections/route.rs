@@ -1,10 +1,12 @@
 //! What answers at an address that a program asks.
 
-use super::Place;
-use super::answer::{Route, Wanted, on_port};
+use super::CallerLocation;
+use super::answer::{AddressTarget, WantedRole, on_port};
 use super::onward::is_name_of_container;
-use crate::{Client, Cluster, Model, Networking, Node, ProcessRef, Resolved, Stack, Through};
-use kraftlint_knowledge::kafka::voter::Server;
+use crate::{
+    Client, Cluster, HostPortTarget, Model, NetworkStack, Networking, Node, ProcessRef, ResolvedHost,
+};
+use kraftlint_knowledge::kafka::voter::BootstrapServer;
 use kraftlint_knowledge::kafka::{address, hosted, placeholder};
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::Slice;
@@ -15,67 +17,71 @@ pub(super) fn find<'m>(
     cluster: &'m Cluster,
     client: Option<&Client>,
     from: Option<ProcessRef>,
-    server: &Server<'_>,
-) -> (Route<'m>, Place) {
+    server: &BootstrapServer<'_>,
+) -> (AddressTarget<'m>, CallerLocation) {
     let from = from.map(|at| model.stack_owner(at));
-    let own = from.filter(|at| model.has_own_container(*at)).map(Place::Container);
-    let place = own.unwrap_or(if from.is_some() { Place::Host } else { Place::Unknown });
+    let own = from.filter(|at| model.has_own_container(*at)).map(CallerLocation::Container);
+    let place = own.unwrap_or(if from.is_some() { CallerLocation::Host } else { CallerLocation::Unknown });
     let address = server.address.and_then(|a| Some((a.host.known()?, a.port()?)));
     // Some libraries add the port themselves.
     let is_alone = |at: ProcessRef| model.node_of(at).is_none() && !model.is_joined(at);
     if server.entry.as_str() == "localhost" && own.is_some() && from.is_some_and(is_alone) {
-        return (Route::Nobody, place);
+        return (AddressTarget::Nobody, place);
     }
 
-    let Some((host, port)) = address else { return (Route::Unknown, place) };
+    let Some((host, port)) = address else { return (AddressTarget::Unknown, place) };
     let entry = server.entry.as_str();
     if placeholder::is_in(entry) || hosted::service(entry).is_some() {
-        return (Route::Unknown, place);
+        return (AddressTarget::Unknown, place);
     }
 
     let search = Search { model, cluster, port };
     match model.resolve_from(from, host) {
-        Resolved::Node(node) if from.is_some_and(|at| model.missing_namespace(at, node, host).is_some()) => {
-            (Route::OutOfReach(node), place)
+        ResolvedHost::Node(node)
+            if from.is_some_and(|at| model.missing_namespace(at, node, host).is_some()) =>
+        {
+            (AddressTarget::OutOfReach(node), place)
         }
-        Resolved::Node(node) => (on_port(node, port), place),
-        Resolved::Outside(host) => search.outside(client, from, &host, place),
-        Resolved::Own if from.is_none() => search.localhost(client),
+        ResolvedHost::Node(node) => (on_port(node, port), place),
+        ResolvedHost::Outside(host) => search.outside(client, from, &host, place),
+        ResolvedHost::Own if from.is_none() => search.localhost(client),
         // In its own container, localhost is the client itself.
-        Resolved::Own if own.is_some() => {
+        ResolvedHost::Own if own.is_some() => {
             let route = match from.and_then(|at| model.node_of(at)) {
                 Some(node) => on_port(node, port),
-                None if from.is_some_and(|at| model.is_joined(at)) => Route::Unknown,
-                None => Route::Nobody,
+                None if from.is_some_and(|at| model.is_joined(at)) => AddressTarget::Unknown,
+                None => AddressTarget::Nobody,
             };
             (route, place)
         }
-        Resolved::Own if from.is_some_and(|at| model.is_on_host(at)) => {
-            (search.machine_of(from), Place::Host)
+        ResolvedHost::Own if from.is_some_and(|at| model.is_on_host(at)) => {
+            (search.machine_of(from), CallerLocation::Host)
         }
-        Resolved::Unknown if own.is_some() && address::is_docker_host(host) => {
+        ResolvedHost::Unknown if own.is_some() && address::is_docker_host(host) => {
             (search.published_by_any(), place)
         }
         // A proxy, another product, or the client's own stack.
-        Resolved::Own | Resolved::OtherService | Resolved::Unknown => (Route::Unknown, place),
+        ResolvedHost::Own | ResolvedHost::OtherService | ResolvedHost::Unknown => {
+            (AddressTarget::Unknown, place)
+        }
     }
 }
 
 /// What becomes of the `route` to the address that a script has `asked`. A script may be for any cluster, so it only counts if a node answers.
 pub(super) fn of_script<'m>(
     model: &Model,
-    route: Route<'m>,
+    route: AddressTarget<'m>,
     asked: Slice<'_>,
     is_on_host: bool,
-) -> Option<(Route<'m>, Place)> {
-    let (Route::Broker(answer) | Route::Controller(answer)) = route else { return None };
+) -> Option<(AddressTarget<'m>, CallerLocation)> {
+    let (AddressTarget::Broker(answer) | AddressTarget::Controller(answer)) = route else { return None };
     let host = address::host_port(asked)?.host.as_str();
-    Some(match is_on_host && answer.node.stack == Stack::Container {
+    Some(match is_on_host && answer.node.stack == NetworkStack::Container {
         true if is_name_of_container(model, answer.node, host) => {
-            (Route::OutOfReach(answer.node), Place::Host)
+            (AddressTarget::OutOfReach(answer.node), CallerLocation::Host)
         }
-        true if address::is_loopback(host) => (route, Place::Host),
-        _ => (route, Place::Unknown),
+        true if address::is_loopback(host) => (route, CallerLocation::Host),
+        _ => (route, CallerLocation::Unknown),
     })
 }
 
@@ -97,24 +103,24 @@ impl<'m> Search<'m> {
         client: Option<&Client>,
         from: Option<ProcessRef>,
         host: &str,
-        place: Place,
-    ) -> (Route<'m>, Place) {
+        place: CallerLocation,
+    ) -> (AddressTarget<'m>, CallerLocation) {
         let model = self.model;
         if from
             .and_then(|at| model.process(at))
             .is_some_and(|from| matches!(from.networking(), Networking::Unknown))
         {
-            return (Route::Unknown, place);
+            return (AddressTarget::Unknown, place);
         }
 
         // Another file may put both on one network.
         let in_one_file =
             |node: &&Node| from.and_then(|at| model.process(at)).is_some_and(|s| s.file == node.anchor.file);
         if let Some(node) = from.and_then(|at| model.out_of_reach(at, host)).filter(in_one_file) {
-            return (Route::OutOfReach(node), place);
+            return (AddressTarget::OutOfReach(node), place);
         }
         if let Some(node) = from.and_then(|at| self.next_door(at, host).or_else(|| self.off_host(at, host))) {
-            return (Route::OutOfReach(node), place);
+            return (AddressTarget::OutOfReach(node), place);
         }
 
         // A program with more addresses may well use a cluster on other machines.
@@ -141,27 +147,27 @@ impl<'m> Search<'m> {
                 || from.is_some_and(|at| model.is_unknown_to(at, host)),
                 |client| self.may_judge(client) && !self.nodes().any(|node| self.may_be_called(node, host)),
             ) {
-                return (Route::Nobody, place);
+                return (AddressTarget::Nobody, place);
             }
             return self
                 .machine(from, host)
-                .map_or((Route::Unknown, place), |route| (route, Place::Elsewhere));
+                .map_or((AddressTarget::Unknown, place), |route| (route, CallerLocation::Elsewhere));
         }
 
         let place = if from.is_none() && is_on_another_machine(client, &claimed, host) {
-            Place::Elsewhere
+            CallerLocation::Elsewhere
         } else {
             place
         };
-        let mut found: Vec<Route<'m>> = claimed.iter().map(|node| self.published(node)).collect();
+        let mut found: Vec<AddressTarget<'m>> = claimed.iter().map(|node| self.published(node)).collect();
         if from.is_none_or(|at| model.joins_other_deployments(at)) {
             // The client may also be inside the network, where the container's own ports apply.
             found.extend(claimed.iter().map(|node| on_port(node, self.port)));
             if claimed.iter().any(|node| node.process.is_some()) {
-                return (certain(Wanted::Broker.best(found)), place);
+                return (certain(WantedRole::Broker.best(found)), place);
             }
         }
-        (Wanted::Broker.best(found), place)
+        (WantedRole::Broker.best(found), place)
     }
 
     /// The broker in a container of another project that has this name and opens this port, if the two share no network.
@@ -171,12 +177,12 @@ impl<'m> Search<'m> {
         let is_inner = |node: &Node, at: ProcessRef| {
             !host.contains('.') && !model.on_shared_network(node)
                 || model.process_at(at.deployment, host) == Some(at)
-                    && matches!(model.through_to_broker(node, self.port), Through::No)
+                    && matches!(model.through_to_broker(node, self.port), HostPortTarget::No)
         };
         let is_it = |node: &&Node| {
             node.process.is_some_and(|at| {
                 at.deployment != from.deployment && model.has_own_container(at) && is_inner(node, at)
-            }) && matches!(on_port(node, self.port), Route::Broker(_))
+            }) && matches!(on_port(node, self.port), AddressTarget::Broker(_))
         };
         let is_cut_off =
             !host.contains(':') && model.has_own_container(from) && !model.joins_other_deployments(from);
@@ -191,41 +197,41 @@ impl<'m> Search<'m> {
             (model.is_on_host(from) && model.process(from)?.instance.extra_hosts.is_empty())
                 .then(|| model.process_at(from.deployment, host))??,
         )?;
-        matches!(model.through_to_broker(node, self.port), Through::No).then_some(node)
+        matches!(model.through_to_broker(node, self.port), HostPortTarget::No).then_some(node)
     }
 
     /// An IP address in a file of its own that no node names: probably the host of the only broker that publishes the port.
-    fn machine(&self, from: Option<ProcessRef>, host: &str) -> Option<Route<'m>> {
+    fn machine(&self, from: Option<ProcessRef>, host: &str) -> Option<AddressTarget<'m>> {
         let mut brokers = self.nodes().filter(|n| n.is_broker());
         let (only, None) = (brokers.next()?, brokers.next()) else { return None };
-        let is_apart = matches!(only.stack, Stack::Container | Stack::SomeHost);
+        let is_apart = matches!(only.stack, NetworkStack::Container | NetworkStack::SomeHost);
         let is_machine = from.is_none() && address::is_ip(host) && is_apart;
-        Some(self.published(only)).filter(|route| is_machine && matches!(route, Route::Broker(_)))
+        Some(self.published(only)).filter(|route| is_machine && matches!(route, AddressTarget::Broker(_)))
     }
 
     /// `localhost` for a program on the network of the host: the ports that its project publishes there.
-    fn machine_of(&self, from: Option<ProcessRef>) -> Route<'m> {
+    fn machine_of(&self, from: Option<ProcessRef>) -> AddressTarget<'m> {
         let is_beside = |node: &&Node| {
             node.process.zip(from).is_some_and(|(node, program)| node.deployment == program.deployment)
         };
-        certain(Wanted::Broker.best(self.nodes().filter(is_beside).map(|n| self.published(n))))
+        certain(WantedRole::Broker.best(self.nodes().filter(is_beside).map(|n| self.published(n))))
     }
 
     /// The port of a machine on which any of the nodes may run.
-    fn published_by_any(&self) -> Route<'m> {
-        let nodes = self.nodes().filter(|n| n.stack != Stack::Unknown);
-        certain(Wanted::Broker.best(nodes.map(|n| self.published(n))))
+    fn published_by_any(&self) -> AddressTarget<'m> {
+        let nodes = self.nodes().filter(|n| n.stack != NetworkStack::Unknown);
+        certain(WantedRole::Broker.best(nodes.map(|n| self.published(n))))
     }
 
     /// `localhost` in a file on an unknown host: any node may run there.
-    fn localhost(&self, client: Option<&Client>) -> (Route<'m>, Place) {
+    fn localhost(&self, client: Option<&Client>) -> (AddressTarget<'m>, CallerLocation) {
         let route = self.published_by_any();
-        let Route::Broker(answer) = route else { return (route, Place::Unknown) };
+        let AddressTarget::Broker(answer) = route else { return (route, CallerLocation::Unknown) };
         // A file of Kafka's own tools may also be used in the broker's container.
         let is_inside = answer.listener.port() == Some(self.port)
             && client.is_none_or(|c| self.may_be_in_broker(c, answer.node));
         let is_built = client.is_some_and(|c| self.model.is_built(&c.folder) && !self.model.is_script(c));
-        (route, if is_inside || is_built { Place::Unknown } else { Place::Host })
+        (route, if is_inside || is_built { CallerLocation::Unknown } else { CallerLocation::Host })
     }
 
     /// May a client's file be for the tools in the container of this broker? Not if it also asks other containers on `localhost`.
@@ -260,7 +266,7 @@ impl<'m> Search<'m> {
 
     /// A machine with a name also has an IP address, and a short name. The files show neither.
     fn may_be_called(&self, node: &'m Node, host: &str) -> bool {
-        let Route::Broker(answer) = self.published(node) else { return false };
+        let AddressTarget::Broker(answer) = self.published(node) else { return false };
         if node.process.is_some() || answer.listener.host().is_some_and(address::is_loopback) {
             return false;
         }
@@ -280,8 +286,8 @@ impl<'m> Search<'m> {
     }
 
     /// The port of the node's host, seen from outside.
-    fn published(&self, node: &'m Node) -> Route<'m> {
-        Wanted::Broker.on_host_port(self.model, node, self.port)
+    fn published(&self, node: &'m Node) -> AddressTarget<'m> {
+        WantedRole::Broker.on_host_port(self.model, node, self.port)
     }
 }
 
@@ -304,9 +310,9 @@ fn is_on_another_machine(client: Option<&Client>, nodes: &[&Node], host: &str) -
 }
 
 /// A dead end is unknown if the client's file may be meant for another place.
-fn certain(route: Route<'_>) -> Route<'_> {
+fn certain(route: AddressTarget<'_>) -> AddressTarget<'_> {
     match route {
-        Route::NoListener(_) | Route::Nobody => Route::Unknown,
+        AddressTarget::NoListener(_) | AddressTarget::Nobody => AddressTarget::Unknown,
         route => route,
     }
 }

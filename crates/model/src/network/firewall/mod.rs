@@ -3,5 +3,7 @@
 pub(crate) mod rules;
 mod wall;
 
-pub use rules::{Action, Addresses, Firewall, Loss, Manager, Rule};
-pub use wall::Wall;
+pub use rules::{
+    AddressRange, Firewall, FirewallAction, FirewallManager, FirewallRule, IneffectiveRuleReason,
+};
+pub use wall::FirewallBlock;

@@ -7,7 +7,7 @@ use kraftlint_reading::source::Span;
 
 /// The program that manages a firewall.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Manager {
+pub enum FirewallManager {
     /// That of Ubuntu and Debian.
     Ufw,
     /// That of Red Hat and SUSE.
@@ -18,27 +18,27 @@ pub enum Manager {
 #[derive(Debug, Clone)]
 pub struct Firewall {
     /// Its program.
-    pub manager: Manager,
+    pub manager: FirewallManager,
     /// The rules for connections to its machine. The default policy comes last.
-    pub incoming: Vec<Rule>,
+    pub incoming: Vec<FirewallRule>,
     /// The rules for connections from its machine. Those that fit none get through.
-    pub outgoing: Vec<Rule>,
+    pub outgoing: Vec<FirewallRule>,
 }
 
 /// A network. `None` means all addresses.
-pub type Addresses = Option<RangeInclusive<Ipv4Addr>>;
+pub type AddressRange = Option<RangeInclusive<Ipv4Addr>>;
 
 /// One rule.
 #[derive(Debug, Clone)]
-pub struct Rule {
+pub struct FirewallRule {
     /// The ports that it is for.
     pub ports: RangeInclusive<u16>,
     /// Where a connection must come from.
-    pub callers: Addresses,
+    pub callers: AddressRange,
     /// Where a connection must go to.
-    pub targets: Addresses,
+    pub targets: AddressRange,
     /// What it does.
-    pub action: Action,
+    pub action: FirewallAction,
     /// False if it also depends on something that is not in the files, such as a variable or a network interface.
     pub is_certain: bool,
     /// Its task or command.
@@ -47,7 +47,7 @@ pub struct Rule {
 
 /// What a rule does to a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Action {
+pub enum FirewallAction {
     /// Lets it through.
     Allow,
     /// Blocks it.
@@ -55,12 +55,12 @@ pub enum Action {
     /// Blocks it as the default policy.
     DenyRest,
     /// Was meant to let it through. Such a rule comes just before `DenyRest`, and explains it.
-    Lost(Loss),
+    Lost(IneffectiveRuleReason),
 }
 
 /// Why a rule does not open its port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Loss {
+pub enum IneffectiveRuleReason {
     /// The program refuses the command.
     Refused,
     /// The rule names the port of the caller.
@@ -71,19 +71,19 @@ pub enum Loss {
     Inactive,
 }
 
-impl Rule {
+impl FirewallRule {
     /// A rule for all ports and addresses.
-    pub fn for_all(action: Action, place: Span) -> Rule {
-        Rule { ports: 0..=u16::MAX, callers: None, targets: None, action, is_certain: true, place }
+    pub fn for_all(action: FirewallAction, place: Span) -> FirewallRule {
+        FirewallRule { ports: 0..=u16::MAX, callers: None, targets: None, action, is_certain: true, place }
     }
 
     /// The same rule, if it may not apply.
-    pub fn uncertain(&self) -> Rule {
-        Rule { is_certain: false, ..self.clone() }
+    pub fn uncertain(&self) -> FirewallRule {
+        FirewallRule { is_certain: false, ..self.clone() }
     }
 
     /// Does it let connections through?
     pub fn allows(&self) -> bool {
-        self.action == Action::Allow
+        self.action == FirewallAction::Allow
     }
 }

@@ -2,16 +2,16 @@
 
 use std::net::Ipv4Addr;
 
-use super::rules::{Addresses, Firewall, Rule};
+use super::rules::{AddressRange, Firewall, FirewallRule};
 use crate::Model;
 use crate::kafka::node::Node;
-use crate::network::stack::Stack;
+use crate::network::stack::NetworkStack;
 
 /// A rule that keeps one node from a port of another, or may do so.
 #[derive(Debug, Clone, Copy)]
-pub struct Wall<'m> {
+pub struct FirewallBlock<'m> {
     /// The rule that decides.
-    pub rule: &'m Rule,
+    pub rule: &'m FirewallRule,
     /// The firewall that has it.
     pub firewall: &'m Firewall,
     /// The address of the node that connects, if it is known.
@@ -19,7 +19,7 @@ pub struct Wall<'m> {
     is_certain: bool,
 }
 
-impl Wall<'_> {
+impl FirewallBlock<'_> {
     /// Do the files show that the connection fails?
     pub fn is_certain(&self) -> bool {
         self.is_certain
@@ -28,7 +28,12 @@ impl Wall<'_> {
 
 impl Model {
     /// What stands in the way when `from` connects to `port` on the machine of `to`.
-    pub fn firewall_between<'m>(&'m self, from: &'m Node, to: &'m Node, port: u16) -> Option<Wall<'m>> {
+    pub fn firewall_between<'m>(
+        &'m self,
+        from: &'m Node,
+        to: &'m Node,
+        port: u16,
+    ) -> Option<FirewallBlock<'m>> {
         let (at_start, at_end) = (self.firewalls_of(from), self.firewalls_of(to));
         if at_start.is_empty() && at_end.is_empty() || !is_remote(to, from) && !self.is_on_unlisted_hosts(to)
         {
@@ -41,7 +46,7 @@ impl Model {
         let outgoing = at_start.iter().filter_map(|firewall| connection.wall(firewall, &firewall.outgoing));
 
         // KL240 is about the machine of the controller, so that of the caller only raises a doubt.
-        let doubts = outgoing.map(|wall| Wall { is_certain: false, ..wall });
+        let doubts = outgoing.map(|wall| FirewallBlock { is_certain: false, ..wall });
         let mut wall = incoming.chain(doubts).min_by_key(|wall| !wall.is_certain)?;
         // If nothing here opens a port for Kafka, the missing inventory probably does.
         wall.is_certain &= !self.is_on_unlisted_hosts(to) || opens_a_port(wall.firewall, to);
@@ -51,7 +56,7 @@ impl Model {
     /// The firewalls that connections between this node and other machines must pass.
     pub fn firewalls_of<'m>(&'m self, node: &'m Node) -> &'m [Firewall] {
         // Docker's rules for a published port come before those of the firewall.
-        if matches!(node.stack, Stack::Container | Stack::Unknown) {
+        if matches!(node.stack, NetworkStack::Container | NetworkStack::Unknown) {
             return &[];
         }
         match (node.scripted.firewalls.as_deref().unwrap_or_default(), &node.host) {
@@ -84,8 +89,9 @@ struct Connection {
 }
 
 impl Connection {
-    fn wall<'m>(&self, firewall: &'m Firewall, rules: &'m [Rule]) -> Option<Wall<'m>> {
-        let wall = |rule, is_certain| Wall { rule, firewall, caller: self.caller.known(), is_certain };
+    fn wall<'m>(&self, firewall: &'m Firewall, rules: &'m [FirewallRule]) -> Option<FirewallBlock<'m>> {
+        let wall =
+            |rule, is_certain| FirewallBlock { rule, firewall, caller: self.caller.known(), is_certain };
 
         let (mut may_allow, mut may_block) = (None, None);
         for rule in rules {
@@ -100,7 +106,7 @@ impl Connection {
         may_block.map(|rule| wall(rule, false))
     }
 
-    fn fit(&self, rule: &Rule) -> Fit {
+    fn fit(&self, rule: &FirewallRule) -> Fit {
         if !rule.ports.contains(&self.port) {
             return Fit::No;
         }
@@ -134,7 +140,7 @@ impl Address {
         }
     }
 
-    fn fit(self, network: &Addresses, rule: &Rule) -> Fit {
+    fn fit(self, network: &AddressRange, rule: &FirewallRule) -> Fit {
         let Some(network) = network else { return Fit::Yes };
         match self {
             Address::Known(address) if network.contains(&address) => Fit::Yes,

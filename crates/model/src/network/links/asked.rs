@@ -5,12 +5,12 @@ use kraftlint_knowledge::kafka::address::HostPort;
 use kraftlint_knowledge::kafka::list;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::setting::Setting;
-use kraftlint_knowledge::kafka::voter::{self, Server};
+use kraftlint_knowledge::kafka::voter::{self, BootstrapServer};
 use kraftlint_reading::text::Slice;
 
 /// Where a node has an address from.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Source {
+pub enum AddressSource {
     /// Its `controller.quorum.voters`.
     Voter,
     /// Its `controller.quorum.bootstrap.servers`.
@@ -23,9 +23,9 @@ pub enum Source {
 
 /// An address that a node connects to.
 #[derive(Clone, Copy)]
-pub struct Asked<'m> {
+pub struct LinkAddress<'m> {
     /// What kind of address it is.
-    pub source: Source,
+    pub source: AddressSource,
     /// The setting that has it.
     pub setting: &'m Setting,
     /// Its entry there.
@@ -36,10 +36,14 @@ pub struct Asked<'m> {
     pub address: HostPort<'m>,
 }
 
-impl<'m> Asked<'m> {
-    pub(super) fn advertised(source: Source, setting: &'m Setting, listener: Listener<'m>) -> Asked<'m> {
+impl<'m> LinkAddress<'m> {
+    pub(super) fn advertised(
+        source: AddressSource,
+        setting: &'m Setting,
+        listener: Listener<'m>,
+    ) -> LinkAddress<'m> {
         let address = HostPort { host: listener.host, port: listener.port_text, skipped: None };
-        Asked { source, setting, entry: listener.entry, id: None, address }
+        LinkAddress { source, setting, entry: listener.entry, id: None, address }
     }
 
     /// The host, if it is known.
@@ -54,26 +58,32 @@ impl<'m> Asked<'m> {
 }
 
 /// Where a node looks for controllers. `None` if it has no list, or an entry cannot be read.
-pub fn all(node: &Node) -> Option<Vec<Asked<'_>>> {
+pub fn all(node: &Node) -> Option<Vec<LinkAddress<'_>>> {
     let found = readable(node);
     let written = list::filled(found.first()?.setting.value.slice()).count();
     (found.len() == written).then_some(found)
 }
 
 /// The entries of that list that can be read.
-pub fn readable(node: &Node) -> Vec<Asked<'_>> {
+pub fn readable(node: &Node) -> Vec<LinkAddress<'_>> {
     let mut found = Vec::new();
     if let Some((setting, voters)) = node.voters()
         && node.has_static_voters() != Some(false)
     {
         for voter in voters.iter() {
             let (entry, id, address) = (voter.entry, voter.id, voter.address);
-            found.push(Asked { source: Source::Voter, setting, entry, id, address });
+            found.push(LinkAddress { source: AddressSource::Voter, setting, entry, id, address });
         }
     } else if let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {
-        for Server { entry, address } in voter::bootstrap_servers(setting.value.slice()) {
+        for BootstrapServer { entry, address } in voter::bootstrap_servers(setting.value.slice()) {
             let Some(address) = address else { continue };
-            found.push(Asked { source: Source::BootstrapServer, setting, entry, id: None, address });
+            found.push(LinkAddress {
+                source: AddressSource::BootstrapServer,
+                setting,
+                entry,
+                id: None,
+                address,
+            });
         }
     }
     found

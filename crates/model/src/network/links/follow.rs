@@ -1,31 +1,33 @@
 //! Finds the links of a cluster, and the node that each address means.
 
-use super::members::Members;
-use super::trip::Trip;
-use super::{Asked, Barrier, Gap, Link, Peers, Source, Way, asked, initial};
-use crate::network::connections::{Route, Wanted};
-use crate::{Cluster, Model, Node, Resolved, Stack};
+use super::members::LinkMembers;
+use super::trip::LinkTracer;
+use super::{
+    AddressSource, LinkAddress, LinkBarrier, LinkOutcome, NodeLink, PeerIndex, UnknownRoute, asked, initial,
+};
+use crate::network::connections::{AddressTarget, WantedRole};
+use crate::{Cluster, Model, NetworkStack, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::HashMap;
 
 /// All links of one cluster. Each list is in the order of the nodes.
 #[derive(Default)]
-pub struct Links<'m> {
+pub struct ClusterLinks<'m> {
     /// One for each entry in the voters, or else the bootstrap servers, of each node.
-    pub listed: Vec<Link<'m>>,
+    pub listed: Vec<NodeLink<'m>>,
     /// One for each entry in the `--initial-controllers` of each controller.
-    pub initial: Vec<Link<'m>>,
+    pub initial: Vec<NodeLink<'m>>,
     /// One for each controller whose address is in no list of voters that could be read.
-    pub to_controllers: Vec<Link<'m>>,
+    pub to_controllers: Vec<NodeLink<'m>>,
     /// One for each broker whose listener for other brokers is known.
-    pub to_brokers: Vec<Link<'m>>,
+    pub to_brokers: Vec<NodeLink<'m>>,
 }
 
-impl<'m> Links<'m> {
+impl<'m> ClusterLinks<'m> {
     /// Follows each link once.
-    pub fn of(model: &'m Model, cluster: &'m Cluster) -> Links<'m> {
-        let members = Members::of(model, cluster);
-        Links {
+    pub fn of(model: &'m Model, cluster: &'m Cluster) -> ClusterLinks<'m> {
+        let members = LinkMembers::of(model, cluster);
+        ClusterLinks {
             listed: listed(&members, asked::readable),
             initial: listed(&members, |node| initial::entries(node).unwrap_or_default()),
             to_controllers: to_controllers(&members),
@@ -34,25 +36,28 @@ impl<'m> Links<'m> {
     }
 
     /// The links that end at a controller.
-    pub fn of_quorum(&self) -> impl Iterator<Item = &Link<'m>> + Clone {
+    pub fn of_quorum(&self) -> impl Iterator<Item = &NodeLink<'m>> + Clone {
         self.listed.iter().chain(&self.to_controllers)
     }
 
     /// The entries in the list of one node.
-    pub fn listed_on(&self, node: &Node) -> &[Link<'m>] {
+    pub fn listed_on(&self, node: &Node) -> &[NodeLink<'m>] {
         let start = self.listed.partition_point(|link| link.from.at < node.at);
         let end = self.listed.partition_point(|link| link.from.at <= node.at);
         self.listed.get(start..end).unwrap_or_default()
     }
 
     /// How the other brokers reach this one.
-    pub fn to_broker(&self, node: &Node) -> Option<&Link<'m>> {
+    pub fn to_broker(&self, node: &Node) -> Option<&NodeLink<'m>> {
         let at = self.to_brokers.binary_search_by_key(&Some(node.at), |link| link.to.map(|to| to.at));
         self.to_brokers.get(at.ok()?)
     }
 }
 
-fn listed<'m>(members: &Members<'m>, entries: impl Fn(&'m Node) -> Vec<Asked<'m>>) -> Vec<Link<'m>> {
+fn listed<'m>(
+    members: &LinkMembers<'m>,
+    entries: impl Fn(&'m Node) -> Vec<LinkAddress<'m>>,
+) -> Vec<NodeLink<'m>> {
     let mut links = Vec::new();
     let mut searches = Searches::default();
 
@@ -61,14 +66,14 @@ fn listed<'m>(members: &Members<'m>, entries: impl Fn(&'m Node) -> Vec<Asked<'m>
         for asked in &list {
             let entry = Entry { members, from, asked, list: &list };
             let Meant { to, is_identified } = entry.meant(&mut searches);
-            let way = to.map_or(Way::Unknown(Gap::Node), |to| entry.way(to));
-            links.push(Link { from, asked: *asked, to, is_identified, way });
+            let way = to.map_or(LinkOutcome::Unknown(UnknownRoute::Node), |to| entry.way(to));
+            links.push(NodeLink { from, asked: *asked, to, is_identified, way });
         }
     }
     links
 }
 
-fn to_controllers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
+fn to_controllers<'m>(members: &LinkMembers<'m>) -> Vec<NodeLink<'m>> {
     let mut unlisted = members.controllers.clone();
     unlisted.retain(|node| !is_listed(members, node));
     unlisted.retain(|node| node.is_meant_as_controller() && node.quorum_list().is_some());
@@ -76,7 +81,7 @@ fn to_controllers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
         return Vec::new();
     }
 
-    let peers = Peers::new(members.model, members.cluster, Node::needs_controllers);
+    let peers = PeerIndex::new(members.model, members.cluster, Node::needs_controllers);
     unlisted
         .into_iter()
         .filter_map(|to| Some(from_peer(members, &peers, to, controller_address(to)?)))
@@ -84,47 +89,58 @@ fn to_controllers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
 }
 
 /// A list with nothing but `localhost` does not say how other projects reach a container.
-fn is_listed(members: &Members<'_>, node: &Node) -> bool {
+fn is_listed(members: &LinkMembers<'_>, node: &Node) -> bool {
     let Some((_, voters)) = node.voters() else { return false };
-    if members.is_one_deployment || node.stack != Stack::Container {
+    if members.is_one_deployment || node.stack != NetworkStack::Container {
         return !voters.is_empty();
     }
     voters.iter().any(|voter| !voter.host().is_some_and(address::is_loopback))
 }
 
-fn controller_address(node: &Node) -> Option<Asked<'_>> {
+fn controller_address(node: &Node) -> Option<LinkAddress<'_>> {
     let opened = *node.controller_listeners()?.first()?;
     if let Some((setting, advertised)) = node.advertised()
         && let Some(listener) = advertised.named(opened.name)
     {
-        return Some(Asked::advertised(Source::Controller, setting, listener));
+        return Some(LinkAddress::advertised(AddressSource::Controller, setting, listener));
     }
-    Some(Asked::advertised(Source::Controller, node.listeners()?.0, opened))
+    Some(LinkAddress::advertised(AddressSource::Controller, node.listeners()?.0, opened))
 }
 
-fn to_brokers<'m>(members: &Members<'m>) -> Vec<Link<'m>> {
-    let peers = Peers::new(members.model, members.cluster, Node::serves_clients);
+fn to_brokers<'m>(members: &LinkMembers<'m>) -> Vec<NodeLink<'m>> {
+    let peers = PeerIndex::new(members.model, members.cluster, Node::serves_clients);
     let brokers = members.nodes.iter().copied().filter(|node| node.serves_clients());
     brokers.filter_map(|to| Some(from_peer(members, &peers, to, broker_address(to)?))).collect()
 }
 
-fn broker_address(node: &Node) -> Option<Asked<'_>> {
+fn broker_address(node: &Node) -> Option<LinkAddress<'_>> {
     let mut all = node.advertised_listeners().into_iter();
     let advertised = all.find(|one| node.is_between_brokers(one.listener.name))?;
-    Some(Asked::advertised(Source::Broker, advertised.setting, advertised.listener))
+    Some(LinkAddress::advertised(AddressSource::Broker, advertised.setting, advertised.listener))
 }
 
 /// All nodes are sent to the same address, so one that runs elsewhere stands for them.
-fn from_peer<'m>(members: &Members<'m>, peers: &Peers<'m>, to: &'m Node, asked: Asked<'m>) -> Link<'m> {
+fn from_peer<'m>(
+    members: &LinkMembers<'m>,
+    peers: &PeerIndex<'m>,
+    to: &'m Node,
+    asked: LinkAddress<'m>,
+) -> NodeLink<'m> {
     let from = match asked.source {
-        Source::Broker => peers.elsewhere(members.model, to),
+        AddressSource::Broker => peers.elsewhere(members.model, to),
         _ => peers.apart_from(members.model, to).filter(|peer| members.model.together(peer, to)),
     };
     let from = from.unwrap_or(to);
-    Link { from, asked, to: Some(to), is_identified: true, way: Trip::follow(members, from, &asked, to) }
+    NodeLink {
+        from,
+        asked,
+        to: Some(to),
+        is_identified: true,
+        way: LinkTracer::follow(members, from, &asked, to),
+    }
 }
 
-/// The node that an entry means; see [`Link`].
+/// The node that an entry means; see [`NodeLink`].
 #[derive(Clone, Copy)]
 struct Meant<'m> {
     to: Option<&'m Node>,
@@ -136,15 +152,15 @@ type Searches<'m> = HashMap<&'m str, Meant<'m>>;
 
 /// An entry in the list of one node.
 struct Entry<'e, 'm> {
-    members: &'e Members<'m>,
+    members: &'e LinkMembers<'m>,
     from: &'m Node,
-    asked: &'e Asked<'m>,
-    list: &'e [Asked<'m>],
+    asked: &'e LinkAddress<'m>,
+    list: &'e [LinkAddress<'m>],
 }
 
 impl<'m> Entry<'_, 'm> {
-    fn way(&self, to: &'m Node) -> Way<'m> {
-        Trip::follow(self.members, self.from, self.asked, to)
+    fn way(&self, to: &'m Node) -> LinkOutcome<'m> {
+        LinkTracer::follow(self.members, self.from, self.asked, to)
     }
 
     fn meant(&self, searches: &mut Searches<'m>) -> Meant<'m> {
@@ -180,19 +196,19 @@ impl<'m> Entry<'_, 'm> {
         let host = asked.host()?;
 
         match members.model.resolve(from, host) {
-            Resolved::Node(node) => Some(node),
-            Resolved::Own if !address::is_loopback(host) => Some(from),
-            Resolved::Own => {
+            ResolvedHost::Node(node) => Some(node),
+            ResolvedHost::Own if !address::is_loopback(host) => Some(from),
+            ResolvedHost::Own => {
                 let all = [from].into_iter().chain(members.at_port(asked.port()?).iter().copied());
                 self.on_machine(all.filter(|node| members.model.may_share_host(from, node)))
             }
-            Resolved::Outside(_) | Resolved::OtherService | Resolved::Unknown => None,
+            ResolvedHost::Outside(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => None,
         }
     }
 
     fn by_machine(&self) -> Option<&'m Node> {
         let members = self.members;
-        let Resolved::Outside(host) = members.model.resolve(self.from, self.asked.host()?) else {
+        let ResolvedHost::Outside(host) = members.model.resolve(self.from, self.asked.host()?) else {
             return None;
         };
         self.on_machine(
@@ -204,7 +220,8 @@ impl<'m> Entry<'_, 'm> {
     fn on_machine(&self, nodes: impl Iterator<Item = &'m Node>) -> Option<&'m Node> {
         let found = self.best(nodes)?;
         let is_meant = match self.way(found) {
-            Way::Reaches(..) | Way::Blocked(Barrier::WrongPort { listener: Some(_), .. }) => true,
+            LinkOutcome::Reaches(..)
+            | LinkOutcome::Blocked(LinkBarrier::WrongPort { listener: Some(_), .. }) => true,
             _ => found.may_be_controller() && (!self.is_on_shared_machine() || !self.has_other_entry(found)),
         };
         is_meant.then_some(found)
@@ -223,7 +240,7 @@ impl<'m> Entry<'_, 'm> {
         }
 
         let are_all_here = members.controllers.len() >= self.list.len() || best.is_for_each_voter();
-        (are_all_here || !matches!(self.way(best), Way::Blocked(_))).then_some(best)
+        (are_all_here || !matches!(self.way(best), LinkOutcome::Blocked(_))).then_some(best)
     }
 
     /// The node to which the connection gets furthest. Of those that it misses, one that no other entry leads to.
@@ -231,7 +248,7 @@ impl<'m> Entry<'_, 'm> {
         let mut missed = Vec::new();
         for node in candidates.filter(|node| self.members.model.together(self.from, node)) {
             match self.way(node) {
-                Way::Reaches(..) => return Some(node),
+                LinkOutcome::Reaches(..) => return Some(node),
                 way => missed.push((node, rank(&way))),
             }
         }
@@ -250,24 +267,31 @@ impl<'m> Entry<'_, 'm> {
             return node.id() != self.asked.id;
         }
         let mut ports =
-            self.list.iter().filter_map(Asked::port).filter(|port| Some(*port) != self.asked.port());
+            self.list.iter().filter_map(LinkAddress::port).filter(|port| Some(*port) != self.asked.port());
         ports.any(|port| {
-            matches!(Wanted::Controller.on_host_port(self.members.model, node, port), Route::Controller(_))
+            matches!(
+                WantedRole::Controller.on_host_port(self.members.model, node, port),
+                AddressTarget::Controller(_)
+            )
         })
     }
 }
 
 /// The lower it is, the further a connection gets.
-fn rank(way: &Way<'_>) -> u8 {
+fn rank(way: &LinkOutcome<'_>) -> u8 {
     match way {
-        Way::Reaches(..) => 0,
-        Way::Unknown(_) => 1,
-        Way::Blocked(
-            Barrier::BoundToLoopback(_) | Barrier::BoundElsewhere(_) | Barrier::PublishedElsewhere(_),
+        LinkOutcome::Reaches(..) => 0,
+        LinkOutcome::Unknown(_) => 1,
+        LinkOutcome::Blocked(
+            LinkBarrier::BoundToLoopback(_)
+            | LinkBarrier::BoundElsewhere(_)
+            | LinkBarrier::PublishedElsewhere(_),
         ) => 2,
-        Way::Blocked(Barrier::WrongPort { through, listener }) if through.is_some() || listener.is_some() => {
+        LinkOutcome::Blocked(LinkBarrier::WrongPort { through, listener })
+            if through.is_some() || listener.is_some() =>
+        {
             3
         }
-        Way::Blocked(_) => 4,
+        LinkOutcome::Blocked(_) => 4,
     }
 }

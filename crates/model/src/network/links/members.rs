@@ -4,14 +4,14 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::net::Ipv4Addr;
 
-use super::{Barrier, Gap, Way, asked};
-use crate::{Cluster, Model, Node, Resolved};
+use super::{LinkBarrier, LinkOutcome, UnknownRoute, asked};
+use crate::{Cluster, Model, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter::Voter;
 use kraftlint_reading::hash::HashMap;
 
-pub(super) struct Members<'m> {
+pub(super) struct LinkMembers<'m> {
     pub(super) model: &'m Model,
     pub(super) cluster: &'m Cluster,
     pub(super) nodes: Vec<&'m Node>,
@@ -27,8 +27,8 @@ pub(super) struct Members<'m> {
     voters_at_own_address: OnceCell<usize>,
 }
 
-impl<'m> Members<'m> {
-    pub(super) fn of(model: &'m Model, cluster: &'m Cluster) -> Members<'m> {
+impl<'m> LinkMembers<'m> {
+    pub(super) fn of(model: &'m Model, cluster: &'m Cluster) -> LinkMembers<'m> {
         let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
         let mut controllers = nodes.clone();
         controllers.retain(|node| node.is_kraft() && node.may_be_controller());
@@ -38,7 +38,7 @@ impl<'m> Members<'m> {
             by_id.entry(node.id()).or_default().push(*node);
         }
 
-        let mut members = Members {
+        let mut members = LinkMembers {
             model,
             cluster,
             is_one_deployment: model.is_in_one_project(cluster),
@@ -93,10 +93,12 @@ impl<'m> Members<'m> {
     }
 
     fn is_other_machine(&self, node: &Node, host: &str) -> bool {
-        let Resolved::Outside(host) = self.model.resolve(node, host) else { return false };
+        let ResolvedHost::Outside(host) = self.model.resolve(node, host) else { return false };
         if !address::is_plain(&host) {
-            let is_service =
-                matches!(self.model.resolve(node, first_label(&host)), Resolved::Node(_) | Resolved::Own);
+            let is_service = matches!(
+                self.model.resolve(node, first_label(&host)),
+                ResolvedHost::Node(_) | ResolvedHost::Own
+            );
             return !is_service && !self.model.claims(node, &host);
         }
 
@@ -106,7 +108,7 @@ impl<'m> Members<'m> {
     }
 
     /// What shows that the voter `node` is not at `host`, the address of a machine.
-    pub(super) fn is_elsewhere(&self, node: &'m Node, host: &str) -> Option<Way<'m>> {
+    pub(super) fn is_elsewhere(&self, node: &'m Node, host: &str) -> Option<LinkOutcome<'m>> {
         let mut bound = node.controller_listeners().unwrap_or_default();
         bound.retain(names_host);
         if bound.is_empty() && self.model.claims(node, host) {
@@ -127,7 +129,7 @@ impl<'m> Members<'m> {
             if let Some(voter) = self.voter_at(listener.host.as_str())
                 && voter.id != node.id()
             {
-                return Some(Way::Blocked(Barrier::AtOtherVoter(voter, *listener)));
+                return Some(LinkOutcome::Blocked(LinkBarrier::AtOtherVoter(voter, *listener)));
             }
         }
 
@@ -138,7 +140,12 @@ impl<'m> Members<'m> {
     }
 
     /// Is `host` the address of another node of the cluster?
-    fn has_address_of_peer(&self, node: &'m Node, host: &str, own: &[Listener<'m>]) -> Option<Way<'m>> {
+    fn has_address_of_peer(
+        &self,
+        node: &'m Node,
+        host: &str,
+        own: &[Listener<'m>],
+    ) -> Option<LinkOutcome<'m>> {
         let listener = own.iter().find(|listener| are_neighbours(listener.host.as_str(), host))?;
         let mut there = self.model.claimed_by(self.cluster, host).into_iter();
         let peer = there.find(|other| self.has(other) && other.id() != node.id() && is_at(other, host))?;
@@ -150,15 +157,15 @@ impl<'m> Members<'m> {
         let ports = node.listener_ports();
         let is_apart =
             node.process.is_none() && peer.listener_ports().iter().any(|port| ports.contains(port));
-        Some(Way::Blocked(if is_apart {
-            Barrier::OtherNode(peer)
+        Some(LinkOutcome::Blocked(if is_apart {
+            LinkBarrier::OtherNode(peer)
         } else {
-            Barrier::AtOtherAddress(*listener)
+            LinkBarrier::AtOtherAddress(*listener)
         }))
     }
 
     /// The quorum may have a network of its own, so another address is only suspect if other voters do fit.
-    fn has_other_address(&self, node: &'m Node, host: &str, own: &[Listener<'m>]) -> Option<Way<'m>> {
+    fn has_other_address(&self, node: &'m Node, host: &str, own: &[Listener<'m>]) -> Option<LinkOutcome<'m>> {
         let fitting = *self.voters_at_own_address.get_or_init(|| {
             self.controllers
                 .iter()
@@ -171,8 +178,12 @@ impl<'m> Members<'m> {
 
         let is_odd_one = fitting > 1 && fitting + 1 >= self.controllers.len();
         match own.iter().find(|listener| are_neighbours(listener.host.as_str(), host)) {
-            Some(listener) if is_odd_one => Some(Way::Blocked(Barrier::AtOtherAddress(*listener))),
-            _ => Some(Way::Unknown(Gap::SecondAddress(addresses(node).find(|own| differ(own, host))?))),
+            Some(listener) if is_odd_one => {
+                Some(LinkOutcome::Blocked(LinkBarrier::AtOtherAddress(*listener)))
+            }
+            _ => Some(LinkOutcome::Unknown(UnknownRoute::SecondAddress(
+                addresses(node).find(|own| differ(own, host))?,
+            ))),
         }
     }
 

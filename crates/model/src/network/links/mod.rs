@@ -13,53 +13,53 @@ mod peers;
 mod published;
 mod trip;
 
-use super::firewall::Wall;
+use super::firewall::FirewallBlock;
 use crate::Node;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter::Voter;
-use kraftlint_reading::container::Port;
+use kraftlint_reading::container::PortMapping;
 
-pub use asked::{Asked, Source};
-pub use follow::Links;
-pub use peers::Peers;
+pub use asked::{AddressSource, LinkAddress};
+pub use follow::ClusterLinks;
+pub use peers::PeerIndex;
 
 /// One node connects to one address.
 #[derive(Clone, Copy)]
-pub struct Link<'m> {
+pub struct NodeLink<'m> {
     /// The node that connects. For an advertised address, it stands for all of them.
     pub from: &'m Node,
     /// The address.
-    pub asked: Asked<'m>,
+    pub asked: LinkAddress<'m>,
     /// The node that is meant, if it is in the files.
     pub to: Option<&'m Node>,
     /// Its id or its address shows that `to` is meant. Otherwise it stands for any of the controllers.
     pub is_identified: bool,
     /// What happens.
-    pub way: Way<'m>,
+    pub way: LinkOutcome<'m>,
 }
 
-impl<'m> Link<'m> {
+impl<'m> NodeLink<'m> {
     /// What is in the way.
-    pub fn barrier(&self) -> Option<Barrier<'m>> {
-        let Way::Blocked(barrier) = self.way else { return None };
+    pub fn barrier(&self) -> Option<LinkBarrier<'m>> {
+        let LinkOutcome::Blocked(barrier) = self.way else { return None };
         Some(barrier)
     }
 }
 
 /// Where a connection ends.
 #[derive(Clone, Copy)]
-pub enum Way<'m> {
+pub enum LinkOutcome<'m> {
     /// At this listener of the node that is meant, and through this published port if it needs one.
-    Reaches(Listener<'m>, Option<&'m Port>),
+    Reaches(Listener<'m>, Option<&'m PortMapping>),
     /// Before that.
-    Blocked(Barrier<'m>),
+    Blocked(LinkBarrier<'m>),
     /// The files do not say.
-    Unknown(Gap<'m>),
+    Unknown(UnknownRoute<'m>),
 }
 
 /// What keeps a connection from its listener, in the order in which it meets them.
 #[derive(Clone, Copy)]
-pub enum Barrier<'m> {
+pub enum LinkBarrier<'m> {
     /// The address is `localhost`, and the node runs elsewhere.
     Localhost,
     /// Nothing in the project has this name.
@@ -73,15 +73,15 @@ pub enum Barrier<'m> {
     /// The node has the address of this listener, and probably not the voter's as well.
     AtOtherAddress(Listener<'m>),
     /// The firewall of its machine.
-    Firewall(Wall<'m>),
+    Firewall(FirewallBlock<'m>),
     /// The address is a machine's, and the container does not publish this port there over TCP.
     Unpublished,
     /// This entry publishes the port, but on another address of the machine.
-    PublishedElsewhere(&'m Port),
+    PublishedElsewhere(&'m PortMapping),
     /// The port leads into the node, but not to the right listener.
     WrongPort {
         /// The entry that publishes it, and the port of the container.
-        through: Option<(&'m Port, u16)>,
+        through: Option<(&'m PortMapping, u16)>,
         /// The listener that is there instead.
         listener: Option<Listener<'m>>,
     },
@@ -91,10 +91,10 @@ pub enum Barrier<'m> {
     BoundElsewhere(Listener<'m>),
 }
 
-impl Barrier<'_> {
+impl LinkBarrier<'_> {
     /// Is the host wrong, and not the port or the way to it?
     pub fn is_about_host(&self) -> bool {
-        use Barrier::*;
+        use LinkBarrier::*;
         matches!(
             self,
             Localhost | UnknownName | NoSharedNetwork | OtherNode(_) | AtOtherVoter(..) | AtOtherAddress(_)
@@ -104,7 +104,7 @@ impl Barrier<'_> {
 
 /// Why a connection cannot be followed to its end.
 #[derive(Clone, Copy)]
-pub enum Gap<'m> {
+pub enum UnknownRoute<'m> {
     /// A part of the address is unknown.
     Address,
     /// The node is not in the files.
@@ -122,5 +122,5 @@ pub enum Gap<'m> {
     /// This listener is bound to another address, which may stand for the same interface.
     Interface(Listener<'m>),
     /// A firewall that was not fully understood.
-    Firewall(Wall<'m>),
+    Firewall(FirewallBlock<'m>),
 }

@@ -9,15 +9,15 @@ const MOST_COMPARED: usize = 32;
 /// The nodes of one kind in a cluster. Finds one in another network stack without comparing all pairs.
 ///
 /// No node stands for another. A broker may share a host with each of three controllers, although those are on three hosts.
-pub struct Peers<'m> {
+pub struct PeerIndex<'m> {
     first: Vec<&'m Node>,
     /// The others, by the ports that they open. Outside of containers, only a common port shows that two nodes are apart.
     by_port: HashMap<u16, Vec<&'m Node>>,
 }
 
-impl<'m> Peers<'m> {
+impl<'m> PeerIndex<'m> {
     /// From the nodes that `wanted` accepts.
-    pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> Peers<'m> {
+    pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> PeerIndex<'m> {
         let mut nodes = model.placed_nodes(cluster).filter(|node| wanted(node) && model.runs(node));
         let first = nodes.by_ref().take(MOST_COMPARED).collect();
 
@@ -27,7 +27,7 @@ impl<'m> Peers<'m> {
                 by_port.entry(port).or_default().push(node);
             }
         }
-        Peers { first, by_port }
+        PeerIndex { first, by_port }
     }
 
     fn candidates(&self, node: &Node) -> impl Iterator<Item = &'m Node> {

@@ -2,18 +2,18 @@
 
 use std::net::Ipv4Addr;
 
-use super::members::{Members, advertised_ports, exclude_each_other, first_label};
-use super::{Barrier, Gap, Source, Way};
-use crate::{Aspect, Deployment, EndpointKind, Model, Node, Resolved, Through, is_local};
+use super::members::{LinkMembers, advertised_ports, exclude_each_other, first_label};
+use super::{AddressSource, LinkBarrier, LinkOutcome, UnknownRoute};
+use crate::{Deployment, DoubtAspect, EndpointKind, HostPortTarget, Model, Node, ResolvedHost, is_local};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
-use kraftlint_reading::container::Port;
+use kraftlint_reading::container::PortMapping;
 
 /// What a container calls its machine.
 pub(super) const OWN_MACHINE: &str = "host.docker.internal";
 
 /// Where a host leads that no container has as its name, for a caller on the same network.
-pub(super) enum Arrival {
+pub(super) enum PublishedTarget {
     Machine,
     /// Files that were not read may give the container this name.
     Container,
@@ -21,46 +21,60 @@ pub(super) enum Arrival {
     Unknown,
 }
 
-pub(super) fn arrival(members: &Members<'_>, to: &Node, host: &str, through: Through<'_>) -> Arrival {
+pub(super) fn arrival(
+    members: &LinkMembers<'_>,
+    to: &Node,
+    host: &str,
+    through: HostPortTarget<'_>,
+) -> PublishedTarget {
     let model = members.model;
     let (Some(at), Some(process), Some(deployment)) =
         (to.process, model.process_of(to), model.deployment_of(to.process))
     else {
-        return Arrival::Unknown;
+        return PublishedTarget::Unknown;
     };
-    if !matches!(through, Through::No) {
-        return Arrival::Machine;
+    if !matches!(through, HostPortTarget::No) {
+        return PublishedTarget::Machine;
     }
 
     if let Ok(ip) = host.parse() {
         let has_fixed_address = process.instance.names(EndpointKind::Address).next().is_some();
         let is_inner =
             is_of_docker(ip, deployment) || has_fixed_address && !is_machine_for_clients(model, to, host);
-        return if is_inner && members.is_one_deployment { Arrival::Unknown } else { Arrival::Machine };
+        return if is_inner && members.is_one_deployment {
+            PublishedTarget::Unknown
+        } else {
+            PublishedTarget::Machine
+        };
     }
 
     let is_shared = model.on_shared_network(to);
     if process.is_called(first_label(host)) {
-        return if is_shared { Arrival::Container } else { Arrival::Unknown };
+        return if is_shared { PublishedTarget::Container } else { PublishedTarget::Unknown };
     }
     if !address::is_plain(host) {
-        return Arrival::Machine;
+        return PublishedTarget::Machine;
     }
 
     let has_all_names =
         members.cluster.complete && members.is_one_deployment && !(is_shared && deployment.fragment);
     if has_all_names && model.is_nobodys(at.deployment, host) {
-        return Arrival::Nowhere;
+        return PublishedTarget::Nowhere;
     }
     if is_machine_for_clients(model, to, host) {
-        return Arrival::Machine;
+        return PublishedTarget::Machine;
     }
-    if is_shared { Arrival::Container } else { Arrival::Unknown }
+    if is_shared { PublishedTarget::Container } else { PublishedTarget::Unknown }
 }
 
 /// Where a port of its machine leads, for a caller who needs the listener of this `source`.
-pub(super) fn through<'m>(model: &'m Model, to: &Node, port: u16, source: Source) -> Through<'m> {
-    if source != Source::Broker {
+pub(super) fn through<'m>(
+    model: &'m Model,
+    to: &Node,
+    port: u16,
+    source: AddressSource,
+) -> HostPortTarget<'m> {
+    if source != AddressSource::Broker {
         return model.through_to_controller(to, port);
     }
     let mut wanted = to.broker_listeners().unwrap_or_default();
@@ -86,33 +100,33 @@ pub(super) fn enter<'m>(
     to: &Node,
     host: Option<&str>,
     port: u16,
-    through: Through<'m>,
-    inside: impl FnOnce(&'m Port, u16) -> Way<'m>,
-) -> Way<'m> {
+    through: HostPortTarget<'m>,
+    inside: impl FnOnce(&'m PortMapping, u16) -> LinkOutcome<'m>,
+) -> LinkOutcome<'m> {
     let barrier = match through {
-        Through::To(first, _) => {
+        HostPortTarget::To(first, _) => {
             let entry = tcp_ports(model, to).find(|entry| entry.publishes(port) && is_open_at(entry, host));
             if let Some(entry) = entry {
                 return entry
                     .target_of(port)
-                    .map_or(Way::Unknown(Gap::Ports), |target| inside(entry, target));
+                    .map_or(LinkOutcome::Unknown(UnknownRoute::Ports), |target| inside(entry, target));
             }
             if model.process_of(to).is_some_and(|process| process.instance.ports_incomplete) {
-                return Way::Unknown(Gap::Ports);
+                return LinkOutcome::Unknown(UnknownRoute::Ports);
             }
-            Barrier::PublishedElsewhere(first)
+            LinkBarrier::PublishedElsewhere(first)
         }
-        Through::No => Barrier::Unpublished,
-        Through::Direct | Through::Unknown => return Way::Unknown(Gap::Ports),
+        HostPortTarget::No => LinkBarrier::Unpublished,
+        HostPortTarget::Direct | HostPortTarget::Unknown => return LinkOutcome::Unknown(UnknownRoute::Ports),
     };
 
     if model.is_forwarded(to, port) {
-        return Way::Unknown(Gap::Forwarded);
+        return LinkOutcome::Unknown(UnknownRoute::Forwarded);
     }
-    Way::Blocked(barrier)
+    LinkOutcome::Blocked(barrier)
 }
 
-fn is_open_at(entry: &Port, host: Option<&str>) -> bool {
+fn is_open_at(entry: &PortMapping, host: Option<&str>) -> bool {
     match (entry.host_ip.as_deref(), host) {
         // Docker Desktop reaches the machine's loopback under this name.
         (None, _) | (_, Some(OWN_MACHINE)) => true,
@@ -126,7 +140,7 @@ impl Model {
     /// Does a proxy in its project, or a tunnel on its machine, have the port?
     pub fn is_forwarded(&self, node: &Node, port: u16) -> bool {
         let Some((at, deployment)) = node.process.zip(self.deployment_of(node.process)) else { return false };
-        if self.is_in_doubt(node, Aspect::Ports, port.to_string().as_str()) {
+        if self.is_in_doubt(node, DoubtAspect::Ports, port.to_string().as_str()) {
             return true;
         }
         self.may_publish(at.deployment, port)
@@ -137,7 +151,7 @@ impl Model {
     }
 }
 
-fn tcp_ports<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m Port> + use<'m> {
+fn tcp_ports<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m PortMapping> + use<'m> {
     let ports = model.process_of(node).into_iter().flat_map(|process| &process.instance.ports);
     ports.filter(|entry| entry.protocol == "tcp")
 }
@@ -162,8 +176,8 @@ pub(super) fn are_one_project(model: &Model, from: &Node, to: &Node) -> bool {
     };
     let sees_it = model
         .process_of(to)
-        .is_some_and(|process| model.resolve(from, process.name.as_str()) == Resolved::Node(to));
-    let is_taken = |entry: &Port| {
+        .is_some_and(|process| model.resolve(from, process.name.as_str()) == ResolvedHost::Node(to));
+    let is_taken = |entry: &PortMapping| {
         entry.published.is_some_and(|range| range.start != 0 && model.is_machine_port(to, range.start))
     };
     own.folder == other.folder && sees_it && !tcp_ports(model, from).any(is_taken)

@@ -1,33 +1,33 @@
 //! Follows one connection from its address to a listener.
 
-use super::members::{Members, differ, exclude_each_other};
-use super::published::{self, Arrival};
-use super::{Asked, Barrier, Gap, Source, Way};
-use crate::network::connections::{Route, Wanted};
-use crate::{Model, Node, Resolved, Stack, Through};
+use super::members::{LinkMembers, differ, exclude_each_other};
+use super::published::{self, PublishedTarget};
+use super::{AddressSource, LinkAddress, LinkBarrier, LinkOutcome, UnknownRoute};
+use crate::network::connections::{AddressTarget, WantedRole};
+use crate::{HostPortTarget, Model, NetworkStack, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::listener::Listener;
-use kraftlint_reading::container::Port;
+use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::hash::HashSet;
 
-pub(super) struct Trip<'t, 'm> {
-    members: &'t Members<'m>,
+pub(super) struct LinkTracer<'t, 'm> {
+    members: &'t LinkMembers<'m>,
     model: &'m Model,
     from: &'m Node,
-    asked: &'t Asked<'m>,
+    asked: &'t LinkAddress<'m>,
     port: u16,
     to: &'m Node,
 }
 
-impl<'t, 'm> Trip<'t, 'm> {
+impl<'t, 'm> LinkTracer<'t, 'm> {
     pub(super) fn follow(
-        members: &'t Members<'m>,
+        members: &'t LinkMembers<'m>,
         from: &'m Node,
-        asked: &'t Asked<'m>,
+        asked: &'t LinkAddress<'m>,
         to: &'m Node,
-    ) -> Way<'m> {
-        let Some(port) = asked.port() else { return Way::Unknown(Gap::Address) };
-        let trip = Trip { members, model: members.model, from, asked, port, to };
+    ) -> LinkOutcome<'m> {
+        let Some(port) = asked.port() else { return LinkOutcome::Unknown(UnknownRoute::Address) };
+        let trip = LinkTracer { members, model: members.model, from, asked, port, to };
 
         let way = match asked.host() {
             None => trip.with_unknown_host(),
@@ -38,39 +38,41 @@ impl<'t, 'm> Trip<'t, 'm> {
         };
         match way {
             // No machine could publish such ports, so a node with this file must have its own way into the containers' network.
-            Way::Blocked(_)
+            LinkOutcome::Blocked(_)
                 if to.process.is_some()
                     && members.model.may_be_unused(from)
                     && has_voters_on_one_port(to) =>
             {
-                Way::Unknown(Gap::UnusedFile)
+                LinkOutcome::Unknown(UnknownRoute::UnusedFile)
             }
             way => way,
         }
     }
 
-    fn with_host(&self, host: &str) -> Way<'m> {
+    fn with_host(&self, host: &str) -> LinkOutcome<'m> {
         match self.model.resolve(self.from, host) {
-            Resolved::Node(node) => self.by_name_of(node),
-            Resolved::Own => self.by_name_of(self.from),
-            Resolved::Outside(host) => self.outside(&host),
-            Resolved::Unknown if published::is_own_machine(self.model, self.from, host) => {
+            ResolvedHost::Node(node) => self.by_name_of(node),
+            ResolvedHost::Own => self.by_name_of(self.from),
+            ResolvedHost::Outside(host) => self.outside(&host),
+            ResolvedHost::Unknown if published::is_own_machine(self.model, self.from, host) => {
                 self.through_machine(Some(published::OWN_MACHINE))
             }
-            Resolved::OtherService if self.is_behind_published_ports() => Way::Unknown(Gap::Forwarded),
-            Resolved::Unknown if !self.is_on_same_network() => self.through_machine(None),
-            Resolved::OtherService | Resolved::Unknown => self.perhaps_forwarded(),
+            ResolvedHost::OtherService if self.is_behind_published_ports() => {
+                LinkOutcome::Unknown(UnknownRoute::Forwarded)
+            }
+            ResolvedHost::Unknown if !self.is_on_same_network() => self.through_machine(None),
+            ResolvedHost::OtherService | ResolvedHost::Unknown => self.perhaps_forwarded(),
         }
     }
 
     /// It may be the name of the container, or that of its machine.
-    fn with_unknown_host(&self) -> Way<'m> {
+    fn with_unknown_host(&self) -> LinkOutcome<'m> {
         match self.through_machine(None) {
-            Way::Blocked(Barrier::Unpublished | Barrier::PublishedElsewhere(_))
+            LinkOutcome::Blocked(LinkBarrier::Unpublished | LinkBarrier::PublishedElsewhere(_))
                 if self.is_on_same_network() =>
             {
                 match self.inside(None) {
-                    Way::Reaches(..) => Way::Unknown(Gap::Address),
+                    LinkOutcome::Reaches(..) => LinkOutcome::Unknown(UnknownRoute::Address),
                     way => way,
                 }
             }
@@ -78,22 +80,22 @@ impl<'t, 'm> Trip<'t, 'm> {
         }
     }
 
-    fn on_localhost(&self) -> Way<'m> {
+    fn on_localhost(&self) -> LinkOutcome<'m> {
         if self.model.may_share_host(self.from, self.to) {
             return self.inside(None);
         }
         match self.model.through(self.to, self.port) {
-            Through::To(entry, target) if self.from.stack != Stack::Container => {
+            HostPortTarget::To(entry, target) if self.from.stack != NetworkStack::Container => {
                 self.inside(Some((entry, target)))
             }
-            _ => Way::Blocked(Barrier::Localhost),
+            _ => LinkOutcome::Blocked(LinkBarrier::Localhost),
         }
     }
 
     /// The host is a name that Docker or Kubernetes has for `node`.
-    fn by_name_of(&self, node: &'m Node) -> Way<'m> {
+    fn by_name_of(&self, node: &'m Node) -> LinkOutcome<'m> {
         if node != self.to && !self.model.may_share_host(node, self.to) {
-            return Way::Blocked(Barrier::OtherNode(node));
+            return LinkOutcome::Blocked(LinkBarrier::OtherNode(node));
         }
         if self.is_behind_published_ports() && self.is_on_same_network() {
             return self.inside(None);
@@ -102,87 +104,101 @@ impl<'t, 'm> Trip<'t, 'm> {
     }
 
     /// No container that the caller can see has this name or address.
-    fn outside(&self, host: &str) -> Way<'m> {
-        let Trip { members, model, from, to, .. } = *self;
+    fn outside(&self, host: &str) -> LinkOutcome<'m> {
+        let LinkTracer { members, model, from, to, .. } = *self;
         if from.process.is_some_and(|at| model.out_of_reach(at, host) == Some(to)) {
-            return Way::Blocked(Barrier::NoSharedNetwork);
+            return LinkOutcome::Blocked(LinkBarrier::NoSharedNetwork);
         }
 
         let arrival = match self.is_behind_published_ports() && self.is_on_same_network() {
             true => published::arrival(members, to, host, self.through()),
-            false => Arrival::Machine,
+            false => PublishedTarget::Machine,
         };
         let way = match arrival {
-            Arrival::Machine => self.through_machine(Some(host)),
-            Arrival::Container => self.perhaps_forwarded(),
-            Arrival::Nowhere if from.stack == Stack::Container => return Way::Blocked(Barrier::UnknownName),
-            Arrival::Nowhere | Arrival::Unknown => Way::Unknown(Gap::Forwarded),
+            PublishedTarget::Machine => self.through_machine(Some(host)),
+            PublishedTarget::Container => self.perhaps_forwarded(),
+            PublishedTarget::Nowhere if from.stack == NetworkStack::Container => {
+                return LinkOutcome::Blocked(LinkBarrier::UnknownName);
+            }
+            PublishedTarget::Nowhere | PublishedTarget::Unknown => {
+                LinkOutcome::Unknown(UnknownRoute::Forwarded)
+            }
         };
 
         if self.asked.id.is_none() || self.asked.id != to.id() {
             return way;
         }
         match (members.is_elsewhere(to, host), way) {
-            (Some(certain @ Way::Blocked(Barrier::AtOtherVoter(..))), _) => certain,
-            (Some(suspected), Way::Reaches(..) | Way::Unknown(Gap::Interface(_))) => suspected,
+            (Some(certain @ LinkOutcome::Blocked(LinkBarrier::AtOtherVoter(..))), _) => certain,
+            (
+                Some(suspected),
+                LinkOutcome::Reaches(..) | LinkOutcome::Unknown(UnknownRoute::Interface(_)),
+            ) => suspected,
             _ => way,
         }
     }
 
     /// The connection arrives at the machine of the node, at `host` if that is known.
-    fn through_machine(&self, host: Option<&str>) -> Way<'m> {
-        if matches!(self.to.stack, Stack::Of(_) | Stack::Unknown) {
-            return Way::Unknown(Gap::Forwarded);
+    fn through_machine(&self, host: Option<&str>) -> LinkOutcome<'m> {
+        if matches!(self.to.stack, NetworkStack::Of(_) | NetworkStack::Unknown) {
+            return LinkOutcome::Unknown(UnknownRoute::Forwarded);
         }
         if self.is_behind_published_ports() {
             let inside = |entry, target| self.inside(Some((entry, target)));
             return published::enter(self.model, self.to, host, self.port, self.through(), inside);
         }
-        if self.to.stack == Stack::Container && host.is_some() {
+        if self.to.stack == NetworkStack::Container && host.is_some() {
             return self.perhaps_forwarded();
         }
 
         match (self.inside(None), self.model.firewall_between(self.from, self.to, self.port)) {
-            (way @ Way::Blocked(_), _) | (way, None) => way,
-            (_, Some(wall)) if wall.is_certain() => Way::Blocked(Barrier::Firewall(wall)),
-            (_, Some(wall)) => Way::Unknown(Gap::Firewall(wall)),
+            (way @ LinkOutcome::Blocked(_), _) | (way, None) => way,
+            (_, Some(wall)) if wall.is_certain() => LinkOutcome::Blocked(LinkBarrier::Firewall(wall)),
+            (_, Some(wall)) => LinkOutcome::Unknown(UnknownRoute::Firewall(wall)),
         }
     }
 
     /// The host probably leads straight to the node. If the port does not fit, something in between may change it.
-    fn perhaps_forwarded(&self) -> Way<'m> {
+    fn perhaps_forwarded(&self) -> LinkOutcome<'m> {
         match self.inside(None) {
-            Way::Blocked(Barrier::WrongPort { .. }) => Way::Unknown(Gap::Forwarded),
+            LinkOutcome::Blocked(LinkBarrier::WrongPort { .. }) => {
+                LinkOutcome::Unknown(UnknownRoute::Forwarded)
+            }
             way => way,
         }
     }
 
     /// The connection is in the network stack of the node, perhaps `through` a published port.
-    fn inside(&self, through: Option<(&'m Port, u16)>) -> Way<'m> {
+    fn inside(&self, through: Option<(&'m PortMapping, u16)>) -> LinkOutcome<'m> {
         let port = through.map_or(self.port, |(_, target)| target);
-        let wanted = if self.asked.source == Source::Broker { Wanted::Broker } else { Wanted::Controller };
+        let wanted = if self.asked.source == AddressSource::Broker {
+            WantedRole::Broker
+        } else {
+            WantedRole::Controller
+        };
 
         let listener = match (wanted.on_port(self.to, port), wanted) {
-            (Route::Broker(answer), Wanted::Broker) | (Route::Controller(answer), Wanted::Controller) => {
+            (AddressTarget::Broker(answer), WantedRole::Broker)
+            | (AddressTarget::Controller(answer), WantedRole::Controller) => {
                 return self.at_listener(answer.listener, through.map(|(entry, _)| entry));
             }
-            (Route::Broker(_), _) if self.to.controller_names().is_none() => {
-                return Way::Unknown(Gap::Listeners);
+            (AddressTarget::Broker(_), _) if self.to.controller_names().is_none() => {
+                return LinkOutcome::Unknown(UnknownRoute::Listeners);
             }
-            (Route::Broker(answer) | Route::Controller(answer), _) => Some(answer.listener),
-            (Route::NoListener(_), _) => None,
+            (AddressTarget::Broker(answer) | AddressTarget::Controller(answer), _) => Some(answer.listener),
+            (AddressTarget::NoListener(_), _) => None,
             // Only the port of a broker's listener is unknown, and that would not help.
-            (_, Wanted::Controller) if has_fixed_controller_ports(self.to) => None,
-            _ => return Way::Unknown(Gap::Listeners),
+            (_, WantedRole::Controller) if has_fixed_controller_ports(self.to) => None,
+            _ => return LinkOutcome::Unknown(UnknownRoute::Listeners),
         };
-        Way::Blocked(Barrier::WrongPort { through, listener })
+        LinkOutcome::Blocked(LinkBarrier::WrongPort { through, listener })
     }
 
     /// A listener with an address of its own only answers there.
-    fn at_listener(&self, listener: Listener<'m>, entry: Option<&'m Port>) -> Way<'m> {
+    fn at_listener(&self, listener: Listener<'m>, entry: Option<&'m PortMapping>) -> LinkOutcome<'m> {
         let is_published = entry.is_some();
         let Some(bound) = listener.host().filter(|host| !address::is_wildcard(host)) else {
-            return Way::Reaches(listener, entry);
+            return LinkOutcome::Reaches(listener, entry);
         };
         let asked = self.asked.host();
 
@@ -192,32 +208,32 @@ impl<'t, 'm> Trip<'t, 'm> {
                 None => self.model.may_share_host(self.from, self.to),
             };
             return if is_local {
-                Way::Reaches(listener, entry)
+                LinkOutcome::Reaches(listener, entry)
             } else {
-                Way::Blocked(Barrier::BoundToLoopback(listener))
+                LinkOutcome::Blocked(LinkBarrier::BoundToLoopback(listener))
             };
         }
 
-        let Some(asked) = asked else { return Way::Reaches(listener, entry) };
+        let Some(asked) = asked else { return LinkOutcome::Reaches(listener, entry) };
         if is_published || asked == bound || address::is_wildcard(asked) {
-            return Way::Reaches(listener, entry);
+            return LinkOutcome::Reaches(listener, entry);
         }
-        let is_container = self.to.stack == Stack::Container;
+        let is_container = self.to.stack == NetworkStack::Container;
         let is_other = match address::is_loopback(asked) {
             // The name of a machine often stands for its loopback address.
             true => (is_container || address::is_ip(bound)) && !self.means_loopback(bound),
             false => !is_container && exclude_each_other(bound, asked),
         };
         if is_other {
-            return Way::Blocked(Barrier::BoundElsewhere(listener));
+            return LinkOutcome::Blocked(LinkBarrier::BoundElsewhere(listener));
         }
         if !is_container && (differ(bound, asked) || address::is_loopback(asked)) {
-            return Way::Unknown(Gap::Interface(listener));
+            return LinkOutcome::Unknown(UnknownRoute::Interface(listener));
         }
-        Way::Reaches(listener, entry)
+        LinkOutcome::Reaches(listener, entry)
     }
 
-    fn through(&self) -> Through<'m> {
+    fn through(&self) -> HostPortTarget<'m> {
         published::through(self.model, self.to, self.port, self.asked.source)
     }
 
@@ -226,13 +242,13 @@ impl<'t, 'm> Trip<'t, 'm> {
     }
 
     fn is_behind_published_ports(&self) -> bool {
-        self.to.stack == Stack::Container
+        self.to.stack == NetworkStack::Container
             && self.to.process.is_some_and(|at| self.model.maps_ports(at) != Some(false))
     }
 
     /// May the caller reach the container without going through its machine?
     fn is_on_same_network(&self) -> bool {
-        let Trip { members, model, from, to, .. } = *self;
+        let LinkTracer { members, model, from, to, .. } = *self;
         if model.on_shared_network(to) {
             return true;
         }

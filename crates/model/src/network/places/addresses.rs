@@ -3,7 +3,7 @@
 
 use std::net::Ipv4Addr;
 
-use super::{Through, is_local};
+use super::{HostPortTarget, is_local};
 use crate::kafka::node::Node;
 use crate::model::{Cluster, Model};
 use crate::table::{NodeRef, ProcessRef};
@@ -21,7 +21,7 @@ impl Model {
     pub fn behind_own_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
         host.parse::<Ipv4Addr>().ok().filter(|ip| ip.is_private() && self.claimed(host).is_empty())?;
         self.nodes_of(from.deployment).find(|node| {
-            let Through::To(published, target) = self.through(node, port) else { return false };
+            let HostPortTarget::To(published, target) = self.through(node, port) else { return false };
             !is_local(published)
                 && node.advertised_listeners().iter().any(|advertised| {
                     advertised.opened.port() == Some(target)

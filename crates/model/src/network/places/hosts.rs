@@ -5,7 +5,7 @@ use crate::deployments::instance::Networking;
 use crate::kafka::node::Node;
 use crate::kafka::quorum;
 use crate::model::Model;
-use crate::network::stack::Stack;
+use crate::network::stack::NetworkStack;
 use crate::table::ProcessRef;
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::by_name;
@@ -17,7 +17,7 @@ impl Model {
     pub fn host_label(&self, node: &Node) -> Option<String> {
         match &node.stack {
             _ if self.is_pod(node) || node.member.is_some() => None,
-            Stack::Host(name) => Some(name.clone()),
+            NetworkStack::Host(name) => Some(name.clone()),
             _ if node.process.is_none() && node.machine().is_none() => None,
             _ => Some(path::parent(&node.name))
                 .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
@@ -81,8 +81,9 @@ impl Model {
         if let Some(known) = self.same_stack(a, b) {
             return known;
         }
-        let on_host =
-            |n: &Node| matches!(n.stack, Stack::SomeHost | Stack::Host(_) | Stack::HostOfProject(_));
+        let on_host = |n: &Node| {
+            matches!(n.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
+        };
         if !(on_host(a) && on_host(b)) {
             return true;
         }
@@ -130,19 +131,21 @@ impl Model {
             return Some(true);
         }
         match (self.stack_of(a)?, self.stack_of(b)?) {
-            ((Stack::Unknown, _), _) | (_, (Stack::Unknown, _)) => None,
-            ((Stack::Container, x), (Stack::Container, y)) => Some(x == y),
-            ((Stack::Container, _), _) | (_, (Stack::Container, _)) => Some(false),
-            ((Stack::HostOfProject(p), _), (Stack::HostOfProject(q), _)) if p == q => Some(true),
-            ((Stack::Host(x), _), (Stack::Host(y), _)) => Some(x == y),
+            ((NetworkStack::Unknown, _), _) | (_, (NetworkStack::Unknown, _)) => None,
+            ((NetworkStack::Container, x), (NetworkStack::Container, y)) => Some(x == y),
+            ((NetworkStack::Container, _), _) | (_, (NetworkStack::Container, _)) => Some(false),
+            ((NetworkStack::HostOfProject(p), _), (NetworkStack::HostOfProject(q), _)) if p == q => {
+                Some(true)
+            }
+            ((NetworkStack::Host(x), _), (NetworkStack::Host(y), _)) => Some(x == y),
             _ => None,
         }
     }
 
     /// The network stack that a node uses, and the service that it belongs to.
-    fn stack_of<'m>(&'m self, node: &'m Node) -> Option<(&'m Stack, Option<ProcessRef>)> {
+    fn stack_of<'m>(&'m self, node: &'m Node) -> Option<(&'m NetworkStack, Option<ProcessRef>)> {
         match &node.stack {
-            Stack::Of(at) => Some((&self.node_of(*at)?.stack, Some(*at))),
+            NetworkStack::Of(at) => Some((&self.node_of(*at)?.stack, Some(*at))),
             stack => Some((stack, node.process)),
         }
     }
@@ -175,8 +178,8 @@ fn says_loopback_only(node: &Node) -> bool {
 /// [`Node::machine`], for which the whole voter list is read.
 fn machine(node: &Node) -> Option<String> {
     match &node.stack {
-        Stack::Host(name) => Some(name.clone()),
-        Stack::SomeHost => on_loopback(node).or_else(|| at_one_address(node)),
+        NetworkStack::Host(name) => Some(name.clone()),
+        NetworkStack::SomeHost => on_loopback(node).or_else(|| at_one_address(node)),
         _ => None,
     }
 }
@@ -202,7 +205,7 @@ fn on_loopback(node: &Node) -> Option<String> {
     let controllers = node.quorum_addresses()?;
     let mut sockets = HashSet::default();
     let mut all = Vec::new();
-    for quorum::Address { host, port, .. } in &controllers {
+    for quorum::ControllerAddress { host, port, .. } in &controllers {
         // 127.0.0.2 and others have ports of their own.
         if !address::stays_on_machine(host) || !sockets.insert((host, port)) {
             return None;

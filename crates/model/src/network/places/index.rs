@@ -10,7 +10,7 @@ use crate::kafka::node::Node;
 use crate::table::{DeploymentRef, NodeRef, Table};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::path;
 
 /// A deployment, and the process in it that answers to a name, if that is known.
@@ -18,7 +18,7 @@ type Answerer = (DeploymentRef, Option<usize>);
 
 /// A service with a certain name.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Called {
+pub(super) struct NamedService {
     /// In lower case.
     pub(super) name: Box<str>,
     /// `None` if it is unknown what answers.
@@ -27,22 +27,22 @@ pub(super) struct Called {
     pub(super) on: Option<Box<str>>,
 }
 
-impl Called {
-    fn new(endpoint: &Endpoint, process: Option<usize>) -> Option<Called> {
+impl NamedService {
+    fn new(endpoint: &Endpoint, process: Option<usize>) -> Option<NamedService> {
         let name = address::lower(endpoint.host.known()?).into();
-        Some(Called { name, process, on: endpoint.network.as_deref().map(Box::from) })
+        Some(NamedService { name, process, on: endpoint.network.as_deref().map(Box::from) })
     }
 }
 
 /// The names of a project's services.
 #[derive(Debug, Default)]
-pub(super) struct Names {
+pub(super) struct ServiceNames {
     /// For each service, its node, if it is one.
     pub(super) nodes: Vec<Option<NodeRef>>,
     /// For each service, its place in `Model::neighbours`, if it is one.
     pub(super) neighbours: Vec<Option<usize>>,
     /// The names of the endpoints, sorted.
-    pub(super) processes: Vec<Called>,
+    pub(super) processes: Vec<NamedService>,
     /// The places of the processes, sorted by their own names.
     pub(super) by_name: Vec<usize>,
     /// The networks that other projects use too: their keys here, sorted, and their indexes.
@@ -60,9 +60,9 @@ pub(super) struct Names {
     pub(super) hosts: HashSet<String>,
 }
 
-impl Names {
+impl ServiceNames {
     /// The services with this name (lower case), in their order.
-    pub(super) fn called(&self, name: &str) -> &[Called] {
+    pub(super) fn called(&self, name: &str) -> &[NamedService] {
         const FEW: usize = 16;
         // Names of another length are ruled out without a look at their letters.
         let first = match self.processes.len() <= FEW {
@@ -82,27 +82,30 @@ impl Names {
 
 /// Nodes and services, by their names. `Model` answers questions with it, in the files beside this one.
 #[derive(Debug, Default)]
-pub struct Places {
+pub struct HostNameIndex {
     /// By project.
-    pub(super) deployments: Table<DeploymentRef, Names>,
+    pub(super) deployments: Table<DeploymentRef, ServiceNames>,
     pub(super) claims: HashMap<String, Vec<NodeRef>>,
     /// For each network that several projects use, the services with each name, ordered by the folder of their project. `None` is the flat one.
     pub(super) networks: HashMap<Option<u32>, HashMap<Box<str>, Vec<Answerer>>>,
 }
 
-impl Places {
+impl HostNameIndex {
     /// Indexes the nodes by all of their names, which must not change afterwards.
     pub fn new(
         deployments: &Table<DeploymentRef, Deployment>,
         nodes: &Table<NodeRef, Node>,
         neighbours: &[Neighbour],
-    ) -> Places {
-        let mut places = Places::default();
+    ) -> HostNameIndex {
+        let mut places = HostNameIndex::default();
         places.claims.reserve(2 * nodes.len());
         for deployment in deployments {
             let count = deployment.processes.len();
-            let mut names =
-                Names { nodes: vec![None; count], neighbours: vec![None; count], ..Names::default() };
+            let mut names = ServiceNames {
+                nodes: vec![None; count],
+                neighbours: vec![None; count],
+                ..ServiceNames::default()
+            };
             for (s, process) in deployment.processes.iter().enumerate() {
                 names.joined.extend(process.joined().map(str::to_owned));
                 match process.networking() {
@@ -121,9 +124,13 @@ impl Places {
                         None => names.published_incomplete |= port.published_unknown,
                     }
                 }
-                names.processes.extend(process.endpoints().iter().filter_map(|to| Called::new(to, Some(s))));
+                names
+                    .processes
+                    .extend(process.endpoints().iter().filter_map(|to| NamedService::new(to, Some(s))));
             }
-            names.processes.extend(deployment.other_endpoints.iter().filter_map(|to| Called::new(to, None)));
+            names
+                .processes
+                .extend(deployment.other_endpoints.iter().filter_map(|to| NamedService::new(to, None)));
             names.by_name = (0..count).collect();
             names
                 .by_name
@@ -182,7 +189,7 @@ impl Places {
                 continue;
             }
 
-            for Called { name, process, on } in names.processes.iter() {
+            for NamedService { name, process, on } in names.processes.iter() {
                 let at = (p, *process);
                 let instance =
                     process.and_then(|process| deployment.processes.get(process)).map(|own| &own.instance);

@@ -1,6 +1,6 @@
 //! From a name or a reference to its process, and from there to what it runs.
 
-use crate::clients::client::{Runner, Tool};
+use crate::clients::client::{ToolInvocation, ToolRunner};
 use crate::clients::neighbour::Neighbour;
 use crate::deployments::deployment::{Deployment, Platform, Process};
 use crate::kafka::node::Node;
@@ -50,10 +50,12 @@ impl Model {
     }
 
     /// The name of the container or script that runs a tool.
-    pub fn runner<'m>(&'m self, tool: &'m Tool) -> &'m str {
+    pub fn runner<'m>(&'m self, tool: &'m ToolInvocation) -> &'m str {
         match (&tool.name, &tool.runner) {
-            (Some(name), _) | (None, Runner::Script { name, .. }) => name,
-            (None, Runner::Container(at)) => self.process(*at).map_or("", |process| process.name.as_str()),
+            (Some(name), _) | (None, ToolRunner::Script { name, .. }) => name,
+            (None, ToolRunner::Container(at)) => {
+                self.process(*at).map_or("", |process| process.name.as_str())
+            }
         }
     }
 

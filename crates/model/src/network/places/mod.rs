@@ -10,5 +10,5 @@ mod port_variables;
 mod ports;
 mod variants;
 
-pub use names::Resolved;
-pub use ports::{Through, is_local};
+pub use names::ResolvedHost;
+pub use ports::{HostPortTarget, is_local};

@@ -6,19 +6,19 @@
 
 use std::borrow::Cow;
 
-use super::index::Called;
+use super::index::NamedService;
 use super::variants::MOST_VARIANTS;
 use crate::deployments::deployment::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
-use crate::network::stack::Stack;
+use crate::network::stack::NetworkStack;
 use crate::table::{DeploymentRef, ProcessRef};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::text::Holes as _;
 
 /// What a host name refers to from a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Resolved<'m, 'h> {
+pub enum ResolvedHost<'m, 'h> {
     /// The node's own network stack.
     Own,
     /// This node.
@@ -33,43 +33,43 @@ pub enum Resolved<'m, 'h> {
 
 impl Model {
     /// What `host` refers to from node `from`.
-    pub fn resolve<'h>(&self, from: &Node, host: &'h str) -> Resolved<'_, 'h> {
+    pub fn resolve<'h>(&self, from: &Node, host: &'h str) -> ResolvedHost<'_, 'h> {
         match self.resolve_from(from.process, host) {
-            Resolved::Node(node) if node == from => Resolved::Own,
+            ResolvedHost::Node(node) if node == from => ResolvedHost::Own,
             other => other,
         }
     }
 
     /// What `host` refers to from service `from`, or from a program on some host.
-    pub fn resolve_from<'h>(&self, from: Option<ProcessRef>, host: &'h str) -> Resolved<'_, 'h> {
+    pub fn resolve_from<'h>(&self, from: Option<ProcessRef>, host: &'h str) -> ResolvedHost<'_, 'h> {
         // Behind Docker's host, the port decides which node answers.
         if host.has_hole() || host.is_empty() || address::is_docker_host(host) {
-            return Resolved::Unknown;
+            return ResolvedHost::Unknown;
         }
         if address::is_loopback(host) {
-            return Resolved::Own;
+            return ResolvedHost::Own;
         }
         let host = address::lower(host);
-        let Some(at) = from else { return Resolved::Outside(host) };
-        let Some(process) = self.process(at) else { return Resolved::Outside(host) };
+        let Some(at) = from else { return ResolvedHost::Outside(host) };
+        let Some(process) = self.process(at) else { return ResolvedHost::Outside(host) };
         let extra =
             process.instance.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(&host));
         if let Some((_, to)) = extra {
             let to = to.as_str().trim().to_lowercase();
             if to.has_hole() || to == "host-gateway" {
-                return Resolved::Unknown;
+                return ResolvedHost::Unknown;
             }
             if address::is_loopback(&to) {
-                return Resolved::Own;
+                return ResolvedHost::Own;
             }
             if let Some(other) = self.process_at(at.deployment, &to) {
-                return self.node_of(other).map_or(Resolved::OtherService, Resolved::Node);
+                return self.node_of(other).map_or(ResolvedHost::OtherService, ResolvedHost::Node);
             }
             // The name of a peer with a fixed address: any node that claims either of them.
             if !self.places.claims.contains_key(&to) && self.places.claims.contains_key(&*host) {
-                return Resolved::Outside(host);
+                return ResolvedHost::Outside(host);
             }
-            return Resolved::Outside(to.into());
+            return ResolvedHost::Outside(to.into());
         }
         let link = process.instance.links.iter().find(|(target, alias)| {
             let seen = alias.as_ref().unwrap_or(target);
@@ -79,7 +79,7 @@ impl Model {
         let own_host = process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host))
             || !host.contains('.') && process.instance.numbered_name().is_some_and(|own| own == host);
         if own_host {
-            return self.node_of(at).map_or(Resolved::Own, Resolved::Node);
+            return self.node_of(at).map_or(ResolvedHost::Own, ResolvedHost::Node);
         }
         if process.has_own_addresses() {
             // A full name may end with a dot.
@@ -94,8 +94,9 @@ impl Model {
                 })
             });
             // The name of a Service leads to each of its pods, so also to the one that asks.
-            let is_own =
-                |called: &&Called| called.process == Some(at.process) && process.instance.ordinal.is_some();
+            let is_own = |called: &&NamedService| {
+                called.process == Some(at.process) && process.instance.ordinal.is_some()
+            };
             if let Some(called) = found.iter().find(is_own).or_else(|| reachable.next()) {
                 return self.behind(at.deployment, called.process);
             }
@@ -103,16 +104,20 @@ impl Model {
                 return found;
             }
             if self.may_be_generated(at.deployment, &host) {
-                return Resolved::Unknown;
+                return ResolvedHost::Unknown;
             }
         }
-        Resolved::Outside(host)
+        ResolvedHost::Outside(host)
     }
 
     /// The node or service that runs as this process of the deployment.
-    pub(super) fn behind(&self, deployment: DeploymentRef, process: Option<usize>) -> Resolved<'_, 'static> {
+    pub(super) fn behind(
+        &self,
+        deployment: DeploymentRef,
+        process: Option<usize>,
+    ) -> ResolvedHost<'_, 'static> {
         let node = process.and_then(|process| self.node_of(ProcessRef { deployment, process }));
-        node.map_or(Resolved::OtherService, Resolved::Node)
+        node.map_or(ResolvedHost::OtherService, ResolvedHost::Node)
     }
 
     /// Whether the voter `host` only names containers of other setups. If a voter list names several containers of the node's own
@@ -146,13 +151,14 @@ impl Model {
         let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
         if called.is_empty()
             || !own.has_own_addresses()
-            || !matches!(self.resolve_from(Some(from), host), Resolved::Outside(_))
+            || !matches!(self.resolve_from(Some(from), host), ResolvedHost::Outside(_))
         {
             return None;
         }
         let mut others = called.iter().filter_map(|c| Some(ProcessRef { process: c.process?, ..from }));
         others.find_map(|at| {
-            self.node_of(at).filter(|node| self.has_own_container(at) || node.stack == Stack::Container)
+            self.node_of(at)
+                .filter(|node| self.has_own_container(at) || node.stack == NetworkStack::Container)
         })
     }
 
@@ -165,7 +171,7 @@ impl Model {
             && self.process(from).is_some_and(|s| {
                 !s.instance.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))
             })
-            && matches!(self.resolve_from(Some(from), host), Resolved::Outside(name) if self.is_nobodys(from.deployment, &name))
+            && matches!(self.resolve_from(Some(from), host), ResolvedHost::Outside(name) if self.is_nobodys(from.deployment, &name))
     }
 
     /// The namespace of a pod, if it is known.

@@ -1,6 +1,6 @@
 //! Networks that several deployments use.
 
-use super::Resolved;
+use super::ResolvedHost;
 use super::index::folder_of;
 use super::variants::MOST_VARIANTS;
 use crate::model::Model;
@@ -9,7 +9,11 @@ use kraftlint_reading::source::path;
 
 impl Model {
     /// What `name` refers to on networks that the service shares with other projects: the nearest service with that name.
-    pub(super) fn in_other_deployment(&self, at: ProcessRef, name: &str) -> Option<Resolved<'_, 'static>> {
+    pub(super) fn in_other_deployment(
+        &self,
+        at: ProcessRef,
+        name: &str,
+    ) -> Option<ResolvedHost<'_, 'static>> {
         if self.places.networks.is_empty() {
             return None;
         }
@@ -33,7 +37,7 @@ impl Model {
                     .filter(|(other, _)| !self.is_variant(at.deployment, *other, name));
                 Some(match (below.next()?, below.next()) {
                     ((deployment, process), None) => self.behind(*deployment, *process),
-                    _ => Resolved::Unknown,
+                    _ => ResolvedHost::Unknown,
                 })
             })
         })

@@ -1,7 +1,7 @@
 //! What is still known about a mapping with a variable. `${PORT}:9092` may have any port of the host, but it
 //! only leads to the listener on 9092.
 
-use super::ports::Through;
+use super::ports::HostPortTarget;
 use crate::deployments::deployment::{Deployment, Process};
 use crate::kafka::node::Node;
 use crate::model::Model;
@@ -9,25 +9,30 @@ use crate::table::DeploymentRef;
 use kraftlint_knowledge::image::variable::names_server;
 use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::container::Port;
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::text::Slice;
 
 impl Model {
     /// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
-    pub fn through_to_listeners(&self, node: &Node, port: u16, wanted: &[Listener<'_>]) -> Through<'_> {
+    pub fn through_to_listeners(
+        &self,
+        node: &Node,
+        port: u16,
+        wanted: &[Listener<'_>],
+    ) -> HostPortTarget<'_> {
         self.through_unless(node, port, &|process| {
             process.instance.ports_incomplete || has_unknown_host_port(process, &ports_of(wanted))
         })
     }
 
     /// The same for a client.
-    pub fn through_to_broker(&self, node: &Node, port: u16) -> Through<'_> {
+    pub fn through_to_broker(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_to_listeners(node, port, &node.broker_listeners().unwrap_or_default())
     }
 
     /// The same for a node that looks for its controller.
-    pub fn through_to_controller(&self, node: &Node, port: u16) -> Through<'_> {
+    pub fn through_to_controller(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_unless(node, port, &|process| {
             process.instance.ports_incomplete && self.client_port_variable(node).is_none()
                 || has_unknown_host_port(process, &controller_ports(node, port))
@@ -41,7 +46,7 @@ impl Model {
                 Some(image) => may_be_proxy(image.as_str()),
                 None => !process.variable_names().any(names_server),
             };
-            let has_it = |entry: &Port| {
+            let has_it = |entry: &PortMapping| {
                 entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
             };
             process.instance.ports_incomplete || process.instance.ports.iter().any(has_it)
@@ -86,7 +91,7 @@ fn controller_ports(node: &Node, asked: u16) -> Vec<u16> {
 
 fn has_unknown_host_port(process: &Process, targets: &[u16]) -> bool {
     let may_lead_there =
-        |entry: &Port| targets.is_empty() || targets.iter().any(|port| entry.target.covers(*port));
+        |entry: &PortMapping| targets.is_empty() || targets.iter().any(|port| entry.target.covers(*port));
     process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_there(entry))
 }
 
@@ -107,7 +112,9 @@ fn unknown_targets(process: &Process) -> Vec<Slice<'_>> {
 fn variable_in<'m>(project: &'m Deployment, port: Slice<'_>) -> Option<&'m str> {
     let place = port.split(b'/').next().filter(|number| number.is_all_hole())?.span();
     project.problems.iter().find_map(|problem| match problem {
-        Problem::Unset { span, name, .. } | Problem::Required { span, name } if *span == place => {
+        ComposeProblem::Unset { span, name, .. } | ComposeProblem::Required { span, name }
+            if *span == place =>
+        {
             Some(name.as_str())
         }
         _ => None,

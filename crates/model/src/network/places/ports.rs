@@ -3,18 +3,18 @@
 use crate::deployments::deployment::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
-use crate::network::stack::Stack;
+use crate::network::stack::NetworkStack;
 use crate::table::{DeploymentRef, ProcessRef};
 use kraftlint_knowledge::kafka::address;
-use kraftlint_reading::container::Port;
+use kraftlint_reading::container::PortMapping;
 
 /// Where a port of the host leads, for connections from outside.
 #[derive(Debug, Clone, Copy)]
-pub enum Through<'m> {
+pub enum HostPortTarget<'m> {
     /// The node uses the host's own ports.
     Direct,
     /// To this port of its container, because of this entry.
-    To(&'m Port, u16),
+    To(&'m PortMapping, u16),
     /// The node's service does not publish it.
     No,
     /// Part of it is unknown.
@@ -24,11 +24,11 @@ pub enum Through<'m> {
 impl Model {
     /// Does `port` of the host of node `to` lead into the node, as far as the files show?
     pub fn is_machine_port(&self, to: &Node, port: u16) -> bool {
-        matches!(self.through(to, port), Through::Direct | Through::To(..))
+        matches!(self.through(to, port), HostPortTarget::Direct | HostPortTarget::To(..))
     }
 
     /// Where `port` on the host of node `to` leads. If several entries publish the port, one that is open to other hosts is preferred.
-    pub fn through(&self, to: &Node, port: u16) -> Through<'_> {
+    pub fn through(&self, to: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_unless(to, port, &|process| {
             process.instance.ports_incomplete || process.instance.ports.iter().any(|p| p.published_unknown)
         })
@@ -40,17 +40,19 @@ impl Model {
         to: &Node,
         port: u16,
         is_unclear: &dyn Fn(&Process) -> bool,
-    ) -> Through<'_> {
+    ) -> HostPortTarget<'_> {
         match to.stack {
-            Stack::Container => {}
-            Stack::HostOfProject(_) | Stack::SomeHost | Stack::Host(_) => return Through::Direct,
-            Stack::Of(_) | Stack::Unknown => return Through::Unknown,
+            NetworkStack::Container => {}
+            NetworkStack::HostOfProject(_) | NetworkStack::SomeHost | NetworkStack::Host(_) => {
+                return HostPortTarget::Direct;
+            }
+            NetworkStack::Of(_) | NetworkStack::Unknown => return HostPortTarget::Unknown,
         }
         let Some((at, process)) = to.process.and_then(|at| Some((at, self.process(at)?))) else {
-            return Through::Unknown;
+            return HostPortTarget::Unknown;
         };
         if self.maps_ports(at) == Some(false) {
-            return Through::Unknown;
+            return HostPortTarget::Unknown;
         }
         let tcp = || process.instance.ports.iter().filter(|p| p.protocol == "tcp");
         let entry =
@@ -58,11 +60,13 @@ impl Model {
         match entry {
             // A range for a single port means any one of its ports.
             Some(p) if p.published.is_some_and(|r| r.start != r.end) && p.target.start == p.target.end => {
-                Through::Unknown
+                HostPortTarget::Unknown
             }
-            Some(p) => p.target_of(port).map_or(Through::Unknown, |target| Through::To(p, target)),
-            None if is_unclear(process) => Through::Unknown,
-            None => Through::No,
+            Some(p) => {
+                p.target_of(port).map_or(HostPortTarget::Unknown, |target| HostPortTarget::To(p, target))
+            }
+            None if is_unclear(process) => HostPortTarget::Unknown,
+            None => HostPortTarget::No,
         }
     }
 
@@ -115,6 +119,6 @@ impl Model {
 }
 
 /// Is the port only open to the host itself?
-pub fn is_local(port: &Port) -> bool {
+pub fn is_local(port: &PortMapping) -> bool {
     port.host_ip.as_deref().is_some_and(address::stays_on_machine)
 }

@@ -9,18 +9,18 @@ mod table;
 mod units;
 
 use super::scalar;
-use super::values::Values;
+use super::values::InterpolatedFile;
 use crate::duration;
 use crate::hash::HashSet;
 use crate::size;
-use crate::yaml::{Entry, Kind, NodeId, Plain};
+use crate::yaml::{MappingEntry, NodeId, ScalarType, YamlKind};
 use smallvec::{SmallVec, smallvec};
-use table::{Cast, CastRow, Moment, Schema, Type, casts_of, definition, service, takes_dates};
+use table::{CastRow, CastTarget, CastTime, JsonType, Schema, casts_of, definition, service, takes_dates};
 
 pub(super) use units::{is_host_name, is_name};
 
 /// Where something is wrong, and what.
-pub(super) type Fault = (NodeId, String);
+pub(super) type SchemaViolation = (NodeId, String);
 
 /// What is wrong with the value of a service's field.
 /// `said_elsewhere`: another layer has a key at a path, and so completes the mapping there.
@@ -30,21 +30,21 @@ pub(super) type Fault = (NodeId, String);
 /// `is_over`: an earlier layer has a value at that path, so duplicates in a list there are dropped
 /// (`override/merge.go`, `appendWithoutDuplicates`).
 pub(super) fn field(
-    values: &Values,
+    values: &InterpolatedFile,
     name: &str,
     node: NodeId,
     said_elsewhere: &dyn Fn(&[&str], &str) -> bool,
     said_later: &dyn Fn(&[&str], Option<NodeId>) -> bool,
     skip: Option<&HashSet<NodeId>>,
     is_over: &dyn Fn(&[&str]) -> bool,
-) -> Option<Fault> {
+) -> Option<SchemaViolation> {
     let schema = service().property(name)?;
     let path = smallvec![name];
     Check {
         values,
         of: "service",
         said_elsewhere,
-        until: Moment::Late,
+        until: CastTime::Late,
         said_later,
         skip,
         is_over,
@@ -57,12 +57,12 @@ pub(super) fn field(
 }
 
 /// A string in a field that Compose must convert to a number or boolean at once, but cannot.
-pub(super) fn cast_fault(values: &Values, name: &str, node: NodeId) -> Option<Fault> {
+pub(super) fn cast_fault(values: &InterpolatedFile, name: &str, node: NodeId) -> Option<SchemaViolation> {
     let casts = casts_of(name);
-    if casts.iter().all(|row| row.moment == Moment::Late) {
+    if casts.iter().all(|row| row.moment == CastTime::Late) {
         return None;
     }
-    let (path, until, said_later) = (smallvec![name], Moment::AtOnce, &|_: &[&str], _| false);
+    let (path, until, said_later) = (smallvec![name], CastTime::AtOnce, &|_: &[&str], _| false);
     let mut check = Check {
         values,
         of: "service",
@@ -81,19 +81,19 @@ pub(super) fn cast_fault(values: &Values, name: &str, node: NodeId) -> Option<Fa
 /// What is wrong with an item of a top-level section, such as a `network`. `is_over`: an earlier layer has a
 /// value at that path; `is_last`: no later layer overrides anything.
 pub(super) fn resource(
-    values: &Values,
+    values: &InterpolatedFile,
     kind: &str,
     node: NodeId,
     is_over: &dyn Fn(&[&str]) -> bool,
     is_last: bool,
-) -> Option<Fault> {
+) -> Option<SchemaViolation> {
     let schema = definition(kind)?;
     let said_elsewhere = |path: &[&str], key: &str| {
         let path: SmallVec<[&str; 8]> = path.iter().copied().chain([key]).collect();
         is_over(&path)
     };
     let (path, said_elsewhere) = (SmallVec::new(), &said_elsewhere);
-    let (until, said_later) = (Moment::Late, &|_: &[&str], _| !is_last);
+    let (until, said_later) = (CastTime::Late, &|_: &[&str], _| !is_last);
     let (skip, entry, casts) = (None, None, Default::default());
     let of = kind;
     Check { values, of, said_elsewhere, until, said_later, skip, is_over, entry, path, casts }
@@ -103,7 +103,7 @@ pub(super) fn resource(
 
 /// A string in such an item that Compose must convert to a boolean at once, but cannot. In an extended file,
 /// nothing else is checked.
-pub(super) fn resource_cast_fault(values: &Values, node: NodeId) -> Option<Fault> {
+pub(super) fn resource_cast_fault(values: &InterpolatedFile, node: NodeId) -> Option<SchemaViolation> {
     let said_later = &|_: &[&str], _| true;
     values.tree().entries(node).iter().find_map(|entry| {
         let key = values.tree().str(entry.key)?;
@@ -111,7 +111,7 @@ pub(super) fn resource_cast_fault(values: &Values, node: NodeId) -> Option<Fault
             values,
             of: "resource",
             said_elsewhere: &|_, _| true,
-            until: Moment::AtOnce,
+            until: CastTime::AtOnce,
             said_later,
             skip: None,
             is_over: &|_| false,
@@ -125,7 +125,7 @@ pub(super) fn resource_cast_fault(values: &Values, node: NodeId) -> Option<Fault
 
 /// What is wrong with an entry of `include`: its paths must be strings (`loader/include.go`,
 /// `loadIncludeConfig`).
-pub(super) fn include(values: &Values, item: NodeId) -> Option<Fault> {
+pub(super) fn include(values: &InterpolatedFile, item: NodeId) -> Option<SchemaViolation> {
     let tree = values.tree();
     if tree.is_sequence(item) {
         return Some((item, "an entry of `include` is neither a string nor a mapping".to_owned()));
@@ -133,7 +133,7 @@ pub(super) fn include(values: &Values, item: NodeId) -> Option<Fault> {
     ["path", "env_file"].into_iter().find_map(|key| {
         let node = tree.get(item, key)?.value;
         let fine = |n: &NodeId| {
-            matches!(values.plain(*n), Some(Plain::String | Plain::Null)) || values.is_template(*n)
+            matches!(values.plain(*n), Some(ScalarType::String | ScalarType::Null)) || values.is_template(*n)
         };
         let items = if tree.is_sequence(node) { tree.items(node) } else { &[node] };
         let wrong = items.iter().find(|n| !fine(n))?;
@@ -142,12 +142,12 @@ pub(super) fn include(values: &Values, item: NodeId) -> Option<Fault> {
 }
 
 struct Check<'v> {
-    values: &'v Values,
+    values: &'v InterpolatedFile,
     /// What the value belongs to: a service or another kind of item.
     of: &'v str,
     said_elsewhere: &'v dyn Fn(&[&str], &str) -> bool,
     /// Strings that Compose converts up to this moment are checked.
-    until: Moment,
+    until: CastTime,
     said_later: &'v dyn Fn(&[&str], Option<NodeId>) -> bool,
     /// Entries that others override.
     skip: Option<&'v HashSet<NodeId>>,
@@ -165,147 +165,164 @@ impl Check<'_> {
         self.path.join(".").replace(".[]", "[]")
     }
 
-    fn cast(&self) -> Option<Cast> {
+    fn cast(&self) -> Option<CastTarget> {
         let (field, below) = self.path.split_first()?;
         // Unlike those of a network, they are not converted to strings.
         if (self.of, *field, below.len()) == ("secret", "driver_opts", 1) {
-            return self.counts_at_the_end().then_some(Cast::Word);
+            return self.counts_at_the_end().then_some(CastTarget::Word);
         }
         // In a service, they are checked where they are read.
         if (self.of, *field, below) == ("hook", "extra_hosts", ["[]"].as_slice()) {
-            return self.counts_at_the_end().then_some(Cast::Host);
+            return self.counts_at_the_end().then_some(CastTarget::Host);
         }
         let row = self.casts.iter().find(|row| row.fits(below))?;
-        (row.moment == Moment::AtOnce || self.counts_at_the_end()).then_some(row.cast)
+        (row.moment == CastTime::AtOnce || self.counts_at_the_end()).then_some(row.cast)
     }
 
     /// True if the value is checked in its final state, and no later layer overrides it.
     fn counts_at_the_end(&self) -> bool {
         let said_later = |way: &[&str], entry| (self.said_later)(way, entry);
         let joined = || self.path.split_last().map(|(_, before)| before).filter(|way| self.is_joined(way));
-        self.until == Moment::Late
+        self.until == CastTime::Late
             && !said_later(&self.path, self.entry)
             && joined().is_none_or(|way| !said_later(way, None))
     }
 
     /// The type of a value after conversion.
-    fn type_of(&self, node: NodeId) -> Result<Type, Fault> {
+    fn type_of(&self, node: NodeId) -> Result<JsonType, SchemaViolation> {
         let values = self.values;
         if values.is_template(node) {
-            return Ok(Type::Unknown);
+            return Ok(JsonType::Unknown);
         }
         let Some(plain) = values.plain(node) else {
             let tree = values.tree();
             let kind = tree.resolve(node).map(|id| tree.kind(id));
             return Ok(match kind {
-                Some(Kind::Mapping(_)) => Type::Object,
-                Some(Kind::Sequence(_)) => Type::Array,
-                _ => Type::Unknown,
+                Some(YamlKind::Mapping(_)) => JsonType::Object,
+                Some(YamlKind::Sequence(_)) => JsonType::Array,
+                _ => JsonType::Unknown,
             });
         };
         let cast = self.cast();
         let text = || values.text(node).filter(|t| !t.slice().has_hole());
         let refuse = |what: &str| Err((node, format!("`{}` is {what}", self.name())));
         Ok(match plain {
-            Plain::Null if cast == Some(Cast::Text) => return refuse("not a string"),
-            Plain::Null => Type::Null,
-            Plain::Bool if cast == Some(Cast::Text) => return refuse("not a string"),
-            Plain::Bool => Type::Boolean,
-            Plain::Integer => {
+            ScalarType::Null if cast == Some(CastTarget::Text) => return refuse("not a string"),
+            ScalarType::Null => JsonType::Null,
+            ScalarType::Bool if cast == Some(CastTarget::Text) => return refuse("not a string"),
+            ScalarType::Bool => JsonType::Boolean,
+            ScalarType::Integer => {
                 let fits = || {
                     text().is_none_or(|t| scalar::int(t.as_str()).is_some_and(|n| i64::try_from(n).is_ok()))
                 };
                 // A number is not converted before the end.
                 match cast {
-                    Some(Cast::Count | Cast::Weight)
+                    Some(CastTarget::Count | CastTarget::Weight)
                         if self.counts_at_the_end()
                             && text().is_some_and(|t| t.as_str().starts_with('-')) =>
                     {
                         return refuse("negative");
                     }
-                    Some(Cast::Limit | Cast::Whole | Cast::Word | Cast::Devices) if !fits() => {
+                    Some(CastTarget::Limit | CastTarget::Whole | CastTarget::Word | CastTarget::Devices)
+                        if !fits() =>
+                    {
                         return refuse("too large");
                     }
-                    Some(Cast::Text) => return refuse("not a string"),
-                    _ => Type::Integer,
+                    Some(CastTarget::Text) => return refuse("not a string"),
+                    _ => JsonType::Integer,
                 }
             }
-            Plain::Float
+            ScalarType::Float
                 if matches!(
                     cast,
-                    Some(Cast::Limit | Cast::Whole | Cast::Word | Cast::Text | Cast::Devices)
+                    Some(
+                        CastTarget::Limit
+                            | CastTarget::Whole
+                            | CastTarget::Word
+                            | CastTarget::Text
+                            | CastTarget::Devices
+                    )
                 ) =>
             {
                 return refuse("not a whole number");
             }
-            Plain::Float => {
+            ScalarType::Float => {
                 let whole =
                     text().and_then(|t| t.as_str().parse::<f64>().ok()).is_some_and(|f| f.fract() == 0.0);
-                if whole { Type::Integer } else { Type::Number }
+                if whole { JsonType::Integer } else { JsonType::Number }
             }
             // The schema accepts a date as a string, but the decoder does not.
-            Plain::Timestamp if self.counts_at_the_end() && !takes_dates(&self.path) => {
+            ScalarType::Timestamp if self.counts_at_the_end() && !takes_dates(&self.path) => {
                 return refuse("a date, not a string; put it in quotes");
             }
-            Plain::Timestamp | Plain::Merge => Type::String,
-            Plain::String => {
+            ScalarType::Timestamp | ScalarType::Merge => JsonType::String,
+            ScalarType::String => {
                 if cast.is_none() && values.is_fixed(node) {
-                    return Ok(Type::String);
+                    return Ok(JsonType::String);
                 }
-                let Some(text) = text() else { return Ok(Type::Unknown) };
+                let Some(text) = text() else { return Ok(JsonType::Unknown) };
                 let text = text.as_str();
                 let wrong = |what: &str| Err((node, format!("`{}` is {what}: `{text}`", self.name())));
                 match cast {
-                    None => Type::String,
-                    Some(Cast::Bool) if scalar::boolean(text).is_some() => Type::Boolean,
-                    Some(Cast::Bool) => return wrong("not a boolean"),
-                    Some(Cast::Int | Cast::Count | Cast::Limit) => match scalar::atoi(text) {
-                        Some(n) if n < 0 && cast == Some(Cast::Count) && self.counts_at_the_end() => {
+                    None => JsonType::String,
+                    Some(CastTarget::Bool) if scalar::boolean(text).is_some() => JsonType::Boolean,
+                    Some(CastTarget::Bool) => return wrong("not a boolean"),
+                    Some(CastTarget::Int | CastTarget::Count | CastTarget::Limit) => match scalar::atoi(text)
+                    {
+                        Some(n) if n < 0 && cast == Some(CastTarget::Count) && self.counts_at_the_end() => {
                             return wrong("negative");
                         }
-                        Some(_) => Type::Integer,
+                        Some(_) => JsonType::Integer,
                         None => return wrong("not a whole number"),
                     },
-                    Some(Cast::Umask) if scalar::int(text).is_some_and(|n| u32::try_from(n).is_ok()) => {
-                        Type::Integer
+                    Some(CastTarget::Umask)
+                        if scalar::int(text).is_some_and(|n| u32::try_from(n).is_ok()) =>
+                    {
+                        JsonType::Integer
                     }
-                    Some(Cast::Devices) if text == "all" || scalar::atoi(text).is_some() => Type::String,
-                    Some(Cast::Devices) => return wrong("neither a whole number nor `all`"),
-                    Some(Cast::Umask | Cast::Whole | Cast::Weight) => return wrong("not a whole number"),
-                    Some(Cast::Host) if !units::is_host(text) => {
+                    Some(CastTarget::Devices) if text == "all" || scalar::atoi(text).is_some() => {
+                        JsonType::String
+                    }
+                    Some(CastTarget::Devices) => return wrong("neither a whole number nor `all`"),
+                    Some(CastTarget::Umask | CastTarget::Whole | CastTarget::Weight) => {
+                        return wrong("not a whole number");
+                    }
+                    Some(CastTarget::Host) if !units::is_host(text) => {
                         return wrong("not a host name with an address");
                     }
-                    Some(Cast::NotEmpty) if text.is_empty() => return refuse("empty"),
-                    Some(Cast::Text | Cast::NotEmpty | Cast::Word | Cast::Host) => Type::String,
-                    Some(Cast::Float) => match text.parse::<f64>() {
-                        Ok(number) if number.fract() == 0.0 => Type::Integer,
-                        Ok(_) => Type::Number,
+                    Some(CastTarget::NotEmpty) if text.is_empty() => return refuse("empty"),
+                    Some(CastTarget::Text | CastTarget::NotEmpty | CastTarget::Word | CastTarget::Host) => {
+                        JsonType::String
+                    }
+                    Some(CastTarget::Float) => match text.parse::<f64>() {
+                        Ok(number) if number.fract() == 0.0 => JsonType::Integer,
+                        Ok(_) => JsonType::Number,
                         Err(_) => return wrong("not a number"),
                     },
-                    Some(Cast::Duration) if duration::seconds(text).is_some() => Type::String,
-                    Some(Cast::Duration) => return wrong("not a duration such as `10s`"),
-                    Some(Cast::Mode) if i64::from_str_radix(text, 8).is_ok() => Type::String,
-                    Some(Cast::Mode) => return wrong("not a file mode such as `0440`"),
-                    Some(Cast::Bytes) if size::docker(text).is_some() => Type::String,
-                    Some(Cast::Bytes) => return wrong("not a size such as `512m`"),
+                    Some(CastTarget::Duration) if duration::seconds(text).is_some() => JsonType::String,
+                    Some(CastTarget::Duration) => return wrong("not a duration such as `10s`"),
+                    Some(CastTarget::Mode) if i64::from_str_radix(text, 8).is_ok() => JsonType::String,
+                    Some(CastTarget::Mode) => return wrong("not a file mode such as `0440`"),
+                    Some(CastTarget::Bytes) if size::docker(text).is_some() => JsonType::String,
+                    Some(CastTarget::Bytes) => return wrong("not a size such as `512m`"),
                 }
             }
         })
     }
 
     /// Checks all strings below a node that Compose converts at once.
-    fn casts(&mut self, node: NodeId) -> Result<(), Fault> {
+    fn casts(&mut self, node: NodeId) -> Result<(), SchemaViolation> {
         let values = self.values;
         let tree = values.tree();
         match tree.resolve(node).map(|id| tree.kind(id)) {
-            Some(Kind::Mapping(_)) => {
+            Some(YamlKind::Mapping(_)) => {
                 for entry in tree.entries(node) {
                     self.path.push(tree.str(entry.key).unwrap_or(""));
                     self.casts(entry.value)?;
                     self.path.pop();
                 }
             }
-            Some(Kind::Sequence(items)) => {
+            Some(YamlKind::Sequence(items)) => {
                 self.path.push("[]");
                 for item in items {
                     self.casts(*item)?;
@@ -319,10 +336,10 @@ impl Check<'_> {
         Ok(())
     }
 
-    fn node(&mut self, schema: Schema, node: NodeId) -> Result<(), Fault> {
+    fn node(&mut self, schema: Schema, node: NodeId) -> Result<(), SchemaViolation> {
         if self.is_made_list() {
             let is_text = |n: &&NodeId| {
-                matches!(self.values.plain(**n), Some(Plain::String)) || self.values.is_template(**n)
+                matches!(self.values.plain(**n), Some(ScalarType::String)) || self.values.is_template(**n)
             };
             let odd = self.values.tree().items(node).iter().find(|n| !is_text(n));
             return odd
@@ -337,12 +354,12 @@ impl Check<'_> {
             let is_whole = matches!(self.of, "hook")
                 || self.of == "service" && self.path.len() < 2
                 || matches!(self.path.as_slice(), ["healthcheck", "test"]);
-            if kind != Type::Null || is_whole || self.path.contains(&"[]") {
+            if kind != JsonType::Null || is_whole || self.path.contains(&"[]") {
                 return false;
             }
             self.path.split_last().is_some_and(|(last, before)| (self.said_elsewhere)(before, last))
         };
-        if kind == Type::Unknown || is_nothing() {
+        if kind == JsonType::Unknown || is_nothing() {
             return Ok(());
         }
 
@@ -356,16 +373,16 @@ impl Check<'_> {
         }
     }
 
-    fn mistyped(&self, node: NodeId, types: impl Iterator<Item = Type>) -> Fault {
-        let word = |t: Type| {
+    fn mistyped(&self, node: NodeId, types: impl Iterator<Item = JsonType>) -> SchemaViolation {
+        let word = |t: JsonType| {
             Some(match t {
-                Type::Object => "mapping",
-                Type::Array => "list",
-                Type::Boolean => "boolean",
-                Type::Integer => "whole number",
-                Type::Number => "number",
-                Type::String => "string",
-                Type::Null | Type::Unknown => return None,
+                JsonType::Object => "mapping",
+                JsonType::Array => "list",
+                JsonType::Boolean => "boolean",
+                JsonType::Integer => "whole number",
+                JsonType::Number => "number",
+                JsonType::String => "string",
+                JsonType::Null | JsonType::Unknown => return None,
             })
         };
         let words: Vec<&str> = types.filter_map(word).collect();
@@ -380,20 +397,20 @@ impl Check<'_> {
         )
     }
 
-    fn typed(&mut self, schema: Schema, node: NodeId, kind: Type) -> Result<(), Fault> {
+    fn typed(&mut self, schema: Schema, node: NodeId, kind: JsonType) -> Result<(), SchemaViolation> {
         if !schema.admits(kind) {
             return Err(self.mistyped(node, schema.node().types.all()));
         }
         match kind {
-            Type::Object => self.mapping(schema, node),
-            Type::Array => self.sequence(schema, node),
+            JsonType::Object => self.mapping(schema, node),
+            JsonType::Array => self.sequence(schema, node),
             _ => self.scalar(schema, node, kind),
         }
     }
 
-    fn scalar(&self, schema: Schema, node: NodeId, kind: Type) -> Result<(), Fault> {
+    fn scalar(&self, schema: Schema, node: NodeId, kind: JsonType) -> Result<(), SchemaViolation> {
         let schema = schema.node();
-        if schema.takes_any_text() && (kind == Type::String || schema.takes_any_number()) {
+        if schema.takes_any_text() && (kind == JsonType::String || schema.takes_any_number()) {
             return Ok(());
         }
         let Some(text) = self.values.text(node) else { return Ok(()) };
@@ -402,10 +419,10 @@ impl Check<'_> {
         if !schema.has_word(text) {
             return wrong();
         }
-        if kind == Type::String && schema.pattern.is_some_and(|p| !p.fits(text)) {
+        if kind == JsonType::String && schema.pattern.is_some_and(|p| !p.fits(text)) {
             return wrong();
         }
-        if matches!(kind, Type::Integer | Type::Number)
+        if matches!(kind, JsonType::Integer | JsonType::Number)
             && let Ok(n) = text.parse::<f64>()
             && !schema.has_number(n)
         {
@@ -414,7 +431,7 @@ impl Check<'_> {
         Ok(())
     }
 
-    fn mapping(&mut self, schema: Schema, node: NodeId) -> Result<(), Fault> {
+    fn mapping(&mut self, schema: Schema, node: NodeId) -> Result<(), SchemaViolation> {
         let values = self.values;
         let tree = values.tree();
         let entries = tree.entries(node);
@@ -429,7 +446,7 @@ impl Check<'_> {
                 }
                 // Compose converts strings before it checks the schema, even those that the schema does not
                 // mention.
-                let until = std::mem::replace(&mut self.until, Moment::AtOnce);
+                let until = std::mem::replace(&mut self.until, CastTime::AtOnce);
                 self.path.push(key);
                 self.casts(entry.value)?;
                 self.path.pop();
@@ -462,7 +479,7 @@ impl Check<'_> {
         }
     }
 
-    fn sequence(&mut self, schema: Schema, node: NodeId) -> Result<(), Fault> {
+    fn sequence(&mut self, schema: Schema, node: NodeId) -> Result<(), SchemaViolation> {
         let (values, schema) = (self.values, schema.node());
         let is_many = values.tree().items(node).len() > 1;
         let mut seen = (is_many && schema.unique && !self.is_made_unique()).then(HashSet::default);
@@ -488,7 +505,7 @@ impl Check<'_> {
             if let Some(seen) = &mut seen
                 && let Some(text) = values.text(*item).filter(|t| !t.slice().has_hole())
             {
-                let is_string = values.plain(*item) == Some(Plain::String);
+                let is_string = values.plain(*item) == Some(ScalarType::String);
                 let number = if is_short { units::number(text.as_str()) } else { None };
                 let is_new = seen.insert((is_string, text.as_str().to_owned()));
                 if !is_new && self.path.split_last().is_some_and(|(_, list)| (self.is_over)(list)) {
@@ -511,7 +528,7 @@ impl Check<'_> {
     }
 
     /// A container that runs before the service's own; it has the same fields as a service.
-    fn hook(&mut self, schema: Schema, item: NodeId) -> Result<(), Fault> {
+    fn hook(&mut self, schema: Schema, item: NodeId) -> Result<(), SchemaViolation> {
         let path = std::mem::take(&mut self.path);
         let casts = std::mem::take(&mut self.casts);
         let of = std::mem::replace(&mut self.of, "hook");
@@ -521,7 +538,7 @@ impl Check<'_> {
     }
 
     /// The current name of a key that was renamed (`loader/aliases.go`), unless that is also present.
-    fn new_name<'k>(&self, key: &'k str, entries: &[Entry]) -> &'k str {
+    fn new_name<'k>(&self, key: &'k str, entries: &[MappingEntry]) -> &'k str {
         const NEW: &str = "initial_sync";
         let values = self.values;
         let has_new =

@@ -16,9 +16,9 @@ pub(super) struct Schema(u16);
 /// The contents of a schema, with its references resolved. Everything is an index into a table, because
 /// pointers would have to be relocated each time the program starts.
 #[derive(Debug)]
-pub(super) struct Node {
+pub(super) struct SchemaNode {
     /// The allowed types; none if all are allowed.
-    pub(super) types: Types,
+    pub(super) types: JsonTypes,
     one_of: Rows,
     all_of: Rows,
     /// Sorted by [`Word::compare`].
@@ -33,7 +33,7 @@ pub(super) struct Node {
     pub(super) unique: bool,
     words: Rows,
     /// The pattern that a string must match.
-    pub(super) pattern: Option<Pattern>,
+    pub(super) pattern: Option<SchemaPattern>,
     /// The smallest allowed number; [`i64::MIN`] if there is no limit.
     minimum: i64,
     /// The largest allowed number; [`i64::MAX`] if there is no limit.
@@ -92,7 +92,7 @@ fn find(list: &[(Word, Schema)], name: &str) -> Option<Schema> {
     list.get(at).map(|found| found.1)
 }
 
-impl Node {
+impl SchemaNode {
     /// `oneOf`. No type is allowed by two of them.
     pub(super) fn one_of(&self) -> &'static [Schema] {
         self.one_of.of(&SCHEMAS)
@@ -129,10 +129,10 @@ impl Node {
 
 impl Schema {
     /// Its contents.
-    pub(super) fn node(self) -> &'static Node {
+    pub(super) fn node(self) -> &'static SchemaNode {
         const NONE: Rows = Rows(0, 0);
-        static ANY: Node = Node {
-            types: Types(0),
+        static ANY: SchemaNode = SchemaNode {
+            types: JsonTypes(0),
             one_of: NONE,
             all_of: NONE,
             properties: NONE,
@@ -163,7 +163,7 @@ impl Schema {
     }
 
     /// Are values of that type allowed?
-    pub(super) fn admits(self, kind: Type) -> bool {
+    pub(super) fn admits(self, kind: JsonType) -> bool {
         let mut types = self.node().types.all().peekable();
         types.peek().is_none() || types.any(|t| kind.is(t))
     }
@@ -171,7 +171,7 @@ impl Schema {
 
 /// The types of JSON, and unknown ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Type {
+pub(super) enum JsonType {
     Null,
     Boolean,
     Integer,
@@ -185,26 +185,28 @@ pub(super) enum Type {
 
 /// A set of types, with one bit for each.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Types(u8);
+pub(super) struct JsonTypes(u8);
 
-impl Types {
+impl JsonTypes {
     /// Each type in the set.
-    pub(super) fn all(self) -> impl Iterator<Item = Type> {
-        use Type::{Array, Boolean, Integer, Null, Number, Object, String};
+    pub(super) fn all(self) -> impl Iterator<Item = JsonType> {
+        use JsonType::{Array, Boolean, Integer, Null, Number, Object, String};
         let all = [Null, Boolean, Integer, Number, String, Object, Array];
         all.into_iter().filter(move |t| self.0 & 1 << *t as u8 != 0)
     }
 }
 
-impl Type {
-    fn is(self, admitted: Type) -> bool {
-        self == admitted || self == Type::Unknown || self == Type::Integer && admitted == Type::Number
+impl JsonType {
+    fn is(self, admitted: JsonType) -> bool {
+        self == admitted
+            || self == JsonType::Unknown
+            || self == JsonType::Integer && admitted == JsonType::Number
     }
 }
 
 /// The patterns for strings that occur in the schema.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Pattern {
+pub(super) enum SchemaPattern {
     /// `^x-`
     Extension,
     /// `.+`
@@ -219,24 +221,24 @@ pub(super) enum Pattern {
     ContainerName,
 }
 
-impl Pattern {
+impl SchemaPattern {
     /// Does `text` match the pattern?
     pub(super) fn fits(self, text: &str) -> bool {
         let all = |fine: fn(u8) -> bool| !text.is_empty() && text.bytes().all(fine);
         match self {
-            Pattern::Extension => text.starts_with("x-"),
-            Pattern::NotEmpty => !text.is_empty(),
-            Pattern::Lowercase => all(|b| b.is_ascii_lowercase()),
-            Pattern::Name => all(|b| b.is_ascii_alphanumeric() || b"._-".contains(&b)),
-            Pattern::PullPolicy => is_pull_policy(text),
-            Pattern::ContainerName => true,
+            SchemaPattern::Extension => text.starts_with("x-"),
+            SchemaPattern::NotEmpty => !text.is_empty(),
+            SchemaPattern::Lowercase => all(|b| b.is_ascii_lowercase()),
+            SchemaPattern::Name => all(|b| b.is_ascii_alphanumeric() || b"._-".contains(&b)),
+            SchemaPattern::PullPolicy => is_pull_policy(text),
+            SchemaPattern::ContainerName => true,
         }
     }
 }
 
 /// The types to which Compose converts strings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Cast {
+pub(super) enum CastTarget {
     Bool,
     Int,
     Float,
@@ -270,7 +272,7 @@ pub(super) enum Cast {
 
 /// When a string is converted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Moment {
+pub(super) enum CastTime {
     /// In each file, when variables are replaced.
     AtOnce,
     /// At the very end, after later files are merged (`types/`).
@@ -282,8 +284,8 @@ pub(super) enum Moment {
 pub(super) struct CastRow {
     field: Word,
     below: Rows,
-    pub(super) cast: Cast,
-    pub(super) moment: Moment,
+    pub(super) cast: CastTarget,
+    pub(super) moment: CastTime,
 }
 
 impl CastRow {

@@ -5,34 +5,38 @@
 
 use std::collections::BTreeMap;
 
-use super::guess::Part;
-use super::merge::{Parts, Way, has_trial_overlay};
+use super::guess::SingleComposeFile;
+use super::merge::{MergedStarts, ProjectParts, has_trial_overlay};
 use super::outline::unset;
-use super::resolve::Resolver;
-use super::search::{self, Family};
-use super::{Basis, Known, Purpose, Start, Starts, swarm};
+use super::resolve::CommandFileResolver;
+use super::search::{self, FileFamily};
+use super::{ComposeStart, ComposeStarts, StartEvidence, StartKnowledge, VariablePurpose, swarm};
 use crate::budget::{Budget, beyond};
 use crate::by_name;
-use crate::compose::commands::{self, Habits};
-use crate::compose::finder::Finder;
-use crate::compose::load::Loaded;
-use crate::compose::options::Spec;
-use crate::compose::problem::Problem;
-use crate::compose::project::Service;
+use crate::compose::commands::{self, StartConventions};
+use crate::compose::finder::ProjectFinder;
+use crate::compose::load::LoadedProject;
+use crate::compose::options::ProjectSpec;
+use crate::compose::problem::ComposeProblem;
+use crate::compose::project::ComposeService;
 use crate::compose::recognise::is_default_file;
 use crate::compose::start::stage_in;
-use crate::gap::{Gap, GapCause};
+use crate::gap::{GapCause, InputGap};
 use crate::hash::{HashMap, HashSet};
-use crate::sort::{Union, distinct};
+use crate::sort::{DisjointSets, distinct};
 use crate::source::{FileId, Span, path};
 use crate::text::{Holes as _, fits};
 
 /// What a gap says, before the limit, if the budget ends the search.
 const TOO_MANY_WAYS: &str = "this file is used by too many different `docker compose` commands";
 
-impl Finder<'_> {
+impl ProjectFinder<'_> {
     /// Replaces the `stacks` by a project for each way to start them.
-    pub(in crate::compose) fn start_all(&mut self, stacks: Vec<Loaded>, known: &Known) -> Vec<Loaded> {
+    pub(in crate::compose) fn start_all(
+        &mut self,
+        stacks: Vec<LoadedProject>,
+        known: &StartKnowledge,
+    ) -> Vec<LoadedProject> {
         let habits = self.habits(&stacks, known);
         let has_overlays = stacks.iter().any(|stack| self.may_have_overlay(stack));
         let mut all = stacks;
@@ -50,14 +54,16 @@ impl Finder<'_> {
                 habits.given.contains(name)
                     || habits.in_samples.contains(name) && !(has_env_file && name.ends_with("CLUSTER_ID"))
             };
-            one.project.problems.retain(|p| !matches!(p, Problem::Unset { name, .. } if is_given(name)));
+            one.project
+                .problems
+                .retain(|p| !matches!(p, ComposeProblem::Unset { name, .. } if is_given(name)));
         }
         all
     }
 
     /// Guides are only searched if there is something to choose.
-    fn habits(&self, stacks: &[Loaded], known: &Known) -> Habits {
-        let open = || stacks.iter().filter(|stack| !stack.has_basis(Basis::User));
+    fn habits(&self, stacks: &[LoadedProject], known: &StartKnowledge) -> StartConventions {
+        let open = || stacks.iter().filter(|stack| !stack.has_basis(StartEvidence::User));
         let is_other_env_file =
             |name: &str| name != ".env" && name.contains("env") && !by_name::is_sample(name);
         let has_choice = open().flat_map(|stack| &stack.project.files).nth(1).is_some()
@@ -68,10 +74,10 @@ impl Finder<'_> {
             || open().next().is_some()
                 && self.files.listed(&is_other_env_file).iter().any(|file| by_name::is_env_file(file));
         if !has_choice {
-            return Habits { commands: known.commands.clone(), ..Habits::default() };
+            return StartConventions { commands: known.commands.clone(), ..StartConventions::default() };
         }
 
-        let is_chosen = open().all(|stack| stack.has_basis(Basis::Dotenv));
+        let is_chosen = open().all(|stack| stack.has_basis(StartEvidence::Dotenv));
         let unset =
             stacks.iter().filter(|_| !is_chosen).flat_map(|stack| unset(&stack.project)).cloned().collect();
         let inside =
@@ -79,22 +85,27 @@ impl Finder<'_> {
         commands::find(self.files, self.store.sources, &known.commands, &unset, &inside)
     }
 
-    fn may_have_overlay(&self, stack: &Loaded) -> bool {
+    fn may_have_overlay(&self, stack: &LoadedProject) -> bool {
         let mut names =
             stack.project.files.iter().map(|file| path::file_name(self.store.sources.name(*file)));
         !stack.lacks.is_empty() || !stack.starts.guessed.is_empty() || !names.all(is_default_file)
     }
 
-    fn families(&mut self, stacks: Vec<Loaded>, habits: &Habits, known: &Known) -> Vec<Family> {
+    fn families(
+        &mut self,
+        stacks: Vec<LoadedProject>,
+        habits: &StartConventions,
+        known: &StartKnowledge,
+    ) -> Vec<FileFamily> {
         let (mut stack_of, mut includers): (HashMap<FileId, usize>, HashMap<FileId, usize>) =
             Default::default();
         for (number, stack) in stacks.iter().enumerate().rev() {
             stack_of.extend(stack.project.files.iter().map(|file| (*file, number)));
             includers.extend(stack.included().map(|file| (file, number)));
         }
-        let mut related = Union::new(stacks.len());
+        let mut related = DisjointSets::new(stacks.len());
 
-        let mut resolver = Resolver::new(self, &stacks, habits);
+        let mut resolver = CommandFileResolver::new(self, &stacks, habits);
         let (mut starts, mut any_folders) = (Vec::new(), Vec::new());
         for command in &habits.commands {
             let resolved = resolver.starts(command);
@@ -111,8 +122,10 @@ impl Finder<'_> {
                 if own.is_empty() && start.basis.is_proved() {
                     own.extend(start.files.first().and_then(|file| includers.get(file)));
                 }
-                let is_chosen =
-                    own.iter().filter_map(|at| stacks.get(*at)).any(|stack| stack.has_basis(Basis::User));
+                let is_chosen = own
+                    .iter()
+                    .filter_map(|at| stacks.get(*at))
+                    .any(|stack| stack.has_basis(StartEvidence::User));
                 if let Some(first) = own.first().filter(|_| !is_chosen) {
                     own.iter().for_each(|other| related.join(*first, *other));
                     starts.push((*first, start));
@@ -129,7 +142,7 @@ impl Finder<'_> {
                 .extend(stacks.get(overlay).into_iter().flat_map(|own| &own.project.files));
         }
 
-        let mut families: BTreeMap<usize, Family> = BTreeMap::new();
+        let mut families: BTreeMap<usize, FileFamily> = BTreeMap::new();
         let any_folders = distinct(any_folders);
         for (number, stack) in stacks.into_iter().enumerate() {
             let overlays = loose.remove(&number).unwrap_or_default();
@@ -144,18 +157,18 @@ impl Finder<'_> {
     }
 
     /// The single files that change a node of another stack in their folder, each with that stack.
-    fn loose_overlays(&self, stacks: &[Loaded], known: &Known) -> Vec<(usize, usize)> {
-        let has_role = |node: &Service| {
-            node.environment.iter().any(|one| (known.purpose)(one.name.as_str()) == Purpose::Role)
+    fn loose_overlays(&self, stacks: &[LoadedProject], known: &StartKnowledge) -> Vec<(usize, usize)> {
+        let has_role = |node: &ComposeService| {
+            node.environment.iter().any(|one| (known.purpose)(one.name.as_str()) == VariablePurpose::Role)
         };
-        let has_image = |service: &Service| service.image.is_some() || service.build.is_some();
+        let has_image = |service: &ComposeService| service.image.is_some() || service.build.is_some();
         let name = |file: FileId| path::file_name(self.store.sources.name(file));
 
         let mut patches = Vec::new();
         for (number, stack) in stacks.iter().enumerate().filter(|(_, stack)| stack.starts.all.is_empty()) {
             let [file] = *stack.project.files else { continue };
             let is_stage = stage_in(name(file)).is_some();
-            let is_patch = |service: &&Service| {
+            let is_patch = |service: &&ComposeService| {
                 !has_image(service) || is_stage && !has_role(service) && !service.has_command()
             };
             patches.extend(
@@ -172,7 +185,9 @@ impl Finder<'_> {
         }
 
         let mut nodes = HashMap::default();
-        for (number, stack) in stacks.iter().enumerate().filter(|(_, stack)| !stack.has_basis(Basis::User)) {
+        for (number, stack) in
+            stacks.iter().enumerate().filter(|(_, stack)| !stack.has_basis(StartEvidence::User))
+        {
             for node in
                 stack.project.services.iter().filter(|service| has_image(service) && (known.is_node)(service))
             {
@@ -194,10 +209,15 @@ impl Finder<'_> {
         found
     }
 
-    fn start_family(&mut self, mut family: Family, known: &Known, budget: &Budget) -> Vec<Loaded> {
+    fn start_family(
+        &mut self,
+        mut family: FileFamily,
+        known: &StartKnowledge,
+        budget: &Budget,
+    ) -> Vec<LoadedProject> {
         swarm::agree_on_rules(&mut family, self.store.sources);
         if let [(only, _)] = family.stacks.as_mut_slice() {
-            let is_plain = |start: &Start| {
+            let is_plain = |start: &ComposeStart| {
                 start.files == only.project.files
                     && start.folder == only.project.folder
                     && !start.has_values()
@@ -207,7 +227,7 @@ impl Finder<'_> {
             };
             let is_trial = |file: &FileId| by_name::is_for_trials(self.store.sources.name(*file));
             let has_choice = match only.starts.basis() {
-                Basis::Dotenv => only.project.files.iter().skip(1).any(is_trial),
+                StartEvidence::Dotenv => only.project.files.iter().skip(1).any(is_trial),
                 _ => {
                     only.project.files.len() > 1 && only.starts.all.is_empty() && self.may_have_overlay(only)
                 }
@@ -224,41 +244,46 @@ impl Finder<'_> {
             Err(limit) => {
                 // Stacked as they are, they would be checked as a cluster that nobody runs.
                 let mut stacks = Vec::from_iter(family.stacks.into_iter().map(|(stack, _)| stack));
-                for Loaded { project, .. } in &mut stacks {
+                for LoadedProject { project, .. } in &mut stacks {
                     let place = project.files.first().filter(|_| project.services.iter().any(known.is_node));
-                    let gap = place.map(|file| Gap {
+                    let gap = place.map(|file| InputGap {
                         cause: GapCause::TooManyStarts,
                         ..beyond(limit, Span::new(*file, 0..0), TOO_MANY_WAYS)
                     });
                     project.services.clear();
-                    project.problems = Vec::from_iter(gap.map(Problem::NotSeen));
+                    project.problems = Vec::from_iter(gap.map(ComposeProblem::NotSeen));
                 }
                 stacks
             }
         }
     }
 
-    fn parts(&mut self, family: &Family, known: &Known) -> Parts {
+    fn parts(&mut self, family: &FileFamily, known: &StartKnowledge) -> ProjectParts {
         let of_stacks = family.stacks.iter().flat_map(|(stack, _)| &stack.project.files);
         let files = distinct(of_stacks.chain(family.commands.iter().flat_map(|start| &start.files)).copied());
         let folders = files.iter().map(|file| path::parent(self.store.sources.name(*file)));
         let top = folders.reduce(path::common).unwrap_or_default().to_owned();
 
-        let mut parts = Parts::default();
+        let mut parts = ProjectParts::default();
         for file in files {
             let name = self.store.sources.name(file).to_owned();
-            let alone = self.load(&Spec {
+            let alone = self.load(&ProjectSpec {
                 folder: path::parent(&name).to_owned(),
                 files: vec![file],
-                ..Spec::default()
+                ..ProjectSpec::default()
             });
             let name = name.strip_prefix(&top).unwrap_or(&name);
-            parts.insert(file, Part::new(file, name, &alone, known, &family.commands));
+            parts.insert(file, SingleComposeFile::new(file, name, &alone, known, &family.commands));
         }
         parts
     }
 
-    fn projects_of(&mut self, ways: Vec<Way>, family: Family, parts: &Parts) -> Vec<Loaded> {
+    fn projects_of(
+        &mut self,
+        ways: Vec<MergedStarts>,
+        family: FileFamily,
+        parts: &ProjectParts,
+    ) -> Vec<LoadedProject> {
         let stacks = || family.stacks.iter().map(|(stack, _)| stack);
         let needs_env_files = ways.len() == 1 && stacks().any(|stack| unset(&stack.project).next().is_some());
         let independent = stacks().filter(|stack| {
@@ -272,7 +297,7 @@ impl Finder<'_> {
         let unset_in_shown: HashSet<String> = shown.flat_map(|way| &way.outline.unset).cloned().collect();
 
         let mut projects = Vec::new();
-        for Way { mut whole, mut starts, mut loaded, .. } in ways {
+        for MergedStarts { mut whole, mut starts, mut loaded, .. } in ways {
             for start in &mut starts {
                 start.has_trial_overlay = has_trial_overlay(start, parts);
             }
@@ -283,7 +308,7 @@ impl Finder<'_> {
                 (whole.files, loaded) = (stack.project.files.clone(), None);
             }
             let mut project = loaded.unwrap_or_else(|| self.load(&whole.spec()));
-            project.starts = Starts {
+            project.starts = ComposeStarts {
                 guessed: guessed_files(&whole, &starts, parts),
                 independent: whole.files.iter().copied().filter(|file| independent.contains(file)).collect(),
                 all: starts,
@@ -293,7 +318,7 @@ impl Finder<'_> {
             if project.starts.is_assumed() {
                 // If each known start sets a variable, so does whoever starts the base.
                 project.project.problems.retain(|problem| match problem {
-                    Problem::Unset { name, .. } | Problem::Required { name, .. } => {
+                    ComposeProblem::Unset { name, .. } | ComposeProblem::Required { name, .. } => {
                         unset_in_shown.contains(name)
                     }
                     _ => true,
@@ -306,12 +331,12 @@ impl Finder<'_> {
     }
 }
 
-fn has_profiles(stack: &Loaded, known: &Known) -> bool {
+fn has_profiles(stack: &LoadedProject, known: &StartKnowledge) -> bool {
     stack.project.services.iter().any(|service| !service.profiles.is_empty() && (known.is_node)(service))
 }
 
 /// Its image without the tag.
-fn repository(service: &Service) -> Option<&str> {
+fn repository(service: &ComposeService) -> Option<&str> {
     service.image.as_ref()?.as_str().split(':').next()
 }
 
@@ -319,7 +344,7 @@ fn is_reordered(one: &[FileId], other: &[FileId]) -> bool {
     one.len() == other.len() && one != other && distinct(one) == distinct(other)
 }
 
-fn guessed_files(whole: &Start, starts: &[Start], parts: &Parts) -> Vec<FileId> {
+fn guessed_files(whole: &ComposeStart, starts: &[ComposeStart], parts: &ProjectParts) -> Vec<FileId> {
     let commands = Vec::from_iter(starts.iter().filter(|start| !start.basis.is_guess()));
     if commands.iter().any(|start| start.files == whole.files) {
         return Vec::new();

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use super::outline::{self, Key};
-use super::{Basis, Known, Purpose, Start};
+use super::outline::{self, ServiceVariable};
+use super::{ComposeStart, StartEvidence, StartKnowledge, VariablePurpose};
 use crate::by_name;
 use crate::compose::fragments::{amends, claims};
-use crate::compose::load::Loaded;
+use crate::compose::load::LoadedProject;
 use crate::compose::recognise::OVERRIDE;
 use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
@@ -19,7 +19,7 @@ use crate::source::{FileId, path};
 const DEFAULT_STAGE: &str = "override";
 
 /// One compose file, read by itself.
-pub(super) struct Part {
+pub(super) struct SingleComposeFile {
     pub(super) file: FileId,
     pub(super) stage: Option<String>,
     /// As an overlay, it is for development, debugging, tests, CI or staging.
@@ -34,17 +34,23 @@ pub(super) struct Part {
     pub(super) amends: bool,
     pub(super) is_complete: bool,
     /// The variables and mounts of its services, and whether each is a size limit.
-    values: Vec<(Key, String, bool)>,
+    values: Vec<(ServiceVariable, String, bool)>,
 }
 
-impl Part {
+impl SingleComposeFile {
     /// `name` is its path below the folder that it shares with its base.
-    pub(super) fn new(file: FileId, name: &str, alone: &Loaded, known: &Known, commands: &[Start]) -> Part {
+    pub(super) fn new(
+        file: FileId,
+        name: &str,
+        alone: &LoadedProject,
+        known: &StartKnowledge,
+        commands: &[ComposeStart],
+    ) -> SingleComposeFile {
         let services = &alone.project.services;
         let mut values = Vec::new();
         for service in services {
             for variable in &service.environment {
-                let is_limit = (known.purpose)(variable.name.as_str()) == Purpose::SizeLimit;
+                let is_limit = (known.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit;
                 values.push((outline::key(service, variable), outline::value(variable).to_owned(), is_limit));
             }
             for mount in &service.mounts {
@@ -55,7 +61,7 @@ impl Part {
 
         let by_default = OVERRIDE.contains(&path::file_name(name)).then(|| DEFAULT_STAGE.to_owned());
         let stage = stage_in(name).or(by_default);
-        Part {
+        SingleComposeFile {
             file,
             is_trial: by_name::is_for_trials(name)
                 || stage.is_none() && is_only_started_in_tests(file, commands),
@@ -87,30 +93,30 @@ impl Part {
     }
 }
 
-fn is_only_started_in_tests(file: FileId, commands: &[Start]) -> bool {
+fn is_only_started_in_tests(file: FileId, commands: &[ComposeStart]) -> bool {
     let users = || commands.iter().filter(|start| start.files.contains(&file));
-    users().any(|start| start.is_in_test) && users().all(|start| start.basis == Basis::Mentioned)
+    users().any(|start| start.is_in_test) && users().all(|start| start.basis == StartEvidence::Mentioned)
 }
 
 /// The files on top of one base.
-pub(super) struct Overlays<'p> {
+pub(super) struct ComposeOverlays<'p> {
     /// Those that go with every alternative.
-    pub(super) shared: Vec<&'p Part>,
+    pub(super) shared: Vec<&'p SingleComposeFile>,
     /// Those that change a node of an earlier file.
     pub(super) of_nodes: HashSet<FileId>,
     /// The files of each stage, or of each host of a stage.
-    stages: Vec<(Vec<&'p Part>, Basis)>,
+    stages: Vec<(Vec<&'p SingleComposeFile>, StartEvidence)>,
     /// Those that contradict each other, but no stage.
-    rivals: Vec<&'p Part>,
+    rivals: Vec<&'p SingleComposeFile>,
 }
 
-impl<'p> Overlays<'p> {
+impl<'p> ComposeOverlays<'p> {
     /// `parts` start with the base.
-    pub(super) fn of(parts: &[&'p Part]) -> Overlays<'p> {
+    pub(super) fn of(parts: &[&'p SingleComposeFile]) -> ComposeOverlays<'p> {
         let nodes: HashSet<&String> = parts.iter().flat_map(|part| &part.nodes).collect();
         let (mut defined, mut of_nodes) = (HashSet::default(), HashSet::default());
         let (mut shared, mut general) = (Vec::new(), Vec::new());
-        let mut by_stage: BTreeMap<&str, Vec<&Part>> = BTreeMap::new();
+        let mut by_stage: BTreeMap<&str, Vec<&SingleComposeFile>> = BTreeMap::new();
 
         for (position, &part) in parts.iter().enumerate() {
             let changed = Vec::from_iter(part.services.iter().filter(|name| !defined.insert(*name)));
@@ -127,37 +133,43 @@ impl<'p> Overlays<'p> {
 
         let of_stages = Values::of(by_stage.values().flatten().copied(), &nodes);
         let against_stages = general.extract_if(.., |part| of_stages.contradict(part));
-        let mut stages = Vec::from_iter(against_stages.map(|part| (vec![part], Basis::Rival)));
+        let mut stages = Vec::from_iter(against_stages.map(|part| (vec![part], StartEvidence::Rival)));
         let named = by_stage.keys().filter(|stage| **stage != DEFAULT_STAGE).count();
         for (stage, files) in by_stage {
-            let basis = if named > 1 && stage != DEFAULT_STAGE { Basis::StageName } else { Basis::Stacked };
+            let basis = if named > 1 && stage != DEFAULT_STAGE {
+                StartEvidence::StageName
+            } else {
+                StartEvidence::Stacked
+            };
             match split(files, &nodes) {
                 (rivals, rest) if rivals.is_empty() => stages.push((rest, basis)),
-                (rivals, rest) => {
-                    stages.extend(rivals.iter().map(|one| ([&rest[..], &[*one]].concat(), Basis::Rival)))
-                }
+                (rivals, rest) => stages
+                    .extend(rivals.iter().map(|one| ([&rest[..], &[*one]].concat(), StartEvidence::Rival))),
             }
         }
 
         let (rivals, rest) = split(general, &nodes);
         shared.extend(rest);
-        Overlays { shared, of_nodes, stages, rivals }
+        ComposeOverlays { shared, of_nodes, stages, rivals }
     }
 
     /// The files that each alternative has beside the shared ones. There is at least one.
-    pub(super) fn alternatives(&self) -> impl Iterator<Item = (Vec<&'p Part>, Basis)> {
-        let without_stage = self.stages.is_empty().then(|| (Vec::new(), Basis::Stacked));
+    pub(super) fn alternatives(&self) -> impl Iterator<Item = (Vec<&'p SingleComposeFile>, StartEvidence)> {
+        let without_stage = self.stages.is_empty().then(|| (Vec::new(), StartEvidence::Stacked));
         self.stages.iter().cloned().chain(without_stage).flat_map(|(files, basis)| {
             if self.rivals.is_empty() {
                 return vec![(files, basis)];
             }
-            self.rivals.iter().map(|rival| ([&files[..], &[*rival]].concat(), Basis::Rival)).collect()
+            self.rivals.iter().map(|rival| ([&files[..], &[*rival]].concat(), StartEvidence::Rival)).collect()
         })
     }
 }
 
 /// Those that contradict another one, and the rest.
-fn split<'p>(parts: Vec<&'p Part>, nodes: &HashSet<&String>) -> (Vec<&'p Part>, Vec<&'p Part>) {
+fn split<'p>(
+    parts: Vec<&'p SingleComposeFile>,
+    nodes: &HashSet<&String>,
+) -> (Vec<&'p SingleComposeFile>, Vec<&'p SingleComposeFile>) {
     let values = Values::of(parts.iter().copied(), nodes);
     parts.into_iter().partition(|part| values.contradict(part))
 }
@@ -165,12 +177,12 @@ fn split<'p>(parts: Vec<&'p Part>, nodes: &HashSet<&String>) -> (Vec<&'p Part>, 
 /// What some overlays set. An entry is `None` if they disagree.
 #[derive(Default)]
 struct Values<'p> {
-    settings: HashMap<&'p Key, Option<&'p String>>,
+    settings: HashMap<&'p ServiceVariable, Option<&'p String>>,
     claims: HashMap<&'p String, Option<FileId>>,
 }
 
 impl<'p> Values<'p> {
-    fn of(parts: impl Iterator<Item = &'p Part>, nodes: &HashSet<&String>) -> Values<'p> {
+    fn of(parts: impl Iterator<Item = &'p SingleComposeFile>, nodes: &HashSet<&String>) -> Values<'p> {
         let mut all = Values::default();
         for part in parts {
             for (key, value, _) in
@@ -186,7 +198,7 @@ impl<'p> Values<'p> {
         all
     }
 
-    fn contradict(&self, part: &Part) -> bool {
+    fn contradict(&self, part: &SingleComposeFile) -> bool {
         part.values
             .iter()
             .any(|(key, value, _)| self.settings.get(key).is_some_and(|known| *known != Some(value)))

@@ -4,28 +4,28 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::guess::Part;
-use super::outline::Outline;
-use super::{Basis, Start};
-use crate::compose::load::Loaded;
+use super::guess::SingleComposeFile;
+use super::outline::StartOutline;
+use super::{ComposeStart, StartEvidence};
+use crate::compose::load::LoadedProject;
 use crate::hash::HashMap;
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 use crate::source::FileId;
 
-pub(super) type Parts = HashMap<FileId, Part>;
+pub(super) type ProjectParts = HashMap<FileId, SingleComposeFile>;
 
 /// A project, and the starts that it stands for.
-pub(super) struct Way {
+pub(super) struct MergedStarts {
     /// All of their files, with the values of the first.
-    pub(super) whole: Start,
-    pub(super) starts: Vec<Start>,
-    pub(super) outline: Outline,
+    pub(super) whole: ComposeStart,
+    pub(super) starts: Vec<ComposeStart>,
+    pub(super) outline: StartOutline,
     /// `None` once it has more files than were read.
-    pub(super) loaded: Option<Loaded>,
+    pub(super) loaded: Option<LoadedProject>,
 }
 
-impl Way {
-    fn is_only(&self, bases: &[Basis]) -> bool {
+impl MergedStarts {
+    fn is_only(&self, bases: &[StartEvidence]) -> bool {
         self.starts.iter().all(|start| bases.contains(&start.basis))
     }
 
@@ -39,23 +39,23 @@ impl Way {
 
     /// Whether only its files suggest that the base runs by itself, and none of them is named after production.
     fn is_assumed_base(&self) -> bool {
-        self.is_assumed() && self.is_only(&[Basis::Stacked, Basis::BaseAlone])
+        self.is_assumed() && self.is_only(&[StartEvidence::Stacked, StartEvidence::BaseAlone])
     }
 
     /// Is it just the base of `other`, without something that its nodes need?
-    fn is_unfinished(&self, other: &Way) -> bool {
+    fn is_unfinished(&self, other: &MergedStarts) -> bool {
         let (own, theirs) = (&self.outline.required, &other.outline.required);
         own.values().all(|file| other.whole.files.contains(file))
             && theirs.keys().any(|key| self.outline.nodes.contains_key(&key.0) && !own.contains_key(key))
     }
 
     /// Whether `other` has the same files and further ones, without which its nodes are not a cluster.
-    fn is_completed_by(&self, other: &Way) -> bool {
+    fn is_completed_by(&self, other: &MergedStarts) -> bool {
         self.whole.files.iter().all(|file| other.whole.files.contains(file))
             && self.outline.is_completed_by(&other.outline)
     }
 
-    fn accepts(&self, other: &Way, parts: &Parts) -> bool {
+    fn accepts(&self, other: &MergedStarts, parts: &ProjectParts) -> bool {
         let (own, theirs) = (&self.whole, &other.whole);
         if !agree(&self.outline.nodes, &other.outline.nodes)
             || !agree(&self.outline.limits, &other.outline.limits)
@@ -84,7 +84,7 @@ impl Way {
         {
             return false;
         }
-        let is_stage_for = |part: &&Part, way: &Way| {
+        let is_stage_for = |part: &&SingleComposeFile, way: &MergedStarts| {
             part.stage.is_some() && way.outline.nodes.keys().any(|node| part.services.contains(node))
         };
         let has_stage = only_own.iter().any(|part| is_stage_for(part, self))
@@ -94,7 +94,7 @@ impl Way {
             && only_theirs.iter().all(|new| only_own.iter().all(|old| old.claims.is_disjoint(&new.claims)))
     }
 
-    fn take_in(&mut self, mut other: Way) {
+    fn take_in(&mut self, mut other: MergedStarts) {
         for file in other.whole.files {
             if !self.whole.files.contains(&file) {
                 self.whole.files.push(file);
@@ -109,8 +109,8 @@ impl Way {
 }
 
 /// Are these overlays for different stages, or for the same service?
-fn are_alternatives(own: &[&Part], theirs: &[&Part]) -> bool {
-    let differ = |one: &Part, other: &Part| {
+fn are_alternatives(own: &[&SingleComposeFile], theirs: &[&SingleComposeFile]) -> bool {
+    let differ = |one: &SingleComposeFile, other: &SingleComposeFile| {
         one.stage.is_some() && other.stage.is_some() && one.stage != other.stage
             || !one.services.is_disjoint(&other.services)
     };
@@ -121,20 +121,24 @@ fn agree<K: Ord>(one: &BTreeMap<K, String>, other: &BTreeMap<K, String>) -> bool
     other.iter().all(|(key, value)| one.get(key).is_none_or(|own| own == value))
 }
 
-fn only_in<'p>(one: &Start, other: &Start, parts: &'p Parts) -> Vec<&'p Part> {
+fn only_in<'p>(
+    one: &ComposeStart,
+    other: &ComposeStart,
+    parts: &'p ProjectParts,
+) -> Vec<&'p SingleComposeFile> {
     one.files.iter().filter(|file| !other.files.contains(file)).filter_map(|file| parts.get(file)).collect()
 }
 
-pub(super) fn has_trial_overlay(start: &Start, parts: &Parts) -> bool {
+pub(super) fn has_trial_overlay(start: &ComposeStart, parts: &ProjectParts) -> bool {
     start.files.iter().skip(1).filter_map(|file| parts.get(file)).any(|part| part.is_trial)
 }
 
-pub(super) fn home(start: &Start) -> &str {
+pub(super) fn home(start: &ComposeStart) -> &str {
     start.home.as_ref().unwrap_or(&start.folder)
 }
 
 /// Its env files and variables, as text.
-pub(super) fn values(start: &Start) -> Vec<String> {
+pub(super) fn values(start: &ComposeStart) -> Vec<String> {
     let variables = start.variables.iter().map(|(name, value)| format!("{name}={value}"));
     let without_dotenv = start.skips_dotenv.then(|| "without .env".to_owned());
     let raw = start.has_raw_env_files.then(|| "raw env files".to_owned());
@@ -142,19 +146,19 @@ pub(super) fn values(start: &Start) -> Vec<String> {
 }
 
 /// Removes the ways that cannot be meant as they stand: a guide may leave out a step, or the caller's shell may set variables.
-pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
+pub(super) fn drop_unfinished(ways: &mut Vec<MergedStarts>) {
     let Some(fullest) = ways.iter().max_by_key(|way| way.outline.required.len()) else { return };
     let with_values = ways.iter().filter(|way| way.whole.has_values());
-    let with_values: HashMap<&[FileId], &Way> =
+    let with_values: HashMap<&[FileId], &MergedStarts> =
         with_values.map(|way| (way.whole.files.as_slice(), way)).collect();
 
-    let is_meant = |way: &Way| {
+    let is_meant = |way: &MergedStarts| {
         let filled = with_values.get(way.whole.files.as_slice()).filter(|_| !way.whole.has_values());
         let has_dotenv = way.loaded.as_ref().is_some_and(|loaded| !loaded.project.env_files.is_empty());
         if !has_dotenv && filled.is_some_and(|other| !way.outline.unset.is_subset(&other.outline.unset)) {
             return false;
         }
-        if (way.is_only(&[Basis::BaseAlone]) || way.is_assumed_base())
+        if (way.is_only(&[StartEvidence::BaseAlone]) || way.is_assumed_base())
             && way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty())
         {
             return false;
@@ -163,7 +167,8 @@ pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
             return false;
         }
         let is_unproved =
-            way.is_only(&[Basis::Described, Basis::Mentioned, Basis::BaseAlone]) || way.is_assumed_base();
+            way.is_only(&[StartEvidence::Described, StartEvidence::Mentioned, StartEvidence::BaseAlone])
+                || way.is_assumed_base();
         !(is_unproved && way.is_unfinished(fullest))
     };
     let mut verdicts = Vec::from_iter(ways.iter().map(is_meant)).into_iter();
@@ -171,22 +176,22 @@ pub(super) fn drop_unfinished(ways: &mut Vec<Way>) {
 }
 
 /// The plainest way that is in use comes first.
-pub(super) fn merged(mut ways: Vec<Way>, parts: &Parts) -> Vec<Way> {
+pub(super) fn merged(mut ways: Vec<MergedStarts>, parts: &ProjectParts) -> Vec<MergedStarts> {
     ways.order_by_key(|way| {
-        let Way { whole, outline, .. } = way;
+        let MergedStarts { whole, outline, .. } = way;
         (
-            way.is_only(&[Basis::BaseAlone]),
+            way.is_only(&[StartEvidence::BaseAlone]),
             outline.nodes.is_empty(),
             Reverse(whole.files.len()),
             whole.has_values(),
         )
     });
 
-    let mut all: Vec<Way> = Vec::new();
+    let mut all: Vec<MergedStarts> = Vec::new();
     for way in ways {
         // A base that may never run alone is only worth a look if its overlays could hide a founding fault.
-        let is_spare = way.is_only(&[Basis::BaseAlone]);
-        let stands_for_it = |other: &Way| {
+        let is_spare = way.is_only(&[StartEvidence::BaseAlone]);
+        let stands_for_it = |other: &MergedStarts| {
             let (own, theirs) = (&way.outline.founding, &other.outline.founding);
             is_spare
                 && way.whole.files.first() == other.whole.files.first()
@@ -197,6 +202,8 @@ pub(super) fn merged(mut ways: Vec<Way>, parts: &Parts) -> Vec<Way> {
             None => all.push(way),
         }
     }
-    all.order_by_key(|way| (way.is_only(&[Basis::BaseAlone]), way.whole.has_values(), way.whole.files.len()));
+    all.order_by_key(|way| {
+        (way.is_only(&[StartEvidence::BaseAlone]), way.whole.has_values(), way.whole.files.len())
+    });
     all
 }

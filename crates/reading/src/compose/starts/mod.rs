@@ -10,29 +10,29 @@ mod resolve;
 mod search;
 mod swarm;
 
-use super::commands::Command;
-use super::project::Service;
-use super::start::{Basis, Creates, Start, Starts};
+use super::commands::ComposeCommand;
+use super::project::ComposeService;
+use super::start::{ComposeStart, ComposeStarts, CreatedContainers, StartEvidence};
 
 /// What the caller knows about Kafka and about scripts.
-pub struct Known {
+pub struct StartKnowledge {
     /// The commands that were parsed. All others are searched as text.
-    pub commands: Vec<Command>,
+    pub commands: Vec<ComposeCommand>,
     /// Does a service, or the part of it in one file, look like a broker or a controller?
-    pub is_node: fn(&Service) -> bool,
+    pub is_node: fn(&ComposeService) -> bool,
     /// What a variable of a service is for.
-    pub purpose: fn(&str) -> Purpose,
+    pub purpose: fn(&str) -> VariablePurpose,
 }
 
-impl Default for Known {
-    fn default() -> Known {
-        Known { commands: Vec::new(), is_node: |_| false, purpose: |_| Purpose::Other }
+impl Default for StartKnowledge {
+    fn default() -> StartKnowledge {
+        StartKnowledge { commands: Vec::new(), is_node: |_| false, purpose: |_| VariablePurpose::Other }
     }
 }
 
 /// What a variable is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Purpose {
+pub enum VariablePurpose {
     /// It makes a service a node, so overlays rarely repeat it.
     Role,
     /// It lists the controllers.

@@ -2,41 +2,42 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Known, Purpose};
-use crate::compose::problem::Problem;
-use crate::compose::project::{Project, Service};
+use super::{StartKnowledge, VariablePurpose};
+use crate::compose::problem::ComposeProblem;
+use crate::compose::project::{ComposeProject, ComposeService};
 use crate::container::{Mount, MountSource, Variable};
 use crate::source::FileId;
 use crate::text::Text;
 use crate::words::contains_any;
 
 /// A service, and one of its variables.
-pub(super) type Key = (String, String);
+pub(super) type ServiceVariable = (String, String);
 
 #[derive(Default)]
-pub(super) struct Outline {
+pub(super) struct StartOutline {
     /// All that each node gets.
     pub(super) nodes: BTreeMap<String, String>,
     /// The part of that which decides whether the cluster forms.
     pub(super) founding: BTreeMap<String, String>,
     /// The variables that each node needs, with the files of their values.
-    pub(super) required: BTreeMap<Key, FileId>,
+    pub(super) required: BTreeMap<ServiceVariable, FileId>,
     /// The nodes that get their roles from a variable, or may get them from a file or a command.
     pub(super) configured: BTreeSet<String>,
     /// The size limits of all services.
-    pub(super) limits: BTreeMap<Key, String>,
+    pub(super) limits: BTreeMap<ServiceVariable, String>,
     /// The variables of the other services that are about Kafka.
-    pub(super) clients: BTreeMap<Key, String>,
+    pub(super) clients: BTreeMap<ServiceVariable, String>,
     /// The variables of Compose that have no value.
     pub(super) unset: BTreeSet<String>,
 }
 
-impl Outline {
-    pub(super) fn of(project: &Project, known: &Known) -> Outline {
-        let mut outline = Outline { unset: unset(project).cloned().collect(), ..Outline::default() };
+impl StartOutline {
+    pub(super) fn of(project: &ComposeProject, known: &StartKnowledge) -> StartOutline {
+        let mut outline =
+            StartOutline { unset: unset(project).cloned().collect(), ..StartOutline::default() };
         for service in &project.services {
             for variable in &service.environment {
-                if (known.purpose)(variable.name.as_str()) == Purpose::SizeLimit {
+                if (known.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit {
                     outline.limits.insert(key(service, variable), value(variable).to_owned());
                 }
             }
@@ -53,7 +54,7 @@ impl Outline {
     }
 
     /// Whether `other` gives one of these nodes its roles, or adds one of their voters.
-    pub(super) fn is_completed_by(&self, other: &Outline) -> bool {
+    pub(super) fn is_completed_by(&self, other: &StartOutline) -> bool {
         let is_voter = |node: &String| self.founding.values().any(|own| own.contains(&format!("@{node}:")));
         other
             .configured
@@ -61,20 +62,22 @@ impl Outline {
             .any(|node| self.nodes.contains_key(node) || is_voter(node))
     }
 
-    fn add_founding(&mut self, node: &Service, known: &Known) {
+    fn add_founding(&mut self, node: &ComposeService, known: &StartKnowledge) {
         let founding = self.founding.entry(node.name.to_string()).or_default();
         for variable in &node.environment {
             let purpose = (known.purpose)(variable.name.as_str());
-            if purpose != Purpose::Other {
+            if purpose != VariablePurpose::Other {
                 founding.extend([variable.name.as_str(), "=", value(variable), "\n"]);
             }
-            if let (Purpose::Role | Purpose::Voters | Purpose::Required, Some(value)) =
-                (purpose, &variable.value)
+            if let (
+                VariablePurpose::Role | VariablePurpose::Voters | VariablePurpose::Required,
+                Some(value),
+            ) = (purpose, &variable.value)
             {
                 self.required.insert(key(node, variable), value.span().file);
             }
             // Only peers on other machines need a published port.
-            if purpose == Purpose::Voters && !value(variable).contains(&format!("@{}:", node.name)) {
+            if purpose == VariablePurpose::Voters && !value(variable).contains(&format!("@{}:", node.name)) {
                 let ports = node.ports.iter().filter_map(|port| Some(format!(":{}", port.published?.start)));
                 founding.extend(ports.filter(|port| value(variable).contains(port)));
             }
@@ -84,8 +87,8 @@ impl Outline {
     }
 }
 
-fn may_have_roles(node: &Service, known: &Known) -> bool {
-    node.environment.iter().any(|variable| (known.purpose)(variable.name.as_str()) == Purpose::Role)
+fn may_have_roles(node: &ComposeService, known: &StartKnowledge) -> bool {
+    node.environment.iter().any(|variable| (known.purpose)(variable.name.as_str()) == VariablePurpose::Role)
         || node.environment_incomplete.is_some()
         || node.has_command()
         || node.mounts.iter().any(|mount| mount.target.as_str().ends_with(".properties"))
@@ -95,14 +98,14 @@ fn is_about_kafka(variable: &str) -> bool {
     contains_any(&variable.to_ascii_lowercase(), &["bootstrap", "broker", "kafka"])
 }
 
-pub(in crate::compose) fn unset(project: &Project) -> impl Iterator<Item = &String> {
+pub(in crate::compose) fn unset(project: &ComposeProject) -> impl Iterator<Item = &String> {
     project.problems.iter().filter_map(|problem| match problem {
-        Problem::Unset { name, .. } | Problem::Required { name, .. } => Some(name),
+        ComposeProblem::Unset { name, .. } | ComposeProblem::Required { name, .. } => Some(name),
         _ => None,
     })
 }
 
-pub(super) fn key(service: &Service, variable: &Variable) -> Key {
+pub(super) fn key(service: &ComposeService, variable: &Variable) -> ServiceVariable {
     (service.name.to_string(), variable.name.to_string())
 }
 
@@ -121,8 +124,8 @@ pub(super) fn source(mount: &Mount) -> &str {
 }
 
 /// Its settings, addresses and disks. Labels, health checks and the like do not make another cluster.
-fn definition(project: &Project, node: &Service) -> String {
-    let Service { image, hostname, container_name, network_mode, replicas, user, memory, .. } = node;
+fn definition(project: &ComposeProject, node: &ComposeService) -> String {
+    let ComposeService { image, hostname, container_name, network_mode, replicas, user, memory, .. } = node;
     let mut texts = Vec::from_iter(
         [image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten(),
     );

@@ -2,13 +2,13 @@
 
 use std::cell::OnceCell;
 
-use super::{Basis, Start};
+use super::{ComposeStart, StartEvidence};
 use crate::budget::Budget;
 use crate::by_name::{self, COMPOSE_FILES};
-use crate::compose::commands::{Assignment, Command, Habits, with_holes};
-use crate::compose::finder::Finder;
-use crate::compose::load::Loaded;
-use crate::compose::options::Spec;
+use crate::compose::commands::{ComposeCommand, PlainAssignment, StartConventions, with_holes};
+use crate::compose::finder::ProjectFinder;
+use crate::compose::load::LoadedProject;
+use crate::compose::options::ProjectSpec;
 use crate::compose::recognise::OVERRIDE;
 use crate::compose::start::stage_in;
 use crate::hash::{HashMap, HashSet};
@@ -16,10 +16,10 @@ use crate::sort::distinct;
 use crate::source::{FileId, Kind, Sources, Span, path};
 use crate::text::{HOLE, Holes as _, Text, fits};
 
-pub(super) struct Resolver<'r, 'f> {
-    finder: &'r mut Finder<'f>,
+pub(super) struct CommandFileResolver<'r, 'f> {
+    finder: &'r mut ProjectFinder<'f>,
     /// What Compose reads in each folder without `-f`.
-    defaults: HashMap<String, Start>,
+    defaults: HashMap<String, ComposeStart>,
     /// The compose files by their names, without folders.
     by_name: HashMap<String, Vec<FileId>>,
     paths: Vec<String>,
@@ -31,8 +31,12 @@ pub(super) struct Resolver<'r, 'f> {
     budget: Budget,
 }
 
-impl<'r, 'f> Resolver<'r, 'f> {
-    pub(super) fn new(finder: &'r mut Finder<'f>, stacks: &[Loaded], habits: &Habits) -> Resolver<'r, 'f> {
+impl<'r, 'f> CommandFileResolver<'r, 'f> {
+    pub(super) fn new(
+        finder: &'r mut ProjectFinder<'f>,
+        stacks: &[LoadedProject],
+        habits: &StartConventions,
+    ) -> CommandFileResolver<'r, 'f> {
         let sources = &*finder.store.sources;
         let mut by_name: HashMap<String, Vec<FileId>> = HashMap::default();
         let mut paths = Vec::new();
@@ -45,7 +49,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
         for start in stacks.iter().flat_map(|stack| &stack.starts.all) {
             defaults.extend(start.home.clone().map(|home| (home, start.clone())));
         }
-        Resolver {
+        CommandFileResolver {
             given: given_values(&habits.commands),
             chosen: chosen_folders(&habits.choosers, &paths),
             finder,
@@ -57,7 +61,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
         }
     }
 
-    pub(super) fn starts(&mut self, command: &Command) -> Vec<Start> {
+    pub(super) fn starts(&mut self, command: &ComposeCommand) -> Vec<ComposeStart> {
         let mut command = command.clone();
         for written in
             command.files.iter_mut().chain(&mut command.env_files).chain(&mut command.project_directory)
@@ -77,7 +81,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
     }
 
     /// The command once for each file that fits its first path with a variable.
-    fn filled_in(&self, command: Command) -> Vec<Command> {
+    fn filled_in(&self, command: ComposeCommand) -> Vec<ComposeCommand> {
         let has_hole = |written: &&String| written.has_hole();
         let (pattern, among) =
             match (command.files.iter().find(has_hole), command.env_files.iter().find(has_hole)) {
@@ -92,8 +96,8 @@ impl<'r, 'f> Resolver<'r, 'f> {
             for written in one.files.iter_mut().chain(&mut one.env_files) {
                 *written = if written == pattern { file.clone() } else { written.replace(HOLE, &value) };
             }
-            if one.basis == Basis::Command {
-                one.basis = Basis::Described;
+            if one.basis == StartEvidence::Command {
+                one.basis = StartEvidence::Described;
             }
             all.push(one);
         }
@@ -109,7 +113,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
     }
 
     /// Each path as the command would have it, and what stands for the variable in it.
-    fn matches(&self, command: &Command, pattern: &str, among: &[String]) -> Vec<(String, String)> {
+    fn matches(&self, command: &ComposeCommand, pattern: &str, among: &[String]) -> Vec<(String, String)> {
         let (Some((start, _)), Some((_, end))) = (pattern.split_once(HOLE), pattern.rsplit_once(HOLE)) else {
             return Vec::new();
         };
@@ -145,14 +149,15 @@ impl<'r, 'f> Resolver<'r, 'f> {
         Vec::new()
     }
 
-    fn start(&mut self, command: &Command) -> Option<Start> {
+    fn start(&mut self, command: &ComposeCommand) -> Option<ComposeStart> {
         let mut start = match command.files.first() {
             Some(first) => self.with_files(command, first)?,
             None => command.folders.iter().find_map(|folder| self.without_files(command, folder))?,
         };
         // The missing file may choose other compose files, or complete these.
         let is_unseen = start.env_files.is_empty() && !command.env_files.is_empty();
-        start.basis = if is_unseen && command.files.len() < 2 { Basis::Mentioned } else { command.basis };
+        start.basis =
+            if is_unseen && command.files.len() < 2 { StartEvidence::Mentioned } else { command.basis };
         (start.is_stack, start.is_remote) = (command.is_stack, command.is_remote);
         start.hosts.clone_from(&command.hosts);
         (start.is_in_test, start.is_in_prose) = (command.is_in_test, command.is_in_prose);
@@ -176,7 +181,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
     }
 
     /// Whether it is a parsed `docker stack deploy`, and nothing loads the `.env` beside its files.
-    fn skips_dotenv(&self, command: &Command, start: &Start) -> bool {
+    fn skips_dotenv(&self, command: &ComposeCommand, start: &ComposeStart) -> bool {
         if !command.is_stack
             || command.place.is_none()
             || command.has_open_variables
@@ -189,7 +194,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
             && self.finder.files.kind(&dotenv) == Kind::File
     }
 
-    fn with_files(&self, command: &Command, first: &str) -> Option<Start> {
+    fn with_files(&self, command: &ComposeCommand, first: &str) -> Option<ComposeStart> {
         let find = |from: &str, written: &str| self.sources().find(&path::join(from, written));
         let has_all = |from: &&String| command.files.iter().all(|written| find(from, written).is_some());
         let (base, from) = match command.folders.iter().find(has_all) {
@@ -204,11 +209,11 @@ impl<'r, 'f> Resolver<'r, 'f> {
         files.dedup();
         let directory = command.project_directory.as_ref().map(|written| path::join(&from, written));
         let folder = directory.unwrap_or_else(|| path::parent(self.sources().name(base)).to_owned());
-        Some(Start { folder, files, ..self.with_env_files(&from, command) })
+        Some(ComposeStart { folder, files, ..self.with_env_files(&from, command) })
     }
 
     /// What Compose finds by itself when it runs in `from`.
-    fn without_files(&mut self, command: &Command, from: &str) -> Option<Start> {
+    fn without_files(&mut self, command: &ComposeCommand, from: &str) -> Option<ComposeStart> {
         let start = self.with_env_files(from, command);
         let env_files = &start.env_files;
         let folder = &path::join(from, command.project_directory.as_deref().unwrap_or_default());
@@ -226,7 +231,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
             None => [find(COMPOSE_FILES)?].into_iter().chain(find(OVERRIDE)).collect(),
         };
         let folder = path::parent(sources.name(*files.first()?)).to_owned();
-        Some(Start { folder, files, ..start })
+        Some(ComposeStart { folder, files, ..start })
     }
 
     /// The files in `COMPOSE_FILE`, if one of the `env_files` sets it.
@@ -235,20 +240,24 @@ impl<'r, 'f> Resolver<'r, 'f> {
         if !contents.any(|content| content.as_str().contains("COMPOSE_FILE")) {
             return None;
         }
-        let spec = Spec { folder: folder.to_owned(), env_files: env_files.to_vec(), ..Spec::default() };
+        let spec = ProjectSpec {
+            folder: folder.to_owned(),
+            env_files: env_files.to_vec(),
+            ..ProjectSpec::default()
+        };
         self.finder.compose_file_of(&spec)
     }
 
     /// A start that only has the env files of a command which runs in `folder`.
-    fn with_env_files(&self, folder: &str, command: &Command) -> Start {
+    fn with_env_files(&self, folder: &str, command: &ComposeCommand) -> ComposeStart {
         let named_env_files = Vec::from_iter(command.env_files.iter().map(|file| path::join(folder, file)));
         let mut env_files = named_env_files.clone();
         env_files.retain(|file| self.finder.files.kind(file) == Kind::File);
-        Start { env_files, named_env_files, ..Start::default() }
+        ComposeStart { env_files, named_env_files, ..ComposeStart::default() }
     }
 
     /// The file, and the folder from which its path starts.
-    fn locate(&self, command: &Command, written: &str) -> Option<(FileId, String)> {
+    fn locate(&self, command: &ComposeCommand, written: &str) -> Option<(FileId, String)> {
         let sources = self.sources();
         let in_folders = |file: &str| {
             command
@@ -276,7 +285,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
     }
 
     /// The variables of a command that its files use, unless the user gives them.
-    fn variables(&mut self, command: &Command, start: &Start) -> Vec<(Text, Text)> {
+    fn variables(&mut self, command: &ComposeCommand, start: &ComposeStart) -> Vec<(Text, Text)> {
         let mut used = command.variables.clone();
         used.retain(|(name, _)| self.is_used(name.as_str(), start));
         for assignment in &command.assignments {
@@ -289,14 +298,14 @@ impl<'r, 'f> Resolver<'r, 'f> {
         }
         // Each env file is then checked as a host or a stage. A script for one stage keeps its own value.
         used.retain(|(name, value)| {
-            let is_for_stage = command.basis == Basis::Command && by_name::is_stage(value.as_str());
+            let is_for_stage = command.basis == StartEvidence::Command && by_name::is_stage(value.as_str());
             is_for_stage || !self.hides_env_files(name.as_str(), start)
         });
         used
     }
 
     /// Does a service choose its env file with this variable, and does no command give the value for one of these files?
-    fn hides_env_files(&self, name: &str, start: &Start) -> bool {
+    fn hides_env_files(&self, name: &str, start: &ComposeStart) -> bool {
         let texts = start.files.iter().map(|file| self.sources().file(*file).bytes());
         let texts =
             Vec::from_iter(texts.filter(|text| has_word(text, "env_file")).map(String::from_utf8_lossy));
@@ -317,14 +326,17 @@ impl<'r, 'f> Resolver<'r, 'f> {
             && values.any(|value| !self.given.contains(&(name.to_owned(), value.to_owned())))
     }
 
-    fn is_used(&self, name: &str, start: &Start) -> bool {
+    fn is_used(&self, name: &str, start: &ComposeStart) -> bool {
         !name.starts_with("COMPOSE_")
             && start.files.iter().any(|file| has_word(self.sources().file(*file).bytes(), name))
             && self.finder.options.env.iter().all(|(given, _)| given != name)
     }
 
     /// The name and the value of an assignment, at their places in its file.
-    fn open(&mut self, Assignment { file, name, value, places }: &Assignment) -> Option<(Text, Text)> {
+    fn open(
+        &mut self,
+        PlainAssignment { file, name, value, places }: &PlainAssignment,
+    ) -> Option<(Text, Text)> {
         let file = self.finder.store.open(file).ok()?;
         let [of_name, of_value] = match places {
             Some(places) => places.clone(),
@@ -343,7 +355,7 @@ impl<'r, 'f> Resolver<'r, 'f> {
     }
 }
 
-fn given_values(commands: &[Command]) -> HashSet<(String, String)> {
+fn given_values(commands: &[ComposeCommand]) -> HashSet<(String, String)> {
     let mut given = HashSet::default();
     for command in commands {
         given.extend(command.variables.iter().map(|(name, value)| (name.to_string(), value.to_string())));
@@ -364,7 +376,7 @@ fn chosen_folders(choosers: &[String], compose_files: &[String]) -> HashSet<Stri
 }
 
 /// Is it an env file of the start? Then loading it into the shell changes nothing.
-fn is_read_by_compose(file: &str, start: &Start) -> bool {
+fn is_read_by_compose(file: &str, start: &ComposeStart) -> bool {
     if !start.env_files.is_empty() {
         return start.env_files.iter().any(|own| own == file);
     }

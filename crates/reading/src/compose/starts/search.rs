@@ -1,31 +1,30 @@
 //! Lists the ways to start one family of files: first by its commands, then by the rule for the files that these do not name.
 
-use super::guess::{Overlays, Part};
-use super::merge::{self, Parts, Way};
-use super::outline::{Outline, unset};
-use super::proof;
-use super::{Basis, Known, Start};
+use super::guess::{ComposeOverlays, SingleComposeFile};
+use super::merge::{self, MergedStarts, ProjectParts};
+use super::outline::{StartOutline, unset};
+use super::{ComposeStart, StartEvidence, StartKnowledge, proof};
 use crate::budget::Budget;
 use crate::by_name;
-use crate::compose::finder::Finder;
-use crate::compose::load::Loaded;
+use crate::compose::finder::ProjectFinder;
+use crate::compose::load::LoadedProject;
 use crate::hash::{HashMap, HashSet};
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 use crate::source::{FileId, path};
 
 /// About the memory that a project takes until the end of the checks, for each byte of its files.
 const MEMORY_PER_BYTE: usize = 24;
 
 #[derive(Default)]
-pub(super) struct Family {
+pub(super) struct FileFamily {
     /// Each with the overlays that belong on top of it, but did not fit beside its others.
-    pub(super) stacks: Vec<(Loaded, Vec<FileId>)>,
-    pub(super) commands: Vec<Start>,
+    pub(super) stacks: Vec<(LoadedProject, Vec<FileId>)>,
+    pub(super) commands: Vec<ComposeStart>,
     /// A command without files runs in a folder that may be its own, as after `cd <service>`.
     pub(super) may_run_alone: bool,
 }
 
-impl Family {
+impl FileFamily {
     /// For each file, the position of the stack that it is in, or goes on top of.
     fn stacks_by_file(&self) -> HashMap<FileId, usize> {
         let mut by_file = HashMap::default();
@@ -40,34 +39,34 @@ impl Family {
 }
 
 pub(super) fn ways(
-    finder: &mut Finder<'_>,
-    known: &Known,
+    finder: &mut ProjectFinder<'_>,
+    known: &StartKnowledge,
     budget: &Budget,
-    family: &Family,
-    parts: &Parts,
-) -> Vec<Way> {
+    family: &FileFamily,
+    parts: &ProjectParts,
+) -> Vec<MergedStarts> {
     Search { finder, known, budget, family, parts, ways: Vec::new(), seen: HashMap::default() }.run()
 }
 
 struct Search<'s, 'f> {
-    finder: &'s mut Finder<'f>,
-    known: &'s Known,
+    finder: &'s mut ProjectFinder<'f>,
+    known: &'s StartKnowledge,
     budget: &'s Budget,
-    family: &'s Family,
-    parts: &'s Parts,
-    ways: Vec<Way>,
+    family: &'s FileFamily,
+    parts: &'s ProjectParts,
+    ways: Vec<MergedStarts>,
     /// The position of the way with each home, folder, files and values.
     seen: HashMap<Inputs, usize>,
 }
 
 type Inputs = ([String; 2], Vec<FileId>, Vec<String>);
 
-fn inputs(start: &Start) -> Inputs {
+fn inputs(start: &ComposeStart) -> Inputs {
     ([merge::home(start).to_owned(), start.folder.clone()], start.files.clone(), merge::values(start))
 }
 
 impl Search<'_, '_> {
-    fn run(mut self) -> Vec<Way> {
+    fn run(mut self) -> Vec<MergedStarts> {
         self.add_commands();
         self.drop_cut_short();
         self.drop_included_as_they_are();
@@ -89,7 +88,7 @@ impl Search<'_, '_> {
         merge::merged(self.ways, self.parts)
     }
 
-    fn add(&mut self, start: Start) {
+    fn add(&mut self, start: ComposeStart) {
         if let Some(way) = self.seen.get(&inputs(&start)).and_then(|at| self.ways.get_mut(*at)) {
             way.starts.push(start);
             return;
@@ -101,9 +100,14 @@ impl Search<'_, '_> {
             return;
         }
         let loaded = self.finder.load(&start.spec());
-        let outline = Outline::of(&loaded.project, self.known);
+        let outline = StartOutline::of(&loaded.project, self.known);
         self.seen.insert(inputs(&start), self.ways.len());
-        self.ways.push(Way { whole: start.clone(), starts: vec![start], outline, loaded: Some(loaded) });
+        self.ways.push(MergedStarts {
+            whole: start.clone(),
+            starts: vec![start],
+            outline,
+            loaded: Some(loaded),
+        });
     }
 
     /// A command that brings up no node only counts for files that no other one names.
@@ -116,11 +120,12 @@ impl Search<'_, '_> {
         if !self.finder.options.run.is_compared {
             proof::drop_bases_in_prose(&mut starts);
         }
-        starts.order_by_key(|start| (start.basis == Basis::Mentioned, usize::MAX - start.files.len()));
+        starts
+            .order_by_key(|start| (start.basis == StartEvidence::Mentioned, usize::MAX - start.files.len()));
 
         let (mut named, mut with_values) = (HashSet::default(), HashSet::default());
         for mut start in starts {
-            if start.basis == Basis::Mentioned {
+            if start.basis == StartEvidence::Mentioned {
                 start.variables.clear();
                 start.env_files.retain(|_| has_unset);
                 let has_new_file =
@@ -141,15 +146,16 @@ impl Search<'_, '_> {
     fn drop_cut_short(&mut self) {
         let stacks = self.family.stacks.iter().map(|(stack, _)| stack);
         let all = Vec::from_iter(stacks.chain(self.ways.iter().filter_map(|way| way.loaded.as_ref())));
-        let is_cut_short = |own: &Loaded| {
-            let has_rest = |other: &&Loaded| {
+        let is_cut_short = |own: &LoadedProject| {
+            let has_rest = |other: &&LoadedProject| {
                 other.lacks.len() < own.lacks.len()
                     && own.project.files.iter().all(|file| other.project.files.contains(file))
             };
             !own.lacks.is_empty() && all.iter().any(has_rest)
         };
-        let is_kept =
-            |way: &Way| way.whole.basis == Basis::Dotenv || !way.loaded.as_ref().is_some_and(is_cut_short);
+        let is_kept = |way: &MergedStarts| {
+            way.whole.basis == StartEvidence::Dotenv || !way.loaded.as_ref().is_some_and(is_cut_short)
+        };
         let mut verdicts = Vec::from_iter(self.ways.iter().map(is_kept)).into_iter();
         self.ways.retain(|_| verdicts.next().unwrap_or(true));
     }
@@ -158,7 +164,7 @@ impl Search<'_, '_> {
     fn drop_included_as_they_are(&mut self) {
         for (stack, _) in self.family.stacks.iter().filter(|(stack, _)| stack.included().next().is_some()) {
             let included: HashSet<FileId> = stack.included().collect();
-            let whole = Outline::of(&stack.project, self.known).founding;
+            let whole = StartOutline::of(&stack.project, self.known).founding;
             self.ways.retain(|way| {
                 let is_whole = way.loaded.as_ref().is_some_and(|loaded| loaded.lacks.is_empty());
                 let differs =
@@ -168,7 +174,7 @@ impl Search<'_, '_> {
         }
     }
 
-    fn add_guesses(&mut self, stack: &Loaded, loose: &[FileId], commands: &[Start]) {
+    fn add_guesses(&mut self, stack: &LoadedProject, loose: &[FileId], commands: &[ComposeStart]) {
         let parts =
             Vec::from_iter(stack.project.files.iter().chain(loose).filter_map(|file| self.parts.get(file)));
         let commands = Vec::from_iter(commands);
@@ -180,7 +186,12 @@ impl Search<'_, '_> {
 
     /// A trial overlay does not show that nobody runs the other files. So this adds the starts that the rule would give if the trial
     /// overlays and their commands did not exist.
-    fn add_assumed(&mut self, stack: &Loaded, parts: &[&Part], commands: &[&Start]) {
+    fn add_assumed(
+        &mut self,
+        stack: &LoadedProject,
+        parts: &[&SingleComposeFile],
+        commands: &[&ComposeStart],
+    ) {
         let Some((&base, overlays)) = parts.split_first() else { return };
         let mut rest = vec![base];
         rest.extend(overlays.iter().filter(|part| !part.is_trial));
@@ -192,27 +203,32 @@ impl Search<'_, '_> {
             return;
         }
         // A command that may get further files does not show which of them run.
-        other_commands.retain(|start| start.basis != Basis::BaseAlone);
+        other_commands.retain(|start| start.basis != StartEvidence::BaseAlone);
         let is_base_by_name = by_name::is_for_base(path::file_name(&stack.project.folder));
-        if is_base_by_name && Overlays::of(&rest).of_nodes.is_empty() {
+        if is_base_by_name && ComposeOverlays::of(&rest).of_nodes.is_empty() {
             return;
         }
 
         for mut start in self.guesses(stack, &rest, &other_commands).0 {
             let known = self.seen.get(&inputs(&start)).and_then(|at| self.ways.get(*at));
-            if known.is_some_and(|way| way.whole.basis != Basis::BaseAlone) {
+            if known.is_some_and(|way| way.whole.basis != StartEvidence::BaseAlone) {
                 continue;
             }
-            if base.is_for_production() && start.basis == Basis::Stacked {
-                start.basis = Basis::StageName;
+            if base.is_for_production() && start.basis == StartEvidence::Stacked {
+                start.basis = StartEvidence::StageName;
             }
-            self.add(Start { is_assumed: true, ..start });
+            self.add(ComposeStart { is_assumed: true, ..start });
         }
     }
 
     /// Returns the starts for the overlays that none of the `commands` names, and the start of the base alone, if it may have one.
     /// `parts` begin with the base.
-    fn guesses(&self, stack: &Loaded, parts: &[&Part], commands: &[&Start]) -> (Vec<Start>, Option<Start>) {
+    fn guesses(
+        &self,
+        stack: &LoadedProject,
+        parts: &[&SingleComposeFile],
+        commands: &[&ComposeStart],
+    ) -> (Vec<ComposeStart>, Option<ComposeStart>) {
         let Some(base) = parts.first() else { return (Vec::new(), None) };
         let named: HashSet<FileId> = commands.iter().flat_map(|start| &start.files).copied().collect();
         let commands =
@@ -226,24 +242,24 @@ impl Search<'_, '_> {
             .iter()
             .find(|start| start.may_lack_files && start.files.contains(&base.file));
         let (routine, place) = open.map(|start| (start.routine.clone(), start.place)).unwrap_or_default();
-        let start = |parts: Vec<&Part>, basis| {
+        let start = |parts: Vec<&SingleComposeFile>, basis| {
             let mut files = Vec::from_iter(parts.iter().map(|part| part.file));
             files.order_by_key(|file| position.get(file).copied());
             let project = &stack.project;
-            Start {
+            ComposeStart {
                 basis,
                 files,
                 folder: project.folder.clone(),
                 home: project.home.clone(),
                 routine: routine.clone(),
                 place,
-                ..Start::default()
+                ..ComposeStart::default()
             }
         };
 
-        let overlays = Overlays::of(parts);
-        let is_unnamed = |part: &&Part| !named.contains(&part.file);
-        let is_always_used = |part: &Part| {
+        let overlays = ComposeOverlays::of(parts);
+        let is_unnamed = |part: &&SingleComposeFile| !named.contains(&part.file);
+        let is_always_used = |part: &SingleComposeFile| {
             !commands.is_empty() && commands.iter().all(|start| start.files.contains(&part.file))
         };
         let mut shared = overlays.shared.clone();
@@ -266,24 +282,31 @@ impl Search<'_, '_> {
                 .filter(|file| !position.contains_key(file))
                 .filter_map(|file| self.parts.get(file));
             if others.any(|other| extras.iter().any(|extra| !extra.claims.is_disjoint(&other.claims))) {
-                guesses.push(start(shared.clone(), Basis::Stacked));
+                guesses.push(start(shared.clone(), StartEvidence::Stacked));
                 continue;
             }
             let files = command.files.iter().copied().chain(extras.iter().map(|part| part.file)).collect();
             let (routine, place) =
                 if command.may_lack_files { (command.routine.clone(), command.place) } else { (None, None) };
-            guesses.push(Start { basis: Basis::Stacked, files, routine, place, ..command.clone() });
+            guesses.push(ComposeStart {
+                basis: StartEvidence::Stacked,
+                files,
+                routine,
+                place,
+                ..command.clone()
+            });
         }
 
         let has_no_command = commands
             .iter()
-            .all(|start| start.basis == Basis::Mentioned && start.files.first() == Some(&base.file));
+            .all(|start| start.basis == StartEvidence::Mentioned && start.files.first() == Some(&base.file));
         if !has_no_command && !self.family.may_run_alone {
             return (guesses, None);
         }
         shared.retain(|part| !overlays.of_nodes.contains(&part.file));
         shared.extend(parts.iter().skip(1).filter(|part| part.is_override()));
-        let basis = if self.family.may_run_alone { Basis::Described } else { Basis::BaseAlone };
+        let basis =
+            if self.family.may_run_alone { StartEvidence::Described } else { StartEvidence::BaseAlone };
         (guesses, Some(start(shared, basis)))
     }
 
@@ -292,7 +315,7 @@ impl Search<'_, '_> {
         let used: HashSet<FileId> = self.ways.iter().flat_map(|way| &way.whole.files).copied().collect();
         self.seen.clear();
         for (stack, _) in &self.family.stacks {
-            let mut rest = Start::of(&stack.project, Basis::Stacked);
+            let mut rest = ComposeStart::of(&stack.project, StartEvidence::Stacked);
             rest.files.retain(|file| !used.contains(file));
             if let Some(first) = rest.files.first() {
                 rest.folder = path::parent(self.finder.store.sources.name(*first)).to_owned();

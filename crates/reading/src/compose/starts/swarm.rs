@@ -1,12 +1,12 @@
 //! Decides which starts read their env files as `docker stack deploy` does. Files that Compose also starts are read as Compose does.
 
-use super::search::Family;
-use super::{Basis, Creates, Start};
+use super::search::FileFamily;
+use super::{ComposeStart, CreatedContainers, StartEvidence};
 use crate::hash::HashSet;
 use crate::source::{FileId, Sources};
 
 /// Gives all commands for the same files the same rules.
-pub(super) fn agree_on_rules(family: &mut Family, sources: &Sources) {
+pub(super) fn agree_on_rules(family: &mut FileFamily, sources: &Sources) {
     if !family.commands.iter().any(is_parsed_deploy) {
         return;
     }
@@ -25,19 +25,19 @@ pub(super) fn agree_on_rules(family: &mut Family, sources: &Sources) {
     }
 }
 
-fn is_parsed_deploy(start: &Start) -> bool {
+fn is_parsed_deploy(start: &ComposeStart) -> bool {
     start.is_stack && start.place.is_some()
 }
 
 /// Whether the search in text has only found a comment or a message of a script, or has repeated a `docker stack deploy`.
-fn is_only_text(start: &Start) -> bool {
-    start.place.is_none() && (start.is_stack || start.basis == Basis::Mentioned)
+fn is_only_text(start: &ComposeStart) -> bool {
+    start.place.is_none() && (start.is_stack || start.basis == StartEvidence::Mentioned)
 }
 
 /// The files of each start that creates containers and `is_wanted`.
-fn files_of(family: &Family, is_wanted: fn(&Start) -> bool) -> HashSet<Vec<FileId>> {
+fn files_of(family: &FileFamily, is_wanted: fn(&ComposeStart) -> bool) -> HashSet<Vec<FileId>> {
     let chosen_by_dotenv = family.stacks.iter().flat_map(|(stack, _)| &stack.starts.all);
     let starts = family.commands.iter().chain(chosen_by_dotenv);
-    let wanted = starts.filter(|start| start.creates != Creates::Nothing && is_wanted(start));
+    let wanted = starts.filter(|start| start.creates != CreatedContainers::Nothing && is_wanted(start));
     wanted.map(|start| start.files.clone()).collect()
 }

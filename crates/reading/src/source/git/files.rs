@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use super::line_ends;
-use super::moves::{self, Moves};
-use super::revision::{Revision, real};
-use super::tree::{Entry, Found, Lacking, Repository, Tree};
+use super::moves::{self, MovedPaths};
+use super::revision::{GitRevision, real};
+use super::tree::{GitEntry, GitPathTarget, GitRepository, GitTree, MissingGitObject};
 use super::work_tree::WorkTree;
 use crate::hash::HashSet;
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 use crate::source::discovery::{self, Candidate};
 use crate::source::generated::is_generated;
 use crate::source::{DiskFiles, Files, Kind, ReadError, path, without_untracked};
@@ -24,12 +24,12 @@ pub struct GitFiles {
     pub(super) disk: DiskFiles,
     /// The working directory, as an absolute real path.
     here: String,
-    revision: Revision,
-    pub(super) then: Tree,
+    revision: GitRevision,
+    pub(super) then: GitTree,
     pub(super) now: WorkTree,
     /// Discovery also lists what a sparse checkout leaves out.
     pub(super) is_whole: bool,
-    moves: OnceLock<Moves>,
+    moves: OnceLock<MovedPaths>,
     /// The paths at the earlier place of a root that are outside of today's roots.
     left_out: HashSet<String>,
     /// The files of the commit that discovery would list, but that are no longer on the disk.
@@ -53,11 +53,11 @@ impl GitFiles {
     /// The reason in one line: git is missing, there is no work tree, or this clone does not have the revision.
     pub fn at(revision: &str, folder: &str, disk: DiskFiles) -> Result<GitFiles, String> {
         let here = real(".")?;
-        let revision = Revision::named(revision, folder, &here)?;
+        let revision = GitRevision::named(revision, folder, &here)?;
         let untracked = disk.untracked.as_ref().filter(|untracked| untracked.top == revision.top);
         let index_file = untracked.and_then(|untracked| untracked.index_file.as_deref());
         let commit = revision.commit.as_deref();
-        let then = Tree::of(Repository::CheckedOut(revision.top.clone()), commit).map_err(|why| {
+        let then = GitTree::of(GitRepository::CheckedOut(revision.top.clone()), commit).map_err(|why| {
             let fetch = format!("git diff --shortstat {}", commit.unwrap_or_default());
             format!("git cannot list the files of that revision ({why}); if this clone lacks them, fetch them with `{fetch}`")
         })?;
@@ -99,12 +99,12 @@ impl GitFiles {
         path::relative(&path::join(&self.revision.top, path), &self.here)
     }
 
-    fn find(&self, name: &str) -> Found<'_> {
+    fn find(&self, name: &str) -> GitPathTarget<'_> {
         self.then.find(&self.path_of(name).unwrap_or_default())
     }
 
     fn is_known(&self, path: &str) -> bool {
-        self.now.tracked(path).is_some() || !matches!(self.then.find(path), Found::Missing)
+        self.now.tracked(path).is_some() || !matches!(self.then.find(path), GitPathTarget::Missing)
     }
 
     /// Does a file that is listed today belong to the earlier revision too?
@@ -122,8 +122,8 @@ impl GitFiles {
     }
 
     /// What could not be read of `tree` so far, with paths that start at the working directory.
-    pub(super) fn lacking_of(&self, tree: &Tree) -> Vec<Lacking> {
-        let from_here = |one: Lacking| Lacking {
+    pub(super) fn lacking_of(&self, tree: &GitTree) -> Vec<MissingGitObject> {
+        let from_here = |one: MissingGitObject| MissingGitObject {
             path: self.name_of(&one.path),
             repository: path::relative(&one.repository, &self.here),
             ..one
@@ -144,11 +144,11 @@ impl GitFiles {
         locked(&self.deleted)
     }
 
-    fn moves(&self) -> &Moves {
+    fn moves(&self) -> &MovedPaths {
         self.moves.get_or_init(|| {
             let top = &self.revision.top;
             let disk = without_untracked(DiskFiles::below(&[top]), self.disk.untracked.clone());
-            Moves::find(top, &self.then, &self.now, &disk)
+            MovedPaths::find(top, &self.then, &self.now, &disk)
         })
     }
 
@@ -175,7 +175,7 @@ impl GitFiles {
         Some(if path::is_absolute(name) { path::join(&self.here, &earlier) } else { earlier })
     }
 
-    fn content(&self, name: &str, entry: Entry<'_>) -> Result<Vec<u8>, ReadError> {
+    fn content(&self, name: &str, entry: GitEntry<'_>) -> Result<Vec<u8>, ReadError> {
         // The disk is quicker, but git only goes by times and sizes. So configuration always comes from the commit.
         if discovery::role_of(name).is_none()
             && is_unchanged(self, name)
@@ -219,7 +219,7 @@ impl GitFiles {
     /// Is there a new file below `root`, which may come from outside of it?
     fn may_have_moves(&self, root: &str) -> bool {
         let is_part_of_tree = self.path_of(root).is_some_and(|folder| !folder.is_empty());
-        let is_new = |file: &Candidate| matches!(self.find(&file.path), Found::Missing);
+        let is_new = |file: &Candidate| matches!(self.find(&file.path), GitPathTarget::Missing);
         is_part_of_tree && self.disk.discover(root).0.iter().any(is_new)
     }
 }
@@ -342,7 +342,7 @@ pub fn is_sealed(git: &GitFiles, name: &str) -> bool {
 /// Does git know that this file is on the disk as it is in the commit?
 pub fn is_unchanged(git: &GitFiles, name: &str) -> bool {
     let Some(path) = git.path_of(name) else { return false };
-    matches!(git.then.find(&path), Found::File(file) if git.now.still_has(&path, &file.object.id))
+    matches!(git.then.find(&path), GitPathTarget::File(file) if git.now.still_has(&path, &file.object.id))
 }
 
 /// Does the commit or the index have this file, or anything in this folder?
@@ -354,7 +354,7 @@ pub fn is_in_git(git: &GitFiles, name: &str) -> bool {
 ///
 /// # Errors
 /// If git has failed to say which files there are.
-pub fn lacking_in(git: &GitFiles) -> Result<Vec<Lacking>, String> {
+pub fn lacking_in(git: &GitFiles) -> Result<Vec<MissingGitObject>, String> {
     git.now.has_answered()?;
     Ok(git.lacking_of(&git.then))
 }
@@ -377,10 +377,10 @@ impl Files for GitFiles {
             return self.disk.read(&today);
         }
         match self.find(name) {
-            Found::File(entry) => self.content(name, entry),
-            Found::Directory => Err(ReadError::Directory),
-            Found::Missing => Err(ReadError::Missing),
-            Found::Outside => Err(ReadError::Outside),
+            GitPathTarget::File(entry) => self.content(name, entry),
+            GitPathTarget::Directory => Err(ReadError::Directory),
+            GitPathTarget::Missing => Err(ReadError::Missing),
+            GitPathTarget::Outside => Err(ReadError::Outside),
         }
     }
 
@@ -388,7 +388,7 @@ impl Files for GitFiles {
         if let Some(today) = self.stand_in(name) {
             return self.disk.is_executable(&today);
         }
-        !matches!(self.find(name), Found::File(file) if !file.object.is_executable)
+        !matches!(self.find(name), GitPathTarget::File(file) if !file.object.is_executable)
     }
 
     fn kind(&self, name: &str) -> Kind {
@@ -396,10 +396,10 @@ impl Files for GitFiles {
             return self.disk.kind(&today);
         }
         match self.find(name) {
-            Found::File(_) => Kind::File,
-            Found::Directory => Kind::Directory,
-            Found::Missing => Kind::Missing,
-            Found::Outside => Kind::Other,
+            GitPathTarget::File(_) => Kind::File,
+            GitPathTarget::Directory => Kind::Directory,
+            GitPathTarget::Missing => Kind::Missing,
+            GitPathTarget::Outside => Kind::Other,
         }
     }
 
@@ -408,7 +408,7 @@ impl Files for GitFiles {
     }
 
     fn is_ignored(&self, path: &str) -> bool {
-        self.disk.is_ignored(path) && !matches!(self.find(path), Found::File(_))
+        self.disk.is_ignored(path) && !matches!(self.find(path), GitPathTarget::File(_))
     }
 
     /// The current list without the new files, and with the deleted ones.
@@ -427,7 +427,7 @@ impl Files for GitFiles {
     fn discover(&self, root: &str) -> (Vec<Candidate>, Vec<(String, ReadError)>) {
         let root = path::normalise(root);
         let Some(folder) = self.path_of(&root) else { return self.disk.discover(&root) };
-        if let Found::File(_) = self.then.find(&folder) {
+        if let GitPathTarget::File(_) = self.then.find(&folder) {
             if self.is_gone(&folder) {
                 if self.is_out_of_sight(&folder) {
                     return Default::default();

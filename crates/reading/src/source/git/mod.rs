@@ -21,4 +21,4 @@ pub use files::{GitFiles, commit_hash, is_in_git, is_sealed, is_unchanged, lacki
 pub use main_branch::main_branch_without_head;
 pub use next_commit::untracked_around;
 pub use range::{newer_commit_of_main, start_of_range};
-pub use tree::Lacking;
+pub use tree::MissingGitObject;

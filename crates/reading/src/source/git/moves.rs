@@ -3,10 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::tree::Tree;
+use super::tree::GitTree;
 use super::work_tree::WorkTree;
 use crate::hash::{HashMap, HashSet};
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 use crate::source::git_command::prefixes;
 use crate::source::{DiskFiles, Files, Kind, discovery, path};
 
@@ -18,7 +18,7 @@ const MOST_RIVALS: usize = 32;
 
 /// Today's paths, by those in the commit.
 #[derive(Debug, Default)]
-pub(super) struct Moves {
+pub(super) struct MovedPaths {
     pub(super) files: BTreeMap<String, String>,
     folders: HashMap<String, String>,
     /// The other way round.
@@ -41,8 +41,8 @@ struct Match<'s> {
     to: &'s str,
 }
 
-impl Moves {
-    pub(super) fn find(top: &str, then: &Tree, now: &WorkTree, disk: &DiskFiles) -> Moves {
+impl MovedPaths {
+    pub(super) fn find(top: &str, then: &GitTree, now: &WorkTree, disk: &DiskFiles) -> MovedPaths {
         let is_configuration = |path: &String| discovery::role_of(path).is_some();
 
         let mut deleted = Vec::new();
@@ -55,7 +55,7 @@ impl Moves {
             }
         }
         if deleted.is_empty() {
-            return Moves::default();
+            return MovedPaths::default();
         }
 
         let mut added = Vec::new();
@@ -66,12 +66,12 @@ impl Moves {
                 added.push(Single::new(path, &content));
             }
         }
-        Moves::best_of(matches(&deleted, &added))
+        MovedPaths::best_of(matches(&deleted, &added))
     }
 
-    fn best_of(mut matches: Vec<Match<'_>>) -> Moves {
+    fn best_of(mut matches: Vec<Match<'_>>) -> MovedPaths {
         matches.order();
-        let (mut moves, mut taken) = (Moves::default(), HashSet::default());
+        let (mut moves, mut taken) = (MovedPaths::default(), HashSet::default());
         for Match { from, to, same_names, .. } in matches {
             if moves.files.contains_key(from) || !taken.insert(to) {
                 continue;

@@ -6,7 +6,7 @@ use crate::source::path;
 
 /// A commit, and the work tree to compare it with.
 #[derive(Debug)]
-pub(super) struct Revision {
+pub(super) struct GitRevision {
     /// The top of the work tree, as an absolute real path.
     pub(super) top: String,
     /// `None` for `HEAD` before the first commit.
@@ -15,28 +15,28 @@ pub(super) struct Revision {
     is_in_branch: bool,
 }
 
-impl Revision {
+impl GitRevision {
     /// The revision `name` of the repository that has `folder`.
     ///
     /// As for git, it is one of the project around a submodule if the user works `here` in that project.
-    pub(super) fn named(name: &str, folder: &str, here: &str) -> Result<Revision, String> {
+    pub(super) fn named(name: &str, folder: &str, here: &str) -> Result<GitRevision, String> {
         let top = top_of(folder)?;
         if !path::is_below(here, &top)
             && let Some(project) = project_around(&top, here)
-            && let Ok(revision) = Revision::of(project, name)
+            && let Ok(revision) = GitRevision::of(project, name)
         {
             return Ok(revision);
         }
-        Revision::of(top, name)
+        GitRevision::of(top, name)
     }
 
-    fn of(top: String, name: &str) -> Result<Revision, String> {
+    fn of(top: String, name: &str) -> Result<GitRevision, String> {
         let branch = name.strip_suffix("...").or_else(|| name.strip_suffix("...HEAD"));
         let commit = match branch {
             Some(branch) => merge_base(&top, branch)?,
             None => commit(&top, name)?,
         };
-        Ok(Revision { top, commit, is_in_branch: branch.is_some() || name == "HEAD" })
+        Ok(GitRevision { top, commit, is_in_branch: branch.is_some() || name == "HEAD" })
     }
 
     /// Does it have commits that the current branch lacks?

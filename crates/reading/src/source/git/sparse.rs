@@ -5,37 +5,39 @@
 //! Any other makes the plan uncertain if it has changed and may configure Kafka.
 
 use super::files::GitFiles;
-use super::tree::{Found, Lacking};
+use super::tree::{GitPathTarget, MissingGitObject};
 use crate::source::{Files as _, Kind, ReadError, role_of};
 
 /// `None` unless the checkout leaves out what is at `name`.
-fn find<'g>(git: &'g GitFiles, name: &str) -> Option<Found<'g>> {
+fn find<'g>(git: &'g GitFiles, name: &str) -> Option<GitPathTarget<'g>> {
     let found = git.now.skipped.as_ref()?.find(&git.path_of(name)?);
-    let is_in_index = matches!(found, Found::File(_) | Found::Directory);
+    let is_in_index = matches!(found, GitPathTarget::File(_) | GitPathTarget::Directory);
     (is_in_index && git.disk.kind(name) == Kind::Missing).then_some(found)
 }
 
 /// What is at `name`, if it is left out.
 pub fn kind(git: &GitFiles, name: &str) -> Option<Kind> {
-    Some(if matches!(find(git, name)?, Found::File(_)) { Kind::File } else { Kind::Directory })
+    Some(if matches!(find(git, name)?, GitPathTarget::File(_)) { Kind::File } else { Kind::Directory })
 }
 
 /// Its content, if it is left out.
 pub fn read(git: &GitFiles, name: &str) -> Option<Result<Vec<u8>, ReadError>> {
-    let Found::File(file) = find(git, name)? else { return Some(Err(ReadError::Directory)) };
+    let GitPathTarget::File(file) = find(git, name)? else { return Some(Err(ReadError::Directory)) };
     Some(file.content())
 }
 
 /// Whether anybody may execute it, if it is left out.
 pub fn is_executable(git: &GitFiles, name: &str) -> Option<bool> {
-    let Found::File(file) = find(git, name)? else { return None };
+    let GitPathTarget::File(file) = find(git, name)? else { return None };
     Some(file.object.is_executable)
 }
 
 /// Is this file left out, and as it is in the commit?
 pub fn is_unchanged(git: &GitFiles, name: &str) -> bool {
-    let (Some(Found::File(now)), Some(path)) = (find(git, name), git.path_of(name)) else { return false };
-    matches!(git.then.find(&path), Found::File(then) if then.object.id == now.object.id)
+    let (Some(GitPathTarget::File(now)), Some(path)) = (find(git, name), git.path_of(name)) else {
+        return false;
+    };
+    matches!(git.then.find(&path), GitPathTarget::File(then) if then.object.id == now.object.id)
 }
 
 /// The files below `root` that are left out, differ from the commit, and may configure Kafka.
@@ -63,7 +65,7 @@ fn may_be_for_kafka(path: &str, text: &[u8]) -> bool {
 }
 
 /// Those that were needed so far, but that this clone has not fetched.
-pub fn lacking(git: &GitFiles) -> Vec<Lacking> {
+pub fn lacking(git: &GitFiles) -> Vec<MissingGitObject> {
     git.now.skipped.iter().flat_map(|tree| git.lacking_of(tree)).collect()
 }
 

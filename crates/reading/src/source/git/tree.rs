@@ -7,7 +7,7 @@ use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use super::objects::CatFile;
 use crate::hash::HashMap;
-use crate::source::failures::Failures;
+use crate::source::failures::ReadFailures;
 use crate::source::git_command::{command, line, output, prefixes, records};
 use crate::source::{ReadError, path};
 
@@ -16,7 +16,7 @@ const MOST_LINKS: usize = 40;
 
 /// Where git keeps a commit.
 #[derive(Debug)]
-pub(super) enum Repository {
+pub(super) enum GitRepository {
     /// The top of a work tree.
     CheckedOut(String),
     /// The git directory of a submodule that was moved or removed.
@@ -24,20 +24,20 @@ pub(super) enum Repository {
 }
 
 #[derive(Debug)]
-pub(super) struct Tree {
-    repository: Repository,
-    files: HashMap<String, Object>,
+pub(super) struct GitTree {
+    repository: GitRepository,
+    files: HashMap<String, GitObject>,
     /// Their paths, sorted as git lists them.
     paths: Vec<String>,
     submodules: BTreeMap<String, Submodule>,
     reader: Mutex<CatFile>,
     /// Empty before the first one.
     commit: String,
-    failures: Failures,
+    failures: ReadFailures,
 }
 
 /// A file, a link or a submodule, as git lists it.
-pub(super) struct Listed<'l> {
+pub(super) struct GitListEntry<'l> {
     pub(super) path: &'l str,
     pub(super) mode: &'l str,
     pub(super) id: &'l str,
@@ -45,7 +45,7 @@ pub(super) struct Listed<'l> {
 
 /// One file or link.
 #[derive(Debug)]
-pub(super) struct Object {
+pub(super) struct GitObject {
     pub(super) id: String,
     pub(super) is_executable: bool,
     is_link: bool,
@@ -55,18 +55,18 @@ pub(super) struct Object {
 struct Submodule {
     commit: String,
     /// `None` if it is not checked out, or lacks the commit.
-    tree: OnceLock<Option<Tree>>,
+    tree: OnceLock<Option<GitTree>>,
 }
 
 /// A submodule that a path led into, but that could not be opened.
-pub(super) struct Unread<'t> {
+pub(super) struct UnreadSubmodule<'t> {
     pub(super) path: String,
     pub(super) commit: &'t str,
 }
 
 /// A file or a submodule of a commit that was needed, but could not be read.
 #[derive(Debug)]
-pub struct Lacking {
+pub struct MissingGitObject {
     /// Its path.
     pub path: String,
     /// The reason.
@@ -79,26 +79,26 @@ pub struct Lacking {
 
 /// A file or link, and the tree that has its content.
 #[derive(Clone, Copy)]
-pub(super) struct Entry<'t> {
-    tree: &'t Tree,
+pub(super) struct GitEntry<'t> {
+    tree: &'t GitTree,
     /// In that tree.
     path: &'t str,
-    pub(super) object: &'t Object,
+    pub(super) object: &'t GitObject,
 }
 
 /// The target of a path.
-pub(super) enum Found<'t> {
-    File(Entry<'t>),
+pub(super) enum GitPathTarget<'t> {
+    File(GitEntry<'t>),
     Directory,
     Missing,
     Outside,
 }
 
-impl Repository {
+impl GitRepository {
     fn git(&self) -> Command {
         match self {
-            Repository::CheckedOut(top) => command(top),
-            Repository::Stored(folder) => {
+            GitRepository::CheckedOut(top) => command(top),
+            GitRepository::Stored(folder) => {
                 let mut git = command(folder);
                 // Its settings may name a work tree that is gone.
                 git.args(["--git-dir=.", "--work-tree=."]);
@@ -108,7 +108,7 @@ impl Repository {
     }
 }
 
-impl Entry<'_> {
+impl GitEntry<'_> {
     /// Its content, for a caller that can do without it.
     pub(super) fn peek(self) -> Option<Vec<u8>> {
         self.tree.reader().read(&self.object.id).ok()
@@ -119,9 +119,9 @@ impl Entry<'_> {
     }
 }
 
-impl Tree {
+impl GitTree {
     /// Without a `commit`, it is empty.
-    pub(super) fn of(repository: Repository, commit: Option<&str>) -> Result<Tree, String> {
+    pub(super) fn of(repository: GitRepository, commit: Option<&str>) -> Result<GitTree, String> {
         let list = match commit {
             Some(commit) => output(repository.git(), &["ls-tree", "-r", "-z", "--full-tree", commit])?,
             None => Vec::new(),
@@ -131,26 +131,33 @@ impl Tree {
         // `MODE TYPE ID<TAB>PATH`
         for (head, path) in records(&list).filter_map(|record| record.split_once('\t')) {
             let mut words = head.split(' ');
-            entries.extend(words.next().zip(words.nth(1)).map(|(mode, id)| Listed { path, mode, id }));
+            entries.extend(words.next().zip(words.nth(1)).map(|(mode, id)| GitListEntry { path, mode, id }));
         }
-        Ok(Tree::with(repository, commit, entries))
+        Ok(GitTree::with(repository, commit, entries))
     }
 
     /// The `entries` are sorted by their paths.
-    pub(super) fn with(repository: Repository, commit: Option<&str>, entries: Vec<Listed<'_>>) -> Tree {
+    pub(super) fn with(
+        repository: GitRepository,
+        commit: Option<&str>,
+        entries: Vec<GitListEntry<'_>>,
+    ) -> GitTree {
         let reader = Mutex::new(CatFile::new(repository.git()));
         let (mut files, mut submodules) = (Vec::new(), BTreeMap::new());
-        for Listed { path, mode, id } in entries {
+        for GitListEntry { path, mode, id } in entries {
             let (path, id) = (path.to_owned(), id.to_owned());
             if mode == "160000" {
                 submodules.insert(path, Submodule { commit: id, tree: OnceLock::new() });
             } else {
-                files.push((path, Object { id, is_executable: mode == "100755", is_link: mode == "120000" }));
+                files.push((
+                    path,
+                    GitObject { id, is_executable: mode == "100755", is_link: mode == "120000" },
+                ));
             }
         }
         let paths = files.iter().map(|(path, _)| path.clone()).collect();
         let (files, commit) = (HashMap::from_iter(files), commit.unwrap_or_default().to_owned());
-        Tree { repository, files, paths, submodules, reader, commit, failures: Failures::default() }
+        GitTree { repository, files, paths, submodules, reader, commit, failures: ReadFailures::default() }
     }
 
     /// A quick test for the usual case: neither a link nor in a submodule.
@@ -159,18 +166,18 @@ impl Tree {
     }
 
     /// The file or link at `path`.
-    pub(super) fn entry(&self, path: &str) -> Option<Entry<'_>> {
+    pub(super) fn entry(&self, path: &str) -> Option<GitEntry<'_>> {
         if let Some((path, object)) = self.files.get_key_value(path) {
-            return Some(Entry { tree: self, path, object });
+            return Some(GitEntry { tree: self, path, object });
         }
         prefixes(path).find_map(|(prefix, rest)| self.submodule(prefix)?.entry(rest))
     }
 
     /// What is at `path`, following links.
-    pub(super) fn find(&self, path: &str) -> Found<'_> {
+    pub(super) fn find(&self, path: &str) -> GitPathTarget<'_> {
         // Nearly every path is that of a file, so there is no link above it either.
         if let Some(file) = self.entry(path).filter(|entry| !entry.object.is_link) {
-            return Found::File(file);
+            return GitPathTarget::File(file);
         }
 
         let mut path = path.to_owned();
@@ -180,20 +187,20 @@ impl Tree {
             });
             let Some((prefix, rest, link)) = link else {
                 return match self.entry(&path) {
-                    Some(entry) => Found::File(entry),
-                    None if self.has_folder(&path) => Found::Directory,
-                    None => Found::Missing,
+                    Some(entry) => GitPathTarget::File(entry),
+                    None if self.has_folder(&path) => GitPathTarget::Directory,
+                    None => GitPathTarget::Missing,
                 };
             };
 
-            let Ok(target) = link.content() else { return Found::Missing };
-            let Ok(target) = String::from_utf8(target) else { return Found::Missing };
+            let Ok(target) = link.content() else { return GitPathTarget::Missing };
+            let Ok(target) = String::from_utf8(target) else { return GitPathTarget::Missing };
             path = path::join(&path::join(path::parent(prefix), &target), rest);
             if path::is_absolute(&path) || path.starts_with("..") {
-                return Found::Outside;
+                return GitPathTarget::Outside;
             }
         }
-        Found::Missing
+        GitPathTarget::Missing
     }
 
     fn has_folder(&self, folder: &str) -> bool {
@@ -229,7 +236,7 @@ impl Tree {
 
     /// Asks git for files that are about to be read.
     pub(super) fn read_ahead(&self, paths: impl Iterator<Item = String>) {
-        let entries: Vec<Entry<'_>> = paths.filter_map(|path| self.entry(&path)).collect();
+        let entries: Vec<GitEntry<'_>> = paths.filter_map(|path| self.entry(&path)).collect();
         for same in entries.chunk_by(|one, next| std::ptr::eq(one.tree, next.tree)) {
             let Some(first) = same.first() else { continue };
             let ids: Vec<&str> = same.iter().map(|entry| entry.object.id.as_str()).collect();
@@ -239,11 +246,11 @@ impl Tree {
 
     /// What could not be read so far, here and in the submodules.
     /// `is_skipped` says whether a sparse checkout leaves a path out.
-    pub(super) fn lacking(&self, is_skipped: &dyn Fn(&str) -> bool) -> Vec<Lacking> {
-        let (Repository::CheckedOut(own) | Repository::Stored(own)) = &self.repository;
+    pub(super) fn lacking(&self, is_skipped: &dyn Fn(&str) -> bool) -> Vec<MissingGitObject> {
+        let (GitRepository::CheckedOut(own) | GitRepository::Stored(own)) = &self.repository;
         let mut all = Vec::new();
         for (path, why) in self.failures.all() {
-            all.push(Lacking {
+            all.push(MissingGitObject {
                 fetch: self.fetching(&path, is_skipped(&path)),
                 path,
                 why,
@@ -255,13 +262,15 @@ impl Tree {
             match (tree.get(), self.checkout_of(folder)) {
                 (Some(Some(tree)), _) => {
                     let inner = tree.lacking(&|inner| is_skipped(&path::child(folder, inner))).into_iter();
-                    all.extend(inner.map(|one| Lacking { path: path::child(folder, &one.path), ..one }));
+                    all.extend(
+                        inner.map(|one| MissingGitObject { path: path::child(folder, &one.path), ..one }),
+                    );
                 }
                 // Its files of today would look new.
                 (Some(None), Some(repository)) => {
                     let why = ReadError::Other("git cannot read that commit of the submodule".to_owned());
                     let fetch = format!("fetch origin {commit}");
-                    all.push(Lacking { path: folder.clone(), why, repository, fetch });
+                    all.push(MissingGitObject { path: folder.clone(), why, repository, fetch });
                 }
                 _ => {}
             }
@@ -272,11 +281,11 @@ impl Tree {
     /// In a partial clone, `git fetch` gets no files. A command that needs them does.
     fn fetching(&self, file: &str, is_skipped: bool) -> String {
         match (&self.repository, self.files.get(file)) {
-            (Repository::Stored(_), Some(Object { id, .. })) => {
+            (GitRepository::Stored(_), Some(GitObject { id, .. })) => {
                 format!("--git-dir=. --work-tree=. cat-file -s {id}")
             }
             // A sparse checkout may lack a file that has not changed.
-            (_, Some(Object { id, .. })) if is_skipped => {
+            (_, Some(GitObject { id, .. })) if is_skipped => {
                 format!("cat-file -s {id}")
             }
             // This gets all changed files at once.
@@ -284,15 +293,17 @@ impl Tree {
         }
     }
 
-    pub(super) fn unread_submodules(&self) -> Vec<Unread<'_>> {
+    pub(super) fn unread_submodules(&self) -> Vec<UnreadSubmodule<'_>> {
         let mut all = Vec::new();
         for (folder, submodule) in &self.submodules {
             match submodule.tree.get() {
                 Some(Some(tree)) => {
                     let inner = tree.unread_submodules().into_iter();
-                    all.extend(inner.map(|one| Unread { path: path::child(folder, &one.path), ..one }));
+                    all.extend(
+                        inner.map(|one| UnreadSubmodule { path: path::child(folder, &one.path), ..one }),
+                    );
                 }
-                Some(None) => all.push(Unread { path: folder.clone(), commit: &submodule.commit }),
+                Some(None) => all.push(UnreadSubmodule { path: folder.clone(), commit: &submodule.commit }),
                 None => {}
             }
         }
@@ -303,23 +314,23 @@ impl Tree {
         self.reader.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn submodule(&self, path: &str) -> Option<&Tree> {
+    fn submodule(&self, path: &str) -> Option<&GitTree> {
         let Submodule { commit, tree } = self.submodules.get(path)?;
-        tree.get_or_init(|| Tree::of(self.repository_of(path)?, Some(commit)).ok()).as_ref()
+        tree.get_or_init(|| GitTree::of(self.repository_of(path)?, Some(commit)).ok()).as_ref()
     }
 
     /// The folder of a submodule that is checked out.
     fn checkout_of(&self, submodule: &str) -> Option<String> {
-        let Repository::CheckedOut(top) = &self.repository else { return None };
+        let GitRepository::CheckedOut(top) = &self.repository else { return None };
         Some(path::child(top, submodule)).filter(|folder| Path::new(folder).join(".git").exists())
     }
 
-    fn repository_of(&self, submodule: &str) -> Option<Repository> {
+    fn repository_of(&self, submodule: &str) -> Option<GitRepository> {
         if let Some(folder) = self.checkout_of(submodule) {
-            return Some(Repository::CheckedOut(folder));
+            return Some(GitRepository::CheckedOut(folder));
         }
         // It is not checked out. With only its earlier files, they would look deleted.
-        if let Repository::CheckedOut(top) = &self.repository
+        if let GitRepository::CheckedOut(top) = &self.repository
             && std::fs::read_dir(path::child(top, submodule))
                 .is_ok_and(|mut entries| entries.next().is_none())
         {
@@ -329,7 +340,7 @@ impl Tree {
         let own = output(self.repository.git(), &["rev-parse", "--absolute-git-dir"]).ok()?;
         let modules = path::child(&line(&own), "modules");
         let folder = path::join(&modules, &self.name_of(submodule)?.replace('\\', "/"));
-        path::is_below(&folder, &modules).then_some(Repository::Stored(folder))
+        path::is_below(&folder, &modules).then_some(GitRepository::Stored(folder))
     }
 
     /// The name that `.gitmodules` gives a submodule. It stays when the submodule moves.

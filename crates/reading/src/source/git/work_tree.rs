@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 
 use super::objects::CatFile;
-use super::tree::{Listed, Repository, Tree};
+use super::tree::{GitListEntry, GitRepository, GitTree};
 use crate::hash::{HashMap, HashSet};
-use crate::sort::Order as _;
+use crate::sort::StableSort as _;
 use crate::source::git_command::{command, is_true, line, output, prefixes, records};
 use crate::source::path;
 
@@ -40,9 +40,9 @@ pub(super) struct WorkTree {
     top: String,
     /// `None` for the usual one.
     index_file: Option<PathBuf>,
-    index: HashMap<String, Tracked>,
+    index: HashMap<String, IndexEntry>,
     /// What a sparse checkout leaves out, if anything.
-    pub(super) skipped: Option<Tree>,
+    pub(super) skipped: Option<GitTree>,
     /// `None` for one that is not checked out.
     submodules: HashMap<String, OnceLock<Option<WorkTree>>>,
     /// Files and whole folders.
@@ -58,7 +58,7 @@ pub(super) struct WorkTree {
 
 /// A file or a submodule in the index.
 #[derive(Debug)]
-pub(super) struct Tracked {
+pub(super) struct IndexEntry {
     pub(super) id: String,
     is_skipped: bool,
     /// git notices an edit. It does not after `--assume-unchanged` or `--skip-worktree`.
@@ -81,16 +81,16 @@ impl WorkTree {
                 tree.submodules.insert(path.to_owned(), OnceLock::new());
             }
             let (is_skipped, is_watched) = (matches!(tag, "S" | "s"), tag == "H");
-            tree.index.insert(path.to_owned(), Tracked { id: id.to_owned(), is_skipped, is_watched });
-            skipped.extend(is_skipped.then_some(Listed { path, mode, id }));
+            tree.index.insert(path.to_owned(), IndexEntry { id: id.to_owned(), is_skipped, is_watched });
+            skipped.extend(is_skipped.then_some(GitListEntry { path, mode, id }));
         }
         if !skipped.is_empty() {
-            tree.skipped = Some(Tree::with(Repository::CheckedOut(top.to_owned()), None, skipped));
+            tree.skipped = Some(GitTree::with(GitRepository::CheckedOut(top.to_owned()), None, skipped));
         }
         Ok(tree)
     }
 
-    pub(super) fn tracked(&self, path: &str) -> Option<&Tracked> {
+    pub(super) fn tracked(&self, path: &str) -> Option<&IndexEntry> {
         let (tree, path) = self.owner(path);
         tree.index.get(path)
     }

@@ -6,19 +6,19 @@ use super::*;
 
 /// Is the tree the same as the oracle's? The oracle resolves types that we leave open, and stops where we
 /// continue.
-fn same(tree: &Tree, id: NodeId, other: &serde_yaml::Value) -> bool {
+fn same(tree: &YamlTree, id: NodeId, other: &serde_yaml::Value) -> bool {
     use serde_yaml::Value;
     let Some(id) = tree.resolve(id) else { return false };
     match (tree.kind(id), other) {
         (_, Value::Tagged(tagged)) => same(tree, id, &tagged.value),
-        (Kind::Scalar(text), Value::String(other)) => text == other,
-        (Kind::Scalar(_), Value::Null | Value::Bool(_) | Value::Number(_)) => {
-            tree.style(id) == Some(Style::Plain) || tree.tag(id).is_some()
+        (YamlKind::Scalar(text), Value::String(other)) => text == other,
+        (YamlKind::Scalar(_), Value::Null | Value::Bool(_) | Value::Number(_)) => {
+            tree.style(id) == Some(YamlStyle::Plain) || tree.tag(id).is_some()
         }
-        (Kind::Sequence(items), Value::Sequence(others)) => {
+        (YamlKind::Sequence(items), Value::Sequence(others)) => {
             items.len() == others.len() && items.iter().zip(others).all(|(a, b)| same(tree, *a, b))
         }
-        (Kind::Mapping(pairs), Value::Mapping(others)) => {
+        (YamlKind::Mapping(pairs), Value::Mapping(others)) => {
             let pair = |((k, v), (a, b)): (&(NodeId, NodeId), (&Value, &Value))| {
                 same(tree, *k, a) && same(tree, *v, b)
             };

@@ -1,10 +1,10 @@
 mod generated;
 
 use super::*;
-use crate::source::Content;
+use crate::source::FileContent;
 
-fn read(source: &str) -> Tree {
-    parse(FileId(0), &Content::utf8(source), true)
+fn read(source: &str) -> YamlTree {
+    parse(FileId(0), &FileContent::utf8(source), true)
 }
 
 /// The bytes of a span.
@@ -13,11 +13,11 @@ fn at(source: &str, span: Span) -> &str {
 }
 
 /// Every node below `id`, parents first, without following aliases.
-fn nodes(tree: &Tree, id: NodeId) -> Vec<NodeId> {
+fn nodes(tree: &YamlTree, id: NodeId) -> Vec<NodeId> {
     let mut found = vec![id];
     match tree.kind(id) {
-        Kind::Sequence(items) => found.extend(items.iter().flat_map(|i| nodes(tree, *i))),
-        Kind::Mapping(pairs) => {
+        YamlKind::Sequence(items) => found.extend(items.iter().flat_map(|i| nodes(tree, *i))),
+        YamlKind::Mapping(pairs) => {
             found.extend(pairs.iter().flat_map(|(k, v)| [nodes(tree, *k), nodes(tree, *v)].concat()));
         }
         _ => {}
@@ -25,16 +25,16 @@ fn nodes(tree: &Tree, id: NodeId) -> Vec<NodeId> {
     found
 }
 
-fn all(tree: &Tree) -> Vec<NodeId> {
+fn all(tree: &YamlTree) -> Vec<NodeId> {
     tree.documents().iter().flat_map(|d| nodes(tree, *d)).collect()
 }
 
-fn root(tree: &Tree) -> NodeId {
+fn root(tree: &YamlTree) -> NodeId {
     tree.documents()[0]
 }
 
 /// The value at a path of keys and list positions.
-fn value(tree: &Tree, path: &[&str]) -> NodeId {
+fn value(tree: &YamlTree, path: &[&str]) -> NodeId {
     path.iter().fold(root(tree), |id, step| match step.parse::<usize>() {
         Ok(i) => tree.items(id)[i],
         Err(_) => tree.get(id, step).unwrap_or_else(|| panic!("no {step}")).value,
@@ -42,8 +42,8 @@ fn value(tree: &Tree, path: &[&str]) -> NodeId {
 }
 
 /// `key: value` of every entry, with the alias it came from.
-fn entries(tree: &Tree, path: &[&str]) -> String {
-    let show = |e: Entry| {
+fn entries(tree: &YamlTree, path: &[&str]) -> String {
+    let show = |e: MappingEntry| {
         let via = e.via.map_or(String::new(), |id| format!("*{}", tree.alias_name(id).unwrap_or("?")));
         format!("{}{via}: {}", tree.str(e.key).unwrap_or("?"), tree.str(e.value).unwrap_or("?"))
     };
@@ -53,17 +53,19 @@ fn entries(tree: &Tree, path: &[&str]) -> String {
 /// The problems: kind, place and what contains them.
 fn problems(source: &str) -> Vec<String> {
     let tree = read(source);
-    let show = |problem: &Problem| {
+    let show = |problem: &YamlProblem| {
         let place = at(source, tree.place(problem));
         match problem {
-            Problem::Syntax { inside, .. } => {
+            YamlProblem::Syntax { inside, .. } => {
                 let inside = inside.map_or("-", |i| at(source, i));
                 format!("syntax {place:?} in {inside:?}")
             }
-            Problem::DuplicateKey { first, .. } => format!("twice {place:?} {}", tree.span(*first).start),
-            Problem::UnknownAlias { .. } => format!("unknown {place:?}"),
-            Problem::CyclicAlias { target, .. } => format!("cyclic {place:?} {}", tree.span(*target).start),
-            Problem::NoValue { .. } | Problem::Refused { .. } => format!("refused {place:?}"),
+            YamlProblem::DuplicateKey { first, .. } => format!("twice {place:?} {}", tree.span(*first).start),
+            YamlProblem::UnknownAlias { .. } => format!("unknown {place:?}"),
+            YamlProblem::CyclicAlias { target, .. } => {
+                format!("cyclic {place:?} {}", tree.span(*target).start)
+            }
+            YamlProblem::NoValue { .. } | YamlProblem::Refused { .. } => format!("refused {place:?}"),
         }
     };
     tree.problems().iter().map(show).collect()
@@ -130,7 +132,7 @@ fn every_span_is_exact() {
         tree.str(value(&tree, &["services", "kafka-1", "script"])),
         Some("a: 中\n\nb   # no comment\n")
     );
-    assert_eq!(tree.style(value(&tree, &["services", "kafka-1", "folded"])), Some(Style::Folded));
+    assert_eq!(tree.style(value(&tree, &["services", "kafka-1", "folded"])), Some(YamlStyle::Folded));
     let comments: Vec<_> = tree.comments().iter().map(|c| at(EXAMPLE, *c)).collect();
     assert_eq!(comments, ["# 集群", "# 服务", "# 注释", "# 版本", "# 三"]);
     assert_eq!(problems(EXAMPLE), ["unknown \"*k2\""]);
@@ -203,7 +205,7 @@ fn anchors_go_through_all_documents() {
     let last = tree.documents()[2];
     let text = |key| tree.str(tree.get(last, key).unwrap().value);
     assert_eq!((text("c"), text("e")), (Some("1"), Some("2")));
-    assert!(matches!(tree.problems(), [Problem::UnknownAlias { .. }]));
+    assert!(matches!(tree.problems(), [YamlProblem::UnknownAlias { .. }]));
 }
 
 #[test]
@@ -305,8 +307,8 @@ fn what_was_read_before_a_fault_stays() {
 
 #[test]
 fn go_yaml_types() {
-    use Plain::{Bool, Float, Integer, Null, String, Timestamp};
-    let table: &[(Plain, &[&str])] = &[
+    use ScalarType::{Bool, Float, Integer, Null, String, Timestamp};
+    let table: &[(ScalarType, &[&str])] = &[
         (Null, &["", "~", "null", "Null", "NULL"]),
         (Bool, &["true", "True", "FALSE"]),
         (
@@ -391,13 +393,13 @@ fn parts_of_a_text_point_at_their_bytes() {
 fn check(source: &str) {
     let mut tree = read(source);
     let comments = std::mem::take(&mut tree.comments);
-    let without = parse(FileId(0), &Content::utf8(source), false);
+    let without = parse(FileId(0), &FileContent::utf8(source), false);
     assert_eq!(format!("{without:?}"), format!("{tree:?}"), "comments change nothing else");
     for problem in tree.problems() {
         let place = at(source, tree.place(problem));
-        let fine = !place.is_empty() || matches!(problem, Problem::DuplicateKey { .. });
+        let fine = !place.is_empty() || matches!(problem, YamlProblem::DuplicateKey { .. });
         assert!(fine, "{problem:?} of {source:?} has no place");
-        if let Problem::Syntax { inside: Some(inside), .. } = problem {
+        if let YamlProblem::Syntax { inside: Some(inside), .. } = problem {
             at(source, *inside);
         }
     }
@@ -408,23 +410,23 @@ fn check(source: &str) {
         let (span, written) = (tree.span(id), at(source, tree.span(id)));
         let inside = |child: &NodeId| span.contains(tree.span(*child));
         match tree.kind(id) {
-            Kind::Sequence(items) => assert!(items.iter().all(inside), "{source:?}: {written:?}"),
-            Kind::Mapping(pairs) => {
+            YamlKind::Sequence(items) => assert!(items.iter().all(inside), "{source:?}: {written:?}"),
+            YamlKind::Mapping(pairs) => {
                 assert!(pairs.iter().all(|(k, v)| inside(k) && inside(v)), "{source:?}: {written:?}");
             }
-            Kind::Alias(target) => {
+            YamlKind::Alias(target) => {
                 assert!(written.starts_with('*'));
-                assert!(target.is_none_or(|t| !matches!(tree.kind(t), Kind::Alias(_))));
+                assert!(target.is_none_or(|t| !matches!(tree.kind(t), YamlKind::Alias(_))));
             }
-            Kind::Scalar(string) => {
+            YamlKind::Scalar(string) => {
                 assert_eq!(tree.str(id), Some(string));
                 let (first, last) = (written.chars().next(), written.chars().next_back());
                 let quotes = match tree.style(id).unwrap() {
-                    Style::Plain => true,
-                    Style::Single => first == Some('\'') && last == first && written.len() > 1,
-                    Style::Double => first == Some('"') && last == first && written.len() > 1,
-                    Style::Literal => first == Some('|'),
-                    Style::Folded => first == Some('>'),
+                    YamlStyle::Plain => true,
+                    YamlStyle::Single => first == Some('\'') && last == first && written.len() > 1,
+                    YamlStyle::Double => first == Some('"') && last == first && written.len() > 1,
+                    YamlStyle::Literal => first == Some('|'),
+                    YamlStyle::Folded => first == Some('>'),
                 };
                 assert!(quotes, "{source:?}: {written:?}");
                 let text = tree.text(id).unwrap();
@@ -476,15 +478,15 @@ fn hostile_input() {
     };
     let wide: String = (0..2_000).map(|i| format!("k{i}: 1\n")).collect();
     let tree = read(&laughs);
-    assert!(matches!(tree.problems(), [Problem::Refused { .. }]));
-    assert!(all(&tree).iter().all(|id| !matches!(tree.kind(*id), Kind::Alias(Some(_)))));
+    assert!(matches!(tree.problems(), [YamlProblem::Refused { .. }]));
+    assert!(all(&tree).iter().all(|id| !matches!(tree.kind(*id), YamlKind::Alias(Some(_)))));
     let tree = read(&wide);
     assert_eq!(tree.str(value(&tree, &["k1999"])), Some("1"));
     let tree = read("a: 1\rb: 2\r");
     assert_eq!(entries(&tree, &[]), "a: 1, b: 2");
     // Input that is not UTF-8, and ids of another tree.
-    let tree = parse(FileId(0), &Content::decode(b"a: \xff\0\n"), true);
-    assert!(matches!(tree.problems(), [Problem::Syntax { span, .. }] if span.start == 3));
+    let tree = parse(FileId(0), &FileContent::decode(b"a: \xff\0\n"), true);
+    assert!(matches!(tree.problems(), [YamlProblem::Syntax { span, .. }] if span.start == 3));
     assert_eq!(tree.str(NodeId(99)), None);
     assert_eq!(tree.entries(NodeId(99)), []);
 }

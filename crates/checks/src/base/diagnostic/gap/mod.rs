@@ -116,9 +116,9 @@ pub enum GapKind {
     RenderFailed(String),
 
     /// A producer allows more than the brokers accept, but may write to other brokers.
-    UnclearProducer(SizeLimits),
+    UnclearProducer(ComparedLimits),
     /// The messages of a producer only fit if they compress well.
-    UnclearCompression(SizeLimits),
+    UnclearCompression(ComparedLimits),
     /// Only some topics accept this many bytes, which a producer allows.
     UnclearTopics(i64),
     /// A topic or broker may accept less than this many bytes, which producers allow.
@@ -188,7 +188,7 @@ pub enum GapKind {
 
 /// Two size limits, in bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct SizeLimits {
+pub struct ComparedLimits {
     /// What the producer may send.
     pub sent: i64,
     /// What the cluster accepts.

@@ -2,7 +2,7 @@
 //!
 //! Other ways to close a gap are on the page of KL903. `testcases/harness/scenarios/supply/` performs each action.
 
-use super::{GapKind, SizeLimits};
+use super::{ComparedLimits, GapKind};
 use crate::base::english::{join_names, rough_size, size};
 use crate::base::shell_word::quoted;
 use kraftlint_reading::by_name;
@@ -546,7 +546,7 @@ fn missing_dotenv(example: &str, sites: &GapSites<'_>) -> GapWording {
 }
 
 /// The two limits, with their bytes if both round to the same size.
-fn sizes(SizeLimits { sent, accepted }: SizeLimits) -> [String; 2] {
+fn sizes(ComparedLimits { sent, accepted }: ComparedLimits) -> [String; 2] {
     [sent, accepted].map(if rough_size(sent) == rough_size(accepted) { size } else { rough_size })
 }
 

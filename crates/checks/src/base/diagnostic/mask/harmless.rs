@@ -5,13 +5,13 @@ use std::sync::LazyLock;
 use kraftlint_reading::hash::HashSet;
 
 use kraftlint_knowledge::kafka::address;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_knowledge::secret::{LONGEST_KEY, is_secret_key};
 
 /// Which words may be shown in a place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Trust {
+pub(super) enum ShownWords {
     /// Those that [`speaks_for_itself`] accepts.
     #[default]
     Nothing,
@@ -23,7 +23,7 @@ pub(super) enum Trust {
 
 type Words = LazyLock<HashSet<&'static str>>;
 
-static SETTINGS: Words = LazyLock::new(|| Scope::ALL.into_iter().flat_map(catalog::keys).collect());
+static SETTINGS: Words = LazyLock::new(|| ConfigScope::ALL.into_iter().flat_map(catalog::keys).collect());
 
 /// How keys end whose values look random, but are public.
 const IDENTIFIERS: [&str; 9] = [
@@ -78,9 +78,9 @@ static EXTENSIONS: Words = LazyLock::new(|| {
 });
 
 /// What may be shown of the value of `key`: a setting, a variable, a field or an option, in any spelling and with any prefix.
-pub(super) fn trust(key: &str) -> Trust {
+pub(super) fn trust(key: &str) -> ShownWords {
     if key.len() > LONGEST_KEY || key.starts_with("user_") || key.starts_with("user-") || is_secret_key(key) {
-        return Trust::Nothing;
+        return ShownWords::Nothing;
     }
     let name = dotted(key);
     let last = name.rsplit('.').next().unwrap_or("");
@@ -89,12 +89,12 @@ pub(super) fn trust(key: &str) -> Trust {
     if names_servers(key)
         || last != "url" && endings.any(|end| SETTINGS.contains(end) || IDENTIFIERS.contains(&end))
     {
-        return Trust::Everything;
+        return ShownWords::Everything;
     }
     let forms = [Some(last), last.strip_suffix('s'), last.strip_suffix("es")];
     // A list of users often has their passwords.
     let is_field = last != "users" && forms.into_iter().flatten().any(|form| FIELDS.contains(form));
-    if is_field { Trust::Ordinary } else { Trust::Nothing }
+    if is_field { ShownWords::Ordinary } else { ShownWords::Nothing }
 }
 
 /// `KAFKA_NODE_ID`, `--node-id` and `nodeId1` as Kafka would write them.

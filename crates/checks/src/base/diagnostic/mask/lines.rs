@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::File;
 
-use super::harmless::{Trust, trust};
+use super::harmless::{ShownWords, trust};
 use super::phrases::{announces_block, inside, is_key_char};
 use kraftlint_knowledge::secret::{LONGEST_KEY, has_part, is_reference, is_secret_key};
 
@@ -171,7 +171,7 @@ fn line(
 /// Does the line have the variable for a setting of Kafka that is no secret? Compose files share them under any name, such as `x-creds: &creds`.
 fn is_plain_variable(body: &str) -> bool {
     let name = body.strip_prefix("KAFKA_").and_then(|rest| rest.split_once(": "));
-    name.is_some_and(|(name, _)| trust(name) == Trust::Everything)
+    name.is_some_and(|(name, _)| trust(name) == ShownWords::Everything)
 }
 
 fn ends_in_backslash(line: &str) -> bool {

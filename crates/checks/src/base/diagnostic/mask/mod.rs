@@ -27,7 +27,7 @@ pub use kraftlint_knowledge::secret::is_secret_key;
 pub use lines::{merge, of_file, secrets, touching};
 pub use unknown::{is_configuration, is_harmless_alone, unknown};
 
-use harmless::Trust;
+use harmless::ShownWords;
 use kraftlint_knowledge::secret::is_reference;
 use kraftlint_reading::text::Slice;
 use phrases::inside;
@@ -46,7 +46,7 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
         if urls::is_webhook(key, value) {
             hidden.extend(urls::private_parts(value));
         }
-        hidden.extend(unknown::in_value(key, value, Trust::Ordinary));
+        hidden.extend(unknown::in_value(key, value, ShownWords::Ordinary));
         return hide_in_value(key, value, &merge(hidden));
     }
     if value.is_empty() || is_reference(value) { value.into() } else { HIDDEN.into() }
@@ -54,7 +54,7 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
 
 /// What is known to be harmless of a [`value`], for a report that lists it unasked.
 pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
-    let mut hidden = unknown::in_value(key, value, Trust::Nothing);
+    let mut hidden = unknown::in_value(key, value, ShownWords::Nothing);
     hidden.extend(credentials(value));
     hidden.extend(urls::private_parts(value));
     hide_in_value(key, value, &merge(hidden))
@@ -105,7 +105,7 @@ pub fn comment_in_value(line: &str) -> Option<usize> {
 /// What `line` assigns to unknown keys and is not ordinary: `-Dsalt=x7Kq2mPz`.
 pub(super) fn tokens(line: &str) -> Vec<Range<usize>> {
     let mut words =
-        if line.contains('=') { unknown::in_value("", line, Trust::Ordinary) } else { Vec::new() };
+        if line.contains('=') { unknown::in_value("", line, ShownWords::Ordinary) } else { Vec::new() };
     words.retain(|word| line.get(..word.start).is_some_and(|before| before.ends_with('=')));
     words
 }

@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use super::harmless::{Trust, is_ordinary, trust};
+use super::harmless::{ShownWords, is_ordinary, trust};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::text::HOLE;
 
@@ -21,7 +21,7 @@ const SHORTEST_PASSWORD: usize = 4;
 /// Where the remark behind the value of `key` starts. The value of a variable such as `COMMAND` may have any sign.
 pub(super) fn start(key: &str, value: &str) -> Option<usize> {
     let start = first_sign(value)?;
-    let is_setting = key.contains('.') || key.starts_with("KAFKA_") || trust(key) == Trust::Everything;
+    let is_setting = key.contains('.') || key.starts_with("KAFKA_") || trust(key) == ShownWords::Everything;
     (is_setting && !value.contains("RULE:") && !value.trim_end().contains('\n')).then_some(start)
 }
 

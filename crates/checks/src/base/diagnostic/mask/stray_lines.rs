@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use super::harmless::{Trust, is_ordinary, is_setting, is_syntax, trust};
+use super::harmless::{ShownWords, is_ordinary, is_setting, is_syntax, trust};
 use kraftlint_knowledge::secret::{has_part, is_secret_key};
 use kraftlint_reading::by_name;
 
@@ -73,7 +73,7 @@ fn is_setting_line(line: &str, above: Above) -> bool {
     }
     // Where a password is missing, `tu=lip` is more likely that password than a setting.
     let is_usual = key.contains(['.', '_']) || !key.contains(char::is_lowercase) || rest == ":";
-    above == Above::Secret || is_usual || is_secret_key(key) || trust(key) > Trust::Nothing
+    above == Above::Secret || is_usual || is_secret_key(key) || trust(key) > ShownWords::Nothing
 }
 
 #[cfg(test)]

@@ -6,7 +6,8 @@
 use std::ops::Range;
 
 use super::harmless::{
-    Trust, is_name_part, is_name_with_digits, is_option, is_ordinary, is_setting, speaks_for_itself, trust,
+    ShownWords, is_name_part, is_name_with_digits, is_option, is_ordinary, is_setting, speaks_for_itself,
+    trust,
 };
 use super::lines::merge;
 use super::remarks;
@@ -104,12 +105,12 @@ fn is_variable(text: &str, word: &Range<usize>) -> bool {
 }
 
 /// The same for the value of `key`, of which every word gets at `least` this trust.
-pub(super) fn in_value(key: &str, value: &str, least: Trust) -> Vec<Range<usize>> {
+pub(super) fn in_value(key: &str, value: &str, least: ShownWords) -> Vec<Range<usize>> {
     let end = remarks::start(key, value).unwrap_or(value.len());
     let (value, remark) = value.split_at(end);
 
     let least = least.max(trust(key));
-    let is_harmless = least == Trust::Everything || is_cluster_id(key, value);
+    let is_harmless = least == ShownWords::Everything || is_cluster_id(key, value);
     let mut found =
         if is_harmless { Vec::new() } else { WordScanner { least, ..WordScanner::default() }.read(value) };
     found.extend(in_remark(remark).into_iter().map(|word| end + word.start..end + word.end));
@@ -130,12 +131,12 @@ fn is_cluster_id(key: &str, word: &str) -> bool {
 #[derive(Default)]
 struct WordScanner {
     /// What every word gets.
-    least: Trust,
+    least: ShownWords,
     is_code: bool,
     /// The column of the last key, if its value continues on the lines below it, and what that gets.
-    open: Option<(usize, Trust)>,
+    open: Option<(usize, ShownWords)>,
     /// What `value:` gets from the `name:` before it.
-    named: Trust,
+    named: ShownWords,
     found: Vec<Range<usize>>,
 }
 
@@ -143,7 +144,7 @@ struct WordScanner {
 #[derive(Default)]
 struct Value<'t> {
     key: &'t str,
-    trust: Trust,
+    trust: ShownWords,
     has_begun: bool,
     /// The quote or bracket that ends it.
     end: Option<char>,
@@ -169,7 +170,7 @@ impl Value<'_> {
         if is_over {
             *self = Value::default();
         } else if self.has_begun && gap.contains(' ') {
-            self.trust = self.trust.min(Trust::Ordinary);
+            self.trust = self.trust.min(ShownWords::Ordinary);
         }
     }
 }
@@ -198,23 +199,23 @@ impl WordScanner {
             let Word { text, gap, start, .. } = word;
             next = start + text.len();
             if text == "-" || gap.contains(['{', '}']) {
-                self.named = Trust::Nothing;
+                self.named = ShownWords::Nothing;
             }
             if !value.has_begun && matches!(text, "-" | ":") {
                 continue;
             }
-            let ends_name = value.trust > Trust::Nothing && word.is_suffix();
+            let ends_name = value.trust > ShownWords::Nothing && word.is_suffix();
             value.pass(gap);
             if text.starts_with('#') || text.starts_with("//") {
                 value = Value::default();
             }
-            let least = if start < names || ends_name { Trust::Ordinary } else { self.least };
+            let least = if start < names || ends_name { ShownWords::Ordinary } else { self.least };
             let given = value.trust.max(least);
             let is_key = word.is_key();
-            let is_harmless = given == Trust::Everything
+            let is_harmless = given == ShownWords::Everything
                 || is_cluster_id(value.key, text)
                 || is_ordinary(text)
-                    && (given == Trust::Ordinary || is_key || word.is_name() || speaks_for_itself(text));
+                    && (given == ShownWords::Ordinary || is_key || word.is_name() || speaks_for_itself(text));
             if !is_harmless {
                 // Such a name vouches for nothing, so a value that is attached to it stays hidden.
                 let is_field = word.is_field() || start < names && word.is_field_in_code();
@@ -231,7 +232,7 @@ impl WordScanner {
                 value = self.value_of(text.trim_end_matches(':'));
                 let is_open = matches!(word.after.trim(), "" | "|" | "|-" | ">" | ">-" | "=\\")
                     || line.ends_with(",\\");
-                self.open = is_open.then_some((column, value.trust.min(Trust::Ordinary)));
+                self.open = is_open.then_some((column, value.trust.min(ShownWords::Ordinary)));
             } else {
                 value.has_begun = true;
             }
@@ -241,9 +242,9 @@ impl WordScanner {
     fn value_of<'t>(&mut self, key: &'t str) -> Value<'t> {
         let trust = match key {
             "value" => std::mem::take(&mut self.named),
-            "FROM" => Trust::Everything,
+            "FROM" => ShownWords::Everything,
             // One letter means something else to each program.
-            _ if key.len() == 2 && key.starts_with('-') => Trust::Nothing,
+            _ if key.len() == 2 && key.starts_with('-') => ShownWords::Nothing,
             _ => trust(key),
         };
         Value { key, trust, ..Value::default() }

@@ -1,15 +1,15 @@
 //! The bootstrap servers that a node was meant to have. These lists need not be equal, so only wrong entries count.
 
 use super::majority::have;
-use super::outlier::{Change, Outlier, Peers};
-use super::quorum_list::{Entry, QuorumList};
-use crate::base::diagnostic::traits::Mistake;
+use super::outlier::{ComparableNodes, IntendedPart, Outlier};
+use super::quorum_list::{AgreedEntry, QuorumList};
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::voter::{self, Server};
-use kraftlint_model::network::links::{Link, Links};
+use kraftlint_knowledge::kafka::voter::{self, BootstrapServer};
+use kraftlint_model::network::links::{ClusterLinks, NodeLink};
 
-pub(super) fn find<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
+pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>) -> Vec<Outlier<'m>> {
     let usual = QuorumList::bootstrap_servers(peers).entries;
     let (agreeing, others): (Vec<&Node>, Vec<&Node>) = peers
         .iter()
@@ -17,7 +17,7 @@ pub(super) fn find<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
         .partition(|node| distinct(servers(node).iter().map(entry)) == usual);
     let (Some(witness), false) = (agreeing.first(), others.is_empty()) else { return Vec::new() };
 
-    let links = Links::of(peers.cx.model, peers.cluster);
+    let links = ClusterLinks::of(peers.cx.model, peers.cluster);
     let mut found = Vec::new();
     for node in others {
         let Some(changes) = changes(node, links.listed_on(witness)) else { continue };
@@ -28,13 +28,13 @@ pub(super) fn find<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
     found
 }
 
-fn servers(node: &Node) -> Vec<Server<'_>> {
+fn servers(node: &Node) -> Vec<BootstrapServer<'_>> {
     bootstrap_servers(node).map(|setting| voter::bootstrap_servers(setting.value.slice())).unwrap_or_default()
 }
 
-fn entry<'m>(server: &Server<'m>) -> Entry<'m> {
+fn entry<'m>(server: &BootstrapServer<'m>) -> AgreedEntry<'m> {
     let address = server.address.filter(|address| address.skipped.is_none());
-    Entry {
+    AgreedEntry {
         id: None,
         host: address.and_then(|own| own.host.known()),
         port: address.and_then(|own| own.port()),
@@ -42,9 +42,11 @@ fn entry<'m>(server: &Server<'m>) -> Entry<'m> {
 }
 
 /// Replaces the entries that the `usual` list lacks with those that only it has.
-fn changes<'m>(node: &'m Node, usual: &[Link<'_>]) -> Option<Vec<Change<'m>>> {
+fn changes<'m>(node: &'m Node, usual: &[NodeLink<'_>]) -> Option<Vec<IntendedPart<'m>>> {
     let own = servers(node);
-    let is_same = |server: &Server<'_>, link: &Link<'_>| server.entry.as_str() == link.asked.entry.as_str();
+    let is_same = |server: &BootstrapServer<'_>, link: &NodeLink<'_>| {
+        server.entry.as_str() == link.asked.entry.as_str()
+    };
     let extra = Vec::from_iter(own.iter().filter(|server| !usual.iter().any(|link| is_same(server, link))));
     let missing = Vec::from_iter(usual.iter().filter(|link| !own.iter().any(|server| is_same(server, link))));
 
@@ -57,7 +59,8 @@ fn changes<'m>(node: &'m Node, usual: &[Link<'_>]) -> Option<Vec<Change<'m>>> {
         return None;
     }
 
-    let change = |written, meant| Change::new(Mistake::BootstrapServers, SERVERS, written, meant);
+    let change =
+        |written, meant| IntendedPart::new(OutlierMistake::BootstrapServers, SERVERS, written, meant);
     if extra.len() != missing.len() {
         return (extra.len() == own.len()).then(|| vec![change(whole, meant)]);
     }

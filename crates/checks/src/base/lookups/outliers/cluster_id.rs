@@ -2,21 +2,23 @@
 
 use crate::base::lookups::voter_lists::agreed_voters;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, NodeClusterId};
 
 /// What speaks for an id, the strongest reason first.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Support {
+pub(crate) struct ClusterIdSupport {
     pub(crate) controller_disks: usize,
     pub(crate) disks: usize,
     pub(crate) controllers: usize,
     total: usize,
 }
 
-impl Support {
+impl ClusterIdSupport {
     /// Counts the places that give the id. A format command may not say which node it is for.
-    pub(crate) fn count<'m>(places: impl Iterator<Item = (Option<&'m Node>, &'m ClusterId)>) -> Support {
-        let mut support = Support::default();
+    pub(crate) fn count<'m>(
+        places: impl Iterator<Item = (Option<&'m Node>, &'m NodeClusterId)>,
+    ) -> ClusterIdSupport {
+        let mut support = ClusterIdSupport::default();
         for (node, id) in places {
             let is_on_disk = id.source == IdSource::Meta;
             let is_of_controller = node.is_none_or(Node::may_be_controller);

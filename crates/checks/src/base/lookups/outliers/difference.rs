@@ -1,12 +1,12 @@
 //! How one voter list differs from another. Order, spaces and the letter case of hosts do not matter.
 
 use super::majority::have;
-use crate::base::lookups::voter_lists::Listed;
+use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
-use kraftlint_reading::text::Same;
+use kraftlint_reading::text::Equality;
 
 #[derive(Clone, Copy)]
-pub(crate) enum Difference<'m> {
+pub(crate) enum VoterListDifference<'m> {
     /// An entry that is not in the reference.
     Extra(Voter<'m>),
     /// An entry that is only in the reference.
@@ -17,7 +17,7 @@ pub(crate) enum Difference<'m> {
     Host { actual: Voter<'m>, expected: Voter<'m> },
 }
 
-impl<'m> Difference<'m> {
+impl<'m> VoterListDifference<'m> {
     /// The entry in the list that differs.
     pub(crate) fn actual(&self) -> Option<Voter<'m>> {
         match *self {
@@ -41,7 +41,10 @@ impl<'m> Difference<'m> {
 }
 
 /// In the order of `list`, and then what it lacks.
-pub(crate) fn differences<'m>(list: &Listed<'m>, reference: &Listed<'m>) -> Vec<Difference<'m>> {
+pub(crate) fn differences<'m>(
+    list: &NodeWithVoters<'m>,
+    reference: &NodeWithVoters<'m>,
+) -> Vec<VoterListDifference<'m>> {
     // An unknown id may be any id.
     if list.voters().chain(reference.voters()).any(|voter| voter.id.is_none()) {
         return Vec::new();
@@ -55,29 +58,29 @@ pub(crate) fn differences<'m>(list: &Listed<'m>, reference: &Listed<'m>) -> Vec<
         }
 
         let Some(expected) = reference.entry_for(&actual) else {
-            differences.push(Difference::Extra(actual));
+            differences.push(VoterListDifference::Extra(actual));
             continue;
         };
-        if actual.address.port.same(expected.address.port, false) == Same::No {
-            differences.push(Difference::Port { actual, expected });
-        } else if actual.address.host.same(expected.address.host, true) == Same::No {
-            differences.push(Difference::Host { actual, expected });
+        if actual.address.port.same(expected.address.port, false) == Equality::No {
+            differences.push(VoterListDifference::Port { actual, expected });
+        } else if actual.address.host.same(expected.address.host, true) == Equality::No {
+            differences.push(VoterListDifference::Host { actual, expected });
         }
     }
 
     let missing = reference.voters().filter(|voter| list.entry_for(voter).is_none());
-    differences.extend(missing.map(Difference::Missing));
+    differences.extend(missing.map(VoterListDifference::Missing));
     differences
 }
 
-pub(crate) fn agree(a: &Listed<'_>, b: &Listed<'_>) -> bool {
+pub(crate) fn agree(a: &NodeWithVoters<'_>, b: &NodeWithVoters<'_>) -> bool {
     a.text() == b.text() || differences(a, b).is_empty()
 }
 
 /// All differences in one sentence: "c does not list voter 3, unlike a and b".
-pub(crate) fn describe(node: &Node, differences: &[Difference<'_>], agreeing: &[&Node]) -> String {
-    let actual = Vec::from_iter(differences.iter().filter_map(Difference::actual));
-    let expected = Vec::from_iter(differences.iter().filter_map(Difference::expected));
+pub(crate) fn describe(node: &Node, differences: &[VoterListDifference<'_>], agreeing: &[&Node]) -> String {
+    let actual = Vec::from_iter(differences.iter().filter_map(VoterListDifference::actual));
+    let expected = Vec::from_iter(differences.iter().filter_map(VoterListDifference::expected));
     let entries = |voters: &[Voter<'_>]| join_nodes(voters.iter().map(printable));
     let noun = if differences.len() == 1 { "voter" } else { "voters" };
 

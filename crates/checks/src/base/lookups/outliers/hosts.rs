@@ -2,11 +2,11 @@
 
 use super::majority::{Majority, have};
 use super::outlier::{
-    ADVERTISED, Change, LISTENERS, Outlier, Peers, is_filed_under, may_be_one_host, names_no_machine,
-    without_domain,
+    ADVERTISED, ComparableNodes, IntendedPart, LISTENERS, Outlier, is_filed_under, may_be_one_host,
+    names_no_machine, without_domain,
 };
-use super::seats::Seats;
-use crate::base::diagnostic::traits::Mistake;
+use super::seats::VoterSeats;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::prelude::*;
 use kraftlint_knowledge::spelling::is_near;
 
@@ -41,15 +41,15 @@ const SOURCES: [Source; 8] = [
 
 /// The listeners of all nodes that have one name in one setting.
 struct Column<'a, 'm> {
-    peers: &'a Peers<'a, 'm>,
-    seats: &'a Seats<'m>,
+    peers: &'a ComparableNodes<'a, 'm>,
+    seats: &'a VoterSeats<'m>,
     key: &'static str,
     cells: Vec<(&'m Node, Listener<'m>)>,
     /// The nodes with each host.
     users: HashMap<&'m str, Vec<&'m Node>>,
 }
 
-pub(super) fn find<'m>(peers: &Peers<'_, 'm>, seats: &Seats<'m>) -> Vec<Outlier<'m>> {
+pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, seats: &VoterSeats<'m>) -> Vec<Outlier<'m>> {
     let mut columns = Groups::default();
     for node in peers.iter().filter(|node| peers.has_own_lines(node)) {
         for (key, setting) in [(LISTENERS, node.listeners()), (ADVERTISED, node.advertised())] {
@@ -89,10 +89,14 @@ impl<'m> Column<'_, 'm> {
                 continue;
             };
 
-            let mistake = if self.key == LISTENERS { Mistake::ListenerHost } else { Mistake::AdvertisedHost };
+            let mistake = if self.key == LISTENERS {
+                OutlierMistake::ListenerHost
+            } else {
+                OutlierMistake::AdvertisedHost
+            };
             found.push(Outlier::new(
                 node,
-                vec![Change::new(mistake, self.key, listener.host, meant)],
+                vec![IntendedPart::new(mistake, self.key, listener.host, meant)],
                 reason,
             ));
         }

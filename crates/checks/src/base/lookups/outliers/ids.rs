@@ -1,10 +1,10 @@
 //! The id that a node was meant to have.
 
 use super::majority::Majority;
-use super::outlier::{Change, Outlier, Peers, roles};
+use super::outlier::{ComparableNodes, IntendedPart, Outlier, roles};
 use super::saved::id_on_disk;
-use super::seats::{Seat, Seats};
-use crate::base::diagnostic::traits::Mistake;
+use super::seats::{SeatEvidence, VoterSeats};
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::lookups::voter_lists::{free_id, lists_id_twice};
 use crate::base::prelude::*;
 
@@ -12,8 +12,8 @@ use crate::base::prelude::*;
 const KEYS: [&str; 2] = ["node.id", "broker.id"];
 
 struct Ids<'a, 'm> {
-    peers: &'a Peers<'a, 'm>,
-    seats: &'a Seats<'m>,
+    peers: &'a ComparableNodes<'a, 'm>,
+    seats: &'a VoterSeats<'m>,
     users: HashMap<i32, Vec<&'m Node>>,
     /// For the nodes with these roles: what is added to the number in a name to give the id.
     offsets: HashMap<(bool, bool), Majority<'m, Option<i64>>>,
@@ -21,7 +21,7 @@ struct Ids<'a, 'm> {
     is_list_confirmed: bool,
 }
 
-pub(super) fn find<'m>(peers: &Peers<'_, 'm>, seats: &Seats<'m>) -> Vec<Outlier<'m>> {
+pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, seats: &VoterSeats<'m>) -> Vec<Outlier<'m>> {
     // An unknown id may be any id.
     if peers.iter().any(has_unknown_id) {
         return Vec::new();
@@ -53,17 +53,22 @@ fn outlier(node: &Node, id: i32, reason: String) -> Option<Outlier<'_>> {
     let mut changes = Vec::new();
     for key in KEYS {
         if let Some(setting) = node.settings.get(key).filter(|setting| setting.value.number() != Some(id)) {
-            changes.push(Change::new(Mistake::Id, key, setting.value.slice().trim(), id));
+            changes.push(IntendedPart::new(OutlierMistake::Id, key, setting.value.slice().trim(), id));
         }
     }
     if node.id_setting().is_none() {
-        changes.push(Change { mistake: Mistake::Id, key: "node.id", written: None, meant: id.to_string() });
+        changes.push(IntendedPart {
+            mistake: OutlierMistake::Id,
+            key: "node.id",
+            written: None,
+            meant: id.to_string(),
+        });
     }
     (!changes.is_empty()).then(|| Outlier::new(node, changes, reason))
 }
 
 impl<'a, 'm> Ids<'a, 'm> {
-    fn new(peers: &'a Peers<'a, 'm>, seats: &'a Seats<'m>) -> Ids<'a, 'm> {
+    fn new(peers: &'a ComparableNodes<'a, 'm>, seats: &'a VoterSeats<'m>) -> Ids<'a, 'm> {
         let mut users: HashMap<i32, Vec<&Node>> = HashMap::default();
         let mut votes = Groups::default();
         for node in peers.iter() {
@@ -144,7 +149,7 @@ impl<'a, 'm> Ids<'a, 'm> {
         Some((id, format!("{}. That suggests id {id} for {node}", join_nodes(examples.take(2)))))
     }
 
-    fn by_seat(&self, seat: &Seat<'_>) -> Option<(i32, String)> {
+    fn by_seat(&self, seat: &SeatEvidence<'_>) -> Option<(i32, String)> {
         let (node, id, list) = (seat.node, seat.entry.id?, &self.seats.list);
         if !seat.by_id && !self.is_shared(node) {
             let is_only_controller = self.seats.iter().nth(1).is_none();

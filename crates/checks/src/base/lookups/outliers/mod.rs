@@ -20,21 +20,21 @@ pub(crate) mod saved;
 mod seats;
 mod voters;
 
-use crate::base::diagnostic::traits::Mistake;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::lookups::voter_lists;
 use crate::base::prelude::*;
-use outlier::{EarlierIds, Outlier, Peers};
+use outlier::{ComparableNodes, EarlierIds, Outlier};
 use quorum_list::QuorumList;
-use seats::Seats;
+use seats::VoterSeats;
 
 /// The outliers of a cluster. If the files cannot tell which value is wrong, there is none for it.
 pub(crate) fn find<'m>(cx: &Context<'m>, cluster: &'m Cluster, earlier_ids: &EarlierIds) -> Vec<Outlier<'m>> {
-    outliers_among(&Peers::new(cx, cluster, earlier_ids))
+    outliers_among(&ComparableNodes::new(cx, cluster, earlier_ids))
 }
 
-fn outliers_among<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
+fn outliers_among<'m>(peers: &ComparableNodes<'_, 'm>) -> Vec<Outlier<'m>> {
     let lists = voter_lists::listed(peers.iter());
-    let seats = Seats::assign(peers, QuorumList::agreed(peers, &lists));
+    let seats = VoterSeats::assign(peers, QuorumList::agreed(peers, &lists));
 
     let hosts = hosts::find(peers, &seats);
     let ports = ports::find(peers, &seats, &hosts);
@@ -50,16 +50,18 @@ fn outliers_among<'m>(peers: &Peers<'_, 'm>) -> Vec<Outlier<'m>> {
 
 /// The nodes that were meant to have another id, each with that id.
 pub(crate) fn meant_ids(cx: &OneCluster<'_>) -> HashMap<NodeRef, String> {
-    let renumbered =
-        find(cx, cx.cluster, &EarlierIds::default()).into_iter().filter(|outlier| outlier.is(Mistake::Id));
+    let renumbered = find(cx, cx.cluster, &EarlierIds::default())
+        .into_iter()
+        .filter(|outlier| outlier.is(OutlierMistake::Id));
     renumbered
         .filter_map(|outlier| Some((outlier.node.at, outlier.changes.into_iter().next()?.meant)))
         .collect()
 }
 
 /// What is wrong in one line is one slip, and so is all that a node has kept of a copied file.
-fn unite<'m>(peers: &Peers<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outlier<'m>> {
-    let renumbered = HashSet::from_iter(all.iter().filter(|one| one.is(Mistake::Id)).map(|one| one.node.at));
+fn unite<'m>(peers: &ComparableNodes<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outlier<'m>> {
+    let renumbered =
+        HashSet::from_iter(all.iter().filter(|one| one.is(OutlierMistake::Id)).map(|one| one.node.at));
     let keepers = peers.iter().filter(|node| !renumbered.contains(&node.at));
     let keepers = HashMap::from_iter(keepers.filter_map(|node| Some((node.id()?, node))));
 
@@ -67,7 +69,7 @@ fn unite<'m>(peers: &Peers<'_, 'm>, all: Vec<Outlier<'m>>) -> Vec<Outlier<'m>> {
     let mut positions = HashMap::default();
     for mut outlier in all {
         let (node, mut key) = (outlier.node, outlier.key());
-        if outlier.is(Mistake::Id) {
+        if outlier.is(OutlierMistake::Id) {
             key = "node.id";
         } else if renumbered.contains(&node.at)
             && let Some(original) = node.id().and_then(|id| keepers.get(&id))

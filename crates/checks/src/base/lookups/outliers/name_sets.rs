@@ -96,8 +96,8 @@ impl<'m> NameSets<'m> {
 
     fn have_protocols(&self) -> bool {
         match self.node.lookup(MAP) {
-            Lookup::Set(_) => self.is_within(LISTENERS, MAP) && self.is_within(CONTROLLER, MAP),
-            Lookup::Unknown(_) => true,
+            SettingLookup::Set(_) => self.is_within(LISTENERS, MAP) && self.is_within(CONTROLLER, MAP),
+            SettingLookup::Unknown(_) => true,
             _ => self
                 .get(LISTENERS)
                 .iter()

@@ -3,10 +3,10 @@
 
 use super::majority::{Majority, have};
 use super::name_sets::{CONTROLLER, INTER_BROKER, KEYS, MAP, NameSets, written_names};
-use super::outlier::{ADVERTISED, Change, LISTENERS, Outlier, Peers, roles};
-use super::seats::Seats;
+use super::outlier::{ADVERTISED, ComparableNodes, IntendedPart, LISTENERS, Outlier, roles};
+use super::seats::VoterSeats;
 use crate::base::advice::listener_plan::own_voter_port;
-use crate::base::diagnostic::traits::Mistake;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
 use kraftlint_model::InterBroker;
@@ -16,7 +16,7 @@ const MOST_NAMES: usize = 64;
 
 type Usual<'m> = Majority<'m, Vec<String>>;
 
-pub(super) fn find<'m>(peers: &Peers<'_, 'm>, seats: &Seats<'m>) -> Vec<Outlier<'m>> {
+pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, seats: &VoterSeats<'m>) -> Vec<Outlier<'m>> {
     let mut all =
         Vec::from_iter(peers.iter().filter_map(|node| NameSets::read(node, quorum_port(peers, seats, node))));
     all.retain(|own| KEYS.iter().all(|key| own.get(key).len() <= MOST_NAMES));
@@ -50,7 +50,7 @@ pub(super) fn find<'m>(peers: &Peers<'_, 'm>, seats: &Seats<'m>) -> Vec<Outlier<
     found
 }
 
-fn quorum_port(peers: &Peers<'_, '_>, seats: &Seats<'_>, node: &Node) -> Option<u16> {
+fn quorum_port(peers: &ComparableNodes<'_, '_>, seats: &VoterSeats<'_>, node: &Node) -> Option<u16> {
     let by_seat = seats.address(node).and_then(|(host, port)| peers.inner_port(node, host, port));
     by_seat.or_else(|| own_voter_port(peers.cx, node)).filter(|_| node.is_controller())
 }
@@ -105,7 +105,7 @@ fn matters_to_peers(own: &NameSets<'_>, key: &str, usual: &Usual<'_>) -> bool {
     }
 }
 
-fn by_quorum_port<'m>(own: &NameSets<'m>, seats: &Seats<'_>) -> Option<Outlier<'m>> {
+fn by_quorum_port<'m>(own: &NameSets<'m>, seats: &VoterSeats<'_>) -> Option<Outlier<'m>> {
     let name = own.at_quorum_port.filter(|name| !own.has(CONTROLLER, name))?;
     let names = [name.to_owned()];
 
@@ -118,7 +118,7 @@ fn by_quorum_port<'m>(own: &NameSets<'m>, seats: &Seats<'_>) -> Option<Outlier<'
     Some(outlier(own, chosen(own, CONTROLLER, &names)?, reason))
 }
 
-fn outlier<'m>(own: &NameSets<'m>, change: Change<'m>, reason: String) -> Outlier<'m> {
+fn outlier<'m>(own: &NameSets<'m>, change: IntendedPart<'m>, reason: String) -> Outlier<'m> {
     let is_named =
         |name: &str| name == change.meant || change.written.is_some_and(|old| old.as_str() == name);
     let listeners =
@@ -131,7 +131,7 @@ fn outlier<'m>(own: &NameSets<'m>, change: Change<'m>, reason: String) -> Outlie
 }
 
 /// Another listener for the controllers, or for the brokers.
-fn chosen<'m>(own: &NameSets<'m>, key: &'static str, meant: &[String]) -> Option<Change<'m>> {
+fn chosen<'m>(own: &NameSets<'m>, key: &'static str, meant: &[String]) -> Option<IntendedPart<'m>> {
     let node = own.node;
     if key == INTER_BROKER && matches!(node.inter_broker(), Some(InterBroker::ByProtocol(..))) {
         return None;
@@ -144,11 +144,17 @@ fn chosen<'m>(own: &NameSets<'m>, key: &'static str, meant: &[String]) -> Option
         return None;
     }
 
-    let mistake = if key == CONTROLLER { Mistake::ControllerName } else { Mistake::InterBrokerName };
-    Some(Change { mistake, key, written, meant: meant.join(",") })
+    let mistake =
+        if key == CONTROLLER { OutlierMistake::ControllerName } else { OutlierMistake::InterBrokerName };
+    Some(IntendedPart { mistake, key, written, meant: meant.join(",") })
 }
 
-fn renamed<'m>(own: &NameSets<'m>, key: &'static str, meant: &str, usual: &[String]) -> Option<Change<'m>> {
+fn renamed<'m>(
+    own: &NameSets<'m>,
+    key: &'static str,
+    meant: &str,
+    usual: &[String],
+) -> Option<IntendedPart<'m>> {
     let names = own.get(key);
     let unknown = names.iter().position(|name| !usual.contains(name));
     let repeated = || names.iter().zip(usual).position(|(name, usual)| name != usual && usual == meant);
@@ -159,7 +165,7 @@ fn renamed<'m>(own: &NameSets<'m>, key: &'static str, meant: &str, usual: &[Stri
         MAP => !kraftlint_knowledge::spelling::is_near(written.as_str(), meant),
         _ => changes_protocol(own.node, names.get(position)?, meant),
     };
-    (!is_other_protocol).then(|| Change::new(Mistake::ListenerName, key, written, meant))
+    (!is_other_protocol).then(|| IntendedPart::new(OutlierMistake::ListenerName, key, written, meant))
 }
 
 fn changes_protocol(node: &Node, written: &str, meant: &str) -> bool {
@@ -170,7 +176,12 @@ fn changes_protocol(node: &Node, written: &str, meant: &str) -> bool {
 }
 
 /// A listener that is missing, if the peers write it alike: with the same host, or each with its own.
-fn added<'m>(own: &NameSets<'m>, key: &'static str, name: &str, usual: &Usual<'m>) -> Option<Change<'m>> {
+fn added<'m>(
+    own: &NameSets<'m>,
+    key: &'static str,
+    name: &str,
+    usual: &Usual<'m>,
+) -> Option<IntendedPart<'m>> {
     let listeners = |node: &'m Node| if key == LISTENERS { node.listeners() } else { node.advertised() };
     let (setting, present) = listeners(own.node).filter(|_| key != MAP)?;
     let [one, other, ..] = *usual.nodes else { return None };
@@ -190,5 +201,5 @@ fn added<'m>(own: &NameSets<'m>, key: &'static str, name: &str, usual: &Usual<'m
     let written = setting.value.slice().trim();
     let mut entries = Vec::from_iter(written.known()?.split(','));
     entries.insert(usual.value.iter().position(|one| one == name)?.min(entries.len()), &entry);
-    Some(Change::new(Mistake::ListenerName, key, written, entries.join(",")))
+    Some(IntendedPart::new(OutlierMistake::ListenerName, key, written, entries.join(",")))
 }

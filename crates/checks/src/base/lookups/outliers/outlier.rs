@@ -1,6 +1,6 @@
 //! A row of the table, and the nodes that it is worked out from.
 
-use crate::base::diagnostic::traits::Mistake;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::prelude::*;
 use crate::base::wording::supply::is_left_to_operator;
 
@@ -12,7 +12,7 @@ pub(super) const ADVERTISED: &str = "advertised.listeners";
 pub(crate) struct Outlier<'m> {
     pub(crate) node: &'m Node,
     /// They only work together. The first one gets the label.
-    pub(crate) changes: Vec<Change<'m>>,
+    pub(crate) changes: Vec<IntendedPart<'m>>,
     /// How we know, each as the start of a sentence: `k1 and k2 have 9093`.
     pub(crate) reasons: Vec<String>,
     /// Values that are right, but mean something else because of it.
@@ -23,22 +23,27 @@ pub(crate) struct Outlier<'m> {
 
 /// What a part of a setting should be.
 #[derive(Clone)]
-pub(crate) struct Change<'m> {
-    pub(crate) mistake: Mistake,
+pub(crate) struct IntendedPart<'m> {
+    pub(crate) mistake: OutlierMistake,
     pub(crate) key: &'static str,
     /// `None` if the line is missing.
     pub(crate) written: Option<Slice<'m>>,
     pub(crate) meant: String,
 }
 
-impl<'m> Change<'m> {
-    pub(super) fn new(mistake: Mistake, key: &'static str, written: Slice<'m>, meant: impl ToString) -> Self {
-        Change { mistake, key, written: Some(written), meant: meant.to_string() }
+impl<'m> IntendedPart<'m> {
+    pub(super) fn new(
+        mistake: OutlierMistake,
+        key: &'static str,
+        written: Slice<'m>,
+        meant: impl ToString,
+    ) -> Self {
+        IntendedPart { mistake, key, written: Some(written), meant: meant.to_string() }
     }
 }
 
 impl<'m> Outlier<'m> {
-    pub(super) fn new(node: &'m Node, changes: Vec<Change<'m>>, reason: String) -> Outlier<'m> {
+    pub(super) fn new(node: &'m Node, changes: Vec<IntendedPart<'m>>, reason: String) -> Outlier<'m> {
         Outlier { node, changes, reasons: vec![reason], affected: Vec::new(), changes_voters: false }
     }
 
@@ -46,7 +51,7 @@ impl<'m> Outlier<'m> {
         self.changes.first().map_or("", |change| change.key)
     }
 
-    pub(crate) fn is(&self, mistake: Mistake) -> bool {
+    pub(crate) fn is(&self, mistake: OutlierMistake) -> bool {
         self.changes.iter().any(|change| change.mistake == mistake)
     }
 
@@ -63,7 +68,7 @@ impl<'m> Outlier<'m> {
 }
 
 /// The nodes of a cluster in KRaft mode whose settings the user writes.
-pub(super) struct Peers<'c, 'm> {
+pub(super) struct ComparableNodes<'c, 'm> {
     pub(super) cx: &'c Context<'m>,
     pub(super) cluster: &'m Cluster,
     pub(super) earlier_ids: &'c EarlierIds,
@@ -73,17 +78,17 @@ pub(super) struct Peers<'c, 'm> {
 /// The ids that nodes had to themselves in an earlier revision.
 pub(crate) type EarlierIds = HashMap<NodeRef, i32>;
 
-impl<'c, 'm> Peers<'c, 'm> {
+impl<'c, 'm> ComparableNodes<'c, 'm> {
     pub(super) fn new(
         cx: &'c Context<'m>,
         cluster: &'m Cluster,
         earlier_ids: &'c EarlierIds,
-    ) -> Peers<'c, 'm> {
+    ) -> ComparableNodes<'c, 'm> {
         let nodes = cx
             .nodes(cluster)
             .filter(|node| node.needs_controllers() && !is_left_to_operator(node, "node.id"))
             .collect();
-        Peers { cx, cluster, earlier_ids, nodes }
+        ComparableNodes { cx, cluster, earlier_ids, nodes }
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &'m Node> {
@@ -103,7 +108,7 @@ impl<'c, 'm> Peers<'c, 'm> {
 
     /// Is `host` a name of the node's container?
     pub(super) fn is_container_name(&self, node: &Node, host: &str) -> bool {
-        !address::is_loopback(host) && self.cx.model.resolve(node, host) == Resolved::Own
+        !address::is_loopback(host) && self.cx.model.resolve(node, host) == ResolvedHost::Own
     }
 
     /// The port inside of the node that an address leads to.
@@ -112,9 +117,9 @@ impl<'c, 'm> Peers<'c, 'm> {
             return Some(port);
         }
         match self.cx.model.through(node, port) {
-            Through::Direct => Some(port),
-            Through::To(_, target) => Some(target),
-            Through::No | Through::Unknown => None,
+            HostPortTarget::Direct => Some(port),
+            HostPortTarget::To(_, target) => Some(target),
+            HostPortTarget::No | HostPortTarget::Unknown => None,
         }
     }
 }

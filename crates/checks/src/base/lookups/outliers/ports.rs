@@ -1,9 +1,9 @@
 //! If an address does not lead to the port of its listener: which of the two ports is wrong.
 
 use super::majority::have;
-use super::outlier::{ADVERTISED, Change, LISTENERS, Outlier, Peers};
-use super::seats::Seats;
-use crate::base::diagnostic::traits::Mistake;
+use super::outlier::{ADVERTISED, ComparableNodes, IntendedPart, LISTENERS, Outlier};
+use super::seats::VoterSeats;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::prelude::*;
 
 /// A listener, and an address at which others look for it.
@@ -28,7 +28,11 @@ struct Witnesses<'m> {
 }
 
 /// `hosts` has the hosts that are wrong as well.
-pub(super) fn find<'m>(peers: &Peers<'_, 'm>, seats: &Seats<'m>, hosts: &[Outlier<'m>]) -> Vec<Outlier<'m>> {
+pub(super) fn find<'m>(
+    peers: &ComparableNodes<'_, 'm>,
+    seats: &VoterSeats<'m>,
+    hosts: &[Outlier<'m>],
+) -> Vec<Outlier<'m>> {
     let mut new_hosts = HashMap::default();
     for outlier in hosts {
         for change in outlier.changes.iter().filter(|change| change.key == ADVERTISED) {
@@ -83,8 +87,14 @@ pub(super) fn find<'m>(peers: &Peers<'_, 'm>, seats: &Seats<'m>, hosts: &[Outlie
 }
 
 impl<'m> Way<'m> {
-    fn new(peers: &Peers<'_, 'm>, node: &'m Node, listener: Listener<'m>, host: &str, outer: u16) -> Way<'m> {
-        let is_direct = node.stack != Stack::Container || peers.is_container_name(node, host);
+    fn new(
+        peers: &ComparableNodes<'_, 'm>,
+        node: &'m Node,
+        listener: Listener<'m>,
+        host: &str,
+        outer: u16,
+    ) -> Way<'m> {
+        let is_direct = node.stack != NetworkStack::Container || peers.is_container_name(node, host);
         Way { node, listener, advertised: None, outer, inner: peers.inner_port(node, host, outer), is_direct }
     }
 
@@ -105,7 +115,7 @@ impl<'m> Witnesses<'m> {
 }
 
 /// The controller listener and another one have each other's ports. What the node advertises shows that, or its peers do.
-fn swapped<'m>(seats: &Seats<'m>, way: &Way<'m>, witnesses: &Witnesses<'m>) -> Option<Outlier<'m>> {
+fn swapped<'m>(seats: &VoterSeats<'m>, way: &Way<'m>, witnesses: &Witnesses<'m>) -> Option<Outlier<'m>> {
     let (node, meant, written) = (way.node, way.inner?, way.listener.port()?);
     let other =
         node.listeners()?.1.iter().find(|own| own.port() == Some(meant) && way.advertised.is_none())?;
@@ -120,10 +130,12 @@ fn swapped<'m>(seats: &Seats<'m>, way: &Way<'m>, witnesses: &Witnesses<'m>) -> O
 
     let mut changes = Vec::new();
     for (listener, port) in [(way.listener, meant), (other, written)] {
-        changes.push(Change::new(Mistake::ListenerPort, LISTENERS, listener.port_text, port));
+        changes.push(IntendedPart::new(OutlierMistake::ListenerPort, LISTENERS, listener.port_text, port));
         let follower = advertised(listener.name).filter(|own| own.port() == listener.port());
         changes.extend(
-            follower.map(|own| Change::new(Mistake::AdvertisedPort, ADVERTISED, own.port_text, port)),
+            follower.map(|own| {
+                IntendedPart::new(OutlierMistake::AdvertisedPort, ADVERTISED, own.port_text, port)
+            }),
         );
     }
     let reason = format!(
@@ -134,8 +146,8 @@ fn swapped<'m>(seats: &Seats<'m>, way: &Way<'m>, witnesses: &Witnesses<'m>) -> O
 }
 
 fn wrong_listener<'m>(
-    peers: &Peers<'_, 'm>,
-    seats: &Seats<'m>,
+    peers: &ComparableNodes<'_, 'm>,
+    seats: &VoterSeats<'m>,
     way: &Way<'m>,
     witnesses: &Witnesses<'m>,
 ) -> Option<Outlier<'m>> {
@@ -156,22 +168,23 @@ fn wrong_listener<'m>(
         return None;
     };
 
-    let mut changes = vec![Change::new(Mistake::ListenerPort, LISTENERS, way.listener.port_text, meant)];
+    let mut changes =
+        vec![IntendedPart::new(OutlierMistake::ListenerPort, LISTENERS, way.listener.port_text, meant)];
     // Otherwise it would send the others to a port that it no longer opens.
     if let Some(own) = node.advertised().and_then(|(_, all)| all.named(way.listener.name))
         && way.advertised.is_none()
         && own.port() == written
         && written != Some(way.outer)
     {
-        changes.push(Change::new(Mistake::AdvertisedPort, ADVERTISED, own.port_text, way.outer));
+        changes.push(IntendedPart::new(OutlierMistake::AdvertisedPort, ADVERTISED, own.port_text, way.outer));
     }
     Some(Outlier::new(node, changes, reason))
 }
 
 /// Several nodes have the port in their lists, and nothing else on this node speaks for the other one.
 fn is_outvoted_by_list(
-    peers: &Peers<'_, '_>,
-    seats: &Seats<'_>,
+    peers: &ComparableNodes<'_, '_>,
+    seats: &VoterSeats<'_>,
     way: &Way<'_>,
     witnesses: &Witnesses<'_>,
 ) -> bool {
@@ -190,7 +203,11 @@ fn is_outvoted_by_list(
     way.advertised.is_none() && is_trusted && !is_taken && !has_moved
 }
 
-fn wrong_address<'m>(peers: &Peers<'_, 'm>, way: &Way<'m>, witnesses: &Witnesses<'m>) -> Option<Outlier<'m>> {
+fn wrong_address<'m>(
+    peers: &ComparableNodes<'_, 'm>,
+    way: &Way<'m>,
+    witnesses: &Witnesses<'m>,
+) -> Option<Outlier<'m>> {
     let (node, advertised, opened) = (way.node, way.advertised?, way.listener.port()?);
     let meant = if way.is_direct { opened } else { published_as(peers, node, opened)? };
     if !witnesses.outer.goes_on_with(meant) || witnesses.outer.goes_on_with(way.outer) {
@@ -203,12 +220,12 @@ fn wrong_address<'m>(peers: &Peers<'_, 'm>, way: &Way<'m>, witnesses: &Witnesses
     };
     Some(Outlier::new(
         node,
-        vec![Change::new(Mistake::AdvertisedPort, ADVERTISED, advertised.port_text, meant)],
+        vec![IntendedPart::new(OutlierMistake::AdvertisedPort, ADVERTISED, advertised.port_text, meant)],
         reason,
     ))
 }
 
-fn published_as(peers: &Peers<'_, '_>, node: &Node, inner: u16) -> Option<u16> {
+fn published_as(peers: &ComparableNodes<'_, '_>, node: &Node, inner: u16) -> Option<u16> {
     let ports = &peers.cx.process_of(node)?.instance.ports;
     Some(ports.iter().find(|port| port.protocol == "tcp" && port.target.start == inner)?.published?.start)
 }

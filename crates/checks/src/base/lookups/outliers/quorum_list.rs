@@ -1,13 +1,13 @@
 //! The list of controllers that the nodes agree on.
 
 use super::majority::Majority;
-use super::outlier::Peers;
-use crate::base::lookups::voter_lists::Listed;
+use super::outlier::ComparableNodes;
+use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Asked, asked, initial};
+use kraftlint_model::network::links::{LinkAddress, asked, initial};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Entry<'m> {
+pub(super) struct AgreedEntry<'m> {
     /// A bootstrap server has none.
     pub(super) id: Option<i32>,
     pub(super) host: Option<&'m str>,
@@ -17,7 +17,7 @@ pub(super) struct Entry<'m> {
 #[derive(Default)]
 pub(super) struct QuorumList<'m> {
     /// Sorted.
-    pub(super) entries: Vec<Entry<'m>>,
+    pub(super) entries: Vec<AgreedEntry<'m>>,
     /// What a sentence calls it.
     pub(super) name: &'static str,
     /// How often it is written down. A line that several nodes share counts once.
@@ -26,14 +26,14 @@ pub(super) struct QuorumList<'m> {
 
 impl<'m> QuorumList<'m> {
     /// The voters, or else the initial controllers, or else the bootstrap servers.
-    pub(super) fn agreed(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> QuorumList<'m> {
+    pub(super) fn agreed(peers: &ComparableNodes<'_, 'm>, lists: &[NodeWithVoters<'m>]) -> QuorumList<'m> {
         if !lists.is_empty() {
             return QuorumList::voters(peers, lists);
         }
         QuorumList::initial_controllers(peers).unwrap_or_else(|| QuorumList::bootstrap_servers(peers))
     }
 
-    fn voters(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> QuorumList<'m> {
+    fn voters(peers: &ComparableNodes<'_, 'm>, lists: &[NodeWithVoters<'m>]) -> QuorumList<'m> {
         let mut by_id = Groups::default();
         for list in lists {
             for voter in list.voters() {
@@ -48,7 +48,7 @@ impl<'m> QuorumList<'m> {
             }
             let host = Majority::among(votes.iter().map(|(node, voter)| (*node, voter.host())));
             let port = Majority::among(votes.iter().map(|(node, voter)| (*node, voter.port())));
-            entries.push(Entry {
+            entries.push(AgreedEntry {
                 id,
                 host: host.and_then(|most| most.value),
                 port: port.and_then(|most| most.value),
@@ -58,9 +58,9 @@ impl<'m> QuorumList<'m> {
         QuorumList { entries, name: "voter list", copies }
     }
 
-    fn initial_controllers(peers: &Peers<'_, 'm>) -> Option<QuorumList<'m>> {
+    fn initial_controllers(peers: &ComparableNodes<'_, 'm>) -> Option<QuorumList<'m>> {
         let lists = Vec::from_iter(peers.iter().filter_map(|node| initial::entries(node)));
-        let entry = |one: &Asked<'m>| Entry { id: one.id, host: one.host(), port: one.port() };
+        let entry = |one: &LinkAddress<'m>| AgreedEntry { id: one.id, host: one.host(), port: one.port() };
         let [entries] =
             distinct(lists.iter().map(|list| distinct(list.iter().map(entry)))).try_into().ok()?;
         let copies = copies(peers, lists.iter().filter_map(|list| Some(list.first()?.entry.text())));
@@ -68,11 +68,11 @@ impl<'m> QuorumList<'m> {
     }
 
     /// The addresses that more than half of the nodes have.
-    pub(super) fn bootstrap_servers(peers: &Peers<'_, 'm>) -> QuorumList<'m> {
+    pub(super) fn bootstrap_servers(peers: &ComparableNodes<'_, 'm>) -> QuorumList<'m> {
         let lists = Vec::from_iter(peers.iter().filter_map(asked::all));
         let mut votes = Groups::default();
-        for one in lists.iter().flatten().filter(|one| one.source == asked::Source::BootstrapServer) {
-            votes.add(Entry { id: None, host: one.host(), port: one.port() }, ());
+        for one in lists.iter().flatten().filter(|one| one.source == asked::AddressSource::BootstrapServer) {
+            votes.add(AgreedEntry { id: None, host: one.host(), port: one.port() }, ());
         }
 
         let usual = votes.into_iter().filter(|(_, votes)| 2 * votes.len() > lists.len());
@@ -88,6 +88,6 @@ impl<'m> QuorumList<'m> {
     }
 }
 
-fn copies<'t>(peers: &Peers<'_, '_>, values: impl Iterator<Item = &'t Text>) -> usize {
+fn copies<'t>(peers: &ComparableNodes<'_, '_>, values: impl Iterator<Item = &'t Text>) -> usize {
     distinct(values.map(|value| peers.cx.sources.origin(value.span()))).len()
 }

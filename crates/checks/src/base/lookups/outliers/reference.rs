@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::difference::agree;
 use super::outlier::without_domain;
-use crate::base::lookups::voter_lists::{Listed, leads_to};
+use crate::base::lookups::voter_lists::{NodeWithVoters, leads_to};
 use crate::base::prelude::*;
 
 /// How many spellings are compared with all others. One without unknown parts is enough to find a difference.
@@ -12,7 +12,7 @@ const MOST_SPELLINGS: usize = 64;
 
 /// One text of the voter list. Nearly always, all nodes have the same.
 struct Spelling<'m> {
-    list: &'m Listed<'m>,
+    list: &'m NodeWithVoters<'m>,
     nodes: usize,
 }
 
@@ -27,18 +27,21 @@ struct Support {
 }
 
 /// The first list with the most support. `None` if all lists agree.
-pub(crate) fn choose<'l, 'm>(cx: &Context<'_>, lists: &[&'l Listed<'m>]) -> Option<&'l Listed<'m>> {
+pub(crate) fn choose<'l, 'm>(
+    cx: &Context<'_>,
+    lists: &[&'l NodeWithVoters<'m>],
+) -> Option<&'l NodeWithVoters<'m>> {
     let spellings = spellings(lists);
     if all_agree(&spellings) {
         return None;
     }
 
-    let witnesses = Witnesses::new(lists);
+    let witnesses = EntryEvidence::new(lists);
     let agreeing_nodes = agreeing_nodes_by_text(&spellings);
     let lead = |voter: Voter<'m>| {
         (2 * witnesses.nodes_with_entry(&voter).len()).cast_signed() - lists.len().cast_signed()
     };
-    let support = |list: &Listed<'m>| Support {
+    let support = |list: &NodeWithVoters<'m>| Support {
         confirmations: witnesses.confirmations(cx, list),
         agreeing_entries: list.voters().map(lead).sum(),
         agreeing_nodes: agreeing_nodes.get(list.text()).copied().unwrap_or(0),
@@ -48,7 +51,7 @@ pub(crate) fn choose<'l, 'm>(cx: &Context<'_>, lists: &[&'l Listed<'m>]) -> Opti
     lists.iter().copied().min_by_key(|list| Reverse(support(list)))
 }
 
-fn spellings<'m>(lists: &[&'m Listed<'m>]) -> Vec<Spelling<'m>> {
+fn spellings<'m>(lists: &[&'m NodeWithVoters<'m>]) -> Vec<Spelling<'m>> {
     let mut spellings: Vec<Spelling<'_>> = Vec::new();
     let mut positions: HashMap<&str, usize> = HashMap::default();
     for list in lists {
@@ -81,16 +84,16 @@ fn agreeing_nodes_by_text<'m>(spellings: &[Spelling<'m>]) -> HashMap<&'m str, us
 
 /// What the nodes say about each entry: with their own settings, and with their lists.
 #[derive(Default)]
-pub(super) struct Witnesses<'m> {
+pub(super) struct EntryEvidence<'m> {
     /// The nodes with each id, and the ports of their controller listeners.
     owners: HashMap<Option<i32>, (&'m Node, Vec<Option<u16>>)>,
     by_entry: HashMap<&'m str, Vec<&'m Node>>,
     by_id: HashMap<Option<i32>, usize>,
 }
 
-impl<'m> Witnesses<'m> {
-    pub(super) fn new(lists: &[&Listed<'m>]) -> Witnesses<'m> {
-        let mut all = Witnesses::default();
+impl<'m> EntryEvidence<'m> {
+    pub(super) fn new(lists: &[&NodeWithVoters<'m>]) -> EntryEvidence<'m> {
+        let mut all = EntryEvidence::default();
         for list in lists {
             let ports = list.node.controller_listeners().iter().flatten().map(Listener::port).collect();
             all.owners.entry(list.node.id()).or_insert((list.node, ports));
@@ -119,15 +122,15 @@ impl<'m> Witnesses<'m> {
         let (Some((owner, ports)), Some(port)) = (self.owners.get(&voter.id), voter.port()) else {
             return false;
         };
-        let is_machine = matches!(leads_to(cx.model, owner, voter), Resolved::Outside(_));
+        let is_machine = matches!(leads_to(cx.model, owner, voter), ResolvedHost::Outside(_));
         let is_published = || {
             let mut published = cx.process_of(owner).into_iter().flat_map(|process| &process.instance.ports);
             published.any(|entry| entry.target.covers(port))
         };
 
         match cx.model.through(owner, port) {
-            Through::To(_, target) if is_machine => ports.contains(&Some(target)),
-            Through::No if is_machine && is_published() => false,
+            HostPortTarget::To(_, target) if is_machine => ports.contains(&Some(target)),
+            HostPortTarget::No if is_machine && is_published() => false,
             _ => ports.contains(&Some(port)),
         }
     }
@@ -136,15 +139,15 @@ impl<'m> Witnesses<'m> {
     pub(super) fn is_on_host(&self, cx: &Context<'_>, from: &Node, voter: &Voter<'_>) -> bool {
         let Some(owner) = self.owner(voter) else { return false };
         match leads_to(cx.model, from, voter) {
-            Resolved::Own => from == owner,
-            Resolved::Node(node) => node == owner,
-            Resolved::Outside(host) => cx.model.claims(owner, &host),
-            Resolved::OtherService | Resolved::Unknown => false,
+            ResolvedHost::Own => from == owner,
+            ResolvedHost::Node(node) => node == owner,
+            ResolvedHost::Outside(host) => cx.model.claims(owner, &host),
+            ResolvedHost::OtherService | ResolvedHost::Unknown => false,
         }
     }
 
     /// One point for each entry whose node listens on that port, and one more if it is also on that host.
-    fn confirmations(&self, cx: &Context<'_>, list: &Listed<'_>) -> usize {
+    fn confirmations(&self, cx: &Context<'_>, list: &NodeWithVoters<'_>) -> usize {
         let is_there =
             |voter: &Voter<'_>| self.is_on_host(cx, list.node, voter) || self.is_full_name(cx, voter);
         let open = list.voters().filter(|voter| self.has_port(cx, voter));

@@ -1,10 +1,10 @@
 //! A disk or a saved state outvotes the files.
 
-use super::outlier::{Change, Outlier, Peers};
-use crate::base::diagnostic::traits::Mistake;
+use super::outlier::{ComparableNodes, IntendedPart, Outlier};
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::prelude::*;
 use kraftlint_model::snapshots::cluster_state::address_of;
-use kraftlint_reading::state::State;
+use kraftlint_reading::state::ClusterState;
 
 /// The id that all formatted directories of the node have.
 pub(crate) fn id_on_disk(node: &Node) -> Option<i32> {
@@ -18,10 +18,10 @@ fn ids_on_disks(node: &Node) -> impl Iterator<Item = Option<i32>> {
 }
 
 /// Drops the outliers that would take a node away from what it has run with.
-pub(super) fn drop_refuted(peers: &Peers<'_, '_>, all: &mut Vec<Outlier<'_>>) {
+pub(super) fn drop_refuted(peers: &ComparableNodes<'_, '_>, all: &mut Vec<Outlier<'_>>) {
     let running = peers.cluster.state.as_deref().map(|state| Running::new(peers, state));
     all.retain(|outlier| {
-        let is_refuted = |change: &Change<'_>| {
+        let is_refuted = |change: &IntendedPart<'_>| {
             leaves_disk(outlier.node, change)
                 || running.as_ref().is_some_and(|running| running.refutes(outlier.node, change))
         };
@@ -29,18 +29,18 @@ pub(super) fn drop_refuted(peers: &Peers<'_, '_>, all: &mut Vec<Outlier<'_>>) {
     });
 }
 
-fn leaves_disk(node: &Node, change: &Change<'_>) -> bool {
-    change.mistake == Mistake::Id && ids_on_disks(node).any(|id| id != change.meant.parse().ok())
+fn leaves_disk(node: &Node, change: &IntendedPart<'_>) -> bool {
+    change.mistake == OutlierMistake::Id && ids_on_disks(node).any(|id| id != change.meant.parse().ok())
 }
 
 struct Running<'m> {
-    state: &'m State,
+    state: &'m ClusterState,
     /// The ids with which nodes run, going by an address that only they have.
     ids: HashMap<NodeRef, i32>,
 }
 
 impl<'m> Running<'m> {
-    fn new(peers: &Peers<'_, '_>, state: &'m State) -> Running<'m> {
+    fn new(peers: &ComparableNodes<'_, '_>, state: &'m ClusterState) -> Running<'m> {
         let mut by_address: HashMap<String, Vec<NodeRef>> = HashMap::default();
         for node in peers.iter() {
             if let Some(address) = node.address_in_files() {
@@ -58,9 +58,9 @@ impl<'m> Running<'m> {
         Running { state, ids }
     }
 
-    fn refutes(&self, node: &Node, change: &Change<'_>) -> bool {
+    fn refutes(&self, node: &Node, change: &IntendedPart<'_>) -> bool {
         let real_id = self.ids.get(&node.at).copied();
-        if change.mistake == Mistake::Id {
+        if change.mistake == OutlierMistake::Id {
             return match real_id {
                 Some(id) => change.meant.parse() != Ok(id),
                 None => node.is_controller() && change.meant.parse().is_ok_and(|id| self.lacks_voter(id)),
@@ -70,7 +70,7 @@ impl<'m> Running<'m> {
         let saved =
             real_id.and_then(|id| self.state.brokers.get(&id)?.from_file.get(change.key)?.text.as_deref());
         let runs_with_it = saved.is_some() && saved == node.lookup(change.key).known();
-        runs_with_it || change.mistake == Mistake::Voters && self.has_voters_of(node, change)
+        runs_with_it || change.mistake == OutlierMistake::Voters && self.has_voters_of(node, change)
     }
 
     fn lacks_voter(&self, id: i32) -> bool {
@@ -78,7 +78,7 @@ impl<'m> Running<'m> {
     }
 
     /// Does the quorum run with what the change would replace?
-    fn has_voters_of(&self, node: &Node, change: &Change<'_>) -> bool {
+    fn has_voters_of(&self, node: &Node, change: &IntendedPart<'_>) -> bool {
         let Some((quorum, (setting, voters))) = self.state.quorum.as_ref().zip(node.voters()) else {
             return false;
         };

@@ -2,20 +2,20 @@
 //!
 //! The id or the address of a node may be the very slip, so no single sign decides.
 
-use super::outlier::{Peers, is_filed_under};
-use super::quorum_list::{Entry, QuorumList};
+use super::outlier::{ComparableNodes, is_filed_under};
+use super::quorum_list::{AgreedEntry, QuorumList};
 use crate::base::prelude::*;
 
-pub(super) struct Seats<'m> {
+pub(super) struct VoterSeats<'m> {
     pub(super) list: QuorumList<'m>,
-    taken: HashMap<NodeRef, Seat<'m>>,
+    taken: HashMap<NodeRef, SeatEvidence<'m>>,
 }
 
 /// What speaks for a node having an entry.
 #[derive(Clone, Copy)]
-pub(super) struct Seat<'m> {
+pub(super) struct SeatEvidence<'m> {
     pub(super) node: &'m Node,
-    pub(super) entry: Entry<'m>,
+    pub(super) entry: AgreedEntry<'m>,
     /// No other entry has this address.
     pub(super) has_own_address: bool,
     pub(super) by_id: bool,
@@ -30,14 +30,14 @@ pub(super) struct Seat<'m> {
     has_bad_id: bool,
 }
 
-impl Seat<'_> {
+impl SeatEvidence<'_> {
     pub(super) fn by_address(&self) -> bool {
         self.by_container || self.by_path || self.by_listener
     }
 }
 
 /// The strongest first. A sign only counts if it pairs one free node with one free entry.
-const SIGNS: [fn(&Seat<'_>) -> bool; 8] = [
+const SIGNS: [fn(&SeatEvidence<'_>) -> bool; 8] = [
     |seat| seat.by_container && seat.by_id,
     |seat| seat.by_container,
     |seat| seat.by_listener && seat.by_id,
@@ -48,13 +48,13 @@ const SIGNS: [fn(&Seat<'_>) -> bool; 8] = [
     |seat| seat.by_listener || seat.by_id,
 ];
 
-impl<'m> Seats<'m> {
-    pub(super) fn assign(peers: &Peers<'_, 'm>, list: QuorumList<'m>) -> Seats<'m> {
+impl<'m> VoterSeats<'m> {
+    pub(super) fn assign(peers: &ComparableNodes<'_, 'm>, list: QuorumList<'m>) -> VoterSeats<'m> {
         let controllers = Vec::from_iter(peers.iter().filter(|node| node.is_meant_as_controller()));
         let mut open = candidates(peers, &controllers, &list);
         let is_whole = controllers.len() == list.entries.len();
-        let shows_addresses = open.iter().any(Seat::by_address);
-        let mut seats = Seats { list, taken: HashMap::default() };
+        let shows_addresses = open.iter().any(SeatEvidence::by_address);
+        let mut seats = VoterSeats { list, taken: HashMap::default() };
 
         // If two nodes are at each other's address, either their ids or the entries are swapped.
         if is_whole && open.iter().all(|seat| !seat.has_bad_id) {
@@ -78,7 +78,7 @@ impl<'m> Seats<'m> {
         seats
     }
 
-    fn take(&mut self, open: &mut Vec<Seat<'m>>, sign: impl Fn(&Seat<'m>) -> bool) {
+    fn take(&mut self, open: &mut Vec<SeatEvidence<'m>>, sign: impl Fn(&SeatEvidence<'m>) -> bool) {
         let mut by_entry = Groups::default();
         let mut choices: HashMap<NodeRef, usize> = HashMap::default();
         for seat in open.iter().filter(|seat| sign(seat)) {
@@ -98,12 +98,12 @@ impl<'m> Seats<'m> {
         open.retain(|seat| !self.taken.contains_key(&seat.node.at) && !filled.contains(&seat.entry));
     }
 
-    pub(super) fn get(&self, node: &Node) -> Option<&Seat<'m>> {
+    pub(super) fn get(&self, node: &Node) -> Option<&SeatEvidence<'m>> {
         self.taken.get(&node.at)
     }
 
     /// In no order.
-    pub(super) fn iter(&self) -> impl Iterator<Item = &Seat<'m>> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &SeatEvidence<'m>> {
         self.taken.values()
     }
 
@@ -115,7 +115,11 @@ impl<'m> Seats<'m> {
 }
 
 /// Each controller with each entry.
-fn candidates<'m>(peers: &Peers<'_, 'm>, controllers: &[&'m Node], list: &QuorumList<'m>) -> Vec<Seat<'m>> {
+fn candidates<'m>(
+    peers: &ComparableNodes<'_, 'm>,
+    controllers: &[&'m Node],
+    list: &QuorumList<'m>,
+) -> Vec<SeatEvidence<'m>> {
     let numbered = numbered(peers, controllers, list).unwrap_or_default();
     let mut with_id: HashMap<Option<i32>, usize> = HashMap::default();
     for node in controllers {
@@ -129,7 +133,7 @@ fn candidates<'m>(peers: &Peers<'_, 'm>, controllers: &[&'m Node], list: &Quorum
         let own_host = entry.host.filter(|host| on_host.len() == 1 && !address::is_loopback(host));
 
         for &node in controllers {
-            all.push(Seat {
+            all.push(SeatEvidence {
                 node,
                 entry,
                 has_own_address,
@@ -150,7 +154,7 @@ fn candidates<'m>(peers: &Peers<'_, 'm>, controllers: &[&'m Node], list: &Quorum
 
 /// The controllers in the order of the entries, if the numbers in their names go up like the ids.
 fn numbered<'m>(
-    peers: &Peers<'_, 'm>,
+    peers: &ComparableNodes<'_, 'm>,
     controllers: &[&'m Node],
     list: &QuorumList<'m>,
 ) -> Option<Vec<&'m Node>> {
@@ -170,7 +174,7 @@ fn has_host(node: &Node, host: &str) -> bool {
 }
 
 /// Where entries share a host, the port tells them apart.
-fn has_port(peers: &Peers<'_, '_>, node: &Node, entry: Entry<'_>) -> bool {
+fn has_port(peers: &ComparableNodes<'_, '_>, node: &Node, entry: AgreedEntry<'_>) -> bool {
     let Some((host, port)) = entry.host.zip(entry.port) else { return false };
     let Some(inner) = peers.inner_port(node, host, port) else { return false };
     node.listeners().is_some_and(|(_, all)| all.iter().any(|listener| listener.port() == Some(inner)))

@@ -1,26 +1,26 @@
 //! The voter list that a node was meant to have: the reference, if the files decide each difference for it.
 
-use super::difference::{Difference, agree, differences, printable};
+use super::difference::{VoterListDifference, agree, differences, printable};
 use super::majority::{Majority, have};
-use super::outlier::{Change, Outlier, Peers, may_be_one_host, names_no_machine, roles};
-use super::reference::{self, Witnesses};
-use crate::base::diagnostic::traits::Mistake;
+use super::outlier::{ComparableNodes, IntendedPart, Outlier, may_be_one_host, names_no_machine, roles};
+use super::reference::{self, EntryEvidence};
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::lookups::dynamic_quorum::VOTERS;
-use crate::base::lookups::voter_lists::{Listed, agreed_voters, is_on_loopback};
+use crate::base::lookups::voter_lists::{NodeWithVoters, agreed_voters, is_on_loopback};
 use crate::base::prelude::*;
 use kraftlint_knowledge::spelling::is_near;
 
 struct Comparison<'a, 'm> {
-    peers: &'a Peers<'a, 'm>,
-    reference: &'a Listed<'m>,
-    witnesses: Witnesses<'m>,
+    peers: &'a ComparableNodes<'a, 'm>,
+    reference: &'a NodeWithVoters<'m>,
+    witnesses: EntryEvidence<'m>,
     /// The nodes with the list of the reference.
     agreeing: Vec<&'m Node>,
     lists: usize,
     controllers_agree: bool,
 }
 
-pub(super) fn find<'m>(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> Vec<Outlier<'m>> {
+pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>, lists: &[NodeWithVoters<'m>]) -> Vec<Outlier<'m>> {
     let mut found = unreadable(peers, lists);
     let lists = Vec::from_iter(lists.iter().filter(|list| !list.voters.incomplete));
     let Some(reference) = reference::choose(peers.cx, &lists) else { return found };
@@ -31,7 +31,7 @@ pub(super) fn find<'m>(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> Vec<Outli
     let comparison = Comparison {
         peers,
         reference,
-        witnesses: Witnesses::new(&lists),
+        witnesses: EntryEvidence::new(&lists),
         agreeing: lists.iter().filter(|list| agree(list, reference)).map(|list| list.node).collect(),
         lists: lists.len(),
         controllers_agree: agreed_voters(peers.iter()) == reference.node.voter_ids(),
@@ -43,7 +43,7 @@ pub(super) fn find<'m>(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> Vec<Outli
 }
 
 /// Lists that Kafka refuses, while the others agree.
-fn unreadable<'m>(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> Vec<Outlier<'m>> {
+fn unreadable<'m>(peers: &ComparableNodes<'_, 'm>, lists: &[NodeWithVoters<'m>]) -> Vec<Outlier<'m>> {
     let readable = lists.iter().filter(|list| list.node.voter_ids().is_some());
     let Some(usual) = Majority::among(readable.map(|list| (list.node, list.text().trim()))) else {
         return Vec::new();
@@ -63,7 +63,7 @@ fn unreadable<'m>(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> Vec<Outlier<'m
         let has_same_voters = meant.all(|voter| written.as_str().contains(voter.address.host.as_str()))
             && written.as_str().split([',', ';']).count() <= usual.value.split(',').count();
         if has_same_voters {
-            let change = Change::new(Mistake::Voters, VOTERS, written, usual.value);
+            let change = IntendedPart::new(OutlierMistake::Voters, VOTERS, written, usual.value);
             found.push(Outlier::new(node, vec![change], have(&usual.nodes, "a valid list of these voters")));
         }
     }
@@ -71,7 +71,7 @@ fn unreadable<'m>(peers: &Peers<'_, 'm>, lists: &[Listed<'m>]) -> Vec<Outlier<'m
 }
 
 impl<'m> Comparison<'_, 'm> {
-    fn outlier(&self, list: &Listed<'m>) -> Option<Outlier<'m>> {
+    fn outlier(&self, list: &NodeWithVoters<'m>) -> Option<Outlier<'m>> {
         // Kafka refuses a controller that is not in its list, and a broker that is.
         let is_voter = list.node.id().is_some_and(|id| self.reference.voters.get(id).is_some());
         if is_voter != list.node.is_meant_as_controller() {
@@ -79,13 +79,17 @@ impl<'m> Comparison<'_, 'm> {
         }
 
         let differences = differences(list, self.reference);
-        if differences.iter().any(Difference::adds_or_removes_voter) {
+        if differences.iter().any(VoterListDifference::adds_or_removes_voter) {
             return self.other_voters(list, &differences);
         }
         self.other_addresses(list, &differences)
     }
 
-    fn other_voters(&self, list: &Listed<'m>, differences: &[Difference<'m>]) -> Option<Outlier<'m>> {
+    fn other_voters(
+        &self,
+        list: &NodeWithVoters<'m>,
+        differences: &[VoterListDifference<'m>],
+    ) -> Option<Outlier<'m>> {
         let Comparison { reference, peers, .. } = self;
         let node = list.node;
         let has_localhost = reference.voters().any(|voter| is_on_loopback(&voter));
@@ -108,7 +112,8 @@ impl<'m> Comparison<'_, 'm> {
         }
 
         let meant = reference.setting.value.known()?.trim();
-        let change = Change::new(Mistake::Voters, VOTERS, list.setting.value.slice().trim(), meant);
+        let change =
+            IntendedPart::new(OutlierMistake::Voters, VOTERS, list.setting.value.slice().trim(), meant);
         let ids = reference.node.voter_ids()?;
         let noun = if ids.len() == 1 { "voter" } else { "voters" };
         let reason = have(&self.agreeing, format!("the {noun} {}", join_nodes(ids)));
@@ -116,25 +121,34 @@ impl<'m> Comparison<'_, 'm> {
     }
 
     /// Do most lists side with the reference about who votes?
-    fn is_outvoted(&self, difference: &Difference<'m>) -> bool {
+    fn is_outvoted(&self, difference: &VoterListDifference<'m>) -> bool {
         match difference {
-            Difference::Missing(voter) => 2 * self.witnesses.lists_with_id(voter) > self.lists,
-            Difference::Extra(voter) => {
+            VoterListDifference::Missing(voter) => 2 * self.witnesses.lists_with_id(voter) > self.lists,
+            VoterListDifference::Extra(voter) => {
                 2 * self.witnesses.lists_with_id(voter) < self.lists
                     && !self.witnesses.owner(voter).is_some_and(Node::is_meant_as_controller)
             }
-            Difference::Port { .. } | Difference::Host { .. } => true,
+            VoterListDifference::Port { .. } | VoterListDifference::Host { .. } => true,
         }
     }
 
-    fn other_addresses(&self, list: &Listed<'m>, differences: &[Difference<'m>]) -> Option<Outlier<'m>> {
+    fn other_addresses(
+        &self,
+        list: &NodeWithVoters<'m>,
+        differences: &[VoterListDifference<'m>],
+    ) -> Option<Outlier<'m>> {
         let (mut changes, mut corrected) = (Vec::new(), Vec::new());
         for difference in differences {
             let (actual, expected) = difference.actual().zip(difference.expected())?;
             let has_other_host =
                 !actual.address.host.as_str().eq_ignore_ascii_case(expected.address.host.as_str());
             if actual.address.skipped.is_some() {
-                changes.push(Change::new(Mistake::Voters, VOTERS, actual.entry, expected.entry.known()?));
+                changes.push(IntendedPart::new(
+                    OutlierMistake::Voters,
+                    VOTERS,
+                    actual.entry,
+                    expected.entry.known()?,
+                ));
                 corrected.push(expected);
                 continue;
             }
@@ -142,13 +156,23 @@ impl<'m> Comparison<'_, 'm> {
                 if !self.is_wrong_host(list, &actual, &expected, differences.len()) {
                     continue;
                 }
-                changes.push(Change::new(Mistake::Voters, VOTERS, actual.address.host, expected.host()?));
+                changes.push(IntendedPart::new(
+                    OutlierMistake::Voters,
+                    VOTERS,
+                    actual.address.host,
+                    expected.host()?,
+                ));
             }
             if actual.port() != expected.port() {
                 if !has_other_host && !self.is_wrong_port(&actual, &expected) {
                     continue;
                 }
-                changes.push(Change::new(Mistake::Voters, VOTERS, actual.address.port, expected.port()?));
+                changes.push(IntendedPart::new(
+                    OutlierMistake::Voters,
+                    VOTERS,
+                    actual.address.port,
+                    expected.port()?,
+                ));
             }
             corrected.push(expected);
         }
@@ -159,7 +183,7 @@ impl<'m> Comparison<'_, 'm> {
             !list.voters().map(|voter| voter.id).eq(self.reference.voters().map(|voter| voter.id));
         let is_all = corrected.len() > 1 && corrected.len() == differences.len();
         if let Some(meant) = meant.filter(|_| is_reordered && is_all && written.uses().next().is_none()) {
-            changes = vec![Change::new(Mistake::Voters, VOTERS, written, meant.trim())];
+            changes = vec![IntendedPart::new(OutlierMistake::Voters, VOTERS, written, meant.trim())];
         }
 
         let reason = match corrected.as_slice() {
@@ -190,14 +214,14 @@ impl<'m> Comparison<'_, 'm> {
     }
 
     fn is_in_other_cluster(&self, node: &Node, host: &str) -> bool {
-        let Resolved::Node(other) = self.peers.cx.model.resolve(node, host) else { return false };
+        let ResolvedHost::Node(other) = self.peers.cx.model.resolve(node, host) else { return false };
         !self.peers.cluster.nodes.contains(&other.at)
     }
 
     /// Each host may know the others by names of its own, and has its own localhost.
     fn is_wrong_host(
         &self,
-        list: &Listed<'m>,
+        list: &NodeWithVoters<'m>,
         actual: &Voter<'m>,
         expected: &Voter<'m>,
         differences: usize,

@@ -1,7 +1,7 @@
 //! The names that Services in Kubernetes may have.
 
 use crate::base::prelude::*;
-use kraftlint_model::Deployed;
+use kraftlint_model::InDeployment;
 
 /// May a pod find something under this name?
 pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {
@@ -12,8 +12,8 @@ pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool 
 }
 
 /// Is there a Service with this name, or may an overlay, a chart or a command make one?
-pub(crate) fn is_defined(cx: &Context<'_>, near: impl Deployed, name: &str) -> bool {
-    let mut doubts = cx.model.doubts_about(near, Aspect::Names);
+pub(crate) fn is_defined(cx: &Context<'_>, near: impl InDeployment, name: &str) -> bool {
+    let mut doubts = cx.model.doubts_about(near, DoubtAspect::Names);
     cx.model.has_service(name)
         || doubts.any(|doubt| doubt.subject.as_ref().is_none_or(|start| name.starts_with(start)))
 }

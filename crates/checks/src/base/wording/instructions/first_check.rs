@@ -3,12 +3,12 @@
 //! The files cannot show whether a node is up. While one is down, no wait for the replicas ends, and restarting another
 //! voter may take the majority away.
 
-use super::{Instructions, nodes_for};
-use crate::base::changes::order::{Order, SpecialNodes};
-use crate::base::changes::transition::{Action, Step, Transition};
+use super::{RolloutInstructions, nodes_for};
+use crate::base::changes::order::{RolloutOrder, SpecialNodes};
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use crate::base::wording::kafka_steps::{KafkaSteps, lacks_quorum_tool, list_lags, tools_among};
 
 const WITH_CP_ANSIBLE: &str = "If some nodes are down, first update those together: run the playbook with `--limit HOSTS -e \
@@ -16,20 +16,20 @@ const WITH_CP_ANSIBLE: &str = "If some nodes are down, first update those togeth
      their hosts as HOSTS. Go on when they are up.";
 const UNLESS_REPAIRED: &str = "If some nodes are down, only go on if this change repairs them.";
 
-impl Instructions<'_> {
+impl RolloutInstructions<'_> {
     /// The lines before the first restart. There are none for a single node, which restarts whatever a check shows.
     pub(super) fn first_check<'m>(
         &self,
-        cluster: Transition<'m>,
-        steps: &[Step<'m>],
+        cluster: ClusterTransition<'m>,
+        steps: &[RolloutStep<'m>],
         kafka: &KafkaSteps<'_, 'm>,
     ) -> Vec<String> {
-        let restarts = nodes_for(Action::Restart, steps);
-        let (Order::NodeByNode(special), Some(first)) = (self.order, restarts.first()) else {
+        let restarts = nodes_for(RolloutAction::Restart, steps);
+        let (RolloutOrder::NodeByNode(special), Some(first)) = (self.order, restarts.first()) else {
             return Vec::new();
         };
         // Each run of a workflow starts new containers.
-        if !self.has_several_nodes || Form::in_revision(cluster.model, first) == Form::Workflow {
+        if !self.has_several_nodes || ConfigForm::in_revision(cluster.model, first) == ConfigForm::Workflow {
             return Vec::new();
         }
 
@@ -46,7 +46,7 @@ impl Instructions<'_> {
         lines
     }
 
-    fn see_who_is_up(&self, cluster: Transition<'_>, first: &Node, special: &SpecialNodes) -> String {
+    fn see_who_is_up(&self, cluster: ClusterTransition<'_>, first: &Node, special: &SpecialNodes) -> String {
         // The listeners of an operator usually need certificates.
         if first.member.is_some() {
             return format!(
@@ -66,22 +66,22 @@ impl Instructions<'_> {
         )
     }
 
-    fn if_some_are_down(&self, first: &Node, steps: &[Step<'_>]) -> String {
+    fn if_some_are_down(&self, first: &Node, steps: &[RolloutStep<'_>]) -> String {
         let model = &self.after.model;
         if first.member.is_some() {
             return UNLESS_REPAIRED.to_owned();
         }
         if model.is_pod(first) {
-            return self.if_pods_are_down(&nodes_for(Action::Restart, steps));
+            return self.if_pods_are_down(&nodes_for(RolloutAction::Restart, steps));
         }
-        if Form::in_revision(model, first) == Form::CpAnsible {
+        if ConfigForm::in_revision(model, first) == ConfigForm::CpAnsible {
             return WITH_CP_ANSIBLE.to_owned();
         }
 
         // The quorum may lack a majority without the new controllers.
-        let adds_controller = nodes_for(Action::Start, steps).iter().any(|new| new.is_controller());
+        let adds_controller = nodes_for(RolloutAction::Start, steps).iter().any(|new| new.is_controller());
         let company = if adds_controller { "together with the new controllers" } else { "together" };
-        if nodes_for(Action::Restart, steps).len() == 1 {
+        if nodes_for(RolloutAction::Restart, steps).len() == 1 {
             return format!(
                 "If some nodes are down, first update or start all of those {company}, and go on when they are up."
             );
@@ -111,8 +111,8 @@ impl Instructions<'_> {
     }
 
     /// An unreachable follower has no lag and is in every ISR. The trouble only starts when it becomes a leader.
-    fn about_unreachable(&self, special: &SpecialNodes, steps: &[Step<'_>]) -> Option<String> {
-        let restarts = nodes_for(Action::Restart, steps);
+    fn about_unreachable(&self, special: &SpecialNodes, steps: &[RolloutStep<'_>]) -> Option<String> {
+        let restarts = nodes_for(RolloutAction::Restart, steps);
         let (repaired, healthy): (Vec<&Node>, Vec<&Node>) =
             restarts.iter().partition(|new| special.repaired.contains(&new.at));
         // An operator chooses the order itself.
@@ -147,7 +147,7 @@ impl Instructions<'_> {
 }
 
 /// KL974 skips a node that the earlier files keep from starting, but that node may have the only replica of a partition.
-fn save_first(cluster: Transition<'_>, special: &SpecialNodes, restarts: &[&Node]) -> Option<String> {
+fn save_first(cluster: ClusterTransition<'_>, special: &SpecialNodes, restarts: &[&Node]) -> Option<String> {
     let restarted: HashSet<NodeRef> = restarts.iter().map(|new| new.at).collect();
     let mut erased = Vec::new();
     for pair in cluster.pairs().filter(|pair| restarted.contains(&pair.new.at)) {
@@ -165,7 +165,7 @@ fn save_first(cluster: Transition<'_>, special: &SpecialNodes, restarts: &[&Node
 }
 
 /// The tools of a broker that should answer. A repaired one may only answer if it already runs with the later files.
-fn tools_for_check(cluster: Transition<'_>, special: &SpecialNodes) -> Option<Tools> {
+fn tools_for_check(cluster: ClusterTransition<'_>, special: &SpecialNodes) -> Option<KafkaTools> {
     let healthy =
         cluster.pairs().filter(|pair| pair.old.serves_clients() && !special.repaired.contains(&pair.new.at));
     tools_among(&cluster.before.model, healthy.map(|pair| pair.old))

@@ -3,15 +3,15 @@
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::wording::command::argument;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use crate::base::wording::kafka_steps::has_format_step;
-use kraftlint_knowledge::script::{self, ClusterId, Format, harm};
+use kraftlint_knowledge::script::{self, FormatCall, FormatClusterId, harm};
 use kraftlint_model::ScriptFile;
 use kraftlint_reading::source::is_makefile;
 
 /// How the storage of an added node gets formatted.
 #[derive(PartialEq, Eq)]
-pub(super) enum Formatting {
+pub(super) enum NewNodeFormatting {
     /// Its start, its playbook or another step does it.
     TakenCareOf,
     /// The user runs this script on its host.
@@ -22,41 +22,41 @@ pub(super) enum Formatting {
     Unknown,
 }
 
-impl Formatting {
-    pub(super) fn of_added(after: &Revision, new: &Node) -> Formatting {
+impl NewNodeFormatting {
+    pub(super) fn of_added(after: &Revision, new: &Node) -> NewNodeFormatting {
         let model = &after.model;
         if new.process.is_some() || !new.is_kraft() || has_format_step(new) && new.formats.is_empty() {
-            return Formatting::TakenCareOf;
+            return NewNodeFormatting::TakenCareOf;
         }
         let formats = new.likely_formats();
-        let Some(format) = formats.first() else { return Formatting::Unknown };
+        let Some(format) = formats.first() else { return NewNodeFormatting::Unknown };
 
         // Only the format commands that a playbook runs, or that start Kafka afterwards, are read.
-        if Form::in_revision(model, new) == Form::Ansible {
-            return Formatting::TakenCareOf;
+        if ConfigForm::in_revision(model, new) == ConfigForm::Ansible {
+            return NewNodeFormatting::TakenCareOf;
         }
         if new.built.is_some() || formats.iter().any(|format| runs_at_each_start(after, new, format)) {
-            return Formatting::TakenCareOf;
+            return NewNodeFormatting::TakenCareOf;
         }
 
         let (file, line) = after.report.sources.line(format.span);
         let name = after.report.sources.name(file);
         let only_formats = model.scripts.get(file).is_some_and(|script| only_formats(script, name));
         if formats.len() == 1 && only_formats && is_for_own_host(format) {
-            return Formatting::Script(shown(name));
+            return NewNodeFormatting::Script(shown(name));
         }
-        Formatting::Command(format!("{}:{}", shown(name), line + 1))
+        NewNodeFormatting::Command(format!("{}:{}", shown(name), line + 1))
     }
 
     /// What the user does, as a part of a sentence.
     pub(super) fn step(&self) -> Option<String> {
         Some(match self {
-            Formatting::TakenCareOf => return None,
-            Formatting::Script(path) => format!("run {path} on the new host to format the storage"),
-            Formatting::Command(line) => {
+            NewNodeFormatting::TakenCareOf => return None,
+            NewNodeFormatting::Script(path) => format!("run {path} on the new host to format the storage"),
+            NewNodeFormatting::Command(line) => {
                 format!("format only the new storage, with the cluster's id and the other options in {line}")
             }
-            Formatting::Unknown => "format the storage with the cluster's id".to_owned(),
+            NewNodeFormatting::Unknown => "format the storage with the cluster's id".to_owned(),
         })
     }
 }
@@ -66,10 +66,10 @@ fn shown(path: &str) -> String {
 }
 
 /// Does it format the machine that it runs on, with a fixed id, and without deleting anything first?
-fn is_for_own_host(format: &Format) -> bool {
+fn is_for_own_host(format: &FormatCall) -> bool {
     format.host.is_none()
         && format.removed.is_empty()
-        && !matches!(format.cluster_id, Some(ClusterId::Random(_)))
+        && !matches!(format.cluster_id, Some(FormatClusterId::Random(_)))
 }
 
 /// Can the whole script run beside a cluster with data? It formats one node, and reaches no other.
@@ -87,7 +87,7 @@ fn only_formats(script: &ScriptFile, name: &str) -> bool {
 }
 
 /// Does everything that starts the node run this command, too?
-fn runs_at_each_start(after: &Revision, new: &Node, format: &Format) -> bool {
+fn runs_at_each_start(after: &Revision, new: &Node, format: &FormatCall) -> bool {
     // Each target of a makefile runs by itself.
     let Some(own) = after.model.scripts.get(format.span.file) else { return false };
     let is_run = |command: &Command| command.span == format.span && runs_when_needed(own, command);

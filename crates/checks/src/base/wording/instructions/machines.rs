@@ -1,26 +1,26 @@
 //! Steps for containers and hosts, which the user takes node by node.
 
-use super::formatting::Formatting;
-use super::{Instructions, nodes_for};
-use crate::base::changes::transition::{Action, Step};
-use crate::base::platform::applying::Because;
+use super::formatting::NewNodeFormatting;
+use super::{RolloutInstructions, nodes_for};
+use crate::base::changes::transition::{RolloutAction, RolloutStep};
+use crate::base::platform::applying::NotAppliedReason;
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
 use crate::base::wording::apply::{uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use crate::base::wording::kafka_steps::{IF_USED_BEFORE, KafkaSteps};
 use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;
-use crate::base::wording::target::{AS_STARTED, ComposeCall, option_words};
+use crate::base::wording::target::{AS_STARTED, ComposeInvocation, option_words};
 use kraftlint_model::BuildSource;
 use kraftlint_model::diff::change::NodeChange;
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 
-impl Instructions<'_> {
+impl RolloutInstructions<'_> {
     /// The nodes of a step share a line if they share a command.
-    pub(super) fn for_machines(&self, step: &Step<'_>) -> Vec<String> {
-        if step.action == Action::Stop {
+    pub(super) fn for_machines(&self, step: &RolloutStep<'_>) -> Vec<String> {
+        if step.action == RolloutAction::Stop {
             return self.stop(step);
         }
         let groups = step.nodes.chunk_by(|one, other| self.start_together(step.action, one, other));
@@ -30,14 +30,14 @@ impl Instructions<'_> {
     /// Words the steps as a loop, if each restarts one node.
     pub(super) fn for_each_node(
         &self,
-        steps: &[Step<'_>],
+        steps: &[RolloutStep<'_>],
         kafka: &KafkaSteps<'_, '_>,
     ) -> Option<Vec<String>> {
         let waits = kafka.after_each().filter(|waits| !waits.is_empty())?;
         let update = self.update_of_each(steps)?;
 
         let count = if waits.len() == 1 { "two" } else { "three" };
-        let nodes = titles(&Vec::from_iter(steps.iter().flat_map(Step::latest)));
+        let nodes = titles(&Vec::from_iter(steps.iter().flat_map(RolloutStep::latest)));
         let mut lines = Vec::from_iter(steps.iter().find_map(|step| self.about_compose(step)));
         lines.push(format!(
             "Take the next {count} steps for each of these nodes in turn, in this order: {nodes}."
@@ -48,10 +48,10 @@ impl Instructions<'_> {
     }
 
     /// The step of the loop that restarts a node. Hosts that are set up alike share one command.
-    fn update_of_each(&self, steps: &[Step<'_>]) -> Option<String> {
+    fn update_of_each(&self, steps: &[RolloutStep<'_>]) -> Option<String> {
         let mut ways = Vec::new();
         for step in steps {
-            let (Action::Restart, [node]) = (step.action, step.nodes.as_slice()) else { return None };
+            let (RolloutAction::Restart, [node]) = (step.action, step.nodes.as_slice()) else { return None };
             ways.push((node.after?, self.how(step.action, &step.nodes)?));
         }
 
@@ -64,9 +64,9 @@ impl Instructions<'_> {
     }
 
     /// What to know before a command of Compose in this step. Files never show all of its options.
-    pub(super) fn about_compose(&self, step: &Step<'_>) -> Option<String> {
+    pub(super) fn about_compose(&self, step: &RolloutStep<'_>) -> Option<String> {
         let has_command = |node: &NodeChange<'_>| match (step.action, node.before, node.after) {
-            (Action::Stop, Some(old), Some(_)) => uses_compose(&self.before.model, old),
+            (RolloutAction::Stop, Some(old), Some(_)) => uses_compose(&self.before.model, old),
             (_, _, new) => new.is_some_and(|new| uses_compose(&self.after.model, new)),
         };
 
@@ -79,10 +79,10 @@ impl Instructions<'_> {
     }
 
     /// What to know before the commands for a stack.
-    pub(super) fn about_stack(&self, steps: &[Step<'_>]) -> Option<String> {
+    pub(super) fn about_stack(&self, steps: &[RolloutStep<'_>]) -> Option<String> {
         let (model, sources) = (&self.after.model, &self.after.report.sources);
-        let new = steps.iter().flat_map(Step::latest).next()?;
-        let mut line = if steps.iter().flat_map(Step::latest).any(|new| model.is_in_swarm(new)) {
+        let new = steps.iter().flat_map(RolloutStep::latest).next()?;
+        let mut line = if steps.iter().flat_map(RolloutStep::latest).any(|new| model.is_in_swarm(new)) {
             "Wherever the steps below deploy the stack, add your usual options and variables.".to_owned()
         } else {
             format!(
@@ -92,7 +92,7 @@ impl Instructions<'_> {
                 deploy_stack(model, sources, new)
             )
         };
-        if nodes_for(Action::Restart, steps).len() > 1 {
+        if nodes_for(RolloutAction::Restart, steps).len() > 1 {
             line += " Swarm updates all changed services at once, so in each step, deploy files that only have the change \
                      for that node and for those before it.";
         }
@@ -100,7 +100,7 @@ impl Instructions<'_> {
     }
 
     /// Starting a container does not build an image that it only names.
-    pub(super) fn about_images(&self, steps: &[Step<'_>]) -> Option<String> {
+    pub(super) fn about_images(&self, steps: &[RolloutStep<'_>]) -> Option<String> {
         let mut nodes = steps.iter().flat_map(|step| &step.nodes).filter_map(|node| node.after);
         nodes.any(|node| self.is_built_elsewhere(node)).then(|| {
             "If the image's tag, its build or a file in it has changed, first build the image and copy it \
@@ -114,66 +114,72 @@ impl Instructions<'_> {
     }
 
     /// A command that waits for one controller may never end.
-    fn start_together(&self, action: Action, one: &NodeChange<'_>, other: &NodeChange<'_>) -> bool {
-        if action == Action::Scale || self.formatting(one) != self.formatting(other) {
+    fn start_together(&self, action: RolloutAction, one: &NodeChange<'_>, other: &NodeChange<'_>) -> bool {
+        if action == RolloutAction::Scale || self.formatting(one) != self.formatting(other) {
             return false;
         }
         let (Some(one), Some(other)) = (one.after, other.after) else { return false };
-        match [one, other].map(|node| Form::in_revision(&self.after.model, node)) {
-            [Form::Compose, Form::Compose] => {
+        match [one, other].map(|node| ConfigForm::in_revision(&self.after.model, node)) {
+            [ConfigForm::Compose, ConfigForm::Compose] => {
                 one.process.map(|at| at.deployment) == other.process.map(|at| at.deployment)
             }
-            [Form::Ansible, Form::Ansible] => true,
-            [Form::CpAnsible, Form::CpAnsible] => action == Action::Restart,
-            [Form::Host, Form::Host] => self.unit(one) == self.unit(other),
+            [ConfigForm::Ansible, ConfigForm::Ansible] => true,
+            [ConfigForm::CpAnsible, ConfigForm::CpAnsible] => action == RolloutAction::Restart,
+            [ConfigForm::Host, ConfigForm::Host] => self.unit(one) == self.unit(other),
             _ => false,
         }
     }
 
-    fn line(&self, action: Action, group: &[NodeChange<'_>]) -> Option<String> {
+    fn line(&self, action: RolloutAction, group: &[NodeChange<'_>]) -> Option<String> {
         let new = group.first()?.after?;
-        let how = match Form::in_revision(&self.after.model, new) {
-            Form::CpAnsible => {
+        let how = match ConfigForm::in_revision(&self.after.model, new) {
+            ConfigForm::CpAnsible => {
                 let role = if new.is_controller() { "controller" } else { "broker" };
-                return Some(with_cp_ansible(&[role], self.ignores(new, Because::SkipsRestarts)));
+                return Some(with_cp_ansible(&[role], self.ignores(new, NotAppliedReason::SkipsRestarts)));
             }
-            Form::Workflow => return Some("Push the change: each run starts new containers.".to_owned()),
+            ConfigForm::Workflow => {
+                return Some("Push the change: each run starts new containers.".to_owned());
+            }
             _ => self.how(action, group)?,
         };
 
         let verb = match action {
-            Action::Restart => "Update",
-            Action::Scale => "Scale",
-            Action::Start | Action::Stop => "Start",
+            RolloutAction::Restart => "Update",
+            RolloutAction::Scale => "Scale",
+            RolloutAction::Start | RolloutAction::Stop => "Start",
         };
         let nodes = Vec::from_iter(group.iter().filter_map(|node| node.after));
         let line = format!("{verb} {}: {how}.", titles(&nodes));
-        let formats_on_host = Form::in_revision(&self.after.model, new) == Form::Host
-            && self.formatting(group.first()?) != Formatting::TakenCareOf;
+        let formats_on_host = ConfigForm::in_revision(&self.after.model, new) == ConfigForm::Host
+            && self.formatting(group.first()?) != NewNodeFormatting::TakenCareOf;
         Some(if formats_on_host { format!("{line} {IF_USED_BEFORE}") } else { line })
     }
 
     /// What one does for these nodes; `None` if their platform takes all nodes at once.
-    fn how(&self, action: Action, group: &[NodeChange<'_>]) -> Option<String> {
+    fn how(&self, action: RolloutAction, group: &[NodeChange<'_>]) -> Option<String> {
         let first = group.first()?;
         let (model, new) = (&self.after.model, first.after?);
         let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
-        Some(match Form::in_revision(model, new) {
-            Form::CpAnsible | Form::Workflow => return None,
-            Form::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
-            Form::Compose if model.is_in_swarm(new) => deploy_stack(model, &self.after.report.sources, new),
-            Form::Compose if model.stage_of(new.process).is_some_and(|stage| stage.basis == Basis::Plain) => {
+        Some(match ConfigForm::in_revision(model, new) {
+            ConfigForm::CpAnsible | ConfigForm::Workflow => return None,
+            ConfigForm::Ansible => with_ansible(action, &nodes, &self.formatting(first)),
+            ConfigForm::Compose if model.is_in_swarm(new) => {
+                deploy_stack(model, &self.after.report.sources, new)
+            }
+            ConfigForm::Compose
+                if model.stage_of(new.process).is_some_and(|stage| stage.basis == StartEvidence::Plain) =>
+            {
                 "if it runs with the default values of its variables, use the command that started it"
                     .to_owned()
             }
-            Form::Compose => self.with_compose(group, &nodes)?,
-            Form::Host => self.on_host(action, new, &self.formatting(first)),
+            ConfigForm::Compose => self.with_compose(group, &nodes)?,
+            ConfigForm::Host => self.on_host(action, new, &self.formatting(first)),
             _ if first.before.is_none() => "use its `docker run`".to_owned(),
             _ => format!("run {}. Then use its new `docker run`", self.remove_container(first.before?)),
         })
     }
 
-    fn stop(&self, step: &Step<'_>) -> Vec<String> {
+    fn stop(&self, step: &RolloutStep<'_>) -> Vec<String> {
         let (mut kept, mut lines) = (Vec::new(), Vec::new());
         for node in &step.nodes {
             match node.after {
@@ -194,19 +200,19 @@ impl Instructions<'_> {
     }
 
     /// For earlier nodes of one project; `None` on a host.
-    fn how_to_stop(&self, step: &Step<'_>, nodes: &[&Node]) -> Option<String> {
+    fn how_to_stop(&self, step: &RolloutStep<'_>, nodes: &[&Node]) -> Option<String> {
         let (model, first) = (&self.before.model, *nodes.first()?);
         if model.is_in_swarm(first) {
             return Some(format!(": for each, run {STOP_SERVICE}"));
         }
-        if Form::in_revision(model, first) != Form::Compose {
+        if ConfigForm::in_revision(model, first) != ConfigForm::Compose {
             let containers = Vec::from_iter(nodes.iter().map(|old| self.container(old))).join(" ");
             return first.process.map(|_| format!(": run `docker stop {containers}`"));
         }
 
         let options = option_words(model, &self.before.report.sources, first)?;
-        let ComposeCall { command, reminder } =
-            ComposeCall::new(&options, &NodeStarts::earlier(self.before, nodes));
+        let ComposeInvocation { command, reminder } =
+            ComposeInvocation::new(&options, &NodeStarts::earlier(self.before, nodes));
         let mut words = vec![command, "stop".to_owned()];
         for node in nodes {
             words.push(argument(model.process_of(node)?.name.as_str(), "SERVICE").into_owned());
@@ -226,13 +232,15 @@ impl Instructions<'_> {
     fn with_compose(&self, group: &[NodeChange<'_>], nodes: &[&Node]) -> Option<String> {
         let (model, new) = (&self.after.model, *nodes.first()?);
         let sources = &self.after.report.sources;
-        let ComposeCall { command, reminder } =
-            ComposeCall::new(&option_words(model, sources, new)?, &NodeStarts::new(model, sources, nodes));
+        let ComposeInvocation { command, reminder } = ComposeInvocation::new(
+            &option_words(model, sources, new)?,
+            &NodeStarts::new(model, sources, nodes),
+        );
         let mut words = vec![command, "up -d --no-deps".to_owned()];
         if nodes.iter().any(|node| node.built.is_some() && !self.is_built_elsewhere(node)) {
             words.push("--build".to_owned());
         }
-        if self.ignores(new, Because::Unnoticed) {
+        if self.ignores(new, NotAppliedReason::Unnoticed) {
             words.push("--force-recreate".to_owned());
         }
         for node in nodes {
@@ -262,15 +270,15 @@ impl Instructions<'_> {
         argument(name.map_or("", Text::as_str), "CONTAINER").into_owned()
     }
 
-    fn formatting(&self, node: &NodeChange<'_>) -> Formatting {
+    fn formatting(&self, node: &NodeChange<'_>) -> NewNodeFormatting {
         match (node.before, node.after) {
-            (None, Some(new)) => Formatting::of_added(self.after, new),
-            _ => Formatting::TakenCareOf,
+            (None, Some(new)) => NewNodeFormatting::of_added(self.after, new),
+            _ => NewNodeFormatting::TakenCareOf,
         }
     }
 
-    fn on_host(&self, action: Action, new: &Node, formatting: &Formatting) -> String {
-        let verb = if action == Action::Restart { "restart" } else { "start" };
+    fn on_host(&self, action: RolloutAction, new: &Node, formatting: &NewNodeFormatting) -> String {
+        let verb = if action == RolloutAction::Restart { "restart" } else { "start" };
         let start = match self.unit(new) {
             Some(unit) => {
                 format!("run `systemctl daemon-reload && systemctl {verb} {}`", argument(unit, "UNIT"))
@@ -320,8 +328,8 @@ fn run_playbook(nodes: &[&Node]) -> String {
     format!("run the playbook with `--limit {}`", Vec::from_iter(hosts).join(","))
 }
 
-fn with_ansible(action: Action, nodes: &[&Node], formatting: &Formatting) -> String {
-    let verb = if action == Action::Restart { "restarts" } else { "starts" };
+fn with_ansible(action: RolloutAction, nodes: &[&Node], formatting: &NewNodeFormatting) -> String {
+    let verb = if action == RolloutAction::Restart { "restarts" } else { "starts" };
     let run = run_playbook(nodes);
     match formatting.step() {
         Some(format) => format!(

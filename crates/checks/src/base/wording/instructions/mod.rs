@@ -8,37 +8,37 @@ mod operators;
 mod pods;
 mod topic_ids;
 
-use super::applier::Applier;
+use super::applier::ApplyTool;
 use super::apply;
 use super::command::{argument, explained, kubectl};
-use super::form::Form;
+use super::form::ConfigForm;
 use super::kafka_steps::KafkaSteps;
 use super::target::namespace;
-use crate::base::changes::order::Order;
-use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::changes::order::RolloutOrder;
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
 use crate::base::context::revision::Revision;
-use crate::base::platform::applying::{Applying, Because};
+use crate::base::platform::applying::{ApplyEffect, NotAppliedReason};
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
 
 /// What it takes to word the steps of one cluster.
 #[derive(Debug)]
-pub struct Instructions<'m> {
+pub struct RolloutInstructions<'m> {
     /// The earlier revision.
     pub before: &'m Revision,
     /// The later one.
     pub after: &'m Revision,
     /// What applying the files does to each later node that must restart.
-    pub applying: &'m HashMap<NodeRef, Applying>,
+    pub applying: &'m HashMap<NodeRef, ApplyEffect>,
     /// The order that the steps were chosen for.
-    pub order: &'m Order<'m>,
+    pub order: &'m RolloutOrder<'m>,
     /// The cluster may have more than one node that stays.
     pub has_several_nodes: bool,
 }
 
-impl Instructions<'_> {
+impl RolloutInstructions<'_> {
     /// One sentence or two for each thing to do. One command may cover many steps.
-    pub fn of<'m>(&self, cluster: Transition<'m>, steps: &[Step<'m>]) -> Vec<String> {
+    pub fn of<'m>(&self, cluster: ClusterTransition<'m>, steps: &[RolloutStep<'m>]) -> Vec<String> {
         let kafka = KafkaSteps::new(cluster, steps, self.order, self.are_by_hand(steps));
         let first_pod = cluster.later().next().filter(|first| owner(&self.after.model, first).is_some());
 
@@ -55,14 +55,14 @@ impl Instructions<'_> {
                 lines.extend(self.for_pods(cluster, first, steps));
             }
             None if steps.is_empty() => lines.extend(
-                cluster.later().next().map(|first| general(self.after, first, Apply::WithoutRestart)),
+                cluster.later().next().map(|first| general(self.after, first, ApplyStep::WithoutRestart)),
             ),
             None => lines.extend(self.for_all_machines(steps, &kafka)),
         }
         once_each(lines.into_iter().chain(kafka.at_end()).map(explained))
     }
 
-    fn for_all_machines<'m>(&self, steps: &[Step<'m>], kafka: &KafkaSteps<'_, 'm>) -> Vec<String> {
+    fn for_all_machines<'m>(&self, steps: &[RolloutStep<'m>], kafka: &KafkaSteps<'_, 'm>) -> Vec<String> {
         if let Some(round) = self.for_each_node(steps, kafka) {
             return round;
         }
@@ -70,7 +70,7 @@ impl Instructions<'_> {
         let mut lines = Vec::new();
         let (mut look, mut backups) = (self.look_at_new_logs(), self.back_up_logs());
         for step in steps {
-            if step.action == Action::Start {
+            if step.action == RolloutAction::Start {
                 lines.append(&mut backups);
             }
             lines.extend(kafka.before(step));
@@ -110,22 +110,22 @@ impl Instructions<'_> {
         after.nodes.iter().any(|new| new.folder == old.folder && service_in_project(after, new) == Some(own))
     }
 
-    fn ignores(&self, node: &Node, because: Because) -> bool {
-        self.applying.get(&node.at) == Some(&Applying::Ignores(because))
+    fn ignores(&self, node: &Node, because: NotAppliedReason) -> bool {
+        self.applying.get(&node.at) == Some(&ApplyEffect::Ignores(because))
     }
 
     /// The command that applies the objects of a pod.
     fn apply(&self, node: &Node) -> String {
         match self.applier(node) {
-            Applier::Kustomize(Some(folder)) => {
+            ApplyTool::Kustomize(Some(folder)) => {
                 let folder = if folder.is_empty() { "." } else { folder };
                 format!("Apply this change: run `kubectl apply -k {}`.", argument(folder, "FOLDER"))
             }
-            Applier::Kubectl => {
+            ApplyTool::Kubectl => {
                 let file = argument(self.only_changed_file(node).unwrap_or_default(), "MANIFEST");
                 format!("Apply this change: run `kubectl apply -f {file}` with your usual options.")
             }
-            _ => general(self.after, node, Apply::WithoutRestart),
+            _ => general(self.after, node, ApplyStep::WithoutRestart),
         }
     }
 
@@ -141,8 +141,8 @@ impl Instructions<'_> {
         (is_only && !is_template).then(|| own.name())
     }
 
-    fn applier(&self, node: &Node) -> Applier<'_> {
-        Applier::of(&self.after.model, &self.after.report.sources, node)
+    fn applier(&self, node: &Node) -> ApplyTool<'_> {
+        ApplyTool::of(&self.after.model, &self.after.report.sources, node)
     }
 
     fn kubectl(&self, node: &Node) -> String {
@@ -150,10 +150,11 @@ impl Instructions<'_> {
     }
 
     /// Is it up to the user to wait between two restarts?
-    pub fn are_by_hand(&self, steps: &[Step<'_>]) -> bool {
-        let (model, nodes) = (&self.after.model, nodes_for(Action::Restart, steps));
-        let is_managed =
-            |node: &&Node| node.member.is_some() || Form::in_revision(model, node) == Form::CpAnsible;
+    pub fn are_by_hand(&self, steps: &[RolloutStep<'_>]) -> bool {
+        let (model, nodes) = (&self.after.model, nodes_for(RolloutAction::Restart, steps));
+        let is_managed = |node: &&Node| {
+            node.member.is_some() || ConfigForm::in_revision(model, node) == ConfigForm::CpAnsible
+        };
         !nodes.iter().all(is_managed) && !roll_together(model, &nodes)
     }
 }
@@ -166,12 +167,12 @@ fn owner(model: &Model, node: &Node) -> Option<String> {
     }
 }
 
-fn nodes_for<'m>(action: Action, steps: &[Step<'m>]) -> Vec<&'m Node> {
-    steps.iter().filter(|step| step.action == action).flat_map(Step::latest).collect()
+fn nodes_for<'m>(action: RolloutAction, steps: &[RolloutStep<'m>]) -> Vec<&'m Node> {
+    steps.iter().filter(|step| step.action == action).flat_map(RolloutStep::latest).collect()
 }
 
 /// The words that a help has for it, which name no node.
-fn general(revision: &Revision, node: &Node, step: Apply) -> String {
+fn general(revision: &Revision, node: &Node, step: ApplyStep) -> String {
     apply::in_revision(&revision.model, &revision.report.sources, node, &[node], step)
 }
 

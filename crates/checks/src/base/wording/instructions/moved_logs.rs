@@ -4,17 +4,17 @@
 //! The files may only suggest the name of a new volume, so a container of the later service reaches it
 //! (docs.docker.com/reference/cli/docker/compose/run). `docker cp` also reads from a stopped container.
 
-use super::Instructions;
+use super::RolloutInstructions;
 use super::machines::place_for_compose;
-use crate::base::changes::order::{MovedLog, Order};
+use crate::base::changes::order::{MovedLog, RolloutOrder};
 use crate::base::english::join_all;
 use crate::base::platform::rolling::{compose_name, is_erased_by_restart};
 use crate::base::prelude::*;
 use crate::base::wording::apply::uses_compose;
 use crate::base::wording::command::argument;
-use crate::base::wording::on_disk::{Container, MOST_COMMANDS, path_as_word};
+use crate::base::wording::on_disk::{EarlierContainer, MOST_COMMANDS, path_as_word};
 use crate::base::wording::start_variables::NodeStarts;
-use crate::base::wording::target::{ComposeCall, option_words};
+use crate::base::wording::target::{ComposeInvocation, option_words};
 use kraftlint_model::EndpointKind;
 use kraftlint_model::storage::disks::DataDir;
 
@@ -27,12 +27,12 @@ enum Way<'m> {
     Host,
     /// The container that has run with the earlier files.
     OldContainer {
-        container: Container<'m>,
+        container: EarlierContainer<'m>,
         end: String,
     },
     /// A temporary container of the later service.
     NewContainer {
-        call: ComposeCall,
+        call: ComposeInvocation,
         service: &'m str,
         place: String,
     },
@@ -41,10 +41,10 @@ enum Way<'m> {
 /// A command, and the end of its sentence.
 type Run = (String, String);
 
-impl<'i> Instructions<'i> {
+impl<'i> RolloutInstructions<'i> {
     /// Stopping the voter and starting it on an empty disk leaves no topic, so this comes before any stop.
     pub(super) fn look_at_new_logs(&self) -> Option<String> {
-        let Order::AllAtOnce(moved) = self.order else { return None };
+        let RolloutOrder::AllAtOnce(moved) = self.order else { return None };
         let how = commands_for(moved, |log| self.list_new(log)).unwrap_or_else(|| self.list_in_words(moved));
         let (directories, each, one) =
             if moved.len() == 1 { ("directory", "it", "it") } else { ("directories", "each", "one") };
@@ -82,7 +82,7 @@ impl<'i> Instructions<'i> {
 
     /// A start may cut a metadata log short.
     pub(super) fn back_up_logs(&self) -> Vec<String> {
-        let Order::AllAtOnce(moved) = self.order else { return Vec::new() };
+        let RolloutOrder::AllAtOnce(moved) = self.order else { return Vec::new() };
         let old = commands_for(moved, |log| copy_log(&self.way_to_old(log)?, &log.from, "old"));
         let new = commands_for(moved, |log| copy_log(&self.way_to_new(log)?, &log.to, "new"));
         let Some((old, new)) = old.zip(new) else {
@@ -125,7 +125,7 @@ impl<'i> Instructions<'i> {
         }
         let model = &self.before.model;
         let Some(process) = model.process_of(log.old) else { return Some(Way::Host) };
-        let container = Container::of_node(self.before, log.old, process)?;
+        let container = EarlierContainer::of_node(self.before, log.old, process)?;
         let place = if container.needs_options {
             place_for_compose(model, log.old)
         } else {
@@ -147,7 +147,7 @@ impl<'i> Instructions<'i> {
             return None;
         }
         let starts = NodeStarts::new(model, sources, &[log.new]);
-        let call = ComposeCall::new(&option_words(model, sources, log.new)?, &starts);
+        let call = ComposeInvocation::new(&option_words(model, sources, log.new)?, &starts);
         Some(Way::NewContainer { call, service, place: place_for_compose(model, log.new) })
     }
 }
@@ -162,7 +162,7 @@ fn copy_log(way: &Way<'_>, dir: &DataDir<'_>, age: &str) -> Option<Run> {
     let dir = path_as_word(dir.path)?;
     Some(match way {
         Way::Host => (format!("cp -a {dir}/{LOG} {dir}.metadata-backup"), AS_ROOT.to_owned()),
-        Way::OldContainer { container: Container { name, argument, .. }, end } => (
+        Way::OldContainer { container: EarlierContainer { name, argument, .. }, end } => (
             format!("mkdir -p \"{BACKUPS}\" && docker cp {argument}:{dir}/{LOG} \"{BACKUPS}/{name}.{age}\""),
             end.clone(),
         ),
@@ -177,7 +177,7 @@ fn copy_log(way: &Way<'_>, dir: &DataDir<'_>, age: &str) -> Option<Run> {
     })
 }
 
-fn with_new_files(call: &ComposeCall, place: &str) -> String {
+fn with_new_files(call: &ComposeInvocation, place: &str) -> String {
     format!("{place}, with the new files{}", call.reminder)
 }
 

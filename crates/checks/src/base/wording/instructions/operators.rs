@@ -1,19 +1,19 @@
 //! Steps for an operator, which restarts the pods itself.
 
-use super::Instructions;
-use crate::base::changes::transition::{Action, Step, Transition};
-use crate::base::platform::applying::Because;
+use super::RolloutInstructions;
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
+use crate::base::platform::applying::NotAppliedReason;
 use crate::base::prelude::*;
 use crate::base::wording::command::object_name;
 use crate::base::wording::manuals::{CONFLUENT_QUORUM, CONFLUENT_RESTART};
-use kraftlint_model::{Member, Operator};
+use kraftlint_model::{Operator, OperatorMember};
 
-impl Instructions<'_> {
+impl RolloutInstructions<'_> {
     pub(super) fn for_operator(
         &self,
-        cluster: Transition<'_>,
+        cluster: ClusterTransition<'_>,
         first: &Node,
-        steps: &[Step<'_>],
+        steps: &[RolloutStep<'_>],
     ) -> Vec<String> {
         let (name, pause) = match first.member.as_ref().map(|member| member.operator) {
             Some(Operator::Strimzi) => ("Strimzi", "strimzi.io/pause-reconciliation"),
@@ -26,14 +26,14 @@ impl Instructions<'_> {
                 "Reconciliation is paused: nothing happens until you remove the annotation {pause}."
             ));
         }
-        for node in cluster.later().filter(|node| self.ignores(node, Because::Unnoticed)) {
+        for node in cluster.later().filter(|node| self.ignores(node, NotAppliedReason::Unnoticed)) {
             lines.extend(node.member.as_ref().map(|member| self.ask_for_restart(node, member)));
         }
         if steps.is_empty() {
             return lines;
         }
 
-        let restarts = steps.iter().any(|step| step.action == Action::Restart);
+        let restarts = steps.iter().any(|step| step.action == RolloutAction::Restart);
         let work =
             if restarts { "restarts the pods that need it, one at a time" } else { "adds or removes pods" };
         lines.push(format!(
@@ -48,7 +48,7 @@ impl Instructions<'_> {
         lines
     }
 
-    fn ask_for_restart(&self, node: &Node, member: &Member) -> String {
+    fn ask_for_restart(&self, node: &Node, member: &OperatorMember) -> String {
         let how = match member.operator {
             // Source: `proc-manual-rolling-update-strimzipodset` in Strimzi's guide to deploying.
             Operator::Strimzi => {
@@ -69,7 +69,7 @@ impl Instructions<'_> {
     }
 }
 
-fn adds_voter_with_confluent(cluster: Transition<'_>) -> bool {
+fn adds_voter_with_confluent(cluster: ClusterTransition<'_>) -> bool {
     let is_voter = |new: &Node| {
         new.is_controller()
             && new.member.as_ref().is_some_and(|member| member.operator == Operator::Confluent)

@@ -1,23 +1,24 @@
 //! Steps for Kubernetes, where the user applies the files and waits.
 
-use super::{Instructions, general, nodes_for, owner};
-use crate::base::changes::transition::{Action, Step, Transition};
-use crate::base::platform::applying::Because;
+use super::{RolloutInstructions, general, nodes_for, owner};
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
+use crate::base::platform::applying::NotAppliedReason;
 use crate::base::platform::rolling::{roll_together, workload};
 use crate::base::prelude::*;
-use crate::base::wording::applier::Applier;
+use crate::base::wording::applier::ApplyTool;
 use crate::base::wording::apply::stop_and_start_pods;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
 use crate::base::wording::target::{name_beside, scale_to_zero, workload_argument};
 
-impl Instructions<'_> {
+impl RolloutInstructions<'_> {
     pub(super) fn for_pods<'m>(
         &self,
-        cluster: Transition<'m>,
+        cluster: ClusterTransition<'m>,
         first: &Node,
-        steps: &[Step<'m>],
+        steps: &[RolloutStep<'m>],
     ) -> Vec<String> {
-        let stopped = steps.iter().filter(|step| step.action == Action::Stop).flat_map(|step| &step.nodes);
+        let stopped =
+            steps.iter().filter(|step| step.action == RolloutAction::Stop).flat_map(|step| &step.nodes);
         let (removed, kept): (Vec<_>, Vec<_>) = stopped.copied().partition(|node| node.after.is_none());
 
         let mut lines = match &first.member {
@@ -40,9 +41,9 @@ impl Instructions<'_> {
         lines
     }
 
-    fn full_stop(&self, cluster: Transition<'_>, first: &Node) -> Vec<String> {
+    fn full_stop(&self, cluster: ClusterTransition<'_>, first: &Node) -> Vec<String> {
         if first.member.is_some() {
-            return vec![general(self.after, first, Apply::AllAtOnce)];
+            return vec![general(self.after, first, ApplyStep::AllAtOnce)];
         }
         let scale = scale_to_zero(&self.before.model, &Vec::from_iter(cluster.earlier()));
         let (stop, start) = stop_and_start_pods(self.applier(first), &scale);
@@ -56,27 +57,27 @@ impl Instructions<'_> {
     /// Whether the pods that restart get the change at once, and not workload by workload.
     pub(super) fn is_one_command(&self, restarts: &[&Node]) -> bool {
         roll_together(&self.after.model, restarts)
-            || restarts.iter().any(|node| self.ignores(node, Because::OnDelete))
+            || restarts.iter().any(|node| self.ignores(node, NotAppliedReason::OnDelete))
     }
 
-    fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
+    fn roll(&self, first: &Node, steps: &[RolloutStep<'_>]) -> Vec<String> {
         let model = &self.after.model;
-        let is_one_command = self.is_one_command(&nodes_for(Action::Restart, steps));
+        let is_one_command = self.is_one_command(&nodes_for(RolloutAction::Restart, steps));
 
         let (verb, how) = match self.applier(first) {
-            Applier::Deployer(_) => ("Merge", ""),
-            Applier::Kubectl => (
+            ApplyTool::Deployer(_) => ("Merge", ""),
+            ApplyTool::Kubectl => (
                 "Apply",
                 ": run `kubectl apply -f MANIFEST` with your usual options. MANIFEST is a file with only that object",
             ),
-            Applier::Kustomize(_) | Applier::Helm => ("Apply", ""),
+            ApplyTool::Kustomize(_) | ApplyTool::Helm => ("Apply", ""),
         };
 
         let mut lines = vec![match is_one_command {
             true => self.apply(first),
             false => format!("{verb} all but the workloads of Kafka, which would restart at the same time."),
         }];
-        for step in steps.iter().filter(|step| step.action != Action::Stop) {
+        for step in steps.iter().filter(|step| step.action != RolloutAction::Stop) {
             for node in step.latest() {
                 let Some(workload) = workload(model, node) else { continue };
                 if !is_one_command {
@@ -88,8 +89,8 @@ impl Instructions<'_> {
         lines
     }
 
-    fn held_back(&self, cluster: Transition<'_>) -> Option<String> {
-        let pods = cluster.later().filter(|node| self.ignores(node, Because::Partition));
+    fn held_back(&self, cluster: ClusterTransition<'_>) -> Option<String> {
+        let pods = cluster.later().filter(|node| self.ignores(node, NotAppliedReason::Partition));
         let names = Vec::from_iter(pods.map(Node::to_string));
         if names.is_empty() {
             return None;
@@ -102,11 +103,11 @@ impl Instructions<'_> {
     }
 
     /// What is left to do for a pod once its workload is applied.
-    fn replace(&self, action: Action, node: &Node) -> Option<String> {
+    fn replace(&self, action: RolloutAction, node: &Node) -> Option<String> {
         let model = &self.after.model;
         let (pod, kubectl) = (model.pod(node)?, self.kubectl(node));
         let workload = workload_argument(model, node)?;
-        let is_restart = action == Action::Restart;
+        let is_restart = action == RolloutAction::Restart;
 
         if pod.kind == "Pod" {
             return is_restart.then(|| format!("Run `{kubectl} delete {workload}`. Then apply it again."));
@@ -118,7 +119,7 @@ impl Instructions<'_> {
         }
 
         let status = format!("`{kubectl} rollout status {workload}`");
-        if self.ignores(node, Because::Unnoticed) {
+        if self.ignores(node, NotAppliedReason::Unnoticed) {
             return Some(format!(
                 "Only a ConfigMap or a Secret changes, so run `{kubectl} rollout restart {workload}`. To wait \
                  for the new pods, run {status}."

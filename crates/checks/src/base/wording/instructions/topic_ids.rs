@@ -1,10 +1,10 @@
 //! The steps for a quorum whose voters get other metadata directories: list the topic ids on both sides, and go on
 //! with the page of KL952, which has the same commands.
 
-use super::Instructions;
+use super::RolloutInstructions;
 use super::moved_logs::how_to_reach;
-use crate::base::changes::order::{MovedLog, Order};
-use crate::base::changes::transition::Transition;
+use crate::base::changes::order::{MovedLog, RolloutOrder};
+use crate::base::changes::transition::ClusterTransition;
 use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use crate::base::wording::command::explained;
@@ -18,10 +18,10 @@ const IN_PARTITIONS: &str = "find -H DIR -name partition.metadata ! -path '*/__c
 const IN_METADATA_LOG: &str = "kafka-dump-log.sh --cluster-metadata-decoder --files \"$(ls DIR/__cluster_metadata-0/*.checkpoint \
     DIR/__cluster_metadata-0/*.log | paste -sd, -)\" | grep -o '\"topicId\":\"[^\"]*\"' | sort -u";
 
-impl Instructions<'_> {
+impl RolloutInstructions<'_> {
     /// What to do in place of a restart if the order is undecided.
-    pub fn compare_directories(&self, cluster: Transition<'_>) -> Vec<String> {
-        let Order::Undecided(moved) = self.order else { return Vec::new() };
+    pub fn compare_directories(&self, cluster: ClusterTransition<'_>) -> Vec<String> {
+        let RolloutOrder::Undecided(moved) = self.order else { return Vec::new() };
         let (with_partitions, without): (Vec<_>, Vec<_>) = moved.iter().partition(|log| has_partitions(log));
 
         let mut lines = Vec::from_iter(self.list_ids(&with_partitions, "metadata directory", IN_PARTITIONS));
@@ -83,13 +83,13 @@ fn has_partitions(log: &MovedLog<'_>) -> bool {
     log.old.is_broker() && log.from.has_partitions && log.to.has_partitions
 }
 
-fn ask_cluster(cluster: Transition<'_>) -> Option<String> {
+fn ask_cluster(cluster: ClusterTransition<'_>) -> Option<String> {
     let tools = tools_among(&cluster.before.model, cluster.earlier())?;
-    let describe = Task::command("topics", "--describe | grep -o 'TopicId: [^[:space:]]*'");
+    let describe = AdminTask::command("topics", "--describe | grep -o 'TopicId: [^[:space:]]*'");
     Some(explained(tool_sentence(&tools, "To list the topic ids of the running cluster,", describe)))
 }
 
-fn choose_procedure(cluster: Transition<'_>) -> String {
+fn choose_procedure(cluster: ClusterTransition<'_>) -> String {
     const CHOOSE: &str =
         "Decide which data to keep, and follow the procedure for it in `kraftlint explain KL952`.";
     let erased =
@@ -105,7 +105,7 @@ fn choose_procedure(cluster: Transition<'_>) -> String {
 }
 
 /// A node may have partitions in further directories, which must move together with its metadata log.
-fn about_other_directories(cluster: Transition<'_>, moved: &[MovedLog<'_>]) -> Option<String> {
+fn about_other_directories(cluster: ClusterTransition<'_>, moved: &[MovedLog<'_>]) -> Option<String> {
     let logs: HashMap<NodeRef, &DataDir<'_>> = moved.iter().map(|log| (log.old.at, &log.from)).collect();
     let (mut nodes, mut paths) = (Vec::new(), Vec::new());
     for pair in cluster.pairs() {

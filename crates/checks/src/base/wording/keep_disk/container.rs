@@ -1,12 +1,12 @@
 //! How a container outside Kubernetes keeps its data.
 
-use super::data::Data;
+use super::data::KeptDirectories;
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 
 /// Docker gives a new volume to root unless the image has a folder at its path, and Kafka does not run as
 /// root. So the data goes to the folder that the image provides.
-pub(super) fn in_container(data: &Data<'_>, process: &Process) -> Vec<Advice> {
+pub(super) fn in_container(data: &KeptDirectories<'_>, process: &Process) -> Vec<Advice> {
     let user = data.node.image.facts.data.map(|data| data.user);
     let home = data.home();
     let (at_home, is_kept) = (data.at_home(process), data.is_home_kept(process));
@@ -52,7 +52,7 @@ pub(super) fn in_container(data: &Data<'_>, process: &Process) -> Vec<Advice> {
 
 /// What to mount in place of `old`. A broker refuses to start with other folders in `log.dirs`: the `data` that the
 /// volume of the image has left in one above it, or the programs that Docker has copied into a volume.
-fn reused(data: &Data<'_>, old: &Mount, has_data: bool) -> &'static str {
+fn reused(data: &KeptDirectories<'_>, old: &Mount, has_data: bool) -> &'static str {
     let has_only_programs = data.must_leave(old.path()) && !has_data;
     match (&old.source, data.is_hidden(old.path())) {
         (MountSource::Bind(..), true) => "an empty host folder",
@@ -62,15 +62,15 @@ fn reused(data: &Data<'_>, old: &Mount, has_data: bool) -> &'static str {
     }
 }
 
-fn new_volume(form: Form, process: &Process, target: &str) -> String {
+fn new_volume(form: ConfigForm, process: &Process, target: &str) -> String {
     let is_plain = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
     let name = format!("{}-data", process.name.known().filter(is_plain).unwrap_or("kafka"));
     match form {
-        Form::Compose => format!(
+        ConfigForm::Compose => format!(
             "add `{name}:{target}` to the `volumes` of the service, and `{name}:` to the top-level `volumes`"
         ),
-        Form::Workflow => format!("add `{name}:{target}` to the `volumes` of the service"),
-        Form::Ansible => format!("add `{name}:{target}` to the `volumes` of the task"),
+        ConfigForm::Workflow => format!("add `{name}:{target}` to the `volumes` of the service"),
+        ConfigForm::Ansible => format!("add `{name}:{target}` to the `volumes` of the task"),
         _ => format!("add `-v {name}:{target}` before the image"),
     }
 }

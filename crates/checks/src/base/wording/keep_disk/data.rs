@@ -1,31 +1,31 @@
 //! The directories that are to last, and the settings that move them.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use kraftlint_knowledge::image::DataKind;
 use kraftlint_model::storage::mounts::is_at_or_below;
 
 pub(super) const USUAL_FOLDER: &str = "/var/lib/kafka";
 
 /// The directories to keep.
-pub(super) struct Data<'a> {
+pub(super) struct KeptDirectories<'a> {
     pub(super) node: &'a Node,
-    pub(super) form: Form,
+    pub(super) form: ConfigForm,
     pub(super) dirs: &'a [String],
     /// The path of the volume that was meant for them.
     pub(super) meant: Option<&'a str>,
     is_over_programs: bool,
 }
 
-impl<'a> Data<'a> {
-    pub(super) fn of(cx: &Context<'a>, disk: &'a KeepDisk) -> Option<Data<'a>> {
+impl<'a> KeptDirectories<'a> {
+    pub(super) fn of(cx: &Context<'a>, disk: &'a KeepDisk) -> Option<KeptDirectories<'a>> {
         let node = cx.model.node(disk.node)?;
-        Some(Data {
+        Some(KeptDirectories {
             node,
-            form: Form::of(cx, node),
+            form: ConfigForm::of(cx, node),
             dirs: &disk.dirs,
             meant: disk.volume.as_deref(),
             is_over_programs: disk.is_over_programs,
@@ -88,7 +88,7 @@ impl<'a> Data<'a> {
         if is_set || self.node.entry.as_ref().is_none_or(|entry| !entry.complete) {
             return format!("Make sure that {} points to {folder}.", self.node.log_dirs_setting()).into();
         }
-        Assignments::one(self.node, "log.dirs", folder).advice()
+        SettingAssignments::one(self.node, "log.dirs", folder).advice()
     }
 
     /// The mount that provides the home folder, unless it is hidden there or must leave.

@@ -4,17 +4,17 @@ mod container;
 mod data;
 mod pod;
 
-use super::form::Form;
+use super::form::ConfigForm;
 use crate::base::advice::existing_data::COPY_DATA;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use container::in_container;
-use data::{Data, USUAL_FOLDER};
+use data::{KeptDirectories, USUAL_FOLDER};
 use kraftlint_reading::container::MountKind;
 use pod::{in_bitnamis_values, in_pod};
 
 /// How findings speak of data that does not last.
-pub(crate) struct Terms {
+pub(crate) struct DataLossTerms {
     /// What loses it.
     pub(crate) loss: &'static str,
     /// What would keep it.
@@ -22,37 +22,39 @@ pub(crate) struct Terms {
     /// Where it is if only the image asks for a volume.
     pub(crate) unnamed: &'static str,
     /// How to save it before the change.
-    pub(crate) precaution: Caution,
+    pub(crate) precaution: DataCaution,
 }
 
-pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> Terms {
+pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> DataLossTerms {
     terms_in_revision(cx.model, node)
 }
 
 /// The same for a node of any revision.
-pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
+pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> DataLossTerms {
     const COPY_TOPICS: &str = "If the node has data, first copy the topics that you need to another \
                                cluster, because stopping the node deletes its files.";
 
     let is_removed = model.process_of(node).is_some_and(|process| process.switches.is_removed);
     let mut mounts = model.data_dirs(node).into_iter().filter_map(|dir| dir.mount);
     let is_in_memory = mounts.any(|mount| mount.kind == MountKind::Tmpfs);
-    let container = Terms {
+    let container = DataLossTerms {
         loss: "replacing the container",
         volume: "a named volume",
         unnamed: "in an anonymous volume",
         precaution: if is_removed || is_in_memory { COPY_TOPICS.into() } else { COPY_DATA },
     };
-    match Form::in_revision(model, node) {
-        Form::Compose => Terms { loss: "`docker compose down`", ..container },
-        Form::Workflow => Terms { loss: "the end of the job", precaution: Caution::NONE, ..container },
-        Form::DockerRun | Form::Host | Form::Ansible | Form::CpAnsible => container,
-        Form::Manifests
-        | Form::Overlay
-        | Form::Chart
-        | Form::BitnamiValues
-        | Form::Strimzi
-        | Form::ConfluentOperator => Terms {
+    match ConfigForm::in_revision(model, node) {
+        ConfigForm::Compose => DataLossTerms { loss: "`docker compose down`", ..container },
+        ConfigForm::Workflow => {
+            DataLossTerms { loss: "the end of the job", precaution: DataCaution::NONE, ..container }
+        }
+        ConfigForm::DockerRun | ConfigForm::Host | ConfigForm::Ansible | ConfigForm::CpAnsible => container,
+        ConfigForm::Manifests
+        | ConfigForm::Overlay
+        | ConfigForm::Chart
+        | ConfigForm::BitnamiValues
+        | ConfigForm::Strimzi
+        | ConfigForm::ConfluentOperator => DataLossTerms {
             loss: "replacing the pod",
             volume: "a claim",
             unnamed: "in the container itself",
@@ -63,13 +65,15 @@ pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
 
 /// The edits that `disk` takes on its platform.
 pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
-    let Some(data) = Data::of(cx, disk) else { return Advice::All(Vec::new()) };
+    let Some(data) = KeptDirectories::of(cx, disk) else { return Advice::All(Vec::new()) };
     let (node, form) = (data.node, data.form);
 
     let mut steps = match (form, cx.model.pod(node), cx.process_of(node)) {
-        (Form::Strimzi, ..) => vec!["Use a node pool with the storage `type: persistent-claim`.".into()],
-        (Form::ConfluentOperator, ..) => vec![data.move_below("/mnt/data/data0", "")],
-        (Form::BitnamiValues, Some(pod), _) => in_bitnamis_values(cx, &data, pod),
+        (ConfigForm::Strimzi, ..) => {
+            vec!["Use a node pool with the storage `type: persistent-claim`.".into()]
+        }
+        (ConfigForm::ConfluentOperator, ..) => vec![data.move_below("/mnt/data/data0", "")],
+        (ConfigForm::BitnamiValues, Some(pod), _) => in_bitnamis_values(cx, &data, pod),
         (_, Some(pod), _) => in_pod(cx, &data, pod),
         (_, None, Some(process)) => in_container(&data, process),
         (_, None, None) => vec![on_host(&data)],
@@ -85,7 +89,7 @@ pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
     }
 
     let lead = match form {
-        Form::Chart => "Change the chart's template, unless it has values for this:",
+        ConfigForm::Chart => "Change the chart's template, unless it has values for this:",
         _ => "Make these changes:",
     };
     Advice::from(lead).then(Advice::Steps(steps))
@@ -93,23 +97,24 @@ pub(crate) fn word(cx: &Context<'_>, disk: &KeepDisk) -> Advice {
 
 /// Do these edits leave all files where they are on their disk? Then nothing needs to be copied.
 pub(crate) fn leaves_files_in_place(cx: &Context<'_>, disk: &KeepDisk) -> bool {
-    let Some(data) = Data::of(cx, disk) else { return false };
+    let Some(data) = KeptDirectories::of(cx, disk) else { return false };
     let Some(process) = cx.process_of(data.node) else { return false };
     let lasts = |dir: &String| cx.model.dir_at(data.node, dir).lasts();
-    let has_free_mounts = !matches!(data.form, Form::Strimzi | Form::ConfluentOperator | Form::BitnamiValues);
+    let has_free_mounts =
+        !matches!(data.form, ConfigForm::Strimzi | ConfigForm::ConfluentOperator | ConfigForm::BitnamiValues);
     let keeps_volume = data.carrier(process).is_some() && !needs_own_volume(cx, &data);
     has_free_mounts && keeps_volume && data.dirs.iter().all(lasts)
 }
 
-fn needs_own_volume(cx: &Context<'_>, data: &Data<'_>) -> bool {
+fn needs_own_volume(cx: &Context<'_>, data: &KeptDirectories<'_>) -> bool {
     data.meant.is_some_and(|path| cx.model.is_volume_shared(data.node, path))
 }
 
-fn on_host(data: &Data<'_>) -> Advice {
+fn on_host(data: &KeptDirectories<'_>) -> Advice {
     let lead = match data.form {
         // Its roles create the directories.
-        Form::CpAnsible => String::new(),
-        Form::Ansible => {
+        ConfigForm::CpAnsible => String::new(),
+        ConfigForm::Ansible => {
             format!("Add a task that creates {USUAL_FOLDER} with Kafka's user as its owner, and")
         }
         _ => format!("Create {USUAL_FOLDER} for Kafka's user, and"),

@@ -1,20 +1,20 @@
 //! How a pod keeps its data.
 
-use super::data::Data;
+use super::data::KeptDirectories;
 use crate::base::prelude::*;
-use crate::base::wording::form::Form;
-use kraftlint_model::{Backing, Pod, PodVolume};
+use crate::base::wording::form::ConfigForm;
+use kraftlint_model::{Pod, PodVolume, VolumeSource};
 
 const CLAIM_SPEC: &str = "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}";
 
 /// A pod can mount a claim at any path, but the top of a new disk has `lost+found` and belongs to root.
-pub(super) fn in_pod(cx: &Context<'_>, data: &Data<'_>, pod: &Pod) -> Vec<Advice> {
+pub(super) fn in_pod(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod) -> Vec<Advice> {
     let process = cx.process_of(data.node);
     let is_home_kept = process.is_some_and(|process| data.is_home_kept(process));
     let meant = data.meant.filter(|path| !(is_home_kept && data.must_leave(path)));
     let old = pod.volume_at(meant.unwrap_or(data.home())).filter(|volume| !volume.is_config);
     let name = old.map_or_else(|| unused_name(pod), |volume| volume.name.to_string());
-    let needs_claim = old.is_none_or(|volume| matches!(volume.backing, Backing::Pod));
+    let needs_claim = old.is_none_or(|volume| matches!(volume.backing, VolumeSource::Pod));
 
     let mut steps = if needs_claim { new_claim(cx, data, pod, &name) } else { Vec::new() };
     steps.extend(match old.zip(process) {
@@ -42,7 +42,7 @@ fn unused_name(pod: &Pod) -> String {
     name
 }
 
-fn new_claim(cx: &Context<'_>, data: &Data<'_>, pod: &Pod, name: &str) -> Vec<Advice> {
+fn new_claim(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod, name: &str) -> Vec<Advice> {
     let kind = pod.kind.as_str();
     // A template overrides a volume with the same name.
     let template = format!(
@@ -50,7 +50,7 @@ fn new_claim(cx: &Context<'_>, data: &Data<'_>, pod: &Pod, name: &str) -> Vec<Ad
          `{{metadata: {{name: {name}}}, {CLAIM_SPEC}}}`."
     );
     let has_others = pod.fixed.iter().filter_map(|set| set.templates.as_ref()).any(|all| !all.is_empty());
-    if has_others && data.form == Form::Overlay {
+    if has_others && data.form == ConfigForm::Overlay {
         return vec![format!("{template} A patch replaces this list, so repeat its other entries.").into()];
     }
     if kind == "StatefulSet" {
@@ -80,7 +80,7 @@ fn new_claim(cx: &Context<'_>, data: &Data<'_>, pod: &Pod, name: &str) -> Vec<Ad
 }
 
 /// Brings the claim and the directories together.
-fn mount_claim(data: &Data<'_>, name: &str, old: Option<&PodVolume>) -> Vec<Advice> {
+fn mount_claim(data: &KeptDirectories<'_>, name: &str, old: Option<&PodVolume>) -> Vec<Advice> {
     if let Some(old) = old.filter(|old| !data.is_hidden(old.path())) {
         let target = old.path();
         if !data.is_below(target) {
@@ -103,7 +103,7 @@ fn mount_claim(data: &Data<'_>, name: &str, old: Option<&PodVolume>) -> Vec<Advi
 }
 
 /// Takes a claim from the folder of the programs to that of the data.
-fn move_claim(data: &Data<'_>, process: &Process, old: &PodVolume) -> Vec<Advice> {
+fn move_claim(data: &KeptDirectories<'_>, process: &Process, old: &PodVolume) -> Vec<Advice> {
     let home = data.home();
     let (folder, settings) = match data.carrier(process) {
         Some(mount) => (old.folder.clone(), data.follow(process, mount, home)),
@@ -124,13 +124,13 @@ fn add_mount(claim: &str, name: &str, target: &str, folder: &str) -> Advice {
 }
 
 /// The chart always mounts a volume `data`, and a value decides whether that is a claim.
-pub(super) fn in_bitnamis_values(cx: &Context<'_>, data: &Data<'_>, pod: &Pod) -> Vec<Advice> {
+pub(super) fn in_bitnamis_values(cx: &Context<'_>, data: &KeptDirectories<'_>, pod: &Pod) -> Vec<Advice> {
     let Some(volume) = pod.volumes.iter().find(|volume| volume.name.as_str() == "data") else {
         return in_pod(cx, data, pod);
     };
 
     let mut steps = Vec::new();
-    if matches!(volume.backing, Backing::Pod) {
+    if matches!(volume.backing, VolumeSource::Pod) {
         let key = key_of_role(cx, data.node, "persistence.enabled");
         let enable = format!(
             "In the Helm values, set {key} to true. `helm upgrade` cannot add the claims to an existing \

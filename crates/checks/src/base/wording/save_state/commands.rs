@@ -1,12 +1,12 @@
 //! Which tools to ask about a cluster, and at which address.
 
-use super::entrance::Entrance;
-use super::preamble::{Preamble, is_name};
+use super::entrance::ToolBroker;
+use super::preamble::{StatePreamble, is_name};
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Secrets;
 use crate::base::prelude::*;
 use crate::base::shell_word::quoted;
-use crate::base::wording::form::Form;
+use crate::base::wording::form::ConfigForm;
 use crate::base::wording::tools::{is_made_up, is_open};
 
 struct Question {
@@ -34,7 +34,7 @@ pub struct StateCommands {
     /// The name of the cluster.
     pub cluster: String,
     /// What the user has to know and to supply.
-    pub preamble: Preamble,
+    pub preamble: StatePreamble,
     /// The words before each command, such as `docker exec kafka`.
     pub entrance: Vec<String>,
     /// What to save. Outputs for the same file follow each other.
@@ -63,7 +63,7 @@ pub fn commands(revision: &Revision) -> Vec<StateCommands> {
         let rank = |node: &&Node| (!node.serves_clients(), node.image.facts.is_native);
         let Some(node) = brokers.into_iter().min_by_key(rank) else { continue };
 
-        let entrance = Entrance { model, sources, node, tools: Tools::in_revision(model, node) };
+        let entrance = ToolBroker { model, sources, node, tools: KafkaTools::in_revision(model, node) };
         targets.push(Target { cluster, entrance, controllers, secrets });
     }
 
@@ -74,7 +74,7 @@ pub fn commands(revision: &Revision) -> Vec<StateCommands> {
 /// A cluster to ask.
 struct Target<'m> {
     cluster: &'m Cluster,
-    entrance: Entrance<'m>,
+    entrance: ToolBroker<'m>,
     /// Those that are not brokers too.
     controllers: Vec<&'m Node>,
     secrets: &'m Secrets<'m>,
@@ -82,7 +82,7 @@ struct Target<'m> {
 
 impl Target<'_> {
     fn commands(&self, suffix: String) -> StateCommands {
-        let mut preamble = Preamble { suffix, ..Preamble::default() };
+        let mut preamble = StatePreamble { suffix, ..StatePreamble::default() };
         let login = self.login(&mut preamble);
         let entrance = self.entrance.words(login.as_deref(), &mut preamble);
         let connection = match (self.address(&mut preamble), login) {
@@ -108,7 +108,7 @@ impl Target<'_> {
     }
 
     /// The word for the file with the client settings, unless the listener needs none.
-    fn login(&self, preamble: &mut Preamble) -> Option<String> {
+    fn login(&self, preamble: &mut StatePreamble) -> Option<String> {
         let purpose = match self.entrance.tools.protocol {
             Some("PLAINTEXT") => return None,
             Some(protocol) => format!(" for {protocol}"),
@@ -119,7 +119,7 @@ impl Target<'_> {
         Some(preamble.ask("KAFKA_COMMAND_CONFIG", &meaning))
     }
 
-    fn address(&self, preamble: &mut Preamble) -> String {
+    fn address(&self, preamble: &mut StatePreamble) -> String {
         let address = self.entrance.tools.address.as_str();
         let (host, port) = address.rsplit_once(':').unwrap_or_default();
         let is_secret = self.has_secret("listeners") || self.has_secret("advertised.listeners");
@@ -129,7 +129,9 @@ impl Target<'_> {
         let port = if is_secret { "PORT" } else { port };
         let (variable, meaning) = ("KAFKA_ADDRESS", format!("the address of a broker, as HOST:{port}"));
         match self.entrance.form() {
-            Form::Chart if !address::is_loopback(host) => preamble.guess_or_ask(known, variable, &meaning),
+            ConfigForm::Chart if !address::is_loopback(host) => {
+                preamble.guess_or_ask(known, variable, &meaning)
+            }
             _ => preamble.name_or_ask(known, variable, &meaning),
         }
     }
@@ -141,7 +143,7 @@ impl Target<'_> {
     }
 
     /// Brokers do not know the settings of a dedicated controller.
-    fn ask_controllers(&self, preamble: &mut Preamble) -> Vec<StateOutput> {
+    fn ask_controllers(&self, preamble: &mut StatePreamble) -> Vec<StateOutput> {
         let (broker, able) = (self.entrance.node, VersionSet::since((3, 7, 0)));
         if self.controllers.is_empty() || !broker.is_kraft() || !broker.versions.meets(able) {
             return Vec::new();
@@ -162,9 +164,9 @@ impl Target<'_> {
 
     /// An address at which the broker finds a controller, which then names the others.
     fn quorum_address(&self) -> Option<&str> {
-        let Entrance { model, node, .. } = self.entrance;
+        let ToolBroker { model, node, .. } = self.entrance;
         let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
-        if keys.iter().any(|key| self.has_secret(key)) || self.entrance.form() == Form::Chart {
+        if keys.iter().any(|key| self.has_secret(key)) || self.entrance.form() == ConfigForm::Chart {
             return None;
         }
 

@@ -4,25 +4,25 @@ use crate::base::shell_word::quoted;
 
 /// What the user has to know and to supply before the commands run.
 #[derive(Debug, Default)]
-pub struct Preamble {
+pub struct StatePreamble {
     /// Whole sentences.
     pub notes: Vec<String>,
     /// The variables that must be set.
-    pub blanks: Vec<Blank>,
+    pub blanks: Vec<UserSuppliedValue>,
     /// The end of their names, so that a value for one cluster is not used for another.
     pub(super) suffix: String,
 }
 
 /// A value that only the user knows.
 #[derive(Debug)]
-pub struct Blank {
+pub struct UserSuppliedValue {
     /// The name of its variable.
     pub variable: String,
     /// What it is. This has no text from the files, and nothing that a shell expands.
     pub meaning: String,
 }
 
-impl Preamble {
+impl StatePreamble {
     pub(super) fn note(&mut self, sentence: impl Into<String>) {
         self.notes.push(sentence.into());
     }
@@ -35,7 +35,7 @@ impl Preamble {
     pub(super) fn ask(&mut self, variable: &str, meaning: &str) -> String {
         let variable = self.variable(variable);
         let word = format!("\"${variable}\"");
-        self.blanks.push(Blank { variable, meaning: meaning.to_owned() });
+        self.blanks.push(UserSuppliedValue { variable, meaning: meaning.to_owned() });
         word
     }
 

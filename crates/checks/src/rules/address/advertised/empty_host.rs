@@ -3,7 +3,7 @@
 use super::Look;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::audience::Audience;
+use kraftlint_model::network::connections::audience::ListenerAudience;
 
 impl<'m> Look<'_, 'm> {
     /// KL228: a container's id as host name, advertised to clients that connect through a published port.
@@ -16,14 +16,14 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Finding> {
         let process = self.cx.model.process(node.process?)?;
         // An explicit host name may resolve outside; a container's id never does.
-        if node.stack != Stack::Container || process.instance.hostname().is_some() {
+        if node.stack != NetworkStack::Container || process.instance.hostname().is_some() {
             return None;
         }
         if self.cx.model.is_beside_job(node) {
             return None;
         }
         // Clients outside cannot know a random host port.
-        let is_known = |p: &&Port| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
+        let is_known = |p: &&PortMapping| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
         let mut ports = process.instance.ports.iter().filter(is_known);
         let port = ports.find(|p| p.protocol == "tcp" && p.target.covers(own))?;
         let message = format!("{} advertises its container id to clients outside Docker", node.title());
@@ -31,7 +31,7 @@ impl<'m> Look<'_, 'm> {
         let advice = self.what_to_advertise(node, advertised.listener.name, between, host_port);
 
         let finding = Finding::at(Code::KL228, advertised.listener.entry, message)
-            .advertised(&[advertised.listener.name], Audience::Containers)
+            .advertised(&[advertised.listener.name], ListenerAudience::Containers)
             .label("no host, so Kafka uses the container's hostname")
             .related_text(&port.text, "published for outside clients, which cannot resolve that hostname")
             .help(format!(

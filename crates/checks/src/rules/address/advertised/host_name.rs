@@ -4,9 +4,9 @@ use super::Look;
 use crate::base::advice::listener_plan::second_listener;
 use crate::base::english::own_address;
 use crate::base::prelude::*;
-use crate::base::wording::container::Wording;
+use crate::base::wording::container::PlatformWording;
 use crate::rules::address::for_others;
-use kraftlint_model::network::links::Barrier;
+use kraftlint_model::network::links::LinkBarrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL227: a listener that is there for the host, with a name for containers. The host may have that name in `/etc/hosts`.
@@ -23,10 +23,10 @@ impl<'m> Look<'_, 'm> {
         let is_only = |host: &str| {
             node.broker_listeners().is_some_and(|all| all.len() == 1)
                 && !self.cx.model.is_in_workflow(node)
-                && !self.cx.model.is_in_doubt(node, Aspect::Names, host)
+                && !self.cx.model.is_in_doubt(node, DoubtAspect::Names, host)
         };
         let host = listener.host().filter(|host| address::is_plain(host) && (is_named || is_only(host)))?;
-        let Through::To(published, _) = self.cx.model.through(node, port) else { return None };
+        let HostPortTarget::To(published, _) = self.cx.model.through(node, port) else { return None };
         if self.callers.in_containers(node, listener.name).is_some() {
             return None;
         }
@@ -63,19 +63,22 @@ impl<'m> Look<'_, 'm> {
         (port, own): (u16, u16),
     ) -> Option<Finding> {
         let deployment = node.process?.deployment;
-        if node.stack != Stack::Container
+        if node.stack != NetworkStack::Container
             || !address::is_plain(host)
             || !self.in_one_project
             || !self.cx.model.is_nobodys(deployment, host)
-            || advertised.setting.origin == Origin::Image
-            || !matches!(self.cx.model.through_to_listeners(node, port, &[advertised.opened]), Through::No)
+            || advertised.setting.origin == SettingOrigin::Image
+            || !matches!(
+                self.cx.model.through_to_listeners(node, port, &[advertised.opened]),
+                HostPortTarget::No
+            )
             || self.cx.model.may_forward(deployment, port)
             || port != own
         {
             return None;
         }
         let peer = match self.blocked_peer(node, between) {
-            Some((peer, Barrier::UnknownName)) => Some(peer),
+            Some((peer, LinkBarrier::UnknownName)) => Some(peer),
             _ => None,
         };
         let message =
@@ -86,7 +89,7 @@ impl<'m> Look<'_, 'm> {
                 self.cx.model.process(node.process?)?.instance.container_name(),
                 "the container name",
             );
-        let Wording { own_name, alias, .. } = self.cx.wording(node.process);
+        let PlatformWording { own_name, alias, .. } = self.cx.wording(node.process);
         Some(match peer {
             Some(peer) => finding
                 .label("no container can resolve this name")
@@ -122,7 +125,7 @@ impl<'m> Look<'_, 'm> {
             && names.any(|name| name.as_str() == host)
             && !project.fragment
             && !model.on_shared_network(node)
-            && !model.is_in_doubt(node, Aspect::Names, host)
+            && !model.is_in_doubt(node, DoubtAspect::Names, host)
     }
 
     /// The lines with which `node` advertises the name that `peer` knows it by.

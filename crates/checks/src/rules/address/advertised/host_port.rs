@@ -6,7 +6,7 @@ use crate::base::prelude::*;
 use crate::rules::address::{only_exposed, only_inner_published, publish_fix};
 use kraftlint_model::is_local;
 use kraftlint_model::network::connections::on_port;
-use kraftlint_model::network::links::Barrier;
+use kraftlint_model::network::links::LinkBarrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL226, KL241: the host's address, with a port that does not lead to the listener.
@@ -20,7 +20,7 @@ impl<'m> Look<'_, 'm> {
         let host = advertised.listener.host()?;
         let to_machine = address::is_loopback(host);
         let process = self.cx.model.process(node.process?)?;
-        if node.stack != Stack::Container {
+        if node.stack != NetworkStack::Container {
             return None;
         }
 
@@ -28,16 +28,16 @@ impl<'m> Look<'_, 'm> {
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
         let (what, entry) = match self.cx.model.through_to_listeners(node, port, &[advertised.opened]) {
-            Through::To(p, _)
+            HostPortTarget::To(p, _)
                 if !is_local(p)
                     && matches!(
                         self.blocked_peer(node, between),
-                        Some((_, Barrier::PublishedElsewhere(_)))
+                        Some((_, LinkBarrier::PublishedElsewhere(_)))
                     ) =>
             {
                 return Some(published_elsewhere(node, advertised, p));
             }
-            Through::To(p, target) if target == own => {
+            HostPortTarget::To(p, target) if target == own => {
                 // A loopback address needs the port on the host's loopback only.
                 let is_there = to_machine || p.host_ip.as_deref() == Some(host);
                 if is_there || host == "host.docker.internal" || !is_local(p) {
@@ -46,7 +46,7 @@ impl<'m> Look<'_, 'm> {
                 (format!("port {port} is published on loopback only"), Some(p))
             }
             // Clients then use the other listener, which sends them to the same address.
-            Through::To(_, target)
+            HostPortTarget::To(_, target)
                 if node
                     .advertised_listeners()
                     .iter()
@@ -54,9 +54,9 @@ impl<'m> Look<'_, 'm> {
             {
                 return None;
             }
-            Through::To(p, target) => (self.led_astray(node, port, target), Some(p)),
-            Through::No if self.cx.model.is_forwarded(node, port) => return None,
-            Through::No => {
+            HostPortTarget::To(p, target) => (self.led_astray(node, port, target), Some(p)),
+            HostPortTarget::No if self.cx.model.is_forwarded(node, port) => return None,
+            HostPortTarget::No => {
                 let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
                 match elsewhere {
                     Some(p) if p.published.is_some_and(|r| r.start == own) => {
@@ -88,7 +88,7 @@ impl<'m> Look<'_, 'm> {
                     None => return None,
                 }
             }
-            Through::Direct | Through::Unknown => return None,
+            HostPortTarget::Direct | HostPortTarget::Unknown => return None,
         };
         let mut ports =
             published.and_then(|entry| entry.published).map(|range| range.start).into_iter().chain([port]);
@@ -214,7 +214,7 @@ impl<'m> Look<'_, 'm> {
 }
 
 /// KL241, as a warning: a router may forward one address to the other.
-fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: &Port) -> Finding {
+fn published_elsewhere(node: &Node, advertised: &AdvertisedListener<'_>, entry: &PortMapping) -> Finding {
     let Listener { host, port_text, .. } = advertised.listener;
     let message = format!(
         "{} advertises {host} to the other brokers, but publishes port {port_text} on another address",

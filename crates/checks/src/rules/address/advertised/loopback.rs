@@ -16,7 +16,7 @@ impl<'m> Look<'_, 'm> {
         let entry = advertised.listener.entry;
         let host = advertised.listener.host.as_str();
         if let Some((peer, _)) = self.blocked_peer(node, between) {
-            let within = node.stack == Stack::Container
+            let within = node.stack == NetworkStack::Container
                 && node.process.is_some()
                 && node.process.map(|at| at.deployment) == peer.process.map(|at| at.deployment);
             let message = format!(

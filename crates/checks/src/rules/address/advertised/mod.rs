@@ -9,20 +9,20 @@ mod loopback;
 mod own_port;
 
 use super::loopback_in_template::on_each_machine;
-use super::sent_astray::Callers;
+use super::sent_astray::CallersByListener;
 use super::{mixed_up, moved_port};
 use crate::base::faults::misspelt_host;
-use crate::base::lookups::projects::{Projects, in_one_project};
+use crate::base::lookups::projects::{NodeProjects, in_one_project};
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Way};
+use kraftlint_model::network::links::{LinkBarrier, LinkOutcome};
 use own_port::unopened_port;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let look = Look {
         cx,
-        callers: Callers::new(cx),
-        deployments: Projects::new(cx, cluster, Node::serves_clients),
+        callers: CallersByListener::new(cx),
+        deployments: NodeProjects::new(cx, cluster, Node::serves_clients),
         in_one_project: in_one_project(cx, cluster),
         has_no_forwarding: has_no_forwarding(cx),
     };
@@ -49,7 +49,7 @@ fn has_no_forwarding(cx: &OneCluster<'_>) -> bool {
     let all = &cx.links.to_brokers;
     let direct = all
         .iter()
-        .filter(|link| matches!(link.way, Way::Reaches(own, _) if own.port() == link.asked.port()))
+        .filter(|link| matches!(link.way, LinkOutcome::Reaches(own, _) if own.port() == link.asked.port()))
         .count();
     let have_own_hosts = || distinct(all.iter().map(|link| link.asked.host())).len() == all.len();
     direct < all.len() && 2 * direct >= all.len() && cx.cluster.nodes.len() > 2 && have_own_hosts()
@@ -57,8 +57,8 @@ fn has_no_forwarding(cx: &OneCluster<'_>) -> bool {
 
 struct Look<'c, 'm> {
     cx: &'c OneCluster<'m>,
-    callers: Callers<'c, 'm>,
-    deployments: Projects<'m>,
+    callers: CallersByListener<'c, 'm>,
+    deployments: NodeProjects<'m>,
     in_one_project: bool,
     /// Other brokers reach each other at the ports that they open.
     has_no_forwarding: bool,
@@ -127,28 +127,28 @@ impl<'m> Look<'_, 'm> {
         }
 
         match self.cx.model.resolve(node, host) {
-            Resolved::Own => self
+            ResolvedHost::Own => self
                 .own_name(node, advertised, between, (port, own))
                 .or_else(|| mixed_up::other_listener(self.cx, node, advertised))
                 .or_else(|| self.inner_name(node, advertised, between, port))
                 .or_else(|| moved_port::judge(self.cx, &self.callers, node, advertised)),
-            Resolved::Outside(host) => {
+            ResolvedHost::Outside(host) => {
                 if self.cx.model.on_shared_network(node) && !address::is_ip(&host) {
                     return None;
                 }
                 self.machine(node, advertised, between, (port, own))
                     .or_else(|| self.unknown_name(node, advertised, between, &host, (port, own)))
             }
-            Resolved::Node(other) => mixed_up::other_node(self.cx, node, advertised, other),
-            Resolved::Unknown if host == "host.docker.internal" => {
+            ResolvedHost::Node(other) => mixed_up::other_node(self.cx, node, advertised, other),
+            ResolvedHost::Unknown if host == "host.docker.internal" => {
                 self.machine(node, advertised, false, (port, own))
             }
-            Resolved::OtherService | Resolved::Unknown => None,
+            ResolvedHost::OtherService | ResolvedHost::Unknown => None,
         }
     }
 
     /// If this is the listener `between` brokers: one that runs elsewhere and does not get to it, and why not.
-    fn blocked_peer(&self, node: &Node, between: bool) -> Option<(&'m Node, Barrier<'m>)> {
+    fn blocked_peer(&self, node: &Node, between: bool) -> Option<(&'m Node, LinkBarrier<'m>)> {
         let link = self.cx.links.to_broker(node)?;
         if !between || link.from == node {
             return None;
@@ -161,7 +161,7 @@ impl<'m> Look<'_, 'm> {
         match self.cx.process_of(node) {
             Some(_) => {
                 let name = self.cx.model.default_host(node)?.known()?;
-                (self.cx.model.resolve_from(peer.process, name) == Resolved::Node(node)).then_some(name)
+                (self.cx.model.resolve_from(peer.process, name) == ResolvedHost::Node(node)).then_some(name)
             }
             None => node.voters()?.1.get(node.id()?)?.host().filter(|host| !address::stays_on_machine(host)),
         }

@@ -3,8 +3,8 @@
 use super::Look;
 use crate::base::english::own_address;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Route, on_port};
-use kraftlint_model::network::links::Barrier;
+use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::network::links::LinkBarrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL226: the node's own name, with a port that it does not open.
@@ -16,23 +16,25 @@ impl<'m> Look<'_, 'm> {
         (port, own): (u16, u16),
     ) -> Option<Finding> {
         let host = advertised.listener.host()?;
-        if node.stack != Stack::Container || port == own || !self.cx.model.alone_in_stack(node) {
+        if node.stack != NetworkStack::Container || port == own || !self.cx.model.alone_in_stack(node) {
             return None;
         }
         // The names of numbered pods have a check of their own, with advice for all of them.
         let numbered = self.cx.process_of(node).and_then(|process| process.instance.numbered_name());
         let is_numbered = host.split_once('.').is_some_and(|(first, _)| Some(first) == numbered.as_deref());
-        if is_numbered || !matches!(on_port(node, port), Route::NoListener(_)) {
+        if is_numbered || !matches!(on_port(node, port), AddressTarget::NoListener(_)) {
             return None;
         }
         // Other containers of the project use this name; programs on the host may know it too.
         let peer = match self.blocked_peer(node, between) {
-            Some((peer, Barrier::WrongPort { through: None, .. })) => Some(peer),
+            Some((peer, LinkBarrier::WrongPort { through: None, .. })) => Some(peer),
             _ => None,
         };
         let from_host = match self.cx.model.through_to_listeners(node, port, &[advertised.opened]) {
-            Through::To(p, target) if target == own => Some(p),
-            Through::Unknown if !(between && self.cx.model.platform(node.process).has_flat_network()) => {
+            HostPortTarget::To(p, target) if target == own => Some(p),
+            HostPortTarget::Unknown
+                if !(between && self.cx.model.platform(node.process).has_flat_network()) =>
+            {
                 return None;
             }
             _ => None,
@@ -78,7 +80,8 @@ pub(super) fn unopened_port(
     let (bound, host) = (advertised.opened.host()?, advertised.listener.host()?);
     let is_own = || is_direct || address::is_loopback(host) || is_reached_directly(node, advertised);
     let is_same_host = bound.eq_ignore_ascii_case(host) || node.built.is_none() && is_own();
-    if node.process.is_some() || !is_same_host || !matches!(on_port(node, port), Route::NoListener(_)) {
+    if node.process.is_some() || !is_same_host || !matches!(on_port(node, port), AddressTarget::NoListener(_))
+    {
         return None;
     }
     let entry = advertised.listener.entry;

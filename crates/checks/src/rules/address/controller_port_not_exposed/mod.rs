@@ -13,30 +13,30 @@ use super::firewall;
 use crate::base::finding::alike;
 use crate::base::lookups::dynamic_quorum;
 use crate::base::outcome::{
-    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SERVERS, Subject,
-    USES_ZOOKEEPER, VOTERS, does_not_apply,
+    FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
+    FoundingRule, Inconclusive, SERVERS, USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::network::links::{Barrier, Gap, Link, Way};
+use kraftlint_model::network::links::{LinkBarrier, LinkOutcome, NodeLink, UnknownRoute};
 
 const NAMES: &str = "controller.listener.names";
 
-pub(crate) const CHECK: Founding = Founding {
+pub(crate) const CHECK: FoundingRule = FoundingRule {
     check: FoundingCheck::ControllerPort,
     judge,
-    relies_on: Reliance {
+    relies_on: FoundingPremise {
         port: Some(port),
-        ..Reliance::on(&["listeners", NAMES, VOTERS, SERVERS], Members::Any)
+        ..FoundingPremise::on(&["listeners", NAMES, VOTERS, SERVERS], FixedMembers::Any)
     },
 };
 
 /// Reports closed controller ports. If there are none, the check only holds if the files show an open route to each controller.
-fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     let closed = closed_ports(cx);
     if !closed.is_empty() {
         out.extend(closed);
-        return Ok(Outcome::Broken);
+        return Ok(FoundingOutcome::Broken);
     }
 
     if cx.uses_zookeeper() {
@@ -61,23 +61,23 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
         cx.all_nodes()?;
     }
 
-    Ok(Outcome::Holds(reason::why_open(cx)))
+    Ok(FoundingOutcome::Holds(reason::why_open(cx)))
 }
 
 /// Whether the link goes to a voter that has no node, and that most nodes do not list. The check of the voters covers that.
-fn is_to_stray_voter(cx: &Subject<'_>, link: &Link<'_>) -> bool {
+fn is_to_stray_voter(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> bool {
     let Some(id) = link.asked.id.filter(|_| link.to.is_none()) else { return false };
     let lacks_it = |node: &&Node| node.voter_ids().is_some_and(|ids| !ids.contains(&id));
     2 * cx.kraft_nodes().filter(lacks_it).count() > cx.kraft_nodes().count()
 }
 
 /// One finding for each controller whose port is closed.
-fn closed_ports(cx: &Subject<'_>) -> Sink {
-    let mut by_controller: BTreeMap<NodeRef, &Link<'_>> = BTreeMap::new();
+fn closed_ports(cx: &FoundingContext<'_>) -> Sink {
+    let mut by_controller: BTreeMap<NodeRef, &NodeLink<'_>> = BTreeMap::new();
     for link in cx.links.of_quorum() {
         let is_closed = matches!(
             link.barrier(),
-            Some(Barrier::Firewall(_) | Barrier::Unpublished | Barrier::PublishedElsewhere(_))
+            Some(LinkBarrier::Firewall(_) | LinkBarrier::Unpublished | LinkBarrier::PublishedElsewhere(_))
         );
         if let Some(to) = link.to
             && is_closed
@@ -93,10 +93,10 @@ fn closed_ports(cx: &Subject<'_>) -> Sink {
     for link in by_controller.into_values() {
         let Some((to, port)) = link.to.zip(link.asked.port()) else { continue };
         match link.barrier() {
-            Some(Barrier::Firewall(wall)) if to.host.is_none() => {
+            Some(LinkBarrier::Firewall(wall)) if to.host.is_none() => {
                 in_scripts.push(firewall::before_controller(to, port, wall))
             }
-            Some(Barrier::Firewall(wall)) => found.push(firewall::before_controller(to, port, wall)),
+            Some(LinkBarrier::Firewall(wall)) => found.push(firewall::before_controller(to, port, wall)),
             _ => found.extend(unpublished::finding(cx, link)),
         }
     }
@@ -106,55 +106,59 @@ fn closed_ports(cx: &Subject<'_>) -> Sink {
 }
 
 /// Whether the link uses another port than the controller lists for itself. Then the voter lists differ, and KL116 says which is wrong.
-fn differs_from_own_entry(link: &Link<'_>, to: &Node) -> bool {
+fn differs_from_own_entry(link: &NodeLink<'_>, to: &Node) -> bool {
     let Some(own) = link.asked.id.and_then(|id| to.voters()?.1.get(id)) else { return false };
     own.port() != link.asked.port() && !own.host().is_some_and(address::is_loopback)
 }
 
 /// Fails with what is missing, unless the files show that the link's port leads to a controller listener.
-fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
-    let Link { from, asked, to, .. } = *link;
+fn has_open_port(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> Result<(), Inconclusive> {
+    let NodeLink { from, asked, to, .. } = *link;
     let to = to.unwrap_or(from);
     let no_way =
         || format!("the files do not show that port {} reaches a controller listener", asked.address.port);
 
     Err(match link.way {
         // The port is right. The check of the voters covers the host.
-        Way::Reaches(..) | Way::Unknown(Gap::SecondAddress(_)) | Way::Blocked(Barrier::AtOtherAddress(_)) => {
+        LinkOutcome::Reaches(..)
+        | LinkOutcome::Unknown(UnknownRoute::SecondAddress(_))
+        | LinkOutcome::Blocked(LinkBarrier::AtOtherAddress(_)) => {
             return Ok(());
         }
-        Way::Blocked(_) => Missing::undecided(no_way(), asked.entry.span()),
-        Way::Unknown(Gap::Address) => cx.missing(from, asked.setting.key()),
-        Way::Unknown(Gap::Node) => {
+        LinkOutcome::Blocked(_) => Inconclusive::undecided(no_way(), asked.entry.span()),
+        LinkOutcome::Unknown(UnknownRoute::Address) => cx.missing(from, asked.setting.key()),
+        LinkOutcome::Unknown(UnknownRoute::Node) => {
             cx.all_nodes()?;
-            Missing::undecided(no_way(), asked.entry.span())
+            Inconclusive::undecided(no_way(), asked.entry.span())
         }
-        Way::Unknown(Gap::Listeners) => {
+        LinkOutcome::Unknown(UnknownRoute::Listeners) => {
             cx.value(to, NAMES)?;
             cx.missing(to, "listeners")
         }
-        Way::Unknown(Gap::Ports) => {
+        LinkOutcome::Unknown(UnknownRoute::Ports) => {
             let place = cx.process_of(to).and_then(|process| process.instance.ports_key).unwrap_or(to.anchor);
-            Missing::to_supply(
+            Inconclusive::to_supply(
                 format!("the ports that {to} publishes are not known"),
                 place,
                 supply::ports(cx, to),
             )
         }
-        Way::Unknown(Gap::Forwarded) => Missing::undecided(no_way(), asked.entry.span()),
-        Way::Unknown(Gap::UnusedFile) => Missing::beyond_files(
+        LinkOutcome::Unknown(UnknownRoute::Forwarded) => {
+            Inconclusive::undecided(no_way(), asked.entry.span())
+        }
+        LinkOutcome::Unknown(UnknownRoute::UnusedFile) => Inconclusive::beyond_files(
             format!("the files do not show how {from} reaches the containers"),
             asked.entry.span(),
             GapKind::FileBesideContainers,
         ),
-        Way::Unknown(Gap::Interface(listener)) => {
+        LinkOutcome::Unknown(UnknownRoute::Interface(listener)) => {
             let what = format!(
                 "{to} listens on {}, but the nodes look for it at {}",
                 listener.host, asked.address.host
             );
-            Missing::to_supply(what, listener.entry.span(), GapKind::OtherAddress)
+            Inconclusive::to_supply(what, listener.entry.span(), GapKind::OtherAddress)
         }
-        Way::Unknown(Gap::Firewall(wall)) => Missing::to_supply(
+        LinkOutcome::Unknown(UnknownRoute::Firewall(wall)) => Inconclusive::to_supply(
             format!("a firewall may block the controller port of {to}"),
             wall.rule.place,
             GapKind::PossibleBarrier,
@@ -163,7 +167,7 @@ fn has_open_port(cx: &Subject<'_>, link: &Link<'_>) -> Result<(), Missing> {
 }
 
 /// The controller port that must be open. `None` for a single node, which reaches itself whatever is closed.
-fn port(cx: &Subject<'_>) -> Option<u16> {
+fn port(cx: &FoundingContext<'_>) -> Option<u16> {
     if cx.is_single_node() {
         return None;
     }

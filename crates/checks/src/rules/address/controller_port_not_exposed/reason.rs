@@ -1,12 +1,12 @@
 //! Why the controller port is open, for the row of a check that holds.
 
-use crate::base::outcome::Subject;
+use crate::base::outcome::FoundingContext;
 use crate::base::prelude::*;
 use crate::base::wording::open_port::shared_network;
 use crate::rules::address::published_ports::is_open_without_login;
-use kraftlint_model::network::links::{Link, Way};
+use kraftlint_model::network::links::{LinkOutcome, NodeLink};
 
-pub(super) fn why_open(cx: &Subject<'_>) -> String {
+pub(super) fn why_open(cx: &FoundingContext<'_>) -> String {
     let links = between_nodes(cx);
     let numbers = distinct(links.iter().filter_map(|link| link.asked.port()));
     let has_one_port = numbers.len() == 1;
@@ -18,7 +18,7 @@ pub(super) fn why_open(cx: &Subject<'_>) -> String {
     if cx.is_single_node() {
         return format!("the node reaches its own controller listener on {ports}");
     }
-    if links.iter().all(|link| matches!(link.way, Way::Reaches(_, Some(_)))) {
+    if links.iter().all(|link| matches!(link.way, LinkOutcome::Reaches(_, Some(_)))) {
         let who = if has_one_port { "each controller's host publishes" } else { "the controllers publish" };
         return format!("{who} {ports}");
     }
@@ -32,7 +32,7 @@ pub(super) fn why_open(cx: &Subject<'_>) -> String {
 }
 
 /// The links from one node to another. If there are none, the entry of a node for itself stands for them.
-fn between_nodes<'m>(cx: &Subject<'m>) -> Vec<&'m Link<'m>> {
+fn between_nodes<'m>(cx: &FoundingContext<'m>) -> Vec<&'m NodeLink<'m>> {
     let mut links = Vec::from_iter(&cx.one.links.listed);
     if links.iter().any(|link| link.to != Some(link.from)) {
         links.retain(|link| link.to != Some(link.from));
@@ -41,8 +41,8 @@ fn between_nodes<'m>(cx: &Subject<'m>) -> Vec<&'m Link<'m>> {
 }
 
 /// Does the link lead from one container to another by the name of that one?
-fn stays_on_network(cx: &Subject<'_>, link: &Link<'_>) -> bool {
+fn stays_on_network(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> bool {
     let resolved = link.asked.host().map(|host| cx.model.resolve(link.from, host));
-    matches!(link.way, Way::Reaches(_, None))
-        && matches!(resolved, Some(Resolved::Node(node)) if node.stack == Stack::Container)
+    matches!(link.way, LinkOutcome::Reaches(_, None))
+        && matches!(resolved, Some(ResolvedHost::Node(node)) if node.stack == NetworkStack::Container)
 }

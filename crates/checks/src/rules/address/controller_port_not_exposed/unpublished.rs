@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::rules::address::only_exposed;
 use crate::rules::address::publish_fix::publish;
 use kraftlint_model::is_local;
-use kraftlint_model::network::links::{Barrier, Link, Source};
+use kraftlint_model::network::links::{AddressSource, LinkBarrier, NodeLink};
 
 const KEYS: [&str; 2] = ["ports", "controller.quorum.voters"];
 
@@ -24,7 +24,7 @@ struct Controller<'m> {
     is_beside_peers: bool,
 }
 
-pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
+pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Finding> {
     let (node, host_port) = (link.to?, link.asked.port()?);
     let listener = node.controller_listeners().and_then(|listeners| listeners.first().copied());
     let container_port = listener.map_or(Some(host_port), |listener| listener.port())?;
@@ -41,10 +41,10 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
     let controller = Controller { node, process, container_port, host, host_port, is_beside_peers };
 
     let mapping = match link.barrier()? {
-        Barrier::PublishedElsewhere(entry) if !is_local(entry) => {
+        LinkBarrier::PublishedElsewhere(entry) if !is_local(entry) => {
             return controller.on_other_address(entry, link);
         }
-        Barrier::PublishedElsewhere(entry) => Some(entry),
+        LinkBarrier::PublishedElsewhere(entry) => Some(entry),
         _ => process
             .instance
             .ports
@@ -100,8 +100,8 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<Finding> {
 }
 
 /// The entry in its own voter list is nearest to the line to change.
-fn voter_entry<'m>(link: &Link<'m>, node: &'m Node) -> Option<Slice<'m>> {
-    if link.asked.source == Source::Controller && link.asked.setting.key() == "listeners" {
+fn voter_entry<'m>(link: &NodeLink<'m>, node: &'m Node) -> Option<Slice<'m>> {
+    if link.asked.source == AddressSource::Controller && link.asked.setting.key() == "listeners" {
         return None;
     }
     match link.asked.id.and_then(|id| node.voters()?.1.get(id)) {
@@ -149,7 +149,7 @@ impl Controller<'_> {
         finding
     }
 
-    fn wrongly_published(&self, entry: &Port) -> Finding {
+    fn wrongly_published(&self, entry: &PortMapping) -> Finding {
         let &Controller { node, container_port, host_port, .. } = self;
         let published = |how: String| {
             let message = format!("{} publishes its controller port {container_port} {how}", node.title());
@@ -175,7 +175,7 @@ impl Controller<'_> {
     }
 
     /// Only a warning, because a router may forward one address to the other.
-    fn on_other_address(&self, entry: &Port, link: &Link<'_>) -> Option<Finding> {
+    fn on_other_address(&self, entry: &PortMapping, link: &NodeLink<'_>) -> Option<Finding> {
         let &Controller { node, container_port, host, host_port, .. } = self;
         let bound = entry.host_ip.as_ref()?;
         let message = format!(

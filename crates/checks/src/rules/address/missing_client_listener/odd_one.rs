@@ -166,7 +166,7 @@ const MACHINES: &str = "other machines";
 fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>> {
     let host = own.listener.host()?;
     let process = match node.process {
-        Some(at) if node.stack == Stack::Container => cx.model.process(at),
+        Some(at) if node.stack == NetworkStack::Container => cx.model.process(at),
         _ => None,
     };
 

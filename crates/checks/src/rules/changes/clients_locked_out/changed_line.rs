@@ -1,23 +1,23 @@
 //! Finds the line whose change has cost a user its access. That may be in `.env`, far from the listener.
 
 use crate::base::prelude::*;
-use kraftlint_model::Module;
+use kraftlint_model::LoginModule;
 
 /// A listener of a broker with its PLAIN login module, in one revision.
-pub(super) struct Users<'m> {
+pub(super) struct ListenerUsers<'m> {
     pub(super) node: &'m Node,
     pub(super) listener: &'m str,
-    pub(super) module: Module<'m>,
+    pub(super) module: LoginModule<'m>,
 }
 
-impl<'m> Users<'m> {
-    pub(super) fn of(node: &'m Node, listener: &'m str) -> Option<Users<'m>> {
-        Some(Users { node, listener, module: node.module(listener, "PLAIN")? })
+impl<'m> ListenerUsers<'m> {
+    pub(super) fn of(node: &'m Node, listener: &'m str) -> Option<ListenerUsers<'m>> {
+        Some(ListenerUsers { node, listener, module: node.module(listener, "PLAIN")? })
     }
 }
 
 /// The part of the user's password that differs. If that is not written anywhere, the list of users.
-pub(super) fn of_password<'m>(was: &Users<'_>, is: &Users<'m>, user: &str) -> Slice<'m> {
+pub(super) fn of_password<'m>(was: &ListenerUsers<'_>, is: &ListenerUsers<'m>, user: &str) -> Slice<'m> {
     let earlier = was.node.written_password(was.listener, &was.module, user).map(pieces).unwrap_or_default();
     let earlier: HashSet<&str> = earlier.into_iter().map(Slice::as_str).collect();
     let Some(password) = is.node.written_password(is.listener, &is.module, user) else {
@@ -29,7 +29,7 @@ pub(super) fn of_password<'m>(was: &Users<'_>, is: &Users<'m>, user: &str) -> Sl
 }
 
 /// The variable that has renamed the user, as in `user_${APP_USER}`, or else the list of users.
-pub(super) fn of_user<'m>(was: &Users<'_>, is: &Users<'m>, user: &str) -> Slice<'m> {
+pub(super) fn of_user<'m>(was: &ListenerUsers<'_>, is: &ListenerUsers<'m>, user: &str) -> Slice<'m> {
     let earlier = pieces(was.module.place);
     let position = earlier.iter().position(|piece| piece.as_str() == user);
     let later = pieces(is.module.place);

@@ -1,12 +1,12 @@
 //! What a broker no longer offers to the clients of one of its earlier listeners.
 
-use super::changed_line::{self, Users};
-use crate::base::changes::view::Pair;
+use super::changed_line::{self, ListenerUsers};
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::rollout::peer::mechanisms;
-use kraftlint_model::{Answer, Login, Misfit, Through, is_local};
+use kraftlint_model::{HostPortTarget, LoginResult, RejectedLoginPart, SaslLogin, is_local};
 
-pub(super) enum Loss<'m> {
+pub(super) enum ListenerLoss<'m> {
     Listener,
     /// A broker only sends its clients to those brokers that have a listener of the same name.
     Name(&'m str),
@@ -33,24 +33,24 @@ pub(super) enum Loss<'m> {
 }
 
 /// A loss, and where the later files show it.
-pub(super) struct Lost<'m> {
-    pub(super) loss: Loss<'m>,
+pub(super) struct LocatedLoss<'m> {
+    pub(super) loss: ListenerLoss<'m>,
     pub(super) place: Slice<'m>,
     /// The value that has changed, if `place` only names the listener.
     pub(super) changed: Option<Slice<'m>>,
 }
 
-impl<'m> Lost<'m> {
-    fn at(place: Slice<'m>, loss: Loss<'m>) -> Lost<'m> {
-        Lost { loss, place, changed: None }
+impl<'m> LocatedLoss<'m> {
+    fn at(place: Slice<'m>, loss: ListenerLoss<'m>) -> LocatedLoss<'m> {
+        LocatedLoss { loss, place, changed: None }
     }
 }
 
 pub(super) fn of<'m>(
     cx: &OneChange<'_>,
-    pair: Pair<'m>,
+    pair: NodePair<'m>,
     old: &AdvertisedListener<'m>,
-) -> Option<Vec<Lost<'m>>> {
+) -> Option<Vec<LocatedLoss<'m>>> {
     let listeners = pair.new.advertised_listeners();
     if listeners.iter().any(|new| new.opened.port().is_none()) {
         return None;
@@ -64,25 +64,25 @@ pub(super) fn of<'m>(
     let mapped = pair.new.protocols().and_then(|(_, map)| map.get(name));
     let place = mapped.map_or(new.opened.entry, |mapped| mapped.entry);
     if was != is {
-        return Some(vec![Lost::at(place, Loss::Protocol { was, is })]);
+        return Some(vec![LocatedLoss::at(place, ListenerLoss::Protocol { was, is })]);
     }
 
     let mut losses = Vec::new();
     if old_name != name {
-        losses.push(Lost::at(new.opened.entry, Loss::Name(name)));
+        losses.push(LocatedLoss::at(new.opened.entry, ListenerLoss::Name(name)));
     }
     if let (Some(was), Some(is)) = (old.listener.host(), new.listener.host())
         && address::is_loopback(is)
         && !address::is_loopback(was)
     {
-        losses.push(Lost::at(new.listener.entry, Loss::Host(is)));
+        losses.push(LocatedLoss::at(new.listener.entry, ListenerLoss::Host(is)));
     }
     if let Some(port) = unpublished_port(cx, pair, old, new) {
-        losses.push(Lost::at(new.listener.entry, Loss::Unpublished(port)));
+        losses.push(LocatedLoss::at(new.listener.entry, ListenerLoss::Unpublished(port)));
     }
     if is == "SSL" && pair.old.is_complete() && pair.old.requires_certificate(old_name).is_none() {
         let required = pair.new.requires_certificate(name);
-        losses.extend(required.map(|setting| Lost::at(setting.place(), Loss::Certificate)));
+        losses.extend(required.map(|setting| LocatedLoss::at(setting.place(), ListenerLoss::Certificate)));
     }
     if is.starts_with("SASL_") {
         losses.extend(lost_logins(pair, old_name, name, place).unwrap_or_default());
@@ -93,7 +93,7 @@ pub(super) fn of<'m>(
 /// Does a client that asks the old port get to the `new` listener?
 fn has_same_port(
     cx: &OneChange<'_>,
-    pair: Pair<'_>,
+    pair: NodePair<'_>,
     old: &AdvertisedListener<'_>,
     new: &AdvertisedListener<'_>,
 ) -> bool {
@@ -110,55 +110,55 @@ fn has_same_port(
 /// The port of the machine to which the listener still sends its clients, although it no longer leads to the container.
 fn unpublished_port(
     cx: &OneChange<'_>,
-    pair: Pair<'_>,
+    pair: NodePair<'_>,
     old: &AdvertisedListener<'_>,
     new: &AdvertisedListener<'_>,
 ) -> Option<u16> {
     let (host, port) = (new.listener.host.as_str(), new.listener.port()?);
-    let Through::To(earlier, _) = cx.before.model.through(pair.old, port) else { return None };
+    let HostPortTarget::To(earlier, _) = cx.before.model.through(pair.old, port) else { return None };
     let is_of_container = address::is_wildcard(host) || cx.process_of(pair.new)?.is_called(host);
     if old.listener.host.as_str() != host || is_of_container || cx.model.is_forwarded(pair.new, port) {
         return None;
     }
 
     let is_closed = match cx.model.through(pair.new, port) {
-        Through::No => true,
-        Through::To(entry, _) => {
+        HostPortTarget::No => true,
+        HostPortTarget::To(entry, _) => {
             is_local(entry) && !is_local(earlier) && !address::stays_on_machine(new.listener.host()?)
         }
-        Through::Direct | Through::Unknown => false,
+        HostPortTarget::Direct | HostPortTarget::Unknown => false,
     };
     is_closed.then_some(port)
 }
 
-fn closed<'m>(old: &AdvertisedListener<'_>, listeners: &[AdvertisedListener<'m>]) -> Option<Lost<'m>> {
+fn closed<'m>(old: &AdvertisedListener<'_>, listeners: &[AdvertisedListener<'m>]) -> Option<LocatedLoss<'m>> {
     if let Some(new) = listeners.iter().find(|new| new.opened.name == old.opened.name) {
-        let loss = Loss::Port { was: old.listener.port()?, is: new.listener.port()? };
-        return Some(Lost::at(new.listener.entry, loss));
+        let loss = ListenerLoss::Port { was: old.listener.port()?, is: new.listener.port()? };
+        return Some(LocatedLoss::at(new.listener.entry, loss));
     }
 
     let setting = listeners.first()?.setting;
     let is_open_list = list::filled(setting.value.slice()).any(|entry| entry.as_str().starts_with(HOLE));
-    (!is_open_list).then(|| Lost::at(setting.place(), Loss::Listener))
+    (!is_open_list).then(|| LocatedLoss::at(setting.place(), ListenerLoss::Listener))
 }
 
 /// `place` names the listener.
 fn lost_logins<'m>(
-    pair: Pair<'m>,
+    pair: NodePair<'m>,
     old_name: &'m str,
     name: &'m str,
     place: Slice<'m>,
-) -> Option<Vec<Lost<'m>>> {
+) -> Option<Vec<LocatedLoss<'m>>> {
     let enabled = mechanisms(pair.new, name)?;
     let (kept, dropped): (Vec<_>, Vec<_>) =
         mechanisms(pair.old, old_name)?.into_iter().partition(|one| enabled.contains(one));
     let keeps_another = !kept.is_empty();
 
     let changed = pair.new.enabled_mechanisms(name).map(Setting::place);
-    let lost = |name| Lost { loss: Loss::Mechanism { name, keeps_another }, place, changed };
+    let lost = |name| LocatedLoss { loss: ListenerLoss::Mechanism { name, keeps_another }, place, changed };
     let mut losses = Vec::from_iter(dropped.into_iter().map(lost));
     if kept.contains(&"PLAIN")
-        && let Some((was, is)) = Users::of(pair.old, old_name).zip(Users::of(pair.new, name))
+        && let Some((was, is)) = ListenerUsers::of(pair.old, old_name).zip(ListenerUsers::of(pair.new, name))
     {
         losses.extend(lost_users(&was, &is, place));
     }
@@ -166,7 +166,7 @@ fn lost_logins<'m>(
 }
 
 /// Leaves out the user of the nodes themselves, which KL961 is about.
-fn lost_users<'m>(was: &Users<'_>, is: &Users<'m>, place: Slice<'m>) -> Vec<Lost<'m>> {
+fn lost_users<'m>(was: &ListenerUsers<'_>, is: &ListenerUsers<'m>, place: Slice<'m>) -> Vec<LocatedLoss<'m>> {
     let kept: HashSet<_> = is.module.entry.options.iter().collect();
 
     let mut losses = Vec::new();
@@ -175,13 +175,15 @@ fn lost_users<'m>(was: &Users<'_>, is: &Users<'m>, place: Slice<'m>) -> Vec<Lost
         if was.module.entry.option("username") == Some(user) {
             continue;
         }
-        let login = Login { mechanism: "PLAIN", user, password: Some(password) };
-        let Answer::Refused(refusal) = is.node.answer(is.listener, &login) else { continue };
+        let login = SaslLogin { mechanism: "PLAIN", user, password: Some(password) };
+        let LoginResult::Refused(refusal) = is.node.answer(is.listener, &login) else { continue };
         let (loss, changed) = match refusal.why {
-            Misfit::User => (Loss::User(user.to_owned()), changed_line::of_user(was, is, user)),
-            _ => (Loss::Password(user.to_owned()), changed_line::of_password(was, is, user)),
+            RejectedLoginPart::User => {
+                (ListenerLoss::User(user.to_owned()), changed_line::of_user(was, is, user))
+            }
+            _ => (ListenerLoss::Password(user.to_owned()), changed_line::of_password(was, is, user)),
         };
-        losses.push(Lost { loss, place, changed: Some(changed) });
+        losses.push(LocatedLoss { loss, place, changed: Some(changed) });
     }
     losses
 }

@@ -5,13 +5,13 @@ mod loss;
 pub(super) mod passwords_shifted;
 mod words;
 
-use super::together::{Found, once_per_value};
-use crate::base::changes::view::Pair;
+use super::together::{NodeFinding, once_per_value};
+use crate::base::changes::view::NodePair;
 use crate::base::platform::rolling::is_meant_to_last;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_model::network::connections;
-use loss::Loss;
+use loss::ListenerLoss;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut brokers = Vec::from_iter(cx.pairs());
@@ -32,14 +32,14 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 struct Judge<'a, 'm> {
     cx: &'a OneChange<'m>,
     /// The connections in the earlier files.
-    clients: Vec<Connection<'m>>,
+    clients: Vec<ClientConnection<'m>>,
     /// There is one broker, so any restart interrupts its clients.
     is_alone: bool,
 }
 
 impl<'m> Judge<'_, 'm> {
     /// The worst that happens to the clients of an earlier listener.
-    fn listener(&self, pair: Pair<'m>, name: &str) -> Option<Found<()>> {
+    fn listener(&self, pair: NodePair<'m>, name: &str) -> Option<NodeFinding<()>> {
         let listeners = pair.old.advertised_listeners();
         let old = listeners.iter().find(|listener| listener.opened.name == name)?;
         let is_for_brokers = listeners.len() > 1 && is_inter_broker(pair.old, name) && !is_for_clients(name);
@@ -49,7 +49,9 @@ impl<'m> Judge<'_, 'm> {
         let mut findings = Vec::new();
         for lost in loss::of(self.cx, pair, old)? {
             // KL961 reports another name for the listener between the brokers.
-            if matches!(lost.loss, Loss::Name(_)) && (self.is_alone || is_inter_broker(pair.old, name)) {
+            if matches!(lost.loss, ListenerLoss::Name(_))
+                && (self.is_alone || is_inter_broker(pair.old, name))
+            {
                 continue;
             }
 
@@ -64,26 +66,26 @@ impl<'m> Judge<'_, 'm> {
                 if !is_local && (client.is_some() || is_sudden) { Severity::Warning } else { Severity::Info };
             findings.push(words::finding(self.cx, name, &lost, client).severity(severity));
         }
-        Some(Found {
+        Some(NodeFinding {
             was: (),
             finding: findings.into_iter().max_by_key(|finding| finding.current_severity())?,
         })
     }
 
     /// A program of the earlier files that connects in the lost way. A command only runs for a moment.
-    fn client_that_needs(&self, listener: &str, loss: &Loss<'_>) -> Option<&'m str> {
-        let needs_it = |client: &&Connection<'m>| {
+    fn client_that_needs(&self, listener: &str, loss: &ListenerLoss<'_>) -> Option<&'m str> {
+        let needs_it = |client: &&ClientConnection<'m>| {
             if client.tool.is_some() || client.answer().is_none_or(|answer| answer.listener.name != listener)
             {
                 return false;
             }
             let own = client.credentials(&self.cx.before.model, self.cx.old_cluster);
             match loss {
-                Loss::Listener | Loss::Name(_) | Loss::Port { .. } => true,
-                Loss::Protocol { was, .. } => own.protocol.known() == Some(was),
-                Loss::Mechanism { name, .. } => own.mechanism.known() == Some(name),
-                Loss::User(user) | Loss::Password(user) => own.user.known() == Some(user),
-                Loss::Host(_) | Loss::Unpublished(_) | Loss::Certificate => false,
+                ListenerLoss::Listener | ListenerLoss::Name(_) | ListenerLoss::Port { .. } => true,
+                ListenerLoss::Protocol { was, .. } => own.protocol.known() == Some(was),
+                ListenerLoss::Mechanism { name, .. } => own.mechanism.known() == Some(name),
+                ListenerLoss::User(user) | ListenerLoss::Password(user) => own.user.known() == Some(user),
+                ListenerLoss::Host(_) | ListenerLoss::Unpublished(_) | ListenerLoss::Certificate => false,
             }
         };
         Some(self.clients.iter().find(needs_it)?.caller)
@@ -103,9 +105,9 @@ fn is_inter_broker(node: &Node, listener: &str) -> bool {
 }
 
 /// False if the clients may have moved on already, as in the last step of a careful change.
-fn leaves_no_way(Pair { old, new }: Pair<'_>, listener: &str, loss: &Loss<'_>) -> bool {
+fn leaves_no_way(NodePair { old, new }: NodePair<'_>, listener: &str, loss: &ListenerLoss<'_>) -> bool {
     match loss {
-        Loss::Listener => {
+        ListenerLoss::Listener => {
             let earlier = old.advertised_listeners();
             let mut kept = new.advertised_listeners();
             kept.retain(|one| earlier.iter().any(|other| other.opened.name == one.opened.name));
@@ -114,8 +116,8 @@ fn leaves_no_way(Pair { old, new }: Pair<'_>, listener: &str, loss: &Loss<'_>) -
             }
             kept.is_empty()
         }
-        Loss::Mechanism { keeps_another, .. } => !keeps_another,
-        Loss::User(_) => false,
+        ListenerLoss::Mechanism { keeps_another, .. } => !keeps_another,
+        ListenerLoss::User(_) => false,
         _ => true,
     }
 }

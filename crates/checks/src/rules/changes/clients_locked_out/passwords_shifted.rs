@@ -1,6 +1,6 @@
 //! Bitnami's list of users changes so that those who stay get other passwords.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::platform::bitnami_logins::{self, OF_CLIENTS};
 use crate::base::prelude::*;
 use crate::rules::changes::together::once;
@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.brokers_with_data(), |pair| judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     if !has_unseen_passwords(old) || !has_unseen_passwords(new) {
         return None;
     }

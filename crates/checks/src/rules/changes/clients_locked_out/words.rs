@@ -1,49 +1,56 @@
 //! What a finding says about each loss.
 
-use super::loss::{Loss, Lost};
+use super::loss::{ListenerLoss, LocatedLoss};
 use crate::base::diagnostic::trace::{name_or_value, used_through};
 use crate::base::prelude::*;
 
 /// `client` is a program of the earlier files that it hits.
-pub(super) fn finding(cx: &Context<'_>, listener: &str, lost: &Lost<'_>, client: Option<&str>) -> Finding {
-    let Lost { loss, place, changed } = lost;
+pub(super) fn finding(
+    cx: &Context<'_>,
+    listener: &str,
+    lost: &LocatedLoss<'_>,
+    client: Option<&str>,
+) -> Finding {
+    let LocatedLoss { loss, place, changed } = lost;
     let change = match loss {
-        Loss::Listener => "is removed".to_owned(),
-        Loss::Name(name) => format!("is renamed to {name}"),
-        Loss::Host(host) => format!("now advertises {host}"),
-        Loss::Port { was, is } => format!("moves from port {was} to {is}"),
-        Loss::Protocol { was, is } => format!("changes from {was} to {is}"),
-        Loss::Unpublished(port) => format!("loses its published port {port}"),
-        Loss::Certificate => "now requires a certificate".to_owned(),
-        Loss::Mechanism { name, .. } => format!("no longer accepts {name}"),
-        Loss::User(user) => format!("no longer has the user {user}"),
-        Loss::Password(user) => format!("changes the password of the user {user}"),
+        ListenerLoss::Listener => "is removed".to_owned(),
+        ListenerLoss::Name(name) => format!("is renamed to {name}"),
+        ListenerLoss::Host(host) => format!("now advertises {host}"),
+        ListenerLoss::Port { was, is } => format!("moves from port {was} to {is}"),
+        ListenerLoss::Protocol { was, is } => format!("changes from {was} to {is}"),
+        ListenerLoss::Unpublished(port) => format!("loses its published port {port}"),
+        ListenerLoss::Certificate => "now requires a certificate".to_owned(),
+        ListenerLoss::Mechanism { name, .. } => format!("no longer accepts {name}"),
+        ListenerLoss::User(user) => format!("no longer has the user {user}"),
+        ListenerLoss::Password(user) => format!("changes the password of the user {user}"),
     };
     let advice = match loss {
-        Loss::Listener => "Move the clients to another listener first.",
-        Loss::Host(_) => "Keep the address, and add a second listener for the clients on this machine.",
-        Loss::Name(_) | Loss::Port { .. } | Loss::Protocol { .. } => {
+        ListenerLoss::Listener => "Move the clients to another listener first.",
+        ListenerLoss::Host(_) => {
+            "Keep the address, and add a second listener for the clients on this machine."
+        }
+        ListenerLoss::Name(_) | ListenerLoss::Port { .. } | ListenerLoss::Protocol { .. } => {
             "Add a second listener with its own name and port, move the clients to it, and only then remove this one."
         }
-        Loss::Unpublished(_) => "Publish the port as before, until no client uses this listener.",
-        Loss::Certificate => "Give every client a certificate first.",
-        Loss::Mechanism { .. } => "Keep it enabled until all clients use another mechanism.",
-        Loss::User(_) => "Keep the user until no client needs it.",
-        Loss::Password(_) => {
+        ListenerLoss::Unpublished(_) => "Publish the port as before, until no client uses this listener.",
+        ListenerLoss::Certificate => "Give every client a certificate first.",
+        ListenerLoss::Mechanism { .. } => "Keep it enabled until all clients use another mechanism.",
+        ListenerLoss::User(_) => "Keep the user until no client needs it.",
+        ListenerLoss::Password(_) => {
             "Add a second user with the same rights, move the clients to it, and only then remove this one."
         }
     };
 
     let (anybody, outcome) = match loss {
-        Loss::Name(_) => (
+        ListenerLoss::Name(_) => (
             "clients during a rolling restart",
             "A broker only tells its clients about the brokers that have a listener with the same name.",
         ),
-        Loss::Host(_) => (
+        ListenerLoss::Host(_) => (
             "clients on other machines",
             "For each client, the advertised address points to the client's own machine.",
         ),
-        Loss::Unpublished(_) => (
+        ListenerLoss::Unpublished(_) => (
             "clients outside of Docker",
             "The broker still advertises this address, so those clients cannot reach the partitions that it leads.",
         ),
@@ -56,7 +63,7 @@ pub(super) fn finding(cx: &Context<'_>, listener: &str, lost: &Lost<'_>, client:
     let who = client.map_or(anybody.to_owned(), |name| format!("the client {name}"));
     let finding =
         Finding::at(Code::KL972, *place, format!("the listener {listener} {change}, which locks out {who}"))
-            .label(if matches!(loss, Loss::Listener) {
+            .label(if matches!(loss, ListenerLoss::Listener) {
                 format!("had {listener}")
             } else {
                 "this listener".to_owned()
@@ -84,11 +91,11 @@ fn at_changed_line(cx: &Context<'_>, mut finding: Finding, changed: Slice<'_>, l
     finding
 }
 
-fn label_of_change(loss: &Loss<'_>) -> String {
+fn label_of_change(loss: &ListenerLoss<'_>) -> String {
     match loss {
-        Loss::Mechanism { name, .. } => format!("had {name}"),
-        Loss::User(user) => format!("had the user {user}"),
-        Loss::Password(user) => format!("changes the password of {user}"),
+        ListenerLoss::Mechanism { name, .. } => format!("had {name}"),
+        ListenerLoss::User(user) => format!("had the user {user}"),
+        ListenerLoss::Password(user) => format!("changes the password of {user}"),
         _ => "changed here".to_owned(),
     }
 }

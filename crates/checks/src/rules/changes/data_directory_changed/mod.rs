@@ -8,10 +8,10 @@ mod variable_in_path;
 use super::advice::TO_MOVE;
 use super::image_family_changed;
 use super::own_disk::unnamed_volume;
-use super::repairs::Repairs;
+use super::repairs::RepairedNodes;
 use super::together::once_per_place;
 use super::undo::{EVEN_AS_UNDO, accept_if_data_is_in, accept_if_own_disk, accept_if_unused};
-use crate::base::changes::view::{ChangedDirs, Pair};
+use crate::base::changes::view::{ChangedDirs, NodePair};
 use crate::base::prelude::*;
 use crate::base::wording::{old_disks, old_place};
 use kraftlint_model::compose::project_name::NameSource;
@@ -20,7 +20,7 @@ use kraftlint_model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     // A directory with wrong ids must not be kept or copied.
-    let repairs = Repairs::of(cx);
+    let repairs = RepairedNodes::of(cx);
 
     let mut of_commands = Vec::new();
     for pair in cx.pairs_with_data().filter(|pair| !repairs.has_wrong_disk(pair.new)) {
@@ -36,7 +36,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(cx.pairs().filter_map(|pair| variable_in_path::judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     // KL959 and KL955 report these.
     if pair.changes_mode() || image_family_changed::judge(cx, pair).is_some() {
         return None;
@@ -80,7 +80,7 @@ fn undo_or_leave_shared(new: &Node) -> String {
 }
 
 /// Whether `to` goes with its container, so that it cannot have data from before a mistake.
-fn starts_empty(cx: &OneChange<'_>, pair: Pair<'_>, to: &DataDir<'_>) -> bool {
+fn starts_empty(cx: &OneChange<'_>, pair: NodePair<'_>, to: &DataDir<'_>) -> bool {
     to.disk == Disk::Temporary
         && !to.may_last()
         && unnamed_volume(cx, pair).is_none_or(|kept| kept.path != to.path)
@@ -88,7 +88,7 @@ fn starts_empty(cx: &OneChange<'_>, pair: Pair<'_>, to: &DataDir<'_>) -> bool {
 
 fn undo_or_keep(
     cx: &OneChange<'_>,
-    pair: Pair<'_>,
+    pair: NodePair<'_>,
     from: &DataDir<'_>,
     successor: Option<&DataDir<'_>>,
 ) -> Advice {
@@ -101,7 +101,12 @@ fn undo_or_keep(
 }
 
 /// Another directory takes the place of `from`.
-fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to: &DataDir<'_>) -> Finding {
+fn moved(
+    cx: &OneChange<'_>,
+    NodePair { old, new }: NodePair<'_>,
+    from: &DataDir<'_>,
+    to: &DataDir<'_>,
+) -> Finding {
     let content = if from.has_partitions { "data" } else { "metadata log" };
     let remark = if to.lasts() { "" } else { ", where files may be lost at a restart" };
     let was_guessed = cx.before.model.has_guessed_name(old, from);
@@ -118,7 +123,7 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
         _ => Finding::new(Code::KL952, to.set.unwrap_or(new.anchor), message),
     };
 
-    let outcome = if starts_empty(cx, Pair { old, new }, to) {
+    let outcome = if starts_empty(cx, NodePair { old, new }, to) {
         format!("The node starts without its {content}, {EVEN_AS_UNDO}.")
     } else if to.disk == Disk::Temporary {
         format!("The node starts without its {content}.")
@@ -133,7 +138,7 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
         true => "may not have the old data".to_owned(),
     };
     let mut finding = finding.label(label).help(outcome);
-    if let Some((place, old_folder)) = other_folder_on_host(cx, Pair { old, new }) {
+    if let Some((place, old_folder)) = other_folder_on_host(cx, NodePair { old, new }) {
         finding.push_related(
             place,
             format!("Compose names the project after this folder, which was {old_folder}"),
@@ -143,7 +148,10 @@ fn moved(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, from: &DataDir<'_>, to
 }
 
 /// Where a script now runs the project in a folder that gives it another name, and the folder that it had.
-fn other_folder_on_host<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'_>) -> Option<(Span, &'m str)> {
+fn other_folder_on_host<'m>(
+    cx: &OneChange<'m>,
+    NodePair { old, new }: NodePair<'_>,
+) -> Option<(Span, &'m str)> {
     let (was, is) = (cx.before.model.project_name(old)?, cx.model.project_name(new)?);
     if was.name == is.name || [was, is].iter().any(|project| project.source != NameSource::HostFolder) {
         return None;
@@ -170,7 +178,7 @@ fn dropped(new: &Node, dir: &DataDir<'_>, kept: &DataDir<'_>) -> Finding {
 }
 
 /// A directory with partitions that only stays for the metadata log.
-fn left_to_metadata<'m>(cx: &OneChange<'m>, pair: Pair<'m>, dirs: &[DataDir<'_>]) -> Option<DataDir<'m>> {
+fn left_to_metadata<'m>(cx: &OneChange<'m>, pair: NodePair<'m>, dirs: &[DataDir<'_>]) -> Option<DataDir<'m>> {
     if !pair.new.is_broker() {
         return None;
     }

@@ -1,16 +1,16 @@
 //! KL952: the command that starts a Compose project gets a `-p` or an `--env-file` that selects other disks.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use kraftlint_model::compose::launch::Start;
+use kraftlint_model::compose::launch::LaunchCommand;
 use kraftlint_model::compose::project_name::NameSource;
 
 /// The end of a message that has the name of such a volume.
 pub(super) const GUESS: &str = " (the project's name is a guess)";
 
-pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+pub(super) fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let before = &cx.before.model;
     let service = before.process_of(old)?.name.to_string();
     let project = before.project_name(old)?;
@@ -41,8 +41,11 @@ pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
 }
 
 /// Each earlier start that is gone, with the one that takes its place.
-fn replaced<'m>(before: &'m [Start], after: &'m [Start]) -> Vec<(&'m Start, &'m Start)> {
-    let only_in = |own: &'m [Start], other: &'m [Start]| {
+fn replaced<'m>(
+    before: &'m [LaunchCommand],
+    after: &'m [LaunchCommand],
+) -> Vec<(&'m LaunchCommand, &'m LaunchCommand)> {
+    let only_in = |own: &'m [LaunchCommand], other: &'m [LaunchCommand]| {
         let known: HashSet<_> = other.iter().map(|start| (&start.routine, &start.options)).collect();
         Vec::from_iter(own.iter().filter(|start| !known.contains(&(&start.routine, &start.options))))
     };
@@ -52,7 +55,7 @@ fn replaced<'m>(before: &'m [Start], after: &'m [Start]) -> Vec<(&'m Start, &'m 
         return Vec::from_iter((!gone.is_empty() && are_comparable(was, is)).then_some((was, *is)));
     }
 
-    let mut by_routine: HashMap<&str, Vec<&Start>> = HashMap::default();
+    let mut by_routine: HashMap<&str, Vec<&LaunchCommand>> = HashMap::default();
     for start in added.into_iter().rev() {
         by_routine.entry(&start.routine).or_default().push(start);
     }
@@ -61,11 +64,11 @@ fn replaced<'m>(before: &'m [Start], after: &'m [Start]) -> Vec<(&'m Start, &'m 
     pairs.filter(|(was, is)| are_comparable(was, is)).collect()
 }
 
-fn are_comparable(was: &Start, is: &Start) -> bool {
+fn are_comparable(was: &LaunchCommand, is: &LaunchCommand) -> bool {
     was.is_own && was.options != is.options && was.unread == is.unread
 }
 
-fn finding(was: &Start, is: &Start, message: String) -> Finding {
+fn finding(was: &LaunchCommand, is: &LaunchCommand, message: String) -> Finding {
     let (label, keep) = match was.written.as_str() {
         "" => ("had no such options".to_owned(), format!("without `{}`", is.written)),
         old => (format!("had {old}"), format!("with just `{old}`")),

@@ -3,11 +3,11 @@
 //! `options` compares the disks of the commands whose options are fully known. This covers a name with an unknown variable, which has
 //! the same value in both revisions, and the commands in shell functions, Jenkinsfiles and task runners.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
-use kraftlint_model::scripts::deploy_routines::{Project, Start};
+use kraftlint_model::scripts::deploy_routines::{NodeStartCommand, ProjectArgument};
 use kraftlint_model::storage::disks::Disk;
 
 /// The name of a project, and the unknown variables in it.
@@ -17,7 +17,7 @@ struct Name<'m> {
     variables: &'m [String],
 }
 
-pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+pub(super) fn judge(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let before = &cx.before.model;
     let key = volume_of_project(before, old)?;
     volume_of_project(cx.model, new)?;
@@ -26,7 +26,7 @@ pub(super) fn judge(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
     let all_starts = deploys.iter().flat_map(|deploy| &deploy.starts);
     let still_started: HashSet<Name<'_>> =
         all_starts.filter_map(|start| name(cx.model, new, start)).collect();
-    let earlier: HashMap<&str, &[Start]> =
+    let earlier: HashMap<&str, &[NodeStartCommand]> =
         old.handling.deploys.iter().map(|one| (one.routine.as_str(), one.starts.as_slice())).collect();
 
     for deploy in deploys.iter().filter(|deploy| !deploy.is_trial) {
@@ -56,10 +56,10 @@ fn volume_of_project<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     })
 }
 
-fn name<'m>(model: &'m Model, node: &Node, start: &'m Start) -> Option<Name<'m>> {
+fn name<'m>(model: &'m Model, node: &Node, start: &'m NodeStartCommand) -> Option<Name<'m>> {
     match start.project.as_ref()? {
-        Project::Named { name, variables } => Some(Name { text: name, variables }),
-        Project::Default => {
+        ProjectArgument::Named { name, variables } => Some(Name { text: name, variables }),
+        ProjectArgument::Default => {
             let project = model.project_name(node).filter(|project| !project.is_guess())?;
             Some(Name { text: project.name.as_deref()?, variables: &[] })
         }

@@ -1,14 +1,14 @@
 //! KL952 for a node whose `log.dirs` contains an unknown variable, as in `${DATA}/kafka`.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::TO_MOVE;
 use crate::rules::changes::undo::accept_if_new_place_has;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_model::storage::partly_known::normalise;
 
-pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old, new } = pair;
+pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NodePair { old, new } = pair;
     let are_paths_known = !cx.before.model.data_dirs(old).is_empty() && !cx.model.data_dirs(new).is_empty();
     if are_paths_known || pair.changes_mode() {
         return None;
@@ -42,7 +42,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 /// Whether the container has a volume or a host folder, and mounts the same ones in both revisions.
-fn has_same_data_mounts(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+fn has_same_data_mounts(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     let old_mounts = writable_mounts(&cx.before.model, old);
     !old_mounts.is_empty() && old_mounts == writable_mounts(cx.model, new)
 }

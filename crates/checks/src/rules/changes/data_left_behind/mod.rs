@@ -5,7 +5,7 @@
 mod successors;
 
 use super::advice::{NEW_CLUSTER, TO_MOVE};
-use crate::base::changes::view::{Pair, may_have_data};
+use crate::base::changes::view::{NodePair, may_have_data};
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
         let (mut lost, mut kept) = (Vec::new(), Vec::new());
         for node in &change.nodes {
             match (node.before, node.after) {
-                (Some(old), Some(new)) => kept.push(Pair { old, new }),
+                (Some(old), Some(new)) => kept.push(NodePair { old, new }),
                 (Some(old), None) if !successors.may_exist(old) => lost.push(old),
                 _ => {}
             }
@@ -113,7 +113,7 @@ fn removed(cx: &WholeChange<'_>, lost: &[&Node], message: String) -> Option<Find
     Some(finding.help(deleted.unwrap_or_else(|| old_disks::left_behind(model, first))))
 }
 
-fn scaled_to_zero(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn scaled_to_zero(cx: &WholeChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let before = &cx.before.model;
     if cx.model.replicas(new)? != 0 || before.replicas(old) == Some(0) || !before.keeps_data(old) {
         return None;
@@ -138,7 +138,7 @@ fn scaled_to_zero(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> Option<F
 }
 
 /// A host keeps its name in the inventory, but that leads elsewhere.
-fn other_machine(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn other_machine(cx: &WholeChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let (was, is) = (old.host.as_ref()?.address.as_ref()?, new.host.as_ref()?.address.as_ref()?);
     if was == is || !may_have_data(&cx.before.model, old) {
         return None;

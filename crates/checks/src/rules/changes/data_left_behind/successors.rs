@@ -4,7 +4,7 @@ use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_reading::by_name;
-use kraftlint_reading::compose::{Basis, Start};
+use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 use kraftlint_reading::source::Sources;
 
 /// What the later revision has in place of such nodes.
@@ -111,7 +111,7 @@ impl<'c, 'm> Successors<'c, 'm> {
         // Another stage has disks of the same names, but not this data.
         let is_stage = model
             .stage_of(old.process)
-            .is_some_and(|stage| !stage.name.is_empty() && stage.basis != Basis::BaseAlone);
+            .is_some_and(|stage| !stage.name.is_empty() && stage.basis != StartEvidence::BaseAlone);
         let target = only_target(model, old);
         if model.stage_of(old.process).is_some_and(is_for_development)
             && target.as_ref().is_some_and(Target::is_local)
@@ -139,7 +139,7 @@ fn only_has_own_overlay(model: &Model, node: &Node) -> bool {
         return false;
     };
     let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
-    let has_values = starts.is_some_and(|starts| starts.all.iter().any(Start::has_values));
+    let has_values = starts.is_some_and(|starts| starts.all.iter().any(ComposeStart::has_values));
     stage.own_file.is_some_and(|file| project.files.contains(&file)) && !has_values
 }
 
@@ -183,8 +183,8 @@ fn targets<'m>(model: &'m Model, node: &Node) -> Vec<Option<Target<'m>>> {
 }
 
 /// Whether the search in the text of a script has found a command that was also parsed.
-fn is_repeated(start: &Start, all: &[Start]) -> bool {
-    let script = |start: &Start| start.routine.as_ref().map(|(file, _)| file.clone());
+fn is_repeated(start: &ComposeStart, all: &[ComposeStart]) -> bool {
+    let script = |start: &ComposeStart| start.routine.as_ref().map(|(file, _)| file.clone());
     start.place.is_none()
         && all.iter().any(|other| other.place.is_some() && other.is_remote && script(other) == script(start))
 }

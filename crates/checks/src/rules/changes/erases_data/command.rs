@@ -1,9 +1,9 @@
 //! KL974: a new command at a node's start, or a new task of Ansible, deletes a data directory.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::together::once;
-use kraftlint_model::diff::deploy_effects::Handling;
+use kraftlint_model::diff::deploy_effects::DeployEffects;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.pairs_with_data(), judge));
@@ -18,7 +18,7 @@ pub(crate) fn hide_repeats(found: &mut [Finding], of_change: &[Finding]) {
     }
 }
 
-fn judge(Pair { old, new }: Pair<'_>) -> Option<Finding> {
+fn judge(NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let (before, after) = (&old.handling, &new.handling);
     let erasure = after.erasure.as_ref().filter(|_| before.erasure.is_none())?;
 
@@ -38,7 +38,7 @@ fn judge(Pair { old, new }: Pair<'_>) -> Option<Finding> {
 }
 
 /// The variable that makes the same scripts run other commands, if only one of theirs has changed.
-fn switch<'h>(before: &Handling, after: &'h Handling) -> Option<(&'h str, &'h Text)> {
+fn switch<'h>(before: &DeployEffects, after: &'h DeployEffects) -> Option<(&'h str, &'h Text)> {
     let (old, new) = (&before.read_variables, &after.read_variables);
     if before.code != after.code || old.keys().any(|name| !new.contains_key(name)) {
         return None;

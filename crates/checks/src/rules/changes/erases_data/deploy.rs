@@ -1,9 +1,9 @@
 //! KL974: a script, a target or a job that deploys a node has a new command that deletes its data.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::together::once_per_place;
-use kraftlint_model::scripts::deploy_routines::{Deploy, Removal, Removed};
+use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, RemovedData};
 
 const LOST: &str = "Its topics, messages and committed offsets are lost.";
 
@@ -13,11 +13,12 @@ const CALLS_RESET: &str = "Each deploy then loses messages. It calls a script or
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut found = Vec::new();
-    for Pair { old, new } in cx.pairs_with_data() {
+    for NodePair { old, new } in cx.pairs_with_data() {
         let (before, after) = (&old.handling, &new.handling);
         // `command` reports the scripts that start Kafka itself.
-        let is_at_start =
-            |removal: &Removal| after.erasure.as_ref().is_some_and(|one| one.place.contains(removal.place));
+        let is_at_start = |removal: &DataRemoval| {
+            after.erasure.as_ref().is_some_and(|one| one.place.contains(removal.place))
+        };
         let mut seen = HashSet::default();
         for removal in new_removals(&before.deploys, &after.deploys) {
             if !is_at_start(removal) && seen.insert(removal.place) {
@@ -28,16 +29,18 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once_per_place(found));
 }
 
-fn new_removals<'m>(before: &[Deploy], after: &'m [Deploy]) -> Vec<&'m Removal> {
-    let by_routine =
-        |all: &'m [Deploy]| all.iter().map(|one| (one.routine.as_str(), one)).collect::<HashMap<_, _>>();
+fn new_removals<'m>(before: &[DeployRoutine], after: &'m [DeployRoutine]) -> Vec<&'m DataRemoval> {
+    let by_routine = |all: &'m [DeployRoutine]| {
+        all.iter().map(|one| (one.routine.as_str(), one)).collect::<HashMap<_, _>>()
+    };
     let later = by_routine(after);
-    let earlier: HashMap<&str, &Deploy> = before.iter().map(|one| (one.routine.as_str(), one)).collect();
+    let earlier: HashMap<&str, &DeployRoutine> =
+        before.iter().map(|one| (one.routine.as_str(), one)).collect();
     let earlier_removals =
         Vec::from_iter(before.iter().flat_map(|was| was.removals.iter().map(move |one| (was, one))));
 
     // A routine that is new may be a renamed one, or may only call a deploy that has always deleted the data.
-    let has_moved = |removal: &Removal| {
+    let has_moved = |removal: &DataRemoval| {
         earlier_removals.iter().any(|(was, old)| {
             let is_gone =
                 || later.get(was.routine.as_str()).is_none_or(|is| covering(is, old).next().is_none());
@@ -56,9 +59,9 @@ fn new_removals<'m>(before: &[Deploy], after: &'m [Deploy]) -> Vec<&'m Removal> 
 }
 
 /// Does a routine that both revisions have now delete data with `removal` that it kept before?
-fn is_added(removal: &Removal, was: &Deploy, is: &Deploy) -> bool {
+fn is_added(removal: &DataRemoval, was: &DeployRoutine, is: &DeployRoutine) -> bool {
     // Of a demo or a CI build, only the plainest command is reported.
-    if is.is_trial && removal.data != Removed::ProjectVolumes {
+    if is.is_trial && removal.data != RemovedData::ProjectVolumes {
         return false;
     }
     let branches = |deploy| distinct(covering(deploy, removal).map(|one| one.branch));
@@ -72,38 +75,41 @@ fn is_added(removal: &Removal, was: &Deploy, is: &Deploy) -> bool {
 }
 
 /// The removals of a deploy that delete what `removal` does.
-fn covering<'d>(deploy: &'d Deploy, removal: &'d Removal) -> impl Iterator<Item = &'d Removal> {
+fn covering<'d>(
+    deploy: &'d DeployRoutine,
+    removal: &'d DataRemoval,
+) -> impl Iterator<Item = &'d DataRemoval> {
     deploy.removals.iter().filter(|one| covers(one, removal))
 }
 
 /// Does `one` already delete all that `other` deletes of a node?
-fn covers(one: &Removal, other: &Removal) -> bool {
+fn covers(one: &DataRemoval, other: &DataRemoval) -> bool {
     match (&one.data, &other.data) {
         // `down -v` also deletes the volumes that the other commands leave.
-        (_, Removed::ProjectVolumes) | (Removed::Topic(_), _) => one.data == other.data,
-        (Removed::UnusedVolume { is_kept_by_new_engines: true, .. }, _) => one.data == other.data,
+        (_, RemovedData::ProjectVolumes) | (RemovedData::Topic(_), _) => one.data == other.data,
+        (RemovedData::UnusedVolume { is_kept_by_new_engines: true, .. }, _) => one.data == other.data,
         _ => true,
     }
 }
 
-fn finding(removal: &Removal, node: &Node) -> Finding {
+fn finding(removal: &DataRemoval, node: &Node) -> Finding {
     let named = |kind: &str, name: &str| {
         if name.has_hole() { format!("a {kind}") } else { format!("the {kind} {name}") }
     };
     let (message, label, help) = match &removal.data {
-        Removed::ProjectVolumes => (
+        RemovedData::ProjectVolumes => (
             "deploying now runs `docker compose down -v`, which deletes the data volumes".to_owned(),
             "deletes them each time",
             "Their topics, messages and committed offsets are lost. Remove this option: `up -d` replaces the \
              containers that have changed, and keeps their volumes."
                 .to_owned(),
         ),
-        Removed::Volume(name) => (
+        RemovedData::Volume(name) => (
             format!("deploying now deletes {}", named("data volume", name)),
             "deletes it whenever no container uses it",
             format!("{LOST} Do not remove this volume: a new container can use it as it is."),
         ),
-        Removed::UnusedVolume { name, is_kept_by_new_engines } => (
+        RemovedData::UnusedVolume { name, is_kept_by_new_engines } => (
             format!(
                 "deploying now {} {}, which no container uses at that point",
                 if *is_kept_by_new_engines { "runs a prune that can delete" } else { "deletes" },
@@ -120,14 +126,14 @@ fn finding(removal: &Removal, node: &Node) -> Finding {
                 }
             ),
         ),
-        Removed::Directory(path) => (
+        RemovedData::Directory(path) => (
             format!("deploying now deletes {}", named("data directory", path)),
             "deletes it each time",
             "Kafka keeps its messages and metadata there, not application logs. Do not delete this directory. To free \
              space, lower the retention instead."
                 .to_owned(),
         ),
-        Removed::Topic(name) => (
+        RemovedData::Topic(name) => (
             format!("deploying now deletes {}", named("topic", name)),
             "deletes it each time",
             "Its messages are lost, even if the topic is created again. Remove this command. To change the settings of a \
@@ -144,7 +150,7 @@ fn finding(removal: &Removal, node: &Node) -> Finding {
         None => finding.help(help),
     };
     match &removal.data {
-        Removed::Topic(name) if !name.has_hole() => finding.topic(&Text::decoded(name, removal.place)),
+        RemovedData::Topic(name) if !name.has_hole() => finding.topic(&Text::decoded(name, removal.place)),
         _ => finding,
     }
 }

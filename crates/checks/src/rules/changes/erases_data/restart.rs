@@ -3,9 +3,9 @@
 //! Replicas are no excuse. Real clusters have lost their committed offsets this way, and all replicas of a
 //! partition when the nodes restarted without waiting.
 
-use crate::base::changes::transition::Transition;
-use crate::base::changes::view::{Pair, has_partitions};
-use crate::base::context::health::Health;
+use crate::base::changes::transition::ClusterTransition;
+use crate::base::changes::view::{NodePair, has_partitions};
+use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::platform::rolling::{is_erased_by_restart, leaves_container_data};
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let must_restart = |new: &Node| cx.settings.run.restarts.contains(&new.name);
-    let is_restarted = |pair: &Pair<'_>| must_restart(pair.new) || leaves_data(cx, *pair);
+    let is_restarted = |pair: &NodePair<'_>| must_restart(pair.new) || leaves_data(cx, *pair);
     let is_full_stop = !cx.transition().rolling(must_restart).refusals.is_empty()
         || moves_quorum && !erased.iter().all(is_restarted);
     erased.retain(|pair| is_full_stop || is_restarted(pair));
@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// The nodes that run, and start empty if they get the later files.
-pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<Pair<'m>> {
+pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<NodePair<'m>> {
     let Revision { model: before, health, .. } = cx.before;
     // A cluster on one machine that has no data volume in either revision is made to be thrown away.
     if !before.spans_machines(cx.old_cluster)
@@ -51,7 +51,7 @@ pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<Pair<'m>> {
     running.filter(|pair| cx.transition().erases_data_of(pair.old, pair.new)).collect()
 }
 
-impl Transition<'_> {
+impl ClusterTransition<'_> {
     /// Whether the node certainly starts without its data when it is restarted with the later files.
     pub fn erases_data_of(self, old: &Node, new: &Node) -> bool {
         let before = &self.before.model;
@@ -60,22 +60,22 @@ impl Transition<'_> {
 }
 
 /// A node that fails with the earlier files still has data if those were never deployed.
-fn may_run_without_disk(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+fn may_run_without_disk(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     cx.before.health.fails(&old.name)
         && is_erased_by_restart(&cx.before.model, old)
         && is_erased_by_restart(cx.model, new)
 }
 
-fn has_volume(model: &Model, health: &Health, node: &Node) -> bool {
+fn has_volume(model: &Model, health: &ProblemCounts, node: &Node) -> bool {
     model.keeps_data(node) || health.has_any(node.at, &[Code::KL304])
 }
 
-fn leaves_data(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
+fn leaves_data(cx: &OneChange<'_>, pair: NodePair<'_>) -> bool {
     leaves_container_data(&cx.before.model, pair.old, cx.model, pair.new)
 }
 
-fn finding(cx: &OneChange<'_>, erased: &[Pair<'_>], is_full_stop: bool) -> Option<Finding> {
-    let Pair { old, new } = *erased.first()?;
+fn finding(cx: &OneChange<'_>, erased: &[NodePair<'_>], is_full_stop: bool) -> Option<Finding> {
+    let NodePair { old, new } = *erased.first()?;
     let names = join_nodes(erased.iter().map(|pair| pair.new));
     let message = match is_full_stop {
         true => {

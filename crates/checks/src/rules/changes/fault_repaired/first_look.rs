@@ -1,18 +1,18 @@
 //! The first step of a repair of ids. The earlier files only suggest what is on the disks, so it reads them.
 
 use super::steps::is_dynamic_voter;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use crate::base::wording::on_disk::{self, MOST_COMMANDS};
 use crate::base::wording::repair_page::ONE_STARTS_EMPTY;
 use crate::rules::changes::cluster_ids::known_id;
 use crate::rules::changes::own_disk::stored_ids;
-use crate::rules::changes::repairs::Repairs;
+use crate::rules::changes::repairs::RepairedNodes;
 
 /// A node that keeps the cluster id which the repaired nodes get.
 struct Majority<'m> {
-    node: Pair<'m>,
+    node: NodePair<'m>,
     cluster_id: String,
 }
 
@@ -20,9 +20,9 @@ struct Majority<'m> {
 /// that it could learn is in view.
 pub(super) fn first_look<'m>(
     cx: &OneChange<'m>,
-    repairs: &Repairs,
-    repaired: &[Pair<'m>],
-    twin: Option<Pair<'m>>,
+    repairs: &RepairedNodes,
+    repaired: &[NodePair<'m>],
+    twin: Option<NodePair<'m>>,
 ) -> Option<Advice> {
     let may_fit = may_fit_already(cx, repairs, repaired);
     let majority = unseen_majority(cx, repairs, repaired);
@@ -48,8 +48,8 @@ pub(super) fn first_look<'m>(
 /// The first step for a node that also gets another directory. If the change is a revert, that directory has the node's data.
 ///
 /// Returns `None` if the node gets no new metadata directory that can have earlier data.
-pub(super) fn look_into_new_directory<'m>(cx: &OneChange<'m>, pair: Pair<'m>) -> Option<String> {
-    let Pair { old, new } = pair;
+pub(super) fn look_into_new_directory<'m>(cx: &OneChange<'m>, pair: NodePair<'m>) -> Option<String> {
+    let NodePair { old, new } = pair;
     let dir = cx.changed_dirs(pair).added.into_iter().find(|dir| dir.has_metadata && dir.may_last())?;
     let read = match on_disk::read_ids_in(cx.before, old, &dir) {
         Some(command) => format!(". {command}"),
@@ -73,8 +73,8 @@ pub(super) fn look_into_new_directory<'m>(cx: &OneChange<'m>, pair: Pair<'m>) ->
 /// Only the check of the majority, for a node that gets a new disk whatever its old one has.
 pub(super) fn look_at_majority<'m>(
     cx: &OneChange<'m>,
-    repairs: &Repairs,
-    repaired: Pair<'m>,
+    repairs: &RepairedNodes,
+    repaired: NodePair<'m>,
 ) -> Option<String> {
     let majority = unseen_majority(cx, repairs, &[repaired])?;
     let read = on_disk::read_ids(cx.before, &[repaired.old, majority.node.old]);
@@ -82,12 +82,12 @@ pub(super) fn look_at_majority<'m>(
 }
 
 /// May the mistake never have reached these disks? The right ids there say nothing about stored voters.
-fn may_fit_already(cx: &OneChange<'_>, repairs: &Repairs, repaired: &[Pair<'_>]) -> bool {
+fn may_fit_already(cx: &OneChange<'_>, repairs: &RepairedNodes, repaired: &[NodePair<'_>]) -> bool {
     let are_only_ids = repaired.iter().all(|pair| !repairs.stored_voters.contains(&pair.new.at));
     are_only_ids && repaired.iter().any(|pair| stored_ids(cx, *pair).is_none())
 }
 
-fn start_if_they_fit(cx: &OneChange<'_>, repaired: &[Pair<'_>]) -> String {
+fn start_if_they_fit(cx: &OneChange<'_>, repaired: &[NodePair<'_>]) -> String {
     let fit = match repaired.len() {
         ..=MOST_COMMANDS => join_all(&Vec::from_iter(repaired.iter().map(|pair| new_ids(cx, *pair)))),
         _ => "each has the ids of the new files".to_owned(),
@@ -104,7 +104,7 @@ fn start_if_they_fit(cx: &OneChange<'_>, repaired: &[Pair<'_>]) -> String {
 }
 
 /// `kafka3 has node.id=3`
-fn new_ids(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> String {
+fn new_ids(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> String {
     let node = new.id().filter(|id| old.id() != Some(*id)).map(|id| format!("node.id={id}"));
     let cluster = known_id(new, cx.cluster).filter(|id| known_id(old, cx.old_cluster).as_ref() != Some(id));
     let lines = Vec::from_iter(node.into_iter().chain(cluster.map(|id| format!("cluster.id={id}"))));
@@ -112,7 +112,11 @@ fn new_ids(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> String {
 }
 
 /// `None` if no cluster id is repaired, or if a disk in view confirms the new one.
-fn unseen_majority<'m>(cx: &OneChange<'m>, repairs: &Repairs, repaired: &[Pair<'_>]) -> Option<Majority<'m>> {
+fn unseen_majority<'m>(
+    cx: &OneChange<'m>,
+    repairs: &RepairedNodes,
+    repaired: &[NodePair<'_>],
+) -> Option<Majority<'m>> {
     let first = repaired.iter().find(|pair| repairs.cluster_ids.contains(&pair.new.at))?;
     let cluster_id = known_id(first.new, cx.cluster)?;
 
@@ -126,7 +130,7 @@ fn unseen_majority<'m>(cx: &OneChange<'m>, repairs: &Repairs, repaired: &[Pair<'
 }
 
 /// The files of the majority may be the mistake, and the odd node the only one that still runs.
-fn check_majority(Majority { node, cluster_id }: &Majority<'_>, repaired: &[Pair<'_>]) -> String {
+fn check_majority(Majority { node, cluster_id }: &Majority<'_>, repaired: &[NodePair<'_>]) -> String {
     let odd = Vec::from_iter(repaired.iter().map(|pair| pair.new.to_string())).join(" or ");
     format!(
         "Only go on if {} has cluster.id={cluster_id}. If it has the same id as {odd} instead, the majority has the \

@@ -8,8 +8,8 @@ mod twins;
 
 use super::cluster_ids::place_of_intended_id;
 use super::own_disk;
-use super::repairs::Repairs;
-use crate::base::changes::view::Pair;
+use super::repairs::RepairedNodes;
+use crate::base::changes::view::NodePair;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::extra_controller::is_extra_in_all_lists;
@@ -17,7 +17,7 @@ use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::TWINS;
 use first_look::{first_look, look_at_majority, look_into_new_directory};
-use twins::Twins;
+use twins::NodesWithOneId;
 
 const IF_UNUSED: &str = "If its disk was never used with the old settings, just apply the change.";
 const IF_USED: &str =
@@ -45,7 +45,7 @@ pub fn is_harmless_repair(finding: &Diagnostic) -> bool {
 }
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    let repairs = Repairs::of(cx);
+    let repairs = RepairedNodes::of(cx);
     if !repairs.own_quorums.is_empty() {
         out.extend(quorums::joined(cx, &repairs));
         return;
@@ -64,12 +64,12 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// A controller for which the voters have no place cannot be one of them.
-fn may_have_voted(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+fn may_have_voted(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     new.is_controller() && !is_extra_in_all_lists(&cx.before.model, old, &Vec::from_iter(cx.earlier()))
 }
 
 /// The way back if the quorum does not outlast the repair of the nodes in `pairs`.
-fn for_all<'m>(cx: &OneChange<'m>, repairs: &Repairs, pairs: &[Pair<'m>]) -> Option<Advice> {
+fn for_all<'m>(cx: &OneChange<'m>, repairs: &RepairedNodes, pairs: &[NodePair<'m>]) -> Option<Advice> {
     let controllers = Vec::from_iter(pairs.iter().copied().filter(|pair| may_have_voted(cx, *pair)));
     // The first voters of a dynamic quorum work without those that were to join later.
     if controllers.iter().all(|pair| is_founder(pair.old) == Some(false)) {
@@ -91,19 +91,19 @@ fn for_all<'m>(cx: &OneChange<'m>, repairs: &Repairs, pairs: &[Pair<'m>]) -> Opt
 }
 
 /// The controller that keeps the id which this voter of a dynamic quorum gives up.
-fn dynamic_twin<'m>(cx: &OneChange<'m>, pair: Pair<'_>) -> Option<&'m Node> {
+fn dynamic_twin<'m>(cx: &OneChange<'m>, pair: NodePair<'_>) -> Option<&'m Node> {
     let keeper = twins::keeper(cx, pair)?;
     (steps::is_dynamic_voter(pair.new) && keeper.old.is_controller()).then_some(keeper.new)
 }
 
-fn loses_majority(cx: &OneChange<'_>, emptied: &[Pair<'_>]) -> bool {
+fn loses_majority(cx: &OneChange<'_>, emptied: &[NodePair<'_>]) -> bool {
     let in_files = cx.later().filter(|new| new.is_controller()).count();
     let listed = emptied.first().and_then(|pair| pair.new.voter_ids());
     2 * emptied.len() >= listed.map_or(in_files, |ids| ids.len())
 }
 
 /// A static voter whose own id is unique can keep its disk, if the other side of the mismatch is corrected.
-fn other_repair(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<&'static str> {
+fn other_repair(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> Option<&'static str> {
     let (was, is) = old.voter_ids().zip(new.voter_ids())?;
     if old.id() != new.id() && !cx.before.health.has_any(old.at, &[Code::KL101, Code::KL608]) {
         return Some(
@@ -114,7 +114,7 @@ fn other_repair(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<&'sta
         .then_some("To keep all disks, leave the ids in the voter list as they were, and give the nodes those ids instead.")
 }
 
-fn repaired_values(cx: &OneChange<'_>, repairs: &Repairs, new: &Node) -> Vec<Repaired> {
+fn repaired_values(cx: &OneChange<'_>, repairs: &RepairedNodes, new: &Node) -> Vec<Repaired> {
     let mut values = Vec::new();
     if repairs.node_ids.contains(&new.at)
         && let Some(setting) = new.id_setting()
@@ -136,8 +136,8 @@ fn repaired_values(cx: &OneChange<'_>, repairs: &Repairs, new: &Node) -> Vec<Rep
 
 fn wrong_disk<'m>(
     cx: &OneChange<'m>,
-    repairs: &Repairs,
-    pair: Pair<'m>,
+    repairs: &RepairedNodes,
+    pair: NodePair<'m>,
     for_all: Option<&Advice>,
 ) -> Option<Finding> {
     let values = repaired_values(cx, repairs, pair.new);
@@ -171,7 +171,12 @@ fn wrong_disk<'m>(
 }
 
 /// The change itself lets the node start empty, unless it gives the node back a directory that it had before.
-fn on_new_disk<'m>(cx: &OneChange<'m>, repairs: &Repairs, pair: Pair<'m>, finding: Finding) -> Finding {
+fn on_new_disk<'m>(
+    cx: &OneChange<'m>,
+    repairs: &RepairedNodes,
+    pair: NodePair<'m>,
+    finding: Finding,
+) -> Finding {
     let starts_empty = match look_into_new_directory(cx, pair) {
         Some(look) => format!("{look} If there is no such file, the node starts empty."),
         None => "The node starts empty.".to_owned(),
@@ -188,10 +193,10 @@ fn on_new_disk<'m>(cx: &OneChange<'m>, repairs: &Repairs, pair: Pair<'m>, findin
 }
 
 /// The way back if the other nodes keep their disks.
-fn for_one<'m>(cx: &OneChange<'m>, repairs: &Repairs, pair: Pair<'m>) -> Advice {
+fn for_one<'m>(cx: &OneChange<'m>, repairs: &RepairedNodes, pair: NodePair<'m>) -> Advice {
     // With another cluster id as well, it has never served.
-    let twins = Twins::find(cx, pair).filter(|_| !repairs.cluster_ids.contains(&pair.new.at));
-    let unproven_voter = twins.as_ref().and_then(Twins::unproven_voter);
+    let twins = NodesWithOneId::find(cx, pair).filter(|_| !repairs.cluster_ids.contains(&pair.new.at));
+    let unproven_voter = twins.as_ref().and_then(NodesWithOneId::unproven_voter);
     let mut steps = Vec::from_iter(first_look(cx, repairs, &[pair], unproven_voter));
 
     let Some(twins) = twins else {
@@ -208,7 +213,7 @@ fn procedure(lead: &str, steps: Vec<Advice>) -> Advice {
 }
 
 /// KL302 takes files with one id for versions of one node, so these are compared here.
-fn had_shared_dir(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+fn had_shared_dir(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     if cx.before.health.has_any(old.at, &[Code::KL302]) || cx.health.has_any(new.at, &[Code::KL302]) {
         return true;
     }

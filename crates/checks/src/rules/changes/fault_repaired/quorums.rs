@@ -1,8 +1,8 @@
 //! The repair of voters with which some nodes could elect a leader of their own, or none at all.
 
 use super::steps::{self, describe_quorum};
-use super::strays::Strays;
-use crate::base::changes::view::Pair;
+use super::strays::StrayNodes;
+use crate::base::changes::view::NodePair;
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::founders::is_founder;
@@ -10,11 +10,11 @@ use crate::base::lookups::voter_lists::lone_voter;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::{LONE_VOTER, ONE_QUORUM};
 use crate::rules::changes::advice::{full_stop, tools_before};
-use crate::rules::changes::repairs::{Repairs, stores_voters};
+use crate::rules::changes::repairs::{RepairedNodes, stores_voters};
 use kraftlint_model::network::links::initial;
 
 /// The disks of a dynamic quorum keep the voters that they were formatted with.
-pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
+pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &RepairedNodes) -> Option<Finding> {
     let nodes = Vec::from_iter(cx.later().filter(|new| repairs.first_voters.contains(&new.at)));
     let message = format!(
         "this change repairs the initial controllers of {}, but a formatted disk keeps the old ones",
@@ -41,9 +41,9 @@ fn place_of_voters(node: &Node) -> Span {
 }
 
 /// The node with the wrong list may have the only metadata, so it must not simply be emptied.
-pub(super) fn joined(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
+pub(super) fn joined(cx: &OneChange<'_>, repairs: &RepairedNodes) -> Option<Finding> {
     let pairs = Vec::from_iter(cx.pairs().filter(|pair| repairs.own_quorums.contains(&pair.new.at)));
-    let Pair { old, new } = *pairs.first()?;
+    let NodePair { old, new } = *pairs.first()?;
     let is_static = old.voters().is_some() && !repairs.first_voters.contains(&new.at);
 
     let what = if is_static { "voter list" } else { "format command" };
@@ -69,8 +69,8 @@ pub(super) fn joined(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
 /// The steps that keep the most disks, and the sentence that leads to them. The `strays` had the wrong voters.
 fn way_back<'m>(
     cx: &OneChange<'m>,
-    repairs: &Repairs,
-    strays: &[Pair<'m>],
+    repairs: &RepairedNodes,
+    strays: &[NodePair<'m>],
     is_static: bool,
 ) -> (String, Vec<Advice>) {
     let others = Vec::from_iter(cx.pairs().filter(|pair| !repairs.own_quorums.contains(&pair.new.at)));
@@ -83,7 +83,7 @@ fn way_back<'m>(
         && let Some(voter) = others.iter().find(|pair| pair.old.is_controller())
     {
         let steps =
-            Strays { cx, nodes: strays, others: &others, voter: *voter, may_have_joined: true }.steps();
+            StrayNodes { cx, nodes: strays, others: &others, voter: *voter, may_have_joined: true }.steps();
         return ("Otherwise the other nodes keep their disks:".to_owned(), steps);
     }
 
@@ -102,7 +102,7 @@ fn way_back<'m>(
         };
     };
 
-    let may_have_followed = |stray: &Pair<'_>| {
+    let may_have_followed = |stray: &NodePair<'_>| {
         stray.old.voter_ids().zip(voter.old.id()).is_some_and(|(ids, id)| ids.contains(&id))
     };
     let names = join_nodes(voters.iter().map(|pair| pair.new));
@@ -113,7 +113,7 @@ fn way_back<'m>(
         );
     }
     let may_have_joined = fit_disks || voter.new.voters().is_none();
-    let steps = Strays { cx, nodes: strays, others: &others, voter: *voter, may_have_joined }.steps();
+    let steps = StrayNodes { cx, nodes: strays, others: &others, voter: *voter, may_have_joined }.steps();
     (format!("Otherwise the quorum of {names} stays as it is:"), steps)
 }
 
@@ -128,12 +128,12 @@ fn all_empty(cx: &OneChange<'_>) -> (String, Vec<Advice>) {
 }
 
 /// Those of the `others` that vote before and after the change. Empty unless the `strays` only join them.
-fn lasting_voters<'m>(others: &[Pair<'m>], strays: &[Pair<'_>]) -> Vec<Pair<'m>> {
-    let stays_voter = |pair: &Pair<'_>| match pair.new.voter_ids() {
+fn lasting_voters<'m>(others: &[NodePair<'m>], strays: &[NodePair<'_>]) -> Vec<NodePair<'m>> {
+    let stays_voter = |pair: &NodePair<'_>| match pair.new.voter_ids() {
         Some(ids) => pair.old.voter_ids() == Some(ids),
         None => is_founder(pair.new) == Some(true),
     };
-    let only_joins = |pair: &Pair<'_>| !pair.new.is_controller() || is_founder(pair.new) == Some(false);
+    let only_joins = |pair: &NodePair<'_>| !pair.new.is_controller() || is_founder(pair.new) == Some(false);
     if !strays.iter().all(only_joins) {
         return Vec::new();
     }
@@ -141,9 +141,9 @@ fn lasting_voters<'m>(others: &[Pair<'m>], strays: &[Pair<'_>]) -> Vec<Pair<'m>>
 }
 
 /// All nodes may have followed `leader`.
-fn keep_disks(cx: &OneChange<'_>, leader: Pair<'_>) -> Vec<Advice> {
+fn keep_disks(cx: &OneChange<'_>, leader: NodePair<'_>) -> Vec<Advice> {
     let tools = match leader.old.is_broker() {
-        true => Tools::in_revision(&cx.before.model, leader.old),
+        true => KafkaTools::in_revision(&cx.before.model, leader.old),
         false => tools_before(cx, leader.old),
     };
     let section =

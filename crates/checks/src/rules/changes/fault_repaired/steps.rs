@@ -2,7 +2,7 @@
 //!
 //! None of them deletes anything. `oracle/kafka/boot/record-recoveries` follows them, word for word.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::lookups::founders::is_founder;
 use crate::base::platform::one_node::is_container;
@@ -22,8 +22,9 @@ pub(super) const COPY_BACK: &str = "If you made a copy, copy the topics back. Cr
     offsets of consumer groups, which MirrorMaker 2 does not write by default.";
 
 /// One node starts empty, and the others keep running.
-pub(super) fn for_one_node(cx: &OneChange<'_>, pair: Pair<'_>) -> Vec<Advice> {
-    let mut steps = vec![check_for_data(cx, pair.old).into(), Advice::Apply(pair.new.at, Apply::StopNode)];
+pub(super) fn for_one_node(cx: &OneChange<'_>, pair: NodePair<'_>) -> Vec<Advice> {
+    let mut steps =
+        vec![check_for_data(cx, pair.old).into(), Advice::Apply(pair.new.at, ApplyStep::StopNode)];
     steps.extend(start_empty(cx, &[pair]));
     steps.extend(vote_again(cx, &[pair]));
     steps
@@ -44,9 +45,9 @@ pub(super) fn for_all_nodes(cx: &OneChange<'_>, on_copies: Option<&'static str>)
         pairs.len() <= MOST_COMMANDS && pairs.iter().all(|pair| is_container(cx.model, pair.new));
     let commands = |step| for_each(cx, if has_commands { &pairs } else { &[] }, step);
     let start = "Format each node again, unless it does that itself, and start all with the new files.";
-    steps.push(Advice::from("Stop all nodes.").then(commands(Apply::StopNode)));
+    steps.push(Advice::from("Stop all nodes.").then(commands(ApplyStep::StopNode)));
     steps.push(move_aside(cx, &all));
-    steps.push(Advice::from(start).then(commands(Apply::StartNode)));
+    steps.push(Advice::from(start).then(commands(ApplyStep::StartNode)));
 
     let joining = Vec::from_iter(cx.later().filter(|new| is_founder(new) == Some(false)));
     steps.extend(add_voters(cx, &joining));
@@ -55,7 +56,7 @@ pub(super) fn for_all_nodes(cx: &OneChange<'_>, on_copies: Option<&'static str>)
 }
 
 /// Stops or starts these nodes. The pods of a workload do that together.
-pub(super) fn for_each(cx: &OneChange<'_>, pairs: &[Pair<'_>], step: Apply) -> Advice {
+pub(super) fn for_each(cx: &OneChange<'_>, pairs: &[NodePair<'_>], step: ApplyStep) -> Advice {
     let mut pairs = pairs.to_vec();
     pairs.dedup_by(|one, other| cx.model.are_siblings(one.new, other.new));
     Advice::All(pairs.iter().map(|pair| Advice::Apply(pair.new.at, step)).collect())
@@ -87,19 +88,19 @@ pub(super) fn check_for_messages(cx: &OneChange<'_>, nodes: &[&Node]) -> String 
 }
 
 /// Lists the id, the directory and the lag of each node that the leader knows.
-pub(super) fn describe_quorum(tools: &Tools) -> Advice {
-    tools.run(Task::command("metadata-quorum", "describe --replication"))
+pub(super) fn describe_quorum(tools: &KafkaTools) -> Advice {
+    tools.run(AdminTask::command("metadata-quorum", "describe --replication"))
 }
 
 /// For nodes that are stopped.
-pub(super) fn start_empty(cx: &OneChange<'_>, pairs: &[Pair<'_>]) -> Vec<Advice> {
+pub(super) fn start_empty(cx: &OneChange<'_>, pairs: &[NodePair<'_>]) -> Vec<Advice> {
     let mut steps = vec![move_aside(cx, &earlier(pairs))];
     steps.extend(pairs.iter().filter_map(|pair| format_again(cx, pair.new)));
-    steps.push(for_each(cx, pairs, Apply::StartNode));
+    steps.push(for_each(cx, pairs, ApplyStep::StartNode));
     steps
 }
 
-pub(super) fn earlier<'m>(pairs: &[Pair<'m>]) -> Vec<&'m Node> {
+pub(super) fn earlier<'m>(pairs: &[NodePair<'m>]) -> Vec<&'m Node> {
     pairs.iter().map(|pair| pair.old).collect()
 }
 
@@ -108,9 +109,9 @@ fn move_aside(cx: &OneChange<'_>, nodes: &[&Node]) -> Advice {
 }
 
 pub(super) fn format_again(cx: &OneChange<'_>, new: &Node) -> Option<Advice> {
-    let tools = Tools::of(cx, new);
+    let tools = KafkaTools::of(cx, new);
     let option = if is_dynamic_voter(new) { "--no-initial-controllers" } else { "--ignore-formatted" };
-    let task = Task::Format { option, cluster_id: known_id(new, cx.cluster) };
+    let task = AdminTask::Format { option, cluster_id: known_id(new, cx.cluster) };
 
     // Its own format command would give an empty disk the vote of the old one, or a quorum of its own.
     let may_found_quorum = is_dynamic_voter(new) && is_founder(new) != Some(false);
@@ -127,7 +128,7 @@ pub(super) fn is_dynamic_voter(node: &Node) -> bool {
 ///
 /// The quorum refuses a second voter with the same node id. It may have one whatever the earlier files say, because a
 /// disk that was lost stays a voter.
-pub(super) fn vote_again(cx: &OneChange<'_>, pairs: &[Pair<'_>]) -> Vec<Advice> {
+pub(super) fn vote_again(cx: &OneChange<'_>, pairs: &[NodePair<'_>]) -> Vec<Advice> {
     let voters = Vec::from_iter(pairs.iter().map(|pair| pair.new).filter(|new| is_dynamic_voter(new)));
     let Some(first) = voters.first() else { return Vec::new() };
 
@@ -146,6 +147,6 @@ fn add_voters(cx: &OneChange<'_>, nodes: &[&Node]) -> Option<Advice> {
         1 => "When it has caught up, and unless it votes already,",
         _ => "For each that does not vote yet, wait until it has caught up, and",
     };
-    let add = tools_after(cx, voters.first()?).run_after(lead, Task::AddController);
+    let add = tools_after(cx, voters.first()?).run_after(lead, AdminTask::AddController);
     Some(Advice::from(format!("Add {} to the voters.", join_nodes(&voters))).then(add))
 }

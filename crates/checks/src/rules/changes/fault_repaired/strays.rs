@@ -4,7 +4,7 @@
 //! start raises its epoch, until the real voters follow it and cut their metadata logs.
 
 use super::steps::{self, COPY_BACK, describe_quorum, is_dynamic_voter};
-use crate::base::changes::view::{Pair, has_partitions};
+use crate::base::changes::view::{NodePair, has_partitions};
 use crate::base::english::join_all;
 use crate::base::platform::containers::can_stop_alone;
 use crate::base::prelude::*;
@@ -12,17 +12,17 @@ use crate::base::wording::on_disk;
 use crate::base::wording::repair_page::{CUT_OFF, REAL_VOTERS};
 
 /// The nodes whose earlier files gave them a quorum of their own.
-pub(super) struct Strays<'s, 'm> {
+pub(super) struct StrayNodes<'s, 'm> {
     pub(super) cx: &'s OneChange<'m>,
-    pub(super) nodes: &'s [Pair<'m>],
+    pub(super) nodes: &'s [NodePair<'m>],
     /// The rest of the cluster, and one of its voters.
-    pub(super) others: &'s [Pair<'m>],
-    pub(super) voter: Pair<'m>,
+    pub(super) others: &'s [NodePair<'m>],
+    pub(super) voter: NodePair<'m>,
     /// The mistake may never have reached their disks.
     pub(super) may_have_joined: bool,
 }
 
-impl Strays<'_, '_> {
+impl StrayNodes<'_, '_> {
     pub(super) fn steps(&self) -> Vec<Advice> {
         let mut steps = match self.can_stop_first() {
             true => vec![self.stop(), self.see_who_has_joined("")],
@@ -66,13 +66,14 @@ impl Strays<'_, '_> {
 
     fn stop(&self) -> Advice {
         let it = if self.nodes.len() == 1 { "it" } else { "them" };
-        steps::for_each(self.cx, self.nodes, Apply::StopNode).then(format!(
+        steps::for_each(self.cx, self.nodes, ApplyStep::StopNode).then(format!(
             "Keep {it} from restarting: a node with a quorum of its own can take the lead and erase all topics."
         ))
     }
 
     fn see_who_has_joined(&self, warning: &str) -> Advice {
-        let tools = Tools::in_revision(&self.cx.before.model, self.other_broker().unwrap_or(self.voter.old));
+        let tools =
+            KafkaTools::in_revision(&self.cx.before.model, self.other_broker().unwrap_or(self.voter.old));
         let check = format!(
             "Only go on if it lists NodeId {} with a Lag of 0, and that cluster has the topics from before the \
              mistake. Otherwise see {REAL_VOTERS}.",
@@ -112,6 +113,6 @@ impl Strays<'_, '_> {
 }
 
 /// The id of each later node, or else its name.
-fn ids(pairs: &[Pair<'_>]) -> Vec<String> {
+fn ids(pairs: &[NodePair<'_>]) -> Vec<String> {
     pairs.iter().map(|pair| pair.new.id().map_or(pair.new.to_string(), |id| id.to_string())).collect()
 }

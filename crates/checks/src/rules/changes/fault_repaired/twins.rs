@@ -4,36 +4,36 @@
 //! fetches replicas even while it is refused. So it is stopped, and the cluster shows whether anything is missing.
 
 use super::steps::{self, COPY_TOPICS, is_dynamic_voter};
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::lookups::extra_controller::{has_own_place, is_extra_in_all_lists};
 use crate::base::platform::one_node::stands_alone;
 use crate::base::prelude::*;
 use crate::base::wording::repair_page::{ALL_START_EMPTY, KEEPS_THE_ID};
 
 /// Two nodes that had one id.
-pub(super) struct Twins<'c, 'm> {
+pub(super) struct NodesWithOneId<'c, 'm> {
     cx: &'c OneChange<'m>,
     /// The node that gives up the id.
-    copy: Pair<'m>,
-    keeper: Pair<'m>,
+    copy: NodePair<'m>,
+    keeper: NodePair<'m>,
     shared_id: i32,
     /// Those of a broker that runs whichever of the two is stopped, or else those of the keeper.
-    tools: Tools,
+    tools: KafkaTools,
 }
 
 /// The node that keeps the id which this one gives up; if possible, one that had the same roles.
-pub(super) fn keeper<'m>(cx: &OneChange<'m>, Pair { old, new }: Pair<'_>) -> Option<Pair<'m>> {
+pub(super) fn keeper<'m>(cx: &OneChange<'m>, NodePair { old, new }: NodePair<'_>) -> Option<NodePair<'m>> {
     let keepers = cx.pairs().filter(|other| other.old.id() == old.id() && other.new.id() == old.id());
     keepers.min_by_key(|other| other.old.roles() != old.roles()).filter(|_| old.id() != new.id())
 }
 
-impl<'c, 'm> Twins<'c, 'm> {
+impl<'c, 'm> NodesWithOneId<'c, 'm> {
     /// `None` unless another node keeps the id that `copy` gives up.
-    pub(super) fn find(cx: &'c OneChange<'m>, copy: Pair<'m>) -> Option<Twins<'c, 'm>> {
+    pub(super) fn find(cx: &'c OneChange<'m>, copy: NodePair<'m>) -> Option<NodesWithOneId<'c, 'm>> {
         let (keeper, shared_id) = keeper(cx, copy).zip(copy.old.id())?;
         let third = cx.pairs().find(|other| other.old.is_broker() && other.old.id() != Some(shared_id));
-        let tools = Tools::in_revision(&cx.before.model, third.unwrap_or(keeper).old);
-        Some(Twins { cx, copy, keeper, shared_id, tools })
+        let tools = KafkaTools::in_revision(&cx.before.model, third.unwrap_or(keeper).old);
+        Some(NodesWithOneId { cx, copy, keeper, shared_id, tools })
     }
 
     pub(super) fn were_brokers(&self) -> bool {
@@ -41,7 +41,7 @@ impl<'c, 'm> Twins<'c, 'm> {
     }
 
     /// The keeper, if only its directory id shows that it is the voter, and not the copy.
-    pub(super) fn unproven_voter(&self) -> Option<Pair<'m>> {
+    pub(super) fn unproven_voter(&self) -> Option<NodePair<'m>> {
         (self.may_both_vote() && is_dynamic_voter(self.copy.old)).then_some(self.keeper)
     }
 
@@ -73,7 +73,7 @@ impl<'c, 'm> Twins<'c, 'm> {
 
     fn try_without_copy(&self) -> Vec<Advice> {
         let offsets =
-            self.tools.run_after("To note the end offsets,", Task::command("get-offsets", "--time -1"));
+            self.tools.run_after("To note the end offsets,", AdminTask::command("get-offsets", "--time -1"));
         let mut steps = vec![self.see_who_serves(), offsets];
         if self.copy.old.is_controller() && !self.is_copy_newer() && !self.are_static_voters() {
             steps.push(steps::check_for_majority(self.copy.old).into());
@@ -87,7 +87,7 @@ impl<'c, 'm> Twins<'c, 'm> {
     /// The other pods stop too, so the cluster cannot be tried without the copy.
     fn stop_workload(&self) -> Vec<Advice> {
         let check = steps::check_for_messages(self.cx, &[self.copy.old]);
-        let stop = Advice::Apply(self.copy.new.at, Apply::StopNode);
+        let stop = Advice::Apply(self.copy.new.at, ApplyStep::StopNode);
         [self.see_who_serves(), check.into(), stop].into_iter().chain(self.restart_voters()).collect()
     }
 
@@ -101,7 +101,7 @@ impl<'c, 'm> Twins<'c, 'm> {
             steps.push(format!("This repair does not work each time, so {COPY_TOPICS}").into());
         }
         steps.push(Advice::from(steps::check_for_data(self.cx, self.copy.old)).then(self.if_never_used()));
-        steps.push(Advice::Apply(self.copy.new.at, Apply::StopNode));
+        steps.push(Advice::Apply(self.copy.new.at, ApplyStep::StopNode));
         steps
     }
 
@@ -112,7 +112,7 @@ impl<'c, 'm> Twins<'c, 'm> {
             None if self.is_copy_newer() => "",
             None => ", and is not the newer node",
         };
-        let ask = self.tools.run(Task::command("broker-api-versions", "| grep id:"));
+        let ask = self.tools.run(AdminTask::command("broker-api-versions", "| grep id:"));
         ask.then(format!(
             "Only go on if {keeper} serves as broker {shared}{also}. Otherwise see {KEEPS_THE_ID}."
         ))
@@ -136,7 +136,7 @@ impl<'c, 'm> Twins<'c, 'm> {
     fn stop_copies(&self) -> Advice {
         let mut copies = Vec::from_iter(self.cx.pairs());
         copies.retain(|pair| pair.old.id() == Some(self.shared_id) && pair.new.id() != pair.old.id());
-        steps::for_each(self.cx, &copies, Apply::StopNode)
+        steps::for_each(self.cx, &copies, ApplyStep::StopNode)
     }
 
     /// An empty voter would also vote for one whose metadata is behind.
@@ -151,8 +151,8 @@ impl<'c, 'm> Twins<'c, 'm> {
     /// The two have fought over the directory of each replica. That leaves partitions without a leader, on 3.9 even
     /// after a restart.
     fn check_topics(&self) -> Advice {
-        let elect = Task::command("leader-election", "--election-type preferred --all-topic-partitions");
-        let list = Task::command("topics", "--describe --unavailable-partitions");
+        let elect = AdminTask::command("leader-election", "--election-type preferred --all-topic-partitions");
+        let list = AdminTask::command("topics", "--describe --unavailable-partitions");
         self.tools.run(elect).then(self.tools.run_after("Then", list)).then(format!(
             "Only go on if it lists no partition of broker {}, and no end offset has fallen: {} may have the only \
              replica. Otherwise see {KEEPS_THE_ID}.",

@@ -1,41 +1,41 @@
 //! How a cluster gets another listener between its nodes.
 
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::prelude::*;
-use crate::base::wording::generated::{Part, input_of};
+use crate::base::wording::generated::{GeneratedPart, input_of};
 use crate::rules::changes::advice::{NEW_CLUSTER, full_stop};
-use crate::rules::changes::rollout::peer::Obstacle;
-use crate::rules::changes::rollout::refusals::Refusal;
+use crate::rules::changes::rollout::peer::CallFailure;
+use crate::rules::changes::rollout::refusals::IncompatiblePair;
 
 const THREE_RESTARTS: &str = "three rolling restarts: add the new listener, switch to it, and remove the old \
     one. `kraftlint explain KL961` has the steps.";
 
 /// A full stop, or else a way on which old and new nodes accept each other.
-pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
+pub(super) fn get_past(cx: &OneChange<'_>, refusal: &IncompatiblePair<'_>) -> Advice {
     let full_stop = full_stop(refusal.new);
     let first = match refusal.obstacle {
-        Obstacle::ScramPassword => {
+        CallFailure::ScramPassword => {
             return "The cluster stores one SCRAM password for each user, and no restart changes it. Create a \
                     second user with the same rights, let the nodes authenticate as that user, and then delete \
                     the first."
                 .into();
         }
         // What writes these logins has no place for a second user.
-        Obstacle::User | Obstacle::Password
-            if input_of(cx, refusal.new, Part::ControllerListener).is_some() =>
+        CallFailure::User | CallFailure::Password
+            if input_of(cx, refusal.new, GeneratedPart::ControllerListener).is_some() =>
         {
             return full_stop;
         }
-        Obstacle::User | Obstacle::Password => {
+        CallFailure::User | CallFailure::Password => {
             "a second user with the same rights; then let the nodes authenticate as that user, and remove the \
              old user in a third restart"
         }
-        Obstacle::Rights => "a super.users with both users, and keep both until all nodes have switched",
-        Obstacle::Network => {
+        CallFailure::Rights => "a super.users with both users, and keep both until all nodes have switched",
+        CallFailure::Network => {
             "the new network alongside the old one, each with a fixed `name:`, and drop the old one afterwards"
         }
-        Obstacle::Certificate => "a key store for every node",
-        Obstacle::Host(_) => {
+        CallFailure::Certificate => "a key store for every node",
+        CallFailure::Host(_) => {
             "the new names as network aliases, and keep the old ones until all nodes have switched"
         }
         _ => return switch_listener(cx, refusal.side, refusal.new),
@@ -44,17 +44,17 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
 }
 
 /// A full stop, or else three rolling restarts.
-pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Advice {
+pub(super) fn switch_listener(cx: &OneChange<'_>, side: CalledRole, new: &Node) -> Advice {
     let mut full_stop = full_stop(new);
-    let mechanism = Call::of(side, new).and_then(|call| call.mechanism());
+    let mechanism = NodeCall::of(side, new).and_then(|call| call.mechanism());
     if mechanism.is_some_and(|(name, _)| name.starts_with("SCRAM-")) {
         full_stop =
             Advice::from("First make sure that the nodes' SCRAM user exists in the cluster.").then(full_stop);
     }
 
     let part = match side {
-        Side::Brokers => Part::InterBrokerListener,
-        Side::Controllers => Part::ControllerListener,
+        CalledRole::Brokers => GeneratedPart::InterBrokerListener,
+        CalledRole::Controllers => GeneratedPart::ControllerListener,
     };
     // What writes this listener has no place for a second one.
     if let Some(input) = input_of(cx, new, part) {
@@ -66,7 +66,7 @@ pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Adv
 
 /// The voters of a dynamic quorum only learn a new address from each other, so they must keep running.
 pub(super) fn move_voters(cx: &OneChange<'_>, new: &Node) -> Advice {
-    if let Some(input) = input_of(cx, new, Part::ControllerListener) {
+    if let Some(input) = input_of(cx, new, GeneratedPart::ControllerListener) {
         return format!("Leave {input} unchanged. If the cluster needs another one, {NEW_CLUSTER}").into();
     }
 

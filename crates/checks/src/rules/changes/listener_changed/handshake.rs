@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::base::lookups::calls::Side;
-use crate::rules::changes::rollout::peer::Peer;
+use crate::base::lookups::calls::CalledRole;
+use crate::rules::changes::rollout::peer::CallingNode;
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Handshake<'m> {
@@ -15,11 +15,11 @@ pub(super) struct Handshake<'m> {
 
 impl<'m> Handshake<'m> {
     /// `None` if the node answers no such calls, or a part is unknown.
-    pub(super) fn of(peer: &Peer<'m>) -> Option<Handshake<'m>> {
+    pub(super) fn of(peer: &CallingNode<'m>) -> Option<Handshake<'m>> {
         let listener = peer.own_listener()?;
         let target = match peer.call.side {
-            Side::Brokers => listener.name.to_owned(),
-            Side::Controllers => format!("port {}", listener.port()?),
+            CalledRole::Brokers => listener.name.to_owned(),
+            CalledRole::Controllers => format!("port {}", listener.port()?),
         };
         let mechanism = peer.call.mechanism().map(|(mechanism, _)| mechanism);
         Some(Handshake { target, protocol: peer.call.protocol, mechanism })

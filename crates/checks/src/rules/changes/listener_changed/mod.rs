@@ -3,11 +3,11 @@
 mod advice;
 mod handshake;
 
-use super::rollout::peer::{Obstacle, Peer};
-use super::rollout::refusals::Refusal;
-use super::together::{Found, once_per_value};
-use crate::base::changes::view::Pair;
-use crate::base::lookups::calls::Side;
+use super::rollout::peer::{CallFailure, CallingNode};
+use super::rollout::refusals::IncompatiblePair;
+use super::together::{NodeFinding, once_per_value};
+use crate::base::changes::view::NodePair;
+use crate::base::lookups::calls::CalledRole;
 use crate::base::lookups::dynamic_quorum::SERVERS;
 use crate::base::platform::rolling::is_meant_to_last;
 use crate::base::prelude::*;
@@ -15,7 +15,7 @@ use handshake::Handshake;
 use kraftlint_model::OwnLogin;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    let lasting: Vec<Pair<'_>> =
+    let lasting: Vec<NodePair<'_>> =
         cx.pairs().filter(|pair| is_meant_to_last(&cx.before.model, pair.old)).collect();
     if lasting.is_empty() {
         return;
@@ -23,16 +23,16 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let mut refusals = cx.transition().rolling(|_| true).refusals;
 
     if cx.transition().has_voters_in_log() {
-        let can_connect = refusals.iter().all(|refusal| refusal.side != Side::Controllers);
+        let can_connect = refusals.iter().all(|refusal| refusal.side != CalledRole::Controllers);
         let moved = once_per_value(lasting.iter().copied(), |pair| moved_voter(cx, pair, can_connect));
         if !moved.is_empty() {
-            refusals.retain(|refusal| refusal.side != Side::Controllers);
+            refusals.retain(|refusal| refusal.side != CalledRole::Controllers);
         }
         out.extend(moved);
     }
 
     // With one login or network for both sides, one finding is enough.
-    let is_shared = |obstacle: &Obstacle| obstacle.is_about_login() || *obstacle == Obstacle::Network;
+    let is_shared = |obstacle: &CallFailure| obstacle.is_about_login() || *obstacle == CallFailure::Network;
     refusals.dedup_by(|one, other| is_shared(&one.obstacle) && one.obstacle == other.obstacle);
     for refusal in &refusals {
         let switched = once_per_value(lasting.iter().copied(), |pair| switched_listener(cx, refusal, pair));
@@ -43,20 +43,20 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-fn peers<'m>(cx: &OneChange<'m>, side: Side, pair: Pair<'m>) -> Option<[Peer<'m>; 2]> {
-    Some([cx.transition().old_peer(side, pair.old)?, Peer::of(cx.model, side, pair.new)?])
+fn peers<'m>(cx: &OneChange<'m>, side: CalledRole, pair: NodePair<'m>) -> Option<[CallingNode<'m>; 2]> {
+    Some([cx.transition().old_peer(side, pair.old)?, CallingNode::of(cx.model, side, pair.new)?])
 }
 
 /// The usual cause of a refusal.
 fn switched_listener<'m>(
     cx: &OneChange<'m>,
-    refusal: &Refusal<'_>,
-    pair: Pair<'m>,
-) -> Option<Found<Handshake<'m>>> {
+    refusal: &IncompatiblePair<'_>,
+    pair: NodePair<'m>,
+) -> Option<NodeFinding<Handshake<'m>>> {
     let side = refusal.side;
     let [old, new] = peers(cx, side, pair)?;
     let (was, is) = (Handshake::of(&old)?, Handshake::of(&new)?);
-    if was == is || refusal.obstacle.is_about_login() || refusal.obstacle == Obstacle::Network {
+    if was == is || refusal.obstacle.is_about_login() || refusal.obstacle == CallFailure::Network {
         return None;
     }
 
@@ -65,24 +65,24 @@ fn switched_listener<'m>(
         Some((_, Some(mechanism))) if was.target == is.target => mechanism.place(),
         _ => new.own_listener()?.entry,
     };
-    let kind = if side == Side::Brokers { "inter-broker" } else { "controller" };
+    let kind = if side == CalledRole::Brokers { "inter-broker" } else { "controller" };
     let message = format!("the {kind} listener changes from {was} to {is}, which breaks a rolling restart");
 
     let finding = Finding::at(Code::KL961, place, message).label(format!("was {was}"));
     let finding = with_outcome(finding, side).advise(advice::switch_listener(cx, side, pair.new));
-    Some(Found { was, finding })
+    Some(NodeFinding { was, finding })
 }
 
 /// Any other cause, such as a new password.
-fn refused(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Option<Finding> {
-    let new = Peer::of(cx.model, refusal.side, refusal.new)?;
+fn refused(cx: &OneChange<'_>, refusal: &IncompatiblePair<'_>) -> Option<Finding> {
+    let new = CallingNode::of(cx.model, refusal.side, refusal.new)?;
     let message = format!("a rolling restart fails: {refusal}");
 
     let finding = match (&refusal.obstacle, new.login, refusal.new.voters()) {
-        (Obstacle::Network, ..) => {
+        (CallFailure::Network, ..) => {
             Finding::new(Code::KL961, refusal.new.anchor, message).label("moves to another network")
         }
-        (Obstacle::Host(_) | Obstacle::Port(_), _, Some((voters, _))) => {
+        (CallFailure::Host(_) | CallFailure::Port(_), _, Some((voters, _))) => {
             Finding::at(Code::KL961, voters.place(), message).label("the new addresses")
         }
         // A JAAS file has no place for the comment that accepts a change.
@@ -105,13 +105,13 @@ fn name_of<'m>(login: &OwnLogin<'m>, node: &'m Node) -> Slice<'m> {
     }
 }
 
-fn with_outcome(finding: Finding, side: Side) -> Finding {
+fn with_outcome(finding: Finding, side: CalledRole) -> Finding {
     match side {
-        Side::Brokers => finding.key("inter.broker.listener.name").help(
+        CalledRole::Brokers => finding.key("inter.broker.listener.name").help(
             "Restarted brokers cannot replicate with the others, and writes with acks=all fail until all \
              have restarted.",
         ),
-        Side::Controllers => finding.key("controller.listener.names").help(
+        CalledRole::Controllers => finding.key("controller.listener.names").help(
             "Restarted nodes cannot reach the other controllers, and the cluster stops until all have \
              restarted.",
         ),
@@ -119,7 +119,7 @@ fn with_outcome(finding: Finding, side: Side) -> Finding {
 }
 
 /// One voter had another port than all lists have for it. The others keep their leader, which learns the new address.
-fn returns_to_listed_port(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+fn returns_to_listed_port(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     let (astray, others): (Vec<_>, Vec<_>) = cx
         .earlier()
         .filter(|node| node.is_controller())
@@ -131,8 +131,8 @@ fn returns_to_listed_port(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> bo
         && [SERVERS, "controller.listener.names", "listener.security.protocol.map"].into_iter().all(keeps)
 }
 
-fn moved_voter<'m>(cx: &OneChange<'m>, pair: Pair<'m>, can_connect: bool) -> Option<Found<String>> {
-    let [old, new] = peers(cx, Side::Controllers, pair)?;
+fn moved_voter<'m>(cx: &OneChange<'m>, pair: NodePair<'m>, can_connect: bool) -> Option<NodeFinding<String>> {
+    let [old, new] = peers(cx, CalledRole::Controllers, pair)?;
     let (was, is) = (old.endpoint()?, new.endpoint()?);
     let had_both = can_connect && old.call.listeners()?.len() > 1;
     if was == is
@@ -150,5 +150,5 @@ fn moved_voter<'m>(cx: &OneChange<'m>, pair: Pair<'m>, can_connect: bool) -> Opt
         .help("The voters no longer find each other, and stopping all of them does not help.")
         .advise(advice::move_voters(cx, pair.new))
         .key(SERVERS);
-    Some(Found { was, finding })
+    Some(NodeFinding { was, finding })
 }

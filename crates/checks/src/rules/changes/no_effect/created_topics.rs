@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use super::topic_commands::{Creation, TopicCommands};
+use super::topic_commands::{TopicCommands, TopicCreation};
 use crate::base::changes::view::has_partitions;
 use crate::base::diagnostic::Diagnostic;
 use crate::base::english::join_all;
@@ -12,7 +12,7 @@ use crate::base::platform::one_node::is_new_in_each_run;
 use crate::base::prelude::*;
 use crate::base::wording::command::{argument, settings_argument};
 use crate::rules::changes::advice::tools_after;
-use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
 use kraftlint_model::Topic;
 
 const CONFIG: &str = "--config";
@@ -37,8 +37,8 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         return;
     }
 
-    let mut earlier = Creation::all(&cx.before.model, &cx.before.report.sources, cx.old_cluster);
-    let mut later = Creation::all(cx.model, cx.sources, cx.cluster);
+    let mut earlier = TopicCreation::all(&cx.before.model, &cx.before.report.sources, cx.old_cluster);
+    let mut later = TopicCreation::all(cx.model, cx.sources, cx.cluster);
     if earlier == later {
         return;
     }
@@ -48,7 +48,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     later.retain(|new| after.creates(new.topic));
 
     let tools = tools_after(cx, broker.new);
-    for (old, new) in Creation::edited(&earlier, &later) {
+    for (old, new) in TopicCreation::edited(&earlier, &later) {
         if after.recreates(new.topic) {
             continue;
         }
@@ -69,7 +69,7 @@ struct TopicEdit<'e, 'm> {
     shows_all: bool,
     /// The commands of the later revision.
     commands: &'e TopicCommands<'m>,
-    tools: &'e Tools,
+    tools: &'e KafkaTools,
 }
 
 impl TopicEdit<'_, '_> {
@@ -87,7 +87,8 @@ impl TopicEdit<'_, '_> {
             return None;
         }
 
-        let alter = Task::command("topics", format!("--alter --topic {} {PARTITIONS} {is}", self.name()));
+        let alter =
+            AdminTask::command("topics", format!("--alter --topic {} {PARTITIONS} {is}", self.name()));
         let warning = "Adding partitions cannot be undone, and sends existing keys to other partitions.";
         Some(finding.advise(warning).advise(self.tools.run_after(IF_IT_EXISTS, alter)))
     }
@@ -108,7 +109,7 @@ impl TopicEdit<'_, '_> {
 
     fn replicas(&self, was: i64, is: i64) -> Finding {
         let change = format!("changes the replication factor from {was} to {is}");
-        let reassign = self.tools.run_after(IF_IT_EXISTS, Task::SetReplicas(is));
+        let reassign = self.tools.run_after(IF_IT_EXISTS, AdminTask::SetReplicas(is));
         self.finding(REPLICAS, self.new.replication.as_ref(), &change).advise(reassign)
     }
 
@@ -155,7 +156,7 @@ impl TopicEdit<'_, '_> {
                 arguments += &format!(" {option} {}", settings_argument(&entries.join(","), blank));
             }
         }
-        Some(finding.advise(self.tools.run_after(IF_IT_EXISTS, Task::command("configs", arguments))))
+        Some(finding.advise(self.tools.run_after(IF_IT_EXISTS, AdminTask::command("configs", arguments))))
     }
 
     fn finding(&self, option: &'static str, value: Option<&Text>, change: &str) -> Finding {
@@ -228,6 +229,6 @@ impl ConfigEdit<'_> {
                 (Some(was), Some(is)) => (0..is).contains(&was),
                 _ => false,
             };
-        stake(self.key) == Some(Stake::Retention) && !keeps_more
+        stake(self.key) == Some(DataAtStake::Retention) && !keeps_more
     }
 }

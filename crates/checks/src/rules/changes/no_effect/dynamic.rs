@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::saved;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::base::wording::command::argument;
 use crate::rules::changes::advice::tools_after;
@@ -33,7 +33,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Option<Finding> {
+fn overridden(cx: &OneChange<'_>, pair: NodePair<'_>, stored: &DynamicSetting) -> Option<Finding> {
     let key = stored.key.as_str();
     // This has a finding of its own.
     if key == "min.insync.replicas" && pair.old.versions.within(VersionSet::since((4, 1, 0))) {
@@ -58,8 +58,10 @@ fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Op
         Some(id) => format!("--entity-name {}", argument(id.as_str(), "ID")),
         None => "--entity-default".to_owned(),
     };
-    let delete =
-        Task::command("configs", format!("--alter --entity-type brokers {entity} --delete-config {key}"));
+    let delete = AdminTask::command(
+        "configs",
+        format!("--alter --entity-type brokers {entity} --delete-config {key}"),
+    );
     let message = format!("{} changes in the files, but a command has set {key} dynamically", setting.key());
     let finding = Finding::at(Code::KL965, setting.place(), message)
         .label("has no effect")

@@ -8,9 +8,9 @@ mod scram;
 mod topic_commands;
 
 use super::advice::tools_after;
-use super::together::{Found, once_per_value};
+use super::together::{NodeFinding, once_per_value};
 use super::values::{ChangedNumber, OldNumber};
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 
 /// A key that only counts for new topics.
@@ -20,7 +20,7 @@ struct TopicDefault {
     topics: &'static str,
     severity: Severity,
     /// How these get the new value.
-    advice: fn(&Tools, i64) -> Advice,
+    advice: fn(&KafkaTools, i64) -> Advice,
 }
 
 const TOPIC_DEFAULTS: [TopicDefault; 5] = [
@@ -67,7 +67,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-fn min_insync_replicas(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNumber>> {
+fn min_insync_replicas(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<NodeFinding<OldNumber>> {
     if !pair.old.versions.within(VersionSet::since((4, 1, 0))) {
         return None;
     }
@@ -83,11 +83,17 @@ fn min_insync_replicas(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNu
     let finding = change
         .finding(Code::KL965, message, was)
         .help("That value is stored in the cluster, and overrides the files.")
-        .advise(tools_after(cx, pair.new).run_after("After this change,", Task::command("configs", alter)));
+        .advise(
+            tools_after(cx, pair.new).run_after("After this change,", AdminTask::command("configs", alter)),
+        );
     Some(change.found(saved::weigh(finding, cx, pair, "min.insync.replicas")?))
 }
 
-fn topic_default(cx: &OneChange<'_>, pair: Pair<'_>, default: &TopicDefault) -> Option<Found<OldNumber>> {
+fn topic_default(
+    cx: &OneChange<'_>,
+    pair: NodePair<'_>,
+    default: &TopicDefault,
+) -> Option<NodeFinding<OldNumber>> {
     let TopicDefault { key, topics, severity, advice } = *default;
     let change = ChangedNumber::of(pair, key)?;
     let (was, is) = (change.was, change.is);
@@ -111,12 +117,12 @@ fn topic_default(cx: &OneChange<'_>, pair: Pair<'_>, default: &TopicDefault) -> 
     }))
 }
 
-fn add_replicas(tools: &Tools, replicas: i64) -> Advice {
-    tools.run_after("Once the cluster has enough brokers,", Task::SetReplicas(replicas))
+fn add_replicas(tools: &KafkaTools, replicas: i64) -> Advice {
+    tools.run_after("Once the cluster has enough brokers,", AdminTask::SetReplicas(replicas))
 }
 
-fn add_partitions(tools: &Tools, partitions: i64) -> Advice {
+fn add_partitions(tools: &KafkaTools, partitions: i64) -> Advice {
     tools
-        .run_after("To change one,", Task::SetPartitions(partitions))
+        .run_after("To change one,", AdminTask::SetPartitions(partitions))
         .then("Its keys then go to other partitions.")
 }

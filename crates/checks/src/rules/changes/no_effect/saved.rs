@@ -1,15 +1,15 @@
 //! A setting that changes in the files, while the saved state has a dynamic value for it.
 
 use crate::base::advice::existing_data::CHECK_RETENTION;
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::platform::operators::operator_updates;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::tools_after;
-use crate::rules::changes::together::{Found, once_per_value};
+use crate::rules::changes::together::{NodeFinding, once_per_value};
 use crate::rules::state::drift::dynamic_values::{describe, let_files_win};
 use crate::rules::state::values::{canonical, in_files, setting};
-use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
-use kraftlint_reading::state::{State, Value};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_reading::state::{ClusterState, StateValue};
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(state) = cx.state() else { return };
@@ -22,7 +22,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 /// What the state makes of a `finding` that only supposes a dynamic value. `None` if [`check`] reports it,
 /// or if an operator changes that value.
-pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: Pair<'_>, key: &str) -> Option<Finding> {
+pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: NodePair<'_>, key: &str) -> Option<Finding> {
     if is_left_to_operator(pair, key) {
         return None;
     }
@@ -36,12 +36,16 @@ pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: Pair<'_>, key: &
     Some(finding.severity(Severity::Info).advise("If the saved state is current, no other value is stored."))
 }
 
-fn is_left_to_operator(Pair { old, new }: Pair<'_>, key: &str) -> bool {
+fn is_left_to_operator(NodePair { old, new }: NodePair<'_>, key: &str) -> bool {
     operator_updates(old, key) || operator_updates(new, key)
 }
 
 /// The dynamic value that keeps the new one from taking effect.
-fn overriding<'s>(state: &'s State, Pair { old, new }: Pair<'_>, key: &str) -> Option<&'s Value> {
+fn overriding<'s>(
+    state: &'s ClusterState,
+    NodePair { old, new }: NodePair<'_>,
+    key: &str,
+) -> Option<&'s StateValue> {
     let (stored, wanted) = (state.dynamic(old.id(), key)?, in_files(new, key)?);
     let is_written = setting(old, key).or(setting(new, key)).is_some();
     let changes = match in_files(old, key) {
@@ -52,7 +56,12 @@ fn overriding<'s>(state: &'s State, Pair { old, new }: Pair<'_>, key: &str) -> O
     (is_written && changes && !is_wanted).then_some(stored)
 }
 
-fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Option<Found<Span>> {
+fn hidden(
+    cx: &OneChange<'_>,
+    state: &ClusterState,
+    pair: NodePair<'_>,
+    key: &str,
+) -> Option<NodeFinding<Span>> {
     if is_left_to_operator(pair, key) {
         return None;
     }
@@ -77,6 +86,6 @@ fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Optio
         );
     // The files may keep less than the stored value does.
     let finding =
-        if stake(key) == Some(Stake::Retention) { finding.advise(CHECK_RETENTION) } else { finding };
-    Some(Found { was: stored.span, finding })
+        if stake(key) == Some(DataAtStake::Retention) { finding.advise(CHECK_RETENTION) } else { finding };
+    Some(NodeFinding { was: stored.span, finding })
 }

@@ -1,16 +1,16 @@
 //! Users for SCRAM that a cluster with data does not get, because only formatting creates them.
 
-use crate::base::changes::view::Pair;
-use crate::base::lookups::calls::{Call, Side};
+use crate::base::changes::view::NodePair;
+use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::lookups::scram_users;
-use crate::base::platform::bitnami_logins::{self, Logins, OF_BROKERS, OF_CLIENTS, OF_CONTROLLERS};
+use crate::base::platform::bitnami_logins::{self, BitnamiLogins, OF_BROKERS, OF_CLIENTS, OF_CONTROLLERS};
 use crate::base::prelude::*;
 use crate::rules::changes::advice::{tools_after, tools_before};
 use crate::rules::changes::together::once;
-use kraftlint_knowledge::script::{Format, ScramUser, formatted_users};
+use kraftlint_knowledge::script::{FormatCall, ScramUser, formatted_users};
 
-const SIDES: [Side; 2] = [Side::Brokers, Side::Controllers];
-const OF_BITNAMI: [&Logins; 3] = [&OF_BROKERS, &OF_CLIENTS, &OF_CONTROLLERS];
+const SIDES: [CalledRole; 2] = [CalledRole::Brokers, CalledRole::Controllers];
+const OF_BITNAMI: [&BitnamiLogins; 3] = [&OF_BROKERS, &OF_CLIENTS, &OF_CONTROLLERS];
 
 /// What the cluster stores for one user and mechanism. `None` is unknown.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,7 +39,7 @@ impl Credential {
         parts.iter().all(|(one, other)| one.is_none() || other.is_none() || one == other)
     }
 
-    fn create(&self) -> Task {
+    fn create(&self) -> AdminTask {
         scram_users::create(self.mechanism.as_deref(), self.name.as_deref())
     }
 }
@@ -78,22 +78,22 @@ fn stored(cx: &OneChange<'_>) -> Vec<Credential> {
 }
 
 /// With what a node logs in to the others, if it uses SCRAM.
-fn login(model: &Model, node: &Node, side: Side) -> Option<Credential> {
-    let call = Call::of(side, node)?;
+fn login(model: &Model, node: &Node, side: CalledRole) -> Option<Credential> {
+    let call = NodeCall::of(side, node)?;
     let (mechanism, _) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
     if let Some(own) = call.login() {
         let password = own.password.as_deref().filter(|password| !password.contains([HOLE, '$']));
         return Some(Credential::new(Some(mechanism), Some(&own.user), password));
     }
 
-    let logins = if side == Side::Brokers { &OF_BROKERS } else { &OF_CONTROLLERS };
+    let logins = if side == CalledRole::Brokers { &OF_BROKERS } else { &OF_CONTROLLERS };
     created_by_bitnami(model, node, logins).pop().or(Some(Credential::new(Some(mechanism), None, None)))
 }
 
 fn missing_login(
     cx: &OneChange<'_>,
-    pair: Pair<'_>,
-    side: Side,
+    pair: NodePair<'_>,
+    side: CalledRole,
     stored: &[Credential],
 ) -> Option<Credential> {
     let login = login(cx.model, pair.new, side)?;
@@ -101,17 +101,22 @@ fn missing_login(
         return None;
     }
 
-    let earlier = Call::of(side, pair.old)?;
+    let earlier = NodeCall::of(side, pair.old)?;
     let was_unknown = earlier.protocol.starts_with("SASL_") && earlier.mechanism().is_none();
     let has_peers = cx.later().any(|other| other.is_broker() && other != pair.new)
         || cx.model.copies(pair.new) != Some(1);
-    let calls = side == Side::Controllers || (pair.new.is_broker() && has_peers);
+    let calls = side == CalledRole::Controllers || (pair.new.is_broker() && has_peers);
     (calls && !was_unknown).then_some(login)
 }
 
-fn of_node(cx: &OneChange<'_>, pair: Pair<'_>, side: Side, stored: &[Credential]) -> Option<Finding> {
+fn of_node(
+    cx: &OneChange<'_>,
+    pair: NodePair<'_>,
+    side: CalledRole,
+    stored: &[Credential],
+) -> Option<Finding> {
     let login = missing_login(cx, pair, side, stored)?;
-    let (mechanism, setting) = Call::of(side, pair.new)?.mechanism()?;
+    let (mechanism, setting) = NodeCall::of(side, pair.new)?.mechanism()?;
     let setting = setting?;
 
     let user = login.name.as_ref().map_or("their user".to_owned(), |name| format!("the user `{name}`"));
@@ -142,7 +147,7 @@ fn added(earlier: &[Credential], later: &[Credential], reported: &[Credential]) 
     added
 }
 
-fn in_format(cx: &OneChange<'_>, pair: Pair<'_>, reported: &[Credential]) -> Option<Finding> {
+fn in_format(cx: &OneChange<'_>, pair: NodePair<'_>, reported: &[Credential]) -> Option<Finding> {
     let earlier = Vec::from_iter(formats(pair.old, cx.old_cluster).iter().flat_map(created_by_format));
     for format in formats(pair.new, cx.cluster) {
         let users = added(&earlier, &created_by_format(format), reported);
@@ -160,11 +165,11 @@ fn in_format(cx: &OneChange<'_>, pair: Pair<'_>, reported: &[Credential]) -> Opt
 }
 
 /// Its own format commands, or else those that all nodes share.
-fn formats<'m>(node: &'m Node, cluster: &'m Cluster) -> &'m [Format] {
+fn formats<'m>(node: &'m Node, cluster: &'m Cluster) -> &'m [FormatCall] {
     if node.formats.is_empty() { &cluster.formats } else { &node.formats }
 }
 
-fn created_by_format(format: &Format) -> Vec<Credential> {
+fn created_by_format(format: &FormatCall) -> Vec<Credential> {
     let mut all = Vec::new();
     for user in formatted_users(format) {
         // A salted password can only be compared as it is written.
@@ -177,11 +182,11 @@ fn created_by_format(format: &Format) -> Vec<Credential> {
 
 fn of_bitnami(
     cx: &OneChange<'_>,
-    pair: Pair<'_>,
-    logins: &Logins,
+    pair: NodePair<'_>,
+    logins: &BitnamiLogins,
     reported: &[Credential],
 ) -> Option<Finding> {
-    let Pair { old, new } = pair;
+    let NodePair { old, new } = pair;
     if old.image.family() != Family::Bitnami {
         return None;
     }
@@ -207,7 +212,7 @@ fn of_bitnami(
     Some(advised(cx, pair, Finding::new(Code::KL965, place, message), &users).severity(severity).key(key))
 }
 
-fn created_by_bitnami(model: &Model, node: &Node, logins: &Logins) -> Vec<Credential> {
+fn created_by_bitnami(model: &Model, node: &Node, logins: &BitnamiLogins) -> Vec<Credential> {
     if !bitnami_logins::are_used(node) {
         return Vec::new();
     }
@@ -228,7 +233,7 @@ fn created_by_bitnami(model: &Model, node: &Node, logins: &Logins) -> Vec<Creden
     all
 }
 
-fn advised(cx: &OneChange<'_>, pair: Pair<'_>, finding: Finding, users: &[Credential]) -> Finding {
+fn advised(cx: &OneChange<'_>, pair: NodePair<'_>, finding: Finding, users: &[Credential]) -> Finding {
     let (lead, create) = match users {
         [only] => ("Also", only.create()),
         _ => ("For each such user and SCRAM mechanism, also", Credential::default().create()),

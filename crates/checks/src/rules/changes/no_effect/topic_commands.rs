@@ -2,16 +2,16 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Topic;
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::source::Sources;
 
 /// A command that creates a topic, or gives it settings.
-pub(super) struct Creation<'m> {
+pub(super) struct TopicCreation<'m> {
     pub(super) topic: &'m Topic,
     written: Written<'m>,
 }
 
-impl PartialEq for Creation<'_> {
+impl PartialEq for TopicCreation<'_> {
     fn eq(&self, other: &Self) -> bool {
         self.written == other.written
     }
@@ -27,9 +27,9 @@ struct Written<'m> {
     configs: Vec<(&'m str, &'m str)>,
 }
 
-impl<'m> Creation<'m> {
+impl<'m> TopicCreation<'m> {
     /// The commands for the topics of a cluster, except for topics that an operator keeps up to date.
-    pub(super) fn all(model: &'m Model, sources: &'m Sources, cluster: &Cluster) -> Vec<Creation<'m>> {
+    pub(super) fn all(model: &'m Model, sources: &'m Sources, cluster: &Cluster) -> Vec<TopicCreation<'m>> {
         let topics = Vec::from_iter(cluster.topics.iter().filter_map(|at| model.topics.get(*at)));
         let resources = topics.iter().filter(|topic| topic.owner.is_some());
         let managed: HashSet<&str> = resources.map(|topic| topic.name.as_str()).collect();
@@ -43,7 +43,7 @@ impl<'m> Creation<'m> {
                 replication: topic.replication.as_ref().map(Text::as_str),
                 configs: topic.configs.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect(),
             };
-            all.push(Creation { topic, written });
+            all.push(TopicCreation { topic, written });
         }
         all
     }
@@ -99,7 +99,9 @@ impl<'m> TopicCommands<'m> {
                     all.incomplete.insert(command.span);
                 } else if command.has_word("--alter") {
                     all.altering.push(command);
-                } else if command.has_word("--delete") && !command.is_conditional && origin != Origin::Target
+                } else if command.has_word("--delete")
+                    && !command.is_conditional
+                    && origin != CommandOrigin::Target
                 {
                     all.deleting.push(command);
                 }

@@ -1,10 +1,10 @@
 //! The connections between nodes that the earlier files already break. A change is not to blame if they still fail.
 
-use super::peer::Peer;
-use crate::base::changes::transition::Transition;
-use crate::base::lookups::calls::Side;
+use super::peer::CallingNode;
+use crate::base::changes::transition::ClusterTransition;
+use crate::base::lookups::calls::CalledRole;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Link, Links, Source};
+use kraftlint_model::network::links::{AddressSource, ClusterLinks, NodeLink};
 
 /// The blocked links of one cluster, by the refs of the earlier revision.
 #[derive(Default)]
@@ -16,7 +16,7 @@ pub(super) struct BrokenLinks {
 }
 
 impl BrokenLinks {
-    pub(super) fn of(cluster: Transition<'_>) -> BrokenLinks {
+    pub(super) fn of(cluster: ClusterTransition<'_>) -> BrokenLinks {
         let before = cluster.before;
         // A barrier without a finding may rest on a guess, such as what a host name resolves to.
         let has_finding = |node: &Node| before.health.hindrances.contains_key(&node.at);
@@ -26,40 +26,40 @@ impl BrokenLinks {
             return broken;
         };
 
-        let links = Links::of(&before.model, earlier);
+        let links = ClusterLinks::of(&before.model, earlier);
         for link in links.listed.iter().chain(&links.to_brokers) {
             let Some(to) = blocked_node(link).filter(|to| has_finding(to) || has_finding(link.from)) else {
                 continue;
             };
             match link.asked.source {
-                Source::Voter => _ = broken.to_voters.entry(link.from.at).or_default().insert(to.at),
-                Source::Broker => _ = broken.to_brokers.insert(to.at),
+                AddressSource::Voter => _ = broken.to_voters.entry(link.from.at).or_default().insert(to.at),
+                AddressSource::Broker => _ = broken.to_brokers.insert(to.at),
                 // A dynamic quorum has the addresses of its voters in its log.
-                Source::BootstrapServer | Source::Controller => {}
+                AddressSource::BootstrapServer | AddressSource::Controller => {}
             }
         }
         broken
     }
 
     /// Whether `caller` could not reach `server`. Both are nodes of the earlier revision.
-    pub(super) fn has(&self, caller: &Peer<'_>, server: &Peer<'_>) -> bool {
+    pub(super) fn has(&self, caller: &CallingNode<'_>, server: &CallingNode<'_>) -> bool {
         let (from, to) = (caller.call.node.at, server.call.node.at);
         match caller.call.side {
-            Side::Brokers => self.to_brokers.contains(&to),
-            Side::Controllers => self.to_voters.get(&from).is_some_and(|voters| voters.contains(&to)),
+            CalledRole::Brokers => self.to_brokers.contains(&to),
+            CalledRole::Controllers => self.to_voters.get(&from).is_some_and(|voters| voters.contains(&to)),
         }
     }
 
     /// Whether an earlier node is an unreachable broker, or cannot reach some voter.
-    pub(super) fn involves(&self, peer: &Peer<'_>) -> bool {
+    pub(super) fn involves(&self, peer: &CallingNode<'_>) -> bool {
         match peer.call.side {
-            Side::Brokers => self.to_brokers.contains(&peer.call.node.at),
-            Side::Controllers => self.to_voters.contains_key(&peer.call.node.at),
+            CalledRole::Brokers => self.to_brokers.contains(&peer.call.node.at),
+            CalledRole::Controllers => self.to_voters.contains_key(&peer.call.node.at),
         }
     }
 }
 
 /// The node that a link is certainly meant for, if something is in the way.
-fn blocked_node<'m>(link: &Link<'m>) -> Option<&'m Node> {
+fn blocked_node<'m>(link: &NodeLink<'m>) -> Option<&'m Node> {
     link.to.filter(|_| link.is_identified && link.barrier().is_some())
 }

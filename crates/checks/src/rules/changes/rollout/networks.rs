@@ -4,22 +4,22 @@ use crate::base::prelude::*;
 use kraftlint_model::Networking;
 
 /// The networks of one container.
-pub(super) struct Networks<'m> {
+pub(super) struct ContainerNetworks<'m> {
     project: &'m Deployment,
     name: Option<&'m str>,
     is_name_known: bool,
     pub(super) keys: &'m [String],
 }
 
-impl<'m> Networks<'m> {
+impl<'m> ContainerNetworks<'m> {
     /// `None` unless the node has addresses of its own, on networks that are known.
-    pub(super) fn of(model: &'m Model, node: &Node) -> Option<Networks<'m>> {
+    pub(super) fn of(model: &'m Model, node: &Node) -> Option<ContainerNetworks<'m>> {
         let process = model.process_of(node)?;
         let keys = process.instance.networks.as_slice();
         if !matches!(process.networking(), Networking::Own) || keys.is_empty() {
             return None;
         }
-        Some(Networks {
+        Some(ContainerNetworks {
             project: model.deployment_of(node.process)?,
             name: model.likeliest_project_name(node),
             is_name_known: model.project_name(node).is_some_and(|name| !name.is_guess()),
@@ -27,11 +27,11 @@ impl<'m> Networks<'m> {
         })
     }
 
-    pub(super) fn may_meet(&self, other: &Networks<'_>) -> bool {
+    pub(super) fn may_meet(&self, other: &ContainerNetworks<'_>) -> bool {
         self.keys.iter().any(|own| other.keys.iter().any(|theirs| self.may_be_same(own, other, theirs)))
     }
 
-    fn may_be_same(&self, own: &str, other: &Networks<'_>, theirs: &str) -> bool {
+    fn may_be_same(&self, own: &str, other: &ContainerNetworks<'_>, theirs: &str) -> bool {
         // A folder that has moved says nothing about the name of the project where it runs.
         let has_moved =
             self.project.folder != other.project.folder && !(self.is_name_known && other.is_name_known);

@@ -1,10 +1,10 @@
 //! Decides whether a cluster can be rolled, from its disks and from the verdict on its earlier files.
 
 use super::copies;
-use crate::base::changes::order::{MovedLog, Order, SpecialNodes};
-use crate::base::changes::transition::Transition;
-use crate::base::changes::view::Pair;
-use crate::base::context::health::Ability;
+use crate::base::changes::order::{MovedLog, RolloutOrder, SpecialNodes};
+use crate::base::changes::transition::ClusterTransition;
+use crate::base::changes::view::NodePair;
+use crate::base::context::health::NodeAbility;
 use crate::base::context::revision::Revision;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::platform::operators::operator_keeps_claims;
@@ -12,16 +12,16 @@ use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use kraftlint_model::storage::disks::DataDir;
 
-impl<'m> Transition<'m> {
+impl<'m> ClusterTransition<'m> {
     /// The order in which the nodes get the files of `after`.
-    pub fn choose_order(self, after: &Revision) -> Order<'m> {
+    pub fn choose_order(self, after: &Revision) -> RolloutOrder<'m> {
         let mut moved = self.moved_logs();
         let repaired = repaired_by_hand(after);
         moved.retain(|log| !repaired.contains(log.new.name.as_str()));
         if !self.has_half_of_voters(&moved) {
-            return Order::NodeByNode(self.special_nodes(after, &moved));
+            return RolloutOrder::NodeByNode(self.special_nodes(after, &moved));
         }
-        if self.count_voters() > 1 { Order::Undecided(moved) } else { Order::AllAtOnce(moved) }
+        if self.count_voters() > 1 { RolloutOrder::Undecided(moved) } else { RolloutOrder::AllAtOnce(moved) }
     }
 
     /// Whether half of the voters or more get another metadata directory.
@@ -33,8 +33,8 @@ impl<'m> Transition<'m> {
         self.pairs().filter_map(|pair| self.moved_log(pair)).collect()
     }
 
-    fn moved_log(self, pair: Pair<'m>) -> Option<MovedLog<'m>> {
-        let Pair { old, new } = pair;
+    fn moved_log(self, pair: NodePair<'m>) -> Option<MovedLog<'m>> {
+        let NodePair { old, new } = pair;
         // An operator moves the log between the claims of a pod by itself.
         if operator_keeps_claims(old) && operator_keeps_claims(new) {
             return None;
@@ -74,12 +74,12 @@ impl<'m> Transition<'m> {
         let has_other_voters = self.count_voters() > 1;
 
         let mut special = SpecialNodes::default();
-        for pair @ Pair { old, new } in self.pairs() {
+        for pair @ NodePair { old, new } in self.pairs() {
             let regained = after.health.regained(new.at, &self.before.health, old.at);
             if !regained.is_empty() {
                 special.repaired.insert(new.at);
             }
-            if regained.contains(&Ability::Replicate) {
+            if regained.contains(&NodeAbility::Replicate) {
                 special.without_replication.insert(new.at);
             }
             if has_other_voters && self.may_lose_vote(pair, with_other_dir.contains(&new.at)) {
@@ -90,7 +90,7 @@ impl<'m> Transition<'m> {
     }
 
     /// Whether a voter may come back with a `directory.id` that a dynamic quorum does not know.
-    fn may_lose_vote(self, Pair { old, new }: Pair<'m>, gets_other_dir: bool) -> bool {
+    fn may_lose_vote(self, NodePair { old, new }: NodePair<'m>, gets_other_dir: bool) -> bool {
         if !old.is_controller() || !new.is_controller() {
             return false;
         }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::{Outage, copies};
-use crate::base::changes::transition::{Action, Step, Transition};
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
 use crate::base::prelude::*;
-use crate::rules::changes::values::Number;
+use crate::rules::changes::values::EffectiveNumber;
 
 /// The nodes that run at one moment.
 #[derive(Default)]
@@ -26,9 +26,9 @@ enum Quorum {
     Elsewhere,
 }
 
-impl Transition<'_> {
+impl ClusterTransition<'_> {
     /// What does not work during each step. Without `has_all_nodes`, other nodes are taken to keep running.
-    pub fn outages(self, steps: &[Step<'_>], has_all_nodes: bool) -> Vec<Vec<Outage>> {
+    pub fn outages(self, steps: &[RolloutStep<'_>], has_all_nodes: bool) -> Vec<Vec<Outage>> {
         // A cluster that is created or deleted has no service to keep up.
         if self.earlier().next().is_none() || self.later().next().is_none() {
             return vec![Vec::new(); steps.len()];
@@ -39,10 +39,10 @@ impl Transition<'_> {
         let mut all = Vec::new();
         for step in steps {
             let mut down = Running::default();
-            if matches!(step.action, Action::Stop | Action::Restart) {
+            if matches!(step.action, RolloutAction::Stop | RolloutAction::Restart) {
                 step.nodes.iter().filter_map(|node| node.before).for_each(|old| running.stop(old));
             }
-            if step.action == Action::Restart {
+            if step.action == RolloutAction::Restart {
                 step.nodes.iter().filter_map(|node| node.before).for_each(|old| down.start(old, 1));
             }
 
@@ -59,7 +59,7 @@ impl Transition<'_> {
             }
             all.push(outages);
 
-            if matches!(step.action, Action::Start | Action::Restart) {
+            if matches!(step.action, RolloutAction::Start | RolloutAction::Restart) {
                 step.latest().for_each(|new| running.start(new, 1));
             }
         }
@@ -95,7 +95,7 @@ impl Transition<'_> {
 
     /// The fewest spare replicas that the defaults give a topic. `None` without brokers.
     fn fewest_replicas(self) -> Option<Replicas> {
-        let number = |node: &Node, key| usize::try_from(Number::of(node, key)?.value).ok();
+        let number = |node: &Node, key| usize::try_from(EffectiveNumber::of(node, key)?.value).ok();
         let brokers: Vec<&Node> = self.earlier().filter(|old| old.serves_clients()).collect();
         if brokers.is_empty() {
             return None;

@@ -2,37 +2,37 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::changes::transition::Transition;
+use crate::base::changes::transition::ClusterTransition;
 use crate::base::prelude::*;
-use crate::rules::changes::values::Number;
-use kraftlint_reading::state::{Partition, State};
+use crate::rules::changes::values::EffectiveNumber;
+use kraftlint_reading::state::{ClusterState, PartitionState};
 
 const MINIMUM: &str = "min.insync.replicas";
 
 /// The partitions that each broker keeps in sync.
 #[derive(Debug, Default)]
-pub struct Partitions<'m>(BTreeMap<i32, Vec<Replica<'m>>>);
+pub struct InSyncPartitions<'m>(BTreeMap<i32, Vec<Replica<'m>>>);
 
 /// A partition on one of its brokers.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Replica<'m> {
     pub(crate) topic: &'m str,
-    pub(crate) partition: &'m Partition,
+    pub(crate) partition: &'m PartitionState,
     /// How many replicas a write with `acks=all` needs.
     pub(crate) needed: usize,
 }
 
 /// The topics that stop, each with a partition that shows why.
 #[derive(Debug, Default)]
-pub struct Stopped<'m> {
+pub struct StoppedTopics<'m> {
     pub(crate) offline: BTreeMap<&'m str, Replica<'m>>,
     pub(crate) below_minimum: BTreeMap<&'m str, Replica<'m>>,
 }
 
-impl<'m> Transition<'m> {
+impl<'m> ClusterTransition<'m> {
     /// There are none without a state.
-    pub fn partitions(self) -> Partitions<'m> {
-        let mut all = Partitions::default();
+    pub fn partitions(self) -> InSyncPartitions<'m> {
+        let mut all = InSyncPartitions::default();
         let Some(state) = self.state else { return all };
         let raised = self.raised_minimum(state);
 
@@ -56,10 +56,13 @@ impl<'m> Transition<'m> {
     }
 
     /// The minimum of a broker that has already restarted, if the change raises it.
-    fn raised_minimum(self, state: &State) -> i64 {
+    fn raised_minimum(self, state: &ClusterState) -> i64 {
         let mut highest = 1;
         for (old, new) in self.nodes.iter().filter_map(|node| node.before.zip(node.after)) {
-            let Some((was, is)) = Number::of(old, MINIMUM).zip(Number::of(new, MINIMUM)) else { continue };
+            let Some((was, is)) = EffectiveNumber::of(old, MINIMUM).zip(EffectiveNumber::of(new, MINIMUM))
+            else {
+                continue;
+            };
             if is.value > was.value && new.serves_clients() && state.dynamic(old.id(), MINIMUM).is_none() {
                 highest = highest.max(is.value);
             }
@@ -68,10 +71,10 @@ impl<'m> Transition<'m> {
     }
 }
 
-impl<'m> Partitions<'m> {
+impl<'m> InSyncPartitions<'m> {
     /// What stops while the brokers with these ids are `down`. What has stopped already is left out.
-    pub fn without(&self, down: &[i32]) -> Stopped<'m> {
-        let mut stopped = Stopped::default();
+    pub fn without(&self, down: &[i32]) -> StoppedTopics<'m> {
+        let mut stopped = StoppedTopics::default();
         for replica in down.iter().filter_map(|id| self.0.get(id)).flatten() {
             let in_sync = &replica.partition.in_sync;
             let left = in_sync.iter().filter(|id| !down.contains(id)).count();
@@ -90,7 +93,7 @@ impl<'m> Partitions<'m> {
     }
 }
 
-impl Stopped<'_> {
+impl StoppedTopics<'_> {
     /// The topics that have a partition without a leader.
     pub fn offline(&self) -> Vec<&str> {
         self.offline.keys().copied().collect()

@@ -4,9 +4,9 @@ use std::fmt;
 
 use super::broken_links::BrokenLinks;
 use super::copies;
-use super::peer::{Obstacle, Peer};
-use crate::base::changes::transition::{Step, Transition};
-use crate::base::lookups::calls::Side;
+use super::peer::{CallFailure, CallingNode};
+use crate::base::changes::transition::{ClusterTransition, RolloutStep};
+use crate::base::lookups::calls::CalledRole;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::prelude::*;
 use kraftlint_model::diff::change::NodeChange;
@@ -23,20 +23,20 @@ const LISTENER_KEYS: [&str; 6] = [
 
 /// The first old and new node that run together and cannot connect.
 #[derive(Debug)]
-pub struct Refusal<'m> {
-    pub(crate) side: Side,
+pub struct IncompatiblePair<'m> {
+    pub(crate) side: CalledRole,
     /// The node that has just started with the later files.
     pub(crate) new: &'m Node,
     /// `None` for another copy of the same files.
     old: Option<&'m Node>,
     is_caller_new: bool,
-    pub(crate) obstacle: Obstacle,
+    pub(crate) obstacle: CallFailure,
 }
 
 /// A node in both revisions.
 struct Member<'m> {
-    old: Option<Peer<'m>>,
-    new: Option<Peer<'m>>,
+    old: Option<CallingNode<'m>>,
+    new: Option<CallingNode<'m>>,
     /// The step at which the one replaces the other.
     step: usize,
 }
@@ -44,23 +44,26 @@ struct Member<'m> {
 /// The step of a node that keeps running.
 const NEVER: usize = usize::MAX;
 
-impl<'m> Transition<'m> {
+impl<'m> ClusterTransition<'m> {
     /// At most one for the calls to brokers, and one for those to controllers.
-    pub(super) fn refusals(self, steps: &[Step<'m>]) -> Vec<Refusal<'m>> {
+    pub(super) fn refusals(self, steps: &[RolloutStep<'m>]) -> Vec<IncompatiblePair<'m>> {
         let broken = BrokenLinks::of(self);
-        let sides = [Side::Brokers, Side::Controllers].into_iter();
+        let sides = [CalledRole::Brokers, CalledRole::Controllers].into_iter();
         sides.filter_map(|side| self.first_refusal(&self.members(side, steps), &broken)).collect()
     }
 
     /// Does it help to stop all nodes? Not if the cluster itself stores the old password or addresses.
-    pub fn is_cured_by_full_stop(self, refusal: &Refusal<'_>) -> bool {
+    pub fn is_cured_by_full_stop(self, refusal: &IncompatiblePair<'_>) -> bool {
         let moves = |node: &NodeChange<'m>| {
-            let old = self.old_peer(Side::Controllers, node.before?)?;
-            Some(old.endpoint()? != Peer::of(self.model, Side::Controllers, node.after?)?.endpoint()?)
+            let old = self.old_peer(CalledRole::Controllers, node.before?)?;
+            Some(
+                old.endpoint()?
+                    != CallingNode::of(self.model, CalledRole::Controllers, node.after?)?.endpoint()?,
+            )
         };
         let moves_voters =
             self.has_voters_in_log() && self.nodes.iter().any(|node| moves(node) == Some(true));
-        refusal.obstacle != Obstacle::ScramPassword && !moves_voters
+        refusal.obstacle != CallFailure::ScramPassword && !moves_voters
     }
 
     /// Do several voters find each other by the addresses in the log of a dynamic quorum?
@@ -71,7 +74,7 @@ impl<'m> Transition<'m> {
     }
 
     /// In the order of their steps.
-    fn members(self, side: Side, steps: &[Step<'m>]) -> Vec<Member<'m>> {
+    fn members(self, side: CalledRole, steps: &[RolloutStep<'m>]) -> Vec<Member<'m>> {
         let refs = |node: &NodeChange<'_>| [node.before, node.after].map(|one| one.map(|node| node.at));
         let mut step_of = HashMap::default();
         for (number, step) in steps.iter().enumerate() {
@@ -80,7 +83,7 @@ impl<'m> Transition<'m> {
 
         let member = |node: &NodeChange<'m>| Member {
             old: node.before.and_then(|old| self.old_peer(side, old)),
-            new: node.after.and_then(|new| Peer::of(self.model, side, new)),
+            new: node.after.and_then(|new| CallingNode::of(self.model, side, new)),
             step: step_of.get(&refs(node)).copied().unwrap_or(NEVER),
         };
         let mut members: Vec<_> = self.nodes.iter().map(member).collect();
@@ -88,14 +91,14 @@ impl<'m> Transition<'m> {
         members
     }
 
-    pub(crate) fn old_peer(self, side: Side, old: &'m Node) -> Option<Peer<'m>> {
+    pub(crate) fn old_peer(self, side: CalledRole, old: &'m Node) -> Option<CallingNode<'m>> {
         if LISTENER_KEYS.iter().any(|key| self.before.health.fails_for(&old.name, key)) {
             return None;
         }
-        Peer::of(&self.before.model, side, old)
+        CallingNode::of(&self.before.model, side, old)
     }
 
-    fn first_refusal(self, members: &[Member<'m>], broken: &BrokenLinks) -> Option<Refusal<'m>> {
+    fn first_refusal(self, members: &[Member<'m>], broken: &BrokenLinks) -> Option<IncompatiblePair<'m>> {
         let last_ones = last_of_each_kind(members, broken);
         let controllers = self.earlier().filter(|old| old.is_controller()).count();
 
@@ -107,7 +110,7 @@ impl<'m> Transition<'m> {
             if self.stands_for_several(starting, controllers)
                 && let Some(refusal) = meet(starting, starting, broken)
             {
-                return Some(Refusal { old: None, ..refusal });
+                return Some(IncompatiblePair { old: None, ..refusal });
             }
         }
         None
@@ -136,7 +139,11 @@ fn last_of_each_kind<'a, 'm>(members: &'a [Member<'m>], broken: &BrokenLinks) ->
 }
 
 /// Tries both directions. What did not work before is not the fault of the change.
-fn meet<'m>(starting: &Member<'m>, waiting: &Member<'m>, broken: &BrokenLinks) -> Option<Refusal<'m>> {
+fn meet<'m>(
+    starting: &Member<'m>,
+    waiting: &Member<'m>,
+    broken: &BrokenLinks,
+) -> Option<IncompatiblePair<'m>> {
     let (new, old) = (starting.new.as_ref()?, waiting.old.as_ref()?);
     for is_caller_new in [true, false] {
         // A node that is added has no past, so the old node stands in for it.
@@ -147,35 +154,35 @@ fn meet<'m>(starting: &Member<'m>, waiting: &Member<'m>, broken: &BrokenLinks) -
 
         if old_caller.obstacle(old_server).is_none() && !broken.has(old_caller, old_server) {
             let (side, old) = (new.call.side, Some(old.call.node));
-            return Some(Refusal { side, new: new.call.node, old, is_caller_new, obstacle });
+            return Some(IncompatiblePair { side, new: new.call.node, old, is_caller_new, obstacle });
         }
     }
     None
 }
 
 /// `once kafka-1 has the change, it cannot connect to kafka-3, because their passwords differ`
-impl fmt::Display for Refusal<'_> {
+impl fmt::Display for IncompatiblePair<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let old = &*self.old.map_or("the other nodes".to_owned(), Node::to_string);
         let (caller, server) = if self.is_caller_new { ("it", old) } else { (old, "it") };
         write!(f, "once {} has the change, {caller} cannot connect to {server}, because ", self.new)?;
 
         match &self.obstacle {
-            Obstacle::Network => f.write_str("their containers share no network"),
-            Obstacle::Host(host) => write!(f, "the name {host} does not resolve"),
-            Obstacle::Port(port) => write!(f, "no controller listens on port {port} there"),
-            Obstacle::Listener(name) => write!(f, "the listener {name} does not exist there"),
-            Obstacle::VoterListener(name) => {
+            CallFailure::Network => f.write_str("their containers share no network"),
+            CallFailure::Host(host) => write!(f, "the name {host} does not resolve"),
+            CallFailure::Port(port) => write!(f, "no controller listens on port {port} there"),
+            CallFailure::Listener(name) => write!(f, "the listener {name} does not exist there"),
+            CallFailure::VoterListener(name) => {
                 write!(f, "that one only accepts voters with a listener called {name}")
             }
-            Obstacle::Protocol { spoken, expected } => {
+            CallFailure::Protocol { spoken, expected } => {
                 write!(f, "the listener expects {expected}, not {spoken}")
             }
-            Obstacle::Mechanism(mechanism) => write!(f, "{mechanism} is not enabled there"),
-            Obstacle::Certificate => f.write_str("the listener requires a certificate"),
-            Obstacle::User => f.write_str("the user that it authenticates as does not exist there"),
-            Obstacle::Password | Obstacle::ScramPassword => f.write_str("their passwords differ"),
-            Obstacle::Rights => f.write_str("the user is not in super.users there"),
+            CallFailure::Mechanism(mechanism) => write!(f, "{mechanism} is not enabled there"),
+            CallFailure::Certificate => f.write_str("the listener requires a certificate"),
+            CallFailure::User => f.write_str("the user that it authenticates as does not exist there"),
+            CallFailure::Password | CallFailure::ScramPassword => f.write_str("their passwords differ"),
+            CallFailure::Rights => f.write_str("the user is not in super.users there"),
         }
     }
 }

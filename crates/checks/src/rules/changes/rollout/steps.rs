@@ -1,18 +1,18 @@
 //! The steps of a rolling restart, and those of a full stop.
 
-use super::refusals::Refusal;
-use crate::base::changes::transition::{Action, Step, Transition};
+use super::refusals::IncompatiblePair;
+use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
 use crate::base::platform::rolling;
 use crate::base::prelude::*;
 use kraftlint_model::diff::change::NodeChange;
 
 /// Steps during which the cluster keeps running, if it can.
 #[derive(Debug)]
-pub struct Rolling<'m> {
+pub struct RollingSteps<'m> {
     /// The steps.
-    pub steps: Vec<Step<'m>>,
+    pub steps: Vec<RolloutStep<'m>>,
     /// Where they fail. No other order does better.
-    pub refusals: Vec<Refusal<'m>>,
+    pub refusals: Vec<IncompatiblePair<'m>>,
 }
 
 /// Who restarts first.
@@ -22,9 +22,9 @@ enum First {
     Brokers,
 }
 
-impl<'m> Transition<'m> {
+impl<'m> ClusterTransition<'m> {
     /// Tries the orders in which the later nodes that `must_restart` can do so, and gives one that holds.
-    pub(crate) fn rolling(self, must_restart: impl Fn(&Node) -> bool) -> Rolling<'m> {
+    pub(crate) fn rolling(self, must_restart: impl Fn(&Node) -> bool) -> RollingSteps<'m> {
         self.rolling_with_priority(must_restart, &|_| false)
     }
 
@@ -33,7 +33,7 @@ impl<'m> Transition<'m> {
         self,
         must_restart: impl Fn(&Node) -> bool,
         goes_first: &dyn Fn(&Node) -> bool,
-    ) -> Rolling<'m> {
+    ) -> RollingSteps<'m> {
         let mut restarts = self.nodes.to_vec();
         restarts.retain(|node| node.before.is_some() && node.after.is_some_and(&must_restart));
 
@@ -48,7 +48,7 @@ impl<'m> Transition<'m> {
             // Nobody chooses which workload is faster, so both orders must hold.
             let worst =
                 if preferred.holds() { self.try_order(&restarts, other, goes_first) } else { preferred };
-            return Rolling { steps: self.around(waves), refusals: worst.refusals };
+            return RollingSteps { steps: self.around(waves), refusals: worst.refusals };
         }
         if preferred.holds() {
             return preferred;
@@ -58,20 +58,24 @@ impl<'m> Transition<'m> {
     }
 
     /// Brokers stop first and start last, because they need the controllers for both.
-    pub fn full_stop(self) -> Vec<Step<'m>> {
+    pub fn full_stop(self) -> Vec<RolloutStep<'m>> {
         let steps = [
-            self.step(Action::Stop, |node| node.before.is_some_and(|old| !old.is_controller())),
-            self.step(Action::Stop, |node| node.before.is_some_and(Node::is_controller)),
-            self.step(Action::Start, |node| node.after.is_some_and(Node::is_controller)),
-            self.step(Action::Start, |node| node.after.is_some_and(|new| !new.is_controller())),
+            self.step(RolloutAction::Stop, |node| node.before.is_some_and(|old| !old.is_controller())),
+            self.step(RolloutAction::Stop, |node| node.before.is_some_and(Node::is_controller)),
+            self.step(RolloutAction::Start, |node| node.after.is_some_and(Node::is_controller)),
+            self.step(RolloutAction::Start, |node| node.after.is_some_and(|new| !new.is_controller())),
         ];
         steps.into_iter().flatten().collect()
     }
 
     /// A step for the `chosen` nodes, unless there are none.
-    pub fn step(self, action: Action, chosen: impl Fn(&NodeChange<'m>) -> bool) -> Option<Step<'m>> {
+    pub fn step(
+        self,
+        action: RolloutAction,
+        chosen: impl Fn(&NodeChange<'m>) -> bool,
+    ) -> Option<RolloutStep<'m>> {
         let nodes: Vec<_> = self.nodes.iter().copied().filter(chosen).collect();
-        (!nodes.is_empty()).then_some(Step { action, nodes })
+        (!nodes.is_empty()).then_some(RolloutStep { action, nodes })
     }
 
     fn try_order(
@@ -79,7 +83,7 @@ impl<'m> Transition<'m> {
         restarts: &[NodeChange<'m>],
         first: First,
         goes_first: &dyn Fn(&Node) -> bool,
-    ) -> Rolling<'m> {
+    ) -> RollingSteps<'m> {
         let mut order = restarts.to_vec();
         order.order_by_key(|node| {
             let has_priority = node.after.is_some_and(goes_first);
@@ -87,26 +91,26 @@ impl<'m> Transition<'m> {
         });
 
         let steps = self.around(order.into_iter().map(|node| vec![node]).collect());
-        Rolling { refusals: self.refusals(&steps), steps }
+        RollingSteps { refusals: self.refusals(&steps), steps }
     }
 
     /// Adds the nodes that come and go to the restarts. A voter list counts on its new voters at once.
-    fn around(self, restarts: Vec<Vec<NodeChange<'m>>>) -> Vec<Step<'m>> {
+    fn around(self, restarts: Vec<Vec<NodeChange<'m>>>) -> Vec<RolloutStep<'m>> {
         let is_new = |node: &NodeChange<'_>| node.before.is_none();
         let is_controller = |node: &NodeChange<'_>| node.after.is_some_and(Node::is_controller);
         let was_controller = |node: &NodeChange<'_>| node.before.is_some_and(Node::is_controller);
 
         let mut steps = Vec::new();
-        steps.extend(self.step(Action::Start, |node| is_new(node) && is_controller(node)));
-        steps.extend(restarts.into_iter().map(|nodes| Step { action: Action::Restart, nodes }));
-        steps.extend(self.step(Action::Start, |node| is_new(node) && !is_controller(node)));
-        steps.extend(self.step(Action::Stop, |node| node.after.is_none() && !was_controller(node)));
-        steps.extend(self.step(Action::Stop, |node| node.after.is_none() && was_controller(node)));
+        steps.extend(self.step(RolloutAction::Start, |node| is_new(node) && is_controller(node)));
+        steps.extend(restarts.into_iter().map(|nodes| RolloutStep { action: RolloutAction::Restart, nodes }));
+        steps.extend(self.step(RolloutAction::Start, |node| is_new(node) && !is_controller(node)));
+        steps.extend(self.step(RolloutAction::Stop, |node| node.after.is_none() && !was_controller(node)));
+        steps.extend(self.step(RolloutAction::Stop, |node| node.after.is_none() && was_controller(node)));
         steps
     }
 }
 
-impl Rolling<'_> {
+impl RollingSteps<'_> {
     fn holds(&self) -> bool {
         self.refusals.is_empty()
     }

@@ -7,18 +7,20 @@ use crate::base::platform::kubernetes::service_names::other_namespace;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::Networking;
-use kraftlint_model::network::connections::{Answer, Onward, Place, Route};
+use kraftlint_model::network::connections::{
+    AddressTarget, AdvertisedTarget, AnsweringListener, CallerLocation,
+};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
-        if let Route::Controller(answer) = connection.route
+        if let AddressTarget::Controller(answer) = connection.route
             && !may_answer(connection, answer.node)
         {
             out.push(to_controller(connection, answer));
         }
     }
     // One good server in a list is enough, and so is one good attempt of a tool.
-    let mut lists: Vec<Vec<&Connection<'_>>> = Vec::new();
+    let mut lists: Vec<Vec<&ClientConnection<'_>>> = Vec::new();
     let mut known: HashMap<(Option<*const Client>, &str, &str), usize> = HashMap::default();
     for connection in cx.connections() {
         let task = match connection.call() {
@@ -73,17 +75,17 @@ pub(crate) fn alone(cx: &OneCluster<'_>, out: &mut Sink) {
         is_whole && known.contains(&at)
     };
     let connections = cx.connections().iter();
-    let asked = connections.filter(|c| matches!(c.place, Place::Container(at) if is_known(at)));
+    let asked = connections.filter(|c| matches!(c.place, CallerLocation::Container(at) if is_known(at)));
     out.extend(asked.filter_map(|c| itself(cx, c)));
 }
 
 /// Up to 7.6, the controllers of Confluent Server answer this tool. Apache's has a name with `.sh`.
-fn may_answer(connection: &Connection<'_>, controller: &Node) -> bool {
+fn may_answer(connection: &ClientConnection<'_>, controller: &Node) -> bool {
     connection.call().is_some_and(|call| call.tool == "kafka-metadata-quorum")
         && controller.versions.meets(VersionSet::before((3, 7, 0)))
 }
 
-fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {
+fn to_controller(connection: &ClientConnection<'_>, answer: AnsweringListener<'_>) -> Finding {
     let node = answer.node;
     let message =
         format!("{} connects to the controller listener of {}", caller_of(connection), node.title());
@@ -106,9 +108,10 @@ fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {
 }
 
 /// `list`: the servers in one setting.
-fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
-    let is_wrong =
-        |c: &&Connection<'_>| matches!(c.route, Route::NoListener(_) | Route::OutOfReach(_) | Route::Nobody);
+fn to_nobody(cx: &OneCluster<'_>, list: &[&ClientConnection<'_>]) -> Option<Finding> {
+    let is_wrong = |c: &&ClientConnection<'_>| {
+        matches!(c.route, AddressTarget::NoListener(_) | AddressTarget::OutOfReach(_) | AddressTarget::Nobody)
+    };
     if !list.iter().all(is_wrong) {
         return None;
     }
@@ -118,7 +121,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
     if let Some(finding) = itself(cx, first) {
         return Some(finding);
     }
-    if let Route::OutOfReach(node) = first.route {
+    if let AddressTarget::OutOfReach(node) = first.route {
         return Some(name_of_other_project(cx, first, node).unwrap_or_else(|| out_of_reach(cx, first, node)));
     }
     // A Service in another folder may lead anywhere.
@@ -144,16 +147,16 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
         let mut aliases = cx.model.process(at).into_iter().flat_map(|process| &process.instance.extra_hosts);
         aliases.any(|(alias, _)| alias.as_str() == host)
             || cx.model.services_named(host).iter().any(|service| service.is_external)
-            || cx.model.is_in_doubt(at, Aspect::Names, host)
-            || cx.members().any(|node| may_be_there(node) || cx.model.is_in_doubt(node, Aspect::Names, host))
+            || cx.model.is_in_doubt(at, DoubtAspect::Names, host)
+            || cx.members().any(|node| may_be_there(node) || cx.model.is_in_doubt(node, DoubtAspect::Names, host))
             // An operator may run a cluster of the same name in another namespace.
             || host.contains('.') && cx.members().any(|node| node.member.is_some())
     };
-    if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && (may_exist(at) || is_misplaced()))
+    if matches!((first.route, first.place), (AddressTarget::Nobody, CallerLocation::Container(at)) if is_in_pod(at.deployment) && (may_exist(at) || is_misplaced()))
     {
         return None;
     }
-    if matches!(first.route, Route::Nobody)
+    if matches!(first.route, AddressTarget::Nobody)
         && let Some(other) = cx.model.claimed(host).first().and_then(|at| cx.model.node(*at))
         && let Some(finding) = name_of_other_project(cx, first, other)
     {
@@ -164,7 +167,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
         node.listeners().is_some_and(|(_, all)| all.iter().any(|one| one.port_text.as_str() == port))
     };
     let message = match first.route {
-        Route::NoListener(node) if !listens_there(node) => {
+        AddressTarget::NoListener(node) if !listens_there(node) => {
             format!("{name} connects to port {port} of {}, which has no listener on that port", node.title())
         }
 
@@ -187,8 +190,12 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Finding> {
 }
 
 /// The name of a broker in another Compose project, although the program's own project has one. It was copied from there.
-fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other: &Node) -> Option<Finding> {
-    let Place::Container(at) = connection.place else { return None };
+fn name_of_other_project(
+    cx: &OneCluster<'_>,
+    connection: &ClientConnection<'_>,
+    other: &Node,
+) -> Option<Finding> {
+    let CallerLocation::Container(at) = connection.place else { return None };
     let is_pod = |at: ProcessRef| cx.model.platform(at).has_flat_network();
     if other.process?.deployment == at.deployment || is_pod(other.process?) || is_pod(at) {
         return None;
@@ -219,7 +226,7 @@ fn name_of_other_project(cx: &OneCluster<'_>, connection: &Connection<'_>, other
 }
 
 /// A name of the node that the program does not know where it runs.
-fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -> Finding {
+fn out_of_reach(cx: &OneCluster<'_>, connection: &ClientConnection<'_>, node: &Node) -> Finding {
     const APART: &str = "they share no network";
     const IN_PROJECT: &str = "Add a common network to both services under `networks`. Containers can only resolve each other's \
          names on a shared network.";
@@ -236,8 +243,8 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
          to a listener that is published and advertises localhost.";
 
     // The node's `network_mode`, if it is `bridge` or `none`.
-    let mode = if node.stack == Stack::Container
-        && connection.place != Place::Host
+    let mode = if node.stack == NetworkStack::Container
+        && connection.place != CallerLocation::Host
         && let Some(at) = node.process
         && let Some(process) = cx.model.process(at)
         && let Networking::Bridge(mode) | Networking::Isolated(mode) = process.networking()
@@ -247,8 +254,8 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
         None
     };
     let (why, help) = match connection.place {
-        Place::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
-        Place::Container(at) => match cx.model.missing_namespace(at, node, "") {
+        CallerLocation::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
+        CallerLocation::Container(at) => match cx.model.missing_namespace(at, node, "") {
             Some(space) => (
                 "they are in different namespaces",
                 format!(
@@ -280,10 +287,10 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
 }
 
 /// A program that looks for a broker on `localhost`, which is its own container.
-fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
-    let Place::Container(at) = connection.place else { return None };
+fn itself(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
+    let CallerLocation::Container(at) = connection.place else { return None };
     let asked = connection.asked.as_str();
-    if !matches!(connection.route, Route::Nobody) || !address::is_loopback(address::host_of(asked)) {
+    if !matches!(connection.route, AddressTarget::Nobody) || !address::is_loopback(address::host_of(asked)) {
         return None;
     }
     let message =
@@ -330,7 +337,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
 /// The first listener of these brokers that the container `at` can use, and its address.
 fn for_container<'m>(
     cx: &OneCluster<'m>,
-    connection: &Connection<'_>,
+    connection: &ClientConnection<'_>,
     at: ProcessRef,
     nodes: impl Iterator<Item = &'m Node>,
 ) -> Option<(Slice<'m>, String)> {
@@ -338,8 +345,8 @@ fn for_container<'m>(
         node.advertised_listeners().into_iter().find_map(|advertised| {
             let listener = advertised.listener;
             let (host, port) = (listener.host()?, listener.port()?);
-            let is_there = connection.onward(cx.model, node, &listener) == Onward::There;
-            let is_reached = cx.model.resolve_from(Some(at), host) == Resolved::Node(node);
+            let is_there = connection.onward(cx.model, node, &listener) == AdvertisedTarget::There;
+            let is_reached = cx.model.resolve_from(Some(at), host) == ResolvedHost::Node(node);
             (is_there && is_reached).then(|| (listener.entry, format!("{host}:{port}")))
         })
     })

@@ -1,12 +1,12 @@
 //! KL801: a program on the host that asks `localhost` for a port that a broker only has inside its container.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::Route;
+use kraftlint_model::network::connections::AddressTarget;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();
     let open = connections
-        .filter(|c| matches!(c.route, Route::Unknown) && (is_script(cx, c) || !cx.has_application()));
+        .filter(|c| matches!(c.route, AddressTarget::Unknown) && (is_script(cx, c) || !cx.has_application()));
 
     // Each script has its own line to change. For applications, which only get a hint, one example is enough.
     let mut told = HashSet::default();
@@ -21,11 +21,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// A script is only a client if it certainly runs on the host.
-fn is_script(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
+fn is_script(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> bool {
     cx.model.scripts.get(connection.asked.span().file).is_some()
 }
 
-fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
+fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
     // A file for Kafka's own tools may be used in the broker's container.
     let client =
         connection.client.filter(|client| client.process.is_none() && client.kind.scope().is_none())?;
@@ -36,8 +36,8 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     }
 
     let is_closed = |node: &Node| {
-        node.stack == Stack::Container
-            && matches!(cx.model.through_to_broker(node, port), Through::No)
+        node.stack == NetworkStack::Container
+            && matches!(cx.model.through_to_broker(node, port), HostPortTarget::No)
             && node.process.is_some_and(|at| !cx.model.may_forward(at.deployment, port))
     };
     if cx.model.is_built(&client.folder) || !cx.members().all(is_closed) {
@@ -49,7 +49,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
     // KL226 reports an address on `localhost` that is advertised, but not published.
     let is_advertised =
         inner.listener.host().is_some_and(address::is_loopback) && inner.listener.port() == Some(port);
-    if is_advertised || cx.model.is_in_doubt(client, Aspect::Ports, &*port.to_string()) {
+    if is_advertised || cx.model.is_in_doubt(client, DoubtAspect::Ports, &*port.to_string()) {
         return None;
     }
     let message = format!(
@@ -78,7 +78,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
 }
 
 fn is_for_host(cx: &OneCluster<'_>, node: &Node, advertised: &AdvertisedListener<'_>) -> bool {
-    let leads_there = |port| matches!(cx.model.through(node, port), Through::To(_, target) if Some(target) == advertised.opened.port());
+    let leads_there = |port| matches!(cx.model.through(node, port), HostPortTarget::To(_, target) if Some(target) == advertised.opened.port());
     advertised.listener.host().is_some_and(address::is_loopback)
         && advertised.listener.port().is_some_and(leads_there)
 }

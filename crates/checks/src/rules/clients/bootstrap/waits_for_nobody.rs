@@ -3,7 +3,7 @@
 use crate::base::lookups::health_target::asked;
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Route, on_port};
+use kraftlint_model::network::connections::{AddressTarget, on_port};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, _) in cx.processes() {
@@ -21,10 +21,10 @@ fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Fi
     }
 
     let asked = asked(command)?.pop()?;
-    let Resolved::Node(node) = cx.model.resolve_from(Some(at), asked.host) else { return None };
+    let ResolvedHost::Node(node) = cx.model.resolve_from(Some(at), asked.host) else { return None };
     let (setting, _) = node.listeners()?;
     let port = asked.port;
-    let Route::NoListener(_) = on_port(node, port) else { return None };
+    let AddressTarget::NoListener(_) = on_port(node, port) else { return None };
     if !node.is_complete()
         || !cx.model.alone_in_stack(node)
         || jvm::ports(node).iter().any(|(_, own, ..)| *own == port)

@@ -2,14 +2,15 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_knowledge::neighbour::library::Library;
-use kraftlint_knowledge::neighbour::{Scheme, variables};
+use kraftlint_knowledge::neighbour::library::ClientLibrary;
+use kraftlint_knowledge::neighbour::{SchemeHandling, variables};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let refuses = |n: &&Neighbour| n.program.scheme == Scheme::Invalid && !n.program.adds_port;
+    let refuses = |n: &&Neighbour| n.program.scheme == SchemeHandling::Invalid && !n.program.adds_port;
     for neighbour in cx.model.neighbours.iter().filter(refuses) {
-        for link in
-            neighbour.links().filter(|link| matches!(link.servers.origin, Origin::File | Origin::Override))
+        for link in neighbour
+            .links()
+            .filter(|link| matches!(link.servers.origin, SettingOrigin::File | SettingOrigin::Override))
         {
             out.extend(several(neighbour, link.servers));
             out.extend(bare(
@@ -23,10 +24,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for client in &cx.model.clients {
         let Some(at) = client.process else { continue };
         let neighbour = cx.model.neighbour_of(at);
-        let refuses =
-            |l: &Library| l.scheme == Scheme::Invalid || matches!(l.name, "kafka-clients" | "Spring Boot");
+        let refuses = |l: &ClientLibrary| {
+            l.scheme == SchemeHandling::Invalid || matches!(l.name, "kafka-clients" | "Spring Boot")
+        };
         let program = match neighbour {
-            Some(neighbour) if neighbour.program.scheme == Scheme::Skipped => neighbour.program.name,
+            Some(neighbour) if neighbour.program.scheme == SchemeHandling::Skipped => neighbour.program.name,
             Some(_) => continue,
             None => {
                 let Some(found) = client.application.libraries.iter().find(|l| refuses(l.facts)) else {

@@ -15,7 +15,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         code: Code::KL804,
         keys: &["bootstrap.controllers"],
-        clients: &[Scope::Admin],
+        clients: &[ConfigScope::Admin],
         ask: |at| match at.setting("bootstrap.controllers") {
             Some(_) if !at.elements("bootstrap.controllers")?.is_empty() => {
                 entries(at, "bootstrap.controllers")
@@ -29,7 +29,7 @@ pub(super) const CHECKS: &[Check] = &[
 fn servers<'c>(at: &At<'c>) -> Answer<'c> {
     let key = "bootstrap.servers";
     let written = !at.elements(key)?.is_empty();
-    if at.scope == Scope::Admin && at.setting("bootstrap.controllers").is_some() {
+    if at.scope == ConfigScope::Admin && at.setting("bootstrap.controllers").is_some() {
         let controllers = !at.elements("bootstrap.controllers")?.is_empty();
         if controllers && written {
             return fault_if(true, "bootstrap.servers and bootstrap.controllers cannot both be set");

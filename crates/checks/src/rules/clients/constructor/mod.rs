@@ -19,10 +19,10 @@ use std::cell::Cell;
 use crate::base::finding::refusal::refusal_of_client;
 use crate::base::lookups::config_providers::has_providers;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::accepted_values::{Verdict, accepts};
+use kraftlint_knowledge::kafka::accepted_values::{ValueVerdict, accepts};
 use kraftlint_knowledge::kafka::class;
 use kraftlint_knowledge::kafka::java::trim;
-use kraftlint_knowledge::kafka::version::{Parts, Release};
+use kraftlint_knowledge::kafka::version::{KafkaRelease, VersionNumbers};
 
 /// A value that decides the answer is unknown.
 struct Unknown;
@@ -63,18 +63,18 @@ struct Check {
     /// The check runs if one of them is written. The first written one is where the finding points.
     keys: &'static [&'static str],
     /// The clients that check it.
-    clients: &'static [Scope],
+    clients: &'static [ConfigScope],
     ask: for<'c> fn(&At<'c>) -> Answer<'c>,
     help: &'static str,
 }
 
-const ALL: &[Scope] = &[Scope::Producer, Scope::Consumer, Scope::Admin];
+const ALL: &[ConfigScope] = &[ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin];
 
 /// The settings of one client: those of a file, or of a client inside a program.
 #[derive(Clone, Copy)]
 struct Side<'c> {
     settings: &'c KafkaSettings,
-    scope: Scope,
+    scope: ConfigScope,
     /// The program around it may add to them.
     inside: bool,
 }
@@ -91,9 +91,9 @@ struct At<'c> {
     client: &'c Client,
     settings: &'c KafkaSettings,
     inside: bool,
-    scope: Scope,
+    scope: ConfigScope,
     /// Checks only ask about it through [`At::is_in`].
-    release: Release,
+    release: KafkaRelease,
     /// The releases that would have given the same answers so far.
     alike: Cell<VersionSet>,
     /// There are configuration providers, so a `${…}` may stand for anything.
@@ -108,11 +108,11 @@ impl<'c> At<'c> {
         is_in
     }
 
-    fn def(&self, key: &str) -> Option<&'static catalog::Def> {
+    fn def(&self, key: &str) -> Option<&'static catalog::ConfigDef> {
         catalog::defs(self.scope, key).iter().find(|def| self.is_in(VersionSet::from_bits(def.releases)))
     }
 
-    fn class(&self, name: &str, kind: &str) -> class::Found {
+    fn class(&self, name: &str, kind: &str) -> class::ClassLookup {
         // It only matters whether the release has the class.
         self.is_in(VersionSet::from_bits(catalog::class(name).map_or(0, |class| class.releases)));
         class::find(name, kind, self.release)
@@ -160,11 +160,11 @@ impl<'c> At<'c> {
     /// Whether the constructor itself opens the connection. Up to 4.1 the new consumer did that in a separate thread, whose errors were
     /// lost (KAFKA-18608).
     fn connects(&self) -> Known<bool> {
-        let new = self.scope == Scope::Consumer && self.is("group.protocol", "consumer")?;
+        let new = self.scope == ConfigScope::Consumer && self.is("group.protocol", "consumer")?;
         Ok(!new || self.since((4, 2, 0)))
     }
 
-    fn since(&self, release: Parts) -> bool {
+    fn since(&self, release: VersionNumbers) -> bool {
         self.is_in(VersionSet::since(release))
     }
 
@@ -177,7 +177,7 @@ impl<'c> At<'c> {
 }
 
 /// The result of the constructor checks for a client.
-pub(crate) struct Judged {
+pub(crate) struct ConstructorResult {
     /// The faults, each with the releases that refuse.
     found: Vec<(VersionSet, Finding)>,
     /// Releases for which the answer depends on an unknown value.
@@ -185,8 +185,8 @@ pub(crate) struct Judged {
 }
 
 /// Runs the constructor checks of each candidate release on `client`.
-pub(crate) fn judge(client: &Client) -> Judged {
-    let mut judged = Judged { found: Vec::new(), unknown: VersionSet::NONE };
+pub(crate) fn judge(client: &Client) -> ConstructorResult {
+    let mut judged = ConstructorResult { found: Vec::new(), unknown: VersionSet::NONE };
     match client.kind.scope() {
         Some(scope) if client.incomplete.is_none() => {
             judge_side(client, Side { settings: &client.settings, scope, inside: false }, &mut judged);
@@ -201,7 +201,7 @@ pub(crate) fn judge(client: &Client) -> Judged {
     judged
 }
 
-fn judge_side(client: &Client, side: Side<'_>, judged: &mut Judged) {
+fn judge_side(client: &Client, side: Side<'_>, judged: &mut ConstructorResult) {
     let Side { settings, scope, inside } = side;
     let providers = has_providers(settings);
     let tables = [relations::CHECKS, addresses::CHECKS, plugins::CHECKS, sasl::CHECKS, ssl::CHECKS];
@@ -272,8 +272,8 @@ fn open_values(client: &Client, side: Side<'_>, providers: bool) -> VersionSet {
         let is_open = value.has_hole() || providers && value.contains("${");
         for def in catalog::defs(side.scope, setting.key()) {
             // Classes have their own checks.
-            let is_class = def.ty == catalog::Type::Class;
-            if is_open || !is_class && accepts(def, value) == Verdict::Unknown {
+            let is_class = def.ty == catalog::ConfigType::Class;
+            if is_open || !is_class && accepts(def, value) == ValueVerdict::Unknown {
                 unknown = unknown.or(VersionSet::from_bits(def.releases));
             }
         }

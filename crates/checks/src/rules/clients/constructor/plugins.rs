@@ -2,21 +2,21 @@
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, sasl, ssl};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::class::{self, Found};
+use kraftlint_knowledge::kafka::class::{self, ClassLookup};
 
 const HELP: &str = "Use the full name of a class of the right kind: value.serializer, for example, needs a Serializer, not a \
      Deserializer. A custom class must also be on the client's class path.";
 
 const fn row(
     keys: &'static [&'static str],
-    clients: &'static [Scope],
+    clients: &'static [ConfigScope],
     ask: for<'c> fn(&At<'c>) -> Answer<'c>,
 ) -> Check {
     Check { code: Code::KL804, keys, clients, ask, help: HELP }
 }
 
-const PRODUCER: &[Scope] = &[Scope::Producer];
-const CONSUMER: &[Scope] = &[Scope::Consumer];
+const PRODUCER: &[ConfigScope] = &[ConfigScope::Producer];
+const CONSUMER: &[ConfigScope] = &[ConfigScope::Consumer];
 
 pub(super) const CHECKS: &[Check] = &[
     row(&["key.serializer"], PRODUCER, |at| serializer(at, "key.serializer", "serializer")),
@@ -52,17 +52,17 @@ pub(super) const CHECKS: &[Check] = &[
 /// Checks a class. `used` means that the client creates an instance, not only loads the class.
 fn judge<'c>(at: &At<'c>, key: &str, name: Slice<'c>, kind: &str, used: bool) -> Answer<'c> {
     let what = match (at.class(name.as_str(), kind), used) {
-        (Found::Fits, _) | (Found::Other, false) => return Ok(None),
-        (Found::Unknown, _) => return Err(Unknown),
+        (ClassLookup::Fits, _) | (ClassLookup::Other, false) => return Ok(None),
+        (ClassLookup::Unknown, _) => return Err(Unknown),
         // The class may exist: only plugins are in the list.
-        (Found::NoPlugin, false) if !class::is_misspelt(name.as_str()) => return Err(Unknown),
-        (Found::Other, true) => {
+        (ClassLookup::NoPlugin, false) if !class::is_misspelt(name.as_str()) => return Err(Unknown),
+        (ClassLookup::Other, true) => {
             format!("{key} is set to {name}, which is not a valid {}", kind.replace('-', " "))
         }
-        (Found::Not | Found::NoPlugin, _) => {
+        (ClassLookup::Not | ClassLookup::NoPlugin, _) => {
             format!("Kafka has no {} called {name}", kind.replace('-', " "))
         }
-        (Found::NoName, _) => format!("`{name}` of {key} is not the full name of a class"),
+        (ClassLookup::NoName, _) => format!("`{name}` of {key} is not the full name of a class"),
     };
     Ok(Some(Fault::at(name, what)))
 }
@@ -71,7 +71,7 @@ fn class<'c>(at: &At<'c>, key: &str, kind: &str, used: bool) -> Answer<'c> {
     let Some(setting) = at.setting(key) else { return Ok(None) };
     let name = at.read(setting.value.as_str())?;
     // KL505 reports a class that cannot be loaded at all.
-    let is_told = matches!(at.class(name, kind), Found::Not | Found::NoName);
+    let is_told = matches!(at.class(name, kind), ClassLookup::Not | ClassLookup::NoName);
     if is_told { Ok(None) } else { judge(at, key, setting.value.slice().trim(), kind, used) }
 }
 

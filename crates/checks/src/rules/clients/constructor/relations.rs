@@ -2,11 +2,11 @@
 
 use super::{Answer, At, Check, Fault, Known, Unknown, fault_if};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_knowledge::kafka::version::VersionNumbers;
 
-const PRODUCER: &[Scope] = &[Scope::Producer];
-const CONSUMER: &[Scope] = &[Scope::Consumer];
-const ADMIN: &[Scope] = &[Scope::Admin];
+const PRODUCER: &[ConfigScope] = &[ConfigScope::Producer];
+const CONSUMER: &[ConfigScope] = &[ConfigScope::Consumer];
+const ADMIN: &[ConfigScope] = &[ConfigScope::Admin];
 
 pub(super) const CHECKS: &[Check] = &[
     Check {
@@ -256,7 +256,7 @@ fn protocol<'c>(at: &At<'c>) -> Answer<'c> {
     if !is_consumer && !at.is("group.protocol", "classic")? {
         return Ok(None);
     }
-    let unfit: &[(&str, Parts)] = if is_consumer {
+    let unfit: &[(&str, VersionNumbers)] = if is_consumer {
         &[
             ("session.timeout.ms", (4, 0, 0)),
             ("heartbeat.interval.ms", (4, 0, 0)),

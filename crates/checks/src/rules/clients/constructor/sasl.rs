@@ -2,8 +2,8 @@
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, fault_if, unsecured};
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::class::{self, Found};
-use kraftlint_knowledge::kafka::jaas::{self, Entry};
+use kraftlint_knowledge::kafka::class::{self, ClassLookup};
+use kraftlint_knowledge::kafka::jaas::{self, JaasEntry};
 
 pub(super) const CHECKS: &[Check] = &[
     Check {
@@ -86,7 +86,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
         return fault("sasl.jaas.config names a login module that Kafka does not allow");
     }
     let module = at.class(&entry.module, "login-module");
-    if !matches!(module, Found::Fits | Found::Unknown) {
+    if !matches!(module, ClassLookup::Fits | ClassLookup::Unknown) {
         return match class::meant(entry.module.trim()) {
             Some(meant) => Ok(Some(Fault::at(
                 place,
@@ -98,13 +98,13 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
     // Kafka checks the handlers first, then the module.
     match handlers(at, &entry)? {
         Some(message) => fault(message),
-        None if module == Found::Unknown => Err(Unknown),
+        None if module == ClassLookup::Unknown => Err(Unknown),
         None => Ok(None),
     }
 }
 
 /// Why a login with Kafka's own classes refuses the mechanism and the module, if it does.
-fn handlers(at: &At<'_>, entry: &Entry) -> Known<Option<&'static str>> {
+fn handlers(at: &At<'_>, entry: &JaasEntry) -> Known<Option<&'static str>> {
     let mechanism = at.text("sasl.mechanism")?.unwrap_or("");
     let [login, login_handler, client_handler] = match mechanism {
         "GSSAPI" => ["KerberosLogin", "DefaultLoginCallbackHandler", "KerberosClientCallbackHandler"],
@@ -163,7 +163,7 @@ fn handlers(at: &At<'_>, entry: &Entry) -> Known<Option<&'static str>> {
 }
 
 /// Checks the settings of the handlers that call an endpoint. Its answer is unknown here.
-fn endpoint(at: &At<'_>, entry: &Entry, validates: bool) -> Known<Option<&'static str>> {
+fn endpoint(at: &At<'_>, entry: &JaasEntry, validates: bool) -> Known<Option<&'static str>> {
     let [key, own] = if validates {
         ["sasl.oauthbearer.jwks.endpoint.url", "sasl.oauthbearer.jwt.validator.class"]
     } else {
@@ -180,7 +180,7 @@ fn endpoint(at: &At<'_>, entry: &Entry, validates: bool) -> Known<Option<&'stati
     }
     // A file with the key of a later release is for that release, if the client may run it.
     let is_meant = |key: &str| {
-        at.is_written(key) && catalog::known_in(Scope::Consumer, key) & at.client.releases().bits() != 0
+        at.is_written(key) && catalog::known_in(ConfigScope::Consumer, key) & at.client.releases().bits() != 0
     };
     let says = |option, key| entry.option(option).is_some() || is_meant(key);
     let known = says("clientId", "sasl.oauthbearer.client.credentials.client.id")
@@ -203,7 +203,7 @@ fn chosen<'c>(at: &At<'c>, key: &str, kind: &str, otherwise: &'c str) -> Known<&
         Some(_) => {
             let name = at.text(key)?.unwrap_or("");
             match at.class(name, kind) {
-                Found::Fits => Ok(name.rsplit(['.', '$']).next().unwrap_or(name)),
+                ClassLookup::Fits => Ok(name.rsplit(['.', '$']).next().unwrap_or(name)),
                 _ => Err(Unknown),
             }
         }

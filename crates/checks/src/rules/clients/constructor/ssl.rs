@@ -2,8 +2,8 @@
 
 use super::{ALL, Answer, At, Check, Known, Unknown, fault_if, trim};
 use crate::base::diagnostic::Code;
-use kraftlint_knowledge::kafka::class::Found;
-use kraftlint_knowledge::kafka::pem::{self, Pem};
+use kraftlint_knowledge::kafka::class::ClassLookup;
+use kraftlint_knowledge::kafka::pem::{self, PemValidity};
 
 const HELP: &str = "Kafka loads the stores when the client is created. A store in a file needs a location and a password. \
      Inline certificates and keys need the type PEM, and no store location or store password.";
@@ -103,7 +103,7 @@ fn algorithm<'c>(at: &At<'c>, key: &str, known: &[&str], message: &'static str) 
 /// May a custom security provider support more algorithms than Java?
 fn more_algorithms(at: &At<'_>) -> Known<bool> {
     let written = at.text("security.providers")?.unwrap_or("");
-    Ok(written.split(',').any(|name| at.class(trim(name), "security-provider") == Found::Unknown))
+    Ok(written.split(',').any(|name| at.class(trim(name), "security-provider") == ClassLookup::Unknown))
 }
 
 /// Security providers that people install for SSL.
@@ -176,12 +176,12 @@ fn keystore<'c>(at: &At<'c>) -> Answer<'c> {
         }
         (Some(key), Some(chain), None) => {
             match (pem::private_key(key, key_password), pem::certificates(chain)) {
-                (Pem::Bad(why), _) => Ok(Some(super::Fault::new(format!("ssl.keystore.key {why}")))),
-                (_, Pem::Bad(why)) => {
+                (PemValidity::Bad(why), _) => Ok(Some(super::Fault::new(format!("ssl.keystore.key {why}")))),
+                (_, PemValidity::Bad(why)) => {
                     Ok(Some(super::Fault::new(format!("ssl.keystore.certificate.chain {why}"))))
                 }
-                (Pem::Unknown, _) | (_, Pem::Unknown) => Err(Unknown),
-                (Pem::Good, Pem::Good) => Ok(None),
+                (PemValidity::Unknown, _) | (_, PemValidity::Unknown) => Err(Unknown),
+                (PemValidity::Good, PemValidity::Good) => Ok(None),
             }
         }
         (None, Some(_), _) => fault("ssl.keystore.certificate.chain needs ssl.keystore.key"),
@@ -216,9 +216,11 @@ fn truststore<'c>(at: &At<'c>) -> Answer<'c> {
         }
         (Some(_), None) if password => fault("ssl.truststore.password cannot be set with PEM"),
         (Some(certificates), None) => match pem::certificates(certificates) {
-            Pem::Good => Ok(None),
-            Pem::Bad(why) => Ok(Some(super::Fault::new(format!("ssl.truststore.certificates {why}")))),
-            Pem::Unknown => Err(Unknown),
+            PemValidity::Good => Ok(None),
+            PemValidity::Bad(why) => {
+                Ok(Some(super::Fault::new(format!("ssl.truststore.certificates {why}"))))
+            }
+            PemValidity::Unknown => Err(Unknown),
         },
         (None, Some(_)) if is_pem && password => fault("ssl.truststore.password cannot be set with PEM"),
         (None, Some("")) => fault("ssl.truststore.location is empty"),

@@ -5,7 +5,7 @@
 
 use super::{At, Known, Unknown, trim};
 use kraftlint_knowledge::kafka::accepted_values::is_finite;
-use kraftlint_knowledge::kafka::jaas::Entry;
+use kraftlint_knowledge::kafka::jaas::JaasEntry;
 use kraftlint_reading::hash::HashMap;
 
 const STRING: &str = "unsecuredLoginStringClaim_";
@@ -14,7 +14,7 @@ const LIST: &str = "unsecuredLoginListClaim_";
 const EXTENSION: &str = "unsecuredLoginExtension_";
 
 /// Does the handler fail to create a token from the options?
-pub(super) fn is_refused(at: &At<'_>, entry: &Entry) -> Known<bool> {
+pub(super) fn is_refused(at: &At<'_>, entry: &JaasEntry) -> Known<bool> {
     if entry.options.is_empty() {
         return Ok(false);
     }

@@ -7,9 +7,9 @@ pub(crate) mod store_with_scheme;
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::trust_store;
-use kraftlint_knowledge::neighbour::Parser;
-use kraftlint_knowledge::neighbour::login::Login;
-use kraftlint_model::Tool;
+use kraftlint_knowledge::neighbour::PropertiesParser;
+use kraftlint_knowledge::neighbour::login::LoginKeys;
+use kraftlint_model::ToolInvocation;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
@@ -43,18 +43,19 @@ struct Java<'m> {
 }
 
 impl<'m> Java<'m> {
-    fn of(cx: &OneCluster<'m>, connection: &Connection<'m>) -> Option<Java<'m>> {
+    fn of(cx: &OneCluster<'m>, connection: &ClientConnection<'m>) -> Option<Java<'m>> {
         let client =
             connection.client.filter(|client| client.kind.scope().is_some() && client.incomplete.is_none());
-        if let Some(settings) = connection.tool.and_then(Tool::file).or(client.map(|client| &client.settings))
+        if let Some(settings) =
+            connection.tool.and_then(ToolInvocation::file).or(client.map(|client| &client.settings))
         {
             return Some(Java { name: caller_of(connection), settings, inside: None });
         }
         let (neighbour, link) = connection.links(cx.model).next()?;
-        let Login::Kafka(prefixes) = link.connection.login else { return None };
+        let LoginKeys::Kafka(prefixes) = link.connection.login else { return None };
         let is_known = neighbour.is_complete
             && neighbour.is_started_by_image
-            && neighbour.program.parser == Parser::Java
+            && neighbour.program.parser == PropertiesParser::Java
             && link.base.is_empty();
         // A variable without a value gets it from the shell.
         let has_all = cx.model.process(neighbour.process?)?.environment.iter().all(|v| v.value.is_some());

@@ -36,7 +36,9 @@ fn stores<'m>(
         let password =
             settings.get(&format!("{}store.password", location.key().strip_suffix("store.location")?))?;
         password.value.known().filter(|text| {
-            !text.is_empty() && !text.contains(['$', '<', '{', '"']) && password.origin != Origin::Image
+            !text.is_empty()
+                && !text.contains(['$', '<', '{', '"'])
+                && password.origin != SettingOrigin::Image
         })?;
         let inside = location.value.known()?.trim();
         let mount = process.mount_at(inside)?;

@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all = of_programs.chain(cx.model.clients.iter().map(|client| &client.settings));
     // The application's own code may take the value.
     let is_taken =
-        |s: &Setting| cx.model.is_in_doubt(cx.sources.name(s.name.file()), Aspect::Settings, s.key());
+        |s: &Setting| cx.model.is_in_doubt(cx.sources.name(s.name.file()), DoubtAspect::Settings, s.key());
 
     for setting in all.flat_map(|settings| settings.iter()) {
         if let Some(finding) = with_scheme(setting)

@@ -3,8 +3,8 @@
 //! Sources: see the rule's page.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::hosted::{self, Service};
-use kraftlint_knowledge::neighbour::login::{Credentials, Used};
+use kraftlint_knowledge::kafka::hosted::{self, HostedServicePorts};
+use kraftlint_knowledge::neighbour::login::{ConnectionCredentials, LoginPart};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A list of servers leads to the same service several times.
@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
-fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
+fn finding(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
     let service = hosted::service(connection.asked.as_str())?;
     let own = connection.credentials(cx.model, cx.cluster);
     let finding = match own.protocol.known()?.to_uppercase().as_str() {
@@ -31,21 +31,21 @@ fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> 
 }
 
 /// Can a default be trusted? Outside of containers, a secret with the login often comes from elsewhere.
-fn trusts_defaults(connection: &Connection<'_>, own: &Credentials<'_>) -> bool {
+fn trusts_defaults(connection: &ClientConnection<'_>, own: &ConnectionCredentials<'_>) -> bool {
     !own.is_guessed && connection.client.is_some_and(|client| client.process.is_some())
 }
 
 fn without_tls(
-    connection: &Connection<'_>,
-    service: &Service,
-    own: &Credentials<'_>,
+    connection: &ClientConnection<'_>,
+    service: &HostedServicePorts,
+    own: &ConnectionCredentials<'_>,
     speaks: &str,
 ) -> Option<Finding> {
     let name = caller_of(connection);
     let message =
         format!("{name} uses {speaks} to connect to {}, which only accepts TLS on this port", service.name);
     let finding = match &own.protocol {
-        Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
+        LoginPart::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
             .label("sets the client's protocol")
             .related_value(connection.asked, "needs TLS"),
         _ if !trusts_defaults(connection, own) => return None,
@@ -57,8 +57,12 @@ fn without_tls(
     )))
 }
 
-fn without_login(connection: &Connection<'_>, service: &Service, own: &Credentials<'_>) -> Option<Finding> {
-    let Used::Set(by) = &own.protocol else { return None };
+fn without_login(
+    connection: &ClientConnection<'_>,
+    service: &HostedServicePorts,
+    own: &ConnectionCredentials<'_>,
+) -> Option<Finding> {
+    let LoginPart::Set(by) = &own.protocol else { return None };
     let usual = service.mechanisms.first()?;
     if service.takes_certificates || !trusts_defaults(connection, own) {
         return None;
@@ -79,7 +83,11 @@ fn without_login(connection: &Connection<'_>, service: &Service, own: &Credentia
     )))
 }
 
-fn other_mechanism(connection: &Connection<'_>, service: &Service, own: &Credentials<'_>) -> Option<Finding> {
+fn other_mechanism(
+    connection: &ClientConnection<'_>,
+    service: &HostedServicePorts,
+    own: &ConnectionCredentials<'_>,
+) -> Option<Finding> {
     // Programs have names of their own for the others.
     const COMMON: [&str; 3] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"];
     let uses = own.mechanism.known()?.to_uppercase();
@@ -102,7 +110,7 @@ fn other_mechanism(connection: &Connection<'_>, service: &Service, own: &Credent
         service.name
     );
     let finding = match &own.mechanism {
-        Used::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
+        LoginPart::Set(by) => Finding::at(Code::KL803, by.setting.place(), message)
             .label("sets the client's SASL mechanism")
             .related_value(connection.asked, "its address"),
         _ if !trusts_defaults(connection, own) => return None,

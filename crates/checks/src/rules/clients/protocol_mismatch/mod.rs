@@ -5,9 +5,9 @@ pub(crate) mod scram_login;
 mod without_address;
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::login::{self, By, Credentials, Used};
-use kraftlint_model::network::connections::Place;
-use kraftlint_model::{Answer, Login, Misfit, Refusal};
+use kraftlint_knowledge::neighbour::login::{self, ConnectionCredentials, DecidedBy, LoginPart};
+use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::{LoginRefusal, LoginResult, RejectedLoginPart, SaslLogin};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
@@ -57,7 +57,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Another mechanism would rather suggest that the client is for another cluster.
-fn wrong_user(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
+fn wrong_user(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
     let answer = connection.answer()?;
     let own = connection.credentials(cx.model, cx.cluster);
     let finding = login(connection, &own, answer.node, answer.listener.name)?;
@@ -66,19 +66,20 @@ fn wrong_user(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Findin
 }
 
 /// Does a container ask the same address, from the same place?
-fn is_in_container(cx: &OneCluster<'_>, own: &Connection<'_>) -> bool {
-    let is_same = |other: &&Connection<'_>| {
+fn is_in_container(cx: &OneCluster<'_>, own: &ClientConnection<'_>) -> bool {
+    let is_same = |other: &&ClientConnection<'_>| {
         other.asked.span() == own.asked.span() && other.client.is_some_and(|c| c.process.is_some())
     };
-    let speaks =
-        |other: &Connection<'_>| other.credentials(cx.model, cx.cluster).protocol.known().map(str::to_owned);
+    let speaks = |other: &ClientConnection<'_>| {
+        other.credentials(cx.model, cx.cluster).protocol.known().map(str::to_owned)
+    };
     own.client.is_some() && cx.connections().iter().filter(is_same).any(|other| speaks(other) == speaks(own))
 }
 
 fn protocol(
     cx: &OneCluster<'_>,
-    connection: &Connection<'_>,
-    own: &Credentials<'_>,
+    connection: &ClientConnection<'_>,
+    own: &ConnectionCredentials<'_>,
     node: &Node,
     listener: &str,
 ) -> Option<Finding> {
@@ -89,7 +90,7 @@ fn protocol(
     let name = caller_of(connection);
     // The check of Strimzi's resources reports this, and points to the listener there.
     if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.is_at(connection.asked.as_str()))
-        && matches!(connection.place, kraftlint_model::network::connections::Place::Container(_))
+        && matches!(connection.place, kraftlint_model::network::connections::CallerLocation::Container(_))
     {
         return None;
     }
@@ -126,7 +127,7 @@ fn protocol(
 /// The settings with which a known program chooses its protocol, as a part of the advice.
 fn switches(
     cx: &OneCluster<'_>,
-    connection: &Connection<'_>,
+    connection: &ClientConnection<'_>,
     is_in_file: bool,
     speaks: &str,
     wanted: &str,
@@ -139,7 +140,7 @@ fn switches(
     let link = program.links().find(|link| link.servers.value.span().contains(connection.asked.span()))?;
     let differs = |part: &str| speaks.contains(part) != wanted.contains(part);
     let keys = match &link.connection.login {
-        login::Login::Kafka(prefixes) => {
+        login::LoginKeys::Kafka(prefixes) => {
             // The finding points to the line of the file, and no variable has to change.
             if is_in_file {
                 return None;
@@ -148,30 +149,37 @@ fn switches(
             let prefix = prefixes.iter().find(|prefix| **prefix != login::TOP)?;
             vec![format!("{prefix}security.protocol")]
         }
-        login::Login::Own(own) => {
+        login::LoginKeys::Own(own) => {
             let needed =
                 [(own.switch, "SASL"), (own.tls_switch, "SSL")].into_iter().filter(|(_, part)| differs(part));
             needed.map(|(key, _)| (!key.is_empty()).then(|| key.to_owned())).collect::<Option<_>>()?
         }
-        login::Login::Elsewhere(_) => return None,
+        login::LoginKeys::Elsewhere(_) => return None,
     };
     let names: Vec<String> =
         keys.iter().map(|key| program.written_like(link.servers, &format!("{}{key}", link.base))).collect();
     Some(format!(" with {}", join_names(&names)))
 }
 
-fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listener: &str) -> Option<Finding> {
+fn login(
+    connection: &ClientConnection<'_>,
+    own: &ConnectionCredentials<'_>,
+    node: &Node,
+    listener: &str,
+) -> Option<Finding> {
     if !node.protocol_of(listener)?.starts_with("SASL") {
         return None;
     }
 
     let mechanism = own.mechanism.known()?;
     let user = own.user.known();
-    let login = Login { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
-    let Answer::Refused(Refusal { why, place, .. }) = node.answer(listener, &login) else { return None };
+    let login = SaslLogin { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
+    let LoginResult::Refused(LoginRefusal { why, place, .. }) = node.answer(listener, &login) else {
+        return None;
+    };
     let (name, broker) = (caller_of(connection), node.title());
     Some(match why {
-        Misfit::Mechanism(enabled) => {
+        RejectedLoginPart::Mechanism(enabled) => {
             let all = join_names(&enabled);
             let message = format!(
                 "{name} authenticates with {mechanism}, but the listener {listener} of {broker} only \
@@ -189,9 +197,9 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
                      or add {mechanism} to sasl.enabled.mechanisms."
                 ))
         }
-        Misfit::User | Misfit::Password => {
+        RejectedLoginPart::User | RejectedLoginPart::Password => {
             let user = user?;
-            let is_unknown = matches!(why, Misfit::User);
+            let is_unknown = matches!(why, RejectedLoginPart::User);
             let message = match is_unknown {
                 true => {
                     format!("{name} authenticates to {broker} as {user}, but that user does not exist there")
@@ -225,13 +233,18 @@ fn login(connection: &Connection<'_>, own: &Credentials<'_>, node: &Node, listen
 }
 
 /// At the client's own setting, or else at the address that it asks.
-fn at(code: Code, connection: &Connection<'_>, own: &Used<By<'_>>, message: String) -> Finding {
+fn at(
+    code: Code,
+    connection: &ClientConnection<'_>,
+    own: &LoginPart<DecidedBy<'_>>,
+    message: String,
+) -> Finding {
     // A login that lacks a part is where that part belongs.
     let setting = own.setting().or_else(|| connection.client?.login.iter().next());
     let finding = Finding::at(code, setting.map_or(connection.asked, |s| s.place()), message);
     let finding = finding.key(setting.map_or(connection.key, |s| s.key()));
     // A file may be used in another place than its address suggests.
-    let is_certain = matches!(connection.place, Place::Container(_))
+    let is_certain = matches!(connection.place, CallerLocation::Container(_))
         || !address::is_loopback(address::host_of(connection.asked.as_str()));
     finding.severity(if is_certain { Severity::Error } else { Severity::Warning })
 }

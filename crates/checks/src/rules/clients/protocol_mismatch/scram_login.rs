@@ -1,7 +1,7 @@
 //! KL807: a client whose user for SCRAM is created with another password, or for the other mechanism.
 
 use super::without_address;
-use crate::base::lookups::scram_users::{self, Difference};
+use crate::base::lookups::scram_users::{self, ScramUserDifference};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }));
 }
 
-fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
+fn refused(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
     connection.answer().map(|answer| answer.node).filter(|node| !node.image.facts.creates_scram_users)?;
     let own = connection.credentials(cx.model, cx.cluster);
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-SHA-"))?;
@@ -30,8 +30,8 @@ fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> 
     let (command, difference) = scram_users::difference(cx, user, mechanism, own.password.known())?;
     let (fault, advice) = difference.words(mechanism);
     let used = match difference {
-        Difference::Password => &own.user,
-        Difference::Mechanism => &own.mechanism,
+        ScramUserDifference::Password => &own.user,
+        ScramUserDifference::Mechanism => &own.mechanism,
     };
     let message =
         format!("{} authenticates as {user}, but that user is created {fault}", caller_of(connection));

@@ -2,12 +2,12 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_model::network::connections::{Answer, Place, Route};
+use kraftlint_model::network::connections::{AddressTarget, AnsweringListener, CallerLocation};
 
 /// One finding for each such file, if `refused` has one for all of its possible connections.
 pub(super) fn check(
     cx: &OneCluster<'_>,
-    refused: impl Fn(&Connection<'_>) -> Option<Finding>,
+    refused: impl Fn(&ClientConnection<'_>) -> Option<Finding>,
 ) -> Vec<Finding> {
     let lacks_address = |client: &&Client| {
         client.bootstrap.is_empty() && client.process.is_none() && client.kind.scope().is_some()
@@ -29,7 +29,7 @@ pub(super) fn check(
 }
 
 /// One to each listener with the client's protocol, on a broker and on a controller.
-fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<Vec<Connection<'m>>> {
+fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<Vec<ClientConnection<'m>>> {
     let protocol = client.settings.get("security.protocol")?;
     let login = client.settings.get("sasl.jaas.config")?;
     if placeholder::is_in(login.value.as_str()) || by_name::is_sample(cx.sources.name(client.anchor.file)) {
@@ -45,14 +45,14 @@ fn possible_connections<'m>(cx: &OneCluster<'m>, client: &'m Client) -> Option<V
         for listener in listeners.iter() {
             let speaks = node.protocol_of(listener.name).unwrap_or_default();
             if speaks.eq_ignore_ascii_case(protocol.value.as_str().trim()) {
-                all.push(Connection {
+                all.push(ClientConnection {
                     caller: &client.name,
                     client: Some(client),
                     tool: None,
-                    place: Place::Unknown,
+                    place: CallerLocation::Unknown,
                     key: login.key(),
                     asked: protocol.place(),
-                    route: Route::Broker(Answer { node, listener }),
+                    route: AddressTarget::Broker(AnsweringListener { node, listener }),
                 });
             }
         }

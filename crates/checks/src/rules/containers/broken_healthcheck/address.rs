@@ -1,16 +1,16 @@
 //! Health checks that connect to a port or an address where no listener answers, or the wrong one.
 
-use super::checked::Checked;
-use crate::base::lookups::health_target::{Asked, asked, tool};
+use super::checked::CheckedNode;
+use crate::base::lookups::health_target::{HealthCheckTarget, asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Answer, Route, Wanted, on_port};
+use kraftlint_model::network::connections::{AddressTarget, AnsweringListener, WantedRole, on_port};
 
 const ZOOKEEPER: u16 = 2181;
 
 /// A command in the container of the node.
-pub(super) fn wrong(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) -> Option<Finding> {
+pub(super) fn wrong(cx: &Context<'_>, checked: &CheckedNode<'_>, command: &Command) -> Option<Finding> {
     let node = checked.node;
-    if node.stack != Stack::Container || !cx.model.alone_in_stack(node) || node.listeners().is_none() {
+    if node.stack != NetworkStack::Container || !cx.model.alone_in_stack(node) || node.listeners().is_none() {
         return None;
     }
     if let Some((url, port)) = local_url(command) {
@@ -19,7 +19,7 @@ pub(super) fn wrong(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) 
 
     let asked = asked(command)?;
     let first = asked.first()?;
-    let is_own = |asked: &Asked<'_>| cx.model.resolve(node, asked.host) == Resolved::Own;
+    let is_own = |asked: &HealthCheckTarget<'_>| cx.model.resolve(node, asked.host) == ResolvedHost::Own;
     if !is_own(first) {
         // Another project may have a container with the name that `nc` gets.
         tool(command)?;
@@ -38,7 +38,7 @@ pub(super) fn wrong(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) 
 }
 
 /// A connection that the platform itself makes, to the address of the node on the network.
-pub(super) fn from_outside(cx: &Context<'_>, checked: &Checked<'_>, port: &Text) -> Option<Finding> {
+pub(super) fn from_outside(cx: &Context<'_>, checked: &CheckedNode<'_>, port: &Text) -> Option<Finding> {
     let (node, number) = (checked.node, port.number()?);
 
     // Another program beside it may listen there, or an exporter of metrics in Kafka itself.
@@ -52,7 +52,7 @@ pub(super) fn from_outside(cx: &Context<'_>, checked: &Checked<'_>, port: &Text)
     }
 
     let route = on_port(node, number);
-    if let Route::NoListener(_) = route {
+    if let AddressTarget::NoListener(_) = route {
         let message = format!("{checked} connects to port {number}, but no listener uses this port");
         let finding = Finding::at(Code::KL609, port.slice(), message)
             .label("nothing listens here")
@@ -72,15 +72,19 @@ pub(super) fn from_outside(cx: &Context<'_>, checked: &Checked<'_>, port: &Text)
     Some(finding)
 }
 
-fn is_refused(node: &Node, asked: &Asked<'_>) -> bool {
+fn is_refused(node: &Node, asked: &HealthCheckTarget<'_>) -> bool {
     match on_port(node, asked.port) {
-        Route::NoListener(_) => true,
+        AddressTarget::NoListener(_) => true,
         route => route.answer().is_some_and(|answer| !answer.accepts(asked.host)),
     }
 }
 
-fn closed_port(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> Option<Finding> {
-    let Checked { node, process, .. } = checked;
+fn closed_port(
+    checked: &CheckedNode<'_>,
+    command: &Command,
+    asked: &HealthCheckTarget<'_>,
+) -> Option<Finding> {
+    let CheckedNode { node, process, .. } = checked;
     let port = asked.port;
     let published = process.instance.ports.iter().find(|entry| entry.publishes(port));
 
@@ -111,9 +115,9 @@ fn closed_port(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> O
 
 fn sent_to_host(
     cx: &Context<'_>,
-    checked: &Checked<'_>,
+    checked: &CheckedNode<'_>,
     command: &Command,
-    asked: &[Asked<'_>],
+    asked: &[HealthCheckTarget<'_>],
 ) -> Option<Finding> {
     let [asked] = asked else { return None };
     let own = only_on_host(cx, checked.node, command, asked)?;
@@ -136,7 +140,7 @@ pub(crate) fn only_on_host<'n>(
     cx: &Context<'_>,
     node: &'n Node,
     command: &Command,
-    asked: &Asked<'_>,
+    asked: &HealthCheckTarget<'_>,
 ) -> Option<Listener<'n>> {
     let goes_on = match tool(command)? {
         "kafka-topics" | "kafka-consumer-groups" => {
@@ -151,7 +155,9 @@ pub(crate) fn only_on_host<'n>(
     let own = node.advertised_listeners().into_iter().find(|a| a.opened.port() == Some(asked.port))?.listener;
     let is_dead = |advertised: Listener<'_>| {
         advertised.host().is_some_and(address::is_loopback)
-            && advertised.port().is_some_and(|port| matches!(on_port(node, port), Route::NoListener(_)))
+            && advertised
+                .port()
+                .is_some_and(|port| matches!(on_port(node, port), AddressTarget::NoListener(_)))
     };
     let mut all =
         cx.model.nodes_of(node.process?.deployment).filter_map(|n| n.advertised()?.1.named(own.name));
@@ -159,9 +165,13 @@ pub(crate) fn only_on_host<'n>(
 }
 
 /// A tool for brokers that asks the controller's listener (KIP-919).
-fn controller(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> Option<Finding> {
+fn controller(
+    checked: &CheckedNode<'_>,
+    command: &Command,
+    asked: &HealthCheckTarget<'_>,
+) -> Option<Finding> {
     let (node, tool, port) = (checked.node, tool(command)?, asked.port);
-    let Route::Controller(_) = Wanted::Controller.on_port(node, port) else { return None };
+    let AddressTarget::Controller(_) = WantedRole::Controller.on_port(node, port) else { return None };
     if !command.texts().any(|word| word.starts_with("--bootstrap-server")) {
         return None;
     }
@@ -183,17 +193,21 @@ fn controller(checked: &Checked<'_>, command: &Command, asked: &Asked<'_>) -> Op
 }
 
 /// A name that no container has, often that of a former service.
-fn unknown_host(cx: &Context<'_>, checked: &Checked<'_>, asked: &[Asked<'_>]) -> Option<Finding> {
+fn unknown_host(
+    cx: &Context<'_>,
+    checked: &CheckedNode<'_>,
+    asked: &[HealthCheckTarget<'_>],
+) -> Option<Finding> {
     let deployment = checked.node.process?.deployment;
-    let is_unknown = |asked: &Asked<'_>| match cx.model.resolve(checked.node, asked.host) {
-        Resolved::Outside(host) => !host.contains(['.', ':']) && cx.model.is_nobodys(deployment, &host),
+    let is_unknown = |asked: &HealthCheckTarget<'_>| match cx.model.resolve(checked.node, asked.host) {
+        ResolvedHost::Outside(host) => !host.contains(['.', ':']) && cx.model.is_nobodys(deployment, &host),
         _ => false,
     };
     if !asked.iter().all(is_unknown) {
         return None;
     }
 
-    let Asked { place, host, port } = *asked.first()?;
+    let HealthCheckTarget { place, host, port } = *asked.first()?;
     let message = format!("{checked} connects to {host}, but no container has that name");
     let finding = Finding::at(Code::KL609, place, message)
         .label("unknown host name")
@@ -205,8 +219,12 @@ fn unknown_host(cx: &Context<'_>, checked: &Checked<'_>, asked: &[Asked<'_>]) ->
 }
 
 /// Another node that does not open the port, or ZooKeeper.
-fn other_container(cx: &Context<'_>, checked: &Checked<'_>, asked: &[Asked<'_>]) -> Option<Finding> {
-    let (node, &[Asked { place, host, port }]) = (checked.node, asked) else { return None };
+fn other_container(
+    cx: &Context<'_>,
+    checked: &CheckedNode<'_>,
+    asked: &[HealthCheckTarget<'_>],
+) -> Option<Finding> {
+    let (node, &[HealthCheckTarget { place, host, port }]) = (checked.node, asked) else { return None };
     let at = cx.model.process_at(node.process?.deployment, host)?;
     if Some(at) == node.process || !cx.model.has_own_container(at) || cx.model.is_joined(at) {
         return None;
@@ -214,8 +232,8 @@ fn other_container(cx: &Context<'_>, checked: &Checked<'_>, asked: &[Asked<'_>])
 
     let other = cx.model.process(at)?;
     let has_no_listener = match cx.model.node_of(at) {
-        Some(other) => matches!(on_port(other, port), Route::NoListener(_)),
-        None => Reference::parse(other.image.as_ref()?.as_str()).name.ends_with("zookeeper"),
+        Some(other) => matches!(on_port(other, port), AddressTarget::NoListener(_)),
+        None => ImageReference::parse(other.image.as_ref()?.as_str()).name.ends_with("zookeeper"),
     };
     if !has_no_listener {
         return None;
@@ -246,7 +264,7 @@ fn local_url(command: &Command) -> Option<(&Text, u16)> {
 }
 
 /// A request by HTTP, which Kafka does not understand.
-pub(super) fn http(checked: &Checked<'_>, place: &Text, port: u16) -> Option<Finding> {
+pub(super) fn http(checked: &CheckedNode<'_>, place: &Text, port: u16) -> Option<Finding> {
     let answer = on_port(checked.node, port).answer()?;
 
     let message = format!("{checked} sends an HTTP request to port {port}, but Kafka does not speak HTTP");
@@ -258,7 +276,11 @@ pub(super) fn http(checked: &Checked<'_>, place: &Text, port: u16) -> Option<Fin
     Some(finding)
 }
 
-fn other_address(checked: &Checked<'_>, asked: &Asked<'_>, Answer { listener, .. }: Answer<'_>) -> Finding {
+fn other_address(
+    checked: &CheckedNode<'_>,
+    asked: &HealthCheckTarget<'_>,
+    AnsweringListener { listener, .. }: AnsweringListener<'_>,
+) -> Finding {
     let (host, port, name, bound) = (asked.host, asked.port, listener.name, listener.host.as_str());
     let message =
         format!("{checked} connects to {host}:{port}, but the {name} listener is only bound to {bound}");
@@ -273,7 +295,7 @@ fn other_address(checked: &Checked<'_>, asked: &Asked<'_>, Answer { listener, ..
 }
 
 /// By default, some images only listen on the container's own address.
-pub(super) fn not_on_loopback(checked: &Checked<'_>, test: &Words) -> Option<Finding> {
+pub(super) fn not_on_loopback(checked: &CheckedNode<'_>, test: &CommandWords) -> Option<Finding> {
     const LOOPBACK: [&str; 4] =
         ["localhost:9092", "127.0.0.1:9092", "/dev/tcp/localhost/9092", "/dev/tcp/127.0.0.1/9092"];
 

@@ -6,25 +6,25 @@ use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::lookups::health_target::asked;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
-use kraftlint_knowledge::image::contents::Contents;
-use kraftlint_model::deployments::health_check::{HealthCheck, Test};
+use kraftlint_knowledge::image::contents::ImageContents;
+use kraftlint_model::deployments::health_check::{HealthCheck, HealthTest};
 
-pub(super) struct Checked<'m> {
+pub(super) struct CheckedNode<'m> {
     pub(super) node: &'m Node,
     pub(super) process: &'m Process,
     pub(super) check: HealthCheck<'m>,
 }
 
 /// `the health check of kafka`
-impl fmt::Display for Checked<'_> {
+impl fmt::Display for CheckedNode<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} of {}", terms(self.check.kind).name, self.node)
     }
 }
 
-impl Checked<'_> {
+impl CheckedNode<'_> {
     /// What is known about the inside of the image.
-    pub(super) fn contents(&self) -> Option<&'static Contents> {
+    pub(super) fn contents(&self) -> Option<&'static ImageContents> {
         let image = match &self.node.built {
             Some(built) => &built.base,
             None if self.process.build.is_some() => return None,
@@ -52,9 +52,9 @@ impl Checked<'_> {
         let now = self.check.commands().iter().filter_map(asked).flatten().next();
         let port = port.or(now.map(|asked| asked.port));
         let instead_of = match self.check.test {
-            Test::Run(..) => OldTest::Command,
-            Test::Get(_) => OldTest::Request,
-            Test::Connect(_) => OldTest::OtherPort,
+            HealthTest::Run(..) => OldTest::Command,
+            HealthTest::Get(_) => OldTest::Request,
+            HealthTest::Connect(_) => OldTest::OtherPort,
         };
         self.change(ProbeChange::OpenPort { port, instead_of })
     }

@@ -86,7 +86,7 @@ fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option
 pub(crate) fn rest_host(process: &Process) -> Option<&Text> {
     let mut variables = process.environment.iter();
     let host = variables.find(|v| v.name.as_str() == "CONNECT_REST_ADVERTISED_HOST_NAME")?.value.as_ref()?;
-    let image = Reference::parse(process.image.as_ref()?.as_str());
+    let image = ImageReference::parse(process.image.as_ref()?.as_str());
     let is_connect = image.space == "confluentinc" && image.name.starts_with("cp-kafka-connect");
     let has_own =
         is_connect && process.build.is_none() && !process.health_is_off && process.health_test.is_none();

@@ -5,15 +5,15 @@
 
 use std::fmt::Display;
 
-use super::checked::Checked;
+use super::checked::CheckedNode;
 use crate::base::prelude::*;
 use crate::base::wording::probe::terms;
-use kraftlint_knowledge::image::contents::Contents;
-use kraftlint_model::deployments::health_check::{HealthCheck, Test};
+use kraftlint_knowledge::image::contents::ImageContents;
+use kraftlint_model::deployments::health_check::{HealthCheck, HealthTest};
 
 /// `title` names the check.
 pub(super) fn fault(title: &dyn Display, check: &HealthCheck<'_>) -> Option<Finding> {
-    let Test::Run(test, _) = check.test else { return None };
+    let HealthTest::Run(test, _) = check.test else { return None };
     let finding = match (check.without_shell(), test.words.as_slice()) {
         (Some([line]), [form, _]) => whole_line(title, line)?.replacing(form.slice(), "CMD-SHELL"),
         (Some([line]), _) => whole_line(title, line)?,
@@ -32,8 +32,8 @@ pub(super) fn fault(title: &dyn Display, check: &HealthCheck<'_>) -> Option<Find
 
 /// True for `["CMD-SHELL", "JMX_PORT=", "kafka-topics", …]`: the shell only sets a variable. Another shell
 /// without a script ends at once.
-pub(super) fn always_succeeds(test: Test<'_>) -> bool {
-    let Test::Run(test, _) = test else { return false };
+pub(super) fn always_succeeds(test: HealthTest<'_>) -> bool {
+    let HealthTest::Run(test, _) = test else { return false };
     let [form, first, _, ..] = test.words.as_slice() else { return false };
 
     let first = first.as_str();
@@ -83,7 +83,11 @@ fn first_word(title: &dyn Display, command: &Text, next: &Text) -> Option<Findin
 }
 
 /// `/dev/tcp/…` in a shell that has no such thing.
-pub(super) fn dev_tcp(checked: &Checked<'_>, test: &Words, contents: &Contents) -> Option<Finding> {
+pub(super) fn dev_tcp(
+    checked: &CheckedNode<'_>,
+    test: &CommandWords,
+    contents: &ImageContents,
+) -> Option<Finding> {
     let word = test.words.iter().find(|word| word.as_str().contains("/dev/tcp/"))?;
     let has_own_shell = checked.node.built.as_ref().is_some_and(|built| !built.has_default_shell());
     let is_bash = test.words.iter().any(|word| word.as_str().contains("bash"))

@@ -2,16 +2,16 @@
 //!
 //! Sources: apache/kafka `bin/kafka-run-class.sh`; moby `daemon/health.go`, which gives a check the environment of the container.
 
-use super::checked::Checked;
+use super::checked::CheckedNode;
 use crate::base::finding::advice::ProbeChange;
 use crate::base::lookups::health_target::tool;
 use crate::base::lookups::heap_size;
-use crate::base::lookups::inherited_ports::{Opener, VARIABLES, opener};
+use crate::base::lookups::inherited_ports::{PortOpener, VARIABLES, opener};
 use crate::base::prelude::*;
 use crate::rules::containers::memory;
 
 /// A port that Kafka has opened because of a variable, and that each tool with the same variable tries to open again.
-pub(in crate::rules::containers) struct Taken {
+pub(in crate::rules::containers) struct TakenPort {
     pub(in crate::rules::containers) name: Text,
     pub(in crate::rules::containers) value: Text,
     /// What the port is for.
@@ -22,31 +22,31 @@ pub(in crate::rules::containers) struct Taken {
 
 /// Each Kafka tool starts another JVM, which tries to open the same port for JMX or for a Java agent. `keeps` says whether it gets a
 /// variable as Kafka has it.
-pub(in crate::rules::containers) fn taken(node: &Node, keeps: impl Fn(&str) -> bool) -> Option<Taken> {
+pub(in crate::rules::containers) fn taken(node: &Node, keeps: impl Fn(&str) -> bool) -> Option<TakenPort> {
     for variable in VARIABLES.into_iter().filter(|variable| keeps(variable)) {
         let Some((name, value)) = node.variable(variable) else { continue };
         let (what, stops) = match opener(variable, value.as_str()) {
-            Some(Opener::Agent(Some(port))) => {
+            Some(PortOpener::Agent(Some(port))) => {
                 (format!("port {port} of the Java agent"), "`BindException: Address already in use`")
             }
             _ if value.known().is_none() => continue,
             // A command that sets any variable for JMX may give the tool another port.
-            Some(Opener::Jmx) if keeps("JMX") || !variable.contains("JMX") => {
+            Some(PortOpener::Jmx) if keeps("JMX") || !variable.contains("JMX") => {
                 ("the JMX port".to_owned(), "`Port already in use`")
             }
-            Some(Opener::Debugger) => {
+            Some(PortOpener::Debugger) => {
                 ("port 5005 of the debugger".to_owned(), "`bind failed: Address already in use`")
             }
             _ => continue,
         };
-        return Some(Taken { name: name.clone(), value: value.clone(), what, stops });
+        return Some(TakenPort { name: name.clone(), value: value.clone(), what, stops });
     }
     None
 }
 
-pub(super) fn port(checked: &Checked<'_>, test: &Words, command: &Command) -> Option<Finding> {
+pub(super) fn port(checked: &CheckedNode<'_>, test: &CommandWords, command: &Command) -> Option<Finding> {
     tool(command)?;
-    let Taken { name, value, what, stops } =
+    let TakenPort { name, value, what, stops } =
         taken(checked.node, |name| !test.words.iter().any(|w| w.as_str().contains(name)))?;
     let word = &command.words.first()?.text;
     let message = format!("{checked} tries to open {what}, which Kafka already uses");
@@ -61,8 +61,8 @@ pub(super) fn port(checked: &Checked<'_>, test: &Words, command: &Command) -> Op
 /// The tool takes the heap of the broker, and the memory limit has no room for both.
 pub(super) fn heap(
     cx: &Context<'_>,
-    checked: &Checked<'_>,
-    test: &Words,
+    checked: &CheckedNode<'_>,
+    test: &CommandWords,
     command: &Command,
 ) -> Option<Finding> {
     tool(command)?;
@@ -91,6 +91,6 @@ pub(super) fn heap(
     Some(finding)
 }
 
-fn with_variable(checked: &Checked<'_>, assignment: String, program: &Text) -> Advice {
+fn with_variable(checked: &CheckedNode<'_>, assignment: String, program: &Text) -> Advice {
     checked.change(ProbeChange::Variable { assignment, program: program.to_string() })
 }

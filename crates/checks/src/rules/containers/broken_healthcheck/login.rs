@@ -1,11 +1,11 @@
 //! Health checks that ask a listener with login or encryption, but bring neither.
 
-use super::checked::Checked;
+use super::checked::CheckedNode;
 use crate::base::lookups::health_target::{asked, tool};
 use crate::base::prelude::*;
 use kraftlint_model::network::connections::on_port;
 
-pub(super) fn missing(checked: &Checked<'_>, command: &Command) -> Option<Finding> {
+pub(super) fn missing(checked: &CheckedNode<'_>, command: &Command) -> Option<Finding> {
     let (node, tool) = (checked.node, tool(command)?);
     let has_config =
         command.words.iter().any(|w| w.text.as_str().contains("config") || w.text.slice().has_hole());

@@ -1,12 +1,12 @@
 //! Health checks that run a program which the image of the node does not have.
 
-use super::checked::Checked;
+use super::checked::CheckedNode;
 use crate::base::lookups::health_target::tool;
 use crate::base::prelude::*;
 use crate::rules::containers::tool_not_in_image::misnamed;
 
-pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Finding> {
-    let Checked { node, process, .. } = checked;
+pub(super) fn program(checked: &CheckedNode<'_>, command: &Command) -> Option<Finding> {
+    let CheckedNode { node, process, .. } = checked;
     let word = &command.words.first()?.text;
     let program = word.known().filter(|program| is_from_image(checked, program))?;
     let finding = |label: &str| {
@@ -33,7 +33,7 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
     }
 
     let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
-    let is_latest = Reference::parse(image.known()?).is_latest();
+    let is_latest = ImageReference::parse(image.known()?).is_latest();
     if !is_latest || !contents.lacks(program, VersionSet::since(node.versions.newest()?.parts())) {
         return None;
     }
@@ -42,7 +42,7 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
 }
 
 /// Can only the image provide this program?
-fn is_from_image(Checked { node, process, .. }: &Checked<'_>, program: &str) -> bool {
+fn is_from_image(CheckedNode { node, process, .. }: &CheckedNode<'_>, program: &str) -> bool {
     if program.contains('/') {
         // A relative path depends on the working directory.
         return program.starts_with('/') && process.mount_at(program).is_none();

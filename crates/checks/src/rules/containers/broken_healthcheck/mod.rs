@@ -13,16 +13,16 @@ mod timing;
 mod trust;
 
 use crate::base::prelude::*;
-use checked::Checked;
+use checked::CheckedNode;
 use kraftlint_knowledge::image::scripts::replaces_scripts;
-use kraftlint_model::deployments::health_check::{CheckKind, Test};
-use trust::Trust;
+use kraftlint_model::deployments::health_check::{CheckKind, HealthTest};
+use trust::HealthCheckCertainty;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (Some(at), Some(process)) = (node.process, cx.process_of(node)) else { return };
     let checks = cx.model.health_checks(at).into_iter();
-    let checks: Vec<Checked<'_>> = checks.map(|check| Checked { node, process, check }).collect();
+    let checks: Vec<CheckedNode<'_>> = checks.map(|check| CheckedNode { node, process, check }).collect();
     if checks.is_empty() {
         return;
     }
@@ -43,13 +43,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// A check that fails on every machine.
-fn fails(cx: &Context<'_>, checked: &Checked<'_>) -> Option<Finding> {
-    let trust = Trust::of(cx, checked);
+fn fails(cx: &Context<'_>, checked: &CheckedNode<'_>) -> Option<Finding> {
+    let trust = HealthCheckCertainty::of(cx, checked);
     let words = match checked.check.test {
-        Test::Get(port) => return address::http(checked, port, port.number()?),
-        Test::Connect(port) if trust.listeners => return address::from_outside(cx, checked, port),
-        Test::Connect(_) => return None,
-        Test::Run(words, _) => words,
+        HealthTest::Get(port) => return address::http(checked, port, port.number()?),
+        HealthTest::Connect(port) if trust.listeners => return address::from_outside(cx, checked, port),
+        HealthTest::Connect(_) => return None,
+        HealthTest::Run(words, _) => words,
     };
 
     form::fault(checked, &checked.check)
@@ -62,9 +62,9 @@ fn fails(cx: &Context<'_>, checked: &Checked<'_>) -> Option<Finding> {
 }
 
 /// A check that fails if the machine is too slow or its memory runs out.
-fn may_fail(cx: &Context<'_>, checked: &Checked<'_>, is_awaited: bool) -> Option<Finding> {
-    let Test::Run(words, _) = checked.check.test else { return None };
-    let trust = Trust::of(cx, checked);
+fn may_fail(cx: &Context<'_>, checked: &CheckedNode<'_>, is_awaited: bool) -> Option<Finding> {
+    let HealthTest::Run(words, _) = checked.check.test else { return None };
+    let trust = HealthCheckCertainty::of(cx, checked);
 
     let heap = trust.connection.and_then(|command| inherited::heap(cx, checked, words, command));
     let too_short = || {
@@ -78,18 +78,18 @@ fn may_fail(cx: &Context<'_>, checked: &Checked<'_>, is_awaited: bool) -> Option
 }
 
 /// Docker only shows the result of a check. Kubernetes and Swarm act on it.
-fn only_informs(cx: &Context<'_>, checked: &Checked<'_>) -> bool {
+fn only_informs(cx: &Context<'_>, checked: &CheckedNode<'_>) -> bool {
     matches!(checked.check.kind, CheckKind::Container | CheckKind::Dockerfile)
         && !cx.model.is_in_swarm(checked.node)
 }
 
-fn connection(cx: &Context<'_>, checked: &Checked<'_>, command: &Command) -> Option<Finding> {
+fn connection(cx: &Context<'_>, checked: &CheckedNode<'_>, command: &Command) -> Option<Finding> {
     address::wrong(cx, checked, command).or_else(|| login::missing(checked, command))
 }
 
 /// A check that runs a mounted script with one command.
-fn in_script(cx: &Context<'_>, checked: &Checked<'_>, words: &Words) -> Option<Finding> {
-    let Checked { node, process, .. } = checked;
+fn in_script(cx: &Context<'_>, checked: &CheckedNode<'_>, words: &CommandWords) -> Option<Finding> {
+    let CheckedNode { node, process, .. } = checked;
     let file = words.words.last()?;
     let script = cx.model.scripts.get(cx.sources.find(&process.file_at(file.known()?)?)?)?;
     let [only] = script.actions.commands.as_slice() else { return None };

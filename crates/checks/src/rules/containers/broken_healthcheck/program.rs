@@ -5,7 +5,7 @@ use super::form;
 use crate::base::lookups::health_target::{deciding, tool};
 use crate::base::prelude::*;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::image::contents::{self, Probe};
+use kraftlint_knowledge::image::contents::{self, ProbeTool};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)
@@ -29,7 +29,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 /// The image only has the server (ozangunalp/kafka-native `Dockerfile.native-micro`).
 fn without_tools(process: &Process, image: &Text) -> Option<Finding> {
-    let reference = Reference::parse(image.as_str());
+    let reference = ImageReference::parse(image.as_str());
     if (reference.space, reference.name) != ("ogunalp", "kafka-native") {
         return None;
     }
@@ -46,7 +46,7 @@ fn without_tools(process: &Process, image: &Text) -> Option<Finding> {
     Some(finding)
 }
 
-fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Finding> {
+fn missing(neighbour: &Neighbour, process: &Process, test: &CommandWords) -> Option<Finding> {
     // A command, a Dockerfile or a mount may add the missing tool.
     let adds = process.mounts.iter().any(|mount| mount.target.as_str().contains("/bin"));
     if !neighbour.is_started_by_image || process.build.is_some() || adds {
@@ -57,7 +57,7 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Fin
     let script = process.health_script()?;
     let command = deciding(test, script)?;
     let word = &command.words.first()?.text;
-    let probe = contents::instead_of(word.as_str(), &Reference::parse(image.as_str()))?;
+    let probe = contents::instead_of(word.as_str(), &ImageReference::parse(image.as_str()))?;
     let words = || command.texts();
     // The advice asks the program itself, so the port of another host is of no use.
     let in_address = |word: &str| {
@@ -74,8 +74,8 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Fin
     let port: u16 = words().find_map(in_address).or_else(alone).or(neighbour.program.web_port)?;
     let page = words().find_map(|word| word.split_once(&format!(":{port}/"))).map_or("", |(_, page)| page);
     let check = match probe {
-        Probe::Wget => format!("wget -q -O /dev/null http://127.0.0.1:{port}/{page}"),
-        Probe::Bash => format!("bash -c '</dev/tcp/localhost/{port}'"),
+        ProbeTool::Wget => format!("wget -q -O /dev/null http://127.0.0.1:{port}/{page}"),
+        ProbeTool::Bash => format!("bash -c '</dev/tcp/localhost/{port}'"),
     };
     let message =
         format!("the health check of {} runs {word}, which is not found in its image", neighbour.title());

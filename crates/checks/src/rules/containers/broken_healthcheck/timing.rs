@@ -1,6 +1,6 @@
 //! Health checks that get too little time.
 
-use super::checked::Checked;
+use super::checked::CheckedNode;
 use crate::base::finding::advice::ProbeChange;
 use crate::base::lookups::health_target::tool;
 use crate::base::prelude::*;
@@ -10,8 +10,8 @@ use kraftlint_reading::duration;
 /// A timeout in which the JVM of a Kafka tool hardly starts.
 pub(super) fn too_short(
     cx: &Context<'_>,
-    checked: &Checked<'_>,
-    test: &Words,
+    checked: &CheckedNode<'_>,
+    test: &CommandWords,
     command: &Command,
 ) -> Option<Finding> {
     let (check, tool) = (checked.check, tool(command)?);
@@ -28,7 +28,9 @@ pub(super) fn too_short(
             Finding::at(Code::KL609, timeout.slice(), message(time)).label("time limit for the whole check")
         }
         // A patch may set it.
-        None if check.default_timeout > 1 || cx.model.is_in_doubt(checked.node, Aspect::Settings, key) => {
+        None if check.default_timeout > 1
+            || cx.model.is_in_doubt(checked.node, DoubtAspect::Settings, key) =>
+        {
             return None;
         }
         None => Finding::new(Code::KL609, test.span, message("one second"))
@@ -39,11 +41,11 @@ pub(super) fn too_short(
 }
 
 /// A check that is over before Kafka can have started. Compose then gives up, too.
-pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
+pub(super) fn gives_up(checked: &CheckedNode<'_>) -> Option<Finding> {
     // Kafka in Java needs some 5 seconds on a fast machine.
     const LEAST: f64 = 6.0;
 
-    let Checked { node, process, check } = checked;
+    let CheckedNode { node, process, check } = checked;
     let limits = process.health_limits.as_ref()?;
     let interval = limits.interval.as_ref()?;
     let retries = limits.retries.as_ref().map_or(Some(3.0), |r| r.known()?.trim().parse().ok())?;

@@ -1,20 +1,20 @@
 //! How much of a check can be judged. A derived image or a start script may change anything.
 
-use super::checked::Checked;
+use super::checked::CheckedNode;
 use crate::base::lookups::health_command::is_one_command;
 use crate::base::lookups::health_target::{deciding, only, tool};
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::contents::Contents;
+use kraftlint_knowledge::image::contents::ImageContents;
 use kraftlint_knowledge::image::scripts::replaces_scripts;
 use kraftlint_model::Pod;
-use kraftlint_model::deployments::health_check::Test;
+use kraftlint_model::deployments::health_check::HealthTest;
 
 #[derive(Default)]
-pub(super) struct Trust<'m> {
+pub(super) struct HealthCheckCertainty<'m> {
     /// The node has no other listeners than those in its settings.
     pub(super) listeners: bool,
     /// The image, if its shell is the vendor's.
-    pub(super) shell: Option<&'static Contents>,
+    pub(super) shell: Option<&'static ImageContents>,
     /// The command that fails the check if the vendor's image lacks its program.
     pub(super) program: Option<&'m Command>,
     /// The command that gets the variables of Kafka.
@@ -25,24 +25,25 @@ pub(super) struct Trust<'m> {
     pub(super) duration: Option<&'m Command>,
 }
 
-impl<'m> Trust<'m> {
-    pub(super) fn of(cx: &Context<'_>, checked: &Checked<'m>) -> Trust<'m> {
+impl<'m> HealthCheckCertainty<'m> {
+    pub(super) fn of(cx: &Context<'_>, checked: &CheckedNode<'m>) -> HealthCheckCertainty<'m> {
         match cx.model.pod(checked.node) {
-            Some(pod) => Trust::in_pod(pod, checked),
-            None => Trust::in_container(checked),
+            Some(pod) => HealthCheckCertainty::in_pod(pod, checked),
+            None => HealthCheckCertainty::in_container(checked),
         }
     }
 
     /// Most pods have a start script, only to work out their ids. It is not expected to install anything.
-    fn in_pod(pod: &Pod, checked: &Checked<'m>) -> Trust<'m> {
-        let Checked { node, process, check } = checked;
-        let mut trust = Trust { listeners: !pod.may_change(node), ..Trust::default() };
-        let Test::Run(words, script) = check.test else { return trust };
+    fn in_pod(pod: &Pod, checked: &CheckedNode<'m>) -> HealthCheckCertainty<'m> {
+        let CheckedNode { node, process, check } = checked;
+        let mut trust =
+            HealthCheckCertainty { listeners: !pod.may_change(node), ..HealthCheckCertainty::default() };
+        let HealthTest::Run(words, script) = check.test else { return trust };
         trust.variables = script.commands.iter().find(|command| !command.delegates);
         trust.duration = only(script);
 
         let is_official =
-            process.image.as_ref().is_some_and(|name| Reference::parse(name.as_str()).is_official());
+            process.image.as_ref().is_some_and(|name| ImageReference::parse(name.as_str()).is_official());
         if !is_official || process.mounts.iter().any(|mount| replaces_scripts(mount.target.as_str())) {
             return trust;
         }
@@ -55,9 +56,9 @@ impl<'m> Trust<'m> {
         trust
     }
 
-    fn in_container(checked: &Checked<'m>) -> Trust<'m> {
-        let mut trust = Trust::default();
-        let Test::Run(words, script) = checked.check.test else { return trust };
+    fn in_container(checked: &CheckedNode<'m>) -> HealthCheckCertainty<'m> {
+        let mut trust = HealthCheckCertainty::default();
+        let HealthTest::Run(words, script) = checked.check.test else { return trust };
         let Some(entry) = &checked.node.entry else {
             if only_starts_kafka(checked) && is_one_command(words) {
                 trust.program = script.commands.first().filter(|command| tool(command).is_none());
@@ -83,12 +84,12 @@ impl<'m> Trust<'m> {
         let has_listeners =
             trust.listeners || checked.node.shows_all_files && checked.node.listeners().is_some();
         let connection = deciding(words, script).filter(|_| has_listeners);
-        Trust { variables: deciding_command, connection, duration: deciding_command, ..trust }
+        HealthCheckCertainty { variables: deciding_command, connection, duration: deciding_command, ..trust }
     }
 }
 
 /// Whether the container's own command installs nothing, so that it only has the programs of its image.
-fn only_starts_kafka(checked: &Checked<'_>) -> bool {
+fn only_starts_kafka(checked: &CheckedNode<'_>) -> bool {
     if !checked.node.image.facts.is_file_only() && !checked.node.shows_all_files {
         return false;
     }
@@ -97,6 +98,6 @@ fn only_starts_kafka(checked: &Checked<'_>) -> bool {
 }
 
 /// `grep` may be looking for a word that is in the error message, too.
-fn greps_errors(test: &Words) -> bool {
+fn greps_errors(test: &CommandWords) -> bool {
     !is_one_command(test) && test.words.iter().any(|word| word.as_str().contains("2>&1 |"))
 }

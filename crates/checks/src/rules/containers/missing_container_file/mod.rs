@@ -26,7 +26,7 @@ const FILLED: [&str; 9] = [
 ];
 
 /// A path in the container, and what is expected there.
-pub(super) struct Needed<'m> {
+pub(super) struct NeededFile<'m> {
     pub(super) path: Slice<'m>,
     pub(super) what: &'static str,
     pub(super) key: &'m str,
@@ -87,7 +87,7 @@ pub(super) fn lacking<'m>(
     cx: &Context<'_>,
     name: &str,
     process: &Process,
-    needed: impl Iterator<Item = Needed<'m>>,
+    needed: impl Iterator<Item = NeededFile<'m>>,
 ) -> Vec<Finding> {
     let mut out = Vec::new();
     let mut told: Vec<&str> = Vec::new();
@@ -182,7 +182,8 @@ const FOLDERS: [&str; 2] = ["/bitnami/kafka/config/certs", "/opt/bitnami/kafka/c
 
 /// Certificates in a folder where Bitnami's scripts do not look, or a folder without one of them.
 fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Finding> {
-    let kind = node.settings.get("ssl.keystore.type").filter(|s| s.origin == Origin::Image)?.value.known()?;
+    let kind =
+        node.settings.get("ssl.keystore.type").filter(|s| s.origin == SettingOrigin::Image)?.value.known()?;
     let names: &[&str] = match kind {
         "PEM" => &["kafka.keystore.pem", "kafka.keystore.key"],
         _ => &["kafka.keystore.jks"],
@@ -236,9 +237,9 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Find
 /// Bitnami's scripts only know these names.
 fn fixed_names(node: &Node, process: &Process) -> Option<Finding> {
     let is_automatic = |key: &str| {
-        node.settings
-            .get(key)
-            .is_some_and(|s| s.origin == Origin::Image && s.value.as_str().starts_with("/opt/bitnami/"))
+        node.settings.get(key).is_some_and(|s| {
+            s.origin == SettingOrigin::Image && s.value.as_str().starts_with("/opt/bitnami/")
+        })
     };
     let (what, name) = [
         ("ssl.keystore.location", "kafka.keystore.jks"),
@@ -269,14 +270,14 @@ fn fixed_names(node: &Node, process: &Process) -> Option<Finding> {
 pub(super) fn by_options<'v>(
     variables: impl Iterator<Item = (&'v Text, &'v Text)>,
     without: &'static str,
-) -> Vec<Needed<'v>> {
+) -> Vec<NeededFile<'v>> {
     let mut out = Vec::new();
     for (name, value) in variables {
         for option in jvm::options(value) {
             let mut add = |path: Slice<'_>, what| {
                 let bounds = path.bounds();
                 let path = value.slice().range(bounds);
-                out.push(Needed { path, what, key: name.as_str(), without });
+                out.push(NeededFile { path, what, key: name.as_str(), without });
             };
             if let Some(agent) = jvm::after(option, "-javaagent:") {
                 let (jar, settings) = agent.split_once(b'=').map_or((agent, None), |(j, s)| (j, Some(s)));
@@ -300,7 +301,7 @@ pub(super) fn by_options<'v>(
 }
 
 /// The stores, if a listener needs them.
-fn by_settings(node: &Node) -> Vec<Needed<'_>> {
+fn by_settings(node: &Node) -> Vec<NeededFile<'_>> {
     let speaks_tls = !node.is_plaintext()
         && node.listeners().is_some_and(|(_, listeners)| {
             listeners.names().any(|name| node.protocol_of(name).is_some_and(|p| p.contains("SSL")))
@@ -315,7 +316,7 @@ fn by_settings(node: &Node) -> Vec<Needed<'_>> {
             key if key.ends_with("ssl.truststore.location") => "trust store",
             _ => return None,
         };
-        Some(Needed { path: s.value.slice().trim(), what, key: s.key(), without: NO_START })
+        Some(NeededFile { path: s.value.slice().trim(), what, key: s.key(), without: NO_START })
     });
     stores.collect()
 }
@@ -329,7 +330,7 @@ fn is_missing(process: &Process, file: &str) -> bool {
 }
 
 /// The folder is mounted, but holds another file of the same kind: `agent-0.17.jar` instead of `agent-0.20.jar`.
-fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'_>) -> Option<Finding> {
+fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &NeededFile<'_>) -> Option<Finding> {
     let file = &path::normalise(needed.path.known()?);
     let (_, kind) = path::file_name(file).rsplit_once('.')?;
     let mount = process.mount_at(file).filter(|mount| mount.path() != file)?;
@@ -347,7 +348,7 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'
     let there = path::file_name(other);
     let may_come = || {
         cx.model.scripts.created.has(&on_host)
-            || cx.model.is_path_in_doubt(cx.sources.name(process.file), Aspect::Files, file)
+            || cx.model.is_path_in_doubt(cx.sources.name(process.file), DoubtAspect::Files, file)
     };
     (**other != on_host && !may_come()).then(|| {
         let message = format!("the container of {name} has no {file}, which {} refers to", needed.key);
@@ -359,7 +360,7 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'
     })
 }
 
-fn finding(name: &str, process: &Process, needed: &Needed<'_>) -> Finding {
+fn finding(name: &str, process: &Process, needed: &NeededFile<'_>) -> Finding {
     let file = needed.path.as_str();
     let message = format!("the container of {name} has no {file}, which {} refers to", needed.key);
     let finding = Finding::at(Code::KL617, needed.path, message)

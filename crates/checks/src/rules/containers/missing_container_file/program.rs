@@ -1,10 +1,10 @@
 //! KL617 for the programs beside the brokers: a key or trust store, a JAAS file or a Java agent at a path where their container has no file.
 
-use super::{Needed, by_options, lacking, shows_all_files};
+use super::{NeededFile, by_options, lacking, shows_all_files};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::fits;
-use kraftlint_knowledge::neighbour::login::Login;
-use kraftlint_model::Tool;
+use kraftlint_knowledge::neighbour::login::LoginKeys;
+use kraftlint_model::ToolInvocation;
 
 /// Folders in which images have public certificates.
 const PUBLIC: [&str; 3] = ["/etc/ssl", "/etc/pki", "/usr"];
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(process) = process.filter(|s| shows_all_files(s)) else { continue };
         let stores = stores(neighbour);
         out.extend(stores.iter().find_map(|(store, _)| folder(cx.model, neighbour, process, store)));
-        let needed = stores.iter().map(|(store, what)| Needed {
+        let needed = stores.iter().map(|(store, what)| NeededFile {
             path: store.value.slice().trim(),
             what,
             key: store.name.as_str(),
@@ -30,7 +30,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let is_confluents = process
             .image
             .as_ref()
-            .is_some_and(|image| Reference::parse(image.as_str()).space == "confluentinc");
+            .is_some_and(|image| ImageReference::parse(image.as_str()).space == "confluentinc");
         let is_read =
             |name: &str| is_confluents && !process.has_command() && name == neighbour.program.java_options;
         let options = process
@@ -48,13 +48,13 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The settings of a tool, if a file of that name is mounted at another path.
-fn of_tools(cx: &WholeRun<'_>, tools: &[Tool]) -> Vec<Finding> {
+fn of_tools(cx: &WholeRun<'_>, tools: &[ToolInvocation]) -> Vec<Finding> {
     let Some(process) =
         tools.first().and_then(|tool| cx.model.process(tool.process()?)).filter(|s| shows_all_files(s))
     else {
         return Vec::new();
     };
-    let needed = tools.iter().filter_map(|Tool { call, .. }| {
+    let needed = tools.iter().filter_map(|ToolInvocation { call, .. }| {
         if call.is_written {
             return None;
         }
@@ -64,7 +64,7 @@ fn of_tools(cx: &WholeRun<'_>, tools: &[Tool]) -> Vec<Finding> {
             .mounts
             .iter()
             .any(|m| path::file_name(m.target.as_str()) == path::file_name(file.as_str()));
-        is_mounted.then_some(Needed {
+        is_mounted.then_some(NeededFile {
             path: file.slice(),
             what: "settings of the tool",
             key: call.file_option,
@@ -82,7 +82,7 @@ fn stores(neighbour: &Neighbour) -> Vec<(&Setting, &'static str)> {
     };
     let own = |key: &str| {
         neighbour.program.connections.iter().any(|connection| match &connection.login {
-            Login::Own(own) => own.tls.iter().any(|mark| !mark.ends_with('.') && fits(key, mark)),
+            LoginKeys::Own(own) => own.tls.iter().any(|mark| !mark.ends_with('.') && fits(key, mark)),
             _ => false,
         })
     };

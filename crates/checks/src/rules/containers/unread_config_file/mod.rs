@@ -49,7 +49,7 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {
          where the image looks for one.";
     let node = cx.node;
     let process = cx.process_of(node)?;
-    cx.model.stock_image(node).filter(|image| edits_mounted_file(&Reference::parse(image.as_str())))?;
+    cx.model.stock_image(node).filter(|image| edits_mounted_file(&ImageReference::parse(image.as_str())))?;
     let entry = node.entry.as_ref().filter(|e| e.pristine)?;
     let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN && m.read_only)?;
     // If the image reads another mounted file, this one may have another purpose.

@@ -33,7 +33,7 @@ fn old_folder(process: &Process) -> Option<Finding> {
     let has_settings = |v: &Variable| {
         v.name.as_str().starts_with("DEBEZIUM_SINK") || v.name.as_str().ends_with("CONFIG_LOCATIONS")
     };
-    let image = Reference::parse(process.image.as_ref()?.known()?);
+    let image = ImageReference::parse(process.image.as_ref()?.known()?);
     let major = image.tag.and_then(|tag| version_number::parts(tag).next()?);
     let is_told = process.has_command()
         || process.build.is_some()
@@ -90,7 +90,8 @@ fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
     if !may_name || named.is_some_and(|s| s.value.known().is_none_or(is_mounted)) || process.has_command() {
         return None;
     }
-    let is_only_there = neighbour.links().next().is_some_and(|link| link.servers.origin == Origin::File);
+    let is_only_there =
+        neighbour.links().next().is_some_and(|link| link.servers.origin == SettingOrigin::File);
     if !is_only_there {
         return None;
     }
@@ -128,7 +129,7 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Finding> {
         return None;
     }
     // The file has the address of a broker, so it is meant for this program.
-    neighbour.links().find(|link| link.servers.origin == Origin::File)?;
+    neighbour.links().find(|link| link.servers.origin == SettingOrigin::File)?;
     let is_named = |m: &Mount| {
         let mut values = process.values();
         values.any(|value| value.as_str().contains(m.target.as_str()))

@@ -5,9 +5,9 @@
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
 use kraftlint_knowledge::image;
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::script::{Launch, fits};
-use kraftlint_model::deployments::start_commands::Called;
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::script::{ScriptLaunch, fits};
+use kraftlint_model::deployments::start_commands::StartScriptCall;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if cx.model.scripts.iter().all(|script| script.is_executable) {
@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The name of the script that a process runs as `word`, if it is not executable and no command changes that.
 fn without_mode<'m>(cx: &WholeRun<'m>, at: ProcessRef, file: FileId, word: &Text) -> Option<&'m str> {
     let name = cx.sources.name(file);
-    let is_changed = |path: &str| cx.model.is_path_in_doubt(at, Aspect::Modes, path);
+    let is_changed = |path: &str| cx.model.is_path_in_doubt(at, DoubtAspect::Modes, path);
     let is_changed_inside =
         cx.model.process(at)?.started().called.iter().any(|call| call.file == file && is_changed(&call.path));
     (!cx.model.scripts.get(file)?.is_executable
@@ -57,13 +57,13 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Finding
         });
     };
     Some(match cx.model.node_of(at) {
-        Some(node) => finding.harm(Damage::Stops(vec![node.at])),
+        Some(node) => finding.harm(ClusterDamage::Stops(vec![node.at])),
         None => finding,
     })
 }
 
-fn direct_calls(process: &Process) -> impl Iterator<Item = &Called> {
-    process.started().called.iter().filter(|call| call.launch == Launch::Direct)
+fn direct_calls(process: &Process) -> impl Iterator<Item = &StartScriptCall> {
+    process.started().called.iter().filter(|call| call.launch == ScriptLaunch::Direct)
 }
 
 fn mounted(
@@ -83,7 +83,7 @@ fn mounted(
     Some(Finding::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
 }
 
-fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &Built) -> Option<Finding> {
+fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &BuiltImage) -> Option<Finding> {
     let has_mode = |path: &str| {
         built.with_mode.iter().any(|copy| path::is_below(path, copy.as_str()) || fits(copy.as_str(), path))
     };

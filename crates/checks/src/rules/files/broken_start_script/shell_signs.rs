@@ -3,13 +3,13 @@
 //! Source: the Bash manual, "Redirections"; systemd.service(5), "Command lines".
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::script::Edit;
+use kraftlint_knowledge::script::ScriptEdit;
 
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
         let starts = !script.actions.server_starts().is_empty();
         let is_kafkas =
-            |edit: &&Edit| starts || contains_any(edit.file.as_str(), &["kafka", "server.properties"]);
+            |edit: &&ScriptEdit| starts || contains_any(edit.file.as_str(), &["kafka", "server.properties"]);
         let edits = script.actions.edits();
         for finding in edits
             .iter()
@@ -34,7 +34,7 @@ pub(crate) fn in_container(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(edits.filter_map(|edit| emptied(&edit)));
 }
 
-fn emptied(edit: &Edit) -> Option<Finding> {
+fn emptied(edit: &ScriptEdit) -> Option<Finding> {
     if !edit.empties_its_source {
         return None;
     }

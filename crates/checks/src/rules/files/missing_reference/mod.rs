@@ -7,8 +7,8 @@ use std::cell::LazyCell;
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::{Absent, Table};
-use kraftlint_reading::compose::Problem;
+use kraftlint_model::{MissingFileFacts, Table};
+use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -32,7 +32,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let ours = nodes.iter().filter_map(|n| deployment.processes.get(n.process?.process));
         let needed = LazyCell::new(|| deployment.needed_by(ours.map(|s| s.name.as_str())));
         for problem in &deployment.problems {
-            let Problem::MissingReference { span, path, what } = problem else { continue };
+            let ComposeProblem::MissingReference { span, path, what } = problem else { continue };
             if cx.model.paths.absent.get(path).is_some_and(|a| a.written || a.is_started_there) {
                 continue;
             }
@@ -138,11 +138,11 @@ fn asking(deployment: &Deployment, span: Span) -> impl Iterator<Item = &Process>
 }
 
 /// True for a file that is kept out of the repository on purpose, so that every user has to create it.
-fn is_local(absent: &Absent) -> bool {
+fn is_local(absent: &MissingFileFacts) -> bool {
     absent.ignored || absent.sample.is_some()
 }
 
-fn advice(absent: &Absent, file: &str, env_file: bool) -> String {
+fn advice(absent: &MissingFileFacts, file: &str, env_file: bool) -> String {
     match (&absent.sample, absent.ignored) {
         (Some(sample), _) => {
             format!("Copy {} to {} and fill it in.", path::file_name(sample), path::file_name(file))

@@ -1,7 +1,7 @@
 //! KL009: a path with backslashes, which Compose only finds on Windows.
 
 use crate::base::prelude::*;
-use kraftlint_reading::compose::{Problem, WindowsPath};
+use kraftlint_reading::compose::{ComposeProblem, WindowsPath};
 
 const WHY: &str = "On Linux and macOS, a backslash is part of the name";
 
@@ -9,7 +9,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let Some(first) = cx.model.nodes_of(cx.at).next() else { return };
 
     for problem in &cx.deployment.problems {
-        let Problem::WindowsPath(path) = problem else { continue };
+        let ComposeProblem::WindowsPath(path) = problem else { continue };
         let finding = if path.is_mounted { mounted(cx, path) } else { Some(referred_to(cx, first, path)) };
         out.extend(finding);
     }

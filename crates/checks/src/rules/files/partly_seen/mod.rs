@@ -10,8 +10,8 @@ mod values;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use kraftlint_knowledge::secret::is_secret_key;
-use kraftlint_reading::compose::Problem;
-use kraftlint_reading::gap::{Gap, GapCause};
+use kraftlint_reading::compose::ComposeProblem;
+use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::source::ReadError;
 
 const NO_IMAGE: &str = "`image` is missing, and the defaults depend on the image";
@@ -41,15 +41,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// May any service be in what was not read? A project of which nothing else is known may also get all from a remote file.
-fn may_hide_node(problem: &Problem, deployment: &Deployment) -> bool {
-    let Problem::NotSeen(gap) = problem else { return false };
+fn may_hide_node(problem: &ComposeProblem, deployment: &Deployment) -> bool {
+    let ComposeProblem::NotSeen(gap) = problem else { return false };
     gap.hides_compose_files() || deployment.processes.is_empty()
 }
 
-fn missing_file(problem: &Problem) -> Option<Span> {
+fn missing_file(problem: &ComposeProblem) -> Option<Span> {
     match problem {
-        Problem::MissingReference { span, .. } => Some(*span),
-        Problem::WindowsPath(path) => Some(path.span),
+        ComposeProblem::MissingReference { span, .. } => Some(*span),
+        ComposeProblem::WindowsPath(path) => Some(path.span),
         _ => None,
     }
 }
@@ -84,7 +84,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             let (name, kind) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
             let message =
                 match supply::missing_mount(cx, node).filter(|_| matches!(kind, GapKind::MissingFile(_))) {
-                    Some(Gap { why: missing, .. }) => {
+                    Some(InputGap { why: missing, .. }) => {
                         format!("{missing}, so some settings of {name} are not known")
                     }
                     None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
@@ -100,7 +100,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
 }
 
 /// The placeholder at `gap`, if it is only a name in brackets. Anything more, such as a default, may be a secret.
-fn placeholder(cx: &Context<'_>, node: &Node, gap: &Gap) -> Option<String> {
+fn placeholder(cx: &Context<'_>, node: &Node, gap: &InputGap) -> Option<String> {
     const LONGEST_NAME: usize = 60;
     if gap.cause != GapCause::UnfilledTemplate {
         return None;
@@ -123,17 +123,17 @@ fn may_have_more(names: &str, why: &str) -> String {
     format!("some settings of {names} are not known: {why}")
 }
 
-fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding> {
+fn in_deployment(problem: &ComposeProblem, reported: &HashSet<Span>) -> Option<Finding> {
     Some(match problem {
-        Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
+        ComposeProblem::NotSeen(gap) if !reported.contains(&gap.span) => {
             skipped(gap.span, format!("not checked: {}", gap.why), supply::of_gap(gap))
         }
-        Problem::Unreadable {
+        ComposeProblem::Unreadable {
             asked: Some(span),
             path,
             reason: reason @ (ReadError::Outside | ReadError::NotRegular),
         } => skipped(*span, format!("{path} was not read: {reason}"), GapKind::SettingsElsewhere),
-        Problem::MissingReference { span, path, what } if !reported.contains(span) => {
+        ComposeProblem::MissingReference { span, path, what } if !reported.contains(span) => {
             let message = format!("the {what} {path} does not exist, so its settings are unknown");
             skipped(*span, message, supply::missing_file(path))
         }
@@ -142,22 +142,22 @@ fn in_deployment(problem: &Problem, reported: &HashSet<Span>) -> Option<Finding>
 }
 
 /// Such a file may as well be for a client.
-fn in_other_file(cx: &WholeRun<'_>, problem: &Problem) -> Option<Finding> {
+fn in_other_file(cx: &WholeRun<'_>, problem: &ComposeProblem) -> Option<Finding> {
     let start_of = |path| Some(Span::new(cx.sources.find(path)?, 0..0));
     Some(match problem {
-        Problem::NotSeen(gap) => {
+        ComposeProblem::NotSeen(gap) => {
             let kind = match gap.cause {
                 GapCause::StartScript | GapCause::ClientOfPlaybook => supply::of_gap(gap),
                 _ => GapKind::UnreadFile(gap.why.clone()),
             };
             skipped(gap.span, format!("not checked: {}", gap.why), kind)
         }
-        Problem::Unreadable { path, reason: ReadError::Outside, .. } => {
+        ComposeProblem::Unreadable { path, reason: ReadError::Outside, .. } => {
             let message =
                 "this file was not read: it is a symbolic link that points outside the folder being checked";
             skipped(start_of(path)?, message.to_owned(), GapKind::OutsideFolder)
         }
-        Problem::Unreadable { path, reason: reason @ ReadError::NotRegular, .. } => {
+        ComposeProblem::Unreadable { path, reason: reason @ ReadError::NotRegular, .. } => {
             let message = format!("{path} was not read: {reason}");
             skipped(start_of(path)?, message.clone(), GapKind::UnreadFile(message))
         }

@@ -1,6 +1,6 @@
 //! KL903: the state has the settings of some nodes, but not of all.
 
-use crate::base::context::state::{Member, OneState};
+use crate::base::context::state::{OneState, RunningNode};
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 
@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     }
 }
 
-fn why_not(cx: &OneState<'_>, member: Member<'_>) -> Option<Reason> {
+fn why_not(cx: &OneState<'_>, member: RunningNode<'_>) -> Option<Reason> {
     let old = member.old?;
     if cx.broker(member).is_some_and(|broker| broker.lists_all) || cx.model.copies(member.new) == Some(0) {
         return None;

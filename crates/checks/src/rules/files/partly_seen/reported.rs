@@ -6,11 +6,11 @@ use crate::base::wording::supply;
 
 /// Their lines. A comment accepts all gaps of a line, and none of the next.
 #[derive(Default)]
-pub(crate) struct Reported(HashSet<(FileId, usize)>);
+pub(crate) struct ReportedLines(HashSet<(FileId, usize)>);
 
-impl Reported {
-    pub(crate) fn among(cx: &Context<'_>, found: &[Finding]) -> Reported {
-        let mut reported = Reported::default();
+impl ReportedLines {
+    pub(crate) fn among(cx: &Context<'_>, found: &[Finding]) -> ReportedLines {
+        let mut reported = ReportedLines::default();
         let gaps = found.iter().filter(|finding| finding.fails_strict() && !finding.is_consequence());
         for finding in gaps.filter(|gap| cx.settings_for(gap).strict) {
             let labels = [&finding.primary].into_iter().chain(&finding.related);
@@ -36,8 +36,9 @@ impl Reported {
 /// The holes that the findings about a node cover, although they may point elsewhere.
 fn explained_holes(node: &Node) -> impl Iterator<Item = Span> {
     let has_open_file = node.is_written_by_script || node.owners_gap().is_some();
-    let is_in_file =
-        move |own: &&Setting| has_open_file && matches!(own.origin, Origin::File | Origin::Image);
+    let is_in_file = move |own: &&Setting| {
+        has_open_file && matches!(own.origin, SettingOrigin::File | SettingOrigin::Image)
+    };
     let settings = node.settings.iter().filter(is_in_file).chain(values::compared(node));
     settings.flat_map(|setting| supply::holes(&setting.value))
 }

@@ -1,10 +1,10 @@
 //! KL903: the saved file of a node contradicts the other files, so one of them is not what runs.
 
 use crate::base::prelude::*;
-use kraftlint_model::snapshots::nodes::Difference;
+use kraftlint_model::snapshots::nodes::SnapshotDifference;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for Difference { node, key, written, saved } in &cx.model.finished.differences {
+    for SnapshotDifference { node, key, written, saved } in &cx.model.finished.differences {
         let Some(node) = cx.model.node(*node) else { continue };
         let finding = Finding::new(
             Code::KL903,

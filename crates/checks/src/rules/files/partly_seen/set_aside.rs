@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::files::selection::{Obstacle, Overlooked, SetAside};
+use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings, SetAside};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_files = check_files(cx);
@@ -13,22 +13,25 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(others.map(|one| overlooked(cx, one)));
 }
 
-fn overlooked(cx: &Context<'_>, Overlooked { place, obstacle, process, .. }: &Overlooked) -> Finding {
+fn overlooked(
+    cx: &Context<'_>,
+    OverlookedSettings { place, obstacle, process, .. }: &OverlookedSettings,
+) -> Finding {
     let container = process.and_then(|at| cx.model.process(at));
     let (why, kind) = match obstacle {
-        Obstacle::SetAside(what) => {
+        OverlookedReason::SetAside(what) => {
             let message =
                 format!("the Kafka node in this file was not checked, because the file looks like {what}");
             return unused_file(*place, message);
         }
-        Obstacle::UnknownBase => return overlay_without_base(*place, container),
-        Obstacle::WindowsScript => return windows_script(*place),
-        Obstacle::Command => ("its command does not seem to start Kafka", GapKind::StartScript),
-        Obstacle::IgnoredByImage => ("its image does not read them", GapKind::FileInImage),
-        Obstacle::UnknownImage => {
+        OverlookedReason::UnknownBase => return overlay_without_base(*place, container),
+        OverlookedReason::WindowsScript => return windows_script(*place),
+        OverlookedReason::Command => ("its command does not seem to start Kafka", GapKind::StartScript),
+        OverlookedReason::IgnoredByImage => ("its image does not read them", GapKind::FileInImage),
+        OverlookedReason::UnknownImage => {
             ("kraftlint cannot tell what its image does with them", supply::image_of_container(cx, container))
         }
-        Obstacle::UnknownUse => ("kraftlint cannot tell how they are used", GapKind::SkippedFile),
+        OverlookedReason::UnknownUse => ("kraftlint cannot tell how they are used", GapKind::SkippedFile),
     };
 
     let owner = container.map_or("this file".to_owned(), ToString::to_string);

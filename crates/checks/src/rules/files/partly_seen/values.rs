@@ -15,7 +15,9 @@ pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
 
     // A gap in the file of the node explains the holes in that file.
     if script.is_some() || node.owners_gap().is_some() {
-        settings.retain(|setting| is_strict && !matches!(setting.origin, Origin::File | Origin::Image));
+        settings.retain(|setting| {
+            is_strict && !matches!(setting.origin, SettingOrigin::File | SettingOrigin::Image)
+        });
         return script.into_iter().chain(settings.iter().map(|one| further(cx, node, one))).collect();
     }
 
@@ -71,7 +73,7 @@ fn left_to_script(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         return None;
     }
     let unknown = || node.settings.iter().filter(|s| s.value.slice().has_hole() && !is_secret_key(s.key()));
-    let mut in_file = unknown().filter(|setting| setting.origin == Origin::File);
+    let mut in_file = unknown().filter(|setting| setting.origin == SettingOrigin::File);
 
     let first = in_file.next()?;
     let what = match in_file.next() {

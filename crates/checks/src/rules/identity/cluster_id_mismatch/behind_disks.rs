@@ -5,7 +5,7 @@
 use super::{given, values};
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, configured, effective};
-use kraftlint_knowledge::kafka::cluster_id::ClusterId;
+use kraftlint_knowledge::kafka::cluster_id::NodeClusterId;
 
 pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
     if cx.members().all(|node| node.metas.is_empty()) {
@@ -23,7 +23,7 @@ pub(super) fn check(cx: &OneCluster<'_>) -> Option<Finding> {
 }
 
 /// The id in the files if the disk has another one. Otherwise that of the disk, which shows who is right.
-fn unless_on_disk(node: &Node) -> Option<&ClusterId> {
+fn unless_on_disk(node: &Node) -> Option<&NodeClusterId> {
     let (on_disk, Some(in_files)) = (effective(node)?, configured(node)) else { return effective(node) };
     let value = comparable(in_files, node.versions);
     Some(if value.is_some() && value != comparable(on_disk, node.versions) { in_files } else { on_disk })

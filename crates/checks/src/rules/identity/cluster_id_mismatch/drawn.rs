@@ -1,13 +1,13 @@
 //! KL133: one node draws a new cluster id, and another one takes its id from elsewhere.
 
-use super::given::Given;
+use super::given::GivenClusterId;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
 use crate::rules::identity::generated_ids::HELP;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 
-pub(super) fn beside_other(cx: &Context<'_>, ids: &[Given<'_>]) -> Option<Finding> {
+pub(super) fn beside_other(cx: &Context<'_>, ids: &[GivenClusterId<'_>]) -> Option<Finding> {
     let of_nodes = || ids.iter().filter_map(|given| Some((given.node?, given)));
     let (node, drawn) = of_nodes().find(|(node, given)| always_draws(node, given))?;
     let only_user = only_user(cx, node, drawn.id.span);
@@ -29,18 +29,18 @@ pub(super) fn beside_other(cx: &Context<'_>, ids: &[Given<'_>]) -> Option<Findin
     Some(finding.node(node).node(other))
 }
 
-fn always_draws(node: &Node, given: &Given<'_>) -> bool {
+fn always_draws(node: &Node, given: &GivenClusterId<'_>) -> bool {
     let mut of_same_kind = node.cluster_ids.iter().filter(|id| id.source == given.id.source);
     matches!(given.id.value, IdValue::Random) && of_same_kind.all(|id| matches!(id.value, IdValue::Random))
 }
 
 /// The id on a disk may be the one that was drawn.
-fn is_fixed(given: &Given<'_>) -> bool {
+fn is_fixed(given: &GivenClusterId<'_>) -> bool {
     given.value().is_some() && given.id.source != IdSource::Meta
 }
 
 /// The format command, if it draws the id itself, and no command such as `tee` passes it on.
-fn only_user<'m>(cx: &Context<'_>, node: &'m Node, draw: Span) -> Option<&'m Format> {
+fn only_user<'m>(cx: &Context<'_>, node: &'m Node, draw: Span) -> Option<&'m FormatCall> {
     let commands = match cx.model.scripts.get(draw.file) {
         Some(script) => &script.actions.commands,
         None => &cx.process_of(node)?.actions().commands,
@@ -52,7 +52,7 @@ fn only_user<'m>(cx: &Context<'_>, node: &'m Node, draw: Span) -> Option<&'m For
 }
 
 /// `other` could only get the id that `format` draws from the formatted disk.
-fn cannot_learn(other: &Node, given: &Given<'_>, format: &Format) -> bool {
+fn cannot_learn(other: &Node, given: &GivenClusterId<'_>, format: &FormatCall) -> bool {
     let (own, theirs) = (format.span, given.id.span);
     if !matches!(given.id.value, IdValue::Unknown) {
         return false;

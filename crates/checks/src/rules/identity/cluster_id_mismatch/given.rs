@@ -6,24 +6,24 @@ use crate::base::lookups::one_start::is_one_start;
 use crate::base::prelude::*;
 use crate::base::wording::supply;
 use crate::rules::identity::cluster_ids::{as_stored, comparable};
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_model::compose::unknown_variable::UnknownVariable;
 use kraftlint_reading::jinja::StandIn;
 
 /// The id of one node, or of one format command.
-pub(super) struct Given<'m> {
+pub(super) struct GivenClusterId<'m> {
     /// `None` for a format command that does not say which node it is for.
     pub(super) node: Option<&'m Node>,
-    pub(super) id: &'m ClusterId,
+    pub(super) id: &'m NodeClusterId,
     /// `None` if it cannot be compared with any other.
-    pub(super) identity: Option<Identity>,
+    pub(super) identity: Option<ClusterIdKey>,
     /// Where the node names the Secret that has the value, which must not be printed.
     pub(super) secret: Option<Span>,
 }
 
 /// Two nodes for which this is equal have the same id.
 #[derive(PartialEq)]
-pub(super) enum Identity {
+pub(super) enum ClusterIdKey {
     /// The id as Kafka stores it, because two spellings can mean the same id.
     Value(String),
     /// The value is unknown, but this place gives only one.
@@ -34,36 +34,39 @@ pub(super) enum Identity {
     Made(StandIn),
 }
 
-impl Given<'_> {
+impl GivenClusterId<'_> {
     pub(super) fn value(&self) -> Option<&str> {
         match &self.identity {
-            Some(Identity::Value(value)) => Some(value),
+            Some(ClusterIdKey::Value(value)) => Some(value),
             _ => None,
         }
     }
 }
 
 /// The id that `id_of` chooses for each node, and then those of commands that name no node.
-pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId>) -> Vec<Given<'m>> {
+pub(super) fn all<'m>(
+    cx: &OneCluster<'m>,
+    id_of: fn(&Node) -> Option<&NodeClusterId>,
+) -> Vec<GivenClusterId<'m>> {
     let versions = cx.versions();
     let of_nodes = cx.members().filter_map(|node| Some((Some(node), id_of(node)?)));
     let of_commands = cx.cluster.ids.iter().map(|id| (None, id));
 
     let has_one_start = LazyCell::new(|| is_one_start(cx));
-    let without_value = |node: &Node, id: &ClusterId| match variable_of(cx, node, id) {
-        Some(variable) => has_one_start.then_some(Identity::Variable(variable)),
+    let without_value = |node: &Node, id: &NodeClusterId| match variable_of(cx, node, id) {
+        Some(variable) => has_one_start.then_some(ClusterIdKey::Variable(variable)),
         None => by_origin(node, id),
     };
 
     let mut all = Vec::new();
     for (node, id) in of_nodes.chain(of_commands) {
-        let identity = comparable(id, versions).map(Identity::Value).or_else(|| without_value(node?, id));
-        let mut given = Given { node, id, identity, secret: None };
+        let identity = comparable(id, versions).map(ClusterIdKey::Value).or_else(|| without_value(node?, id));
+        let mut given = GivenClusterId { node, id, identity, secret: None };
 
         if matches!(id.value, IdValue::Unknown)
             && let Some((place, value)) = node.and_then(|node| supply::secret_cluster_id(cx, node))
         {
-            given.identity = Some(Identity::Value(as_stored(value, versions)));
+            given.identity = Some(ClusterIdKey::Value(as_stored(value, versions)));
             given.secret = Some(place);
         }
         all.push(given);
@@ -71,7 +74,7 @@ pub(super) fn all<'m>(cx: &OneCluster<'m>, id_of: fn(&Node) -> Option<&ClusterId
     all
 }
 
-fn variable_of(cx: &Context<'_>, node: &Node, id: &ClusterId) -> Option<UnknownVariable> {
+fn variable_of(cx: &Context<'_>, node: &Node, id: &NodeClusterId) -> Option<UnknownVariable> {
     let is_open = matches!(id.value, IdValue::Unknown) && id.source == IdSource::Variable;
     if is_open && node.first_id().is_none() {
         cx.model.compose.unknown_variables.get(&id.span).cloned()
@@ -81,18 +84,18 @@ fn variable_of(cx: &Context<'_>, node: &Node, id: &ClusterId) -> Option<UnknownV
 }
 
 /// For an id whose value is not in the files.
-fn by_origin(node: &Node, id: &ClusterId) -> Option<Identity> {
+fn by_origin(node: &Node, id: &NodeClusterId) -> Option<ClusterIdKey> {
     if let Some(stand_in) = node.first_id().and_then(|first| first.stand_in) {
-        return Some(Identity::Made(stand_in));
+        return Some(ClusterIdKey::Made(stand_in));
     }
 
     match id.value {
         IdValue::Unknown if id.source == IdSource::Variable => {
-            Some(Identity::Source(id.span, node.process.map(|at| at.deployment)))
+            Some(ClusterIdKey::Source(id.span, node.process.map(|at| at.deployment)))
         }
         // One script draws it, and formats several nodes.
         IdValue::Random if node.process.is_none() && node.host.is_none() && node.id().is_some() => {
-            Some(Identity::Source(id.span, None))
+            Some(ClusterIdKey::Source(id.span, None))
         }
         _ => None,
     }

@@ -3,7 +3,7 @@
 //! They change nothing by themselves, but show with which id each node is meant to be formatted.
 //! There is no fix, because a line may be the only record of the id on a disk.
 
-use super::given::Given;
+use super::given::GivenClusterId;
 use super::likeness::where_ids_differ;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{as_stored, effective, source};
@@ -21,7 +21,7 @@ struct Written<'m> {
     value: Slice<'m>,
 }
 
-pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
+pub(super) fn check(cx: &OneCluster<'_>, ids: &[GivenClusterId<'_>]) -> Option<Finding> {
     let all = Vec::from_iter(cx.members().filter_map(written));
     among_themselves(cx, &all).or_else(|| against_id_in_effect(cx, &all, ids))
 }
@@ -35,7 +35,11 @@ pub(super) fn count_if_all_agree(cx: &OneCluster<'_>) -> Option<usize> {
 }
 
 /// For a node of which the files show no other id.
-fn against_id_in_effect(cx: &OneCluster<'_>, all: &[Written<'_>], ids: &[Given<'_>]) -> Option<Finding> {
+fn against_id_in_effect(
+    cx: &OneCluster<'_>,
+    all: &[Written<'_>],
+    ids: &[GivenClusterId<'_>],
+) -> Option<Finding> {
     // A format command that names no node may give it the right one.
     if all.is_empty() || !cx.cluster.ids.is_empty() {
         return None;

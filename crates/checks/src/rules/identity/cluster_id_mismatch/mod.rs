@@ -15,29 +15,32 @@ mod values;
 use super::cluster_ids::effective;
 use super::{generated_ids, random_cluster_id};
 use crate::base::outcome::{
-    Founding, FoundingCheck, Judgement, Lack, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
-    USES_ZOOKEEPER, does_not_apply,
+    FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
+    FoundingRule, Inconclusive, InconclusiveReason, SINGLE_NODE, USES_ZOOKEEPER, does_not_apply,
 };
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use given::Given;
+use given::GivenClusterId;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
-use kraftlint_model::files::selection::Obstacle;
+use kraftlint_model::files::selection::OverlookedReason;
 
 /// Many users keep the cluster id in a secret store, so `--strict` does not require it to be in the files.
-const RELIES_ON: Reliance =
-    Reliance { lack: Lack::BeyondFiles, ..Reliance::on(&["cluster.id"], Members::All) };
+const RELIES_ON: FoundingPremise = FoundingPremise {
+    lack: InconclusiveReason::BeyondFiles,
+    ..FoundingPremise::on(&["cluster.id"], FixedMembers::All)
+};
 
-pub(crate) const CHECK: Founding = Founding { check: FoundingCheck::ClusterId, judge, relies_on: RELIES_ON };
+pub(crate) const CHECK: FoundingRule =
+    FoundingRule { check: FoundingCheck::ClusterId, judge, relies_on: RELIES_ON };
 
 /// Reports cluster ids that differ. If there are none, the check only holds if the files show that all nodes get the same id.
-fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     let ids = given::all(cx, effective);
 
     let found = contradictions(cx, &ids);
     if !found.is_empty() {
         out.extend(found);
-        return Ok(Outcome::Broken);
+        return Ok(FoundingOutcome::Broken);
     }
 
     let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
@@ -54,7 +57,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     if shared.value().is_none() && supply::becomes_empty(cx, shared.node.unwrap_or(first), shared.id.span) {
         let what = "the variable with the cluster id is not set in these files".to_owned();
         let kind = supply::variable_at(cx, shared.node.unwrap_or(first), shared.id.span);
-        return Err(Missing::beyond_files(
+        return Err(Inconclusive::beyond_files(
             what,
             shared.id.span,
             kind.unwrap_or(GapKind::UnsetVariables(Vec::new())),
@@ -65,7 +68,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     if let Some(place) = shared.value().and_then(|id| second_spelling(&ids, id)) {
         return with_two_spellings(cx, place);
     }
-    Ok(Outcome::Holds(match shared.value() {
+    Ok(FoundingOutcome::Holds(match shared.value() {
         Some(_) if matches!(shared.id.source, IdSource::Image) => {
             "CLUSTER_ID is not set, so every node has the image's default id".to_owned()
         }
@@ -76,7 +79,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
 /// The span where the files spell the shared id in a second way. Ids from `meta.properties` are skipped, because Kafka has normalised
 /// those.
-fn second_spelling(ids: &[Given<'_>], shared: &str) -> Option<Span> {
+fn second_spelling(ids: &[GivenClusterId<'_>], shared: &str) -> Option<Span> {
     let with_id = ids.iter().filter(|given| given.value() == Some(shared));
     let mut spellings = with_id.filter_map(|given| match &given.id.value {
         IdValue::Known(text) if given.id.source != IdSource::Meta => Some(text.slice().trim()),
@@ -86,17 +89,17 @@ fn second_spelling(ids: &[Given<'_>], shared: &str) -> Option<Span> {
     spellings.find(|other| other.as_str() != first.as_str()).map(Slice::span)
 }
 
-fn with_two_spellings(cx: &Subject<'_>, place: Span) -> Judgement {
+fn with_two_spellings(cx: &FoundingContext<'_>, place: Span) -> FoundingResult {
     let what =
         "the id is spelt in two ways, which Kafka treats as the same id up to 3.6, but as different ids from 3.7 on".to_owned();
     if cx.versions().without(checking_releases()).is_empty() {
-        return Ok(Outcome::Holds(what));
+        return Ok(FoundingOutcome::Holds(what));
     }
-    Err(Missing::beyond_files(what, place, GapKind::TwoSpellings))
+    Err(Inconclusive::beyond_files(what, place, GapKind::TwoSpellings))
 }
 
 /// The findings for ids that differ, either in their values or in how they are generated.
-fn contradictions(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
+fn contradictions(cx: &OneCluster<'_>, ids: &[GivenClusterId<'_>]) -> Vec<Finding> {
     let mut by_origin = Vec::from_iter(random_cluster_id::check(cx));
     by_origin.extend(generated_ids::check(cx));
     if by_origin.is_empty() {
@@ -115,11 +118,15 @@ fn has_same_maker(node: &Node, other: &Node) -> bool {
 }
 
 /// The cluster id that all nodes get. No two ids contradict each other at this point, so an id that is not the same must be unknown.
-fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Result<&'i Given<'m>, Missing> {
+fn shared_id<'i, 'm>(
+    cx: &FoundingContext<'_>,
+    first: &Node,
+    ids: &'i [GivenClusterId<'m>],
+) -> Result<&'i GivenClusterId<'m>, Inconclusive> {
     // A format command that names no node applies to the nodes that have no id of their own.
     let without_own = cx.kraft_nodes().find(|node| effective(node).is_none());
 
-    let mut shared: Option<(&Node, &Given<'m>)> = None;
+    let mut shared: Option<(&Node, &GivenClusterId<'m>)> = None;
     for given in ids {
         let Some(node) = given.node.or(without_own).filter(|node| node.is_kraft()) else { continue };
         let (owner, expected) = *shared.get_or_insert((node, given));
@@ -140,20 +147,20 @@ fn shared_id<'i, 'm>(cx: &Subject<'_>, first: &Node, ids: &'i [Given<'m>]) -> Re
     }
 }
 
-fn not_known(cx: &Subject<'_>, node: &Node, given: &Given<'_>) -> Missing {
+fn not_known(cx: &FoundingContext<'_>, node: &Node, given: &GivenClusterId<'_>) -> Inconclusive {
     let place = given.id.span;
     let kind = supply::variable_at(cx, node, place).unwrap_or(GapKind::ClusterIdElsewhere);
-    Missing::beyond_files(format!("the cluster id of {node} is only known at run time"), place, kind)
+    Inconclusive::beyond_files(format!("the cluster id of {node} is only known at run time"), place, kind)
 }
 
 /// Explains why the files show no cluster id for `node`, and what would supply it.
-fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
+fn not_formatted(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
     if !node.image_known {
         return in_unknown_image(cx, node);
     }
     if let Some(place) = format_for_windows(cx, node) {
         let what = format!("{node} may be formatted by a Windows script, which kraftlint does not read");
-        return Missing::beyond_files(what, place, GapKind::WindowsScript);
+        return Inconclusive::beyond_files(what, place, GapKind::WindowsScript);
     }
     let is_plain_file = node.process.is_none() && node.host.is_none() && node.incomplete.is_none();
     if is_plain_file && let Some(count) = ignored::count_if_all_agree(cx) {
@@ -161,7 +168,7 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
         let what = format!(
             "cluster.id is the same in {all} files, but Kafka takes the id from `kafka-storage format`"
         );
-        return Missing::beyond_files(what, node.anchor, GapKind::IgnoredClusterId);
+        return Inconclusive::beyond_files(what, node.anchor, GapKind::IgnoredClusterId);
     }
     if is_plain_file && cx.kraft_nodes().any(|other| effective(other).is_some()) {
         let without_id = Vec::from_iter(cx.kraft_nodes().filter(|other| effective(other).is_none()));
@@ -170,14 +177,14 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
             "the files do not show the id that {} {gets} from `kafka-storage format`",
             join_nodes(without_id)
         );
-        return Missing::beyond_files(what, node.anchor, GapKind::NoFormatCommand);
+        return Inconclusive::beyond_files(what, node.anchor, GapKind::NoFormatCommand);
     }
     if let Some(mount) = supply::missing_mount(cx, node) {
-        return Missing::beyond_files(mount.why.clone(), mount.span, supply::of_gap(&mount));
+        return Inconclusive::beyond_files(mount.why.clone(), mount.span, supply::of_gap(&mount));
     }
 
     let what = format!("kraftlint found no `kafka-storage format` command for {node}");
-    Missing::beyond_files(
+    Inconclusive::beyond_files(
         what,
         node.anchor,
         if is_plain_file { GapKind::NoFormatCommand } else { GapKind::ClusterIdElsewhere },
@@ -185,18 +192,18 @@ fn not_formatted(cx: &Subject<'_>, node: &Node) -> Missing {
 }
 
 /// The format command in a script for Windows that is nearest to the node. kraftlint does not read such scripts.
-fn format_for_windows(cx: &Subject<'_>, node: &Node) -> Option<Span> {
+fn format_for_windows(cx: &FoundingContext<'_>, node: &Node) -> Option<Span> {
     let overlooked = cx.model.selection.overlooked.iter();
     let places =
-        overlooked.filter(|one| matches!(one.obstacle, Obstacle::WindowsScript)).map(|one| one.place);
+        overlooked.filter(|one| matches!(one.obstacle, OverlookedReason::WindowsScript)).map(|one| one.place);
     let near = places.filter(|place| cx.model.concerns(cx.sources.name(place.file), node));
     near.max_by_key(|place| path::common(path::parent(cx.sources.name(place.file)), &node.folder).len())
 }
 
-fn in_unknown_image(cx: &Subject<'_>, node: &Node) -> Missing {
+fn in_unknown_image(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
     let Some(id) = node.settings.get("cluster.id").filter(|id| id.value.known().is_some()) else {
         return cx.missing(node, "cluster.id");
     };
     let what = format!("the files do not show whether the image of {node} uses this cluster id");
-    Missing::beyond_files(what, id.value.span(), supply::settings(cx, node))
+    Inconclusive::beyond_files(what, id.value.span(), supply::settings(cx, node))
 }

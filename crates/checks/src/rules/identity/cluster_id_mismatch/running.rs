@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::base::context::state::OneState;
 use crate::base::prelude::*;
-use crate::base::wording::generated::{Part, input_of};
+use crate::base::wording::generated::{GeneratedPart, input_of};
 use crate::rules::identity::cluster_ids::{comparable, effective};
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdValue, NodeClusterId};
 
 pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let Some(saved) = &cx.state.cluster_id else { return };
@@ -33,13 +33,13 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     out.extend(by_id.into_values());
 }
 
-fn is_same(id: &ClusterId, node: &Node, real: &str) -> bool {
+fn is_same(id: &NodeClusterId, node: &Node, real: &str) -> bool {
     let is_written_so = matches!(&id.value, IdValue::Known(text) if text.as_str().trim() == real);
     is_written_so || comparable(id, node.versions).as_deref() == Some(real)
 }
 
 fn finding(cx: &Context<'_>, node: &Node, place: Span, id: &str, real: &str) -> Finding {
-    let correct = match input_of(cx, node, Part::ClusterId) {
+    let correct = match input_of(cx, node, GeneratedPart::ClusterId) {
         Some(input) => format!("set {input} to {real}"),
         None => format!("use the id {real}"),
     };

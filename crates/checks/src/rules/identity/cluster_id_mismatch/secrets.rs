@@ -1,6 +1,6 @@
 //! KL130: cluster ids that differ, where one comes from a Secret. The finding shows neither of them.
 
-use super::given::Given;
+use super::given::GivenClusterId;
 use crate::base::advice::existing_data::OTHER_CLUSTER_ID;
 use crate::base::prelude::*;
 
@@ -11,7 +11,7 @@ struct Occurrence<'m> {
     id: &'m str,
 }
 
-pub(super) fn check(cx: &Context<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
+pub(super) fn check(cx: &Context<'_>, ids: &[GivenClusterId<'_>]) -> Vec<Finding> {
     let mut occurrences =
         Vec::from_iter(ids.iter().filter(|given| given.secret.is_some()).filter_map(occurrence));
     if occurrences.is_empty() {
@@ -28,7 +28,7 @@ pub(super) fn check(cx: &Context<'_>, ids: &[Given<'_>]) -> Vec<Finding> {
     others.iter().filter(|other| other.id != expected.id).map(|other| finding(cx, other, expected)).collect()
 }
 
-fn occurrence<'m>(given: &'m Given<'_>) -> Option<Occurrence<'m>> {
+fn occurrence<'m>(given: &'m GivenClusterId<'_>) -> Option<Occurrence<'m>> {
     Some(Occurrence { node: given.node?, place: given.secret.unwrap_or(given.id.span), id: given.value()? })
 }
 

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use super::given::Given;
+use super::given::GivenClusterId;
 use super::likeness::where_ids_differ;
 use crate::base::advice::existing_data::{OTHER_CLUSTER_ID, already_formatted};
 use crate::base::lookups::founders;
-use crate::base::lookups::outliers::cluster_id::{Support, quorum_size};
+use crate::base::lookups::outliers::cluster_id::{ClusterIdSupport, quorum_size};
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::source;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 
 const TIE: &str = "The files do not show which of the ids is the right one, so choose one and use \
      it on every node.";
 const OF_OTHER_CLUSTER: &str = "The other id belongs to another cluster in this project, so either the id or the list of controllers is wrong.";
 
-pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
+pub(super) fn check(cx: &OneCluster<'_>, ids: &[GivenClusterId<'_>]) -> Option<Finding> {
     let by_id = occurrences_by_id(ids);
     if by_id.len() < 2 {
         return None;
@@ -65,7 +65,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[Given<'_>]) -> Option<Finding> {
 struct Occurrence<'m> {
     /// `None` for a format command that does not say which node it is for.
     node: Option<&'m Node>,
-    id: &'m ClusterId,
+    id: &'m NodeClusterId,
     value: Slice<'m>,
 }
 
@@ -108,18 +108,18 @@ impl Occurrence<'_> {
 
 type ById<'m> = BTreeMap<&'m str, Vec<Occurrence<'m>>>;
 
-fn occurrences_by_id<'m>(ids: &'m [Given<'m>]) -> ById<'m> {
+fn occurrences_by_id<'m>(ids: &'m [GivenClusterId<'m>]) -> ById<'m> {
     let mut by_id = ById::new();
     for given in ids {
-        let Given { node, id, .. } = *given;
+        let GivenClusterId { node, id, .. } = *given;
         let (IdValue::Known(text), Some(stored)) = (&id.value, given.value()) else { continue };
         by_id.entry(stored).or_default().push(Occurrence { node, id, value: text.slice().trim() });
     }
     by_id
 }
 
-fn support(occurrences: &[Occurrence<'_>]) -> Support {
-    Support::count(occurrences.iter().map(|one| (one.node, one.id)))
+fn support(occurrences: &[Occurrence<'_>]) -> ClusterIdSupport {
+    ClusterIdSupport::count(occurrences.iter().map(|one| (one.node, one.id)))
 }
 
 /// Names the nodes, if each of them has exactly one of the ids.

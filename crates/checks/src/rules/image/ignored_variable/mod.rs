@@ -9,8 +9,8 @@ use crate::base::lookups::cost;
 use crate::base::prelude::*;
 use crate::base::wording::bitnami::instead_of_variables;
 use kraftlint_knowledge::image::{of_family, style, variable};
-use kraftlint_knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use kraftlint_model::Entry;
+use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, IdValue, NodeClusterId};
+use kraftlint_model::ImageEntrypoint;
 use own_start::OwnStart;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -28,7 +28,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn cut_twice(setting: &Setting) -> Option<Finding> {
     let name = Some(setting.name.as_str()).filter(|name| name.starts_with("KAFKA_KAFKA_"))?;
     let meant = format!("kafka.{}", setting.key());
-    (!catalog::defs(Scope::Server, &meant).is_empty()).then(|| {
+    (!catalog::defs(ConfigScope::Server, &meant).is_empty()).then(|| {
         Finding::at(Code::KL602, setting.name.slice(), format!("{name} has no effect: this release of the image turns it into {}", setting.key()))
             .severity(cost::severity(cost::matters(&meant)))
             .label("both KAFKA_ prefixes are removed")
@@ -39,7 +39,7 @@ fn cut_twice(setting: &Setting) -> Option<Finding> {
 
 /// The scripts only set the trust store if clients show certificates. A broker also needs it to trust the other brokers, and itself.
 fn trust_store(node: &Node) -> Option<Finding> {
-    node.settings.get("ssl.keystore.location").filter(|setting| setting.origin == Origin::Image)?;
+    node.settings.get("ssl.keystore.location").filter(|setting| setting.origin == SettingOrigin::Image)?;
     let (name, file) = node.variable("KAFKA_SSL_TRUSTSTORE_FILENAME")?;
     let has_own =
         node.settings.iter().any(|s| {
@@ -127,7 +127,7 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 }
 
 /// Variables next to a mounted file, where the node reads only the file.
-fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> {
+fn beside_file(cx: &Context<'_>, node: &Node, entry: &ImageEntrypoint) -> Option<Finding> {
     let image = node.image.facts;
     let file = entry.file?;
     if !image.file_replaces_variables {
@@ -135,11 +135,11 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
     }
 
     let has_variables = !image.is_file_only();
-    let styles: &[&Facts] =
+    let styles: &[&ImageFacts] =
         if has_variables { &[image] } else { &[of_family(Family::Bitnami), style::usual()] };
     let key = |v: &Variable| {
         let keys = styles.iter().filter_map(|style| style.property(v.name.as_str(), node.versions));
-        keys.into_iter().find(|k| !catalog::defs(Scope::Server, k).is_empty())
+        keys.into_iter().find(|k| !catalog::defs(ConfigScope::Server, k).is_empty())
     };
     // A variable that agrees with the file does no harm.
     let differs = |key: &str, v: &Variable| {
@@ -192,7 +192,7 @@ fn beside_file(cx: &Context<'_>, node: &Node, entry: &Entry) -> Option<Finding> 
 /// A warning if it is costly to lose one of these variables.
 fn severity(node: &Node, ignored: &[(&Variable, String)]) -> Severity {
     let is_lost = |(variable, key): &(&Variable, String)| {
-        if catalog::defs(Scope::Server, key).is_empty() {
+        if catalog::defs(ConfigScope::Server, key).is_empty() {
             return false;
         }
         let Some(wanted) = variable.value.as_ref().map(Text::as_str) else { return cost::matters(key) };
@@ -214,7 +214,7 @@ fn means_same(key: &str, file: &str, variable: &str) -> bool {
 }
 
 /// The cluster id in another image's variable, so that this image uses its built-in id.
-fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
+fn wrong_id(cx: &OneNode<'_>, entry: &ImageEntrypoint) -> Option<Finding> {
     let node = cx.node;
     let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
     if !node.image.facts.has_built_in_id || !default || !entry.complete {
@@ -226,10 +226,10 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
     }
     let image = node.image.facts.title;
     let right = node.image.facts.cluster_id_variable(node.versions);
-    let is_same =
-        |id: &ClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
+    let is_same = |id: &NodeClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
     // Any id will do as long as all nodes have the same one, and KL130 compares those that are here.
-    let is_here = |host: &str| matches!(cx.model.resolve(node, host), Resolved::Own | Resolved::Node(_));
+    let is_here =
+        |host: &str| matches!(cx.model.resolve(node, host), ResolvedHost::Own | ResolvedHost::Node(_));
     let is_whole = node.voters().is_some_and(|(_, all)| {
         all.iter().all(|voter| voter.id == node.id() || voter.host().is_some_and(is_here))
     });

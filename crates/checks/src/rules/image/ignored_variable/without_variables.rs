@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 fn judge(process: &Process) -> Option<Finding> {
     let image = process.image.as_ref()?;
-    let reference = Reference::parse(image.as_str());
+    let reference = ImageReference::parse(image.as_str());
     if !matches!(reference.space, "strimzi" | "ubuntu") {
         return None;
     }

@@ -7,14 +7,14 @@
 pub(crate) mod connector;
 
 use super::finding::shown;
-use super::owner::Owner;
+use super::owner::SettingsOwner;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::provider;
 
-pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let value = setting.value.as_str();
     if !(value.contains('$') && value.contains("${"))
-        || setting.origin == Origin::Image
+        || setting.origin == SettingOrigin::Image
         || setting.key().starts_with("config.providers")
     {
         return None;

@@ -2,13 +2,13 @@
 
 mod value;
 
-use crate::base::policy::{Comparison, Demand, Policy};
+use crate::base::policy::{Demand, Policy, PolicyComparison};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_knowledge::kafka::role::Roles;
 use kraftlint_knowledge::kubernetes::is_dropped;
-use value::Value;
+use value::PolicyValue;
 
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -18,10 +18,10 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
         // Without its pools, one node stands for a cluster of Strimzi, which leaves most defaults alone.
         let roles = of_strimzi.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
         let lookup = |key: &str| match node.lookup(key) {
-            Lookup::Unknown(_)
+            SettingLookup::Unknown(_)
                 if of_strimzi.is_some_and(|o| o.is_final) && !is_dropped(key, node.versions) =>
             {
-                Lookup::default_of(Scope::Server, key, node.versions)
+                SettingLookup::default_of(ConfigScope::Server, key, node.versions)
             }
             lookup => lookup,
         };
@@ -37,7 +37,8 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// Keys that no server has are for clients, such as `acks`, or for topics, such as `retention.ms`.
 pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
-    let in_file = |file| policies(cx.settings_in(file)).filter(|policy| !has(Scope::Server, &policy.key));
+    let in_file =
+        |file| policies(cx.settings_in(file)).filter(|policy| !has(ConfigScope::Server, &policy.key));
     for client in cx.clients() {
         for policy in in_file(client.anchor.file) {
             of_client(policy, client, out);
@@ -48,8 +49,8 @@ pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
             let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == policy.key);
             let title =
                 topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
-            let found =
-                set.and_then(|(_, set)| judge(policy, &title, topic.span, Value::written(set.slice())?));
+            let found = set
+                .and_then(|(_, set)| judge(policy, &title, topic.span, PolicyValue::written(set.slice())?));
             out.extend(found.map(|finding| finding.topic(&topic.name)));
         }
     }
@@ -64,12 +65,12 @@ fn of_client(policy: &Policy, client: &Client, out: &mut Sink) {
 
         for settings in client.settings_as(kind) {
             let found = match settings.get(key) {
-                Some(setting) => Lookup::Set(setting),
-                None if is_whole => Lookup::default_of(scope, key, client.releases()),
+                Some(setting) => SettingLookup::Set(setting),
+                None if is_whole => SettingLookup::default_of(scope, key, client.releases()),
                 None => continue,
             };
             if !client.is_to_fill(key)
-                && let Some(value) = Value::of(key, found)
+                && let Some(value) = PolicyValue::of(key, found)
             {
                 out.extend(judge(policy, &mention(&client.name), client.anchor, value));
             }
@@ -82,15 +83,15 @@ fn policies(settings: &Settings) -> impl Iterator<Item = &Policy> {
     settings.policies.iter().filter(move |policy| policy.is_enabled && is_meant(policy))
 }
 
-fn has(scope: Scope, key: &str) -> bool {
+fn has(scope: ConfigScope, key: &str) -> bool {
     !catalog::defs(scope, key).is_empty()
 }
 
 /// For the key of a topic, that of its default. A key that Kafka does not know may be for a plugin of the nodes.
 fn key_of_nodes(key: &str) -> Option<&str> {
-    match Scope::ALL.into_iter().find(|scope| has(*scope, key)) {
-        None | Some(Scope::Server) => Some(key),
-        Some(Scope::Topic) => catalog::broker_default(key),
+    match ConfigScope::ALL.into_iter().find(|scope| has(*scope, key)) {
+        None | Some(ConfigScope::Server) => Some(key),
+        Some(ConfigScope::Topic) => catalog::broker_default(key),
         Some(_) => None,
     }
 }
@@ -100,18 +101,18 @@ fn values<'m>(
     node: &'m Node,
     key: &str,
     demand: &Demand,
-    lookup: impl Fn(&str) -> Lookup<'m>,
-) -> Vec<Value<'m>> {
+    lookup: impl Fn(&str) -> SettingLookup<'m>,
+) -> Vec<PolicyValue<'m>> {
     let protocols = match demand {
         Demand::Is(_, wanted) if PROTOCOLS.contains(&wanted.as_str()) => value::protocols(node, key),
         // To demand that a key is empty, or that it is not, is to ask whether it is set.
         Demand::Is(_, wanted) if wanted.is_empty() => {
-            return Value::of(key, lookup(key)).into_iter().collect();
+            return PolicyValue::of(key, lookup(key)).into_iter().collect();
         }
         Demand::Matches(any)
             if matches!(any.as_str().trim_matches(['^', '$']), "." | ".+" | r"\S" | r"\S+") =>
         {
-            return Value::of(key, lookup(key)).into_iter().collect();
+            return PolicyValue::of(key, lookup(key)).into_iter().collect();
         }
         _ => None,
     };
@@ -127,16 +128,16 @@ fn is_met(policy: &Policy, value: &str) -> bool {
             demand.is_met_by("inf")
         }
         // Two names for the same thing.
-        (Demand::Is(how @ (Comparison::Equal | Comparison::Different), wanted), "all" | "-1")
+        (Demand::Is(how @ (PolicyComparison::Equal | PolicyComparison::Different), wanted), "all" | "-1")
             if policy.key == "acks" =>
         {
-            matches!(wanted.as_str(), "all" | "-1") == (*how == Comparison::Equal)
+            matches!(wanted.as_str(), "all" | "-1") == (*how == PolicyComparison::Equal)
         }
         _ => demand.is_met_by(value),
     }
 }
 
-fn judge(policy: &Policy, title: &str, anchor: Span, value: Value<'_>) -> Option<Finding> {
+fn judge(policy: &Policy, title: &str, anchor: Span, value: PolicyValue<'_>) -> Option<Finding> {
     let Policy { key, demand, name, .. } = policy;
     if is_met(policy, &value.text) {
         return None;

@@ -6,7 +6,7 @@ use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_model::InterBroker;
 
 /// A known value.
-pub(super) struct Value<'m> {
+pub(super) struct PolicyValue<'m> {
     pub(super) text: String,
     /// What to change; `None` for a default.
     pub(super) place: Option<Slice<'m>>,
@@ -14,20 +14,20 @@ pub(super) struct Value<'m> {
     pub(super) origin: Option<String>,
 }
 
-impl<'m> Value<'m> {
-    pub(super) fn written(place: Slice<'m>) -> Option<Value<'m>> {
-        Some(Value { text: place.known()?.trim().to_owned(), place: Some(place), origin: None })
+impl<'m> PolicyValue<'m> {
+    pub(super) fn written(place: Slice<'m>) -> Option<PolicyValue<'m>> {
+        Some(PolicyValue { text: place.known()?.trim().to_owned(), place: Some(place), origin: None })
     }
 
     /// Without a default, a key that is not set is empty.
-    pub(super) fn of(key: &str, found: Lookup<'m>) -> Option<Value<'m>> {
+    pub(super) fn of(key: &str, found: SettingLookup<'m>) -> Option<PolicyValue<'m>> {
         let (text, origin) = match found {
-            Lookup::Set(_) => (found.known()?, None),
-            Lookup::Default(value) => (value, Some(format!("{key} is not set, so it is {value}"))),
-            Lookup::Unset => ("", Some(format!("{key} is not set"))),
-            Lookup::Unknown(_) => return None,
+            SettingLookup::Set(_) => (found.known()?, None),
+            SettingLookup::Default(value) => (value, Some(format!("{key} is not set, so it is {value}"))),
+            SettingLookup::Unset => ("", Some(format!("{key} is not set"))),
+            SettingLookup::Unknown(_) => return None,
         };
-        Some(Value { text: text.to_owned(), place: found.set().map(|setting| setting.place()), origin })
+        Some(PolicyValue { text: text.to_owned(), place: found.set().map(|setting| setting.place()), origin })
     }
 }
 
@@ -35,16 +35,16 @@ impl<'m> Value<'m> {
 pub(super) fn effective<'m>(
     node: &'m Node,
     key: &str,
-    lookup: &dyn Fn(&str) -> Lookup<'m>,
-) -> Option<Value<'m>> {
-    let from = |other: Value<'m>, text: String| {
+    lookup: &dyn Fn(&str) -> SettingLookup<'m>,
+) -> Option<PolicyValue<'m>> {
+    let from = |other: PolicyValue<'m>, text: String| {
         let origin = match other.place {
             Some(_) => format!("this makes {key} {text}"),
             None => format!("{key} is not set, so it is {text}"),
         };
-        Value { text, place: other.place, origin: Some(origin) }
+        PolicyValue { text, place: other.place, origin: Some(origin) }
     };
-    let same_as = |other: Value<'m>| {
+    let same_as = |other: PolicyValue<'m>| {
         let text = other.text.clone();
         from(other, text)
     };
@@ -55,7 +55,7 @@ pub(super) fn effective<'m>(
             .iter()
             .find(|(other, _)| if is_set(key) { is_set(other) } else { !lookup(other).is_unset() });
         let (winner, its_unit) = set.or(group.last())?;
-        let value = Value::of(winner, lookup(winner))?;
+        let value = PolicyValue::of(winner, lookup(winner))?;
         return Some(match unit {
             _ if *winner == key => value,
             0 => same_as(value),
@@ -67,9 +67,9 @@ pub(super) fn effective<'m>(
     }
     let own = lookup(key);
     match (key, node.inter_broker()) {
-        _ if !own.is_unset() => Value::of(key, own),
+        _ if !own.is_unset() => PolicyValue::of(key, own),
         ("node.id" | "broker.id", _) if node.id_setting().is_some() => {
-            Value::written(node.id_setting()?.place()).map(same_as)
+            PolicyValue::written(node.id_setting()?.place()).map(same_as)
         }
         ("metadata.log.dir", _) => {
             let dirs = effective(node, "log.dirs", lookup)?;
@@ -77,18 +77,18 @@ pub(super) fn effective<'m>(
             Some(from(dirs, first))
         }
         ("security.inter.broker.protocol", Some(InterBroker::Named(setting, name))) => {
-            Some(from(Value::written(setting.place())?, node.protocol_of(&name)?.to_owned()))
+            Some(from(PolicyValue::written(setting.place())?, node.protocol_of(&name)?.to_owned()))
         }
         ("inter.broker.listener.name", _) => {
             effective(node, "security.inter.broker.protocol", lookup).map(same_as)
         }
         ("advertised.listeners", _) => effective(node, "listeners", lookup).map(same_as),
-        _ => Value::of(key, own),
+        _ => PolicyValue::of(key, own),
     }
 }
 
 /// The known protocols of the listeners that `key` is about; `None` for other keys. Of the map, only the entries in use count.
-pub(super) fn protocols<'m>(node: &'m Node, key: &str) -> Option<Vec<Value<'m>>> {
+pub(super) fn protocols<'m>(node: &'m Node, key: &str) -> Option<Vec<PolicyValue<'m>>> {
     let is_map = key == "listener.security.protocol.map";
     let listeners = match key {
         "advertised.listeners" if !node.lookup(key).is_unset() => node.advertised(),
@@ -111,7 +111,11 @@ pub(super) fn protocols<'m>(node: &'m Node, key: &str) -> Option<Vec<Value<'m>>>
         let protocol = node.protocol_of(&name)?;
         let mapped = if is_map { node.protocols().and_then(|(_, map)| map.get(&name)) } else { None };
         let origin = Some(format!("the protocol of the listener {name} is {protocol}"));
-        Some(Value { text: protocol.to_owned(), place: mapped.map(|entry| entry.entry).or(place), origin })
+        Some(PolicyValue {
+            text: protocol.to_owned(),
+            place: mapped.map(|entry| entry.entry).or(place),
+            origin,
+        })
     };
     Some(used.into_iter().filter_map(value).collect())
 }

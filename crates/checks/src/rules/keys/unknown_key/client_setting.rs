@@ -4,13 +4,13 @@ use crate::base::lookups::cost;
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_knowledge::neighbour::{Parser, SPRING, base};
+use kraftlint_knowledge::neighbour::{PropertiesParser, SPRING, base};
 use kraftlint_knowledge::spelling;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // The keys of other property files are checked with those of Kafka's own clients.
-        if neighbour.process.is_some() || neighbour.program.parser == Parser::Framework {
+        if neighbour.process.is_some() || neighbour.program.parser == PropertiesParser::Framework {
             let keys = Vec::from_iter(neighbour.program.main_keys.iter().map(|key| (*key, bare(key))));
             let judge = |setting| {
                 unread(neighbour, setting)
@@ -56,7 +56,7 @@ fn misspelt(
     // `spring.kafka.bootstrap`, unless the program's own code takes it.
     let is_cut_off = |key: &str| {
         key.strip_suffix("-servers") == Some(setting.key())
-            && !cx.model.is_in_doubt(neighbour, Aspect::Settings, setting.key())
+            && !cx.model.is_in_doubt(neighbour, DoubtAspect::Settings, setting.key())
     };
     if keys.iter().any(|(_, bare)| *bare == wanted) {
         return None;
@@ -102,7 +102,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
     let found =
         passed_on.filter_map(|clients| Some((clients.key(setting.key(), "")?, clients.kinds))).next_back();
     let (key, kinds) = found?;
-    if Scope::ALL.iter().any(|scope| !catalog::defs(*scope, key).is_empty()) {
+    if ConfigScope::ALL.iter().any(|scope| !catalog::defs(*scope, key).is_empty()) {
         return None;
     }
     let (right, why) = match OF_LIBRDKAFKA.iter().find(|(name, right)| *name == key && !right.is_empty()) {

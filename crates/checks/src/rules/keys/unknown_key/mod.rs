@@ -7,19 +7,19 @@ use std::sync::OnceLock;
 
 use super::finding::{at, help_to_rename, rename, shown};
 use super::loss;
-use super::owner::Owner;
+use super::owner::SettingsOwner;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::accepted_values;
-use kraftlint_knowledge::kafka::catalog::Nearest;
+use kraftlint_knowledge::kafka::catalog::NearestKey;
 
-pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
+pub(super) fn judge(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
     let key = setting.key();
     // Bitnami's chart writes it, for the folder of the log files. Renaming it would move the data.
     if key == "logs.dir" && setting.value.as_str().trim() == "/opt/bitnami/kafka/logs" {
         return None;
     }
     // Kafka Streams has it, and so do applications that create topics.
-    if key == "replication.factor" && owner.node.is_none() && !owner.scopes.contains(&Scope::Topic) {
+    if key == "replication.factor" && owner.node.is_none() && !owner.scopes.contains(&ConfigScope::Topic) {
         return None;
     }
     // A key without value and separator is a stray line, which KL012 reports.
@@ -28,7 +28,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     }
     let near = of_topic_name(owner, key)
         .or_else(|| catalog::nearest(owner.scopes, key, owner.versions.bits()))
-        .or_else(|| catalog::nearest(&Scope::ALL, key, owner.versions.bits()));
+        .or_else(|| catalog::nearest(&ConfigScope::ALL, key, owner.versions.bits()));
     let mut finding = describe(owner, setting, near.as_ref())?;
     if let Some(release) = owner.node.and_then(Node::newer_series) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
@@ -45,7 +45,7 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     })
 }
 
-fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Option<Finding> {
+fn describe(owner: &SettingsOwner<'_>, setting: &Setting, near: Option<&NearestKey>) -> Option<Finding> {
     let key = setting.key();
     let help = "Correct the name, or remove the setting. Kafka silently ignores unknown keys.";
     // A switch in the scripts of Bitnami's image, which other images turn into a property.
@@ -83,8 +83,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
             unknown_image || n.image.facts.has_own_keys
         });
         // An env file often has the variables of applications, too.
-        let is_shared =
-            setting.origin == Origin::EnvFile && starts_with_any(key, &["producer.", "consumer.", "group."]);
+        let is_shared = setting.origin == SettingOrigin::EnvFile
+            && starts_with_any(key, &["producer.", "consumer.", "group."]);
         if others || is_shared || !is_own_space(key) || owner.node.is_none() {
             return None;
         }
@@ -109,7 +109,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         });
     };
     let here = owner.scopes.contains(&near.scope);
-    let right = owner.settings.get(near.key).filter(|s| s.origin != Origin::Image);
+    let right = owner.settings.get(near.key).filter(|s| s.origin != SettingOrigin::Image);
     let message = if near.only_case {
         format!(
             "{} differs from {} only in upper and lower case, but Kafka's keys are case-sensitive",
@@ -155,15 +155,15 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
 }
 
 /// Most settings of topics are called `log.…` on a broker, but `segment.ms` is `log.roll.ms` there.
-fn of_topic_name(owner: &Owner<'_>, key: &str) -> Option<Nearest> {
+fn of_topic_name(owner: &SettingsOwner<'_>, key: &str) -> Option<NearestKey> {
     let (Some(_), Some(topic_key)) = (owner.node, key.strip_prefix("log.")) else { return None };
     let key = catalog::broker_default(topic_key)?;
-    let is_known = catalog::known_in(Scope::Server, key) & owner.versions.bits() != 0;
-    is_known.then_some(Nearest { key, scope: Scope::Server, only_case: false })
+    let is_known = catalog::known_in(ConfigScope::Server, key) & owner.versions.bits() != 0;
+    is_known.then_some(NearestKey { key, scope: ConfigScope::Server, only_case: false })
 }
 
 /// Would Kafka accept the value under the right name? If not, renaming alone only makes things worse.
-fn takes(scope: Scope, key: &str, setting: &Setting) -> bool {
+fn takes(scope: ConfigScope, key: &str, setting: &Setting) -> bool {
     let judge = |value| accepted_values::judge(scope, key, value, VersionSet::all());
     !setting.value.known().is_some_and(|value| judge(value).is_malformed())
 }
@@ -175,7 +175,7 @@ fn is_own_space(key: &str) -> bool {
         // Leaves out words that others use too, because a reporter or plugin may read such a key.
         const SHARED: [&str; 9] =
             ["kafka", "metric", "metrics", "security", "ssl", "sasl", "client", "principal", "authorizer"];
-        let keys = catalog::keys(Scope::Server).chain(catalog::keys(Scope::Consumer));
+        let keys = catalog::keys(ConfigScope::Server).chain(catalog::keys(ConfigScope::Consumer));
         keys.filter_map(|k| k.split_once('.').map(|(head, _)| head)).filter(|h| !SHARED.contains(h)).collect()
     });
     key.split_once('.').is_some_and(|(head, _)| heads.contains(head))

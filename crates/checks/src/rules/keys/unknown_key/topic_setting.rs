@@ -10,14 +10,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let Some(name) = key.known().map(str::trim) else { continue };
             // Other makers of brokers have settings of their own, such as confluent.placement.constraints.
             let is_foreign = starts_with_any(name, &["confluent.", "redpanda."]);
-            if name.is_empty() || is_foreign || catalog::known_in(Scope::Topic, name) != 0 {
+            if name.is_empty() || is_foreign || catalog::known_in(ConfigScope::Topic, name) != 0 {
                 continue;
             }
-            let near = catalog::nearest(&[Scope::Topic], name, catalog::all_releases());
+            let near = catalog::nearest(&[ConfigScope::Topic], name, catalog::all_releases());
             // So may a fork of Kafka.
             let is_other = |node: &Node| node.process.is_some() && !node.image_known;
             if near.is_none()
-                && catalog::known_in(Scope::Server, name) == 0
+                && catalog::known_in(ConfigScope::Server, name) == 0
                 && cx.nodes_near(key.file()).any(is_other)
             {
                 continue;

@@ -5,7 +5,7 @@ pub(crate) mod scram;
 use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::release::is_since;
-use kraftlint_knowledge::neighbour::{self, Protocol};
+use kraftlint_knowledge::neighbour::{self, ProtocolVersionKey};
 use kraftlint_knowledge::version_number::leading_numbers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 const EFFECT: &str = "Since Kafka 4.0, brokers close the connection when they receive such old requests.";
 
-fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Finding> {
+fn protocol(neighbour: &Neighbour, protocol: &ProtocolVersionKey) -> Vec<Finding> {
     let mut found = Vec::new();
     let links: Vec<_> = neighbour.links().collect();
     for link in &links {
@@ -61,7 +61,7 @@ fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Finding> {
     found
 }
 
-fn finding(neighbour: &Neighbour, protocol: &Protocol, version: &str, at: &Setting) -> Finding {
+fn finding(neighbour: &Neighbour, protocol: &ProtocolVersionKey, version: &str, at: &Setting) -> Finding {
     let message = format!(
         "{} uses the protocol version of Kafka {version}, which brokers no longer support since 4.0",
         neighbour.title()

@@ -12,7 +12,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(found.filter(|finding| told.insert(finding.primary.span)));
 }
 
-fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
+fn judge(cx: &OneCluster<'_>, connection: &ClientConnection<'_>) -> Option<Finding> {
     let answer =
         connection.answer().filter(|answer| answer.node.versions.within(VersionSet::since((4, 0, 0))))?;
     answer.node.protocol_of(answer.listener.name).filter(|protocol| protocol.starts_with("SASL_"))?;
@@ -34,7 +34,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Finding> {
 /// What is too old, the place of its release, and the advice.
 type Old<'m> = (&'static str, &'m Text, &'static str);
 
-fn of_application<'m>(connection: &Connection<'m>) -> Option<Old<'m>> {
+fn of_application<'m>(connection: &ClientConnection<'m>) -> Option<Old<'m>> {
     let client = connection.client.filter(|client| client.process.is_some())?;
     let all = || client.application.libraries.iter();
     let used = all().find(|used| used.is_exact)?;
@@ -50,10 +50,10 @@ fn of_application<'m>(connection: &Connection<'m>) -> Option<Old<'m>> {
 }
 
 /// The last image of its author has librdkafka 1.8.2.
-fn of_kcat<'m>(cx: &OneCluster<'m>, connection: &Connection<'_>) -> Option<Old<'m>> {
+fn of_kcat<'m>(cx: &OneCluster<'m>, connection: &ClientConnection<'_>) -> Option<Old<'m>> {
     let process = cx.model.process(connection.tool?.process()?).filter(|process| process.build.is_none())?;
     let image = process.image.as_ref()?;
-    let reference = Reference::parse(image.as_str());
+    let reference = ImageReference::parse(image.as_str());
     let is_old = reference.space == "edenhill"
         && is_since(&leading_numbers(reference.tag?), &[1, 7, 2]) == Some(false);
     is_old.then_some((

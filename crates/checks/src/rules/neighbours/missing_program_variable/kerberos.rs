@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::LOGSTASH;
-use kraftlint_model::Link;
+use kraftlint_model::NeighbourConnection;
 
 const NAME: &str = "sasl_kerberos_service_name";
 
@@ -14,7 +14,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn judge(logstash: &Neighbour, plugin: &Link<'_>) -> Option<Finding> {
+fn judge(logstash: &Neighbour, plugin: &NeighbourConnection<'_>) -> Option<Finding> {
     let get = |key: &str| logstash.get(&format!("{}{key}", plugin.base));
     let protocol =
         get("security.protocol").filter(|protocol| protocol.value.as_str().starts_with("SASL_"))?;

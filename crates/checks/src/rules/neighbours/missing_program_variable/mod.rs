@@ -5,9 +5,9 @@ pub(crate) mod kerberos;
 
 use crate::base::prelude::*;
 use crate::base::wording::container::wording;
-use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_knowledge::neighbour::{self, CONDUKTOR, Demand, Without, connect};
+use kraftlint_knowledge::neighbour::{self, CONDUKTOR, RequiredVariables, WithoutVariable, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         };
         if let Some(process) = cx.model.process(at).filter(|s| !is_fragment && is_whole(s)) {
             let found = missing(cx.model, at, neighbour, process);
-            let is_exported = |name: &String| cx.model.is_in_doubt(at, Aspect::Settings, name.as_str());
+            let is_exported = |name: &String| cx.model.is_in_doubt(at, DoubtAspect::Settings, name.as_str());
             out.extend(found.filter(|finding| !finding.keys.iter().any(is_exported)));
         }
     }
@@ -78,7 +78,7 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Finding> {
 }
 
 fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Process) -> Option<Finding> {
-    let lacks = |demand: &&Demand| {
+    let lacks = |demand: &&RequiredVariables| {
         let is_needed = demand.if_set.is_none_or(|(name, part)| {
             variable(neighbour, name).is_some_and(|s| s.value.as_str().contains(part))
         });
@@ -99,12 +99,12 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             && demand.releases.has(&neighbour.release) == Some(true)
             && !demand.variables.iter().any(|name| is_set(neighbour, name))
     };
-    let mut demands: Vec<&Demand> = neighbour.program.demands.iter().filter(lacks).collect();
+    let mut demands: Vec<&RequiredVariables> = neighbour.program.demands.iter().filter(lacks).collect();
     demands.dedup_by_key(|demand| demand.variables);
     let lacking: Vec<&str> = demands.iter().filter_map(|d| d.variables.first().copied()).collect();
     let first = lacking.first()?;
     let (fails, why) = match demands.as_slice() {
-        [Demand { without: Without::Asks(address), .. }] => {
+        [RequiredVariables { without: WithoutVariable::Asks(address), .. }] => {
             let host = address::host_of(address);
             let whose = match address::is_loopback(host) || host == "0.0.0.0" {
                 true => "which points to its own container".to_owned(),
@@ -112,10 +112,12 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             };
             ("does not find Kafka", format!("It then connects to {address}, {whose}."))
         }
-        [Demand { without: Without::Says(says), .. }] => {
+        [RequiredVariables { without: WithoutVariable::Says(says), .. }] => {
             ("does not start", format!("It exits with the message `{says}`."))
         }
-        [Demand { without: Without::Ignores(why), .. }] => ("does not use Kafka", (*why).to_owned()),
+        [RequiredVariables { without: WithoutVariable::Ignores(why), .. }] => {
+            ("does not use Kafka", (*why).to_owned())
+        }
         _ => {
             let why = "The image's start script exits with an error";
             ("does not start", format!("{why}: `{first} is required`."))
@@ -169,7 +171,7 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
         .iter()
         .filter(|demand| demand.releases.has(&neighbour.release) != Some(false));
     demands.find_map(|demand| {
-        let (Some((other, _)), Without::Says(says), [option]) =
+        let (Some((other, _)), WithoutVariable::Says(says), [option]) =
             (demand.if_set, demand.without, demand.variables)
         else {
             return None;
@@ -185,13 +187,13 @@ fn missing_option(neighbour: &Neighbour) -> Option<Finding> {
 }
 
 /// Does the program fail without the variable, in the place where this service runs?
-fn is_harmful(model: &Model, at: ProcessRef, without: Without) -> bool {
-    let Without::Asks(address) = without else { return true };
+fn is_harmful(model: &Model, at: ProcessRef, without: WithoutVariable) -> bool {
+    let WithoutVariable::Asks(address) = without else { return true };
     let host = address::host_of(address);
     match model.resolve_from(Some(at), host) {
         _ if !model.has_own_container(at) => false,
-        Resolved::Own => true,
-        Resolved::Outside(host) => host == "0.0.0.0" || model.is_nobodys(at.deployment, &host),
+        ResolvedHost::Own => true,
+        ResolvedHost::Outside(host) => host == "0.0.0.0" || model.is_nobodys(at.deployment, &host),
         _ => false,
     }
 }
@@ -214,7 +216,7 @@ fn variable<'n>(neighbour: &'n Neighbour, name: &str) -> Option<&'n Setting> {
 
 /// Up to 8.0, the script of Confluent's images treats an empty variable as missing.
 fn is_set(neighbour: &Neighbour, name: &str) -> bool {
-    let counts_empty = Releases::before(&[8, 1]).has(&neighbour.release) != Some(true);
+    let counts_empty = ReleaseRange::before(&[8, 1]).has(&neighbour.release) != Some(true);
     variable(neighbour, name).is_some_and(|s| counts_empty || !s.value.as_str().is_empty())
 }
 
@@ -306,7 +308,7 @@ fn without_number(neighbour: &Neighbour) -> Option<Finding> {
     }
 
     let (start, _) = neighbour.program.names_each.split_once('*')?;
-    let of_list = |s: &&Setting| s.key().starts_with(start) && s.origin != Origin::File;
+    let of_list = |s: &&Setting| s.key().starts_with(start) && s.origin != SettingOrigin::File;
     let number = |s: &Setting| s.key().get(start.len()..)?.split('.').next()?.parse::<u32>().ok();
     let numbers: HashSet<u32> = neighbour.settings.iter().filter(of_list).filter_map(number).collect();
     let gap = (0..).find(|next| !numbers.contains(next))?;
@@ -352,13 +354,14 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> 
 
     let program = neighbour.program;
     let (_, key) = program.connections.first()?.servers.rsplit_once("*.")?;
-    let (name, base) = neighbour.settings.iter().filter(|s| s.origin != Origin::File).find_map(|name| {
-        // `without_number` reports the others.
-        let base = neighbour::base(program.names_each, name.key())
-            .filter(|base| base.contains(|c: char| c.is_ascii_digit()))?;
-        let is_address = |s: &Setting| s.key().strip_prefix(base).is_some_and(|rest| bare(rest) == key);
-        (!neighbour.settings.iter().any(is_address)).then_some((name, base))
-    })?;
+    let (name, base) =
+        neighbour.settings.iter().filter(|s| s.origin != SettingOrigin::File).find_map(|name| {
+            // `without_number` reports the others.
+            let base = neighbour::base(program.names_each, name.key())
+                .filter(|base| base.contains(|c: char| c.is_ascii_digit()))?;
+            let is_address = |s: &Setting| s.key().strip_prefix(base).is_some_and(|rest| bare(rest) == key);
+            (!neighbour.settings.iter().any(is_address)).then_some((name, base))
+        })?;
     let variable = program.variable(&format!("{base}{key}"));
     // Its value may come from the shell, and Spring takes many spellings.
     let process = cx.model.process(neighbour.process?)?;

@@ -65,7 +65,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
     let at = readers.find_map(|client| client.process)?;
     let process = cx.model.process(at)?;
     let name = process.image.as_ref()?;
-    let reference = Reference::parse(name.as_str());
+    let reference = ImageReference::parse(name.as_str());
     let facts = image::identify(name, &cx.settings_of_process(process).images);
     let is_stock = reference.is_official() && facts.has_only_kafkas_connectors
         || (reference.space, reference.name) == ("strimzi", "kafka");
@@ -74,7 +74,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
         && process.build.is_none()
         && !process.is_prepared
         && process.needs.is_empty()
-        && !cx.model.doubts_about(at, Aspect::Files).any(is_copied_in)
+        && !cx.model.doubts_about(at, DoubtAspect::Files).any(is_copied_in)
         && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
         && !process.actions().mentions_any(&["curl", "wget", "install"]);
     is_plain.then(|| {

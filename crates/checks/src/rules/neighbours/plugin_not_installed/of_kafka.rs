@@ -5,7 +5,7 @@
 
 use super::is_untouched;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
 use kraftlint_knowledge::neighbour::{KSQLDB, connect};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The name of the image, if the program runs in one of Confluent's to which nothing is added.
 fn of_confluent<'m>(cx: &WholeRun<'m>, neighbour: &Neighbour) -> Option<&'m str> {
     let process = cx.model.process(neighbour.process?).filter(|process| is_untouched(neighbour, process))?;
-    let image = Reference::parse(process.image.as_ref()?.as_str());
+    let image = ImageReference::parse(process.image.as_ref()?.as_str());
     (image.space == "confluentinc" && image.name.starts_with("cp-")).then_some(image.name)
 }
 
@@ -31,7 +31,7 @@ fn interceptor(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Finding> {
             && s.value.as_str().contains("io.confluent.monitoring.clients.interceptor.")
     });
     let first = settings.next()?;
-    let is_gone = Releases::since(&[8]).has(&neighbour.release) == Some(true)
+    let is_gone = ReleaseRange::since(&[8]).has(&neighbour.release) == Some(true)
         || neighbour.program.name == KSQLDB && matches!(neighbour.release.as_slice(), [7, 9, 0..=2]);
     if of_confluent(cx, neighbour).is_none() || !is_gone {
         return None;
@@ -59,7 +59,7 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> {
     let connector =
         cx.model.connectors.iter().find(|c| c.worker == worker.process && is_for_files(&c.class))?;
     of_confluent(cx, worker)?;
-    if !worker.is_complete || Releases::since(&[7, 2]).has(&worker.release) != Some(true) {
+    if !worker.is_complete || ReleaseRange::since(&[7, 2]).has(&worker.release) != Some(true) {
         return None;
     }
 

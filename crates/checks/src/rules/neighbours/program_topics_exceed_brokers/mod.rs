@@ -10,7 +10,7 @@ use crate::base::lookups::beside::beside;
 use crate::base::lookups::brokers::Brokers;
 use crate::base::lookups::program_replicas::{factor, is_source, is_target};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::{Created, Topic, mirror_maker};
+use kraftlint_knowledge::neighbour::{ProgramTopic, TopicCreationTime, mirror_maker};
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
     // Other machines may have more brokers if only the voters are known to be here.
@@ -18,8 +18,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
     // MirrorMaker belongs to several clusters.
     let is_mirror = |n: &&Neighbour| n.program.name == mirror_maker::PROGRAM.name;
     for neighbour in beside(cx).filter(|n| !is_mirror(n)).chain(cx.mirrors()) {
-        let topics = neighbour.program.topics.iter().filter(|topic| topic.created != Created::Capped);
-        let mut too_high: Vec<(&Topic, u32, Option<&Setting>)> = topics
+        let topics =
+            neighbour.program.topics.iter().filter(|topic| topic.created != TopicCreationTime::Capped);
+        let mut too_high: Vec<(&ProgramTopic, u32, Option<&Setting>)> = topics
             .filter_map(|topic| {
                 let (factor, setting) = factor(cx, neighbour, topic)?;
                 (factor > brokers).then_some((topic, factor, setting))
@@ -37,7 +38,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
 fn finding(
     neighbour: &Neighbour,
     (brokers, cluster): (u32, Option<&String>),
-    too_high: &[(&Topic, u32, Option<&Setting>)],
+    too_high: &[(&ProgramTopic, u32, Option<&Setting>)],
 ) -> Option<Finding> {
     let (first, factor, setting) = too_high.first()?;
     let names: Vec<String> =
@@ -78,7 +79,7 @@ fn finding(
 }
 
 /// The setting for the replication factor of a topic, as the user has to write it.
-pub(super) fn name_of(neighbour: &Neighbour, topic: &Topic, setting: Option<&Setting>) -> String {
+pub(super) fn name_of(neighbour: &Neighbour, topic: &ProgramTopic, setting: Option<&Setting>) -> String {
     match setting {
         Some(setting) => setting.name.as_str().to_owned(),
         None if neighbour.process.is_some() => neighbour.program.variable(topic.key),

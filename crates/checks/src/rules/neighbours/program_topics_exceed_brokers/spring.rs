@@ -6,7 +6,7 @@ use crate::base::lookups::beside::beside;
 use crate::base::lookups::brokers::Brokers;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_model::Link;
+use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         // Another profile may be for a larger cluster.
         let mut profiles =
             cx.model.neighbours.iter().filter(|n| n.process.is_none() && n.folder == application.folder);
-        let is_answered = |link: Link<'_>| {
+        let is_answered = |link: NeighbourConnection<'_>| {
             cx.connections()
                 .iter()
                 .any(|c| link.servers.value.span().contains(c.asked.span()) && c.answer().is_some())

@@ -6,7 +6,7 @@ use super::groups::pairs;
 use crate::base::lookups::beside::beside;
 use crate::base::lookups::program_values::value;
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::Group;
+use kraftlint_knowledge::neighbour::WorkerGroup;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(consumer_among_workers(cx));
@@ -51,7 +51,7 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Finding> {
     })
 }
 
-type Member<'m> = (&'m Neighbour, &'static Group);
+type Member<'m> = (&'m Neighbour, &'static WorkerGroup);
 
 fn judge(cx: &Context<'_>, a: Member<'_>, b: Member<'_>) -> Option<Finding> {
     let same_id = value(a.0, a.1.id)? == value(b.0, b.1.id)?;
@@ -143,7 +143,7 @@ fn difference(cx: &Context<'_>, (a, group): Member<'_>, (b, other): Member<'_>) 
 }
 
 /// What decides which plugins a worker has: its image, what is mounted into its plugin folders, and what its command installs.
-fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec<String>> {
+fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &WorkerGroup) -> Option<Vec<String>> {
     let process = cx.model.process(neighbour.process?)?;
     let path = neighbour.get("plugin.path").map_or("", |s| s.value.as_str());
     let folders: Vec<&str> = path
@@ -169,7 +169,7 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec
     found.extend(words.filter(|word| is_plugin(word)).map(str::to_owned));
     found.push(match &process.build {
         Some(build) => format!("{:?} {:?}", build.folder, build.dockerfile.as_ref().map(|d| d.as_str())),
-        None => Reference::parse(process.image.as_ref()?.known()?).name.to_owned(),
+        None => ImageReference::parse(process.image.as_ref()?.known()?).name.to_owned(),
     });
     found.order();
     Some(found)

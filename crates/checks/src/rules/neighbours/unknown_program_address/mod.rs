@@ -6,7 +6,7 @@ use super::groups::pairs;
 use crate::base::lookups::program_values::value;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::address::{host_of, is_loopback};
-use kraftlint_knowledge::neighbour::{Group, connect};
+use kraftlint_knowledge::neighbour::{WorkerGroup, connect};
 
 pub(crate) fn of_replicas(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.neighbours.iter().filter_map(|neighbour| replicated(cx, neighbour)));
@@ -59,7 +59,7 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
 }
 
 /// Both say that they are reached at one address, so the others never reach one of them.
-fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Finding> {
+fn same_address(a: &Neighbour, b: &Neighbour, group: &WorkerGroup) -> Option<Finding> {
     let host = |n: &'_ Neighbour| Some(n.get(group.host)?.value.known()?.trim().to_lowercase());
     let shared =
         host(a).filter(|shared| !is_loopback(host_in(shared)) && host(b).as_ref() == Some(shared))?;
@@ -91,7 +91,7 @@ fn host_in(address: &str) -> &str {
 }
 
 /// `to` cannot resolve the name that `from` gives it.
-fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group) -> Option<Finding> {
+fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &WorkerGroup) -> Option<Finding> {
     if group.host.is_empty() {
         return None;
     }
@@ -105,8 +105,8 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
         _ if host.contains('_') && group.what == connect::CLUSTER => {
             "Java rejects an underscore in the host of a URL"
         }
-        Resolved::Own if is_loopback(host) => "this is each container itself",
-        Resolved::Outside(name)
+        ResolvedHost::Own if is_loopback(host) => "this is each container itself",
+        ResolvedHost::Outside(name)
             if !name.contains(['.', ':'])
                 && cx.model.is_nobodys(own.deployment, &name)
                 && cx.model.is_nobodys(other.deployment, &name) =>

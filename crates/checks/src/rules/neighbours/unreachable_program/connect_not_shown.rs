@@ -3,7 +3,7 @@
 //! Sources: confluentinc/cp-all-in-one#94, #123; tchiotludo/akhq#170, #208.
 
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
 use kraftlint_knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -39,7 +39,7 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Finding> {
 
 /// AKHQ knows several Connect clusters from release 0.12 on.
 fn without_list(akhq: &Neighbour) -> Option<Finding> {
-    if Releases::since(&[0, 12]).has(&akhq.release) != Some(true) {
+    if ReleaseRange::since(&[0, 12]).has(&akhq.release) != Some(true) {
         return None;
     }
 
@@ -63,13 +63,13 @@ fn without_list(akhq: &Neighbour) -> Option<Finding> {
 fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Option<Finding> {
     const ENDPOINT: &str = "CONTROL_CENTER_CONNECT_HEALTHCHECK_ENDPOINT";
     let (at, process) = (worker.process?, cx.model.process(worker.process?)?);
-    let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    let image = process.image.as_ref().map_or("", |image| ImageReference::parse(image.as_str()).name);
     // Confluent builds kafka-connect-datagen on cp-kafka-connect.
     let is_plain = image == "kafka-connect-datagen"
         || connect::is_worker(worker.program)
             && worker.is_started_by_image
             && !worker.program.has_image("cp-server-connect");
-    let is_old = Releases::since(&[7, 1]).has(&center.release) != Some(true);
+    let is_old = ReleaseRange::since(&[7, 1]).has(&center.release) != Some(true);
     let has_endpoint = center.settings.iter().any(|s| s.name.as_str() == ENDPOINT);
     if !is_plain || is_old || has_endpoint || !center.is_complete {
         return None;

@@ -2,15 +2,15 @@
 
 use super::{Web, old_port, port_setting, urls};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::Parser;
-use kraftlint_model::deployments::health_check::Test;
+use kraftlint_knowledge::neighbour::PropertiesParser;
+use kraftlint_model::deployments::health_check::HealthTest;
 
 /// Its published port leads to another one than that on which it listens.
 pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Finding> {
     // Others are for metrics.
     const FOR_WEB: [u16; 9] = [80, 3000, 8080, 8081, 8082, 8083, 8088, 9000, 9021];
     let targets =
-        |port: &Port| (port.target.start..=port.target.end).any(|target| web.ports.contains(&target));
+        |port: &PortMapping| (port.target.start..=port.target.end).any(|target| web.ports.contains(&target));
     let process = web.process;
     if !web.neighbour.is_complete
         || process.instance.ports_incomplete
@@ -95,7 +95,7 @@ fn by_default(web: &Web<'_>) -> Option<Finding> {
 
 /// KL609: its health check asks a port that it does not have. AKHQ and others have a second port for that.
 pub(super) fn never_healthy(web: &Web<'_>) -> Option<Finding> {
-    if web.neighbour.program.parser != Parser::Java {
+    if web.neighbour.program.parser != PropertiesParser::Java {
         return None;
     }
 
@@ -154,12 +154,14 @@ pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Finding> {
 
 /// KL609: the same for a probe that connects from outside.
 pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Finding> {
-    if web.neighbour.program.parser != Parser::Java || model.is_joined(web.at) {
+    if web.neighbour.program.parser != PropertiesParser::Java || model.is_joined(web.at) {
         return None;
     }
     let port = model.health_checks(web.at).iter().find_map(|check| match check.test {
-        Test::Connect(port) | Test::Get(port) => web.lacks(port.known()?.parse().ok()?).then_some(port),
-        Test::Run(..) => None,
+        HealthTest::Connect(port) | HealthTest::Get(port) => {
+            web.lacks(port.known()?.parse().ok()?).then_some(port)
+        }
+        HealthTest::Run(..) => None,
     })?;
 
     let own = web.ports.first()?;

@@ -10,7 +10,7 @@ use kraftlint_knowledge::certificate;
 use kraftlint_knowledge::neighbour::connect::CONNECT;
 use kraftlint_knowledge::neighbour::library::is_line;
 use kraftlint_knowledge::neighbour::login::is_on;
-use kraftlint_knowledge::script::Call;
+use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_knowledge::spelling::is_near;
 use kraftlint_model::ScriptFile;
 use listening::{deaf, never_healthy, never_ready, not_on_loopback, published_elsewhere};
@@ -122,7 +122,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }));
     out.extend(all.iter().filter_map(|web| services::leads_elsewhere(cx, web)));
     out.extend(cx.model.neighbours.iter().filter_map(listening::only_https));
-    let mut tools: HashMap<ProcessRef, Vec<&Call>> = HashMap::default();
+    let mut tools: HashMap<ProcessRef, Vec<&BrokerToolCall>> = HashMap::default();
     for (at, tool) in cx.model.tools.iter().filter_map(|tool| Some((tool.process()?, tool))) {
         tools.entry(at).or_default().push(&tool.call);
     }
@@ -200,7 +200,7 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
 }
 
 /// A console tool that runs in this container, and asks Schema Registry.
-fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &Call) -> Option<Finding> {
+fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &BrokerToolCall) -> Option<Finding> {
     let url = call.registry.as_ref()?;
     let is_default = !call.task.contains(REGISTRY_URL);
     // The addresses in its own command are looked at anyway.
@@ -267,7 +267,7 @@ fn port_setting(neighbour: &Neighbour) -> Option<&Setting> {
 }
 
 fn is_in_browser(process: &Process) -> bool {
-    let name = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    let name = process.image.as_ref().map_or("", |image| ImageReference::parse(image.as_str()).name);
     PAGES.iter().find(|(page, _)| *page == name).is_some_and(|(_, by_default)| {
         let proxy = process.variable("PROXY");
         !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_on))
@@ -277,7 +277,7 @@ fn is_in_browser(process: &Process) -> bool {
 /// The URLs that a service may ask, each with the name of its setting: in variables, its command, and the files of a known program.
 fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'m str, Url<'m>)> {
     // Several services often share an env file, and a database, say, reads nothing of it that is for Kafka.
-    let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    let image = process.image.as_ref().map_or("", |image| ImageReference::parse(image.as_str()).name);
     let is_bystander =
         process.build.is_none() && (cx.model.node_of(at).is_some() || starts_with_any(image, &SERVERS));
     // Only Confluent Server asks the registry.
@@ -314,7 +314,7 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
     };
     let variables = variables.filter(has_url).filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
     let neighbours = cx.model.neighbour_of(at).into_iter();
-    let files = neighbours.flat_map(|n| n.settings.iter()).filter(|s| s.origin == Origin::File);
+    let files = neighbours.flat_map(|n| n.settings.iter()).filter(|s| s.origin == SettingOrigin::File);
     // The program fills in `${NAME:-default}` from its variables.
     let files = files.filter(|s| !s.value.as_str().contains("${")).map(|s| (s.name.as_str(), &s.value));
     let words = process.actions().operands();

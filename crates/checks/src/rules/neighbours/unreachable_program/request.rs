@@ -2,7 +2,7 @@
 
 use super::{JOLOKIA, REGISTRY_URL, Web, services};
 use crate::base::prelude::*;
-use kraftlint_knowledge::neighbour::Parser;
+use kraftlint_knowledge::neighbour::PropertiesParser;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_knowledge::spelling::is_slip;
 
@@ -122,7 +122,7 @@ impl Request<'_> {
             let name = web.process.name.as_str();
             bare(name) == bare(host) || is_meant(web) && (!is_numbered || is_slip(name, host))
         })?;
-        let Resolved::Outside(name) = cx.model.resolve_from(Some(at), host) else { return None };
+        let ResolvedHost::Outside(name) = cx.model.resolve_from(Some(at), host) else { return None };
         if !cx.model.is_nobodys(at.deployment, &name) {
             return None;
         }
@@ -200,7 +200,7 @@ pub(super) fn other_scheme(
                 .find(|l| l.rsplit(':').next() == Some(port))?;
             ["http://", "https://"].into_iter().find(|scheme| listener.starts_with(scheme))?
         }
-        None => (neighbour.is_started_by_image && neighbour.program.parser == Parser::Java)
+        None => (neighbour.is_started_by_image && neighbour.program.parser == PropertiesParser::Java)
             .then_some("http://")?,
     };
     let message = format!(

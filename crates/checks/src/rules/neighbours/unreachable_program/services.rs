@@ -3,16 +3,19 @@
 use super::Web;
 use crate::base::platform::kubernetes::service_names::may_exist;
 use crate::base::prelude::*;
-use kraftlint_model::Service;
+use kraftlint_model::KubernetesService;
 
 /// Those that lead to the program, as far as they are certain.
-fn services<'m>(cx: &Context<'m>, web: &Web<'_>) -> impl Iterator<Item = &'m Service> + Clone + use<'m> {
+fn services<'m>(
+    cx: &Context<'m>,
+    web: &Web<'_>,
+) -> impl Iterator<Item = &'m KubernetesService> + Clone + use<'m> {
     let all = cx.model.pod_of(web.at).into_iter().flat_map(|pod| &pod.services).map(|service| &**service);
     all.filter(|service| service.is_final && service.has_all_ports && !service.is_for_one_pod())
 }
 
 /// The ports at which pods reach the program under the name of this Service. Without an address of its own, it leads straight to the pod.
-fn ports(web: &Web<'_>, service: &Service) -> Vec<u16> {
+fn ports(web: &Web<'_>, service: &KubernetesService) -> Vec<u16> {
     let leading =
         service.ports.iter().filter(|port| port.number().is_none_or(|target| web.ports.contains(&target)));
     if service.is_headless { web.ports.clone() } else { leading.map(|port| port.port).collect() }

@@ -6,7 +6,7 @@ use crate::base::lookups::beside::beside;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::neighbour::APICURIO;
-use kraftlint_knowledge::neighbour::release::Releases;
+use kraftlint_knowledge::neighbour::release::ReleaseRange;
 use kraftlint_model::Topic;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -48,7 +48,7 @@ pub(crate) fn used_twice(cx: &WholeRun<'_>, out: &mut Sink) {
 fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Finding> {
     const TOPIC: &str = "apicurio.kafkasql.topic";
     let name = neighbour.get(TOPIC).map_or("kafkasql-journal", |s| s.value.as_str());
-    let is_new = Releases::since(&[3, 1, 3]).has(&neighbour.release) == Some(true);
+    let is_new = ReleaseRange::since(&[3, 1, 3]).has(&neighbour.release) == Some(true);
     if neighbour.program.name != APICURIO || !is_new || topic.name.known() != Some(name) {
         return None;
     }

@@ -1,11 +1,11 @@
 //! KL114 without an inventory: a template counts its nodes from one number, and its voters from another.
 
 use crate::base::prelude::*;
-use kraftlint_model::Numbering;
+use kraftlint_model::HostNumbering;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(Numbering { first_node, first_voter, place }) = node.numbering else {
+    let Some(HostNumbering { first_node, first_voter, place }) = node.numbering else {
         return;
     };
     if first_node == first_voter || !node.is_controller() {

@@ -1,14 +1,14 @@
 //! KL010: a fixed address that is in no subnet of its network. Compose loads the file, but Docker refuses the container.
 
 use crate::base::prelude::*;
-use kraftlint_reading::compose::Network;
+use kraftlint_reading::compose::ComposeNetwork;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(deployment) = cx.model.deployment_of(cx.node.process) else { return };
     out.extend(deployment.networks.iter().filter_map(|network| on_network(cx, network)));
 }
 
-fn on_network(cx: &OneNode<'_>, network: &Network) -> Option<Finding> {
+fn on_network(cx: &OneNode<'_>, network: &ComposeNetwork) -> Option<Finding> {
     let (node, name) = (cx.node, network.name.as_str());
     let written = cx.process_of(node)?.instance.address_on(name)?;
     let own = written.known()?.trim().parse().ok()?;

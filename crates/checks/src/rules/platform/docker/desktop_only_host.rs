@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::network::connections::Place;
+use kraftlint_model::network::connections::CallerLocation;
 
 const HOST: &str = "host.docker.internal";
 
@@ -28,7 +28,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         on_loopback(cx, link.to?, &link.asked.setting.value, link.asked.host()?, link.asked.port()?)
     }));
     let sent = cx.connections().iter().filter_map(|connection| {
-        let (Place::Container(at), answer) = (connection.place, connection.answer()?) else { return None };
+        let (CallerLocation::Container(at), answer) = (connection.place, connection.answer()?) else {
+            return None;
+        };
         let (setting, advertised) = answer.node.advertised()?;
         (advertised.named(answer.listener.name)?.host.as_str() == HOST).then_some((
             connection.caller,
@@ -52,7 +54,7 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let (_, advertised) = node.advertised()?;
     let listener = advertised.iter().find(|l| l.host.known() == Some(HOST))?;
     let mut added = deployment.processes.iter().flat_map(|process| &process.instance.extra_hosts);
-    if added.any(|(name, _)| name.as_str() == HOST) || cx.model.is_in_doubt(node, Aspect::Names, HOST) {
+    if added.any(|(name, _)| name.as_str() == HOST) || cx.model.is_in_doubt(node, DoubtAspect::Names, HOST) {
         return None;
     }
     let message =
@@ -83,7 +85,7 @@ fn asked_by_client<'m>(cx: &OneCluster<'m>) -> Option<(&'m Text, u16)> {
 fn on_loopback(cx: &Context<'_>, node: &Node, value: &Text, host: &str, port: u16) -> Option<Finding> {
     let process = cx.model.process(node.process?)?;
     let published = process.instance.ports.iter().filter(|p| p.publishes(port));
-    let all: Vec<&Port> = published.collect();
+    let all: Vec<&PortMapping> = published.collect();
     let [entry] = all.as_slice() else { return None };
     entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
     let message = format!("on Linux, containers cannot reach port {port} of {node} through {host}");

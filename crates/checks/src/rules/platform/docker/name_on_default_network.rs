@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Networking;
-use kraftlint_model::network::connections::Place;
+use kraftlint_model::network::connections::CallerLocation;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -54,7 +54,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// A client that a script starts without `--network`, and that asks for the broker's container.
 pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
-        let (Place::Container(at), Some(answer)) = (connection.place, connection.answer()) else { continue };
+        let (CallerLocation::Container(at), Some(answer)) = (connection.place, connection.answer()) else {
+            continue;
+        };
         if !cx.model.platform(at).starts_one_by_one() {
             continue;
         }
@@ -66,7 +68,9 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
         if !is_by_name
             || !is_default
             || own.file != broker.file
-            || [name, own.name.as_str()].iter().any(|name| cx.model.is_in_doubt(at, Aspect::Names, *name))
+            || [name, own.name.as_str()]
+                .iter()
+                .any(|name| cx.model.is_in_doubt(at, DoubtAspect::Names, *name))
         {
             continue;
         }

@@ -1,7 +1,7 @@
 //! KL675: a value for Kafka's ports, ids or disks that Kubernetes refuses.
 
 use crate::base::prelude::*;
-use kraftlint_model::kubernetes::updates::{BadValue, Fault};
+use kraftlint_model::kubernetes::updates::{BadValue, BadValueReason};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let Some(admission) = &cx.deployment.admission else { return };
@@ -16,40 +16,40 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 fn finding(BadValue { title, value, fault, .. }: &BadValue) -> Finding {
     let (what, label, advice) = match fault {
-        Fault::LongPortName(longest) => (
+        BadValueReason::LongPortName(longest) => (
             format!("the port name {value} has more than {longest} characters"),
             "too long",
             "Shorten it, and update the probes and Services that use it.",
         ),
-        Fault::InvalidPortName => (
+        BadValueReason::InvalidPortName => (
             format!("{value} is not a valid port name"),
             "not valid",
             "Use up to 15 lower-case letters, with single hyphens between words.",
         ),
-        Fault::RepeatedPortName => {
+        BadValueReason::RepeatedPortName => {
             (format!("two ports are named {value}"), "duplicate name", "Give each port its own name.")
         }
-        Fault::UnnamedPort => (
+        BadValueReason::UnnamedPort => (
             format!("it has several ports, so port {value} needs a name"),
             "has no name",
             "Give each port a name.",
         ),
-        Fault::Headless => (
+        BadValueReason::Headless => (
             format!("the type {value} cannot have `clusterIP: None`"),
             "needs a cluster IP",
             "Remove the type, and add a second Service for external clients.",
         ),
-        Fault::MissingVolume => (
+        BadValueReason::MissingVolume => (
             format!("it mounts {value}, but has no volume with that name"),
             "no such volume",
             "Use the name of one of its volumes or claim templates, or add the volume.",
         ),
-        Fault::InvalidSize => (
+        BadValueReason::InvalidSize => (
             format!("{value} is not a valid size"),
             "unknown unit",
             "Write Mi, Gi or Ti directly after the number.",
         ),
-        Fault::UnknownFieldPath => (
+        BadValueReason::UnknownFieldPath => (
             format!("the field {value} cannot be used for an environment variable"),
             "not supported",
             "The pod's name is metadata.name, and its number is metadata.labels['apps.kubernetes.io/pod-index'].",

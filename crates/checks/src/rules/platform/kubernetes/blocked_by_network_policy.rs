@@ -3,8 +3,8 @@
 use super::operator_labels;
 use crate::base::finding;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::Place;
-use kraftlint_model::{Labels, NetworkPolicy, NodeRef, Resources};
+use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::{KubernetesResources, Labels, NetworkPolicy, NodeRef};
 
 /// How many blocked connections to one node are reported for each direction.
 const MOST_SHOWN: usize = 32;
@@ -22,7 +22,7 @@ impl Direction {
             || (self == Direction::Ingress && cx.model.strimzi_cluster(node).is_some())
     }
 
-    fn policies(self, resources: &Resources) -> &[NetworkPolicy] {
+    fn policies(self, resources: &KubernetesResources) -> &[NetworkPolicy] {
         match self {
             Direction::Ingress => &resources.network_policies,
             Direction::Egress => &resources.egress_policies,
@@ -76,7 +76,7 @@ impl<'m> Isolation<'m> {
     fn of(cx: &OneCluster<'m>, node: &'m Node, direction: Direction) -> Option<Isolation<'m>> {
         let beside = direction.policies(cx.model.resources_of(node)?);
         let end = End::of(cx, node);
-        if direction.is_opened_for(cx, node) || node.stack != Stack::Container {
+        if direction.is_opened_for(cx, node) || node.stack != NetworkStack::Container {
             return None;
         }
 
@@ -168,7 +168,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.extend(nodes(cx, node).iter().filter_map(blocked).take(MOST_SHOWN));
             blocked_clients(cx, node, &incoming, out);
         }
-        if outgoing.is_empty() || node.stack != Stack::Container {
+        if outgoing.is_empty() || node.stack != NetworkStack::Container {
             continue;
         }
         let blocked =
@@ -287,12 +287,15 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
 }
 
 /// The programs in other pods that ask the node.
-fn clients<'m>(cx: &OneCluster<'m>, node: &Node) -> impl Iterator<Item = (Caller<'m>, finding::Caller)> {
+fn clients<'m>(
+    cx: &OneCluster<'m>,
+    node: &Node,
+) -> impl Iterator<Item = (Caller<'m>, finding::CallingClient)> {
     let mut callers: Vec<_> = cx
         .connections()
         .iter()
         .filter_map(|connection| {
-            let (Place::Container(at), answer) =
+            let (CallerLocation::Container(at), answer) =
                 (connection.place, connection.answer().filter(|answer| answer.node == node)?)
             else {
                 return None;
@@ -305,7 +308,7 @@ fn clients<'m>(cx: &OneCluster<'m>, node: &Node) -> impl Iterator<Item = (Caller
                 node: None,
                 listener: answer.listener,
             };
-            Some((caller, finding::Caller::of(connection)))
+            Some((caller, finding::CallingClient::of(connection)))
         })
         .collect();
     callers.dedup_by(|(a, _), (b, _)| a.name == b.name);

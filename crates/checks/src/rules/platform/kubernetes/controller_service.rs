@@ -3,8 +3,8 @@
 //! A pod finds itself under its own host name. All other pods go through the Service of that name.
 
 use crate::base::prelude::*;
-use kraftlint_model::Service;
-use kraftlint_model::network::links::{Asked, asked};
+use kraftlint_model::KubernetesService;
+use kraftlint_model::network::links::{LinkAddress, asked};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -27,14 +27,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// If a peer has another id or port than the controller, its list is wrong, and not the Service.
-fn is_for_controller(asked: &Asked<'_>, caller: &Node, node: &Node) -> bool {
+fn is_for_controller(asked: &LinkAddress<'_>, caller: &Node, node: &Node) -> bool {
     let has_id = asked.id.zip(node.id()).is_none_or(|(listed, own)| listed == own);
     let has_port = node.controller_listeners().iter().flatten().any(|own| own.port() == asked.port());
     has_id && (caller == node || has_port)
 }
 
 /// Does `caller` get the address of this Service for `host`?
-fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &Service) -> bool {
+fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &KubernetesService) -> bool {
     let name = service.name.as_str();
     let Some((pod, process)) = cx.model.pod(caller).zip(cx.process_of(caller)) else { return false };
     let may_be = |text: &Text, wanted: &str| text.known().is_none_or(|known| known == wanted);
@@ -61,7 +61,7 @@ fn leads_to(cx: &OneNode<'_>, caller: &Node, host: &str, service: &Service) -> b
     is_service && !pod.is_called(host)
 }
 
-fn finding(node: &Node, caller: &Node, asked: &Asked<'_>, service: &Service) -> Finding {
+fn finding(node: &Node, caller: &Node, asked: &LinkAddress<'_>, service: &KubernetesService) -> Finding {
     let (name, port) = (&service.name, asked.address.port);
     let lack = format!("at {name}:{port}, but the Service {name} has no port {port}");
     let finding = if caller == node {

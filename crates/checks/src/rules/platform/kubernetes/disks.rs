@@ -5,8 +5,8 @@
 use crate::base::faults::folder_in_log_dirs;
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
-use kraftlint_model::storage::dirs::Dir;
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_model::storage::dirs::StorageDir;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_model::{Pod, PodVolume};
 
 /// Storage classes with these words provide folders of the machine or of a file server, for everybody.
@@ -22,12 +22,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(lost_found(cx, pod, &dirs));
 }
 
-fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
+fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Finding> {
     let (node, process) = (cx.node, cx.process_of(cx.node)?);
     let user = node.image.facts.data?.user;
 
     // A volume of the image inside the disk hides it.
-    let visible = dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), Keeper::Image));
+    let visible = dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), DirectoryKeeper::Image));
     let used: HashSet<&str> =
         visible.filter_map(|dir| pod.volume_at(dir.path)).map(PodVolume::path).collect();
     let mut volumes = pod.volumes.iter().filter(|volume| used.contains(volume.path()));
@@ -58,7 +58,7 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
 /// Kubernetes creates a missing `hostPath` for root, and `fsGroup` does not apply to it.
 fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Finding> {
     let (node, process, folder) = (cx.node, cx.process_of(cx.node)?, volume.new_folder.as_ref()?);
-    let may_change_owner = |path: &Text| cx.model.is_path_in_doubt(node, Aspect::Owners, path.as_str());
+    let may_change_owner = |path: &Text| cx.model.is_path_in_doubt(node, DoubtAspect::Owners, path.as_str());
     let may_be_root = process.init_may_change_rights() || process.user.is_some() || node.image.early;
     if may_be_root || may_change_owner(folder) || may_change_owner(&volume.target) {
         return None;
@@ -83,7 +83,7 @@ fn new_host_path(cx: &OneNode<'_>, volume: &PodVolume, user: u32) -> Option<Find
 }
 
 /// The top of a disk as a log directory. Most disks are new ext4 file systems.
-fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
+fn lost_found(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Finding> {
     let node = cx.node;
     let mut disks: Vec<&PodVolume> = pod.volumes.iter().filter(|volume| is_whole_disk(volume)).collect();
     disks.retain(|disk| {

@@ -4,13 +4,13 @@ use std::mem::discriminant;
 
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use kraftlint_knowledge::schema::Type;
-use kraftlint_model::{Flaw, InvalidField, InvalidObject};
+use kraftlint_knowledge::schema::KubernetesType;
+use kraftlint_model::{FieldFlaw, InvalidField, InvalidObject};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for object in cx.deployment.resources().into_iter().flat_map(|resources| &resources.invalid) {
         // One finding for all fields that need the same correction.
-        let mut found: Vec<(&Flaw, Finding)> = Vec::new();
+        let mut found: Vec<(&FieldFlaw, Finding)> = Vec::new();
         for field in &object.fields {
             match found.iter().position(|(flaw, _)| is_alike(flaw, &field.flaw)) {
                 Some(at) => {
@@ -34,28 +34,37 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     }
 }
 
-fn is_alike(one: &Flaw, other: &Flaw) -> bool {
-    let is_scalar =
-        |flaw: &Flaw| matches!(flaw, Flaw::Type { found: Type::Number | Type::Boolean, wanted: Type::Text });
+fn is_alike(one: &FieldFlaw, other: &FieldFlaw) -> bool {
+    let is_scalar = |flaw: &FieldFlaw| {
+        matches!(
+            flaw,
+            FieldFlaw::Type {
+                found: KubernetesType::Number | KubernetesType::Boolean,
+                wanted: KubernetesType::Text
+            }
+        )
+    };
     one == other
         || is_scalar(one) && is_scalar(other)
-        || matches!(one, Flaw::Repeated(_)) && discriminant(one) == discriminant(other)
+        || matches!(one, FieldFlaw::Repeated(_)) && discriminant(one) == discriminant(other)
 }
 
 fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidField) -> Finding {
     let title = format!("the {} {}", object.kind, object.name);
     let (what, label, advice) = match flaw {
-        Flaw::Repeated(first) => return repeated(object, path, *place).related(*first, "first defined here"),
-        Flaw::Type { found, wanted } => (
+        FieldFlaw::Repeated(first) => {
+            return repeated(object, path, *place).related(*first, "first defined here");
+        }
+        FieldFlaw::Type { found, wanted } => (
             format!("{path} is {}, not {}", found.describe(), wanted.describe()),
             format!("must be {}", wanted.describe()),
             retype(*found, *wanted).to_owned(),
         ),
-        Flaw::Lacks(keys) => {
+        FieldFlaw::Lacks(keys) => {
             let keys = join_all(keys);
             (format!("{path} is missing {keys}"), format!("needs {keys}"), format!("Add {keys}."))
         }
-        Flaw::NotOneOf(value, words) => {
+        FieldFlaw::NotOneOf(value, words) => {
             // Strimzi's API v1 leaves these to the type custom.
             let advice = match ["oauth", "keycloak", "opa"].contains(&value.as_str()) {
                 true => format!("Use the type custom, and give it the settings for {value}."),
@@ -63,10 +72,10 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
             };
             (format!("{path} cannot be {value}"), "not allowed in this API version".to_owned(), advice)
         }
-        Flaw::Removed(advice) => {
+        FieldFlaw::Removed(advice) => {
             (format!("{path} does not exist in API v1"), "unknown field".to_owned(), (*advice).to_owned())
         }
-        Flaw::SelectsOthers(label) => (
+        FieldFlaw::SelectsOthers(label) => (
             format!("its selector requires the label {label}, which its pods do not have"),
             "does not match the pod template".to_owned(),
             format!("Set {label} in spec.template.metadata.labels."),
@@ -79,17 +88,17 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
         .key(format!("{} {path}", object.name))
 }
 
-fn retype(found: Type, wanted: Type) -> &'static str {
+fn retype(found: KubernetesType, wanted: KubernetesType) -> &'static str {
     match (found, wanted) {
-        (Type::Mapping, Type::Text) => {
+        (KubernetesType::Mapping, KubernetesType::Text) => {
             "Put it in quotes: YAML reads a colon and a space as the end of a key."
         }
-        (_, Type::Text) => "Put the value in quotes.",
-        (Type::Text, Type::Number | Type::Boolean) => "Remove the quotes.",
-        (_, Type::Number) => "Write a number.",
-        (_, Type::Boolean) => "Write true or false.",
-        (_, Type::List) => "Write a list, with a dash before each item.",
-        (_, Type::Mapping) => "Write a mapping, such as `name: …`.",
+        (_, KubernetesType::Text) => "Put the value in quotes.",
+        (KubernetesType::Text, KubernetesType::Number | KubernetesType::Boolean) => "Remove the quotes.",
+        (_, KubernetesType::Number) => "Write a number.",
+        (_, KubernetesType::Boolean) => "Write true or false.",
+        (_, KubernetesType::List) => "Write a list, with a dash before each item.",
+        (_, KubernetesType::Mapping) => "Write a mapping, such as `name: …`.",
     }
 }
 

@@ -6,10 +6,10 @@ use crate::base::lookups::health_target::{asked, deciding, tool};
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, kubectl, object_name};
 use kraftlint_knowledge::kafka::address::{is_loopback, is_name_of_service};
-use kraftlint_knowledge::kafka::voter::Voters;
-use kraftlint_model::deployments::health_check::{CheckKind, Test};
-use kraftlint_model::network::connections::{Route, on_port};
-use kraftlint_model::{Pod, Service};
+use kraftlint_knowledge::kafka::voter::VoterList;
+use kraftlint_model::deployments::health_check::{CheckKind, HealthTest};
+use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::{KubernetesService, Pod};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };
@@ -19,32 +19,32 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(one_by_one(cx, pod));
 }
 
-fn ready_only_services<'m>(cx: &OneNode<'m>) -> impl Iterator<Item = &'m Service> {
+fn ready_only_services<'m>(cx: &OneNode<'m>) -> impl Iterator<Item = &'m KubernetesService> {
     let all = cx.model.resources_of(cx.node).into_iter().flat_map(|resources| &resources.services);
     all.map(|service| &**service).filter(|service| service.is_ready_only)
 }
 
-fn readiness_test<'m>(cx: &Context<'m>, node: &Node) -> Option<Test<'m>> {
+fn readiness_test<'m>(cx: &Context<'m>, node: &Node) -> Option<HealthTest<'m>> {
     let checks = cx.model.health_checks(node.process);
     Some(checks.iter().find(|check| check.kind == CheckKind::Readiness)?.test)
 }
 
-fn voters_of_controller(node: &Node) -> Option<Voters<'_>> {
+fn voters_of_controller(node: &Node) -> Option<VoterList<'_>> {
     let (_, voters) = node.voters()?;
     node.is_controller().then_some(voters)
 }
 
 /// Newer brokers open their ports once they have reached an elected controller.
 fn opens_after_election(node: &Node, port: Option<u16>) -> bool {
-    let is_of_broker = port.is_some_and(|port| matches!(on_port(node, port), Route::Broker(_)));
+    let is_of_broker = port.is_some_and(|port| matches!(on_port(node, port), AddressTarget::Broker(_)));
     is_of_broker && node.versions.within(VersionSet::since((3, 6, 0)))
 }
 
 /// Whether the node's readiness probe only succeeds once its broker has reached an elected controller.
 fn waits_for_broker(cx: &Context<'_>, node: &Node) -> bool {
     match readiness_test(cx, node) {
-        Some(Test::Connect(port)) => opens_after_election(node, port.number()),
-        Some(Test::Run(test, _)) => {
+        Some(HealthTest::Connect(port)) => opens_after_election(node, port.number()),
+        Some(HealthTest::Run(test, _)) => {
             let mut words = test.words.iter().map(Text::as_str);
             let runs_tool = node.broker_listeners().is_some_and(|listeners| !listeners.is_empty())
                 && words.clone().any(|word| word.contains("--bootstrap-server"));
@@ -60,12 +60,12 @@ fn waits_for_broker(cx: &Context<'_>, node: &Node) -> bool {
             let has_alternative = words.any(|word| word.contains("||")) || ports.iter().any(is_of_controller);
             runs_tool || !has_alternative && ports.iter().any(|port| opens_after_election(node, Some(*port)))
         }
-        Some(Test::Get(_)) | None => false,
+        Some(HealthTest::Get(_)) | None => false,
     }
 }
 
 /// Whether `host` is the full name of the only voter's pod, which that pod has in its hosts file.
-fn is_only_voter(pod: &Pod, voters: &Voters<'_>, host: &str) -> bool {
+fn is_only_voter(pod: &Pod, voters: &VoterList<'_>, host: &str) -> bool {
     let is_own = pod
         .set
         .as_ref()
@@ -85,7 +85,7 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let host = voter.host()?;
     // The controller's port is open before there is a leader.
     let asks_controller = match readiness_test(cx, node) {
-        Some(Test::Connect(port)) => port.as_str() == voter.address.port.as_str(),
+        Some(HealthTest::Connect(port)) => port.as_str() == voter.address.port.as_str(),
         _ => false,
     };
     if is_only_voter(pod, &voters, host) || asks_controller {
@@ -202,10 +202,10 @@ fn through_own_services(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
 }
 
 /// The Service called `host`, if it only routes to ready pods, and its pod is not ready before a controller is elected.
-fn closed_service<'m>(cx: &OneNode<'m>, host: &str) -> Option<&'m Service> {
+fn closed_service<'m>(cx: &OneNode<'m>, host: &str) -> Option<&'m KubernetesService> {
     let target = match cx.model.resolve(cx.node, host) {
-        Resolved::Own => cx.node,
-        Resolved::Node(node) => node,
+        ResolvedHost::Own => cx.node,
+        ResolvedHost::Node(node) => node,
         _ => return None,
     };
     let mut services = cx.model.pod(target)?.services.iter();
@@ -216,7 +216,7 @@ fn closed_service<'m>(cx: &OneNode<'m>, host: &str) -> Option<&'m Service> {
 /// A tool in the readiness probe that asks the Service of its own pods, or is sent there.
 fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Finding> {
     let node = cx.node;
-    let Test::Run(words, script) = readiness_test(cx, node)? else { return None };
+    let HealthTest::Run(words, script) = readiness_test(cx, node)? else { return None };
     let command = deciding(words, script)?;
     let [asked] = asked(command)?.try_into().ok()?;
     let goes_on = tool(command) == Some("kafka-topics") && is_loopback(asked.host) && !pod.may_change(node);

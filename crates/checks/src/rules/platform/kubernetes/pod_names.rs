@@ -4,7 +4,7 @@
 
 use crate::base::platform::kubernetes::service_names::{may_exist, names, other_namespace};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{Place, Route};
+use kraftlint_model::network::connections::{AddressTarget, CallerLocation};
 use kraftlint_model::{Networking, Pod};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -21,8 +21,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let own = pods().map(|(node, _)| node).find(|node| node.is_broker());
     // Pods that name no broker correctly may belong to no cluster.
-    let broker = |connection: &Connection<'_>| {
-        let Place::Container(at) = connection.place else { return None };
+    let broker = |connection: &ClientConnection<'_>| {
+        let CallerLocation::Container(at) = connection.place else { return None };
         let deployment = cx.model.deployment_of(at).filter(|deployment| deployment.is_kubernetes())?;
         let found =
             if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&deployment.folder) } else { own };
@@ -147,7 +147,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Finding> {
             ))
         } else {
             let is_service = is_full || names(cx, node).any(|own| own == name);
-            if !is_service || cx.model.is_in_doubt(node, Aspect::Names, name) {
+            if !is_service || cx.model.is_in_doubt(node, DoubtAspect::Names, name) {
                 return None;
             }
 
@@ -276,9 +276,11 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 }
 
 /// Reports a pod that connects to a name that none of the brokers' Services has.
-fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option<Finding> {
-    let (Place::Container(at), Route::Broker(_) | Route::Unknown | Route::Nobody) =
-        (connection.place, connection.route)
+fn asked(cx: &Context<'_>, broker: &Node, connection: &ClientConnection<'_>) -> Option<Finding> {
+    let (
+        CallerLocation::Container(at),
+        AddressTarget::Broker(_) | AddressTarget::Unknown | AddressTarget::Nobody,
+    ) = (connection.place, connection.route)
     else {
         return None;
     };
@@ -290,7 +292,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
             wrong_namespace(Code::KL801, format!("{caller} looks for Kafka"), found).key(connection.key),
         );
     }
-    if matches!(connection.route, Route::Nobody) {
+    if matches!(connection.route, AddressTarget::Nobody) {
         return None;
     }
 
@@ -345,5 +347,5 @@ fn is_missing_pod(cx: &Context<'_>, broker: &Node, pod: &str, rest: &str) -> boo
         && !has(&format!("{pod}.{rest}"))
         && cx.model.replicas(broker).is_some()
         && !cx.model.has_service(pod)
-        && !cx.model.is_in_doubt(broker, Aspect::Count, None)
+        && !cx.model.is_in_doubt(broker, DoubtAspect::Count, None)
 }

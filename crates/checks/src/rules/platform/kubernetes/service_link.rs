@@ -7,7 +7,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for link in cx.model.kubernetes().flat_map(|resources| &resources.pods).flat_map(|pod| &pod.service_links)
     {
         let (variable, service) = (&link.variable, link.service.as_str());
-        let image = Reference::parse(link.image.as_str()).name;
+        let image = ImageReference::parse(link.image.as_str()).name;
         let why = match link.is_port {
             true => format!(
                 "The image expects a port number in {variable}, but Kubernetes sets that variable to the \
@@ -27,7 +27,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             )
             .help(format!("Set `enableServiceLinks: false` in the pod spec, or rename the Service. {why}"))
             .key(variable.as_str());
-        out.push(finding.harm(Damage::Stops(by_image.get(&link.image.span()).cloned().unwrap_or_default())));
+        out.push(
+            finding.harm(ClusterDamage::Stops(by_image.get(&link.image.span()).cloned().unwrap_or_default())),
+        );
     }
 }
 

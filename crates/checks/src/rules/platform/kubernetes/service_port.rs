@@ -4,13 +4,13 @@ use std::ops::RangeInclusive;
 
 use crate::base::faults::foreign_address;
 use crate::base::prelude::*;
-use kraftlint_model::{Service, ServicePort};
+use kraftlint_model::{KubernetesService, ServicePort};
 
 /// Those that Kubernetes allows by default.
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
 
 /// A port that leads to the pod of a node, and its Service.
-type Way<'m> = (&'m Service, &'m ServicePort);
+type Way<'m> = (&'m KubernetesService, &'m ServicePort);
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let ways = cx.model.pods().flat_map(|(node, pod)| pod.service_ports().map(move |way| (node, way)));
@@ -121,7 +121,7 @@ fn not_in_service(
     let is_inner =
         advertised.listener.host.as_str().split('.').nth(1).is_none_or(|second| second == namespace);
     // A patch, a template or another variant of the Service may have the port.
-    let may_have_it = |other: &Service| {
+    let may_have_it = |other: &KubernetesService| {
         !other.is_final || !other.has_all_ports || other.ports.iter().any(|own| own.port == port)
     };
     if !is_inner

@@ -1,6 +1,6 @@
 //! KL017, KL303, KL629: volumes of pods whose files do not last, or cannot be run or changed.
 
-use crate::base::faults::temporary_data::Purpose;
+use crate::base::faults::temporary_data::ClusterPurpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use kraftlint_reading::container::MountKind;
@@ -36,7 +36,7 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Finding> {
         .advise(Advice::keep_disk(node, &dirs, Some(volume)))
         .precaution(terms(cx, node).precaution)
         .key("log.dirs");
-    Some(Purpose::of_node(cx, node).grade(finding))
+    Some(ClusterPurpose::of_node(cx, node).grade(finding))
 }
 
 fn not_executable(cx: &OneNode<'_>) -> Option<Finding> {
@@ -44,7 +44,7 @@ fn not_executable(cx: &OneNode<'_>) -> Option<Finding> {
     let message = format!("{node} cannot start {file}, because files from a ConfigMap are not executable");
     let finding = Finding::at(Code::KL017, file.slice(), message)
         .label("permission denied")
-        .harm(Harm::StopsNode)
+        .harm(ClusterHarm::StopsNode)
         .help("Set defaultMode: 0755 for this volume. Or run the file through a shell: [\"sh\", \"…\"].");
     Some(finding)
 }

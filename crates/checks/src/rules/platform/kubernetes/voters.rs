@@ -4,7 +4,7 @@
 
 use super::quorum_names::without_pods;
 use crate::base::faults::voter_address;
-use crate::base::lookups::voter_lists::Listed;
+use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::platform::kubernetes::service_names::is_defined;
 use crate::base::prelude::*;
 use kraftlint_model::{Pod, StatefulSet};
@@ -24,20 +24,25 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// These pods get their ids when they start. A voter with the name of one of them is that controller.
-fn wrong_port(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
+fn wrong_port(
+    cx: &OneCluster<'_>,
+    list: &NodeWithVoters<'_>,
+    pod: &Pod,
+    set: &StatefulSet,
+) -> Option<Finding> {
     let node = list.node;
     if node.id().is_some() || !node.is_controller() || !pod.starts_as_usual(node) {
         return None;
     }
 
     let prefix = format!("{}-", set.name.as_str());
-    let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == Resolved::Own;
+    let is_own = |host: &str| host.starts_with(&prefix) && cx.model.resolve(node, host) == ResolvedHost::Own;
     let mut own = cx.links.listed_on(node).iter().filter(|link| link.asked.host().is_some_and(is_own));
     own.find_map(|link| voter_address::finding(&[link]))
 }
 
 /// A voter has the name of a pod, but not that of the Service with which pods find each other.
-fn name(list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
+fn name(list: &NodeWithVoters<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
     let (own, service) = (set.name.known()?, set.service.known()?);
     let is_only = pod.count.as_ref().is_none_or(|count| count.as_str().trim() == "1");
     let (voter, host) = list.voters.iter().find_map(|voter| {
@@ -68,7 +73,7 @@ fn name(list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Finding> {
 }
 
 /// The node's own entry has the name that its pod had before an overlay or a release added a prefix or a suffix.
-fn former_name(cx: &OneCluster<'_>, list: &Listed<'_>, set: &StatefulSet) -> Option<Finding> {
+fn former_name(cx: &OneCluster<'_>, list: &NodeWithVoters<'_>, set: &StatefulSet) -> Option<Finding> {
     let (own, service, number) = (set.name.known()?, set.service.known()?, cx.model.ordinal(list.node)?);
     let voter = list.voters.get(list.node.id()?)?;
     let host = voter.host()?;
@@ -76,7 +81,7 @@ fn former_name(cx: &OneCluster<'_>, list: &Listed<'_>, set: &StatefulSet) -> Opt
     let (written, peers) = (parts.next()?.strip_suffix(&format!("-{number}"))?, parts.next()?);
 
     let is_renamed = written != own && own.contains(written) && service.contains(peers);
-    if !is_renamed || cx.model.is_in_doubt(list.node, Aspect::Names, None) {
+    if !is_renamed || cx.model.is_in_doubt(list.node, DoubtAspect::Names, None) {
         return None;
     }
     if peers != service && is_defined(cx, list.node, peers) {

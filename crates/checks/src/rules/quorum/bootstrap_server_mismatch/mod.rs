@@ -5,12 +5,12 @@
 pub(super) mod no_way_to_founder;
 
 use super::broker_port;
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::lookups::dynamic_quorum::has_other_port;
 use crate::base::lookups::founders;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of each controller's controller listener (the one named in controller.listener.names).";
@@ -28,7 +28,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// A broker has the voters on other hosts, and still `localhost` from Kafka's sample file as its bootstrap server.
 fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
     let is_read = !node.is_controller() && !node.versions.within(VersionSet::before((3, 9, 0)));
-    let setting = node.settings.get(KEY).filter(|setting| is_read && setting.origin != Origin::Image)?;
+    let setting =
+        node.settings.get(KEY).filter(|setting| is_read && setting.origin != SettingOrigin::Image)?;
     let servers = voter::bootstrap_servers(setting.value.slice());
     let is_local = |host: Slice<'_>| host.known().map(address::is_loopback);
     let (listed, voters) = node.voters()?;
@@ -69,20 +70,22 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 }
 
 /// What is at the address of a link, if that is for this rule to report.
-fn wrong_end(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<String> {
+fn wrong_end(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<String> {
     link.asked.host()?;
     let what = match link.barrier()? {
-        Barrier::UnknownName => "not the name of any container in its project",
-        Barrier::NoSharedNetwork => "on a network that it is not attached to",
-        Barrier::Localhost if link.from.stack == Stack::Container => "a port where no controller listens",
-        _ if !link.is_identified => return None,
-        Barrier::WrongPort { listener: Some(listener), .. } => {
-            return Some(format!("the broker listener {}", listener.name));
-        }
-        Barrier::WrongPort { .. } if !may_be_unseen_controller(cx, link) => {
+        LinkBarrier::UnknownName => "not the name of any container in its project",
+        LinkBarrier::NoSharedNetwork => "on a network that it is not attached to",
+        LinkBarrier::Localhost if link.from.stack == NetworkStack::Container => {
             "a port where no controller listens"
         }
-        Barrier::Unpublished | Barrier::Firewall(_) | Barrier::PublishedElsewhere(_)
+        _ if !link.is_identified => return None,
+        LinkBarrier::WrongPort { listener: Some(listener), .. } => {
+            return Some(format!("the broker listener {}", listener.name));
+        }
+        LinkBarrier::WrongPort { .. } if !may_be_unseen_controller(cx, link) => {
+            "a port where no controller listens"
+        }
+        LinkBarrier::Unpublished | LinkBarrier::Firewall(_) | LinkBarrier::PublishedElsewhere(_)
             if has_other_port(cx, link) =>
         {
             "not the port of that controller"
@@ -93,12 +96,12 @@ fn wrong_end(cx: &OneCluster<'_>, link: &Link<'_>) -> Option<String> {
 }
 
 /// Outside of a container, a node that is not in the files may have the port. But then the controller beside it lists that, too.
-fn may_be_unseen_controller(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
+fn may_be_unseen_controller(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
     let Some(to) = link.to else { return true };
     let theirs = cx.links.listed_on(to);
     let may_list = theirs.is_empty()
         || theirs.iter().any(|other| other.asked.port().is_none_or(|port| Some(port) == link.asked.port()));
-    to.stack != Stack::Container && may_list
+    to.stack != NetworkStack::Container && may_list
 }
 
 fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
@@ -124,12 +127,12 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Finding> {
 
     let is_only_port = wrong.iter().all(|(link, _)| broker_port::right_port(cx, link).is_some());
     let finding = match broker_port::corrected_list(cx, node).filter(|_| is_only_port) {
-        Some(list) => finding.advise(list.advice()).fix_if(Assignments::fix_all(cx, &[list])),
+        Some(list) => finding.advise(list.advice()).fix_if(SettingAssignments::fix_all(cx, &[list])),
         None => finding.advise(USE_CONTROLLER_LISTENERS),
     };
 
     let mut finding = finding.node(node).keys([KEY, "listeners"]);
-    if let Some(Barrier::WrongPort { listener: Some(listener), .. }) = first.barrier() {
+    if let Some(LinkBarrier::WrongPort { listener: Some(listener), .. }) = first.barrier() {
         finding = finding.related_value(listener.entry, "for clients and brokers");
     }
     let controllers = first.to.into_iter().chain(cx.members()).filter(|n| n.is_controller());

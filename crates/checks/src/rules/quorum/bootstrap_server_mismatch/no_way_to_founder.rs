@@ -1,6 +1,6 @@
 //! KL124: bootstrap servers that only name controllers which never hear of the quorum.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
 use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
@@ -41,7 +41,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node, founder: &Node) -> Option<Finding> 
         .find(|link| link.to == Some(founder) && link.is_identified)
     {
         Some(own) if own.asked.host().is_some_and(|host| !address::is_loopback(host)) => {
-            let new = Assignments::one(
+            let new = SettingAssignments::one(
                 node,
                 SERVERS,
                 format!("{},{}", own.asked.entry, setting.value.as_str().trim()),
@@ -57,7 +57,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node, founder: &Node) -> Option<Finding> 
         format!("none of the bootstrap servers of {node} is a controller that was formatted as a voter");
     let finding = Finding::at(Code::KL124, setting.place(), message)
         .breaks(&[FoundingCheck::Voters])
-        .harm(Harm::BlocksLink)
+        .harm(ClusterHarm::BlocksLink)
         .summary(format!("{node} has no bootstrap server that points to {founder}"))
         .label("none of these knows the leader")
         .related(format.standalone.unwrap_or(format.tool), format!("makes {founder} a voter"))

@@ -1,7 +1,7 @@
 //! Which nodes may share an id, because only one of them runs at a time.
 
 use crate::base::lookups::voter_lists::is_own_address;
-use crate::base::outcome::Missing;
+use crate::base::outcome::Inconclusive;
 use crate::base::prelude::*;
 
 /// Those of the `nodes`, which have one id, that are not alternatives.
@@ -12,7 +12,7 @@ pub(super) fn clashing<'m>(cx: &OneCluster<'_>, nodes: &[&'m Node]) -> Vec<&'m N
 }
 
 /// Makes sure that a node with 0 replicas only stands in for the running one. At another address, it may be a further node.
-pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Result<(), Missing> {
+pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Result<(), Inconclusive> {
     let Some(running) = nodes.iter().find(|node| !cx.model.is_parked(node)) else { return Ok(()) };
     let is_elsewhere = |node: &Node| advertised(node).zip(advertised(running)).is_some_and(|(a, b)| a != b);
     let Some(parked) = nodes.iter().find(|node| cx.model.is_parked(node) && is_elsewhere(node)) else {
@@ -21,7 +21,7 @@ pub(super) fn only_stand_in(cx: &Context<'_>, id: i32, nodes: &[&Node]) -> Resul
 
     let what = format!("if {parked} is scaled up from 0 replicas, it will share id {id} with {running}");
     let place = parked.id_setting().map_or(parked.anchor, |setting| setting.value.span());
-    Err(Missing::to_supply(what, place, GapKind::SpareWithSameId))
+    Err(Inconclusive::to_supply(what, place, GapKind::SpareWithSameId))
 }
 
 /// Says why these nodes may share their id.

@@ -14,18 +14,21 @@ use std::fmt::Write as _;
 use crate::base::english::join_all;
 use crate::base::lookups::outliers;
 use crate::base::outcome::{
-    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, Reliance, SINGLE_NODE, Subject,
-    does_not_apply,
+    FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
+    FoundingRule, Inconclusive, SINGLE_NODE, does_not_apply,
 };
 use crate::base::prelude::*;
 
 const KEYS: &[&str] = &["node.id", "broker.id"];
 
-pub(crate) const CHECK: Founding =
-    Founding { check: FoundingCheck::NodeIds, judge, relies_on: Reliance::on(KEYS, Members::All) };
+pub(crate) const CHECK: FoundingRule = FoundingRule {
+    check: FoundingCheck::NodeIds,
+    judge,
+    relies_on: FoundingPremise::on(KEYS, FixedMembers::All),
+};
 
 /// Reports duplicate ids. If there are none, the check only holds if every node is in the files and has a known id.
-fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     let by_id = nodes_by_id(cx);
 
     let meant_ids = std::cell::LazyCell::new(|| outliers::meant_ids(cx));
@@ -35,7 +38,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     }
     if !found.is_empty() {
         out.extend(found);
-        return Ok(Outcome::Broken);
+        return Ok(FoundingOutcome::Broken);
     }
 
     if cx.operator_sets(KEYS) {
@@ -55,16 +58,16 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     // An id that is still shared here belongs to alternatives, of which only one runs at a time.
     let mut shared = by_id.iter().filter(|(_, nodes)| nodes.len() > 1);
     shared.clone().try_for_each(|(id, nodes)| alternatives::only_stand_in(cx, *id, nodes))?;
-    let Some((id, nodes)) = shared.next() else { return Ok(Outcome::Holds(compared(cx, &by_id))) };
+    let Some((id, nodes)) = shared.next() else { return Ok(FoundingOutcome::Holds(compared(cx, &by_id))) };
     let more = match shared.count() {
         0 => String::new(),
         more => format!("; the same applies to {}", count(more, "more id")),
     };
-    Ok(Outcome::Holds(alternatives::describe(cx, *id, nodes) + &more))
+    Ok(FoundingOutcome::Holds(alternatives::describe(cx, *id, nodes) + &more))
 }
 
 /// Describes the ids for the summary: `host1 has 1, host2 has 2`. For many nodes, it only lists the ids.
-fn compared(cx: &Subject<'_>, by_id: &BTreeMap<i32, Vec<&Node>>) -> String {
+fn compared(cx: &FoundingContext<'_>, by_id: &BTreeMap<i32, Vec<&Node>>) -> String {
     const MOST_NAMED: usize = 3;
     const MOST_LISTED: usize = 9;
     // The names of these nodes are often generated, such as `setup-2` for the second file that a script writes.
@@ -113,7 +116,11 @@ fn gets_id_from_zookeeper(node: &Node) -> bool {
 }
 
 /// Fails with what is missing, unless the node has a known id and runs only once with that id.
-fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>) -> Result<(), Missing> {
+fn was_compared(
+    cx: &FoundingContext<'_>,
+    node: &Node,
+    by_id: &BTreeMap<i32, Vec<&Node>>,
+) -> Result<(), Inconclusive> {
     let Some(id @ 0..) = node.id() else {
         return Err(cx.missing(node, node.id_setting().map_or("node.id", Setting::key)));
     };
@@ -122,7 +129,7 @@ fn was_compared(cx: &Subject<'_>, node: &Node, by_id: &BTreeMap<i32, Vec<&Node>>
     if is_further_copy || cx.model.copies(node).is_none_or(|copies| copies > 1) {
         let what =
             format!("it is not known how many instances of {node} run, and all would have the id {id}");
-        return Err(Missing::to_supply(what, node.anchor, GapKind::UnknownReplicas));
+        return Err(Inconclusive::to_supply(what, node.anchor, GapKind::UnknownReplicas));
     }
     Ok(())
 }

@@ -35,7 +35,7 @@ pub(super) fn directory_ids(nodes: &[&Node]) -> Option<Finding> {
         )
         .advise(DRAW_ONCE)
         .effect(Effect::CannotJoin, None)
-        .harm(Harm::NoLeader)
+        .harm(ClusterHarm::NoLeader)
         .precaution(super::lists::KEEP_DIRECTORIES);
     Some(spread(finding, all.iter().map(|(node, ids)| (*node, ids.list, "a list with new ids"))))
 }

@@ -45,7 +45,7 @@ pub(super) fn differ(cx: &Context<'_>, formatted: &[(&Node, &Text)]) -> Option<F
         let is_certain = usual.voters.len().min(odd.voters.len()) == 1 || usual.ids().is_disjoint(&odd.ids());
         finding
             .help("Each list can elect its own leader: all nodes look healthy, but their topics and data diverge.")
-            .harm(if is_certain { Harm::SplitsQuorum } else { Harm::Unclear })
+            .harm(if is_certain { ClusterHarm::SplitsQuorum } else { ClusterHarm::Unclear })
     } else if lists.iter().any(|list| list.votes(&directories).len() >= list.majority()) {
         founders::outlived(finding)
             .help(
@@ -60,7 +60,7 @@ pub(super) fn differ(cx: &Context<'_>, formatted: &[(&Node, &Text)]) -> Option<F
                  leader is elected.",
             )
             .effect(Effect::CannotJoin, None)
-            .harm(Harm::NoLeader)
+            .harm(ClusterHarm::NoLeader)
             .precaution(KEEP_DIRECTORIES)
     };
 

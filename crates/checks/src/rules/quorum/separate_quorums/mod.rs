@@ -12,7 +12,7 @@ use crate::base::lookups::dynamic_quorum::image_needs_voters;
 use crate::base::lookups::formats;
 use crate::base::lookups::formats::has_open_choice;
 use crate::base::prelude::*;
-use kraftlint_knowledge::script::Format;
+use kraftlint_knowledge::script::FormatCall;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -129,7 +129,7 @@ fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
         .node(node)
         .key("controller.quorum.voters");
     Some(if standalone.is_some() && several {
-        finding.effect(Effect::DataAtRisk, None).harm(Harm::SplitsQuorum)
+        finding.effect(Effect::DataAtRisk, None).harm(ClusterHarm::SplitsQuorum)
     } else {
         finding.severity(Severity::Info).effect(Effect::Misbehaves, None)
     })
@@ -158,7 +158,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
             "Each node leads its own quorum: all look healthy, but their topics and data diverge. Format only one controller with \
              --standalone and the others with --no-initial-controllers, each in an empty directory.",
         )
-        .advise(Tools::of_cluster(cx, first).run_after("Once each of the others has caught up,", Task::AddController));
+        .advise(KafkaTools::of_cluster(cx, first).run_after("Once each of the others has caught up,", AdminTask::AddController));
         return Some(spread(finding, alone.iter().map(|(n, s)| (*n, *s, "another one-node quorum"))));
     }
     let lists: Vec<(&Node, &kraftlint_reading::text::Text)> = nodes
@@ -194,7 +194,7 @@ fn spread<'n>(finding: Finding, places: impl Iterator<Item = (&'n Node, Span, &'
 /// KL126: every controller waits to be added, but no voter exists that could add it.
 fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let first = nodes.first()?;
-    let waits = |f: &Format| f.no_initial_controllers.is_some();
+    let waits = |f: &FormatCall| f.no_initial_controllers.is_some();
     let all = nodes.iter().all(|n| {
         !n.likely_formats().is_empty()
             && n.likely_formats().iter().all(waits)
@@ -217,7 +217,7 @@ fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
         )
         .key("controller.quorum.bootstrap.servers")
         .precaution(OLD_FIRST_VOTERS)
-        .harm(Harm::NoLeader)
+        .harm(ClusterHarm::NoLeader)
         .effect(Effect::CannotJoin, None);
     Some(nodes.iter().fold(finding, |f, n| f.node(n)))
 }

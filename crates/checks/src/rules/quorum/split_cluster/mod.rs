@@ -4,12 +4,12 @@
 pub(super) mod group;
 mod series;
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_model::Naming;
+use kraftlint_model::NodeNameParts;
 use series::needs_peers;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -68,7 +68,7 @@ impl Kinship {
         match self {
             Kinship::Series => Some(series::key(cx, node)),
             Kinship::Nodes => {
-                let (name, file) = (Naming::of(&node.name), Naming::of(file));
+                let (name, file) = (NodeNameParts::of(&node.name), NodeNameParts::of(file));
                 (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
             }
             Kinship::Numbers => Some(by_name::series(&[file, &node.name].concat())),
@@ -230,7 +230,7 @@ fn ids_in_one_cluster(nodes: &[&Node]) -> (Vec<i32>, Option<String>) {
 
 /// The internal topics are made anew, and should not keep the one replica that a single node needs.
 fn as_one_cluster(first: &Node, voters: String, nodes: &[&Node]) -> Advice {
-    let mut assignments = Assignments::one(first, "controller.quorum.voters", voters);
+    let mut assignments = SettingAssignments::one(first, "controller.quorum.voters", voters);
     let has_three_brokers = nodes.iter().filter(|node| node.is_broker()).count() >= 3;
 
     for topic in ["offsets.topic", "transaction.state.log", "share.coordinator.state.topic"] {
@@ -270,7 +270,7 @@ fn name_for_peers<'m>(cx: &Context<'m>, node: &'m Node, peer: &Node) -> Option<&
 
     let has_peers_in_project =
         node.process.is_some_and(|at| cx.model.nodes_of(at.deployment).nth(1).is_some());
-    let is_reachable = cx.model.resolve_from(peer.process, service) == Resolved::Node(node);
+    let is_reachable = cx.model.resolve_from(peer.process, service) == ResolvedHost::Node(node);
     if has_peers_in_project && is_reachable { Some(service) } else { advertised }
 }
 
@@ -284,8 +284,8 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
     let mut nodes: Vec<&Node> = Vec::new();
     for server in &listed {
         let found = match cx.model.resolve_from(client.process, server.address?.host.known()?) {
-            Resolved::Node(node) => Some(node),
-            Resolved::Outside(host) => match cx.model.claimed(&host) {
+            ResolvedHost::Node(node) => Some(node),
+            ResolvedHost::Outside(host) => match cx.model.claimed(&host) {
                 [only] => cx.model.node(*only),
                 _ => None,
             },

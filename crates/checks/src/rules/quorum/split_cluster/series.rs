@@ -3,7 +3,7 @@
 //! Two copies are not enough, because they are common in demos of two clusters.
 
 use crate::base::prelude::*;
-use kraftlint_model::Naming;
+use kraftlint_model::NodeNameParts;
 
 /// What the copies of one service or file share: their place, and their name without its number or letter.
 pub(super) fn key(cx: &Context<'_>, node: &Node) -> String {
@@ -21,7 +21,7 @@ pub(super) fn drop_unrelated_original(cx: &Context<'_>, nodes: &mut Vec<&Node>) 
 
 /// Whether the names are usual for the nodes of one cluster, as `kafka2` is. `dc2` may be a cluster of its own.
 pub(super) fn is_named_as_nodes(cx: &Context<'_>, nodes: &[&Node]) -> bool {
-    nodes.iter().any(|node| Naming::of(own_name(cx, node)).is_numbered())
+    nodes.iter().any(|node| NodeNameParts::of(own_name(cx, node)).is_numbered())
 }
 
 /// Whether each node has a number in the name of its service or property file, or in the folder of that file.
@@ -98,7 +98,7 @@ fn are_shards(cx: &Context<'_>, nodes: &[&Node]) -> bool {
         let servers = kraftlint_knowledge::kafka::voter::bootstrap_servers(servers.slice());
         let [only] = servers.as_slice() else { continue };
         let Some(host) = only.address.and_then(|address| address.host.known()) else { continue };
-        if let Resolved::Node(node) = cx.model.resolve_from(client.process, host)
+        if let ResolvedHost::Node(node) = cx.model.resolve_from(client.process, host)
             && node.process != client.process
         {
             served.insert(node.at);

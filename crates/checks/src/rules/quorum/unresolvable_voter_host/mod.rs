@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
 use crate::base::lookups::projects::in_one_project;
-use crate::base::lookups::voter_lists::Listed;
+use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
 use kraftlint_model::EndpointKind;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
 /// The entries with the same host, each with the list it is in.
-type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
+type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c NodeWithVoters<'m>, Voter<'m>)>>;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -38,12 +38,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (host, entries) in &hits {
         out.extend(finding(cx, host, entries, stopped, &owners));
     }
-    let by_luck = |list: &Listed<'_>| list.voters.iter().find_map(|voter| by_luck(cx, list, &voter, &owners));
+    let by_luck =
+        |list: &NodeWithVoters<'_>| list.voters.iter().find_map(|voter| by_luck(cx, list, &voter, &owners));
     out.extend(cx.listed().iter().find_map(by_luck));
 }
 
 /// An address that Docker gives to any container, in the order in which they start.
-fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owners<'_>) -> Option<Finding> {
+fn by_luck(
+    cx: &Context<'_>,
+    list: &NodeWithVoters<'_>,
+    voter: &Voter<'_>,
+    owners: &Owners<'_>,
+) -> Option<Finding> {
     let address: Ipv4Addr = voter.host()?.parse().ok()?;
     let owner = owners.of(voter)?;
     let (at, process) = (owner.process?, cx.model.process(owner.process?)?);
@@ -52,11 +58,11 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
     let is_dockers = address::is_given_by_docker(address);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
         || process.instance.names(EndpointKind::Address).next().is_some();
-    let is_published = !matches!(cx.model.through_to_controller(owner, voter.port()?), Through::No);
+    let is_published = !matches!(cx.model.through_to_controller(owner, voter.port()?), HostPortTarget::No);
     if !is_dockers
         || is_fixed
         || is_published
-        || owner.stack != Stack::Container
+        || owner.stack != NetworkStack::Container
         || !process.has_own_addresses()
     {
         return None;
@@ -102,22 +108,22 @@ impl<'m> Owners<'m> {
 }
 
 /// The host in lower case, if the node that lists it cannot resolve it.
-fn unresolvable(link: &Link<'_>) -> Option<String> {
+fn unresolvable(link: &NodeLink<'_>) -> Option<String> {
     match link.barrier()? {
-        Barrier::UnknownName | Barrier::NoSharedNetwork => Some(link.asked.host()?.to_lowercase()),
+        LinkBarrier::UnknownName | LinkBarrier::NoSharedNetwork => Some(link.asked.host()?.to_lowercase()),
         _ => None,
     }
 }
 
 /// Whether the name exists, but only on networks that the node is not on.
-fn is_apart(cx: &Context<'_>, list: &Listed<'_>, host: &str) -> bool {
+fn is_apart(cx: &Context<'_>, list: &NodeWithVoters<'_>, host: &str) -> bool {
     list.node.process.is_some_and(|at| cx.model.out_of_reach(at, host).is_some())
 }
 
 fn finding(
     cx: &Context<'_>,
     host: &str,
-    entries: &[(&Listed<'_>, Voter<'_>)],
+    entries: &[(&NodeWithVoters<'_>, Voter<'_>)],
     stopped: bool,
     owners: &Owners<'_>,
 ) -> Option<Finding> {

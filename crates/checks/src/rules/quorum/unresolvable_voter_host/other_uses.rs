@@ -39,7 +39,7 @@ pub(super) fn find<'m>(cx: &Context<'m>, owner: &'m Node, host: &str) -> Vec<Oth
 fn is_published(cx: &Context<'_>, node: &Node, port: u16) -> bool {
     let ports = cx.process_of(node).map(|process| process.instance.ports.as_slice()).unwrap_or_default();
     ports.iter().any(|one| one.target.covers(port))
-        || !matches!(cx.model.through_to_broker(node, port), Through::No)
+        || !matches!(cx.model.through_to_broker(node, port), HostPortTarget::No)
 }
 
 /// The bootstrap addresses that are `host:port`. `None` if one of their clients may resolve that name, so that it must stay.
@@ -114,5 +114,5 @@ fn has_same_names(cx: &Context<'_>, client: &Client, owner: &Node, host: &str) -
         && own.has_own_addresses()
         && own.instance.networks.iter().all(|network| theirs.instance.networks.contains(network))
         && !own.instance.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))
-        && matches!(cx.model.resolve_from(Some(at), host), Resolved::Outside(_))
+        && matches!(cx.model.resolve_from(Some(at), host), ResolvedHost::Outside(_))
 }

@@ -4,11 +4,13 @@ use crate::base::prelude::*;
 
 /// Only a warning, because a name server may know the name.
 pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
-    let list =
-        cx.listed().first().filter(|list| list.voters.len() > 1 && list.node.stack == Stack::Container)?;
+    let list = cx
+        .listed()
+        .first()
+        .filter(|list| list.voters.len() > 1 && list.node.stack == NetworkStack::Container)?;
     let container = |name: &str| match cx.model.resolve(list.node, name) {
-        Resolved::Own if !address::is_loopback(name) => Some(list.node),
-        Resolved::Node(node) => Some(node),
+        ResolvedHost::Own if !address::is_loopback(name) => Some(list.node),
+        ResolvedHost::Node(node) => Some(node),
         _ => None,
     };
     let mut others = list.voters().filter(|voter| voter.host().and_then(container).is_none());
@@ -23,8 +25,8 @@ pub(super) fn finding(cx: &OneCluster<'_>) -> Option<Finding> {
     let may_work = suffix.ends_with("default")
         || cx.process_of(node)?.instance.hostname().is_some()
         || networks.any(|network| suffix.ends_with(network))
-        || !matches!(cx.model.resolve(list.node, host), Resolved::Outside(_))
-        || !matches!(cx.model.through_to_controller(node, voter.port()?), Through::No);
+        || !matches!(cx.model.resolve(list.node, host), ResolvedHost::Outside(_))
+        || !matches!(cx.model.through_to_controller(node, voter.port()?), HostPortTarget::No);
     // KL116 reports lists that differ.
     if may_work || cx.listed().iter().any(|other| other.text() != list.text()) {
         return None;

@@ -5,7 +5,7 @@
 use crate::base::advice::existing_data::OLD_FIRST_VOTERS;
 use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link, Way};
+use kraftlint_model::network::links::{LinkBarrier, LinkOutcome, NodeLink};
 
 const ONLY_AT_FIRST: &str = "The list only takes effect when an empty directory is formatted.";
 
@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     let can_elect = cx.links.initial.chunk_by(|one, next| one.from == next.from).any(may_win);
     let severity = if can_elect { Severity::Warning } else { Severity::Error };
-    let blocking = |finding: Finding| finding.harm(Harm::BlocksLink).severity(severity);
+    let blocking = |finding: Finding| finding.harm(ClusterHarm::BlocksLink).severity(severity);
 
     let mut reported = HashSet::default();
     let mut found = Vec::new();
@@ -29,7 +29,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             && let Some(finding) = wrong_address(cx, link, node)
         {
             // Once there is a leader, the voters tell it their real addresses.
-            let heals = can_elect && !matches!(link.barrier(), Some(Barrier::NoSharedNetwork));
+            let heals = can_elect && !matches!(link.barrier(), Some(LinkBarrier::NoSharedNetwork));
             (node, if heals { founders::outlived(finding) } else { blocking(finding) })
         } else {
             continue;
@@ -48,45 +48,50 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Can the node with this list ask a majority for their votes?
-fn may_win(list: &[Link<'_>]) -> bool {
-    let may_vote = |link: &&Link<'_>| {
+fn may_win(list: &[NodeLink<'_>]) -> bool {
+    let may_vote = |link: &&NodeLink<'_>| {
         let has_id = link.to.and_then(Node::id).is_none_or(|id| Some(id) == link.asked.id);
         let is_blocked = link.barrier().is_some_and(|barrier| {
-            !matches!(barrier, Barrier::Firewall(_) | Barrier::AtOtherAddress(_) | Barrier::BoundElsewhere(_))
+            !matches!(
+                barrier,
+                LinkBarrier::Firewall(_) | LinkBarrier::AtOtherAddress(_) | LinkBarrier::BoundElsewhere(_)
+            )
         });
         link.asked.id == link.from.id() || has_id && !is_blocked
     };
     list.len() == 1 || 2 * list.iter().filter(may_vote).count() > list.len()
 }
 
-fn wrong_address(cx: &OneCluster<'_>, link: &Link<'_>, node: &Node) -> Option<Finding> {
+fn wrong_address(cx: &OneCluster<'_>, link: &NodeLink<'_>, node: &Node) -> Option<Finding> {
     let listener = *node.controller_listeners()?.first()?;
     let (host, port, right) = (link.asked.host()?, link.asked.port()?, listener.port()?);
     let at = |why: String| format!("at {host}, but {why}");
 
     let barrier = link.barrier()?;
     let (code, wrong) = match barrier {
-        Barrier::WrongPort { through: None, .. } if port != right => {
+        LinkBarrier::WrongPort { through: None, .. } if port != right => {
             (Code::KL117, format!("on port {port}, but its controller listener is on port {right}"))
         }
         // If it cannot be reached at any port, another rule says so.
-        Barrier::WrongPort { .. } | Barrier::Unpublished if is_reached(cx, node) => {
+        LinkBarrier::WrongPort { .. } | LinkBarrier::Unpublished if is_reached(cx, node) => {
             (Code::KL117, format!("on port {port}, which does not reach its controller listener"))
         }
         // KL136 reports an address that is listed twice.
-        Barrier::OtherNode(other) if !is_listed_twice(cx, link) => {
+        LinkBarrier::OtherNode(other) if !is_listed_twice(cx, link) => {
             (Code::KL117, at(format!("that is {}", other.title())))
         }
-        Barrier::UnknownName => (Code::KL119, at("no container in this project has that name".to_owned())),
-        Barrier::NoSharedNetwork => {
+        LinkBarrier::UnknownName => {
+            (Code::KL119, at("no container in this project has that name".to_owned()))
+        }
+        LinkBarrier::NoSharedNetwork => {
             (Code::KL119, at(format!("that name is not defined on any network of {}", link.from)))
         }
-        Barrier::Localhost => (Code::KL120, at(format!("on {}, that is the node itself", link.from))),
+        LinkBarrier::Localhost => (Code::KL120, at(format!("on {}, that is the node itself", link.from))),
         _ => return None,
     };
     let change = match (barrier, cx.process_of(node)) {
-        (Barrier::WrongPort { through: None, .. }, _) => format!("Change the port to {right}"),
-        (Barrier::UnknownName, Some(process)) => format!("Change the host to {}", process.name),
+        (LinkBarrier::WrongPort { through: None, .. }, _) => format!("Change the port to {right}"),
+        (LinkBarrier::UnknownName, Some(process)) => format!("Change the host to {}", process.name),
         _ => "Use an address that the other controllers can reach".to_owned(),
     };
 
@@ -100,17 +105,21 @@ fn wrong_address(cx: &OneCluster<'_>, link: &Link<'_>, node: &Node) -> Option<Fi
 }
 
 fn is_reached(cx: &OneCluster<'_>, node: &Node) -> bool {
-    cx.links.listed_on(node).iter().any(|link| link.to == Some(node) && matches!(link.way, Way::Reaches(..)))
+    cx.links
+        .listed_on(node)
+        .iter()
+        .any(|link| link.to == Some(node) && matches!(link.way, LinkOutcome::Reaches(..)))
 }
 
 /// The node that has the list, if only this entry has the host and the port of its controller listener.
-fn at_own_address<'m>(cx: &OneCluster<'m>, link: &Link<'m>) -> Option<&'m Node> {
+fn at_own_address<'m>(cx: &OneCluster<'m>, link: &NodeLink<'m>) -> Option<&'m Node> {
     let (node, host) = (link.from, link.asked.host()?);
-    let is_on_host = !matches!(node.stack, Stack::Container | Stack::Unknown | Stack::Of(_));
+    let is_on_host =
+        !matches!(node.stack, NetworkStack::Container | NetworkStack::Unknown | NetworkStack::Of(_));
     let has_host = match cx.model.resolve(node, host) {
-        Resolved::Own => is_on_host || !address::is_loopback(host),
-        Resolved::Outside(host) => is_on_host && cx.model.claims(node, &host),
-        Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
+        ResolvedHost::Own => is_on_host || !address::is_loopback(host),
+        ResolvedHost::Outside(host) => is_on_host && cx.model.claims(node, &host),
+        ResolvedHost::Node(_) | ResolvedHost::OtherService | ResolvedHost::Unknown => false,
     };
     if !has_host
         || link.asked.id == node.id()
@@ -123,16 +132,16 @@ fn at_own_address<'m>(cx: &OneCluster<'m>, link: &Link<'m>) -> Option<&'m Node> 
     (!is_stray_localhost && !is_listed_twice(cx, link)).then_some(node)
 }
 
-fn list_of<'c, 'm>(cx: &'c OneCluster<'m>, node: &'c Node) -> impl Iterator<Item = &'c Link<'m>> {
+fn list_of<'c, 'm>(cx: &'c OneCluster<'m>, node: &'c Node) -> impl Iterator<Item = &'c NodeLink<'m>> {
     cx.links.initial.iter().filter(move |link| link.from == node)
 }
 
-fn is_listed_twice(cx: &OneCluster<'_>, link: &Link<'_>) -> bool {
+fn is_listed_twice(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool {
     let address = (link.asked.host(), link.asked.port());
     list_of(cx, link.from).filter(|other| (other.asked.host(), other.asked.port()) == address).count() > 1
 }
 
-fn wrong_id(link: &Link<'_>, node: &Node) -> Option<Finding> {
+fn wrong_id(link: &NodeLink<'_>, node: &Node) -> Option<Finding> {
     let (id, listed) = node.id().zip(link.asked.id).filter(|(id, listed)| id != listed)?;
     let (host, port) = link.asked.host().zip(link.asked.port())?;
     let message =

@@ -10,8 +10,8 @@ use crate::base::faults::voter_address::{VOTERS, finding};
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link};
-use kraftlint_reading::text::Same;
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_reading::text::Equality;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.links.of_quorum().all(|link| link.barrier().is_none()) {
@@ -42,13 +42,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// If a list has an id twice, the last entry counts.
-fn is_in_effect(link: &Link<'_>) -> bool {
+fn is_in_effect(link: &NodeLink<'_>) -> bool {
     let last = link.asked.id.and_then(|id| link.from.voters()?.1.get(id));
     last.is_some_and(|last| last.entry.bounds() == link.asked.entry.bounds())
 }
 
 /// The entries to judge. One that is wrong in another way does not make the usual one right.
-fn agreed<'l, 'm>(mut entries: Vec<&'l Link<'m>>) -> Vec<&'l Link<'m>> {
+fn agreed<'l, 'm>(mut entries: Vec<&'l NodeLink<'m>>) -> Vec<&'l NodeLink<'m>> {
     if agree(&entries) {
         return entries;
     }
@@ -61,17 +61,19 @@ fn agreed<'l, 'm>(mut entries: Vec<&'l Link<'m>>) -> Vec<&'l Link<'m>> {
 }
 
 /// Do all lists have the same address for a voter?
-fn agree(entries: &[&Link<'_>]) -> bool {
+fn agree(entries: &[&NodeLink<'_>]) -> bool {
     let Some(first) = entries.first().map(|link| link.asked.address) else { return false };
     let mut all = entries.iter().map(|link| link.asked.address);
-    all.all(|one| one.port.same(first.port, false) != Same::No && one.host.same(first.host, true) != Same::No)
+    all.all(|one| {
+        one.port.same(first.port, false) != Equality::No && one.host.same(first.host, true) != Equality::No
+    })
 }
 
-fn of_voter(entries: &[&Link<'_>], misnumbered: &HashMap<NodeRef, String>) -> Option<Finding> {
+fn of_voter(entries: &[&NodeLink<'_>], misnumbered: &HashMap<NodeRef, String>) -> Option<Finding> {
     let first = entries.first()?;
     // The right id would not cure a wrong port.
     let is_meant = |node: &Node| {
-        matches!(first.barrier(), Some(Barrier::WrongPort { .. }))
+        matches!(first.barrier(), Some(LinkBarrier::WrongPort { .. }))
             && misnumbered.get(&node.at).is_some_and(|id| id.parse().ok() == first.asked.id)
     };
     let owner = first
@@ -87,9 +89,9 @@ fn of_voter(entries: &[&Link<'_>], misnumbered: &HashMap<NodeRef, String>) -> Op
 }
 
 /// One text configures all voters, so each of them has its listeners, whatever id it gets.
-fn of_template(list: &[Link<'_>]) -> Option<Finding> {
+fn of_template(list: &[NodeLink<'_>]) -> Option<Finding> {
     let first = list.first()?;
-    let Barrier::WrongPort { listener: Some(other), .. } = first.barrier()? else { return None };
+    let LinkBarrier::WrongPort { listener: Some(other), .. } = first.barrier()? else { return None };
     let (node, port) = (first.from, first.asked.port()?);
     if !node.is_for_each_voter()
         || first.to != Some(node)
@@ -112,7 +114,7 @@ fn of_template(list: &[Link<'_>]) -> Option<Finding> {
 
 /// In a dynamic quorum (3.9 and later) the other nodes use the address that the controller advertises, not the one in the
 /// bootstrap servers.
-fn advertised(link: &Link<'_>) -> Option<Finding> {
+fn advertised(link: &NodeLink<'_>) -> Option<Finding> {
     let (node, barrier) = (link.to?, link.barrier()?);
     let is_advertised = link.asked.setting.key() == "advertised.listeners";
     if !is_advertised || node.voters().is_some() || !node.versions.meets(VersionSet::since((3, 9, 0))) {
@@ -122,19 +124,19 @@ fn advertised(link: &Link<'_>) -> Option<Finding> {
     let own = *node.controller_listeners()?.first()?;
     let (host, port) = (link.asked.address.host, link.asked.address.port);
     let (wrong, advice) = match barrier {
-        Barrier::WrongPort { through: None, .. } => (
+        LinkBarrier::WrongPort { through: None, .. } => (
             format!("on port {port}, but listens on {}", own.port_text),
             "Advertise the port that the controller listens on.",
         ),
-        Barrier::WrongPort { through: Some((_, target)), .. } => (
+        LinkBarrier::WrongPort { through: Some((_, target)), .. } => (
             format!("on port {port}, which maps to container port {target}"),
             "Publish the port that the controller listens on.",
         ),
-        Barrier::UnknownName => (
+        LinkBarrier::UnknownName => (
             format!("at {host}, but no container in its project has that name"),
             "Advertise the name of its service.",
         ),
-        Barrier::OtherNode(other) => {
+        LinkBarrier::OtherNode(other) => {
             (format!("at {host}, but that is {}", other.title()), "Advertise the node's own host name.")
         }
         _ => return None,

@@ -1,10 +1,10 @@
 //! A voter whose roles or controller listener are not written down. If no listener at all has its port, the port is wrong anyway.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Barrier, Link};
+use kraftlint_model::network::links::{LinkBarrier, NodeLink};
 
-pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
-    let Barrier::WrongPort { through: None, listener: None } = link.barrier()? else { return None };
+pub(super) fn finding(link: &NodeLink<'_>) -> Option<Finding> {
+    let LinkBarrier::WrongPort { through: None, listener: None } = link.barrier()? else { return None };
     let (node, id, port) = (link.from, link.asked.id?, link.asked.port()?);
     if link.to != Some(node) || node.id() != Some(id) {
         return None;
@@ -17,7 +17,7 @@ pub(super) fn finding(link: &Link<'_>) -> Option<Finding> {
     }
 
     let (setting, listeners) = node.listeners()?;
-    if setting.origin == Origin::Image || !listeners.faults.is_empty() {
+    if setting.origin == SettingOrigin::Image || !listeners.faults.is_empty() {
         return None;
     }
 

@@ -2,12 +2,13 @@
 
 use crate::base::lookups::one_start::{is_one_start, with_variables};
 use crate::base::outcome::{
-    Judgement, Missing, Outcome, ROLES, SERVERS, Subject, USES_ZOOKEEPER, VOTERS, does_not_apply,
+    FoundingContext, FoundingOutcome, FoundingResult, Inconclusive, ROLES, SERVERS, USES_ZOOKEEPER, VOTERS,
+    does_not_apply,
 };
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{Gap, Link, Way};
+use kraftlint_model::network::links::{LinkOutcome, NodeLink, UnknownRoute};
 
-pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
+pub(super) fn answer(cx: &FoundingContext<'_>) -> FoundingResult {
     let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };
     if cx.operator_sets(&[VOTERS, SERVERS]) {
         return does_not_apply("the operator generates the voter list");
@@ -23,7 +24,7 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
         if (!is_static || list.key() == SERVERS) && !cx.links.listed_on(node).iter().any(names_controller) {
             let what =
                 format!("the files do not show that {node} looks for the same controllers as the others");
-            return Err(Missing::beyond_files(what, list.value.span(), GapKind::OtherAddress));
+            return Err(Inconclusive::beyond_files(what, list.value.span(), GapKind::OtherAddress));
         }
     }
 
@@ -33,11 +34,11 @@ pub(super) fn answer(cx: &Subject<'_>) -> Judgement {
     };
     cx.all_nodes()?;
     cx.links.listed.iter().try_for_each(has_right_host)?;
-    Ok(Outcome::Holds(compared))
+    Ok(FoundingOutcome::Holds(compared))
 }
 
 /// Whether each node has the same list, in which Compose fills in hosts or ports from variables that are unknown.
-fn share_unknown_hosts(cx: &Subject<'_>) -> bool {
+fn share_unknown_hosts(cx: &FoundingContext<'_>) -> bool {
     let spelt = |node: &Node| {
         let list =
             cx.quorum(node).ok().filter(|list| list.key() == VOTERS && list.value.known().is_none())?;
@@ -48,12 +49,12 @@ fn share_unknown_hosts(cx: &Subject<'_>) -> bool {
     lists.all(|other| other.as_ref() == Some(&first)) && is_one_start(cx)
 }
 
-fn names_controller(link: &Link<'_>) -> bool {
+fn names_controller(link: &NodeLink<'_>) -> bool {
     link.is_identified && link.to.is_some_and(Node::is_meant_as_controller)
 }
 
 /// Equal lists are of no use unless each controller has an entry, and each entry a controller.
-fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing> {
+fn listed_controllers(cx: &FoundingContext<'_>, first: &Node) -> Result<String, Inconclusive> {
     let voters = first.voter_ids().filter(|ids| !ids.is_empty()).ok_or_else(|| cx.missing(first, VOTERS))?;
     let mut controllers = Vec::new();
     for node in cx.kraft_nodes() {
@@ -67,7 +68,7 @@ fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing>
     // A repeated id is for the check of the ids.
     if controllers.len() < voters.len() || controllers.iter().any(|id| voters.binary_search(id).is_err()) {
         let what = "the ids of the controllers in these files do not match the voter list".to_owned();
-        return Err(Missing::undecided(what, cx.quorum(first)?.value.span()));
+        return Err(Inconclusive::undecided(what, cx.quorum(first)?.value.span()));
     }
 
     let noun = if voters.len() == 1 { "voter" } else { "voters" };
@@ -75,16 +76,17 @@ fn listed_controllers(cx: &Subject<'_>, first: &Node) -> Result<String, Missing>
     Ok(format!("every node lists {noun} {}", join_names(&ids)))
 }
 
-fn has_right_host(link: &Link<'_>) -> Result<(), Missing> {
+fn has_right_host(link: &NodeLink<'_>) -> Result<(), Inconclusive> {
     let (Some(to), listed) = (link.to, link.asked.address.host) else { return Ok(()) };
     match link.way {
-        Way::Unknown(Gap::SecondAddress(own)) => {
+        LinkOutcome::Unknown(UnknownRoute::SecondAddress(own)) => {
             let what = format!("the voter list has {listed} for {to}, but its own address is {own}");
-            Err(Missing::to_supply(what, link.asked.entry.span(), GapKind::OtherAddress))
+            Err(Inconclusive::to_supply(what, link.asked.entry.span(), GapKind::OtherAddress))
         }
-        Way::Blocked(barrier) if barrier.is_about_host() => {
-            Err(Missing::undecided(format!("{listed} does not resolve to {to}"), link.asked.entry.span()))
-        }
+        LinkOutcome::Blocked(barrier) if barrier.is_about_host() => Err(Inconclusive::undecided(
+            format!("{listed} does not resolve to {to}"),
+            link.asked.entry.span(),
+        )),
         _ => Ok(()),
     }
 }

@@ -8,39 +8,40 @@ mod mismatch;
 pub(super) mod other_cluster;
 
 use crate::base::advice::existing_data::KEEP_VOTERS;
-use crate::base::lookups::outliers::difference::{Difference, agree, describe};
+use crate::base::lookups::outliers::difference::{VoterListDifference, agree, describe};
 use crate::base::lookups::outliers::reference;
-use crate::base::lookups::voter_lists::{Listed, agreed_voters, is_on_loopback};
+use crate::base::lookups::voter_lists::{NodeWithVoters, agreed_voters, is_on_loopback};
 use crate::base::outcome::{
-    self, Founding, FoundingCheck, Judgement, Members, ROLES, Reliance, SERVERS, Subject, VOTERS,
+    self, FixedMembers, FoundingCheck, FoundingContext, FoundingPremise, FoundingResult, FoundingRule, ROLES,
+    SERVERS, VOTERS,
 };
 use crate::base::prelude::*;
-use mismatch::{Mismatch, Outcome};
+use mismatch::{MismatchOutcome, VoterMismatch};
 
 const SAME_LIST: &str = "Use the same voter list on every node, brokers included.";
 
 /// The maximum number of other voter lists that a finding shows.
 const MOST_SHOWN: usize = 16;
 
-pub(crate) const CHECK: Founding = Founding {
+pub(crate) const CHECK: FoundingRule = FoundingRule {
     check: FoundingCheck::Voters,
     judge,
-    relies_on: Reliance::on(&[VOTERS, SERVERS, ROLES, "node.id"], Members::Controllers),
+    relies_on: FoundingPremise::on(&[VOTERS, SERVERS, ROLES, "node.id"], FixedMembers::Controllers),
 };
 
-fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     let differing = compare(cx);
     if differing.is_empty() {
         return agreed::answer(cx);
     }
     out.extend(differing);
-    Ok(outcome::Outcome::Broken)
+    Ok(outcome::FoundingOutcome::Broken)
 }
 
 /// One finding for each voter list that differs from the reference, which is the list most likely to be right.
 fn compare(cx: &OneCluster<'_>) -> Sink {
     let mut out = Sink::new();
-    let lists: Vec<&Listed<'_>> = cx.listed().iter().filter(|list| !list.voters.incomplete).collect();
+    let lists: Vec<&NodeWithVoters<'_>> = cx.listed().iter().filter(|list| !list.voters.incomplete).collect();
     let Some(reference) = reference::choose(cx, &lists) else { return out };
 
     let agreeing = lists.iter().filter(|list| agree(list, reference));
@@ -49,7 +50,7 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
         agreed_voters(cx.members()).is_some_and(|ids| Some(ids) == reference.node.voter_ids());
 
     for list in &lists {
-        let Some(mismatch) = Mismatch::of(cx, list, reference) else { continue };
+        let Some(mismatch) = VoterMismatch::of(cx, list, reference) else { continue };
 
         let mut finding = finding(&mismatch, &agreeing);
         finding.identity.former_owner = former_owner(cx, &mismatch);
@@ -64,9 +65,9 @@ fn compare(cx: &OneCluster<'_>) -> Sink {
 /// container, as the right value, and so reported the other node.
 fn former_owner(
     cx: &OneCluster<'_>,
-    Mismatch { reference, differences, .. }: &Mismatch<'_>,
+    VoterMismatch { reference, differences, .. }: &VoterMismatch<'_>,
 ) -> Option<(String, FileId)> {
-    let was_taken_as_right = |difference: &Difference<'_>| {
+    let was_taken_as_right = |difference: &VoterListDifference<'_>| {
         let (actual, expected) = difference.actual().zip(difference.expected())?;
         if actual.port() == expected.port() {
             return Some(expected.host()?.split_once('.')?.0 == actual.host()?);
@@ -82,24 +83,32 @@ fn former_owner(
 }
 
 /// Points at the first entry that must change. If entries are only missing, it points at the whole list.
-fn finding(mismatch: &Mismatch<'_>, agreeing: &[&Node]) -> Finding {
-    let Mismatch { list, differences, .. } = mismatch;
+fn finding(mismatch: &VoterMismatch<'_>, agreeing: &[&Node]) -> Finding {
+    let VoterMismatch { list, differences, .. } = mismatch;
     let message = describe(list.node, differences, agreeing);
 
     let first = differences.first();
-    let place = first.and_then(Difference::actual).map_or(list.setting.place(), |voter| voter.entry);
+    let place = first.and_then(VoterListDifference::actual).map_or(list.setting.place(), |voter| voter.entry);
     let label = match first {
-        Some(Difference::Missing(voter)) => format!("{} is missing", voter.entry),
-        Some(Difference::Extra(_)) => "no other node lists this voter".to_owned(),
+        Some(VoterListDifference::Missing(voter)) => format!("{} is missing", voter.entry),
+        Some(VoterListDifference::Extra(_)) => "no other node lists this voter".to_owned(),
         _ => "not the same on every node".to_owned(),
     };
 
     // The harm is set explicitly: whatever effect `with_help` chooses, the election depends on the lists.
-    Finding::at(Code::KL116, place, message).harm(Harm::BlocksLink).label(label).node(list.node).key(VOTERS)
+    Finding::at(Code::KL116, place, message)
+        .harm(ClusterHarm::BlocksLink)
+        .label(label)
+        .node(list.node)
+        .key(VOTERS)
 }
 
 /// Adds labels on the lists of the other nodes, and on the further entries that differ.
-fn with_evidence(mut finding: Finding, mismatch: &Mismatch<'_>, lists: &[&Listed<'_>]) -> Finding {
+fn with_evidence(
+    mut finding: Finding,
+    mismatch: &VoterMismatch<'_>,
+    lists: &[&NodeWithVoters<'_>],
+) -> Finding {
     let others = lists.iter().filter(|other| other.node != mismatch.list.node);
     for other in others.take(MOST_SHOWN) {
         let title = other.node.title();
@@ -113,7 +122,7 @@ fn with_evidence(mut finding: Finding, mismatch: &Mismatch<'_>, lists: &[&Listed
         }
     }
 
-    for voter in mismatch.differences.iter().skip(1).filter_map(Difference::actual) {
+    for voter in mismatch.differences.iter().skip(1).filter_map(VoterListDifference::actual) {
         finding = finding.related_value(voter.entry, "this entry differs too");
     }
     finding
@@ -122,27 +131,27 @@ fn with_evidence(mut finding: Finding, mismatch: &Mismatch<'_>, lists: &[&Listed
 fn with_help(
     cx: &Context<'_>,
     finding: Finding,
-    mismatch: &Mismatch<'_>,
+    mismatch: &VoterMismatch<'_>,
     controllers_agree: bool,
 ) -> Finding {
     match mismatch.outcome(cx) {
-        Outcome::LeadsAlone => {
+        MismatchOutcome::LeadsAlone => {
             let finding = finding.effect(Effect::DataAtRisk, None).help(
                 "A controller that lists only itself can form a second quorum, which silently loses data. If it has \
                  run with that list, do not start or restart any node before you have read `kraftlint explain KL975`.",
             );
             advise_same_list(finding, mismatch, controllers_agree)
         }
-        Outcome::MissesLeader => {
+        MismatchOutcome::MissesLeader => {
             advise_same_list(finding.help(why_it_fails(mismatch)), mismatch, controllers_agree)
         }
-        Outcome::AsksOtherCluster(other) => finding
+        MismatchOutcome::AsksOtherCluster(other) => finding
             .help(format!(
                 "This list points to {other}, a controller of another cluster, so the node never joins its \
                  own cluster."
             ))
             .advise(format!("Use the same voter list as {}.", mismatch.reference.node)),
-        Outcome::AsksExtraVoters => finding
+        MismatchOutcome::AsksExtraVoters => finding
             .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)
             .help("Every node should have the same voter list.")
@@ -150,24 +159,24 @@ fn with_help(
                 "Remove the entry if that controller does not exist; otherwise add it to the other lists.",
             )
             .precaution(KEEP_VOTERS),
-        Outcome::MayBeAlias => finding
+        MismatchOutcome::MayBeAlias => finding
             .severity(Severity::Warning)
             .help(why_hosts_matter(mismatch))
             .advise("Use the same address for each voter on every node."),
     }
 }
 
-fn why_it_fails(mismatch: &Mismatch<'_>) -> &'static str {
+fn why_it_fails(mismatch: &VoterMismatch<'_>) -> &'static str {
     if !mismatch.changes_voters() {
         return "A node with the wrong host or port for a voter cannot join while that voter is the leader.";
     }
-    if mismatch.differences.iter().any(|difference| matches!(difference, Difference::Missing(_))) {
+    if mismatch.differences.iter().any(|difference| matches!(difference, VoterListDifference::Missing(_))) {
         return "Every node needs the complete voter list: if the elected leader is missing from it, the node cannot join.";
     }
     "Each node counts votes and looks for the leader using its own list, so the lists must match."
 }
 
-fn why_hosts_matter(mismatch: &Mismatch<'_>) -> &'static str {
+fn why_hosts_matter(mismatch: &VoterMismatch<'_>) -> &'static str {
     let is_ip = |voter: Voter<'_>| voter.host().is_some_and(address::is_ip) && !is_on_loopback(&voter);
     let mut entries = mismatch.differences.iter().flat_map(|one| [one.actual(), one.expected()]).flatten();
     if entries.all(is_ip) {
@@ -176,7 +185,7 @@ fn why_hosts_matter(mismatch: &Mismatch<'_>) -> &'static str {
     "This only works if both host names resolve to the same node."
 }
 
-fn advise_same_list(finding: Finding, mismatch: &Mismatch<'_>, controllers_agree: bool) -> Finding {
+fn advise_same_list(finding: Finding, mismatch: &VoterMismatch<'_>, controllers_agree: bool) -> Finding {
     let finding = finding.advise(SAME_LIST);
     // Only the user knows which controllers have the data.
     if mismatch.changes_voters() && !controllers_agree { finding.precaution(KEEP_VOTERS) } else { finding }

@@ -2,9 +2,9 @@
 
 pub(crate) mod program_topics;
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
-use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::numbers::{NumericSetting, number};
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::lookups::transactions;
 use crate::base::prelude::*;
@@ -86,7 +86,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 }
                 _ => None,
             };
-            finding.impact.own_harm = why.map(Damage::Unusable);
+            finding.impact.own_harm = why.map(ClusterDamage::Unusable);
             out.push(finding);
         }
     }
@@ -110,8 +110,8 @@ fn without_transactions(cx: &OneCluster<'_>, brokers: &[Broker<'_>]) -> Severity
 
 struct Broker<'m> {
     node: &'m Node,
-    factor: Number<'m>,
-    in_sync: Number<'m>,
+    factor: NumericSetting<'m>,
+    in_sync: NumericSetting<'m>,
     /// The one of the two that is written.
     setting: &'m Setting,
 }
@@ -154,7 +154,7 @@ fn finding(
     let Broker { node, factor, in_sync, setting } = brokers.first()?;
     let (wanted, has) = (in_sync.value, factor.value);
     let is_default_factor = pair.factor == "default.replication.factor";
-    let by_default = |n: &Number<'_>| if n.setting.is_none() { " by default" } else { "" };
+    let by_default = |n: &NumericSetting<'_>| if n.setting.is_none() { " by default" } else { "" };
     let sizes = format!(
         "{} is {wanted}{}, but {} is {}{has}{}",
         pair.in_sync,
@@ -165,7 +165,7 @@ fn finding(
     );
     let set = |key: &str, value: i64| {
         let lead = if brokers.len() > 1 { "On every broker," } else { "" };
-        Assignments::one(node, key, value).advice_after(lead)
+        SettingAssignments::one(node, key, value).advice_after(lead)
     };
     // Either way, one replica may then be missing.
     let mut lower = set(pair.in_sync, (has - 1).max(1));
@@ -245,7 +245,7 @@ fn finding(
             (label(relation), set(pair.factor, wanted + 1).then(for_old))
         }
         (Relation::One, _) => {
-            let raise = Assignments::one(node, pair.in_sync, 2).advice_after("On every node,");
+            let raise = SettingAssignments::one(node, pair.in_sync, 2).advice_after("On every node,");
             (label(relation), raise.then(raise_stored_value(cx, node)))
         }
         _ => (label(relation), lower),
@@ -254,7 +254,7 @@ fn finding(
     // The other helps leave a choice, or lower what a write is worth.
     let fix = (relation == Relation::One).then(|| {
         let concerned = |node: &&Node| number(node, pair.in_sync).is_some_and(|n| n.value == 1);
-        Assignments::fix_numbers(cx, cx.members().filter(concerned), &[pair.in_sync], 2)
+        SettingAssignments::fix_numbers(cx, cx.members().filter(concerned), &[pair.in_sync], 2)
     });
     let mut finding = Finding::at(code, setting.place(), message)
         .label(label)
@@ -381,5 +381,5 @@ fn raise_stored_value(cx: &OneCluster<'_>, node: &Node) -> Advice {
     let lead = "A running cluster that was created with Kafka 4.1 or later keeps the value that it was created \
          with. To change it,";
     let alter = "--alter --entity-type brokers --entity-default --add-config min.insync.replicas=2";
-    Tools::of_cluster(cx, node).run_after(lead, Task::command("configs", alter))
+    KafkaTools::of_cluster(cx, node).run_after(lead, AdminTask::command("configs", alter))
 }

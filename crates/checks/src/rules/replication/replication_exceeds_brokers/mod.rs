@@ -4,14 +4,14 @@ pub(crate) mod confluent_topics;
 
 use std::cell::LazyCell;
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::fewer_replicas::for_brokers;
 use crate::base::lookups::brokers::Brokers;
-use crate::base::lookups::numbers::{Number, number};
+use crate::base::lookups::numbers::{NumericSetting, number};
 use crate::base::lookups::transactions;
 use crate::base::prelude::*;
-use kraftlint_knowledge::script::Call;
-use kraftlint_model::{Feature, Topic};
+use kraftlint_knowledge::script::BrokerToolCall;
+use kraftlint_model::{ClientFeature, Topic};
 
 const OFFSETS: &str = "offsets.topic.replication.factor";
 const TRANSACTIONS: &str = "transaction.state.log.replication.factor";
@@ -55,8 +55,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
         let mut by_default = Vec::new();
         for node in &brokers.nodes {
             match factor(node, key) {
-                Some(Number { value, .. }) if value <= i64::from(brokers.count) => {}
-                Some(Number { value, setting: Some(setting) }) => set.push((node, setting, value)),
+                Some(NumericSetting { value, .. }) if value <= i64::from(brokers.count) => {}
+                Some(NumericSetting { value, setting: Some(setting) }) => set.push((node, setting, value)),
                 Some(_) if *key == SHARE && !*has_share_groups => {}
                 Some(_) => by_default.push(*node),
                 None => {}
@@ -66,7 +66,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
             // Topics that clients create without a factor get that of the controllers.
             let controllers = cx.members().filter(|n| n.is_controller() && !n.is_broker());
             for node in controllers {
-                if let Some(Number { value, setting: Some(setting) }) = number(node, key)
+                if let Some(NumericSetting { value, setting: Some(setting) }) = number(node, key)
                     && value > i64::from(brokers.count)
                 {
                     set.push((node, setting, value));
@@ -108,13 +108,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, brokers: &Brokers<'_>, out: &mut Sink) 
     }
 }
 
-fn calls<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Call> {
+fn calls<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m BrokerToolCall> {
     cx.cluster.tools.iter().filter_map(|at| Some(&cx.model.tools.get(*at)?.call))
 }
 
 fn has_share_consumer(cx: &OneCluster<'_>) -> bool {
     calls(cx).any(|call| call.tool.contains("share-consumer"))
-        || transactions::in_code(cx, Feature::ShareGroups).is_some()
+        || transactions::in_code(cx, ClientFeature::ShareGroups).is_some()
 }
 
 /// Does anybody use, manage or set up share groups?
@@ -130,16 +130,16 @@ fn has_share_groups(cx: &OneCluster<'_>) -> bool {
 }
 
 /// The factor that a broker uses, unless the feature is off or unknown.
-fn factor<'m>(node: &'m Node, key: &str) -> Option<Number<'m>> {
+fn factor<'m>(node: &'m Node, key: &str) -> Option<NumericSetting<'m>> {
     if key == TIERED {
         let is_on = node.lookup("remote.log.storage.system.enable").known() == Some("true");
         let has_own = node.settings.get("remote.log.metadata.manager.class.name").is_some()
             || node.settings.get("remote.log.metadata.manager.impl.prefix").is_some();
         return match node.lookup(key) {
             _ if !is_on || has_own => None,
-            Lookup::Set(_) => number(node, key),
+            SettingLookup::Set(_) => number(node, key),
             // From `TopicBasedRemoteLogMetadataManagerConfig`, which is not in the catalog.
-            _ => node.is_complete().then_some(Number { value: 3, setting: None }),
+            _ => node.is_complete().then_some(NumericSetting { value: 3, setting: None }),
         };
     }
     // Share groups are a preview up to 4.1.
@@ -243,7 +243,7 @@ fn advice<'m>(
         [one] => one.advice(),
         [first, ..] => first.advice_after("On every broker,"),
     };
-    (advice, Assignments::fix_all(cx, &all))
+    (advice, SettingAssignments::fix_all(cx, &all))
 }
 
 fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
@@ -268,11 +268,12 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Finding {
 fn with_harm(finding: Finding) -> Finding {
     if finding.has_key(OFFSETS) {
         return finding
-            .harm(Damage::UnusableIfOnAll("consumer groups hang because there are too few brokers"));
+            .harm(ClusterDamage::UnusableIfOnAll("consumer groups hang because there are too few brokers"));
     }
     if finding.has_key(DEFAULT) {
-        return finding
-            .harm(Damage::UnusableIfOnAll("new topics cannot be created because there are too few brokers"));
+        return finding.harm(ClusterDamage::UnusableIfOnAll(
+            "new topics cannot be created because there are too few brokers",
+        ));
     }
     finding
 }

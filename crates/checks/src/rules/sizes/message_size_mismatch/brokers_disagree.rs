@@ -1,12 +1,12 @@
 //! Brokers of one cluster with different limits.
 
 use super::raise;
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::finding::Blame;
 use crate::base::lookups::size_limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room_for};
 use crate::base::prelude::*;
-use crate::rules::sizes::accepted::{self, Cap, Holder, UNKNOWN};
-use crate::rules::sizes::comparison::{Comparison, Fit};
+use crate::rules::sizes::accepted::{self, AppliedLimit, LimitHolder, UNKNOWN};
+use crate::rules::sizes::comparison::{MessageFit, SizeComparison};
 
 const WHY: &str = "Whether a large message is accepted depends on which broker is the partition leader, which \
                    changes over time.";
@@ -24,9 +24,10 @@ pub(super) fn check(cx: &OneCluster<'_>, limits: &[BrokerLimit<'_>]) -> Vec<Find
 }
 
 /// Would the producer fit if all brokers had the highest of their limits?
-pub(super) fn is_cause(limits: &[BrokerLimit<'_>], compared: &Comparison<'_>) -> bool {
-    let Fit::Nowhere { cap, .. } = compared.fit else { return false };
-    matches!(cap.holder, Holder::File(_)) && limits.iter().any(|limit| limit.bytes >= compared.producer.bytes)
+pub(super) fn is_cause(limits: &[BrokerLimit<'_>], compared: &SizeComparison<'_>) -> bool {
+    let MessageFit::Nowhere { cap, .. } = compared.fit else { return false };
+    matches!(cap.holder, LimitHolder::File(_))
+        && limits.iter().any(|limit| limit.bytes >= compared.producer.bytes)
 }
 
 /// Makes the finding about a producer a note on that about the forgotten broker.
@@ -39,7 +40,7 @@ pub(super) fn blame(cause: &mut Finding, rejection: &mut Finding) {
 }
 
 /// Dynamic values that even out the files only last as long as the cluster.
-fn unless_overridden(finding: Finding, running: &[(&Node, Cap<'_>)]) -> Finding {
+fn unless_overridden(finding: Finding, running: &[(&Node, AppliedLimit<'_>)]) -> Finding {
     let Some((_, dynamic)) = running.iter().find(|(_, cap)| cap.is_dynamic()) else { return finding };
     if running.iter().any(|(_, cap)| cap.bytes != dynamic.bytes) {
         return finding;
@@ -49,7 +50,7 @@ fn unless_overridden(finding: Finding, running: &[(&Node, Cap<'_>)]) -> Finding 
         .related(dynamic.place(), "this dynamic value hides the difference while it is set")
 }
 
-fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
+fn in_state(cx: &Context<'_>, running: &[(&Node, AppliedLimit<'_>)]) -> Option<Finding> {
     let (low_node, low) = running.iter().min_by_key(|(_, cap)| cap.bytes)?;
     let (high_node, high) = running.iter().max_by_key(|(_, cap)| cap.bytes)?;
     let saved = [low, high].into_iter().find(|cap| cap.is_from_state())?;
@@ -59,7 +60,7 @@ fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
 
     let advice = if running.iter().all(|(node, _)| has_room_for(node, high.bytes)) {
         let raise = raise::on_one_broker(high.bytes);
-        Tools::of(cx, low_node).run_after("For every broker with a lower limit,", raise)
+        KafkaTools::of(cx, low_node).run_after("For every broker with a lower limit,", raise)
     } else {
         "Give every broker the same dynamic limit.".into()
     };
@@ -102,7 +103,7 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     }
 
     // A lower limit would reject messages that pass today.
-    let raised = Assignments::numbers(lowest.node, &[MESSAGE_MAX_BYTES], highest.bytes);
+    let raised = SettingAssignments::numbers(lowest.node, &[MESSAGE_MAX_BYTES], highest.bytes);
     Some(finding.advise(raised.advice_after("On every broker with a lower limit,")))
 }
 

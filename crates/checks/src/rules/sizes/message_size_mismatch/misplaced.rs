@@ -8,20 +8,20 @@ use crate::base::finding::Blame;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
 use crate::base::prelude::*;
-use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
+use crate::rules::sizes::accepted::{AcceptedSizes, AppliedLimit, LimitHolder};
 use crate::rules::sizes::producers::Producer;
 
 const REPLICA_FETCH: &str = "replica.fetch.max.bytes";
 
 /// A limit that the user has written on a broker.
 #[derive(Clone, Copy)]
-pub(super) struct Written<'m> {
+pub(super) struct WrittenLimit<'m> {
     node: &'m Node,
     setting: &'m Setting,
     pub(super) bytes: i64,
 }
 
-impl Written<'_> {
+impl WrittenLimit<'_> {
     /// The name that `key` must have in the place of this setting: a property stays a property, and a variable keeps its prefix.
     fn spell(&self, key: &str) -> String {
         let in_capitals = |key: &str| key.to_uppercase().replace('.', "_");
@@ -36,44 +36,44 @@ impl Written<'_> {
     }
 }
 
-impl fmt::Display for Written<'_> {
+impl fmt::Display for WrittenLimit<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}={}", self.setting.key(), self.bytes)
     }
 }
 
-fn written<'m>(brokers: &[&'m Node], key: &str) -> Vec<Written<'m>> {
+fn written<'m>(brokers: &[&'m Node], key: &str) -> Vec<WrittenLimit<'m>> {
     let mut all = Vec::new();
     for node in brokers {
-        let Some(setting) = node.settings.get(key).filter(|own| own.origin != Origin::Image) else {
+        let Some(setting) = node.settings.get(key).filter(|own| own.origin != SettingOrigin::Image) else {
             continue;
         };
-        all.extend(setting.value.known().and_then(number).map(|bytes| Written { node, setting, bytes }));
+        all.extend(setting.value.known().and_then(number).map(|bytes| WrittenLimit { node, setting, bytes }));
     }
     all
 }
 
 /// The limits that the brokers of one cluster ignore.
-pub(super) struct Misplaced<'m> {
-    of_topics: Vec<Written<'m>>,
-    of_producers: Vec<Written<'m>>,
+pub(super) struct IgnoredLimits<'m> {
+    of_topics: Vec<WrittenLimit<'m>>,
+    of_producers: Vec<WrittenLimit<'m>>,
 }
 
-impl<'m> Misplaced<'m> {
-    pub(super) fn on(brokers: &[&'m Node]) -> Misplaced<'m> {
-        Misplaced {
+impl<'m> IgnoredLimits<'m> {
+    pub(super) fn on(brokers: &[&'m Node]) -> IgnoredLimits<'m> {
+        IgnoredLimits {
             of_topics: written(brokers, MAX_MESSAGE_BYTES),
             of_producers: written(brokers, MAX_REQUEST_SIZE),
         }
     }
 
-    fn all(&self) -> impl Iterator<Item = &Written<'m>> {
+    fn all(&self) -> impl Iterator<Item = &WrittenLimit<'m>> {
         self.of_topics.iter().chain(&self.of_producers)
     }
 
     /// The one that should have changed this limit of a broker.
-    pub(super) fn meant_for(&self, cap: Cap<'_>) -> Option<&Written<'m>> {
-        self.all().find(|own| matches!(cap.holder, Holder::File(_)) && own.bytes != cap.bytes)
+    pub(super) fn meant_for(&self, cap: AppliedLimit<'_>) -> Option<&WrittenLimit<'m>> {
+        self.all().find(|own| matches!(cap.holder, LimitHolder::File(_)) && own.bytes != cap.bytes)
     }
 
     /// Adds a label for each ignored limit.
@@ -96,7 +96,7 @@ impl<'m> Misplaced<'m> {
     }
 
     /// The advice to rename the topic's key, if that alone makes every broker accept messages of `bytes`.
-    pub(super) fn rename(&self, accepted: &Accepted<'_>, bytes: i64) -> Option<String> {
+    pub(super) fn rename(&self, accepted: &AcceptedSizes<'_>, bytes: i64) -> Option<String> {
         let highest = self.of_topics.iter().map(|own| own.bytes).max()?;
         for (node, cap) in &accepted.brokers {
             let own = self.of_topics.iter().find(|own| own.node == *node)?;
@@ -106,7 +106,8 @@ impl<'m> Misplaced<'m> {
             }
         }
 
-        let rename = |own: &Written<'_>| format!("{} to {}", own.setting.name, own.spell(MESSAGE_MAX_BYTES));
+        let rename =
+            |own: &WrittenLimit<'_>| format!("{} to {}", own.setting.name, own.spell(MESSAGE_MAX_BYTES));
         let mut help =
             format!("Rename {} on each broker", join_names(&distinct(self.of_topics.iter().map(rename))));
         if self.of_topics.iter().any(|own| own.bytes != highest) {
@@ -119,8 +120,9 @@ impl<'m> Misplaced<'m> {
             help += &format!(" Also remove {} from the brokers: it is a producer setting.", own.setting.name);
         }
 
-        let fetches_less =
-            |own: &&Written<'_>| limit(own.node, REPLICA_FETCH).is_some_and(|fetch| fetch.bytes < highest);
+        let fetches_less = |own: &&WrittenLimit<'_>| {
+            limit(own.node, REPLICA_FETCH).is_some_and(|fetch| fetch.bytes < highest)
+        };
         if let Some(own) = self.of_topics.iter().find(fetches_less).filter(|_| accepted.brokers.len() > 1) {
             help +=
                 &format!(" To keep replication fast, also set {} to {highest}.", own.spell(REPLICA_FETCH));
@@ -129,7 +131,7 @@ impl<'m> Misplaced<'m> {
     }
 
     /// The most that producers are meant to send.
-    pub(super) fn request(&self) -> Option<&Written<'m>> {
+    pub(super) fn request(&self) -> Option<&WrittenLimit<'m>> {
         self.of_producers.iter().min_by_key(|own| std::cmp::Reverse(own.bytes))
     }
 
@@ -138,7 +140,7 @@ impl<'m> Misplaced<'m> {
         &self,
         brokers: &[&Node],
         producers: &[&Producer<'_>],
-        accepted: &Accepted<'_>,
+        accepted: &AcceptedSizes<'_>,
     ) -> Option<Finding> {
         let (finding, bytes) =
             among_brokers(brokers, self).or_else(|| below_producer(self, producers, accepted))?;
@@ -148,7 +150,7 @@ impl<'m> Misplaced<'m> {
 }
 
 /// The finding, and how much is meant to be sent.
-fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Finding, i64)> {
+fn among_brokers(brokers: &[&Node], misplaced: &IgnoredLimits<'_>) -> Option<(Finding, i64)> {
     let sent = misplaced.request()?;
     let real = written(brokers, MESSAGE_MAX_BYTES);
     let accepted = real.iter().chain(&misplaced.of_topics).min_by_key(|own| own.bytes)?;
@@ -176,16 +178,16 @@ fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Findin
     Some((finding.node(sent.node), sent.bytes))
 }
 
-fn blame_lower(lower: &Written<'_>) -> Blame {
+fn blame_lower(lower: &WrittenLimit<'_>) -> Blame {
     let place = lower.setting.place().span();
     let label = Label { span: place, message: "the lower limit".into() };
     Blame { causes: vec![place], nodes: vec![lower.node.at], labels: vec![label] }
 }
 
 fn below_producer(
-    misplaced: &Misplaced<'_>,
+    misplaced: &IgnoredLimits<'_>,
     producers: &[&Producer<'_>],
-    accepted: &Accepted<'_>,
+    accepted: &AcceptedSizes<'_>,
 ) -> Option<(Finding, i64)> {
     let meant = misplaced.of_topics.iter().min_by_key(|own| own.bytes)?;
     let exceeds = |producer: &&Producer<'_>| {

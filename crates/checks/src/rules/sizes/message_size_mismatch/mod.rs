@@ -12,32 +12,33 @@ mod producers_keep_default;
 mod raise;
 mod rejections;
 
-use super::comparison::{Comparison, Fit, Limits};
+use super::comparison::{ClusterLimits, MessageFit, SizeComparison};
 use super::message_exceeds_socket_request;
 use super::producers::Producers;
 use crate::base::english::rough_size;
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
 use crate::base::outcome::{
-    Founding, FoundingCheck, Judgement, Members, Outcome, Reliance, Subject, does_not_apply,
+    FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
+    FoundingRule, does_not_apply,
 };
 use crate::base::prelude::*;
-use misplaced::Misplaced;
+use misplaced::IgnoredLimits;
 use rejections::Rejections;
 
-pub(super) const CHECK: Founding = Founding {
+pub(super) const CHECK: FoundingRule = FoundingRule {
     check: FoundingCheck::MessageSizes,
     judge,
-    relies_on: Reliance::on(&[MESSAGE_MAX_BYTES], Members::Any),
+    relies_on: FoundingPremise::on(&[MESSAGE_MAX_BYTES], FixedMembers::Any),
 };
 
 const NO_LIMIT: &str = "no producer limit was found";
 
 /// Reports size limits that do not fit. If there are none, the check only holds if no limit that matters is unknown (`gaps`).
-fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     let brokers = possible_brokers(cx, cx.cluster);
-    let (producers, misplaced) = (Producers::of(cx), Misplaced::on(&brokers));
-    let limits = Limits::of(cx, cx.at, cx.cluster);
+    let (producers, misplaced) = (Producers::of(cx), IgnoredLimits::on(&brokers));
+    let limits = ClusterLimits::of(cx, cx.at, cx.cluster);
     let mut compared = Vec::from_iter(producers.known.iter().map(|producer| limits.compare(cx, producer)));
     compared.order_by_key(|one| one.unsure.is_some());
 
@@ -48,7 +49,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let is_broken = has_fault(&found);
     out.extend(found);
     if is_broken {
-        return Ok(Outcome::Broken);
+        return Ok(FoundingOutcome::Broken);
     }
     if brokers.is_empty() {
         return does_not_apply("these files contain no broker");
@@ -81,7 +82,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     if let Some(one) = tightest {
         return Err(gaps::of_compression(one, &limits));
     }
-    Ok(Outcome::Holds(format!("{}; {}", most_sent(&producers, most), limits.describe_lowest())))
+    Ok(FoundingOutcome::Holds(format!("{}; {}", most_sent(&producers, most), limits.describe_lowest())))
 }
 
 /// Describes the largest message that the producers send, for the summary. `most` is the highest of their limits.
@@ -100,18 +101,18 @@ fn most_sent(producers: &Producers<'_>, most: i64) -> String {
 
 /// All findings about the size limits of the cluster. `has_limit` says whether any producer sets a limit.
 fn findings(
-    cx: &Subject<'_>,
+    cx: &FoundingContext<'_>,
     brokers: &[&Node],
-    limits: &Limits<'_>,
-    misplaced: &Misplaced<'_>,
-    compared: &[Comparison<'_>],
+    limits: &ClusterLimits<'_>,
+    misplaced: &IgnoredLimits<'_>,
+    compared: &[SizeComparison<'_>],
     has_limit: bool,
 ) -> Vec<Finding> {
     let of_brokers = broker_limits(brokers, MESSAGE_MAX_BYTES);
     let reaching = Vec::from_iter(compared.iter().filter(|one| one.unsure.is_none()));
 
     let mut found = brokers_disagree::check(cx, &of_brokers);
-    if reaching.iter().any(|one| !matches!(one.fit, Fit::Everywhere)) {
+    if reaching.iter().any(|one| !matches!(one.fit, MessageFit::Everywhere)) {
         let rejections = Rejections::new(cx, brokers, limits, misplaced);
         for one in &reaching {
             let Some(mut finding) = rejections.finding(one) else { continue };
@@ -141,11 +142,11 @@ fn has_fault(found: &[Finding]) -> bool {
 
 /// The result if no producer was found: only the brokers have limits, and no finding says that those differ.
 fn without_producers(
-    cx: &Subject<'_>,
+    cx: &FoundingContext<'_>,
     brokers: &[&Node],
-    limits: &Limits<'_>,
-    misplaced: &Misplaced<'_>,
-) -> Judgement {
+    limits: &ClusterLimits<'_>,
+    misplaced: &IgnoredLimits<'_>,
+) -> FoundingResult {
     let meant = misplaced.request().filter(|meant| meant.bytes <= limits.lowest());
     if meant.is_none() && (cx.is_single_node() || cx.operator_sets(&[MESSAGE_MAX_BYTES])) {
         return does_not_apply(NO_LIMIT);
@@ -153,19 +154,22 @@ fn without_producers(
 
     let accepted = gaps::of_brokers(cx, brokers, limits)?;
     if let Some(meant) = meant {
-        return Ok(Outcome::Holds(format!(
+        return Ok(FoundingOutcome::Holds(format!(
             "the brokers accept up to {}; {meant} has no effect on a broker, and {NO_LIMIT}",
             size(accepted)
         )));
     }
     if have_one_limit(cx, brokers) && gaps::of_commands(cx).is_ok() {
-        return Ok(Outcome::Holds(format!("all brokers accept up to {}; {NO_LIMIT}", rough_size(accepted))));
+        return Ok(FoundingOutcome::Holds(format!(
+            "all brokers accept up to {}; {NO_LIMIT}",
+            rough_size(accepted)
+        )));
     }
     does_not_apply(NO_LIMIT)
 }
 
 /// Whether all brokers have the same `message.max.bytes`. False for a single broker, because nothing is compared then.
-fn have_one_limit(cx: &Subject<'_>, brokers: &[&Node]) -> bool {
+fn have_one_limit(cx: &FoundingContext<'_>, brokers: &[&Node]) -> bool {
     let limit = |node: &Node| cx.value(node, MESSAGE_MAX_BYTES).ok().and_then(number);
     let [first, others @ ..] = brokers else { return false };
     let expected = limit(first);

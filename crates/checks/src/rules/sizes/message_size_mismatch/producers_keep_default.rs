@@ -5,7 +5,7 @@
 
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, number};
-use crate::base::outcome::Missing;
+use crate::base::outcome::Inconclusive;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::connect;
 
@@ -57,7 +57,7 @@ pub(super) fn check(
 }
 
 /// Someone wants larger messages, but has only told the brokers. For a cluster whose producers set no limit.
-pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Missing> {
+pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Inconclusive> {
     let Some(ignored) = brokers.iter().find_map(|node| Ignored::on(cx, node)) else { return Ok(()) };
     let in_code = cx.model.size_limits.with_default.get(&cx.at).map(|producer| &producer.name);
     let mut clients = cx.clients().filter(|client| may_send_large_messages(cx, client));
@@ -70,7 +70,7 @@ pub(super) fn gap(cx: &OneCluster<'_>, brokers: &[&Node]) -> Result<(), Missing>
         size(ignored.bytes),
         mention(name)
     );
-    Err(Missing::to_supply(what, ignored.name.span(), GapKind::MisplacedLimit))
+    Err(Inconclusive::to_supply(what, ignored.name.span(), GapKind::MisplacedLimit))
 }
 
 /// With any prefix, such as `producer.`.

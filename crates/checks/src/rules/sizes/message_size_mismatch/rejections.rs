@@ -1,15 +1,15 @@
 //! The finding for a producer that may send more than any of its topics accepts.
 
-use super::misplaced::Misplaced;
+use super::misplaced::IgnoredLimits;
 use super::raise;
 use crate::base::english::rough_size;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, clients, written};
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits, smallest};
 use crate::base::prelude::*;
-use crate::rules::sizes::accepted::{Cap, Holder};
-use crate::rules::sizes::comparison::{Comparison, Fit, Limits};
-use crate::rules::sizes::producers::{Basis, Producer};
-use kraftlint_model::clients::size_limits::Reach;
+use crate::rules::sizes::accepted::{AppliedLimit, LimitHolder};
+use crate::rules::sizes::comparison::{ClusterLimits, MessageFit, SizeComparison};
+use crate::rules::sizes::producers::{LimitBasis, Producer};
+use kraftlint_model::clients::size_limits::ProducerReach;
 
 const WHY: &str = "Messages that exceed the lower limit are rejected with a RecordTooLargeException.";
 
@@ -26,8 +26,8 @@ fn largest_fetch(cx: &OneCluster<'_>, brokers: &[&Node]) -> i64 {
 
 pub(super) struct Rejections<'m> {
     cx: &'m Context<'m>,
-    limits: &'m Limits<'m>,
-    misplaced: &'m Misplaced<'m>,
+    limits: &'m ClusterLimits<'m>,
+    misplaced: &'m IgnoredLimits<'m>,
     largest_fetch: i64,
     /// The broker with the lowest limit.
     strictest: Option<&'m Node>,
@@ -37,17 +37,17 @@ impl<'m> Rejections<'m> {
     pub(super) fn new(
         cx: &'m OneCluster<'_>,
         brokers: &[&'m Node],
-        limits: &'m Limits<'m>,
-        misplaced: &'m Misplaced<'m>,
+        limits: &'m ClusterLimits<'m>,
+        misplaced: &'m IgnoredLimits<'m>,
     ) -> Rejections<'m> {
         let strictest = smallest(brokers, MESSAGE_MAX_BYTES).map(|(node, _)| node);
         Rejections { cx, limits, misplaced, largest_fetch: largest_fetch(cx, brokers), strictest }
     }
 
-    pub(super) fn finding(&self, compared: &Comparison<'_>) -> Option<Finding> {
+    pub(super) fn finding(&self, compared: &SizeComparison<'_>) -> Option<Finding> {
         let producer = compared.producer;
         let finding = match compared.fit {
-            Fit::Nowhere { cap, in_files } => {
+            MessageFit::Nowhere { cap, in_files } => {
                 let finding = self.weighed(self.rejected(compared, cap), compared, cap, in_files);
                 match self.limits.files.most(&producer.topic_names()) {
                     Some(promised) if in_files.is_none() && !cap.is_from_state() => {
@@ -56,13 +56,15 @@ impl<'m> Rejections<'m> {
                     _ => finding,
                 }
             }
-            Fit::OnlyInState { own: Some((in_files, real)) } => only_in_files(producer, in_files, real),
+            MessageFit::OnlyInState { own: Some((in_files, real)) } => {
+                only_in_files(producer, in_files, real)
+            }
             _ => return None,
         };
 
         // The guess that a producer is for this cluster is only named in a finding about one of its nodes.
         Some(match self.strictest {
-            Some(node) if producer.basis == Basis::Name || self.involves_brokers(producer) => {
+            Some(node) if producer.basis == LimitBasis::Name || self.involves_brokers(producer) => {
                 finding.node(node)
             }
             _ => finding,
@@ -72,18 +74,18 @@ impl<'m> Rejections<'m> {
     /// The node is a part of the fingerprint, so the state has no say in it.
     fn involves_brokers(&self, producer: &Producer<'_>) -> bool {
         let cap = self.limits.files.most(&producer.configured_topics());
-        !self.limits.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, Holder::File(_)))
+        !self.limits.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, LimitHolder::File(_)))
     }
 
     fn weighed(
         &self,
         mut finding: Finding,
-        compared: &Comparison<'_>,
-        cap: Cap<'_>,
-        in_files: Option<Cap<'_>>,
+        compared: &SizeComparison<'_>,
+        cap: AppliedLimit<'_>,
+        in_files: Option<AppliedLimit<'_>>,
     ) -> Finding {
         let producer = compared.producer;
-        if producer.basis == Basis::Setting {
+        if producer.basis == LimitBasis::Setting {
             finding.impact.why_only_warning = match in_files {
                 Some(cap) => self.why_unproven(producer, cap),
                 None => Some("the saved state may be out of date"),
@@ -96,7 +98,7 @@ impl<'m> Rejections<'m> {
     }
 
     /// Why the files do not prove that messages are rejected.
-    fn why_unproven(&self, producer: &Producer<'_>, cap: Cap<'_>) -> Option<&'static str> {
+    fn why_unproven(&self, producer: &Producer<'_>, cap: AppliedLimit<'_>) -> Option<&'static str> {
         const OTHER_TOPIC: &str = "the large messages may go to another topic";
         if self.limits.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes) {
             return Some(OTHER_TOPIC);
@@ -104,7 +106,7 @@ impl<'m> Rejections<'m> {
         if cap.is_dynamic() || cap.is_of_topic_file() {
             return Some("the files do not show that this limit was applied");
         }
-        if matches!(cap.holder, Holder::File(node) if node.roles().is_none()) {
+        if matches!(cap.holder, LimitHolder::File(node) if node.roles().is_none()) {
             return Some("the files do not show that this node is a broker");
         }
 
@@ -120,11 +122,11 @@ impl<'m> Rejections<'m> {
         (!are_expected).then_some("the files do not show that such large messages are really sent")
     }
 
-    fn rejected(&self, compared: &Comparison<'_>, cap: Cap<'_>) -> Finding {
+    fn rejected(&self, compared: &SizeComparison<'_>, cap: AppliedLimit<'_>) -> Finding {
         let (producer, all, bytes) = (compared.producer, self.limits.running(), cap.bytes);
         let lower = match producer.value {
             // It may be written in another unit.
-            Some(_) if producer.basis == Basis::Name => {
+            Some(_) if producer.basis == LimitBasis::Name => {
                 format!("Lower {} to at most {bytes} bytes.", producer.key)
             }
             Some(_) => format!("Lower the producer's {} to {bytes}.", producer.key),
@@ -152,7 +154,7 @@ impl<'m> Rejections<'m> {
             }
             None => finding(producer, &but),
         };
-        if let Holder::Topic(name) = cap.holder {
+        if let LimitHolder::Topic(name) = cap.holder {
             let named = producer.topics.iter().find(|topic| topic.as_str() == name);
             finding = finding.related_if(named.copied(), "the producer writes to this topic");
         }
@@ -182,7 +184,7 @@ impl<'m> Rejections<'m> {
 }
 
 /// The state may be old, so the finding stays as a hint.
-fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> Finding {
+fn only_in_files(producer: &Producer<'_>, in_files: AppliedLimit<'_>, real: AppliedLimit<'_>) -> Finding {
     let finding = finding(producer, &format!("the files only allow {}", size(in_files.bytes)));
     real.show(in_files.show(finding)).severity(Severity::Info).label("more than the files allow").help(
         "Add the higher limit from the saved state to the files. The running cluster has it, but a new cluster \
@@ -190,11 +192,13 @@ fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> F
     )
 }
 
-fn other_clusters(reach: &Reach) -> &'static str {
+fn other_clusters(reach: &ProducerReach) -> &'static str {
     match reach {
-        Reach::SameAddress => "; this is one of several clusters at the producer's address",
-        Reach::OrOneOf(_) => "; the other clusters that the producer may reach have too low a limit as well",
-        Reach::Likely | Reach::Unsure(_) => "",
+        ProducerReach::SameAddress => "; this is one of several clusters at the producer's address",
+        ProducerReach::OrOneOf(_) => {
+            "; the other clusters that the producer may reach have too low a limit as well"
+        }
+        ProducerReach::Likely | ProducerReach::Unsure(_) => "",
     }
 }
 

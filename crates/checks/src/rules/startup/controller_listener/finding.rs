@@ -1,6 +1,6 @@
 //! The words of KL216, and which of the two listeners should move.
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::removal;
 use crate::base::prelude::*;
@@ -38,7 +38,7 @@ pub(super) fn on_broker(
             let edit = setting.value.edit_at_source(setting.value.slice().trim().bounds(), only);
             Fix::of(format!("make {only} the inter-broker listener"), edit)
         }
-        (InterBroker::Default, [only]) => Assignments::one(node, INTER_BROKER_NAME, only).fix(cx),
+        (InterBroker::Default, [only]) => SettingAssignments::one(node, INTER_BROKER_NAME, only).fix(cx),
         _ => None,
     };
     finding.help(why).advise(advice(cx, node, inter_broker)).fix_if(fix)
@@ -109,7 +109,7 @@ fn move_brokers(cx: &OneCluster<'_>, node: &Node, inter_broker: &InterBroker<'_>
         (InterBroker::Named(setting, _), _) if is_filled_in(cx, setting) => {
             format!("Change the value to {choice}.").into()
         }
-        (_, [only]) => Assignments::one(node, INTER_BROKER_NAME, only).advice(),
+        (_, [only]) => SettingAssignments::one(node, INTER_BROKER_NAME, only).advice(),
         _ => format!("Set {key} to {choice}.").into(),
     }
 }

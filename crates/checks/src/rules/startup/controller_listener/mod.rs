@@ -8,8 +8,8 @@ mod finding;
 
 use super::{listeners, partly_known};
 use crate::base::outcome::{
-    Founding, FoundingCheck, Judgement, Members, Missing, Outcome, ROLES, Reliance, Subject, USES_ZOOKEEPER,
-    does_not_apply,
+    FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
+    FoundingRule, Inconclusive, ROLES, USES_ZOOKEEPER, does_not_apply,
 };
 use crate::base::prelude::*;
 use kraftlint_model::InterBroker;
@@ -18,10 +18,10 @@ const NAMES: &str = "controller.listener.names";
 const BY_NAME: &str = "inter.broker.listener.name";
 const BY_PROTOCOL: &str = "security.inter.broker.protocol";
 
-pub(crate) const CHECK: Founding = Founding {
+pub(crate) const CHECK: FoundingRule = FoundingRule {
     check: FoundingCheck::ControllerListener,
     judge,
-    relies_on: Reliance::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], Members::Any),
+    relies_on: FoundingPremise::on(&[NAMES, BY_NAME, BY_PROTOCOL, ROLES], FixedMembers::Any),
 };
 
 /// The result of comparing one node's controller listeners with its inter-broker listener.
@@ -36,7 +36,7 @@ enum Compared {
     Refused(Box<Finding>),
 }
 
-fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
+fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     if cx.uses_zookeeper() {
         return does_not_apply(USES_ZOOKEEPER);
     }
@@ -55,7 +55,7 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
 
     if !found.is_empty() {
         out.extend(found);
-        return Ok(Outcome::Broken);
+        return Ok(FoundingOutcome::Broken);
     }
     if cx.operator_sets(&[NAMES, BY_NAME, BY_PROTOCOL]) {
         return does_not_apply("the operator configures both listeners");
@@ -70,12 +70,12 @@ fn judge(cx: &Subject<'_>, out: &mut Sink) -> Judgement {
     let condition = if assumed > 0 { ", if the unknown image keeps the default, PLAINTEXT" } else { "" };
     let compared =
         shared_names(cx).unwrap_or_else(|| "it is not the inter-broker listener on any node".to_owned());
-    Ok(Outcome::Holds(compared + condition))
+    Ok(FoundingOutcome::Holds(compared + condition))
 }
 
 /// Names both listeners for the summary, if all brokers have the same ones. Only plain names are shown, because anything else may be a
 /// secret.
-fn shared_names(cx: &Subject<'_>) -> Option<String> {
+fn shared_names(cx: &FoundingContext<'_>) -> Option<String> {
     let mut brokers = cx.quorum_users().filter(|node| node.is_broker() || !node.is_kraft());
     let first = brokers.next()?;
     let (of_quorum, between) = (first.lookup(NAMES).known()?, first.inter_broker()?);
@@ -89,7 +89,7 @@ fn shared_names(cx: &Subject<'_>) -> Option<String> {
         .then(|| format!("{of_quorum} is not the inter-broker listener ({})", between.name()))
 }
 
-fn compare<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<Compared, Missing> {
+fn compare<'m>(cx: &FoundingContext<'m>, node: &'m Node) -> Result<Compared, Inconclusive> {
     if let Some(finding) = without_names(cx, node) {
         return Ok(Compared::Refused(Box::new(finding)));
     }
@@ -103,7 +103,7 @@ fn compare<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<Compared, Missing> {
     if let Some(name) = names.iter().find(|name| name.as_str().eq_ignore_ascii_case(inter_broker.name())) {
         return match shared_listener(cx, node, &inter_broker, name) {
             Some(finding) => Ok(Compared::Refused(Box::new(finding))),
-            None => Err(Missing::undecided(
+            None => Err(Inconclusive::undecided(
                 format!("the controller listener and the inter-broker listener of {node} have the same name"),
                 node.anchor,
             )),
@@ -122,17 +122,17 @@ fn compare<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<Compared, Missing> {
     }
 }
 
-fn inter_broker<'m>(cx: &Subject<'m>, node: &'m Node) -> Result<InterBroker<'m>, Missing> {
+fn inter_broker<'m>(cx: &FoundingContext<'m>, node: &'m Node) -> Result<InterBroker<'m>, Inconclusive> {
     if let Some(known) = node.inter_broker() {
         return Ok(known);
     }
 
     // Kafka refuses to start with both keys, so if the protocol is set, no unknown setting can override it.
     match (node.settings.get(BY_NAME), node.lookup(BY_PROTOCOL)) {
-        (None, Lookup::Set(setting)) => {
+        (None, SettingLookup::Set(setting)) => {
             Ok(InterBroker::ByProtocol(setting, cx.value(node, BY_PROTOCOL)?.to_uppercase()))
         }
-        (None, Lookup::Default(_)) => Ok(InterBroker::Default),
+        (None, SettingLookup::Default(_)) => Ok(InterBroker::Default),
         _ => Err(cx.missing(node, BY_NAME)),
     }
 }
@@ -169,7 +169,7 @@ fn without_names(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// KL216: the controller listener `name` is also the inter-broker listener. `None` if the node may still start.
 fn shared_listener(
-    cx: &Subject<'_>,
+    cx: &FoundingContext<'_>,
     node: &Node,
     inter_broker: &InterBroker<'_>,
     name: Slice<'_>,

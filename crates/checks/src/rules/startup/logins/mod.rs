@@ -7,13 +7,13 @@
 mod faulty_option;
 pub(crate) mod unusable;
 
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::lookups::channels::{Channel, known};
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::dockerfile::Built;
-use kraftlint_knowledge::kafka::class::{self, Found};
+use kraftlint_knowledge::image::dockerfile::BuiltImage;
+use kraftlint_knowledge::kafka::class::{self, ClassLookup};
 use kraftlint_knowledge::kafka::jaas;
 
 const LOGIN: &str = "sasl.jaas.config";
@@ -127,7 +127,7 @@ fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Fin
     let node = channel.node;
     let section = node.jaas.as_deref()?.section(channel.name)?;
     let has_service =
-        |entry: &jaas::Entry| entry.options.iter().any(|(key, _)| key.as_deref() == Some("serviceName"));
+        |entry: &jaas::JaasEntry| entry.options.iter().any(|(key, _)| key.as_deref() == Some("serviceName"));
     if section.entries.iter().any(|entry| entry.module.contains("Krb5") || has_service(entry))
         || node.settings.iter().any(|s| s.key().ends_with("kerberos.service.name"))
     {
@@ -162,7 +162,7 @@ fn starts_without_file(cx: &OneNode<'_>) -> bool {
         };
         let is_last_word = !between.is_empty()
             && !script.actions.commands.iter().any(reads_more)
-            && !cx.model.is_in_doubt(cx.node, Aspect::Settings, "java.security.auth.login.config");
+            && !cx.model.is_in_doubt(cx.node, DoubtAspect::Settings, "java.security.auth.login.config");
         is_last_word.then(|| vec![options.clone()])
     };
     jvm::all_options(cx).or_else(in_script).is_some_and(|options| !options.iter().any(may_name_file))
@@ -232,7 +232,7 @@ fn advice(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> 
         && missing.len() == 1
     {
         let key = if first.key == ENABLED { channel.own_key(ENABLED) } else { first.key.to_owned() };
-        return Assignments::one(node, &key, mechanism)
+        return SettingAssignments::one(node, &key, mechanism)
             .advice_after(format!("The listener only has one for {mechanism}. To use that, on every node,"));
     }
 
@@ -256,7 +256,7 @@ fn advice(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> 
         let chosen_in = first.by.map_or_else(|| spelled(node, first.key), |by| by.name.as_str().to_owned());
         return format!("Set {}, or choose another mechanism in {chosen_in}.", join_names(&names)).into();
     };
-    let mut all = Assignments::of(node);
+    let mut all = SettingAssignments::of(node);
     logins.into_iter().for_each(|(key, value)| all.sketch(&key, value));
     all.advice_after("With a user and its password filled in,")
 }
@@ -270,7 +270,7 @@ fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Finding> {
         Ok(entry) => {
             let no_module = |release| {
                 let found = class::find(&entry.module, "login-module", release);
-                !matches!(found, Found::Fits | Found::Unknown)
+                !matches!(found, ClassLookup::Fits | ClassLookup::Unknown)
             };
             let refusing = node.versions.iter().filter(|r| no_module(*r)).collect::<VersionSet>();
             (refusing, "names a login module that does not exist")
@@ -302,7 +302,7 @@ fn may_have_own_module(cx: &OneNode<'_>, login: &Setting) -> bool {
             && !mount.target.as_str().starts_with("/var/")
     };
     let Some(process) = cx.process_of(node) else { return true };
-    let may_add_jars = |built: &Built| built.is_changed || built.files.iter().any(may_have_jars);
+    let may_add_jars = |built: &BuiltImage| built.is_changed || built.files.iter().any(may_have_jars);
     process.build.is_some() && node.built.as_deref().is_none_or(may_add_jars)
         || !node.image_known
         || process.variable("CLASSPATH").is_some()

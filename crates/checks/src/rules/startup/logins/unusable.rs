@@ -5,7 +5,7 @@
 
 use crate::base::lookups::channels::Channel;
 use crate::base::prelude::*;
-use kraftlint_model::Module;
+use kraftlint_model::LoginModule;
 
 const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
 const KERBEROS: &str = "com.sun.security.auth.module.Krb5LoginModule";
@@ -46,7 +46,7 @@ fn has(channel: &Channel<'_>, end: &str) -> bool {
         .any(|s| s.key() == end || s.key().starts_with(&own) && s.key().ends_with(end))
 }
 
-fn oauth(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
+fn oauth(channel: &Channel<'_>, module: &LoginModule<'_>) -> Option<Lack> {
     let handler = channel.own_key("oauthbearer.sasl.server.callback.handler.class");
     let validates = channel.node.settings.get(&handler).and_then(|s| s.value.known());
     let is_kafkas =
@@ -85,7 +85,7 @@ fn oauth(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
     })
 }
 
-fn kerberos(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
+fn kerberos(channel: &Channel<'_>, module: &LoginModule<'_>) -> Option<Lack> {
     let is_true = |key: &str| module.entry.option(key).is_some_and(|v| v.eq_ignore_ascii_case("true"));
     if module.entry.module != KERBEROS {
         return None;
@@ -106,7 +106,7 @@ fn kerberos(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
     })
 }
 
-fn finding(channel: &Channel<'_>, module: &Module<'_>, mechanism: &str, lack: Lack) -> Option<Finding> {
+fn finding(channel: &Channel<'_>, module: &LoginModule<'_>, mechanism: &str, lack: Lack) -> Option<Finding> {
     let node = channel.node;
     let message = format!(
         "the JAAS configuration for {mechanism} on the listener {} of {node} {}",

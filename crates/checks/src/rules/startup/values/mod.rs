@@ -11,11 +11,11 @@ use crate::base::finding::refusal::refusal_of_client;
 use crate::base::lookups::config_providers::has_providers;
 use crate::base::lookups::helm_numbers::has_exponent_from_helm;
 use crate::base::prelude::*;
-use kraftlint_knowledge::kafka::accepted_values::{self, Judgement};
+use kraftlint_knowledge::kafka::accepted_values::{self, ValueAcceptance};
 use kraftlint_knowledge::kafka::address::is_host_char;
-use kraftlint_knowledge::kafka::catalog::Type;
+use kraftlint_knowledge::kafka::catalog::ConfigType;
 use kraftlint_knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
-use kraftlint_knowledge::kafka::version::Parts;
+use kraftlint_knowledge::kafka::version::VersionNumbers;
 use kraftlint_knowledge::kafka::{class, placeholder};
 use new_words::allow_for_new_word;
 
@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         // Kafka 2.x had classes that 3.0 removed.
         let judged = node.settings.iter().filter(|s| !node.is_early() || !names_a_class(s.key()));
         for setting in judged {
-            let found = judge(cx, Scope::Server, node.versions, setting, providers);
+            let found = judge(cx, ConfigScope::Server, node.versions, setting, providers);
             let judged = found.as_ref().map_or(VersionSet::NONE, |(refusing, _)| *refusing);
             let (special, provider) = (special(setting), provider(node, setting));
             if found.is_none() && special.is_empty() && provider.is_none() {
@@ -85,7 +85,7 @@ fn of_topic(key: &Text, value: &Text) -> Option<Finding> {
     if text.is_empty() || text.contains(['$', '{', '[', '%']) || placeholder::is_in(text) {
         return None;
     }
-    let judgement = accepted_values::judge(Scope::Topic, key, text, VersionSet::all());
+    let judgement = accepted_values::judge(ConfigScope::Topic, key, text, VersionSet::all());
     if !judgement.is_malformed() {
         return None;
     }
@@ -100,7 +100,8 @@ fn of_topic(key: &Text, value: &Text) -> Option<Finding> {
 }
 
 fn names_a_class(key: &str) -> bool {
-    Instances::of(key).is_some() || catalog::defs(Scope::Server, key).iter().any(|def| def.ty == Type::Class)
+    Instances::of(key).is_some()
+        || catalog::defs(ConfigScope::Server, key).iter().any(|def| def.ty == ConfigType::Class)
 }
 
 /// `settings` belong to the client itself, or to one that it contains.
@@ -108,7 +109,7 @@ fn of_client(
     cx: &Context<'_>,
     index: usize,
     client: &Client,
-    scope: Scope,
+    scope: ConfigScope,
     settings: &KafkaSettings,
     out: &mut Sink,
 ) {
@@ -138,10 +139,10 @@ pub(crate) fn undecided(node: &Node) -> VersionSet {
             return VersionSet::all();
         }
         if value.has_hole() {
-            let releases = VersionSet::from_bits(catalog::known_in(Scope::Server, key));
+            let releases = VersionSet::from_bits(catalog::known_in(ConfigScope::Server, key));
             open = open.or(if key.starts_with("listener.name.") { VersionSet::all() } else { releases });
         } else if !JUDGED_ELSEWHERE.contains(&key) {
-            open = open.or(accepted_values::judge(Scope::Server, key, value, node.versions).open);
+            open = open.or(accepted_values::judge(ConfigScope::Server, key, value, node.versions).open);
             if let Some(instances) = Instances::of(key) {
                 let unknown = |name: Slice<'_>| instances.judge(name.as_str()).1.and(instances.asked());
                 open = instances.names_in(setting.value.slice()).map(unknown).fold(open, VersionSet::or);
@@ -153,14 +154,15 @@ pub(crate) fn undecided(node: &Node) -> VersionSet {
 
 /// If a command starts Kafka with a file, the image does not matter.
 pub(crate) fn shows_all_settings(node: &Node) -> bool {
-    let has_own_file = || node.entry.is_none() && node.settings.iter().any(|s| s.origin == Origin::File);
+    let has_own_file =
+        || node.entry.is_none() && node.settings.iter().any(|s| s.origin == SettingOrigin::File);
     node.is_complete() || node.incomplete.is_none() && has_own_file()
 }
 
 /// The releases that refuse a value, and why. Their reasons may differ; the finding has one.
 fn judge(
     cx: &Context<'_>,
-    scope: Scope,
+    scope: ConfigScope,
     versions: VersionSet,
     setting: &Setting,
     providers: bool,
@@ -171,14 +173,14 @@ fn judge(
     if is_open || JUDGED_ELSEWHERE.contains(&key) {
         return None;
     }
-    let Judgement { refusing, why, .. } = accepted_values::judge(scope, key, value, versions);
+    let ValueAcceptance { refusing, why, .. } = accepted_values::judge(scope, key, value, versions);
     let (def, reason) = why?;
     if value.trim().is_empty() && EMPTY_ELSEWHERE.contains(&key) {
         return None;
     }
     let slice = setting.value.slice().trim();
     let place = setting.place();
-    if def.ty == Type::List && list::elements(slice).any(|e| e.is_empty()) {
+    if def.ty == ConfigType::List && list::elements(slice).any(|e| e.is_empty()) {
         // Point at the comma next to the empty element.
         let text = slice.as_str();
         let comma =
@@ -395,14 +397,14 @@ fn connection_overrides(value: &Text) -> Option<String> {
 struct Instances {
     key: &'static str,
     /// The built-in names, with the release that introduced each.
-    names: &'static [(&'static str, Parts)],
+    names: &'static [(&'static str, VersionNumbers)],
     /// The kind of class, by its name in the catalog.
     kind: &'static str,
     /// The first release that instantiates them, and the first that no longer does.
-    between: [Parts; 2],
+    between: [VersionNumbers; 2],
 }
 
-const END: Parts = (u32::MAX, 0, 0);
+const END: VersionNumbers = (u32::MAX, 0, 0);
 
 /// `GroupCoordinatorConfig`, `AuthorizerUtils.createAuthorizer`.
 const INSTANCES: [Instances; 4] = [
@@ -465,7 +467,7 @@ impl Instances {
 const COMPRESSIONS: [&str; 6] = ["uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"];
 
 /// A sentence that says which values Kafka accepts.
-fn form(ty: Type, validator: &str, default: Option<&str>) -> String {
+fn form(ty: ConfigType, validator: &str, default: Option<&str>) -> String {
     let default = default.map_or_else(String::new, |d| format!(" (default: {d})"));
     let validator = validator.strip_prefix("(case insensitive) ").unwrap_or(validator);
     if validator.starts_with("[0.8.0, ") {
@@ -484,28 +486,30 @@ fn form(ty: Type, validator: &str, default: Option<&str>) -> String {
         None => String::new(),
     };
     let wanted = match ty {
-        Type::Boolean => "true or false".to_owned(),
-        Type::Int | Type::Short | Type::Long => {
+        ConfigType::Boolean => "true or false".to_owned(),
+        ConfigType::Int | ConfigType::Short | ConfigType::Long => {
             format!("a whole number{limits}, without a unit or separators")
         }
-        Type::Double => format!("a number{limits}"),
-        Type::List if range.is_empty() => "a list, separated by commas".to_owned(),
-        Type::List => format!("a list of these words, separated by commas: {range}"),
-        Type::Class => "the full name of a class that this release has".to_owned(),
-        Type::String | Type::Password if range.is_empty() => "a value that is not empty".to_owned(),
-        Type::String | Type::Password => format!("one of these: {range}"),
+        ConfigType::Double => format!("a number{limits}"),
+        ConfigType::List if range.is_empty() => "a list, separated by commas".to_owned(),
+        ConfigType::List => format!("a list of these words, separated by commas: {range}"),
+        ConfigType::Class => "the full name of a class that this release has".to_owned(),
+        ConfigType::String | ConfigType::Password if range.is_empty() => {
+            "a value that is not empty".to_owned()
+        }
+        ConfigType::String | ConfigType::Password => format!("one of these: {range}"),
     };
     format!("Kafka rejects this value. Use {wanted}{default}.")
 }
 
 /// The releases whose `ConfigDef` refuses `value` for `key`, and why.
 pub(super) fn refusing(key: &str, value: &str, versions: VersionSet) -> Option<(VersionSet, String)> {
-    let judgement = accepted_values::judge(Scope::Server, key, value, versions);
+    let judgement = accepted_values::judge(ConfigScope::Server, key, value, versions);
     judgement.why.map(|(_, why)| (judgement.refusing, why))
 }
 
 /// The releases whose `ConfigDef` refuses the value of `key`. They never get to compare it with other values.
 pub(super) fn unsound(node: &Node, key: &str) -> VersionSet {
     let Some(setting) = node.settings.get(key) else { return VersionSet::NONE };
-    accepted_values::judge(Scope::Server, key, setting.value.as_str(), node.versions).refusing
+    accepted_values::judge(ConfigScope::Server, key, setting.value.as_str(), node.versions).refusing
 }

@@ -4,8 +4,8 @@ use super::Instances;
 use crate::base::finding::newer_release::lower_for_release;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::accepted_values;
-use kraftlint_knowledge::kafka::catalog::Type;
-use kraftlint_knowledge::kafka::version::Release;
+use kraftlint_knowledge::kafka::catalog::ConfigType;
+use kraftlint_knowledge::kafka::version::KafkaRelease;
 use kraftlint_knowledge::spelling;
 
 /// Makes a warning of a finding about the value of `key`, if that may have come with the release of the node.
@@ -24,8 +24,8 @@ pub(in crate::rules::startup) fn allow_for_new_word(
 }
 
 /// Whether the value has words that `last` does not know, and none of them is a slip.
-fn has_new_word(key: &str, value: &Text, last: Release) -> bool {
-    let defs = catalog::defs(Scope::Server, key);
+fn has_new_word(key: &str, value: &Text, last: KafkaRelease) -> bool {
+    let defs = catalog::defs(ConfigScope::Server, key);
     let Some(def) = defs.iter().find(|def| VersionSet::from_bits(def.releases).meets(last.into())) else {
         return false;
     };
@@ -34,7 +34,7 @@ fn has_new_word(key: &str, value: &Text, last: Release) -> bool {
         None => accepted_values::allowed_words(def),
     };
     let mut unknown = match def.ty {
-        Type::List => list::elements(value.slice()).map(Slice::as_str).collect(),
+        ConfigType::List => list::elements(value.slice()).map(Slice::as_str).collect(),
         _ => vec![value.as_str().trim()],
     };
     unknown.retain(|word| !known.contains(word));

@@ -1,23 +1,23 @@
 //! KL940: a dynamic setting gives brokers another value than their files do.
 
 use super::settings_differ;
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::existing_data::CHECK_RETENTION;
-use crate::base::context::state::{Member, OneState};
+use crate::base::context::state::{OneState, RunningNode};
 use crate::base::lookups::cost;
 use crate::base::platform::operators::operator_updates;
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{canonical, in_files, quotable, setting};
-use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
-use kraftlint_reading::state::{State, Value};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_reading::state::{ClusterState, StateValue};
 
 /// One dynamic value that wins on one broker.
 struct Override<'m> {
     node: &'m Node,
     id: Option<i32>,
     key: &'m str,
-    stored: &'m Value,
+    stored: &'m StateValue,
     /// `None` if the user has not set the key.
     written: Option<&'m Setting>,
 }
@@ -35,7 +35,7 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
 }
 
 impl<'m> Override<'m> {
-    fn of(cx: &OneState<'m>, member: Member<'m>, key: &'m str) -> Option<Override<'m>> {
+    fn of(cx: &OneState<'m>, member: RunningNode<'m>, key: &'m str) -> Option<Override<'m>> {
         let (node, id) = (member.new, cx.real_id(member));
         let stored = cx.state.dynamic(id, key)?;
         let real = canonical(key, stored.known()?);
@@ -54,7 +54,7 @@ impl<'m> Override<'m> {
         if written.is_some() && is_only_modelled(cx, node, written) {
             return None;
         }
-        let written = written.filter(|written| written.origin != Origin::Image);
+        let written = written.filter(|written| written.origin != SettingOrigin::Image);
         Some(Override { node, id, key, stored, written })
     }
 
@@ -83,7 +83,7 @@ fn finding(cx: &OneState<'_>, all: &[Override<'_>]) -> Option<Finding> {
     for one in all {
         finding = finding.node(one.node).related_if(one.written, "here too");
     }
-    if stake(key) == Some(Stake::Retention) {
+    if stake(key) == Some(DataAtStake::Retention) {
         finding = finding.precaution(CHECK_RETENTION);
     }
     let finding = finding.related(stored.span, "stored in the cluster").severity(first.severity(cx)?);
@@ -102,13 +102,13 @@ fn help(cx: &OneState<'_>, one: &Override<'_>) -> Option<Advice> {
     let Override { node, id, key, stored, .. } = *one;
     if operator_updates(node, key) {
         let keep = match quotable(cx, key, stored.known(), stored.span) {
-            Some(text) => Assignments::one(node, key, text).advice_after("To keep the running value,"),
+            Some(text) => SettingAssignments::one(node, key, text).advice_after("To keep the running value,"),
             None => "To keep the running value, copy it into the files.".into(),
         };
         return Some(Advice::from("The operator overwrites it once it has these files.").then(keep));
     }
 
-    let undo = Tools::of(cx, node).run_after(
+    let undo = KafkaTools::of(cx, node).run_after(
         "Otherwise, once all brokers have started with these files,",
         let_files_win(cx.state, id, node, key)?,
     );
@@ -119,7 +119,7 @@ fn help(cx: &OneState<'_>, one: &Override<'_>) -> Option<Advice> {
 }
 
 /// `the dynamic setting num.io.threads=4`
-pub(crate) fn describe(cx: &Context<'_>, key: &str, stored: &Value) -> String {
+pub(crate) fn describe(cx: &Context<'_>, key: &str, stored: &StateValue) -> String {
     match quotable(cx, key, stored.known(), stored.span) {
         Some(value) => format!("the dynamic setting {key}={value}"),
         None => format!("a dynamic {key}"),
@@ -127,7 +127,12 @@ pub(crate) fn describe(cx: &Context<'_>, key: &str, stored: &Value) -> String {
 }
 
 /// The command after which the broker with this `id` has the value of `node`.
-pub(crate) fn let_files_win(state: &State, id: Option<i32>, node: &Node, key: &str) -> Option<Task> {
+pub(crate) fn let_files_win(
+    state: &ClusterState,
+    id: Option<i32>,
+    node: &Node,
+    key: &str,
+) -> Option<AdminTask> {
     let has_own = |id: &i32| state.brokers.get(id).is_some_and(|broker| broker.dynamic.contains_key(key));
     let action = match id.filter(has_own) {
         Some(id) => format!("--entity-name {id} --delete-config {key}"),
@@ -137,5 +142,5 @@ pub(crate) fn let_files_win(state: &State, id: Option<i32>, node: &Node, key: &s
         }
         None => format!("--entity-default --delete-config {key}"),
     };
-    Some(Task::command("configs", format!("--alter --entity-type brokers {action}")))
+    Some(AdminTask::command("configs", format!("--alter --entity-type brokers {action}")))
 }

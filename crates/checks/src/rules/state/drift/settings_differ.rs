@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::advice::assignments::Assignments;
-use crate::base::context::state::{Member, OneState};
+use crate::base::advice::assignments::SettingAssignments;
+use crate::base::context::state::{OneState, RunningNode};
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
 use crate::rules::state::values::{
     dynamic_setting, family, in_files, in_state, quotable, real_setting, setting,
 };
 use kraftlint_knowledge::image::samples::is_general_line;
-use kraftlint_knowledge::kafka::data_keys::{Stake, stake};
-use kraftlint_reading::state::{Broker, Value};
+use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};
+use kraftlint_reading::state::{BrokerState, StateValue};
 
 /// One key of one node.
 struct Difference<'m> {
@@ -20,7 +20,7 @@ struct Difference<'m> {
     /// `None` if the files do not set it.
     written: Option<&'m Setting>,
     /// `None` if the file of the running broker does not.
-    real: Option<&'m Value>,
+    real: Option<&'m StateValue>,
     /// The place in the state.
     evidence: Span,
 }
@@ -38,7 +38,8 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
                 && !is_only_modelled(cx, member.new, setting(member.new, key))
             {
                 let one = Difference::new(member.new, broker, key);
-                let values = (one.real.map(Value::known), one.written.map(|written| written.value.as_str()));
+                let values =
+                    (one.real.map(StateValue::known), one.written.map(|written| written.value.as_str()));
                 alike.add((one.key, values, severity(cx, one.node, one.key)), one);
             }
         }
@@ -47,13 +48,13 @@ pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
 }
 
 /// One key for each thing that either side sets. The ids have their own check.
-fn keys<'m>(member: Member<'m>, broker: &'m Broker) -> BTreeSet<&'m str> {
+fn keys<'m>(member: RunningNode<'m>, broker: &'m BrokerState) -> BTreeSet<&'m str> {
     let written = member.new.settings.iter().map(Setting::key);
     let all = written.chain(broker.from_file.keys().map(String::as_str));
     all.filter(|key| !matches!(*key, "node.id" | "broker.id")).filter_map(|key| family(key).pop()).collect()
 }
 
-fn differs(broker: &Broker, node: &Node, key: &str) -> bool {
+fn differs(broker: &BrokerState, node: &Node, key: &str) -> bool {
     if is_from_sample(broker, node, key) {
         return false;
     }
@@ -70,17 +71,17 @@ fn differs(broker: &Broker, node: &Node, key: &str) -> bool {
 }
 
 /// An image may start from Kafka's sample file, whose lines differ between releases.
-fn is_from_sample(broker: &Broker, node: &Node, key: &str) -> bool {
+fn is_from_sample(broker: &BrokerState, node: &Node, key: &str) -> bool {
     let Some((real_key, real)) = real_setting(broker, key) else { return false };
     let is_sampled =
-        |one: &Setting| one.origin == Origin::Image && is_general_line(one.key(), one.value.as_str());
+        |one: &Setting| one.origin == SettingOrigin::Image && is_general_line(one.key(), one.value.as_str());
 
     real.known().is_some_and(|real| is_general_line(real_key, real))
         && setting(node, key).map_or_else(|| node.settings.iter().any(is_sampled), is_sampled)
 }
 
 impl<'m> Difference<'m> {
-    fn new(node: &'m Node, broker: &'m Broker, key: &'m str) -> Difference<'m> {
+    fn new(node: &'m Node, broker: &'m BrokerState, key: &'m str) -> Difference<'m> {
         let written = setting(node, key);
         match real_setting(broker, key) {
             Some((key, real)) => Difference { node, key, written, real: Some(real), evidence: real.span },
@@ -95,8 +96,9 @@ impl<'m> Difference<'m> {
 
 /// Something that was not read may set the value on purpose.
 pub(super) fn severity(cx: &Context<'_>, node: &Node, key: &str) -> Severity {
-    let is_certain =
-        node.image_known && node.owners_gap().is_none() && !cx.model.is_in_doubt(node, Aspect::Settings, key);
+    let is_certain = node.image_known
+        && node.owners_gap().is_none()
+        && !cx.model.is_in_doubt(node, DoubtAspect::Settings, key);
     if is_certain { Severity::Warning } else { Severity::Info }
 }
 
@@ -113,7 +115,7 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     for one in all {
         finding = finding.node(one.node).related_if(one.written, "here too");
     }
-    if matches!(stake(first.key), Some(Stake::Directory | Stake::Retention)) {
+    if matches!(stake(first.key), Some(DataAtStake::Directory | DataAtStake::Retention)) {
         finding = finding
             .precaution("If other nodes share this line or file, keep their values, or they may lose data.");
     }
@@ -159,10 +161,10 @@ fn real_text<'m>(cx: &Context<'_>, one: &Difference<'m>) -> Option<&'m str> {
 
 fn danger(key: &str) -> String {
     let result = match stake(key) {
-        Some(Stake::Directory) => {
+        Some(DataAtStake::Directory) => {
             "With these files, the node no longer finds the data in a directory that they lack."
         }
-        Some(Stake::Retention) => {
+        Some(DataAtStake::Retention) => {
             "If the files set a lower retention, Kafka permanently deletes the excess data."
         }
         _ => "The next deployment overwrites the running value.",
@@ -182,7 +184,7 @@ fn advice(cx: &Context<'_>, one: &Difference<'_>) -> Advice {
         None => "To keep the running value,".to_owned(),
     };
     match real_text(cx, one) {
-        Some(text) => Assignments::one(node, key, text).advice_after(lead),
+        Some(text) => SettingAssignments::one(node, key, text).advice_after(lead),
         None => format!("{lead} copy {key} from the configuration that {node} was started with.").into(),
     }
 }

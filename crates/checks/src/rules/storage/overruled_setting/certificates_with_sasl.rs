@@ -14,7 +14,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn unread(node: &Node) -> Option<Finding> {
     let setting = node.settings.get(KEY)?;
-    if setting.origin == Origin::Image || setting.value.as_str().trim() != "required" || !node.is_complete() {
+    if setting.origin == SettingOrigin::Image
+        || setting.value.as_str().trim() != "required"
+        || !node.is_complete()
+    {
         return None;
     }
 

@@ -39,20 +39,20 @@ fn meaning(setting: &Setting, unit: i64) -> Option<String> {
 }
 
 /// Later layers are meant to change earlier ones.
-fn layer(origin: Origin) -> u8 {
+fn layer(origin: SettingOrigin) -> u8 {
     match origin {
-        Origin::Image => 0,
-        Origin::File => 1,
-        Origin::EnvFile | Origin::Environment => 2,
-        Origin::Override => 3,
+        SettingOrigin::Image => 0,
+        SettingOrigin::File => 1,
+        SettingOrigin::EnvFile | SettingOrigin::Environment => 2,
+        SettingOrigin::Override => 3,
     }
 }
 
 /// The variable that sets it, or else its key.
 fn as_written(setting: &Setting) -> &str {
     match setting.origin {
-        Origin::EnvFile | Origin::Environment => setting.name.as_str(),
-        Origin::Image | Origin::File | Origin::Override => setting.key(),
+        SettingOrigin::EnvFile | SettingOrigin::Environment => setting.name.as_str(),
+        SettingOrigin::Image | SettingOrigin::File | SettingOrigin::Override => setting.key(),
     }
 }
 
@@ -68,7 +68,7 @@ fn finding(wins: &Setting, loses: &Setting) -> Finding {
         ))
         .key(loser)
         .key(winner);
-    if wins.origin == Origin::Image {
+    if wins.origin == SettingOrigin::Image {
         finding = finding.related(wins.value.span(), format!("the image sets {winner}"));
     } else {
         finding = finding.related_value(wins.place(), "Kafka uses this value");

@@ -4,9 +4,9 @@ pub(crate) mod mount;
 
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, path_argument};
-use kraftlint_knowledge::image::contents::Contents;
-use kraftlint_model::storage::dirs::Dir;
-use kraftlint_model::storage::keeper::Keeper;
+use kraftlint_knowledge::image::contents::ImageContents;
+use kraftlint_model::storage::dirs::StorageDir;
+use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -39,8 +39,8 @@ enum Kind {
 struct Fault<'m> {
     kind: Kind,
     node: &'m Node,
-    contents: &'static Contents,
-    dir: Dir<'m>,
+    contents: &'static ImageContents,
+    dir: StorageDir<'m>,
     mount: Option<&'m Mount>,
     deployment: &'m Deployment,
 }
@@ -61,17 +61,17 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     let is_mounted = |path: &&str| process.mount_at(path).is_some_and(|mount| mount.path() == *path);
     let config =
         contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
-    let config = config.map(|path| Dir { path, set: None, setting: None });
+    let config = config.map(|path| StorageDir { path, set: None, setting: None });
     let own_logs = node
         .image
         .facts
         .java
         .log_folder
         .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
-        .map(|path| Dir { path, set: None, setting: None });
+        .map(|path| StorageDir { path, set: None, setting: None });
     node.data_dirs().unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
         // The image's own volume has the right owner, and hides that part of a volume at a folder above.
-        if matches!(node.keeper(process, dir.path), Keeper::Image) {
+        if matches!(node.keeper(process, dir.path), DirectoryKeeper::Image) {
             return None;
         }
 
@@ -96,12 +96,12 @@ fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
     let MountSource::Bind(written, source) = &mount.source else { return false };
     let paths = [source.as_deref().unwrap_or(written.as_str()), mount.target.as_str()];
     let is_changed =
-        |node: &Node| paths.iter().any(|path| cx.model.is_path_in_doubt(node, Aspect::Owners, path));
+        |node: &Node| paths.iter().any(|path| cx.model.is_path_in_doubt(node, DoubtAspect::Owners, path));
     cx.members().any(is_changed)
 }
 
 /// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
-fn tmpfs_of_root(process: &Process, node: &Node, contents: &Contents, mount: &Mount) -> bool {
+fn tmpfs_of_root(process: &Process, node: &Node, contents: &ImageContents, mount: &Mount) -> bool {
     let target = mount.path();
     !node.image.facts.is_in_root_group
         && target != "/tmp"
@@ -126,8 +126,8 @@ fn is_other_user(user: &Text) -> bool {
 fn kind(
     cx: &Context<'_>,
     (deployment, process): (&Deployment, &Process),
-    contents: &Contents,
-    dir: &Dir,
+    contents: &ImageContents,
+    dir: &StorageDir,
     mount: Option<&Mount>,
 ) -> Option<Kind> {
     let Some(mount) = mount else {

@@ -61,10 +61,10 @@ pub(crate) fn fold(all: Vec<Diagnostic>) -> Vec<Diagnostic> {
 }
 
 /// The slips that the user has accepted, each with the worst finding for which they did.
-pub(crate) struct Accepted(HashMap<Span, Rank>);
+pub(crate) struct AcceptedMistakes(HashMap<Span, Rank>);
 
-impl Accepted {
-    pub(crate) fn new<'d>(findings: impl Iterator<Item = &'d Diagnostic>) -> Accepted {
+impl AcceptedMistakes {
+    pub(crate) fn new<'d>(findings: impl Iterator<Item = &'d Diagnostic>) -> AcceptedMistakes {
         let mut worst = HashMap::default();
         for finding in findings {
             for cause in causes(finding) {
@@ -72,7 +72,7 @@ impl Accepted {
                 *known = rank(finding).max(*known);
             }
         }
-        Accepted(worst)
+        AcceptedMistakes(worst)
     }
 
     /// Would it be a note on an accepted finding?

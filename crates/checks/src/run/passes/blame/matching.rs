@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use crate::base::diagnostic::traits::{FoundingCheck, Harm, Mistake};
-use crate::base::lookups::outliers::outlier::{Change, Outlier};
+use crate::base::diagnostic::traits::{ClusterHarm, FoundingCheck, OutlierMistake};
+use crate::base::lookups::outliers::outlier::{IntendedPart, Outlier};
 use crate::base::prelude::*;
 use kraftlint_reading::source::Sources;
 
@@ -22,7 +22,7 @@ enum Tie {
 struct Match {
     outlier: usize,
     node: NodeRef,
-    mistake: Mistake,
+    mistake: OutlierMistake,
     tie: Tie,
 }
 
@@ -77,7 +77,7 @@ impl<'s> Index<'s> {
                 for value in &outlier.affected {
                     index.add(*value, with(Tie::Affected));
                 }
-                if change.written.is_none() || change.mistake == Mistake::InterBrokerName {
+                if change.written.is_none() || change.mistake == OutlierMistake::InterBrokerName {
                     index.by_node.entry(node).or_default().push(with(Tie::Node));
                 }
             }
@@ -95,7 +95,7 @@ impl<'s> Index<'s> {
 
     fn stays(&self, place: Span, found: Match) -> bool {
         let mut kept = self.kept.get(found.outlier).into_iter().flatten();
-        found.mistake == Mistake::Voters && kept.any(|voter| voter.contains(place))
+        found.mistake == OutlierMistake::Voters && kept.any(|voter| voter.contains(place))
     }
 
     /// Each outlier once, the best first.
@@ -123,14 +123,14 @@ impl<'s> Index<'s> {
 
         // Many findings show the lists of other nodes, only to compare with.
         let is_compared = |one: &Match| {
-            one.mistake == Mistake::Voters && one.tie < Tie::PrimaryLabel && Some(one.node) != subject
+            one.mistake == OutlierMistake::Voters && one.tie < Tie::PrimaryLabel && Some(one.node) != subject
         };
         all.into_iter().skip_while(is_compared).collect()
     }
 }
 
-fn kept_voters(change: &Change<'_>) -> Vec<Span> {
-    let (Mistake::Voters, Some(written)) = (change.mistake, change.written) else { return Vec::new() };
+fn kept_voters(change: &IntendedPart<'_>) -> Vec<Span> {
+    let (OutlierMistake::Voters, Some(written)) = (change.mistake, change.written) else { return Vec::new() };
     let meant = HashSet::from_iter(change.meant.split(',').map(str::trim));
 
     let mut places = Vec::new();
@@ -144,7 +144,7 @@ fn kept_voters(change: &Change<'_>) -> Vec<Span> {
 /// Other findings are about a list as a whole, even if they point to one entry.
 fn is_about_one_address(finding: &Finding) -> bool {
     let page = finding.code.meta();
-    page.harm == Harm::CutsOff || page.breaks.contains(&FoundingCheck::ControllerPort)
+    page.harm == ClusterHarm::CutsOff || page.breaks.contains(&FoundingCheck::ControllerPort)
 }
 
 fn lines(span: Span, sources: &Sources) -> impl Iterator<Item = (FileId, usize)> + use<> {

@@ -14,7 +14,7 @@ mod wrong_file;
 
 use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS, NO_FIX_FOR_VOTERS, OLD_FIRST_VOTERS};
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::traits::{Mistake, Precaution};
+use crate::base::diagnostic::traits::{DataPrecaution, OutlierMistake};
 use crate::base::finding::Blame;
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::outlier::{EarlierIds, Outlier};
@@ -22,8 +22,8 @@ use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
 use kraftlint_model::diff::change;
-use repair::{Repair, SharedLines, without_derived};
-use wrong_file::Files;
+use repair::{OutlierRepair, SharedLines, without_derived};
+use wrong_file::FileAssignment;
 
 /// The maximum number of nodes that one help text gives advice for.
 const MOST_ADVISED: usize = 8;
@@ -77,10 +77,11 @@ fn assign_in<'m>(
     }
 
     let to_repair = Vec::from_iter(outliers.iter().map(without_derived));
-    let (shared, files) = (SharedLines::new(cx, cluster, &to_repair), Files::new(cx, cluster, &to_repair));
+    let (shared, files) =
+        (SharedLines::new(cx, cluster, &to_repair), FileAssignment::new(cx, cluster, &to_repair));
     let repairs = Vec::from_iter(to_repair.iter().map(|outlier| match files.wrong_one(outlier) {
-        Some(wrong) => Repair::of_file(outlier, wrong),
-        None => Repair::new(cx, outlier, &shared),
+        Some(wrong) => OutlierRepair::of_file(outlier, wrong),
+        None => OutlierRepair::new(cx, outlier, &shared),
     }));
     let causes = matching::causes(found, &outliers, cx.sources);
     for (finding, causes) in found.iter_mut().zip(causes) {
@@ -89,7 +90,7 @@ fn assign_in<'m>(
 }
 
 /// Replaces the advice and the fixes of `finding` with those of the `repairs`.
-fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
+fn blame(finding: &mut Finding, repairs: &[&OutlierRepair<'_>]) {
     let Some(first) = repairs.first() else { return };
 
     // The first part of the help text is the rule's reason, which stays.
@@ -105,7 +106,7 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
 
     finding.fixes = Vec::from_iter(repair::fix(repairs));
     let is_undo = repairs.iter().all(|repair| restores_stored_id(repair.outlier));
-    finding.precaution = if is_undo { Some(Caution::NONE) } else { precaution(first.outlier, finding) };
+    finding.precaution = if is_undo { Some(DataCaution::NONE) } else { precaution(first.outlier, finding) };
     finding.impact.summary.get_or_insert_with(|| summary(first.outlier));
     finding.assessment.blame = Some(Box::new(Blame {
         causes: repairs.iter().map(|repair| repair.cause()).collect(),
@@ -117,18 +118,18 @@ fn blame(finding: &mut Finding, repairs: &[&Repair<'_>]) {
 /// Whether the repair restores the node id that is on the node's disk. No outlier asks for another id than a known disk has, so this
 /// puts no data at risk.
 fn restores_stored_id(outlier: &Outlier<'_>) -> bool {
-    outlier.is(Mistake::Id) && !outlier.changes_voters && id_on_disk(outlier.node).is_some()
+    outlier.is(OutlierMistake::Id) && !outlier.changes_voters && id_on_disk(outlier.node).is_some()
 }
 
-fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<Caution> {
+fn precaution(outlier: &Outlier<'_>, finding: &Finding) -> Option<DataCaution> {
     // The precaution on the rule's page is more specific, and `None` selects it.
-    if matches!(finding.code.meta().precaution, Precaution::SharedNodeId) {
+    if matches!(finding.code.meta().precaution, DataPrecaution::SharedNodeId) {
         return None;
     }
     if outlier.changes_voters {
         return Some(if finding.fixes.is_empty() { NO_FIX_FOR_VOTERS } else { KEEP_VOTERS });
     }
-    if outlier.is(Mistake::Id) {
+    if outlier.is(OutlierMistake::Id) {
         return Some(KEEP_NODE_ID.into());
     }
     // No repair changes the initial voters on the disks, so the precaution about those does not apply.
@@ -141,11 +142,13 @@ fn summary(outlier: &Outlier<'_>) -> String {
         return format!("{node} has no {key}");
     };
     let part = match change.mistake {
-        Mistake::Id => return format!("{node} should have id {}", change.meant),
-        Mistake::Voters | Mistake::BootstrapServers => "list",
-        Mistake::ControllerName | Mistake::InterBrokerName | Mistake::ListenerName => "listener",
-        Mistake::ListenerHost | Mistake::AdvertisedHost => "host",
-        Mistake::ListenerPort | Mistake::AdvertisedPort => "port",
+        OutlierMistake::Id => return format!("{node} should have id {}", change.meant),
+        OutlierMistake::Voters | OutlierMistake::BootstrapServers => "list",
+        OutlierMistake::ControllerName | OutlierMistake::InterBrokerName | OutlierMistake::ListenerName => {
+            "listener"
+        }
+        OutlierMistake::ListenerHost | OutlierMistake::AdvertisedHost => "host",
+        OutlierMistake::ListenerPort | OutlierMistake::AdvertisedPort => "port",
     };
     format!("{node} has the wrong {part} in {key}")
 }

@@ -1,18 +1,18 @@
 //! The labels, the advice and the edits that correct one outlier.
 
 use super::wrong_file::WrongFile;
-use crate::base::advice::assignments::Assignments;
+use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::{variable_line, written};
-use crate::base::diagnostic::traits::Mistake;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::diagnostic::{Label, trace};
-use crate::base::lookups::outliers::outlier::{Change, Outlier};
+use crate::base::lookups::outliers::outlier::{IntendedPart, Outlier};
 use crate::base::prelude::*;
 
 /// A label quotes no longer value; the help has it.
 const LONGEST_IN_LABEL: usize = 30;
 
-pub(super) struct Repair<'m> {
+pub(super) struct OutlierRepair<'m> {
     pub(super) outlier: &'m Outlier<'m>,
     /// On the text to change.
     pub(super) labels: Vec<Label>,
@@ -23,15 +23,15 @@ pub(super) struct Repair<'m> {
 }
 
 enum Action<'m> {
-    Paste(Assignments<'m>),
+    Paste(SettingAssignments<'m>),
     /// A pasted line would replace variables, or change other nodes too. This says what to do instead.
     Say(String),
     /// The values are right for the node whose file this is.
     Pick(WrongFile),
 }
 
-impl<'m> Repair<'m> {
-    pub(super) fn new(cx: &Context<'_>, outlier: &'m Outlier<'m>, shared: &SharedLines) -> Repair<'m> {
+impl<'m> OutlierRepair<'m> {
+    pub(super) fn new(cx: &Context<'_>, outlier: &'m Outlier<'m>, shared: &SharedLines) -> OutlierRepair<'m> {
         let node = outlier.node;
         let is_shared = outlier.changes.iter().any(|change| shared.has(change));
         let parts: Option<Vec<Slice<'_>>> =
@@ -58,17 +58,17 @@ impl<'m> Repair<'m> {
             None => whole_lines.filter(|_| is_missing),
         };
         let labels = outlier.changes.iter().filter_map(|change| label(node, change, is_shared)).collect();
-        Repair { outlier, labels, edits, action, is_shared }
+        OutlierRepair { outlier, labels, edits, action, is_shared }
     }
 
-    pub(super) fn of_file(outlier: &'m Outlier<'m>, wrong: WrongFile) -> Repair<'m> {
+    pub(super) fn of_file(outlier: &'m Outlier<'m>, wrong: WrongFile) -> OutlierRepair<'m> {
         let mut labels = vec![wrong.label.clone()];
         for part in outlier.changes.iter().filter_map(|change| change.written) {
             labels
                 .push(Label { span: part.span(), message: format!("not meant for {}", outlier.node).into() });
         }
         let edits = wrong.fix.as_ref().map(|fix| fix.edits.clone());
-        Repair { outlier, labels, edits, action: Action::Pick(wrong), is_shared: false }
+        OutlierRepair { outlier, labels, edits, action: Action::Pick(wrong), is_shared: false }
     }
 
     /// The findings with the same cause are one slip.
@@ -81,7 +81,7 @@ impl<'m> Repair<'m> {
         let Outlier { node, reasons, changes_voters, .. } = self.outlier;
         let reason = reasons.join(". ");
         let on_node = if names_node && !self.is_shared { format!(" on {node},") } else { String::new() };
-        let lead = if *changes_voters && self.outlier.is(Mistake::Id) {
+        let lead = if *changes_voters && self.outlier.is(OutlierMistake::Id) {
             format!("{reason}. The voter list is built from the ids, so it needs no edit:{on_node} just")
         } else {
             format!("{reason}, so{on_node}")
@@ -106,19 +106,21 @@ impl<'m> Repair<'m> {
 fn is_left_out_of_own_list(outlier: &Outlier<'_>) -> bool {
     let Outlier { node, changes, changes_voters, .. } = outlier;
     if *changes_voters
-        || changes.iter().any(|change| change.mistake == Mistake::Voters)
+        || changes.iter().any(|change| change.mistake == OutlierMistake::Voters)
         || !node.is_controller()
     {
         return false;
     }
-    let new_id =
-        changes.iter().find(|change| change.mistake == Mistake::Id).and_then(|id| id.meant.parse().ok());
+    let new_id = changes
+        .iter()
+        .find(|change| change.mistake == OutlierMistake::Id)
+        .and_then(|id| id.meant.parse().ok());
     new_id.zip(node.voter_ids()).is_some_and(|(id, listed)| !listed.contains(&id))
 }
 
 /// One fix for all `repairs`, because the finding stays without any one of them.
-pub(super) fn fix(repairs: &[&Repair<'_>]) -> Option<Fix> {
-    if let [Repair { action: Action::Pick(wrong), .. }] = repairs {
+pub(super) fn fix(repairs: &[&OutlierRepair<'_>]) -> Option<Fix> {
+    if let [OutlierRepair { action: Action::Pick(wrong), .. }] = repairs {
         return wrong.fix.clone();
     }
 
@@ -143,7 +145,7 @@ pub(super) fn without_derived<'m>(outlier: &Outlier<'m>) -> Outlier<'m> {
     rest
 }
 
-fn follows_from(change: &Change<'_>, first: &Change<'_>) -> bool {
+fn follows_from(change: &IntendedPart<'_>, first: &IntendedPart<'_>) -> bool {
     let (Some(value), Some(source)) = (change.written, first.written) else { return false };
     let mut then = value.as_str().to_owned();
     for (start, old) in value.as_str().rmatch_indices(source.as_str()) {
@@ -154,21 +156,21 @@ fn follows_from(change: &Change<'_>, first: &Change<'_>) -> bool {
     then == change.meant
 }
 
-fn is_short(change: &Change<'_>) -> bool {
+fn is_short(change: &IntendedPart<'_>) -> bool {
     (1..=LONGEST_IN_LABEL).contains(&change.meant.len())
 }
 
 /// `None` if the line is missing, or only the image has it.
-fn own_part<'m>(node: &Node, change: &Change<'m>) -> Option<Slice<'m>> {
+fn own_part<'m>(node: &Node, change: &IntendedPart<'m>) -> Option<Slice<'m>> {
     change.written.filter(|part| written(node, change.key).is_some() || edit(*part, change).is_some())
 }
 
 /// Changes the value where it is written, which may be in an env file or an inventory.
-fn edit(part: Slice<'_>, change: &Change<'_>) -> Option<Edit> {
+fn edit(part: Slice<'_>, change: &IntendedPart<'_>) -> Option<Edit> {
     part.text().edit_at_source(part.bounds(), &change.meant)
 }
 
-fn label(node: &Node, change: &Change<'_>, is_shared: bool) -> Option<Label> {
+fn label(node: &Node, change: &IntendedPart<'_>, is_shared: bool) -> Option<Label> {
     let part = own_part(node, change)?;
     // The variable is right for other nodes, so the slip is to use it here.
     let usage = part.uses().next().filter(|_| is_shared);
@@ -181,24 +183,28 @@ fn label(node: &Node, change: &Change<'_>, is_shared: bool) -> Option<Label> {
     let meant = &change.meant;
     let message = match change.mistake {
         _ if !is_short(change) => format!("{node} differs from the other nodes here"),
-        Mistake::Id => format!("{node} should have id {meant}"),
-        Mistake::ListenerHost | Mistake::AdvertisedHost => format!("{node} should have the host {meant}"),
-        Mistake::ListenerPort | Mistake::AdvertisedPort => format!("this port should be {meant} on {node}"),
+        OutlierMistake::Id => format!("{node} should have id {meant}"),
+        OutlierMistake::ListenerHost | OutlierMistake::AdvertisedHost => {
+            format!("{node} should have the host {meant}")
+        }
+        OutlierMistake::ListenerPort | OutlierMistake::AdvertisedPort => {
+            format!("this port should be {meant} on {node}")
+        }
         _ => format!("{node} should have {meant}"),
     };
     Some(Label { span: usage.map_or(part.span(), |usage| usage.span), message: message.into() })
 }
 
 /// The whole new value of each setting. `None` if a part of one is unknown.
-fn assignments<'m>(outlier: &Outlier<'m>) -> Option<Assignments<'m>> {
-    let mut all = Assignments::of(outlier.node);
+fn assignments<'m>(outlier: &Outlier<'m>) -> Option<SettingAssignments<'m>> {
+    let mut all = SettingAssignments::of(outlier.node);
     for change in &outlier.changes {
         all.set(change.key, new_value(outlier, change)?);
     }
     Some(all)
 }
 
-fn new_value(outlier: &Outlier<'_>, change: &Change<'_>) -> Option<String> {
+fn new_value(outlier: &Outlier<'_>, change: &IntendedPart<'_>) -> Option<String> {
     let Some(part) = change.written else { return Some(change.meant.clone()) };
     let same_key = outlier.changes.iter().filter(|other| other.key == change.key);
     let mut pieces =
@@ -233,12 +239,12 @@ fn in_words(cx: &Context<'_>, outlier: &Outlier<'_>) -> String {
     for change in &outlier.changes {
         let meant = &change.meant;
         let step = match own_part(outlier.node, change).filter(|part| !part.is_empty()) {
-            None if change.mistake == Mistake::Id => "give it that id".to_owned(),
+            None if change.mistake == OutlierMistake::Id => "give it that id".to_owned(),
             None => format!("set {} to {meant}", spelled(outlier.node, change.key)),
             Some(part) if meant.is_empty() => format!("remove {part}"),
             Some(part) => match variable_line(cx, part, meant) {
                 Some(line) => format!("write `{line}`"),
-                None if change.mistake == Mistake::Id => "give it that id".to_owned(),
+                None if change.mistake == OutlierMistake::Id => "give it that id".to_owned(),
                 None if part.as_str().contains([',', HOLE]) => format!("change the list to {meant}"),
                 None => format!("change {part} to {meant}"),
             },
@@ -280,7 +286,7 @@ impl SharedLines {
         SharedLines(shared)
     }
 
-    fn has(&self, change: &Change<'_>) -> bool {
+    fn has(&self, change: &IntendedPart<'_>) -> bool {
         change.written.map(Slice::span).is_some_and(|span| self.0.contains(&(change.key, span)))
     }
 }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use crate::base::advice::new_lines::{variable_line, written};
 use crate::base::diagnostic::Label;
-use crate::base::diagnostic::traits::Mistake;
+use crate::base::diagnostic::traits::OutlierMistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
 use kraftlint_reading::container::VARIABLES_FROM;
@@ -19,7 +19,7 @@ pub(super) struct WrongFile {
 }
 
 /// Who gets what in one cluster.
-pub(super) struct Files<'c, 'm> {
+pub(super) struct FileAssignment<'c, 'm> {
     cx: &'c Context<'m>,
     readers: HashMap<FileId, Vec<&'m Node>>,
     /// For a key and a value, a node that is right to have it.
@@ -27,11 +27,15 @@ pub(super) struct Files<'c, 'm> {
     nodes: usize,
 }
 
-impl<'c, 'm> Files<'c, 'm> {
-    pub(super) fn new(cx: &'c Context<'m>, cluster: &'m Cluster, outliers: &[Outlier<'_>]) -> Files<'c, 'm> {
+impl<'c, 'm> FileAssignment<'c, 'm> {
+    pub(super) fn new(
+        cx: &'c Context<'m>,
+        cluster: &'m Cluster,
+        outliers: &[Outlier<'_>],
+    ) -> FileAssignment<'c, 'm> {
         let wrong = HashSet::from_iter(outliers.iter().map(|outlier| (outlier.node.at, outlier.key())));
         let keys = distinct(outliers.iter().map(Outlier::key));
-        let mut files = Files {
+        let mut files = FileAssignment {
             cx,
             readers: HashMap::default(),
             keepers: HashMap::default(),
@@ -62,7 +66,7 @@ impl<'c, 'm> Files<'c, 'm> {
         let is_own = |place: Span| !common.iter().any(|span| span.contains(place));
 
         let mut swaps = keeper.map(|keeper| differences(keeper, node)).unwrap_or_default();
-        if change.mistake == Mistake::Id {
+        if change.mistake == OutlierMistake::Id {
             swaps.push((value.to_string(), change.meant.clone()));
         }
         let paths = self.paths_to(file, node);
@@ -78,7 +82,7 @@ impl<'c, 'm> Files<'c, 'm> {
 
         // If more nodes share the file, it is probably meant for all of them.
         let is_for_one =
-            self.readers.get(&file)?.len() == 2 && self.nodes > 2 && change.mistake == Mistake::Id;
+            self.readers.get(&file)?.len() == 2 && self.nodes > 2 && change.mistake == OutlierMistake::Id;
         let keeper = keeper.filter(|_| is_for_one)?;
         let names_keeper =
             |path: &&&Text| swaps.iter().any(|(old, _)| last_first(path.as_str(), old).next().is_some());

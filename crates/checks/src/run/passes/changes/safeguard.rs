@@ -3,7 +3,7 @@
 //! A step that stops nodes gets what must come first. If one loses data all the same, or applies files with
 //! which a node does not start, none of its procedure is printed: an earlier step may be final.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks::{lift_partition, retain_claims};
@@ -19,19 +19,20 @@ struct Blocker(String);
 struct Safeguard<'s, 'm> {
     cx: &'s OneChange<'m>,
     /// The nodes that a restart leaves empty.
-    erased: Vec<Pair<'m>>,
+    erased: Vec<NodePair<'m>>,
     /// A node no longer finds a directory that it had.
     leaves_disk: bool,
     /// The nodes that run, but do not start with the later files.
     broken: Vec<&'m Node>,
-    pairs: HashMap<NodeRef, Pair<'m>>,
+    pairs: HashMap<NodeRef, NodePair<'m>>,
 }
 
 pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
     if found.is_empty() {
         return;
     }
-    let breaks = |pair: &Pair<'_>| cx.health.fails(&pair.new.name) && !cx.before.health.fails(&pair.old.name);
+    let breaks =
+        |pair: &NodePair<'_>| cx.health.fails(&pair.new.name) && !cx.before.health.fails(&pair.old.name);
     let mut safeguard = Safeguard {
         cx,
         erased: erased_by_restart(cx),
@@ -80,7 +81,7 @@ impl Safeguard<'_, '_> {
             Advice::All(parts) => Ok(vec![Advice::All(self.each_tried(parts)?)]),
             Advice::Apply(node, step) => {
                 let mut first = self.preconditions(*node, *step)?;
-                if self.leaves_disk && *step == Apply::AllAtOnce {
+                if self.leaves_disk && *step == ApplyStep::AllAtOnce {
                     first.insert(0, LEAVES_DISK.to_owned());
                 }
                 Ok(first.into_iter().map(Advice::from).chain([advice.clone()]).collect())
@@ -97,13 +98,13 @@ impl Safeguard<'_, '_> {
         Ok(all)
     }
 
-    fn preconditions(&self, node: NodeRef, step: Apply) -> Result<Vec<String>, Blocker> {
+    fn preconditions(&self, node: NodeRef, step: ApplyStep) -> Result<Vec<String>, Blocker> {
         if !self.broken.is_empty() {
             let names = join_nodes(&self.broken);
             return Err(Blocker(format!("First fix the errors in the new files, which break {names}.")));
         }
 
-        if matches!(step, Apply::WithoutRestart | Apply::StartNode) {
+        if matches!(step, ApplyStep::WithoutRestart | ApplyStep::StartNode) {
             return Ok(Vec::new());
         }
         if let Some(first) = save_data(&self.erased) {
@@ -111,21 +112,21 @@ impl Safeguard<'_, '_> {
         }
 
         let before = &self.cx.before.model;
-        let is_renamed = |pair: Pair<'_>| {
+        let is_renamed = |pair: NodePair<'_>| {
             compose_name(before, pair.old)
                 .is_some_and(|old| Some(old) != compose_name(self.cx.model, pair.new))
         };
         let stop = match step {
-            Apply::AllAtOnce if self.cx.pairs().any(is_renamed) => Some(
+            ApplyStep::AllAtOnce if self.cx.pairs().any(is_renamed) => Some(
                 "The containers are renamed, so first remove the old ones. For the CONTAINER of each node in \
                  `docker ps -a`, run `docker stop CONTAINER && docker rm CONTAINER`."
                     .to_owned(),
             ),
-            Apply::StopNode if self.pairs.get(&node).is_some_and(|pair| is_renamed(*pair)) => {
+            ApplyStep::StopNode if self.pairs.get(&node).is_some_and(|pair| is_renamed(*pair)) => {
                 Some("Its container is renamed, so first stop the old one with the old files.".to_owned())
             }
-            Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
-            Apply::StopNode => retain_claims(before, self.pairs.get(&node).map(|pair| pair.old)),
+            ApplyStep::AllAtOnce => retain_claims(before, self.cx.earlier()),
+            ApplyStep::StopNode => retain_claims(before, self.pairs.get(&node).map(|pair| pair.old)),
             _ => return Ok(Vec::new()),
         };
         Ok(stop.into_iter().chain(lift_partition(self.cx.model, self.cx.later())).collect())

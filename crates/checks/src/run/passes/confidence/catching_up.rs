@@ -1,16 +1,16 @@
 //! Weighs the findings about a change that only writes down what the cluster already runs with.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::state::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
 use kraftlint_model::snapshots::cluster_state::address_of;
-use kraftlint_reading::state::State;
+use kraftlint_reading::state::ClusterState;
 
 /// The state may be older than the earlier files, so each finding only goes down by one step.
 pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
     let Some(state) = cx.state() else { return };
-    let pairs: HashMap<NodeRef, Pair<'_>> = cx.pairs().map(|pair| (pair.new.at, pair)).collect();
+    let pairs: HashMap<NodeRef, NodePair<'_>> = cx.pairs().map(|pair| (pair.new.at, pair)).collect();
 
     for finding in found {
         let shown = |node| already_runs(state, finding.code, finding.keys.first()?, *pairs.get(node)?);
@@ -31,7 +31,12 @@ pub(crate) fn weigh(cx: &OneChange<'_>, found: &mut Sink) {
 }
 
 /// The place that shows the new value at work.
-fn already_runs(state: &State, rule: Code, key: &str, Pair { old, new }: Pair<'_>) -> Option<Span> {
+fn already_runs(
+    state: &ClusterState,
+    rule: Code,
+    key: &str,
+    NodePair { old, new }: NodePair<'_>,
+) -> Option<Span> {
     use Code::*;
     if rule == KL951 {
         let real = state.cluster_id.as_ref()?;

@@ -20,7 +20,7 @@ use std::cell::OnceCell;
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Program, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget, DoubtedProgram};
 use plain_starts::is_of_plain_start;
 
 /// Lowers each finding according to the doubt that limits its severity most.
@@ -32,7 +32,8 @@ pub(crate) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
         let mut beneath = Vec::from_iter(beneath.chain(about_ids(finding, cx.model)).chain(&unset));
         // If the finding is for values that every known command replaces, the doubt about that value alone decides its severity.
-        if !beneath.iter().any(|doubt| doubt.about == About::Replaced && is_of_plain_start(cx, finding)) {
+        if !beneath.iter().any(|doubt| doubt.about == DoubtAbout::Replaced && is_of_plain_start(cx, finding))
+        {
             beneath.extend(of_stages.get(&position));
         }
         let Some(doubt) = beneath.into_iter().min_by_key(|doubt| ceiling(finding, doubt)) else { continue };
@@ -51,8 +52,9 @@ pub(crate) fn explain_warnings(found: &mut [Finding]) {
 
 /// Whether the finding assumes that there are no further settings or nodes. Files saved from running nodes settle that question.
 pub(crate) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool {
-    let is_about_more =
-        |doubt: &&Doubt| matches!(doubt.about, About::AllSettings(Program::Node(_)) | About::AllNodes { .. });
+    let is_about_more = |doubt: &&Doubt| {
+        matches!(doubt.about, DoubtAbout::AllSettings(DoubtedProgram::Node(_)) | DoubtAbout::AllNodes { .. })
+    };
     near(finding, cx.model)
         .filter(is_about_more)
         .any(|doubt| rests_on(finding, doubt, cx, clusters, &Places::new()))
@@ -70,7 +72,7 @@ fn is_weighed(finding: &Finding) -> bool {
 /// Lowers the finding to the ceiling of `doubt`, and adds the assumption to its help text. Only assumptions of the loader have this
 /// effect.
 fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
-    let Cause::Assumption(text) = &doubt.cause else { return };
+    let DoubtCause::Assumption(text) = &doubt.cause else { return };
     let ceiling = ceiling(finding, doubt);
     // If the assumption is wrong, the fix breaks what works. In a pasted text, even the files are a guess.
     if ceiling == Severity::Info || cx.is_picked(finding.primary.span.file) {
@@ -78,7 +80,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         finding.assessment.is_guessed = finding.is_serious();
     }
     // With other files, the node may run, and then the fix changes it.
-    if matches!(doubt.about, About::Placed | About::BuiltByHand | About::Replaced) {
+    if matches!(doubt.about, DoubtAbout::Placed | DoubtAbout::BuiltByHand | DoubtAbout::Replaced) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
     }
     if finding.current_severity() >= ceiling {
@@ -89,18 +91,18 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 /// The highest severity that a finding may have if it depends on this doubt.
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
-        About::AsWritten | About::Example | About::Note => Severity::Info,
-        About::AllNodes { is_likely: true }
-        | About::Placed
-        | About::BuiltByHand
-        | About::Replaced
-        | About::InUse
-        | About::WholeFile(_) => Severity::Warning,
+        DoubtAbout::AsWritten | DoubtAbout::Example | DoubtAbout::Note => Severity::Info,
+        DoubtAbout::AllNodes { is_likely: true }
+        | DoubtAbout::Placed
+        | DoubtAbout::BuiltByHand
+        | DoubtAbout::Replaced
+        | DoubtAbout::InUse
+        | DoubtAbout::WholeFile(_) => Severity::Warning,
         // A script whose default is `localhost` runs against whichever cluster its user names.
-        About::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => Severity::Info,
-        About::Together if doubt.subject.is_some() => Severity::Warning,
+        DoubtAbout::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => Severity::Info,
+        DoubtAbout::Together if doubt.subject.is_some() => Severity::Warning,
         // The protocol and the mechanism match, which suggests that the client is meant for this cluster.
-        About::Together if finding.code == Code::KL807 => Severity::Warning,
+        DoubtAbout::Together if finding.code == Code::KL807 => Severity::Warning,
         // The conflicting values are in the files, so the problem is likely despite the doubt.
         _ if finding.is_founding() => Severity::Warning,
         _ => Severity::Info,
@@ -112,7 +114,7 @@ fn near<'m>(finding: &Finding, model: &'m Model) -> impl Iterator<Item = &'m Dou
     let doubts = &model.doubts;
     let of_places = finding.labels().flat_map(|(label, _)| doubts.at(label.span));
     let subjects =
-        finding.nodes.iter().copied().map(Target::Node).chain(finding.cluster.map(Target::Cluster));
+        finding.nodes.iter().copied().map(DoubtTarget::Node).chain(finding.cluster.map(DoubtTarget::Cluster));
     of_places.chain(subjects.flat_map(|subject| doubts.about(subject)))
 }
 
@@ -143,35 +145,35 @@ fn rests_on(
     match &doubt.about {
         _ if !is_in_project(finding, doubt, cx.model, clusters) => false,
         // The rules handle these doubts themselves, and so does `unset`.
-        About::Aspect(_) => false,
-        About::AsWritten | About::Placed
+        DoubtAbout::Aspect(_) => false,
+        DoubtAbout::AsWritten | DoubtAbout::Placed
             if doubt.subject.as_deref().is_some_and(|key| !relies_on(finding, key, cx.model)) =>
         {
             false
         }
-        About::AsWritten | About::Replaced => true,
-        About::Example => provisional::may_be_left_to_fill_in(finding),
+        DoubtAbout::AsWritten | DoubtAbout::Replaced => true,
+        DoubtAbout::Example => provisional::may_be_left_to_fill_in(finding),
         // Compose and Kubernetes reject the file without looking at Kafka's settings.
-        About::Placed | About::BuiltByHand | About::AllSettings(_)
+        DoubtAbout::Placed | DoubtAbout::BuiltByHand | DoubtAbout::AllSettings(_)
             if finding.impact.refused_by == Some(RefusedBy::Compose) =>
         {
             false
         }
-        About::AllSettings(_) if finding.impact.refused_by == Some(RefusedBy::Kubernetes) => false,
-        About::Placed => true,
-        About::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
-        About::Note => files_of(finding).len() < 2,
-        About::InUse => !finding.assessment.is_among_containers,
-        About::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
-        About::JoinedByVoter => !finding.assessment.holds_without_join,
-        About::Together => {
+        DoubtAbout::AllSettings(_) if finding.impact.refused_by == Some(RefusedBy::Kubernetes) => false,
+        DoubtAbout::Placed => true,
+        DoubtAbout::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
+        DoubtAbout::Note => files_of(finding).len() < 2,
+        DoubtAbout::InUse => !finding.assessment.is_among_containers,
+        DoubtAbout::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
+        DoubtAbout::JoinedByVoter => !finding.assessment.holds_without_join,
+        DoubtAbout::Together => {
             !finding.nodes.is_empty()
                 || shows_cluster(finding, places.get_or_init(|| places_of(cx.model, clusters)))
         }
-        About::Merged(files) => files_of(finding).iter().filter(|file| files.contains(file)).count() > 1,
-        About::AllSettings(program) => unset::is_needed(finding, *program, cx.model),
-        About::WholeFile(node) => unset::is_needed(finding, Program::Node(*node), cx.model),
-        About::AllNodes { .. } => finding.assessment.counts_brokers,
+        DoubtAbout::Merged(files) => files_of(finding).iter().filter(|file| files.contains(file)).count() > 1,
+        DoubtAbout::AllSettings(program) => unset::is_needed(finding, *program, cx.model),
+        DoubtAbout::WholeFile(node) => unset::is_needed(finding, DoubtedProgram::Node(*node), cx.model),
+        DoubtAbout::AllNodes { .. } => finding.assessment.counts_brokers,
     }
 }
 

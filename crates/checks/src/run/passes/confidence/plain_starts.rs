@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::run::report::variants::stages::stage_of;
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 
 const UNUSED_VALUE: &str = "Every start command that kraftlint found overrides this value. This finding assumes that you also run the \
      cluster without an override; if not, there is nothing to do.";
@@ -33,14 +33,14 @@ pub(crate) fn keep_own_faults(found: &mut Vec<Finding>, cx: &Context<'_>) -> Vec
 }
 
 pub(crate) fn is_of_plain_start(cx: &Context<'_>, finding: &Finding) -> bool {
-    stage_of(cx, finding).is_some_and(|stage| stage.basis == Basis::Plain)
+    stage_of(cx, finding).is_some_and(|stage| stage.basis == StartEvidence::Plain)
 }
 
 /// Whether a cluster is that of such a start.
 pub(crate) fn is_plain_start(model: &Model, cluster: ClusterRef) -> bool {
     let stages = &model.compose.stages;
     let stage = stages.of_clusters.get(&cluster).and_then(|project| stages.all.get(project));
-    stage.is_some_and(|stage| stage.basis == Basis::Plain)
+    stage.is_some_and(|stage| stage.basis == StartEvidence::Plain)
 }
 
 fn was_there_before(cx: &Context<'_>, finding: &Finding) -> bool {

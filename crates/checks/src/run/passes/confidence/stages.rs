@@ -4,9 +4,9 @@ use super::unset;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
 use kraftlint_model::compose::stage::{Stage, StageKind};
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Program};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtedProgram};
 use kraftlint_reading::by_name::is_base_file;
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 
 const SETTLE: &str = "To say which files you use together, pass them with -f, or list them in a [[project]] in kraftlint.toml.";
 
@@ -29,7 +29,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
     for (cluster, first) in
         stages.first_clusters.iter().filter_map(|(at, first)| Some((clusters.get(*at)?, first)))
     {
-        if basis(cx.model, cluster) < Basis::BaseAlone {
+        if basis(cx.model, cluster) < StartEvidence::BaseAlone {
             *siblings.entry(*first).or_default() += 1;
             files_outside(cx.model, cluster)
                 .into_iter()
@@ -56,14 +56,14 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
             finding.labels().map(|(label, _)| label.span.file).find(|file| homes.get(file) > Some(&count));
 
         let is_unlikely = incomplete.contains(&at) || is_base_by_name(cx, cluster, stage);
-        let own_basis = if is_unlikely { Basis::BaseAlone } else { basis(cx.model, cluster) };
+        let own_basis = if is_unlikely { StartEvidence::BaseAlone } else { basis(cx.model, cluster) };
         let (about, text) = match (own_basis, outside) {
-            (Basis::BaseAlone, _) if count == 1 => (
+            (StartEvidence::BaseAlone, _) if count == 1 => (
                 // If the other hosts run without an overlay, this one probably does too.
                 if finding.is_founding() && has_plain_host(cx.model, cluster) {
-                    About::Placed
+                    DoubtAbout::Placed
                 } else {
-                    About::AsWritten
+                    DoubtAbout::AsWritten
                 },
                 format!(
                     "kraftlint assumes that {} is also started on its own, although kraftlint found no command \
@@ -71,23 +71,23 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                     stage.title
                 ),
             ),
-            (Basis::Plain, _) if count == 1 => (
-                About::AsWritten,
+            (StartEvidence::Plain, _) if count == 1 => (
+                DoubtAbout::AsWritten,
                 "kraftlint assumes that the project is also started without the variables that its start commands set."
                     .to_owned(),
             ),
             (_, Some(file)) => {
                 let file = cx.sources.name(file);
                 (
-                    About::Together,
+                    DoubtAbout::Together,
                     format!(
                         "kraftlint assumes that {file} is used with {}, and not only in another environment.",
                         stage.title
                     ),
                 )
             }
-            (Basis::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
-                About::Placed,
+            (StartEvidence::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
+                DoubtAbout::Placed,
                 format!("kraftlint assumes that Compose is run with {} and no other override file. {SETTLE}", stage.title),
             ),
             _ => continue,
@@ -101,10 +101,11 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
 /// probably never meant to run by itself. That does not hold for a base that is named after production.
 fn shows_incomplete_base(finding: &Finding, model: &Model) -> bool {
     let Some(node) = finding.nodes.first().and_then(|at| model.node(*at)) else { return false };
-    let is_assumed = |stage: &Stage| stage.kind == StageKind::Assumed && stage.basis != Basis::StageName;
+    let is_assumed =
+        |stage: &Stage| stage.kind == StageKind::Assumed && stage.basis != StartEvidence::StageName;
     model.stage_of(node.process).is_some_and(is_assumed)
         && finding.impact.effect == Effect::RefusesStart
-        && unset::is_needed(finding, Program::Node(node.at), model)
+        && unset::is_needed(finding, DoubtedProgram::Node(node.at), model)
 }
 
 /// Whether an assumed stage only consists of a file such as `compose.base.yml`, which is probably written for its overlays.
@@ -122,7 +123,7 @@ fn has_plain_host(model: &Model, cluster: &kraftlint_model::Cluster) -> bool {
 }
 
 /// That of its least certain host.
-fn basis(model: &Model, cluster: &kraftlint_model::Cluster) -> Basis {
+fn basis(model: &Model, cluster: &kraftlint_model::Cluster) -> StartEvidence {
     let stages = cluster.nodes.iter().filter_map(|at| model.stage_of(model.node(*at)?.process));
     stages.map(|stage| stage.basis).max().unwrap_or_default()
 }

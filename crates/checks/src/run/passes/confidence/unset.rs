@@ -1,10 +1,10 @@
 //! Whether a finding rests on a setting that is not in the files.
 
 use crate::base::prelude::*;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Program, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, DoubtedProgram};
 
 /// Does it name a key that is not set, or point at the program for lack of a better place?
-pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> bool {
+pub(super) fn is_needed(finding: &Finding, program: DoubtedProgram, model: &Model) -> bool {
     let is_variable = |key: &String| key.starts_with(|c: char| c.is_ascii_uppercase());
     let is_at_program = anchor(program, model) == Some(finding.primary.span);
 
@@ -15,35 +15,40 @@ pub(super) fn is_needed(finding: &Finding, program: Program, model: &Model) -> b
 /// A doubt about a key that one of its nodes lacks, as an assumption.
 pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
     let node = cx.model.node(*finding.nodes.first()?)?;
-    let own = cx.model.doubts.about(Target::Node(node.at));
-    for doubt in
-        cx.model.doubts_of(node).chain(own).filter(|doubt| doubt.about == About::Aspect(Aspect::Settings))
+    let own = cx.model.doubts.about(DoubtTarget::Node(node.at));
+    for doubt in cx
+        .model
+        .doubts_of(node)
+        .chain(own)
+        .filter(|doubt| doubt.about == DoubtAbout::Aspect(DoubtAspect::Settings))
     {
         let Some(key) = doubt.subject.as_deref().filter(|key| finding.has_key(key)) else { continue };
-        let program = Program::Node(node.at);
+        let program = DoubtedProgram::Node(node.at);
         if lacks(program, key, cx.model) {
             let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.place?).file));
             let text = format!("kraftlint assumes that {key} stays unset, but {file} may set it.");
-            return Some(Doubt::assumed(About::AllSettings(program), text));
+            return Some(Doubt::assumed(DoubtAbout::AllSettings(program), text));
         }
     }
     None
 }
 
-fn anchor(program: Program, model: &Model) -> Option<Span> {
+fn anchor(program: DoubtedProgram, model: &Model) -> Option<Span> {
     match program {
-        Program::Node(at) => model.node(at).map(|node| node.anchor),
-        Program::Client(at) => model.clients.get(at).map(|client| client.anchor),
-        Program::Neighbour(at) => model.neighbours.get(at).map(|neighbour| neighbour.anchor),
+        DoubtedProgram::Node(at) => model.node(at).map(|node| node.anchor),
+        DoubtedProgram::Client(at) => model.clients.get(at).map(|client| client.anchor),
+        DoubtedProgram::Neighbour(at) => model.neighbours.get(at).map(|neighbour| neighbour.anchor),
     }
 }
 
 /// Is this one of its keys, and do the files leave it unset?
-fn lacks(program: Program, key: &str, model: &Model) -> bool {
+fn lacks(program: DoubtedProgram, key: &str, model: &Model) -> bool {
     match program {
-        Program::Node(at) => model.node(at).is_some_and(|node| node_lacks(node, key)),
-        Program::Client(at) => model.clients.get(at).is_some_and(|client| client_lacks(client, key)),
-        Program::Neighbour(at) => model.neighbours.get(at).is_some_and(|one| neighbour_lacks(one, key)),
+        DoubtedProgram::Node(at) => model.node(at).is_some_and(|node| node_lacks(node, key)),
+        DoubtedProgram::Client(at) => model.clients.get(at).is_some_and(|client| client_lacks(client, key)),
+        DoubtedProgram::Neighbour(at) => {
+            model.neighbours.get(at).is_some_and(|one| neighbour_lacks(one, key))
+        }
     }
 }
 
@@ -51,13 +56,14 @@ fn node_lacks(node: &Node, key: &str) -> bool {
     match key {
         "cluster.id" => node.cluster_ids.is_empty() && node.metas.is_empty(),
         "node.id" | "broker.id" => node.id_setting().is_none(),
-        _ => catalog::known_in(Scope::Server, key) != 0 && node.settings.get(key).is_none(),
+        _ => catalog::known_in(ConfigScope::Server, key) != 0 && node.settings.get(key).is_none(),
     }
 }
 
 fn client_lacks(client: &Client, key: &str) -> bool {
-    let is_its_key =
-        [Scope::Producer, Scope::Consumer].into_iter().any(|scope| catalog::known_in(scope, key) != 0);
+    let is_its_key = [ConfigScope::Producer, ConfigScope::Consumer]
+        .into_iter()
+        .any(|scope| catalog::known_in(scope, key) != 0);
     let is_set = client.all_settings().chain([&client.login]).any(|settings| settings.get(key).is_some());
     let is_its_address =
         !client.asks_default && client.bootstrap.iter().any(|(name, _)| name.as_str() == key);

@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 
 use super::{Owner, Place, owners};
-use crate::base::finding::Garbled;
+use crate::base::finding::GarbledPart;
 use crate::base::prelude::*;
 use kraftlint_reading::source::Sources;
 
@@ -106,7 +106,7 @@ fn worst_errors(found: &[Finding], pairs: &[[usize; 2]], sources: &Sources) -> H
 }
 
 fn joined_line(finding: &Finding) -> Option<Span> {
-    if let Garbled::Line(line) = finding.impact.garbles? { Some(line) } else { None }
+    if let GarbledPart::Line(line) = finding.impact.garbles? { Some(line) } else { None }
 }
 
 fn take_severity(cause: &mut Finding, consequence: &Finding) {

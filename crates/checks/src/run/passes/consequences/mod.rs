@@ -2,7 +2,7 @@
 
 pub(crate) mod garbled;
 
-use crate::base::diagnostic::code::{Cause, Code, Near};
+use crate::base::diagnostic::code::{Code, HidingCondition, HidingRule};
 use crate::base::prelude::*;
 use kraftlint_reading::source::Sources;
 
@@ -26,7 +26,9 @@ fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
     for finding in found.iter().filter(|d| {
         causes.contains(&d.code) && d.current_severity() >= severity && !d.assessment.hides_nothing
     }) {
-        for near in [Near::Line, Near::Cluster, Near::Key, Near::Node] {
+        for near in
+            [HidingCondition::Line, HidingCondition::Cluster, HidingCondition::Key, HidingCondition::Node]
+        {
             for place in places(finding, near, sources) {
                 known.entry((finding.code, place)).or_default().insert(finding.causes().first().copied());
             }
@@ -36,10 +38,10 @@ fn mark_severity(found: &mut [Finding], sources: &Sources, severity: Severity) {
         }
     }
 
-    let follows = |finding: &Finding, &Cause { code, near, .. }: &Cause| {
+    let follows = |finding: &Finding, &HidingRule { code, near, .. }: &HidingRule| {
         let mut there =
             places(finding, near, sources).into_iter().filter_map(|place| known.get(&(code, place)));
-        let is_far = matches!(near, Near::Cluster);
+        let is_far = matches!(near, HidingCondition::Cluster);
         if finding.causes().is_empty() {
             // If it followed from a known slip elsewhere, it would be blamed on that.
             let needs_no_slip = is_far && !finding.code.meta().follows_from.is_empty();
@@ -68,15 +70,17 @@ enum Place {
     Slip(Span),
 }
 
-fn places(finding: &Finding, near: Near, sources: &Sources) -> Vec<Place> {
+fn places(finding: &Finding, near: HidingCondition, sources: &Sources) -> Vec<Place> {
     let nodes = finding.nodes.iter().copied().map(Place::Node);
     match (near, finding.keys.first()) {
-        (Near::Line, _) => vec![Place::Line(sources.line(finding.primary.span))],
-        (Near::Cluster, _) => Vec::from_iter(finding.cluster.map(Place::Cluster)),
-        (Near::Key, Some(key)) => owners(finding).map(|owner| Place::Key(owner, key.clone())).collect(),
-        (Near::Key, None) => Vec::new(),
-        (Near::Node, _) => nodes.collect(),
-        (Near::Subject, _) => nodes.take(1).collect(),
+        (HidingCondition::Line, _) => vec![Place::Line(sources.line(finding.primary.span))],
+        (HidingCondition::Cluster, _) => Vec::from_iter(finding.cluster.map(Place::Cluster)),
+        (HidingCondition::Key, Some(key)) => {
+            owners(finding).map(|owner| Place::Key(owner, key.clone())).collect()
+        }
+        (HidingCondition::Key, None) => Vec::new(),
+        (HidingCondition::Node, _) => nodes.collect(),
+        (HidingCondition::Subject, _) => nodes.take(1).collect(),
     }
 }
 

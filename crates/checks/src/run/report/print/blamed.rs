@@ -1,6 +1,6 @@
 //! Moves a finding to the line that it is blamed on.
 
-use crate::base::diagnostic::{Blamed, Label};
+use crate::base::diagnostic::{BlamedMistakes, Label};
 use crate::base::prelude::*;
 
 /// The rule's own primary label stays as a related one, so that comments and baselines still know the finding.
@@ -24,10 +24,10 @@ pub(super) fn move_label(cx: &Context<'_>, finding: &mut Finding) {
     finding.related.extend(labels.filter(|label| marked.insert(line(label.span))));
 }
 
-pub(super) fn print(cx: &Context<'_>, finding: &Finding) -> Option<Box<Blamed>> {
+pub(super) fn print(cx: &Context<'_>, finding: &Finding) -> Option<Box<BlamedMistakes>> {
     let blame = finding.assessment.blame.as_deref()?;
     let nodes = blame.nodes.iter().filter_map(|at| Some(cx.model.node(*at)?.name.clone()));
-    Some(Box::new(Blamed {
+    Some(Box::new(BlamedMistakes {
         causes: blame.causes.clone(),
         nodes: nodes.collect(),
         is_founding: finding.is_founding(),

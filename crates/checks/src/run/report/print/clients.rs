@@ -2,16 +2,16 @@
 
 use std::cell::OnceCell;
 
-use crate::base::diagnostic::concerned::{Kind, Party};
-use crate::base::finding::Caller;
+use crate::base::diagnostic::concerned::{ConcernedParty, PartyKind};
+use crate::base::finding::CallingClient;
 use crate::base::prelude::*;
 use kraftlint_model::mention::names_in;
 
 /// The clients of a run, once a finding needs them.
 #[derive(Default)]
-pub(super) struct Clients<'m>(OnceCell<Index<'m>>);
+pub(super) struct ClientIndex<'m>(OnceCell<Index<'m>>);
 
-impl<'m> Clients<'m> {
+impl<'m> ClientIndex<'m> {
     /// Adds them to the parties of `finding`.
     pub(super) fn add_to(&self, cx: &Context<'m>, finding: &mut Finding) {
         let mut callers = std::mem::take(&mut finding.callers);
@@ -25,7 +25,7 @@ impl<'m> Clients<'m> {
 }
 
 /// `None` for the file that the fingerprint has anyway, which is `home`.
-fn party(cx: &Context<'_>, caller: &Caller, home: FileId) -> Option<Party> {
+fn party(cx: &Context<'_>, caller: &CallingClient, home: FileId) -> Option<ConcernedParty> {
     let file = cx.sources.origin(caller.anchor).file;
     let file_name = path::file_name(cx.sources.name(file));
     let name = caller.name.as_deref().unwrap_or(file_name);
@@ -40,14 +40,14 @@ fn party(cx: &Context<'_>, caller: &Caller, home: FileId) -> Option<Party> {
     let folder =
         |file| path::join(&cx.settings.path_base.working_directory, path::parent(cx.sources.name(file)));
     let way = path::relative(&folder(file), &folder(home));
-    Some(Party::new(Kind::Client, path::child(&way, name), caller.place))
+    Some(ConcernedParty::new(PartyKind::Client, path::child(&way, name), caller.place))
 }
 
 #[derive(Default)]
 struct Index<'m> {
-    by_name: HashMap<&'m str, Caller>,
+    by_name: HashMap<&'m str, CallingClient>,
     /// `None` for a line that several share.
-    by_line: HashMap<(FileId, usize), Option<Caller>>,
+    by_line: HashMap<(FileId, usize), Option<CallingClient>>,
 }
 
 impl<'m> Index<'m> {
@@ -57,16 +57,16 @@ impl<'m> Index<'m> {
             let Some((at, process)) = tool.process().and_then(|at| Some((at, cx.model.process(at)?))) else {
                 continue;
             };
-            containers.insert(at, Caller::named(process.name.as_str(), process.name.span(), Some(at)));
+            containers.insert(at, CallingClient::named(process.name.as_str(), process.name.span(), Some(at)));
         }
         for program in &cx.model.neighbours {
             containers.extend(
-                program.process.map(|at| (at, Caller::named(&program.name, program.anchor, Some(at)))),
+                program.process.map(|at| (at, CallingClient::named(&program.name, program.anchor, Some(at)))),
             );
         }
         // The first client of a container is the container itself.
         for client in cx.model.clients.iter().rev() {
-            let caller = Caller::of_client(client);
+            let caller = CallingClient::of_client(client);
             index.by_name.insert(&client.name, caller.clone());
             containers.extend(client.process.map(|at| (at, caller)));
         }
@@ -80,12 +80,12 @@ impl<'m> Index<'m> {
         for connector in &cx.model.connectors {
             let Some(name) = connector.settings.get("name").and_then(Text::known) else { continue };
             let keys = connector.settings.members.iter().map(|(key, _)| key);
-            index.add(cx, &Caller::named(name, connector.class.span(), None), keys);
+            index.add(cx, &CallingClient::named(name, connector.class.span(), None), keys);
         }
         index
     }
 
-    fn add<'t>(&mut self, cx: &Context<'_>, caller: &Caller, texts: impl Iterator<Item = &'t Text>) {
+    fn add<'t>(&mut self, cx: &Context<'_>, caller: &CallingClient, texts: impl Iterator<Item = &'t Text>) {
         for text in texts {
             let owner =
                 self.by_line.entry(cx.sources.line(text.span())).or_insert_with(|| Some(caller.clone()));
@@ -93,7 +93,7 @@ impl<'m> Index<'m> {
         }
     }
 
-    fn find(&self, cx: &Context<'_>, finding: &Finding) -> Option<&Caller> {
+    fn find(&self, cx: &Context<'_>, finding: &Finding) -> Option<&CallingClient> {
         // A message that starts from a node only names a client as a witness.
         let named = names_in(finding.message.print()).next().and_then(|name| self.by_name.get(name));
         if named.is_some() || self.by_line.is_empty() {

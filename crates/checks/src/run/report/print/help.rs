@@ -9,7 +9,7 @@ use crate::base::diagnostic::HelpPart;
 use crate::base::prelude::*;
 use crate::base::wording;
 use crate::base::wording::bitnami_keys::key_in_values;
-use crate::run::report::merge::{Fault, numbered_node};
+use crate::run::report::merge::{MergedFindings, numbered_node};
 use kraftlint_model::diff::change;
 use kraftlint_model::mention::unmarked;
 
@@ -30,7 +30,7 @@ impl EarlierNodes {
 }
 
 /// Do all pods or hosts get the same advice?
-pub(super) fn is_same_for_all(cx: &Context<'_>, fault: &Fault) -> bool {
+pub(super) fn is_same_for_all(cx: &Context<'_>, fault: &MergedFindings) -> bool {
     if fault.copies.iter().all(|copy| copy.advice == fault.first.advice) {
         return true;
     }
@@ -43,7 +43,12 @@ pub(super) fn is_same_for_all(cx: &Context<'_>, fault: &Fault) -> bool {
 }
 
 /// Adds what a rule cannot know.
-pub(super) fn complete(cx: &Context<'_>, fault: &mut Fault, is_same_for_all: bool, earlier: &EarlierNodes) {
+pub(super) fn complete(
+    cx: &Context<'_>,
+    fault: &mut MergedFindings,
+    is_same_for_all: bool,
+    earlier: &EarlierNodes,
+) {
     let finding = &mut fault.first;
     finding.advice.extend(key_in_values(cx.model, finding).map(Advice::from));
     finding.precaution = finding.precaution.take().or_else(|| existing_data::precaution(cx.model, finding));

@@ -11,26 +11,30 @@ pub(crate) mod repeats;
 mod stage_names;
 mod to_change;
 
-use super::merge::{Fault, numbered_node};
+use super::merge::{MergedFindings, numbered_node};
 use super::variants;
-use super::variants::host_variables::HostVariables;
+use super::variants::host_variables::RenderedValueUses;
 use super::variants::other_clusters::edited::asks_for_edit;
-use super::variants::other_clusters::reach::{Owners, Reach};
-use super::variants::other_clusters::users::Users;
-use super::variants::sharing::Sharing;
+use super::variants::other_clusters::reach::{ChangeOwners, SharingClusters};
+use super::variants::other_clusters::users::VariantsByFile;
+use super::variants::sharing::SharedVariants;
 use super::variants::stages::stage_of;
-use crate::base::diagnostic::{BaselineIdentity, Diagnostic, Markup, Secrets, trace};
+use crate::base::diagnostic::{BaselineIdentity, Diagnostic, DiagnosticMarkup, Secrets, trace};
 use crate::base::prelude::*;
-use crate::base::survey::Outside;
-use clients::Clients;
+use crate::base::survey::OutsideFacts;
+use clients::ClientIndex;
 use former_names::FormerNames;
 use kraftlint_knowledge::script::unit_of_drop_in;
-use repeats::{Gist, Printed, SameFaults};
+use repeats::{FindingGist, PrintedDiagnostic, SameFaults};
 use stage_names::{ProjectsWithAddedStages, is_proven_plain_start, repeats_on_hosts, stage_names};
 
 /// Builds a diagnostic for each problem. Its locations are in the user's own files, not in rendered output.
-pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -> Vec<Printed<'m>> {
-    let users = Users::new(cx.model);
+pub(crate) fn all<'m>(
+    cx: &Context<'m>,
+    outside: &OutsideFacts,
+    faults: Vec<MergedFindings>,
+) -> Vec<PrintedDiagnostic<'m>> {
+    let users = VariantsByFile::new(cx.model);
     let secrets = Secrets::new(cx.sources);
     let samples: HashSet<Span> = cx.model.nodes.iter().filter_map(|node| node.sample).collect();
 
@@ -39,7 +43,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
     for mut fault in faults {
         blamed::move_label(cx, &mut fault.first);
         let variants = users.of_finding(cx, &fault.first);
-        let gist = Gist::of(cx, &fault.first, !variants.is_empty());
+        let gist = FindingGist::of(cx, &fault.first, !variants.is_empty());
         for variant in &variants {
             same_faults.add(&fault.first, &gist, variant);
         }
@@ -48,16 +52,16 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
 
     let surveyed = outside.survey.as_ref().map(|survey| Context::new(&survey.loaded, cx.settings));
     let findings = Vec::from_iter(known.iter().map(|(fault, ..)| &fault.first));
-    let reach = Reach::new(cx, (outside, surveyed.as_ref()), &findings);
+    let reach = SharingClusters::new(cx, (outside, surveyed.as_ref()), &findings);
     let former_names = FormerNames::new(cx.model);
     let with_added_stages = ProjectsWithAddedStages::new(cx);
-    let host_variables = HostVariables::default();
-    let clients = Clients::default();
+    let host_variables = RenderedValueUses::default();
+    let clients = ClientIndex::default();
     let earlier_nodes = help::EarlierNodes::default();
     let mut printed = Vec::with_capacity(known.len());
     for (mut fault, gist, variants) in known {
         // This comes before the help text is completed, because other clusters are compared by their findings as the rules made them.
-        let owners = Owners::new(cx, &fault.first);
+        let owners = ChangeOwners::new(cx, &fault.first);
         let has_same_help = help::is_same_for_all(cx, &fault);
         help::complete(cx, &mut fault, has_same_help, &earlier_nodes);
 
@@ -70,7 +74,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
             Some(own) => {
                 let with_fault = &same_faults.variants(finding, &gist);
                 let owners = &owners.with_variants(own, with_fault);
-                let sharing = Sharing {
+                let sharing = SharedVariants {
                     sources: cx.sources,
                     users: &users,
                     reach: reach.as_ref(),
@@ -117,7 +121,7 @@ pub(crate) fn all<'m>(cx: &Context<'m>, outside: &Outside, faults: Vec<Fault>) -
             stage.map(|stage| with_added_stages.for_finding_in(cx, stage)).unwrap_or_default();
         trace::add_variables(&mut diagnostic, cx.sources);
         trace::to_origins(&mut diagnostic, cx.sources, &secrets);
-        printed.push(Printed { diagnostic, gist, variants, stage, to_change });
+        printed.push(PrintedDiagnostic { diagnostic, gist, variants, stage, to_change });
     }
     printed
 }
@@ -140,7 +144,7 @@ fn is_about_copied_unit(cx: &Context<'_>, finding: &Finding) -> bool {
         && node.is_some_and(|node| node.process.is_none())
 }
 
-fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
+fn diagnostic(cx: &Context<'_>, mut fault: MergedFindings) -> Diagnostic {
     let message = match numbered_node(cx.model, &fault.first) {
         Some(node) => names::for_all_copies(cx.model, &mut fault, node),
         None => names::message(&fault.first),
@@ -181,7 +185,7 @@ fn diagnostic(cx: &Context<'_>, mut fault: Fault) -> Diagnostic {
         refused_in: finding.impact.refused_in,
         message,
         help,
-        markup: Markup::new(parts),
+        markup: DiagnosticMarkup::new(parts),
         trail: finding.trail,
         variable_use: finding.variable_use,
         gap: finding.gap,

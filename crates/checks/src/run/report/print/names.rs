@@ -1,7 +1,7 @@
 //! Whom a message names: one node, several, or their workload.
 
 use crate::base::prelude::*;
-use crate::run::report::merge::{Fault, numbered_node};
+use crate::run::report::merge::{MergedFindings, numbered_node};
 use kraftlint_model::mention::{Mention, names_in, renamed, unmarked};
 
 /// The message for the finding's own node.
@@ -16,7 +16,7 @@ pub(super) fn message(finding: &Finding) -> String {
 
 /// The message for `node` and its copies. If each pod has it in the same words, it speaks of the workload, and so
 /// do the labels.
-pub(super) fn for_all_copies(model: &Model, fault: &mut Fault, node: &Node) -> String {
+pub(super) fn for_all_copies(model: &Model, fault: &mut MergedFindings, node: &Node) -> String {
     let own = message(&fault.first);
     let copies = fault.copies.iter().filter_map(|copy| Some((numbered_node(model, copy)?, message(copy))));
     let copies = Vec::from_iter(copies);

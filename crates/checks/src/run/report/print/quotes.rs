@@ -1,11 +1,11 @@
 //! The sentences that a summary needs, even if the user hides their findings.
 
-use crate::base::forecast::Quote;
+use crate::base::forecast::QuotedFinding;
 use crate::base::prelude::*;
 use kraftlint_knowledge::secret::is_secret_key;
 
 /// One for the first error of each rule.
-pub(crate) fn of_errors<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<Quote> {
+pub(crate) fn of_errors<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<QuotedFinding> {
     let (mut quotes, mut rules) = (Vec::new(), HashSet::default());
     for finding in findings.filter(|finding| finding.is_error()) {
         // A finding about a change may quote values at which none of its labels points.
@@ -15,7 +15,11 @@ pub(crate) fn of_errors<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<
             continue;
         }
         let places = [&finding.primary].into_iter().chain(&finding.related).map(|label| label.span).collect();
-        quotes.push(Quote { code: finding.code, message: finding.message.print().to_owned(), places });
+        quotes.push(QuotedFinding {
+            code: finding.code,
+            message: finding.message.print().to_owned(),
+            places,
+        });
     }
     quotes
 }

@@ -11,12 +11,12 @@ use crate::run::report::variants::stages::stage_of;
 use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::mention::{Mention, names_in, renamed, unmarked};
 use kraftlint_model::{DeploymentRef, Variant};
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 
 /// A diagnostic, with what it takes to find its repeats.
-pub(crate) struct Printed<'m> {
+pub(crate) struct PrintedDiagnostic<'m> {
     pub(crate) diagnostic: Diagnostic,
-    pub(super) gist: Gist,
+    pub(super) gist: FindingGist,
     pub(super) variants: Vec<&'m Variant>,
     pub(super) stage: Option<&'m Stage>,
     pub(super) to_change: Option<Span>,
@@ -24,14 +24,14 @@ pub(crate) struct Printed<'m> {
 
 /// What a finding says and where, whichever deployment it is about.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(super) struct Gist {
+pub(super) struct FindingGist {
     code: Code,
     place: Span,
     message: String,
 }
 
-impl Gist {
-    pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> Gist {
+impl FindingGist {
+    pub(super) fn of(cx: &Context<'_>, finding: &Finding, is_in_variant: bool) -> FindingGist {
         let mut message = names::message(finding);
         if stage_of(cx, finding).is_some()
             || names_in(&message).any(|name| cx.model.compose.stages.has_name(name))
@@ -56,7 +56,7 @@ impl Gist {
             }
         }
         let message = unmarked(&message).into_owned();
-        Gist { code: finding.code, place: cx.sources.origin(finding.primary.span), message }
+        FindingGist { code: finding.code, place: cx.sources.origin(finding.primary.span), message }
     }
 }
 
@@ -79,13 +79,13 @@ struct Occurrence<'m> {
 }
 
 impl<'m> SameFaults<'m> {
-    pub(super) fn add(&mut self, finding: &Finding, gist: &Gist, variant: &'m Variant) {
+    pub(super) fn add(&mut self, finding: &Finding, gist: &FindingGist, variant: &'m Variant) {
         let one = Occurrence { variant, message: gist.message.clone(), new_values: new_values(finding) };
         self.0.entry((gist.code, gist.place)).or_default().push(one);
     }
 
     /// Those that get the same message, or need the same values.
-    pub(super) fn variants(&self, finding: &Finding, gist: &Gist) -> Vec<&'m Variant> {
+    pub(super) fn variants(&self, finding: &Finding, gist: &FindingGist) -> Vec<&'m Variant> {
         let values = new_values(finding);
         let here = self.0.get(&(gist.code, gist.place)).into_iter().flatten();
         let same = here.filter(|other| other.message == gist.message || other.new_values == values);
@@ -100,7 +100,7 @@ fn each_once(mut variants: Vec<&Variant>) -> Vec<&Variant> {
 }
 
 /// Findings that would be repeats, but one is a warning and the other a hint. A baseline may have one entry for both.
-pub(crate) struct Twins(HashMap<Twin, Twin>);
+pub(crate) struct SeverityTwins(HashMap<Twin, Twin>);
 
 /// The rule, the place, the severity and the first node.
 type Twin = (Code, Span, Severity, Option<String>);
@@ -109,7 +109,7 @@ fn as_twin(finding: &Diagnostic) -> Twin {
     (finding.code, finding.found_at(), finding.severity, finding.nodes.first().cloned())
 }
 
-impl Twins {
+impl SeverityTwins {
     /// Lets baselines also know each by the fingerprint of the other.
     pub(crate) fn share_fingerprints(&self, findings: &mut [Diagnostic]) {
         if self.0.is_empty() {
@@ -125,12 +125,12 @@ impl Twins {
 }
 
 /// The first of each, which names the nodes and the variants of its repeats.
-pub(crate) fn once(all: Vec<Printed<'_>>, model: &Model) -> (Vec<Diagnostic>, Twins) {
+pub(crate) fn once(all: Vec<PrintedDiagnostic<'_>>, model: &Model) -> (Vec<Diagnostic>, SeverityTwins) {
     let mut positions: HashMap<_, HashMap<Severity, usize>> = HashMap::default();
     let mut kept: Vec<(Diagnostic, Vec<&Variant>)> = Vec::with_capacity(all.len());
 
     let mut stages: HashMap<usize, Vec<&Stage>> = HashMap::default();
-    for Printed { mut diagnostic, gist, variants, stage, to_change } in all {
+    for PrintedDiagnostic { mut diagnostic, gist, variants, stage, to_change } in all {
         to_change::mark(&mut diagnostic, to_change);
         let identity = (gist, diagnostic.policy.clone(), diagnostic.changed_cluster());
         let position =
@@ -175,7 +175,7 @@ pub(crate) fn once(all: Vec<Printed<'_>>, model: &Model) -> (Vec<Diagnostic>, Tw
         }
     }
     let named = kept.into_iter().map(|(diagnostic, variants)| naming(diagnostic, &each_once(variants)));
-    (named.collect(), Twins(twins))
+    (named.collect(), SeverityTwins(twins))
 }
 
 /// The names of the stages that share their nodes, by the first of them.
@@ -185,7 +185,7 @@ impl<'m> Families<'m> {
     fn new(model: &'m Model) -> Families<'m> {
         let mut names: HashMap<_, Vec<_>> = HashMap::default();
         // It only has the findings that no other stage has.
-        for stage in model.compose.stages.all.values().filter(|stage| stage.basis != Basis::Plain) {
+        for stage in model.compose.stages.all.values().filter(|stage| stage.basis != StartEvidence::Plain) {
             names.entry(stage.first).or_default().push(stage.name.as_str());
         }
         Families(names)

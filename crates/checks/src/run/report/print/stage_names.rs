@@ -9,7 +9,7 @@ use crate::run::report::variants::stages::stage_of;
 use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::{DeploymentRef, Variant};
 use kraftlint_reading::by_name;
-use kraftlint_reading::compose::Basis;
+use kraftlint_reading::compose::StartEvidence;
 
 /// The names under which a baseline stores the stages or variants of a finding. `None` if its platform has none.
 pub(super) fn stage_names(
@@ -29,7 +29,7 @@ pub(super) fn stage_names(
 
 /// Whether the stage is a plain `docker compose up` that a script or the user runs.
 pub(super) fn is_proven_plain_start(stage: &Stage) -> bool {
-    is_plain_start(stored_name(stage)) && stage.basis <= Basis::Command
+    is_plain_start(stored_name(stage)) && stage.basis <= StartEvidence::Command
 }
 
 /// The projects with a stage that older baselines do not cover, each by its first stage.

@@ -8,9 +8,9 @@ use crate::base::prelude::*;
 
 /// The rendered files into which each value goes. Empty until a fix needs it.
 #[derive(Default)]
-pub(crate) struct HostVariables(OnceCell<HashMap<Span, Vec<FileId>>>);
+pub(crate) struct RenderedValueUses(OnceCell<HashMap<Span, Vec<FileId>>>);
 
-impl HostVariables {
+impl RenderedValueUses {
     /// Moves the fixes of `finding` to the inventory, where that is possible.
     pub(crate) fn take_fixes(&self, cx: &Context<'_>, finding: &mut Finding) {
         let hosts = finding

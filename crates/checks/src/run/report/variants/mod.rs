@@ -13,15 +13,20 @@ use crate::base::diagnostic::trace;
 use crate::base::english::sentence;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk;
-use change::{Change, Paste, Rewrite};
+use change::{LinesToPaste, ValueChange, VariantAdvice};
 use kraftlint_model::VariantKind;
-use other_clusters::reach::{Owners, Reach};
+use other_clusters::reach::{ChangeOwners, SharingClusters};
 use other_clusters::redirect::spare_other_clusters;
-use sharing::Sharing;
+use sharing::SharedVariants;
 
 /// Moves the advice and the fix of `finding` to the files of its variant. `fits_all` says that its pods or
 /// hosts all need the same values.
-pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_, '_>, finding: &mut Finding, fits_all: bool) {
+pub(crate) fn redirect(
+    cx: &Context<'_>,
+    sharing: &SharedVariants<'_, '_>,
+    finding: &mut Finding,
+    fits_all: bool,
+) {
     // A disk may only take another value for a key.
     for part in std::mem::take(&mut finding.advice) {
         match part {
@@ -52,8 +57,8 @@ pub(crate) fn redirect(cx: &Context<'_>, sharing: &Sharing<'_, '_>, finding: &mu
 /// The same for a finding without a variant, whose cluster may still share lines with others.
 pub(crate) fn keep_off_shared_lines<'m>(
     cx: &'m Context<'m>,
-    reach: Option<&Reach<'m>>,
-    owners: &Owners<'m>,
+    reach: Option<&SharingClusters<'m>>,
+    owners: &ChangeOwners<'m>,
     finding: &mut Finding,
 ) {
     if reach.is_some_and(|reach| spare_other_clusters(cx, reach, owners, finding)) {
@@ -63,13 +68,13 @@ pub(crate) fn keep_off_shared_lines<'m>(
     finding.advice.extend(advice.map(Advice::from));
 }
 
-fn apply(finding: &mut Finding, rewrite: Rewrite) {
+fn apply(finding: &mut Finding, rewrite: VariantAdvice) {
     let mut lead = finding.new_values().next().map_or("", |new| &new.lead);
     // A lead may go on from the sentence before it.
     let position_of_warning = if lead.is_empty() { 0 } else { rewrite.pastes.len() };
 
     let mut parts = Vec::new();
-    for Paste { what, lines } in rewrite.pastes {
+    for LinesToPaste { what, lines } in rewrite.pastes {
         parts.push(Advice::from(sentence(lead, &what)).then(Advice::Lines(lines)));
         lead = "";
     }
@@ -90,9 +95,9 @@ fn apply(finding: &mut Finding, rewrite: Rewrite) {
 /// Where a change belongs, if there are no lines to paste for it.
 fn in_general(
     cx: &Context<'_>,
-    sharing: &Sharing<'_, '_>,
+    sharing: &SharedVariants<'_, '_>,
     finding: &Finding,
-    changes: &[Change],
+    changes: &[ValueChange],
 ) -> Option<String> {
     let mut places = changes.iter().map(|change| change.place).chain([finding.primary.span]);
     let (place, warning) = places.find_map(|place| Some((place, sharing.warning(place)?)))?;

@@ -1,15 +1,19 @@
 //! The patch with which an overlay changes a value of its base.
 
-use super::change::{Change, Paste, Rewrite};
-use super::sharing::Sharing;
-use crate::base::advice::notation::Notation;
+use super::change::{LinesToPaste, ValueChange, VariantAdvice};
+use super::sharing::SharedVariants;
+use crate::base::advice::notation::EntryNotation;
 use crate::base::advice::yaml_lines::{YamlFile, quoted};
 use crate::base::prelude::*;
 
 const PATCHES: &str = "patches";
 
 /// `None` if the base can be changed itself, or if a value is a part of a longer text.
-pub(super) fn patch(cx: &Context<'_>, sharing: &Sharing<'_, '_>, changes: &[Change]) -> Option<Rewrite> {
+pub(super) fn patch(
+    cx: &Context<'_>,
+    sharing: &SharedVariants<'_, '_>,
+    changes: &[ValueChange],
+) -> Option<VariantAdvice> {
     let warning = changes.iter().find_map(|change| sharing.warning(change.place))?;
 
     let mut by_object = Groups::default();
@@ -33,7 +37,7 @@ pub(super) fn patch(cx: &Context<'_>, sharing: &Sharing<'_, '_>, changes: &[Chan
     let edits = edits.collect::<Option<Vec<_>>>().filter(|_| sharing.built_on_own().is_empty());
     let fix = edits.and_then(|edits| Fix::of("add a patch".to_owned(), edits));
     let what = format!("add these lines to the end of `{PATCHES}` in {files}:");
-    Some(Rewrite { warning: Some(warning), pastes: vec![Paste { what, lines }], fix })
+    Some(VariantAdvice { warning: Some(warning), pastes: vec![LinesToPaste { what, lines }], fix })
 }
 
 /// Patches run before an overlay adds its prefix, so they need the name that the base has.
@@ -44,7 +48,7 @@ fn target(cx: &Context<'_>, object: &YamlFile) -> Option<String> {
 }
 
 /// An operation of JSON Patch. A strategic merge would reorder variables, and replace the lists of an operator.
-fn operation(object: &YamlFile, change: &Change) -> Option<String> {
+fn operation(object: &YamlFile, change: &ValueChange) -> Option<String> {
     let old = object.scalar_at(change.place)?;
     let Some(added) = change.added() else {
         let value = old.with(change.place, &change.value)?;
@@ -59,14 +63,14 @@ fn operation(object: &YamlFile, change: &Change) -> Option<String> {
     let name = &added.spelling.name;
     let (path, value) = match (added.spelling.notation, old.path.as_slice()) {
         _ if !old.is_one_line() => return None,
-        (Notation::Mapping { .. }, [mapping @ .., _]) => {
+        (EntryNotation::Mapping { .. }, [mapping @ .., _]) => {
             let path = pointer(&[mapping, std::slice::from_ref(name)].concat());
             (path, typed(&change.value, mapping.first()? == "data"))
         }
-        (Notation::Object, [list @ .., _, _]) => {
+        (EntryNotation::Object, [list @ .., _, _]) => {
             (pointer(list) + "/-", format!("{{name: {name}, value: {}}}", quoted(&change.value)))
         }
-        (Notation::Assignment { after: "- ", .. }, [list @ .., _]) => {
+        (EntryNotation::Assignment { after: "- ", .. }, [list @ .., _]) => {
             (pointer(list) + "/-", quoted(&format!("{name}={}", change.value)))
         }
         _ => return None,

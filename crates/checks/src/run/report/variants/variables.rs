@@ -1,10 +1,10 @@
 //! The values of a chart, or the variables of an inventory, that change a setting.
 
-use super::change::{Change, NewSetting, Paste, Rewrite};
-use super::other_clusters::spared::Spared;
+use super::change::{LinesToPaste, NewSetting, ValueChange, VariantAdvice};
+use super::other_clusters::spared::DependentCluster;
 use super::other_clusters::users::{is_for_all_hosts, is_for_ansible};
-use super::sharing::Sharing;
-use crate::base::advice::yaml_lines::{Entry, Scalar, YamlFile, nested, quoted, scalar};
+use super::sharing::SharedVariants;
+use crate::base::advice::yaml_lines::{YamlEntry, YamlFile, YamlScalar, nested, quoted, scalar};
 use crate::base::english::{capitalized, join_all, these_lines};
 use crate::base::prelude::*;
 use kraftlint_model::{Variant, VariantKind};
@@ -17,21 +17,25 @@ struct Lines {
     /// Variables that no other variant uses.
     in_place: Vec<InPlace>,
     /// For the variant's own file.
-    overrides: Vec<Entry>,
+    overrides: Vec<YamlEntry>,
     /// The same keys with today's values.
-    old_values: Vec<Entry>,
+    old_values: Vec<YamlEntry>,
 }
 
 /// An entry for the file that has the variable today.
 struct InPlace {
     file: FileId,
-    entry: Entry,
+    entry: YamlEntry,
     /// `None` if the entry is new.
     edit: Option<Edit>,
 }
 
 /// `None` if the advice works as it is, or if there are no exact lines.
-pub(super) fn set(cx: &Context<'_>, sharing: &Sharing<'_, '_>, changes: &[Change]) -> Option<Rewrite> {
+pub(super) fn set(
+    cx: &Context<'_>,
+    sharing: &SharedVariants<'_, '_>,
+    changes: &[ValueChange],
+) -> Option<VariantAdvice> {
     let mut lines = Lines::default();
     for change in changes {
         match variable_of(cx, sharing.own, change) {
@@ -55,7 +59,7 @@ pub(super) fn is_template(file: &str) -> bool {
 
 /// The variable that has the text to replace, if nothing else depends on it. For a new setting, the key
 /// beside it in a mapping of settings.
-fn variable_of(cx: &Context<'_>, variant: &Variant, change: &Change) -> Option<Scalar> {
+fn variable_of(cx: &Context<'_>, variant: &Variant, change: &ValueChange) -> Option<YamlScalar> {
     let origin = cx.sources.origin(change.place);
     let is_copied = cx.sources.text(origin) == cx.sources.text(change.place);
     if !is_copied || is_template(cx.sources.name(origin.file)) {
@@ -71,7 +75,7 @@ fn variable_of(cx: &Context<'_>, variant: &Variant, change: &Change) -> Option<S
 }
 
 /// One variable for all replication factors can change. One that is also the number of pods cannot.
-fn has_other_uses(cx: &Context<'_>, variant: &Variant, change: &Change, variable: Span) -> bool {
+fn has_other_uses(cx: &Context<'_>, variant: &Variant, change: &ValueChange, variable: Span) -> bool {
     let mut wanted = vec![change.place];
     if let Some(new) = &change.setting
         && let Some(node) = cx.model.node(new.node)
@@ -88,7 +92,12 @@ fn has_other_uses(cx: &Context<'_>, variant: &Variant, change: &Change, variable
 }
 
 /// `variable` with its new value, or the new setting beside it.
-fn entry(cx: &Context<'_>, variant: &Variant, change: &Change, variable: &Scalar) -> Option<Entry> {
+fn entry(
+    cx: &Context<'_>,
+    variant: &Variant,
+    change: &ValueChange,
+    variable: &YamlScalar,
+) -> Option<YamlEntry> {
     let mut keys = variable.path.clone();
     let value = match change.added() {
         Some(added) => {
@@ -105,16 +114,16 @@ fn entry(cx: &Context<'_>, variant: &Variant, change: &Change, variable: &Scalar
         true => quoted(&value),
         false => scalar(&value),
     };
-    Some(Entry { keys, value })
+    Some(YamlEntry { keys, value })
 }
 
 impl Lines {
     fn set_variable(
         &mut self,
         cx: &Context<'_>,
-        sharing: &Sharing<'_, '_>,
-        change: &Change,
-        variable: &Scalar,
+        sharing: &SharedVariants<'_, '_>,
+        change: &ValueChange,
+        variable: &YamlScalar,
     ) -> Option<()> {
         let entry = entry(cx, sharing.own, change, variable)?;
 
@@ -135,7 +144,7 @@ impl Lines {
         }
         // Helm drops a key that is set to null.
         let old = if variable.is_key { "null".into() } else { cx.sources.text(variable.span) };
-        self.old_values.push(Entry { keys: entry.keys.clone(), value: old.into_owned() });
+        self.old_values.push(YamlEntry { keys: entry.keys.clone(), value: old.into_owned() });
         self.overrides.push(entry);
         Some(())
     }
@@ -144,8 +153,8 @@ impl Lines {
     fn change_template(
         &mut self,
         cx: &Context<'_>,
-        sharing: &Sharing<'_, '_>,
-        change: &Change,
+        sharing: &SharedVariants<'_, '_>,
+        change: &ValueChange,
     ) -> Option<()> {
         let setting = change.setting.as_ref()?;
         let template = cx.sources.origin(change.place).file;
@@ -175,20 +184,20 @@ impl Lines {
             false => with_helm_value(setting, around_value)?,
         };
         self.in_template.extend(lines);
-        self.overrides.push(Entry::new([name.as_str()], quoted(&change.value)));
-        self.old_values.push(Entry::new([name.as_str()], quoted("")));
+        self.overrides.push(YamlEntry::new([name.as_str()], quoted(&change.value)));
+        self.old_values.push(YamlEntry::new([name.as_str()], quoted("")));
         Some(())
     }
 
     fn rewrite(
         self,
         cx: &Context<'_>,
-        sharing: &Sharing<'_, '_>,
+        sharing: &SharedVariants<'_, '_>,
         warning: Option<String>,
-    ) -> Option<Rewrite> {
+    ) -> Option<VariantAdvice> {
         let mut pastes = Vec::new();
         let mut say = |verb: &str, files: &str, lines: Vec<String>| {
-            pastes.push(Paste { what: format!("{verb} {} in {files}:", these_lines(&lines)), lines });
+            pastes.push(LinesToPaste { what: format!("{verb} {} in {files}:", these_lines(&lines)), lines });
         };
         // A part that only the user can do is `None`.
         let mut edits: Vec<Option<Edit>> = Vec::new();
@@ -214,7 +223,7 @@ impl Lines {
             }
 
             for other in sharing.built_on_own() {
-                let Spared::Variant(other, sources) = other else { return None };
+                let DependentCluster::Variant(other, sources) = other else { return None };
                 let file = YamlFile::read(sources, other.file).filter(|_| !other.has_inline_values)?;
                 let inherited =
                     Vec::from_iter(self.old_values.iter().filter(|old| !file.has(&old.keys)).cloned());
@@ -228,7 +237,7 @@ impl Lines {
         let entries = self.in_place.iter().map(|one| &one.entry).chain(&self.overrides);
         let names = Vec::from_iter(entries.map(|entry| entry.keys.join(".")));
         let edits: Option<Vec<Edit>> = edits.into_iter().collect();
-        Some(Rewrite {
+        Some(VariantAdvice {
             warning,
             pastes,
             fix: edits.and_then(|edits| Fix::of(format!("set {}", join_names(&names)), edits)),
@@ -280,7 +289,7 @@ fn with_helm_value(setting: &NewSetting, (before, after): (&str, &str)) -> Optio
 }
 
 /// Do the same keys in the variant's own file win?
-fn can_override(cx: &Context<'_>, variant: &Variant, variable: &Scalar) -> bool {
+fn can_override(cx: &Context<'_>, variant: &Variant, variable: &YamlScalar) -> bool {
     if !is_for_ansible(variant) {
         let is_manifest = variable.path.first().is_some_and(|key| key == "spec");
         return !is_manifest && !has_subcharts(cx, variant);
@@ -297,7 +306,11 @@ fn has_subcharts(cx: &Context<'_>, variant: &Variant) -> bool {
 }
 
 /// The file whose variables reach all nodes of `variant`, and no others. It may not exist yet.
-fn file_for_variables(cx: &Context<'_>, sharing: &Sharing<'_, '_>, variant: &Variant) -> Option<String> {
+fn file_for_variables(
+    cx: &Context<'_>,
+    sharing: &SharedVariants<'_, '_>,
+    variant: &Variant,
+) -> Option<String> {
     let own = cx.sources.name(variant.file);
     if !is_for_ansible(variant) {
         return (!variant.has_inline_values).then(|| own.to_owned());

@@ -8,27 +8,27 @@ pub(super) mod transfer;
 use crate::base::context::Context;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::run::checklist::judgements::Judgements;
+use crate::run::checklist::judgements::FoundingResults;
 use crate::run::checklist::saved::ShownBySource;
 use crate::run::dispatch;
-use crate::run::dispatch::Searched;
+use crate::run::dispatch::CheckResults;
 use crate::run::passes::assess::assess;
 use crate::run::passes::confidence;
 use crate::run::report::passed_secrets::hide_passed_secrets;
 use crate::run::table::CHECKS;
-use kraftlint_model::snapshots::nodes::View;
-use kraftlint_model::{Clusters, Loaded};
+use kraftlint_model::snapshots::nodes::SnapshotView;
+use kraftlint_model::{Clusters, LoadedModel};
 use kraftlint_reading::source::Sources;
 
 const AS_SAVED: &str = "The node had this problem when its files were saved, but your configuration now has different values. \
      Once the node runs with those values, save its files again.";
 
 /// Adds the faults of the other views to those that were `found`. Returns the answers that need no saved file.
-pub(crate) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) -> ShownBySource {
+pub(crate) fn judge(loaded: &mut LoadedModel, settings: &Settings, found: &mut Sink) -> ShownBySource {
     let mut shown = ShownBySource::default();
     for (view, mut other) in std::mem::take(&mut loaded.other_views) {
-        let Searched { found: mut faults, judgements, .. } = dispatch::search(&CHECKS, &other, settings);
-        if view == View::Source {
+        let CheckResults { found: mut faults, judgements, .. } = dispatch::search(&CHECKS, &other, settings);
+        if view == SnapshotView::Source {
             shown = passed(&other, &judgements);
         }
         hide_passed_secrets(&other.model, &mut other.sources);
@@ -39,7 +39,7 @@ pub(crate) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
         drop_repeats(&mut faults, &other.sources, found, &loaded.sources);
 
         for mut finding in transfer::findings(faults, &other, loaded, settings) {
-            if view == View::Saved {
+            if view == SnapshotView::Saved {
                 finding.advice = vec![AS_SAVED.into()];
             }
             found.push(finding);
@@ -52,7 +52,7 @@ pub(crate) fn judge(loaded: &mut Loaded, settings: &Settings, found: &mut Sink) 
     shown
 }
 
-fn passed(source: &Loaded, judgements: &[Judgements]) -> ShownBySource {
+fn passed(source: &LoadedModel, judgements: &[FoundingResults]) -> ShownBySource {
     let mut shown = ShownBySource::default();
     for (cluster, own) in source.clusters.iter().zip(judgements) {
         let nodes = cluster.nodes.iter().filter_map(|at| source.model.node(*at));
@@ -76,7 +76,7 @@ fn give_to_successors(found: &mut Sink, cx: &Context<'_>) {
 }
 
 /// Keeps the errors and founding faults that the rest of the files cannot refute.
-fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Clusters) {
+fn keep_faults(found: &mut Sink, view: SnapshotView, cx: &Context<'_>, clusters: &Clusters) {
     found.retain(|finding| !finding.is_consequence());
     found.retain(|finding| {
         let least = if finding.is_founding() { Severity::Warning } else { Severity::Error };
@@ -84,7 +84,7 @@ fn keep_faults(found: &mut Sink, view: View, cx: &Context<'_>, clusters: &Cluste
             return false;
         }
         match view {
-            View::Saved => is_in_saved_files(finding, cx.model),
+            SnapshotView::Saved => is_in_saved_files(finding, cx.model),
             _ => !confidence::assumes_no_more(finding, cx, clusters) && !misses_host(finding, cx, clusters),
         }
     });

@@ -1,27 +1,32 @@
 //! Moves a finding from another view into the model of the run. It is printed first, because its advice may be for a node that
 //! only that view has.
 
-use crate::base::diagnostic::{Blamed, Diagnostic, HelpPart};
+use crate::base::diagnostic::{BlamedMistakes, Diagnostic, HelpPart};
 use crate::base::finding::Blame;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::base::survey::Outside;
+use crate::base::survey::OutsideFacts;
 use crate::run::report::{merge, odd_ones, print};
-use kraftlint_model::Loaded;
+use kraftlint_model::LoadedModel;
 use kraftlint_reading::source::{self, Sources};
 
 /// The findings of the model `from`, with the nodes and places of the model `into`.
-pub(crate) fn findings(mut found: Sink, from: &Loaded, into: &mut Loaded, settings: &Settings) -> Sink {
+pub(crate) fn findings(
+    mut found: Sink,
+    from: &LoadedModel,
+    into: &mut LoadedModel,
+    settings: &Settings,
+) -> Sink {
     odd_ones::find(&mut found, &from.model, &from.sources);
     let cx = Context::new(from, settings);
     let faults = merge::faults(&cx, found);
     let declared = Vec::from_iter(faults.iter().map(|one| {
-        (one.first.impact.own_harm.clone().filter(Damage::names_no_node), one.first.impact.own_breaks)
+        (one.first.impact.own_harm.clone().filter(ClusterDamage::names_no_node), one.first.impact.own_breaks)
     }));
 
     let mut transfer = Transfer::new(from, into);
     let mut moved = Sink::new();
-    for (printed, declared) in print::all(&cx, &Outside::default(), faults).into_iter().zip(declared) {
+    for (printed, declared) in print::all(&cx, &OutsideFacts::default(), faults).into_iter().zip(declared) {
         let mut finding = transfer.finding(printed.diagnostic);
         (finding.impact.own_harm, finding.impact.own_breaks) = declared;
         moved.push(finding);
@@ -30,7 +35,7 @@ pub(crate) fn findings(mut found: Sink, from: &Loaded, into: &mut Loaded, settin
 }
 
 struct Transfer<'m> {
-    from: &'m Loaded,
+    from: &'m LoadedModel,
     sources: &'m mut Sources,
     files: HashMap<FileId, FileId>,
     nodes: HashMap<&'m str, NodeRef>,
@@ -38,8 +43,8 @@ struct Transfer<'m> {
 }
 
 impl<'m> Transfer<'m> {
-    fn new(from: &'m Loaded, into: &'m mut Loaded) -> Self {
-        let Loaded { sources, model, clusters, comments, .. } = into;
+    fn new(from: &'m LoadedModel, into: &'m mut LoadedModel) -> Self {
+        let LoadedModel { sources, model, clusters, comments, .. } = into;
         let members =
             clusters.entries().flat_map(|(at, cluster)| cluster.nodes.iter().map(move |node| (*node, at)));
         let mut transfer = Transfer {
@@ -88,7 +93,7 @@ impl<'m> Transfer<'m> {
         finding.program = program.cloned();
         finding.advice = printed.advice().into_iter().map(advice).collect();
         // The help already has it.
-        finding.precaution = Some(Caution::NONE);
+        finding.precaution = Some(DataCaution::NONE);
         finding.impact.effect = printed.effect;
         finding.impact.refused_by = printed.refused_by;
         finding.impact.refused_in = printed.refused_in;
@@ -100,7 +105,7 @@ impl<'m> Transfer<'m> {
         finding.severity(printed.severity)
     }
 
-    fn blame(&mut self, blamed: &Blamed) -> Blame {
+    fn blame(&mut self, blamed: &BlamedMistakes) -> Blame {
         Blame {
             causes: blamed.causes.iter().map(|cause| self.place(*cause)).collect(),
             nodes: blamed.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied()).collect(),

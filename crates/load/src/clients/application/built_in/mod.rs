@@ -10,7 +10,7 @@ use super::proxies::passes_on;
 use super::{clients, code};
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::addresses;
-use settings::Settings;
+use settings::ProgramSettings;
 
 /// What the settings in images say.
 #[derive(Default)]
@@ -36,7 +36,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
         }
         let files =
             files.get_or_init(|| reader.files.listed(&|name| by_name::APPLICATION_SETTINGS.contains(&name)));
-        let Some(settings) = only_below(files, folder).and_then(|file| Settings::read(reader, process, file))
+        let Some(settings) =
+            only_below(files, folder).and_then(|file| ProgramSettings::read(reader, process, file))
         else {
             continue;
         };
@@ -124,7 +125,7 @@ fn asked(
     reader: &mut Reader<'_>,
     model: &Model,
     at: ProcessRef,
-    settings: &Settings,
+    settings: &ProgramSettings,
     code: &mut Code<'_>,
 ) -> Vec<(Text, Text)> {
     let servers = settings.servers(model, at);

@@ -5,10 +5,10 @@ use crate::clients::application::broker_addresses::{just_misses, leads_to_broker
 use crate::clients::application::clients::is_ignored_by_spring;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::programs::program::{self, Entry};
+use crate::shared::programs::program::{self, ProgramEntry};
 use crate::shared::programs::{framework, spring_binding};
 use crate::shared::search::addresses::addresses;
-use kraftlint_knowledge::image::reference::Reference;
+use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::neighbour::variables::{names_servers, without_index};
 
 /// Variables that bring other settings into these programs, by the start of their names.
@@ -34,14 +34,14 @@ const PROFILE: &str = "SPRING_PROFILES_ACTIVE";
 const PROD: &str = "%prod.";
 
 /// The settings with which a program runs, and the variables of its container.
-pub(super) struct Settings {
-    entries: Vec<Entry>,
+pub(super) struct ProgramSettings {
+    entries: Vec<ProgramEntry>,
     variables: Vec<(String, String)>,
 }
 
-impl Settings {
+impl ProgramSettings {
     /// `None` if the program may get others than those in the file `name` and in its profile.
-    pub(super) fn read(reader: &mut Reader<'_>, process: &Process, name: &str) -> Option<Settings> {
+    pub(super) fn read(reader: &mut Reader<'_>, process: &Process, name: &str) -> Option<ProgramSettings> {
         let mut entries = entries(reader, name);
         let mut variables = (!entries.is_empty()).then(|| variables(reader, process))??;
         let of_profile = of_profile(reader, name, &variables)?;
@@ -60,7 +60,7 @@ impl Settings {
         let for_prod: Vec<String> =
             entries.iter().filter_map(|e| e.key.as_str().strip_prefix(PROD).map(str::to_owned)).collect();
         entries.retain(|e| !for_prod.iter().any(|key| key == e.key.as_str()));
-        let brings_others = |e: &Entry| {
+        let brings_others = |e: &ProgramEntry| {
             let key = e.key.as_str();
             key.starts_with("spring.profiles")
                 || key.starts_with("spring.config")
@@ -71,7 +71,7 @@ impl Settings {
         let has_others = !beside(reader, name, "bootstrap").is_empty()
             || entries.iter().any(brings_others)
             || has_other_settings(process, &variables);
-        (!has_others).then_some(Settings { entries, variables })
+        (!has_others).then_some(ProgramSettings { entries, variables })
     }
 
     /// The addresses that lead the service to a broker or to itself, each with its key.
@@ -85,11 +85,11 @@ impl Settings {
                         || just_misses(model, at, &a)
                 })
         };
-        let counts = |e: &&Entry| {
+        let counts = |e: &&ProgramEntry| {
             names_servers(e.key.as_str()) && astray(&e.value) && !is_overridden(e, &self.variables)
         };
         // Without a reference to a variable around it: `${BROKERS:localhost:9092}`.
-        let servers = |entry: &Entry| -> Vec<(Text, Text)> {
+        let servers = |entry: &ProgramEntry| -> Vec<(Text, Text)> {
             addresses(entry.value.slice()).map(|a| (entry.key.clone(), a.to_text())).collect()
         };
         self.entries.iter().filter(counts).flat_map(servers).collect()
@@ -100,8 +100,9 @@ impl Settings {
         let place = self.entries.iter().find(|e| e.key.as_str().starts_with("spring.kafka."))?.key.span();
         let speaks = |name: &str| contains_any(&plain(name), &["BOOTSTRAP", "BROKER"]);
         // The application may have a key of its own for them.
-        let has_address =
-            |e: &Entry| e.key.as_str().contains("kafka") && addresses(e.value.slice()).next().is_some();
+        let has_address = |e: &ProgramEntry| {
+            e.key.as_str().contains("kafka") && addresses(e.value.slice()).next().is_some()
+        };
         let is_set = self.entries.iter().any(|e| {
             speaks(e.key.as_str())
                 || has_address(e)
@@ -117,7 +118,7 @@ impl Settings {
     }
 
     /// The addresses of Schema Registry. Spring passes them on to serializers, and only Confluent's use them.
-    pub(super) fn registries(&self) -> impl Iterator<Item = &Entry> {
+    pub(super) fn registries(&self) -> impl Iterator<Item = &ProgramEntry> {
         let is_set =
             self.variables.iter().any(|(name, value)| !value.is_empty() && plain(name).contains("REGISTRY"));
         let has_serializer = self.entries.iter().any(|e| e.value.as_str().starts_with("io.confluent."));
@@ -137,7 +138,7 @@ fn names_registry(key: &str) -> bool {
     plain(key).ends_with("SCHEMAREGISTRYURL")
 }
 
-fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
+fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<ProgramEntry> {
     let Ok(file) = reader.open(name) else { return Vec::new() };
     if name.ends_with(".properties") {
         return spring_binding::keys(program::entries(&reader.parse(file)));
@@ -159,7 +160,7 @@ fn variables(reader: &mut Reader<'_>, process: &Process) -> Option<Vec<(String, 
     let changes = |word: &str| contains_any(word, &["-D", "--", "profile", "kafka", "config"]);
     // Such an image only shares the folder with the program that has these settings.
     let is_other =
-        matches!(Reference::parse(built.base.as_str()).name, "node" | "python" | "postgres" | "mysql");
+        matches!(ImageReference::parse(built.base.as_str()).name, "node" | "python" | "postgres" | "mysql");
     let mut brings = |copy: &Mount| match copy.beside() {
         Some(script) if by_name::is_sh(script) => {
             let is_java = |line: &&str| line.contains("java ") || line.contains("export ");
@@ -188,7 +189,7 @@ fn plain(name: &str) -> String {
 }
 
 /// Does a variable set the same key, or the one that the value refers to: `${BROKERS:localhost:9092}`?
-fn is_overridden(entry: &Entry, variables: &[(String, String)]) -> bool {
+fn is_overridden(entry: &ProgramEntry, variables: &[(String, String)]) -> bool {
     let key = entry.key.as_str();
     let key = plain(key.strip_prefix(PROD).unwrap_or(key));
     let value = entry.value.as_str();
@@ -208,7 +209,11 @@ fn is_overridden(entry: &Entry, variables: &[(String, String)]) -> bool {
 }
 
 /// The settings of the profile or environment that a variable chooses for the main file `name`; `None` if they are unknown.
-fn of_profile(reader: &mut Reader<'_>, name: &str, variables: &[(String, String)]) -> Option<Vec<Entry>> {
+fn of_profile(
+    reader: &mut Reader<'_>,
+    name: &str,
+    variables: &[(String, String)],
+) -> Option<Vec<ProgramEntry>> {
     let chosen = |names: &[&str]| {
         variables.iter().find(|(name, _)| names.contains(&name.as_str())).map(|(_, value)| value.trim())
     };
@@ -230,7 +235,7 @@ fn of_profile(reader: &mut Reader<'_>, name: &str, variables: &[(String, String)
     }
 
     let files = beside(reader, name, &format!("application-{profile}"));
-    let mut parts: Vec<Vec<Entry>> = files.iter().map(|file| entries(reader, file)).collect();
+    let mut parts: Vec<Vec<ProgramEntry>> = files.iter().map(|file| entries(reader, file)).collect();
     for file in files.iter().map(String::as_str).chain([name]).filter(|file| !file.ends_with(".properties")) {
         let file = reader.open(file).ok()?;
         parts.push(framework::for_profile(&reader.yaml(file), profile)?);

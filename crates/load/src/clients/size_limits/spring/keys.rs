@@ -2,12 +2,12 @@
 
 use super::application::SpringApplication;
 use crate::clients::size_limits::libraries::{MAY_BE_IGNORED, is_for_jvm};
-use crate::clients::size_limits::mention::{KEY, Mention};
+use crate::clients::size_limits::mention::{KEY, LimitMention};
 use crate::clients::size_limits::mentions;
-use crate::clients::size_limits::owner::Owner;
+use crate::clients::size_limits::owner::LimitOwner;
 use crate::shared::prelude::*;
-use crate::shared::programs::limit_names::{Name, REQUEST};
-use crate::shared::programs::program::Entry;
+use crate::shared::programs::limit_names::{LimitName, REQUEST};
+use crate::shared::programs::program::ProgramEntry;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_model::clients::size_limits::ForeignKey;
 
@@ -22,7 +22,7 @@ pub(crate) enum KeyUse {
 }
 
 /// Who may read the keys of Spring applications.
-pub(crate) struct Readers<'m> {
+pub(crate) struct SpringKeyReaders<'m> {
     reader: &'m Reader<'m>,
     model: &'m Model,
     applications: &'m HashMap<String, SpringApplication>,
@@ -34,14 +34,14 @@ pub(crate) struct Readers<'m> {
     code: Vec<String>,
 }
 
-impl<'m> Readers<'m> {
+impl<'m> SpringKeyReaders<'m> {
     /// `named` has the files with the name of a limit, without tests.
     pub(crate) fn new(
         reader: &'m Reader<'m>,
         model: &'m Model,
         applications: &'m HashMap<String, SpringApplication>,
-        named: &[(FileId, Vec<Name>)],
-    ) -> Readers<'m> {
+        named: &[(FileId, Vec<LimitName>)],
+    ) -> SpringKeyReaders<'m> {
         let mut in_containers = HashMap::default();
         for (folder, application) in applications {
             for at in application.runs.iter().map(|run| run.container) {
@@ -58,11 +58,11 @@ impl<'m> Readers<'m> {
             }
         }
         let code = if applications.is_empty() { Vec::new() } else { reader.files.listed(&is_for_jvm) };
-        Readers { reader, model, applications, in_containers, with_name_in_code, code }
+        SpringKeyReaders { reader, model, applications, in_containers, with_name_in_code, code }
     }
 
-    pub(crate) fn use_of(&self, mention: &Mention) -> KeyUse {
-        let is_candidate = mention.owner == Owner::Producer && mention.name.stem == REQUEST;
+    pub(crate) fn use_of(&self, mention: &LimitMention) -> KeyUse {
+        let is_candidate = mention.owner == LimitOwner::Producer && mention.name.stem == REQUEST;
         let Some((folder, application, entry)) = is_candidate.then(|| self.entry_of(mention)).flatten()
         else {
             return KeyUse::Read;
@@ -98,7 +98,7 @@ impl<'m> Readers<'m> {
     }
 
     /// The setting that a mention stands for, with its application and the folder of that.
-    fn entry_of(&self, mention: &Mention) -> Option<(&'m str, &'m SpringApplication, &'m Entry)> {
+    fn entry_of(&self, mention: &LimitMention) -> Option<(&'m str, &'m SpringApplication, &'m ProgramEntry)> {
         let sources = &self.reader.sources;
         let Some(at) = mention.process else {
             let folder = path::parent(sources.name(mention.place.file));
@@ -131,7 +131,7 @@ impl<'m> Readers<'m> {
     }
 }
 
-fn all_entries(application: &SpringApplication) -> impl Iterator<Item = &Entry> {
+fn all_entries(application: &SpringApplication) -> impl Iterator<Item = &ProgramEntry> {
     let of_starts = application.runs.iter().flat_map(|run| &run.launch.entries);
     application.parts.iter().flat_map(|part| &part.entries).chain(of_starts)
 }

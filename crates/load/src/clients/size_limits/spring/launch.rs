@@ -2,16 +2,16 @@
 
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
-use crate::shared::programs::program::Entry;
+use crate::shared::programs::program::ProgramEntry;
 use kraftlint_knowledge::neighbour::variables::bare;
-use kraftlint_reading::compose::{Build, Start, Starts};
+use kraftlint_reading::compose::{ComposeStart, ComposeStarts, ServiceBuild};
 
 const ACTIVE: &str = "spring.profiles.active";
 
 /// The settings from the start of an application. They win over its files.
-pub(super) struct Launch {
+pub(super) struct SpringLaunchSettings {
     /// Those that win come last.
-    pub(super) entries: Vec<Entry>,
+    pub(super) entries: Vec<ProgramEntry>,
     /// A script or an env file that was not read may choose the profiles.
     may_choose_profiles: bool,
     /// Each start turns on the same profiles, and none of them is only a default.
@@ -20,13 +20,13 @@ pub(super) struct Launch {
     pub(super) has_other_files: bool,
 }
 
-impl Launch {
+impl SpringLaunchSettings {
     pub(super) fn of(
         reader: &mut Reader<'_>,
         process: &Process,
-        build: &Build,
-        starts: Option<&Starts>,
-    ) -> Launch {
+        build: &ServiceBuild,
+        starts: Option<&ComposeStarts>,
+    ) -> SpringLaunchSettings {
         let built = dockerfiles::read(reader, build).map(|(built, _)| built);
         let of_image = built.as_ref();
         let entrypoint = process.entrypoint.as_ref().or(of_image.and_then(|own| own.entrypoint.as_ref()));
@@ -42,7 +42,7 @@ impl Launch {
 
         let has_script = words.iter().any(|word| word.as_str().contains(".sh"));
         let chosen = last_entry(&entries, ACTIVE);
-        Launch {
+        SpringLaunchSettings {
             has_fixed_profiles: chosen.is_some_and(|list| is_fixed(&reader.sources, list, starts)),
             may_choose_profiles: built.is_none() || has_script || process.environment_incomplete.is_some(),
             has_other_files: entries.iter().any(brings_files) || process.mounts.iter().any(may_have_settings),
@@ -51,7 +51,7 @@ impl Launch {
     }
 
     /// The profiles that are on, those that win last. `None` if neither the start nor the `common` files say that.
-    pub(super) fn profiles(&self, common: &[Entry]) -> Option<Vec<String>> {
+    pub(super) fn profiles(&self, common: &[ProgramEntry]) -> Option<Vec<String>> {
         let is_chosen = last_value(&self.entries, ACTIVE).is_some();
         if self.has_other_files || (self.may_choose_profiles && !is_chosen) {
             return None;
@@ -67,7 +67,12 @@ impl Launch {
     }
 
     /// Adds each profile of a list, and after it those of its group. `None` if one of them is unknown.
-    fn add_with_groups(&self, profiles: &mut Vec<String>, list: &Text, common: &[Entry]) -> Option<()> {
+    fn add_with_groups(
+        &self,
+        profiles: &mut Vec<String>,
+        list: &Text,
+        common: &[ProgramEntry],
+    ) -> Option<()> {
         const MOST_PROFILES: usize = 64;
         for name in self.resolve(list)?.as_str().split(',').map(str::trim).filter(|name| !name.is_empty()) {
             // Maven fills in `@profile@`.
@@ -85,7 +90,7 @@ impl Launch {
         Some(())
     }
 
-    fn value<'e>(&'e self, common: &'e [Entry], key: &str) -> Option<&'e Text> {
+    fn value<'e>(&'e self, common: &'e [ProgramEntry], key: &str) -> Option<&'e Text> {
         last_value(&self.entries, key).or_else(|| last_value(common, key))
     }
 
@@ -112,7 +117,11 @@ pub(crate) fn profiles_of_container(process: &Process) -> Vec<&str> {
 }
 
 /// Whether a value is written out, or is in an env file that all `starts` of its project use as it is.
-fn is_fixed(sources: &Sources, Entry { key, value }: &Entry, starts: Option<&Starts>) -> bool {
+fn is_fixed(
+    sources: &Sources,
+    ProgramEntry { key, value }: &ProgramEntry,
+    starts: Option<&ComposeStarts>,
+) -> bool {
     // In `NAME=${VARIABLE}`, the value is only a part of a text, and does not know the place of the reference.
     let is_from_other_file = value.span().file != key.span().file;
     let is_default = !is_from_other_file
@@ -122,53 +131,54 @@ fn is_fixed(sources: &Sources, Entry { key, value }: &Entry, starts: Option<&Sta
         return true;
     }
     let all = starts.map_or(&[][..], |starts| &starts.all);
-    let is_like_first = |start: &Start| {
-        let is_same = |first: &Start| first.env_files == start.env_files && values(first).eq(values(start));
+    let is_like_first = |start: &ComposeStart| {
+        let is_same =
+            |first: &ComposeStart| first.env_files == start.env_files && values(first).eq(values(start));
         !start.has_open_variables && all.first().is_some_and(is_same)
     };
     is_from_other_file && all.iter().all(is_like_first)
 }
 
-fn values(start: &Start) -> impl Iterator<Item = (&str, &str)> {
+fn values(start: &ComposeStart) -> impl Iterator<Item = (&str, &str)> {
     start.variables.iter().map(|(name, value)| (name.as_str(), value.as_str()))
 }
 
 /// The value that wins for a key in any of its spellings.
-pub(super) fn last_value<'e>(entries: &'e [Entry], key: &str) -> Option<&'e Text> {
+pub(super) fn last_value<'e>(entries: &'e [ProgramEntry], key: &str) -> Option<&'e Text> {
     last_entry(entries, key).map(|entry| &entry.value)
 }
 
-fn last_entry<'e>(entries: &'e [Entry], key: &str) -> Option<&'e Entry> {
+fn last_entry<'e>(entries: &'e [ProgramEntry], key: &str) -> Option<&'e ProgramEntry> {
     let key = bare(key);
     entries.iter().rfind(|entry| bare(entry.key.as_str()) == key)
 }
 
 /// A variable without a value takes it from the shell, so it is unknown.
-fn variables(process: &Process) -> impl Iterator<Item = Entry> {
+fn variables(process: &Process) -> impl Iterator<Item = ProgramEntry> {
     process.environment.iter().map(|Variable { name, value, .. }| match value {
         Some(value) => of_variable(name, value),
         None => of_variable(name, &Text::hole(name.span())),
     })
 }
 
-fn of_variable(name: &Text, value: &Text) -> Entry {
-    Entry {
+fn of_variable(name: &Text, value: &Text) -> ProgramEntry {
+    ProgramEntry {
         key: Text::decoded(name.as_str().to_lowercase().replace('_', "."), name.span()),
         value: value.clone(),
     }
 }
 
 /// Each `--spring.key=value` and `-Dspring.key=value` in a text.
-fn options(text: &Text) -> impl Iterator<Item = Entry> {
+fn options(text: &Text) -> impl Iterator<Item = ProgramEntry> {
     let words =
         text.slice().split(b' ').filter(|word| starts_with_any(word.as_str(), &["--spring.", "-Dspring."]));
     words.filter_map(|word| {
         let (key, value) = word.range("--".len()..word.as_str().len()).split_once(b'=')?;
-        Some(Entry { key: key.to_text(), value: value.trim().to_text() })
+        Some(ProgramEntry { key: key.to_text(), value: value.trim().to_text() })
     })
 }
 
-fn brings_files(entry: &Entry) -> bool {
+fn brings_files(entry: &ProgramEntry) -> bool {
     starts_with_any(entry.key.as_str(), &["spring.config.", "spring.application.json"])
 }
 

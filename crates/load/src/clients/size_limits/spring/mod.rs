@@ -6,6 +6,6 @@ mod application;
 mod keys;
 mod launch;
 
-pub(super) use application::{Run, SpringApplication, read};
-pub(super) use keys::{KeyUse, Readers};
+pub(super) use application::{SpringApplication, SpringRun, read};
+pub(super) use keys::{KeyUse, SpringKeyReaders};
 pub(super) use launch::profiles_of_container;

@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 use super::objects::is_operator_chart;
 use super::variables::{self, UsedNames};
 use super::words;
-use crate::diff::node_inputs::files::Opener;
-use crate::diff::node_inputs::harmless::Harmless;
-use crate::platform::kubernetes::commands::Call;
+use crate::diff::node_inputs::files::InputOpener;
+use crate::diff::node_inputs::harmless::HarmlessCommands;
+use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::names_server;
 use crate::shared::shell::pipelines;
 use crate::shared::shell::resolved::{self, BareCommand};
-use crate::shared::shell::routines::{Purpose, Routine};
-use kraftlint_knowledge::script::Input;
-use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
+use crate::shared::shell::routines::{Routine, RoutinePurpose};
+use kraftlint_knowledge::script::CommandInput;
+use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::kubernetes::applied::{DEPLOYING_COMMANDS, DEPLOYING_VARIABLES};
 use kraftlint_reading::comments;
 use kraftlint_reading::compose::CommandLine;
@@ -60,16 +60,16 @@ struct Search<'s> {
     /// For the word `up` of each command whose project is known, whether that has a node.
     starts: HashMap<Span, bool>,
     has_compose: bool,
-    harmless: Harmless<'s>,
+    harmless: HarmlessCommands<'s>,
 }
 
 /// Adds the words of each file with such commands, under its name.
 pub(super) fn add(
-    opener: &Opener<'_>,
+    opener: &InputOpener<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
     deployed: &HashSet<FileId>,
-    found: &mut BTreeMap<String, Parts>,
+    found: &mut BTreeMap<String, InputParts>,
 ) {
     let reader = opener.reader;
     let search = Search::new(reader, model, deployed);
@@ -77,7 +77,7 @@ pub(super) fn add(
     // One job may start a Kafka for its tests, while another deploys.
     of_projects.retain(|file| pipelines::top(reader.sources.name(*file)).is_none());
     let mut add = |file: FileId, words: Vec<Text>| {
-        let part = Part::new(Content::Values(words), Takes::NoRestart);
+        let part = InputPart::new(InputContent::Values(words), TakesEffect::NoRestart);
         found
             .entry(reader.sources.name(file).to_owned())
             .or_default()
@@ -117,11 +117,11 @@ pub(super) fn add(
 
 /// Adds the env files that the commands load, each given with the place that names it.
 fn add_env_files(
-    opener: &Opener<'_>,
+    opener: &InputOpener<'_>,
     model: &Model,
     env_files: Vec<(String, Span)>,
     used: &UsedNames,
-    found: &mut BTreeMap<String, Parts>,
+    found: &mut BTreeMap<String, InputParts>,
 ) {
     let sources = &opener.reader.sources;
     let of_projects: HashSet<&FileId> =
@@ -132,8 +132,8 @@ fn add_env_files(
             sources.find(&name).filter(|file| path::file_name(&name) == ".env" && of_projects.contains(file));
         let part = match own.map(|file| used.lines_in(sources, file)) {
             Some(lines) if lines.is_empty() => continue,
-            Some(lines) => Some(Part::new(Content::Values(lines), Takes::NoRestart)),
-            None => opener.part(&name, place, Takes::NoRestart),
+            Some(lines) => Some(InputPart::new(InputContent::Values(lines), TakesEffect::NoRestart)),
+            None => opener.part(&name, place, TakesEffect::NoRestart),
         };
         found.entry(name).or_default().extend(part.map(|part| (DEPLOYING_VARIABLES.to_owned(), part)));
     }
@@ -171,14 +171,14 @@ impl<'s> Search<'s> {
             reader,
             deployed: names.flat_map(|name| path::folders_above(name).chain([name])).collect(),
             starts,
-            harmless: Harmless::new(model),
+            harmless: HarmlessCommands::new(model),
             has_compose: launches.keys().any(|project| with_nodes.contains(project)),
         }
     }
 
     /// The places of the routines that deploy Kafka, of their callers, and of all that any of these run.
     fn choose(&self, all: &[Routine]) -> HashSet<Span> {
-        let lasting = Vec::from_iter(all.iter().filter(|routine| routine.purpose != Purpose::Test));
+        let lasting = Vec::from_iter(all.iter().filter(|routine| routine.purpose != RoutinePurpose::Test));
         let by_name: HashMap<String, Span> =
             lasting.iter().map(|routine| (self.name_of(routine), routine.place)).collect();
 
@@ -262,7 +262,7 @@ impl<'s> Search<'s> {
 
         let mut arguments =
             Vec::from_iter(command.texts().skip(1).filter_map(|word| word.rsplit('=').next()));
-        if let Some(Input::File(file)) = &command.input {
+        if let Some(CommandInput::File(file)) = &command.input {
             arguments.push(file.as_str());
         }
         let mut names_other_file = false;
@@ -385,7 +385,7 @@ fn is_watching(command: &Command) -> bool {
     if let Some(line) = CommandLine::of(&words) {
         return words.get(line.verb).is_some_and(|verb| WATCHING_VERBS.contains(verb));
     }
-    match Call::of(command, &["helm", "kubectl", "oc"]) {
+    match DeployToolCall::of(command, &["helm", "kubectl", "oc"]) {
         Some(call) if call.verb == "rollout" => command.has_word("status"),
         Some(call) => WATCHING_VERBS.contains(&call.verb),
         None => WATCHING.contains(&command.program()),

@@ -9,36 +9,36 @@ mod words;
 
 use std::collections::BTreeMap;
 
-use super::files::Opener;
-use crate::platform::kubernetes::objects::Objects;
+use super::files::InputOpener;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::OPERATOR_KINDS;
 use kraftlint_model::Platform;
-use kraftlint_model::diff::node_inputs::{Part, Parts, Takes};
+use kraftlint_model::diff::node_inputs::{InputPart, InputParts, TakesEffect};
 
 pub(super) fn find(
-    opener: &Opener<'_>,
+    opener: &InputOpener<'_>,
     model: &Model,
-    all: &Objects,
+    all: &KubernetesObjects,
     candidates: &[(Candidate, FileId)],
-) -> Parts {
+) -> InputParts {
     let mut deployed = files_of_kafka(&opener.reader.sources, model, all);
 
-    let mut by_path: BTreeMap<String, Parts> = BTreeMap::new();
+    let mut by_path: BTreeMap<String, InputParts> = BTreeMap::new();
     objects::add(opener, model, all, &mut deployed, &mut by_path);
     commands::add(opener, model, candidates, &deployed, &mut by_path);
     add_services_without_image(model, &mut by_path);
-    by_path.into_iter().map(|(path, parts)| (path, Part::shared(parts))).collect()
+    by_path.into_iter().map(|(path, parts)| (path, InputPart::shared(parts))).collect()
 }
 
 /// Compose refuses a project if any service lacks an image. No rule says so if another file may give it one.
-fn add_services_without_image(model: &Model, found: &mut BTreeMap<String, Parts>) {
+fn add_services_without_image(model: &Model, found: &mut BTreeMap<String, InputParts>) {
     for (at, project) in model.deployments.entries() {
         if !matches!(project.platform, Platform::Compose) || model.nodes_of(at).next().is_none() {
             continue;
         }
         for service in project.processes.iter().filter(|one| one.image.is_none() && one.build.is_none()) {
-            let part = Part::value(service.name.clone(), Takes::NoRestart);
+            let part = InputPart::value(service.name.clone(), TakesEffect::NoRestart);
             found
                 .entry(project.folder.clone())
                 .or_default()
@@ -48,7 +48,7 @@ fn add_services_without_image(model: &Model, found: &mut BTreeMap<String, Parts>
 }
 
 /// The files that define a node, a topic or a user, whether they were read or not.
-fn files_of_kafka(sources: &Sources, model: &Model, objects: &Objects) -> HashSet<FileId> {
+fn files_of_kafka(sources: &Sources, model: &Model, objects: &KubernetesObjects) -> HashSet<FileId> {
     let mut files = Vec::from_iter(model.unread.iter().map(|unread| unread.span.file));
     for node in &model.nodes {
         files.push(node.anchor.file);

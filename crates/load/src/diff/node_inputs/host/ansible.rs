@@ -3,22 +3,22 @@
 use std::collections::BTreeMap;
 
 use super::{add_file, add_marks, add_value, is_for_others, paths_of, starts};
-use crate::diff::node_inputs::files::Opener;
-use crate::shared::files::ansible_delivery::{Delivery, Item};
+use crate::diff::node_inputs::files::InputOpener;
+use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
 use crate::shared::prelude::*;
-use kraftlint_model::diff::node_inputs::{Content, ENCRYPTED, Part, Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::node_inputs::{ENCRYPTED, InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
 
 pub(in crate::diff::node_inputs) fn add(
-    opener: &Opener<'_>,
+    opener: &InputOpener<'_>,
     node: &Node,
-    deliveries: &[Delivery],
-    parts: &mut Parts,
+    deliveries: &[AnsibleDelivery],
+    parts: &mut InputParts,
 ) {
     let sources = [node.anchor.file, opener.reader.sources.template_of(node.anchor.file)];
     let own_role = deliveries.iter().find(|one| sources.contains(&one.source)).map(|one| &one.role);
     let named: HashSet<&str> = paths_of(node).map(path::file_name).collect();
-    let reaches_node = |delivery: &&Delivery| {
+    let reaches_node = |delivery: &&AnsibleDelivery| {
         let files = || delivery.items.iter().filter_map(path_of);
         let is_own = delivery.is_for_kafka || own_role.is_none_or(|role| *role == delivery.role);
         // All variables of cp-ansible are one delivery.
@@ -29,38 +29,49 @@ pub(in crate::diff::node_inputs) fn add(
 
     let mut units: BTreeMap<&str, Vec<Text>> = BTreeMap::new();
     let mut encrypted = BTreeMap::new();
-    for Delivery { items, takes, .. } in deliveries.iter().filter(reaches_node) {
+    for AnsibleDelivery { items, takes, .. } in deliveries.iter().filter(reaches_node) {
         for item in items {
             match item {
-                Item::Rendered { path, text } if path.ends_with(".service") => {
+                DeliveredItem::Rendered { path, text } if path.ends_with(".service") => {
                     units.entry(path::file_name(path)).or_default().insert(0, text.clone());
                 }
-                Item::Rendered { path, text } => match script::unit_of_drop_in(path) {
+                DeliveredItem::Rendered { path, text } => match script::unit_of_drop_in(path) {
                     Some(unit) => units.entry(path::file_name(unit)).or_default().push(text.clone()),
-                    None => add_file(parts, path, Part::new(Content::Text(text.clone()), *takes)),
+                    None => add_file(parts, path, InputPart::new(InputContent::Text(text.clone()), *takes)),
                 },
-                Item::Copied { path, source, variable } => {
+                DeliveredItem::Copied { path, source, variable } => {
                     if let Some(file) = opener.part(source, node.anchor, *takes) {
-                        add_file(parts, path, Part { referrers: Vec::from_iter(variable.clone()), ..file });
+                        add_file(
+                            parts,
+                            path,
+                            InputPart { referrers: Vec::from_iter(variable.clone()), ..file },
+                        );
                     }
                 }
-                Item::Value { name, value } => add_value(parts, Subject::field(name), value, *takes),
-                Item::Marks { subject: Subject::Other(ENCRYPTED), marks } => {
+                DeliveredItem::Value { name, value } => {
+                    add_value(parts, InputSubject::field(name), value, *takes)
+                }
+                DeliveredItem::Marks { subject: InputSubject::Other(ENCRYPTED), marks } => {
                     encrypted.extend(marks.iter().map(|mark| (mark.place, *mark)));
                 }
-                Item::Marks { subject, marks } => add_marks(parts, subject.clone(), marks, *takes),
-                Item::Removal(_) | Item::SkipsRestarts => {}
+                DeliveredItem::Marks { subject, marks } => add_marks(parts, subject.clone(), marks, *takes),
+                DeliveredItem::Removal(_) | DeliveredItem::SkipsRestarts => {}
             }
         }
     }
 
     units.values().for_each(|texts| starts::add_unit(parts, texts));
-    add_marks(parts, Subject::Other(ENCRYPTED), &Vec::from_iter(encrypted.into_values()), Takes::Restart);
+    add_marks(
+        parts,
+        InputSubject::Other(ENCRYPTED),
+        &Vec::from_iter(encrypted.into_values()),
+        TakesEffect::Restart,
+    );
 }
 
-fn path_of(item: &Item) -> Option<&str> {
+fn path_of(item: &DeliveredItem) -> Option<&str> {
     match item {
-        Item::Rendered { path, .. } | Item::Copied { path, .. } => Some(path),
+        DeliveredItem::Rendered { path, .. } | DeliveredItem::Copied { path, .. } => Some(path),
         _ => None,
     }
 }

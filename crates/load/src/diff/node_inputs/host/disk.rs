@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use super::{add_file, is_for_others, paths_in, paths_of, starts};
-use crate::diff::node_inputs::files::Opener;
+use crate::diff::node_inputs::files::InputOpener;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use kraftlint_model::diff::node_inputs::{Parts, Takes};
+use kraftlint_model::diff::node_inputs::{InputParts, TakesEffect};
 use kraftlint_reading::comments;
 use kraftlint_reading::source::is_cloud_config;
 
 /// The files that are not the settings of a node, by [setup](Model::setup).
-pub(in crate::diff::node_inputs) struct Disk<'d> {
-    opener: &'d Opener<'d>,
+pub(in crate::diff::node_inputs) struct HostFiles<'d> {
+    opener: &'d InputOpener<'d>,
     model: &'d Model,
     setups: HashMap<String, Setup>,
 }
@@ -28,8 +28,8 @@ struct Setup {
     variables: Vec<String>,
 }
 
-impl<'d> Disk<'d> {
-    pub(in crate::diff::node_inputs) fn new(opener: &'d Opener<'d>, model: &'d Model) -> Disk<'d> {
+impl<'d> HostFiles<'d> {
+    pub(in crate::diff::node_inputs) fn new(opener: &'d InputOpener<'d>, model: &'d Model) -> HostFiles<'d> {
         let sources = &opener.reader.sources;
         let mut taken = HashSet::default();
         for node in &model.nodes {
@@ -53,10 +53,10 @@ impl<'d> Disk<'d> {
             }
             setup.by_name.entry(path::file_name(&file).to_owned()).or_default().push(file);
         }
-        Disk { opener, model, setups }
+        HostFiles { opener, model, setups }
     }
 
-    pub(in crate::diff::node_inputs) fn add(&self, node: &Node, parts: &mut Parts) {
+    pub(in crate::diff::node_inputs) fn add(&self, node: &Node, parts: &mut InputParts) {
         let mut texts = self.add_starts(node, parts);
         texts.extend(paths_of(node).map(str::to_owned));
 
@@ -73,14 +73,14 @@ impl<'d> Disk<'d> {
         }
 
         for name in files {
-            if let Some(part) = self.opener.part(&name, node.anchor, Takes::Restart) {
+            if let Some(part) = self.opener.part(&name, node.anchor, TakesEffect::Restart) {
                 add_file(parts, path::file_name(&name), part);
             }
         }
     }
 
     /// Adds its units and scripts, and returns their code.
-    fn add_starts(&self, node: &Node, parts: &mut Parts) -> Vec<String> {
+    fn add_starts(&self, node: &Node, parts: &mut InputParts) -> Vec<String> {
         let reader = self.opener.reader;
         let (mut texts, mut units) = (Vec::new(), BTreeSet::new());
         for start in node.starts.iter().filter(|start| start.span.file != node.anchor.file) {

@@ -4,45 +4,48 @@ pub(super) mod ansible;
 pub(super) mod disk;
 mod starts;
 
-use crate::shared::files::ansible_delivery::Mark;
+use crate::shared::files::ansible_delivery::SecretDigest;
 use crate::shared::prelude::*;
-use kraftlint_model::diff::node_inputs::{Content, Part, Parts, Takes};
-use kraftlint_model::diff::subject::{Route, Subject};
+use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
+use kraftlint_model::diff::subject::{FileRoute, InputSubject};
 
 /// Adds a value to those of a subject.
-fn add_value(parts: &mut Parts, subject: Subject, value: &Text, takes: Takes) {
-    let empty = Part::new(Content::Values(Vec::new()), takes);
+fn add_value(parts: &mut InputParts, subject: InputSubject, value: &Text, takes: TakesEffect) {
+    let empty = InputPart::new(InputContent::Values(Vec::new()), takes);
     let part = parts.entry(subject.to_string()).or_insert(subject.attach(empty));
-    if let Content::Values(values) = &mut part.content {
+    if let InputContent::Values(values) = &mut part.content {
         values.push(value.clone());
     }
 }
 
 /// The same for marks. Each becomes a line, so that a plan finds the place of the first one that differs.
-fn add_marks(parts: &mut Parts, subject: Subject, marks: &[Mark], takes: Takes) {
+fn add_marks(parts: &mut InputParts, subject: InputSubject, marks: &[SecretDigest], takes: TakesEffect) {
     let Some(first) = marks.first() else { return };
     // One module may have tasks that take a restart, and others that do not.
     let title = match (&subject, takes) {
-        (Subject::Task(..) | Subject::TaskForFile(_) | Subject::ValueIn(_), Takes::NoRestart) => {
+        (
+            InputSubject::Task(..) | InputSubject::TaskForFile(_) | InputSubject::ValueIn(_),
+            TakesEffect::NoRestart,
+        ) => {
             format!("{subject} on the host")
         }
         _ => subject.to_string(),
     };
-    let empty = Part::new(Content::Text(Text::at(first.place)), takes);
+    let empty = InputPart::new(InputContent::Text(Text::at(first.place)), takes);
     let part = parts.entry(title).or_insert(subject.attach(empty));
-    if let Content::Text(lines) = &mut part.content {
+    if let InputContent::Text(lines) = &mut part.content {
         marks.iter().for_each(|mark| lines.push_decoded(&format!("{:x}\n", mark.digest), mark.place));
     }
 }
 
 /// Adds a file. If several may get to one path, each of them counts, under its own name.
-fn add_file(parts: &mut Parts, path: &str, part: Part) {
-    let subject = Subject::File(Route::Host, path.to_owned());
+fn add_file(parts: &mut InputParts, path: &str, part: InputPart) {
+    let subject = InputSubject::File(FileRoute::Host, path.to_owned());
     let mut name = subject.to_string();
     match (parts.get(&name).map(|known| &known.content), &part.content) {
         (None, _) => {}
-        (Some(Content::File(known)), Content::File(file)) if known.name == file.name => return,
-        (Some(_), Content::File(file)) => name = format!("file {}", file.name),
+        (Some(InputContent::File(known)), InputContent::File(file)) if known.name == file.name => return,
+        (Some(_), InputContent::File(file)) => name = format!("file {}", file.name),
         (Some(_), _) => name = format!("another {name}"),
     }
     parts.insert(name, subject.attach(part));

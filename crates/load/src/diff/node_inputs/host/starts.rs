@@ -1,11 +1,11 @@
 //! The parts of a unit or a script that starts a node.
 
 use super::{add_marks, add_value};
-use crate::shared::files::ansible_delivery::Mark;
+use crate::shared::files::ansible_delivery::SecretDigest;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;
-use kraftlint_model::diff::node_inputs::{Parts, Takes};
-use kraftlint_model::diff::subject::Subject;
+use kraftlint_model::diff::node_inputs::{InputParts, TakesEffect};
+use kraftlint_model::diff::subject::InputSubject;
 
 /// The starts of the keys that say when systemd starts and stops a service, and not what it runs with.
 const WITHOUT_RESTART: [&str; 12] = [
@@ -24,23 +24,23 @@ const WITHOUT_RESTART: [&str; 12] = [
 ];
 
 /// `texts`: a unit, then its drop-in files.
-pub(super) fn add_unit(parts: &mut Parts, texts: &[Text]) {
+pub(super) fn add_unit(parts: &mut InputParts, texts: &[Text]) {
     for (name, value) in script::unit_script(texts).exports() {
-        add_value(parts, Subject::Variable(name.as_str().to_owned()), value, Takes::Restart);
+        add_value(parts, InputSubject::Variable(name.as_str().to_owned()), value, TakesEffect::Restart);
     }
     for (key, value) in texts.iter().flat_map(|text| script::unit_lines(text.slice())) {
         if matches!(key.as_str(), "Description" | "Documentation" | "Environment") {
             continue;
         }
         let is_for_systemd = starts_with_any(&key, &WITHOUT_RESTART);
-        let takes = if is_for_systemd { Takes::NoRestart } else { Takes::Restart };
-        let subject = Subject::UnitKey(key.to_string());
+        let takes = if is_for_systemd { TakesEffect::NoRestart } else { TakesEffect::Restart };
+        let subject = InputSubject::UnitKey(key.to_string());
         // A command may have a password in any of its words.
         if key.starts_with("Exec") || key.contains("Credential") {
             add_marks(
                 parts,
                 subject,
-                &[Mark::new(Vec::from_iter(value.as_str().split_whitespace()), value.span())],
+                &[SecretDigest::new(Vec::from_iter(value.as_str().split_whitespace()), value.span())],
                 takes,
             );
         } else {
@@ -67,10 +67,10 @@ pub(super) fn commands_for<'s>(script: &'s Script, start: &ServerStart) -> Vec<&
     script.commands.iter().filter(counts).collect()
 }
 
-pub(super) fn add_command(parts: &mut Parts, sources: &Sources, command: &Command) {
+pub(super) fn add_command(parts: &mut InputParts, sources: &Sources, command: &Command) {
     if command.is_export && !command.assignments.is_empty() {
         for (name, value) in &command.assignments {
-            add_value(parts, Subject::Variable(name.as_str().to_owned()), value, Takes::Restart);
+            add_value(parts, InputSubject::Variable(name.as_str().to_owned()), value, TakesEffect::Restart);
         }
         return;
     }
@@ -78,5 +78,10 @@ pub(super) fn add_command(parts: &mut Parts, sources: &Sources, command: &Comman
     let written = sources.text(command.span);
     let words = written.split_whitespace().filter(|word| *word != "\\");
     let words = Vec::from_iter(words.chain(command.operands().map(Text::as_str)));
-    add_marks(parts, Subject::StartScript, &[Mark::new(words, command.span)], Takes::Restart);
+    add_marks(
+        parts,
+        InputSubject::StartScript,
+        &[SecretDigest::new(words, command.span)],
+        TakesEffect::Restart,
+    );
 }

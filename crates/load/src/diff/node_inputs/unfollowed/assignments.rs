@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::compose::Nodes;
-use super::statements::{Line, Statement};
+use super::compose::CalledNodes;
+use super::statements::{CodeLine, Statement};
 use super::variables::assignment;
 use crate::shared::compose::compose_calls::RoutineCalls;
 use crate::shared::prelude::*;
@@ -12,10 +12,10 @@ use kraftlint_model::Platform;
 use kraftlint_reading::container::MountSource;
 use kraftlint_reading::text::{Holes as _, fits};
 
-pub(super) struct Assignments<'a> {
+pub(super) struct VariableAssignments<'a> {
     reader: &'a Reader<'a>,
     /// The nodes whose services use each variable.
-    users: HashMap<String, Nodes>,
+    users: HashMap<String, CalledNodes>,
     /// The files that Compose reads for a known start.
     of_projects: HashSet<FileId>,
     /// The texts of the env files among them. A link to one is another name for the same text.
@@ -30,10 +30,10 @@ pub(super) struct Assignments<'a> {
     loaded: Vec<String>,
 }
 
-impl<'a> Assignments<'a> {
-    pub(super) fn new(reader: &'a Reader<'a>, model: &'a Model) -> Assignments<'a> {
+impl<'a> VariableAssignments<'a> {
+    pub(super) fn new(reader: &'a Reader<'a>, model: &'a Model) -> VariableAssignments<'a> {
         let sources = &reader.sources;
-        let (mut users, mut folders) = (HashMap::<_, Nodes>::default(), HashSet::default());
+        let (mut users, mut folders) = (HashMap::<_, CalledNodes>::default(), HashSet::default());
         for node in &model.nodes {
             let Some((project, process)) = model.deployment_of(node.process).zip(model.process_of(node))
             else {
@@ -61,7 +61,7 @@ impl<'a> Assignments<'a> {
         let followed = model.compose.stages.followed_variables().into_iter().map(line).collect();
         let callers =
             reader.calls.iter().filter(|one| !one.actions.is_empty()).map(|one| one.routine.file).collect();
-        Assignments {
+        VariableAssignments {
             reader,
             users,
             of_projects,
@@ -79,7 +79,7 @@ impl<'a> Assignments<'a> {
     }
 
     /// Whether Compose may get the variables of a file that no project reads.
-    pub(super) fn may_reach_compose(&self, name: &str, bytes: &[u8], lines: &[Line]) -> bool {
+    pub(super) fn may_reach_compose(&self, name: &str, bytes: &[u8], lines: &[CodeLine]) -> bool {
         let file = self.reader.sources.find(name);
         if file.is_some_and(|file| self.of_projects.contains(&file)) || by_name::is_source(name) {
             return false;
@@ -109,7 +109,7 @@ impl<'a> Assignments<'a> {
     }
 
     /// The nodes that use a variable which this line of a file sets.
-    pub(super) fn nodes_for(&self, file: &str, line: &Statement<'_>) -> Option<&Nodes> {
+    pub(super) fn nodes_for(&self, file: &str, line: &Statement<'_>) -> Option<&CalledNodes> {
         let nodes = assigned_names(&line.text).find_map(|name| self.users.get(name))?;
         let is_followed =
             self.reader.sources.find(file).is_some_and(|file| self.followed.contains(&(file, line.number)));

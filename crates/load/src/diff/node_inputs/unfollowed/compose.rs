@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::statements::{Line, Statement, words};
+use super::statements::{CodeLine, Statement, words};
 use super::variables::assignment;
-use super::wrappers::Wrappers;
-use crate::diff::node_inputs::harmless::Harmless;
+use super::wrappers::WrapperFunctions;
+use crate::diff::node_inputs::harmless::HarmlessCommands;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::PROJECT_NAME;
 use kraftlint_model::Platform;
@@ -26,39 +26,46 @@ const ENTERING: &str = "\
 /// Of each call, so that a long line costs no more than its length.
 const MOST_WORDS: usize = 100;
 
-pub(super) type Nodes = Arc<Vec<NodeRef>>;
+pub(super) type CalledNodes = Arc<Vec<NodeRef>>;
 
 /// The nodes behind each name. The list is empty if only other programs are.
-type Table<'p> = HashMap<&'p str, Nodes>;
+type Table<'p> = HashMap<&'p str, CalledNodes>;
 
-pub(super) struct Projects<'p> {
+pub(super) struct CallableProjects<'p> {
     reader: &'p Reader<'p>,
     by_file: Table<'p>,
     /// Those that Compose finds by itself.
     by_folder: Table<'p>,
     /// By the last part of the path of their files and folders, and by their own names.
     by_name: Table<'p>,
-    wrappers: Wrappers,
-    harmless: Harmless<'p>,
-    all: Nodes,
+    wrappers: WrapperFunctions,
+    harmless: HarmlessCommands<'p>,
+    all: CalledNodes,
 }
 
 /// A file that may run Compose.
-pub(super) struct Caller<'c> {
-    projects: &'c Projects<'c>,
+pub(super) struct ComposeCaller<'c> {
+    projects: &'c CallableProjects<'c>,
     file: &'c str,
     /// It sources another file, so it may call the functions of any.
     has_library: bool,
     /// The nodes for a command that names neither a file nor a folder.
-    usual: &'c Nodes,
+    usual: &'c CalledNodes,
 }
 
-impl<'p> Projects<'p> {
-    pub(super) fn new(reader: &'p Reader<'p>, model: &'p Model) -> Projects<'p> {
+impl<'p> CallableProjects<'p> {
+    pub(super) fn new(reader: &'p Reader<'p>, model: &'p Model) -> CallableProjects<'p> {
         let (by_file, by_folder, by_name, all) = Default::default();
-        let wrappers = Wrappers::find(reader);
-        let mut found =
-            Projects { reader, by_file, by_folder, by_name, wrappers, harmless: Harmless::new(model), all };
+        let wrappers = WrapperFunctions::find(reader);
+        let mut found = CallableProjects {
+            reader,
+            by_file,
+            by_folder,
+            by_name,
+            wrappers,
+            harmless: HarmlessCommands::new(model),
+            all,
+        };
         for (at, project) in model.deployments.entries() {
             if matches!(project.platform, Platform::Compose) {
                 found.add(project, &Vec::from_iter(model.nodes_of(at).map(|node| node.at)));
@@ -92,26 +99,26 @@ impl<'p> Projects<'p> {
     }
 
     /// All nodes, if the statement removes every volume that is not in use at that moment.
-    pub(super) fn pruned_by(&self, text: &str) -> Option<&Nodes> {
+    pub(super) fn pruned_by(&self, text: &str) -> Option<&CalledNodes> {
         let prunes =
             text.contains("volume prune") || text.contains("system prune") && text.contains("--volumes");
         (prunes && !self.all.is_empty()).then_some(&self.all)
     }
 
     /// It is not known how far a `cd` in another line reaches, so that can only add nodes.
-    pub(super) fn caller<'c>(&'c self, file: &'c str, lines: &[Line]) -> Caller<'c> {
+    pub(super) fn caller<'c>(&'c self, file: &'c str, lines: &[CodeLine]) -> ComposeCaller<'c> {
         let nearest = path::folders_above(file).find_map(|folder| self.by_folder.get(folder));
         let has_library = lines.iter().any(|line| matches!(words(&line.text).next(), Some("source" | ".")));
-        let caller = Caller { projects: self, file, has_library, usual: &self.all };
+        let caller = ComposeCaller { projects: self, file, has_library, usual: &self.all };
 
         let entered = lines.iter().filter_map(|line| caller.entered_in(&line.text));
         let usual = with_nodes(nearest.into_iter().chain(entered)).unwrap_or(&self.all);
-        Caller { usual, ..caller }
+        ComposeCaller { usual, ..caller }
     }
 }
 
-impl<'c> Caller<'c> {
-    pub(super) fn nodes_for(&self, statement: &Statement<'_>) -> Option<&'c Nodes> {
+impl<'c> ComposeCaller<'c> {
+    pub(super) fn nodes_for(&self, statement: &Statement<'_>) -> Option<&'c CalledNodes> {
         let text = statement.text.as_str();
         if !self.projects.may_be_in(text) || text.trim_start_matches("- ").starts_with("name:") {
             return None;
@@ -167,7 +174,7 @@ impl<'c> Caller<'c> {
     }
 
     /// The nodes of the files or the project that a command names. `None` if these do not tell.
-    fn named_by(&self, program: &str, arguments: &[&str]) -> Option<&'c Nodes> {
+    fn named_by(&self, program: &str, arguments: &[&str]) -> Option<&'c CalledNodes> {
         let line = command_line(arguments)?;
         let files = if program == FILE_LIST { arguments.to_vec() } else { line.files().collect() };
         let of_files = files.iter().filter_map(|file| self.at(&self.projects.by_file, file));
@@ -177,13 +184,13 @@ impl<'c> Caller<'c> {
     }
 
     /// The nodes of the project whose folder this text makes the working directory.
-    fn entered_in(&self, text: &str) -> Option<&'c Nodes> {
+    fn entered_in(&self, text: &str) -> Option<&'c CalledNodes> {
         let folder = words(text).skip_while(|word| !is_listed(word, ENTERING)).nth(1)?;
         self.at(&self.projects.by_folder, folder.trim_end_matches('/'))
     }
 
     /// A path starts in the folder of the caller, or in one above it. On a server, only its end is the same.
-    fn at(&self, table: &'c Table<'c>, written: &str) -> Option<&'c Nodes> {
+    fn at(&self, table: &'c Table<'c>, written: &str) -> Option<&'c CalledNodes> {
         let by_name = self.projects.by_name.get(path::file_name(written));
         if written.starts_with('/') {
             return by_name;
@@ -215,7 +222,7 @@ fn add_to<'p>(table: &mut Table<'p>, name: &'p str, nodes: &[NodeRef]) {
 }
 
 /// The first list that is not empty, or else any.
-fn with_nodes<'n>(lists: impl Iterator<Item = &'n Nodes>) -> Option<&'n Nodes> {
+fn with_nodes<'n>(lists: impl Iterator<Item = &'n CalledNodes>) -> Option<&'n CalledNodes> {
     lists.min_by_key(|nodes| nodes.is_empty())
 }
 

@@ -5,14 +5,14 @@ use std::ops::RangeInclusive;
 use super::compose::FILE_LIST;
 use super::data::removes;
 use super::statements::Statement;
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
-use crate::shared::shell::routines::Purpose;
-use kraftlint_model::diff::unfollowed_lines::Reason;
+use crate::shared::shell::routines::RoutinePurpose;
+use kraftlint_model::diff::unfollowed_lines::LineRelevance;
 use kraftlint_reading::source::role_of;
 
-pub(super) struct Followed<'f> {
+pub(super) struct FollowedLines<'f> {
     reader: &'f Reader<'f>,
     /// The files that define or start a node.
     files: HashSet<FileId>,
@@ -29,10 +29,14 @@ pub(super) struct InFile {
     tests: HashSet<usize>,
 }
 
-impl<'f> Followed<'f> {
-    pub(super) fn new(reader: &'f Reader<'f>, model: &Model, objects: &Objects) -> Followed<'f> {
+impl<'f> FollowedLines<'f> {
+    pub(super) fn new(
+        reader: &'f Reader<'f>,
+        model: &Model,
+        objects: &KubernetesObjects,
+    ) -> FollowedLines<'f> {
         let sources = &reader.sources;
-        let mut found = Followed { reader, files: HashSet::default(), lines: HashMap::default() };
+        let mut found = FollowedLines { reader, files: HashSet::default(), lines: HashMap::default() };
 
         for node in &model.nodes {
             found.files.insert(sources.template_of(node.anchor.file));
@@ -70,7 +74,9 @@ impl<'f> Followed<'f> {
 
         let role = if by_name::is_script(sources.file(file)) { Some(Role::Script) } else { role_of(name) };
         let Some(role) = role else { return found };
-        for routine in self.reader.routines(role, file).iter().filter(|one| one.purpose == Purpose::Test) {
+        for routine in
+            self.reader.routines(role, file).iter().filter(|one| one.purpose == RoutinePurpose::Test)
+        {
             found.tests.extend(line_numbers(sources, routine.place));
         }
         found
@@ -78,18 +84,18 @@ impl<'f> Followed<'f> {
 }
 
 impl InFile {
-    pub(super) fn has(&self, statement: &Statement<'_>, reason: Reason) -> bool {
+    pub(super) fn has(&self, statement: &Statement<'_>, reason: LineRelevance) -> bool {
         let line = &statement.number;
         let is_compared = self.defines_node || self.lines.contains(line);
         match reason {
             // The file of a node may also have a job or another service.
-            Reason::NamesData | Reason::LongValue => {
+            LineRelevance::NamesData | LineRelevance::LongValue => {
                 self.is_test || (is_compared && !removes(&statement.text))
             }
             _ if self.is_test || self.tests.contains(line) => true,
-            Reason::CallsRemoval | Reason::SetsVariable => false,
+            LineRelevance::CallsRemoval | LineRelevance::SetsVariable => false,
             // A file that leaves the list may still be read with the others, as their overlay.
-            Reason::RunsCompose => is_compared && !statement.text.contains(FILE_LIST),
+            LineRelevance::RunsCompose => is_compared && !statement.text.contains(FILE_LIST),
         }
     }
 }

@@ -13,21 +13,21 @@ mod variables;
 mod wrappers;
 
 use super::harmless_options::{self, GAP};
-use crate::platform::kubernetes::objects::Objects;
+use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::search::source_code;
-use assignments::Assignments;
-use compose::{Caller, Nodes, Projects};
+use assignments::VariableAssignments;
+use compose::{CallableProjects, CalledNodes, ComposeCaller};
 use data::DataNames;
-use followed::Followed;
-use kraftlint_model::diff::unfollowed_lines::{Line, Reason, SearchedFile, Unfollowed};
+use followed::FollowedLines;
+use kraftlint_model::diff::unfollowed_lines::{LineRelevance, SearchedFile, UnfollowedFiles, UnfollowedLine};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::comments;
 use kraftlint_reading::words::is_listed;
 use statements::Statement;
-use tasks::{Outline, Tasks};
-use variables::{LEFT_OUT, Variables};
+use tasks::{EnclosingTasks, ErasingTasks};
+use variables::{LEFT_OUT, PlainVariables};
 
 /// The extensions of prose, data, media, archives, web pages and Kafka's own files.
 const WITHOUT_COMMANDS: &str = "\
@@ -40,28 +40,33 @@ const STEPS_PER_LINE: usize = 40;
 
 struct Search<'s> {
     reader: &'s Reader<'s>,
-    projects: Projects<'s>,
-    assignments: Assignments<'s>,
+    projects: CallableProjects<'s>,
+    assignments: VariableAssignments<'s>,
     data: DataNames,
-    followed: Followed<'s>,
+    followed: FollowedLines<'s>,
     /// The variables of env files and inventories that lead to data. Any file may use them.
-    shared: Variables,
-    all_nodes: Nodes,
+    shared: PlainVariables,
+    all_nodes: CalledNodes,
     budget: Budget,
 }
 
 /// Also returns a doubt if the search has stopped at a limit.
-pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Unfollowed, Option<String>) {
-    let mut found = Unfollowed::new();
+pub(super) fn find(
+    reader: &Reader<'_>,
+    model: &Model,
+    objects: &KubernetesObjects,
+) -> (UnfollowedFiles, Option<String>) {
+    let mut found = UnfollowedFiles::new();
     if model.nodes.is_empty() {
         return (found, None);
     }
 
     let data = DataNames::new(model);
     let shared = shared_variables(reader, &data);
-    let (projects, followed) = (Projects::new(reader, model), Followed::new(reader, model, objects));
-    let all_nodes = Nodes::new(model.nodes.iter().map(|node| node.at).collect());
-    let assignments = Assignments::new(reader, model);
+    let (projects, followed) =
+        (CallableProjects::new(reader, model), FollowedLines::new(reader, model, objects));
+    let all_nodes = CalledNodes::new(model.nodes.iter().map(|node| node.at).collect());
+    let assignments = VariableAssignments::new(reader, model);
     let search = Search {
         reader,
         projects,
@@ -87,7 +92,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects) -> (Un
     let (mut other_code, names): (Vec<_>, Vec<_>) = names.into_iter().partition(is_other_code);
     other_code.retain(|name| !reader.options.unchanged.has(name));
 
-    let mut tasks = Tasks::default();
+    let mut tasks = ErasingTasks::default();
     let limit = search.budget.part(|| search.find_tasks(&names, &mut tasks)).err();
     for name in names.into_iter().chain(other_code) {
         // The disk and git keep a record of what cannot be read, and the comparison is then refused.
@@ -119,8 +124,8 @@ fn may_define_tasks(file: &str) -> bool {
         || by_name::JSON_WITH_TASKS.contains(&path::file_name(file))
 }
 
-fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> Variables {
-    let mut shared = Variables::default();
+fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> PlainVariables {
+    let mut shared = PlainVariables::default();
     for file in reader.sources.ids() {
         let name = reader.sources.name(file);
         if !by_name::is_env_file(name) && !by_name::has_variables(name) {
@@ -137,7 +142,7 @@ fn shared_variables(reader: &Reader<'_>, data: &DataNames) -> Variables {
 
 impl Search<'_> {
     /// Adds the tasks that remove the data of a node, then those that call one of these, and so on.
-    fn find_tasks(&self, files: &[String], tasks: &mut Tasks) {
+    fn find_tasks(&self, files: &[String], tasks: &mut ErasingTasks) {
         let files = Vec::from_iter(files.iter().filter(|name| may_define_tasks(name)));
         let mut has_new = true;
         while has_new {
@@ -149,7 +154,7 @@ impl Search<'_> {
     }
 
     /// Returns whether one of them is new.
-    fn add_tasks(&self, name: &str, tasks: &mut Tasks) -> bool {
+    fn add_tasks(&self, name: &str, tasks: &mut ErasingTasks) -> bool {
         let Ok(content) = self.reader.content(name) else { return false };
         let lines = self.code_lines(name, content.as_str(), tasks);
         if !self.budget.spend(lines.len() * STEPS_PER_LINE + content.bytes().len() / 16) {
@@ -157,7 +162,7 @@ impl Search<'_> {
         }
         let caller = self.projects.caller(name, &lines);
 
-        let (mut has_new, mut outline, mut rest) = (false, Outline::default(), lines.as_slice());
+        let (mut has_new, mut outline, mut rest) = (false, EnclosingTasks::default(), lines.as_slice());
         while let Some(statement) = Statement::first_in(rest) {
             outline.enter(statement.first);
             let nodes =
@@ -171,7 +176,11 @@ impl Search<'_> {
     }
 
     /// The nodes whose data a statement removes.
-    fn emptied_by<'c>(&'c self, statement: &Statement<'_>, caller: &Caller<'c>) -> Option<&'c Nodes> {
+    fn emptied_by<'c>(
+        &'c self,
+        statement: &Statement<'_>,
+        caller: &ComposeCaller<'c>,
+    ) -> Option<&'c CalledNodes> {
         let text = statement.text.as_str();
         if let Some(nodes) = caller.nodes_for(statement).filter(|_| compose::removes_volumes(text)) {
             return Some(nodes);
@@ -181,12 +190,12 @@ impl Search<'_> {
     }
 
     /// A value that was not filled in may name any node.
-    fn behind_long_value(&self, text: &str) -> Option<&Nodes> {
+    fn behind_long_value(&self, text: &str) -> Option<&CalledNodes> {
         text.contains(LEFT_OUT).then_some(&self.all_nodes)
     }
 
     /// All lines of a file that do something; none if a quick look rules it out.
-    fn code_lines(&self, name: &str, text: &str, tasks: &Tasks) -> Vec<statements::Line> {
+    fn code_lines(&self, name: &str, text: &str, tasks: &ErasingTasks) -> Vec<statements::CodeLine> {
         let is_worth_it = || {
             self.projects.may_be_in(text)
                 || self.data.may_be_in(text)
@@ -205,7 +214,7 @@ impl Search<'_> {
         statements::lines(&code, &self.shared)
     }
 
-    fn lines_in(&self, name: &str, text: &str, tasks: &Tasks) -> Vec<Line> {
+    fn lines_in(&self, name: &str, text: &str, tasks: &ErasingTasks) -> Vec<UnfollowedLine> {
         let lines = self.code_lines(name, text, tasks);
         if lines.is_empty() {
             return Vec::new();
@@ -216,15 +225,15 @@ impl Search<'_> {
         let (mut found, mut rest) = (Vec::new(), lines.as_slice());
         while let Some(statement) = Statement::first_in(rest) {
             let reasons = [
-                (Reason::RunsCompose, caller.nodes_for(&statement)),
+                (LineRelevance::RunsCompose, caller.nodes_for(&statement)),
                 (
-                    Reason::NamesData,
+                    LineRelevance::NamesData,
                     self.data.named_in(&statement.text).or(self.projects.pruned_by(&statement.text)),
                 ),
-                (Reason::CallsRemoval, tasks.called_by(name, &statement.text)),
-                (Reason::LongValue, self.behind_long_value(&statement.text)),
+                (LineRelevance::CallsRemoval, tasks.called_by(name, &statement.text)),
+                (LineRelevance::LongValue, self.behind_long_value(&statement.text)),
                 (
-                    Reason::SetsVariable,
+                    LineRelevance::SetsVariable,
                     self.assignments.nodes_for(name, &statement).filter(|_| may_reach_compose),
                 ),
             ];
@@ -232,7 +241,7 @@ impl Search<'_> {
             for (reason, nodes) in reasons {
                 let Some(nodes) = nodes.filter(|_| !followed.has(&statement, reason)) else { continue };
 
-                if !matches!(reason, Reason::CallsRemoval | Reason::SetsVariable) {
+                if !matches!(reason, LineRelevance::CallsRemoval | LineRelevance::SetsVariable) {
                     taken = statement.length_with_block();
                 }
                 found.extend(compared(name, rest.get(..taken).unwrap_or(rest), reason, nodes));
@@ -245,7 +254,12 @@ impl Search<'_> {
 }
 
 /// The `lines` of a statement, as two revisions compare them.
-fn compared(file: &str, lines: &[statements::Line], reason: Reason, nodes: &Nodes) -> Vec<Line> {
+fn compared(
+    file: &str,
+    lines: &[statements::CodeLine],
+    reason: LineRelevance,
+    nodes: &CalledNodes,
+) -> Vec<UnfollowedLine> {
     let text = Vec::from_iter(lines.iter().map(|line| line.text.as_str())).join("\n");
     let places = harmless_options::find(file, &text);
     let options = places.iter().filter_map(|place| text.get(place.clone()));
@@ -256,7 +270,13 @@ fn compared(file: &str, lines: &[statements::Line], reason: Reason, nodes: &Node
         let words = Vec::from_iter(text.split_whitespace().filter(|word| *word != "\\"));
         if !words.is_empty() {
             let (digest, harmless_options) = (digest(words), std::mem::take(&mut options));
-            found.push(Line { number: line.number, digest, harmless_options, reason, nodes: nodes.clone() });
+            found.push(UnfollowedLine {
+                number: line.number,
+                digest,
+                harmless_options,
+                reason,
+                nodes: nodes.clone(),
+            });
         }
     }
     found

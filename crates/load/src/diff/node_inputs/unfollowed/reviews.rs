@@ -1,7 +1,7 @@
 //! Finds the comments that accept an edit which no rule can judge, in files of any format.
 
 use crate::shared::files::ansible_delivery::digest;
-use kraftlint_model::diff::unfollowed_lines::Review;
+use kraftlint_model::diff::unfollowed_lines::ReviewComment;
 use kraftlint_reading::source::MARK;
 
 const RULE: [&str; 2] = ["KL903", "partly-seen"];
@@ -10,7 +10,7 @@ const SIGNS: [&str; 5] = ["#", "//", "--", "REM", "::"];
 /// The most lines that one comment covers, so that a file full of comments costs no more than its length.
 const MOST_LINES: usize = 50;
 
-pub(super) fn find(text: &str) -> Vec<Review> {
+pub(super) fn find(text: &str) -> Vec<ReviewComment> {
     if !text.contains(MARK) {
         return Vec::new();
     }
@@ -23,7 +23,7 @@ pub(super) fn find(text: &str) -> Vec<Review> {
         let comments = below().take_while(|line| is_comment(line)).count();
         let continued = below().skip(comments).take_while(|line| line.ends_with('\\')).count();
         let first = at + comments + 1;
-        reviews.push(Review { digest: digest(comment), lines: first..=first + continued });
+        reviews.push(ReviewComment { digest: digest(comment), lines: first..=first + continued });
     }
     reviews
 }

@@ -1,9 +1,9 @@
 //! The lines of a file in any format, and which of them belong together.
 
-use super::variables::Variables;
+use super::variables::PlainVariables;
 
 /// A line that is neither empty, nor a comment, nor a message.
-pub(super) struct Line {
+pub(super) struct CodeLine {
     /// From 1.
     pub(super) number: usize,
     pub(super) indent: usize,
@@ -18,12 +18,12 @@ pub(super) struct Statement<'l> {
     pub(super) text: String,
     /// How many lines it has.
     pub(super) length: usize,
-    pub(super) first: &'l Line,
-    below: &'l [Line],
+    pub(super) first: &'l CodeLine,
+    below: &'l [CodeLine],
 }
 
-pub(super) fn lines(code: &str, shared: &Variables) -> Vec<Line> {
-    let (mut lines, mut variables) = (Vec::new(), Variables::default());
+pub(super) fn lines(code: &str, shared: &PlainVariables) -> Vec<CodeLine> {
+    let (mut lines, mut variables) = (Vec::new(), PlainVariables::default());
     for (written, number) in code.lines().zip(1..) {
         let trimmed = written.trim();
         if trimmed.is_empty() || is_for_people(trimmed) {
@@ -33,7 +33,7 @@ pub(super) fn lines(code: &str, shared: &Variables) -> Vec<Line> {
         let text = variables.fill_in(trimmed, shared);
         variables.learn(&text);
         let indent = written.len() - written.trim_start_matches([' ', '\t', '-']).len();
-        lines.push(Line { number, indent, text });
+        lines.push(CodeLine { number, indent, text });
     }
     lines
 }
@@ -49,7 +49,7 @@ fn is_for_people(line: &str) -> bool {
 }
 
 impl<'l> Statement<'l> {
-    pub(super) fn first_in(lines: &'l [Line]) -> Option<Statement<'l>> {
+    pub(super) fn first_in(lines: &'l [CodeLine]) -> Option<Statement<'l>> {
         let own = lines.chunk_by(continues).next()?;
         let (first, below) = (own.first()?, lines.get(own.len()..)?);
         let text = Vec::from_iter(own.iter().map(|line| line.text.trim_end_matches('\\'))).join(" ");
@@ -58,8 +58,8 @@ impl<'l> Statement<'l> {
 
     /// With the lines that say what to do with it: those that are indented further, or that follow its `cd`.
     pub(super) fn length_with_block(&self) -> usize {
-        let enters = |line: &Line| matches!(words(&line.text).next(), Some("cd" | "pushd"));
-        let is_inside = |line: &&Line| match enters(self.first) {
+        let enters = |line: &CodeLine| matches!(words(&line.text).next(), Some("cd" | "pushd"));
+        let is_inside = |line: &&CodeLine| match enters(self.first) {
             true => line.indent >= self.first.indent && !enters(line),
             false => line.indent > self.first.indent || line.text == "{",
         };
@@ -68,7 +68,7 @@ impl<'l> Statement<'l> {
 }
 
 /// After a backslash, with one more option, or in a list that has a line for each word.
-fn continues(line: &Line, next: &Line) -> bool {
+fn continues(line: &CodeLine, next: &CodeLine) -> bool {
     let is_option =
         next.text.starts_with('-') && next.text.trim_start_matches('-').starts_with(char::is_alphabetic);
     let is_item = line.text.ends_with(',') && !line.text.contains(' ');

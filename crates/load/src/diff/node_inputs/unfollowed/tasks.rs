@@ -3,8 +3,8 @@
 //! A task is a script, or a named part of any file: a script of npm, a target of make, a function. Only indentation and
 //! names count, so no format needs a reader.
 
-use super::compose::Nodes;
-use super::statements::Line;
+use super::compose::CalledNodes;
+use super::statements::CodeLine;
 use crate::shared::prelude::*;
 
 /// The programs that take the name of a task.
@@ -24,19 +24,19 @@ const STRUCTURE: &str = "\
     shell stage stages steps tasks try while";
 
 #[derive(Default)]
-pub(super) struct Tasks {
+pub(super) struct ErasingTasks {
     /// By the name of the task, and then by its file. The name of a script is that of its file.
     by_name: HashMap<String, Vec<Task>>,
 }
 
 struct Task {
     file: String,
-    nodes: Nodes,
+    nodes: CalledNodes,
 }
 
-impl Tasks {
+impl ErasingTasks {
     /// Adds the tasks with these `names`. Returns whether one of them is new.
-    pub(super) fn add(&mut self, file: &str, names: &[&str], nodes: &Nodes) -> bool {
+    pub(super) fn add(&mut self, file: &str, names: &[&str], nodes: &CalledNodes) -> bool {
         let script = is_runnable(file).then(|| path::file_name(file));
         let mut has_new = false;
         for name in names.iter().copied().filter(|name| !is_job(name, file)).chain(script) {
@@ -55,7 +55,7 @@ impl Tasks {
     }
 
     /// The nodes of a task that this statement in `file` calls.
-    pub(super) fn called_by(&self, file: &str, statement: &str) -> Option<&Nodes> {
+    pub(super) fn called_by(&self, file: &str, statement: &str) -> Option<&CalledNodes> {
         if !self.may_be_in(statement) || statement.starts_with(".PHONY") {
             return None;
         }
@@ -69,7 +69,7 @@ impl Tasks {
         body.split([';', '&', '|']).find_map(|command| self.in_command(file, command, lists_targets))
     }
 
-    fn in_command(&self, file: &str, command: &str, lists_targets: bool) -> Option<&Nodes> {
+    fn in_command(&self, file: &str, command: &str, lists_targets: bool) -> Option<&CalledNodes> {
         let (mut follows_runner, mut follows_reference) = (command.contains("npm:"), lists_targets);
         for (position, word) in words(command).enumerate() {
             let name = path::file_name(word);
@@ -94,10 +94,10 @@ impl Tasks {
 
 /// The tasks that the current line is in, while a file is read from the top.
 #[derive(Default)]
-pub(super) struct Outline<'l>(Vec<&'l Line>);
+pub(super) struct EnclosingTasks<'l>(Vec<&'l CodeLine>);
 
-impl<'l> Outline<'l> {
-    pub(super) fn enter(&mut self, line: &'l Line) {
+impl<'l> EnclosingTasks<'l> {
+    pub(super) fn enter(&mut self, line: &'l CodeLine) {
         // A brace on a line of its own belongs to the line above.
         if line.text != "{" {
             self.0.truncate(self.0.partition_point(|outer| outer.indent < line.indent));

@@ -24,9 +24,9 @@ const USES: [(&str, &str); 9] = [
 ];
 
 #[derive(Default)]
-pub(super) struct Variables(HashMap<String, String>);
+pub(super) struct PlainVariables(HashMap<String, String>);
 
-impl Variables {
+impl PlainVariables {
     /// Remembers the value that this line assigns, if it does.
     pub(super) fn learn(&mut self, line: &str) {
         let Some((name, value)) = assignment(line) else { return };
@@ -39,7 +39,7 @@ impl Variables {
     }
 
     /// The line with the values of these variables, or else those of the `shared` ones.
-    pub(super) fn fill_in(&self, line: &str, shared: &Variables) -> String {
+    pub(super) fn fill_in(&self, line: &str, shared: &PlainVariables) -> String {
         let (mut filled, mut rest) = (String::new(), line);
         while let Some(start) = rest.find(is_in_name) {
             let (before, from_name) = rest.split_at(start);

@@ -8,7 +8,7 @@ use kraftlint_knowledge::script;
 const KEYWORDS: [&str; 11] = ["!", "(", "{", "do", "elif", "else", "if", "then", "time", "until", "while"];
 
 /// The functions by their names.
-pub(super) struct Wrappers(HashMap<String, Vec<Wrapper>>);
+pub(super) struct WrapperFunctions(HashMap<String, Vec<Wrapper>>);
 
 struct Wrapper {
     file: String,
@@ -16,8 +16,8 @@ struct Wrapper {
     command: String,
 }
 
-impl Wrappers {
-    pub(super) fn find(reader: &Reader<'_>) -> Wrappers {
+impl WrapperFunctions {
+    pub(super) fn find(reader: &Reader<'_>) -> WrapperFunctions {
         let mut by_name: HashMap<_, Vec<_>> = HashMap::default();
         for call in reader.calls.iter().flat_map(|one| one.compose_calls()) {
             let Some(name) = call.function.clone() else { continue };
@@ -27,7 +27,7 @@ impl Wrappers {
                 by_name.entry(name).or_default().push(wrapper);
             }
         }
-        let mut wrappers = Wrappers(by_name);
+        let mut wrappers = WrapperFunctions(by_name);
         wrappers.add_outer_functions(reader);
         wrappers
     }

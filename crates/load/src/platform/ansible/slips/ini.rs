@@ -3,7 +3,7 @@
 use crate::platform::ansible::words;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
+use kraftlint_model::deployments::template_mistakes::{NameKind, TemplateMistake, TemplateMistakeKind};
 
 /// How many unknown groups are compared with all known ones.
 const MOST_UNKNOWN: usize = 16;
@@ -18,10 +18,10 @@ struct Lines<'t> {
     named: Vec<Slice<'t>>,
     /// The name and the value of each variable, by its kind of section, its owner and its name.
     variables: HashMap<[&'t str; 3], [Slice<'t>; 2]>,
-    found: Vec<Slip>,
+    found: Vec<TemplateMistake>,
 }
 
-pub(super) fn find(text: &Text) -> Vec<Slip> {
+pub(super) fn find(text: &Text) -> Vec<TemplateMistake> {
     let mut lines = Lines { section: "hosts", ..Lines::default() };
     for line in words::lines(text).map(Slice::trim) {
         if line.as_str().starts_with(['#', ';']) {
@@ -37,18 +37,18 @@ pub(super) fn find(text: &Text) -> Vec<Slip> {
     let unknown = lines.named.iter().filter(|name| !lines.defined.contains(name.as_str()));
     for name in unknown.take(MOST_UNKNOWN) {
         if let Some(meant) = lines.defined.iter().filter(|own| spelling::is_slip(name.as_str(), own)).min() {
-            lines.found.push(Slip::misspelt(NameKind::Group, name.span(), name.as_str(), meant));
+            lines.found.push(TemplateMistake::misspelt(NameKind::Group, name.span(), name.as_str(), meant));
         }
     }
     lines.found
 }
 
-fn refuse(place: Slice<'_>, why: &'static str) -> Result<(), Slip> {
-    Err(Slip { span: place.span(), mistake: Mistake::Ini(why) })
+fn refuse(place: Slice<'_>, why: &'static str) -> Result<(), TemplateMistake> {
+    Err(TemplateMistake { span: place.span(), mistake: TemplateMistakeKind::Ini(why) })
 }
 
 impl<'t> Lines<'t> {
-    fn read(&mut self, line: Slice<'t>) -> Result<(), Slip> {
+    fn read(&mut self, line: Slice<'t>) -> Result<(), TemplateMistake> {
         let all = words::split(line, false);
         let Some((first, rest)) = all.split_first() else { return Ok(()) };
 
@@ -68,7 +68,7 @@ impl<'t> Lines<'t> {
         }
     }
 
-    fn title(&mut self, word: Slice<'t>, rest: &[Slice<'t>]) -> Result<(), Slip> {
+    fn title(&mut self, word: Slice<'t>, rest: &[Slice<'t>]) -> Result<(), TemplateMistake> {
         let Some(title) = word.as_str().trim_start_matches('[').strip_suffix(']') else {
             return refuse(word, "write the name of a group as [name], without spaces");
         };
@@ -85,7 +85,7 @@ impl<'t> Lines<'t> {
         Ok(())
     }
 
-    fn host(&mut self, name: Slice<'t>, variables: &[Slice<'t>]) -> Result<(), Slip> {
+    fn host(&mut self, name: Slice<'t>, variables: &[Slice<'t>]) -> Result<(), TemplateMistake> {
         let pattern = name.as_str();
         if pattern.ends_with(':') && !pattern.ends_with("::") {
             return refuse(name, "the name of a host cannot end with a colon");
@@ -107,7 +107,12 @@ impl<'t> Lines<'t> {
         Ok(())
     }
 
-    fn variable(&mut self, owner: &'t str, pair: Slice<'t>, why: &'static str) -> Result<(), Slip> {
+    fn variable(
+        &mut self,
+        owner: &'t str,
+        pair: Slice<'t>,
+        why: &'static str,
+    ) -> Result<(), TemplateMistake> {
         let Some((name, value)) = pair.split_once(b'=') else { return refuse(pair, why) };
         let (name, value) = (name.trim(), words::unquoted(value.trim()).unwrap_or(value.trim()));
 
@@ -116,8 +121,8 @@ impl<'t> Lines<'t> {
             && old.as_str() != value.as_str()
         {
             let key = name.as_str().to_owned();
-            let mistake = Mistake::Repeated { key, first: first.span(), is_same: false };
-            self.found.push(Slip { span: name.span(), mistake });
+            let mistake = TemplateMistakeKind::Repeated { key, first: first.span(), is_same: false };
+            self.found.push(TemplateMistake { span: name.span(), mistake });
         }
         Ok(())
     }

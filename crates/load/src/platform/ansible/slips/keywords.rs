@@ -4,8 +4,8 @@
 
 use crate::platform::ansible::inventories::KEYS_OF_GROUP;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::deployments::template_mistakes::{NameKind, Slip};
-use kraftlint_reading::jinja::Value;
+use kraftlint_model::deployments::template_mistakes::{NameKind, TemplateMistake};
+use kraftlint_reading::jinja::JinjaValue;
 
 const OF_PLAY: &str = "\
     become become_user environment gather_facts handlers hosts name post_tasks pre_tasks roles serial tags \
@@ -20,8 +20,8 @@ const LISTS_OF_TASKS: [&str; 7] =
     ["always", "block", "handlers", "post_tasks", "pre_tasks", "rescue", "tasks"];
 
 /// Adds those in a list of plays or tasks.
-pub(super) fn in_list(list: &Value, found: &mut Vec<Slip>) {
-    let Value::List(_) = list else { return };
+pub(super) fn in_list(list: &JinjaValue, found: &mut Vec<TemplateMistake>) {
+    let JinjaValue::List(_) = list else { return };
     for entry in list.listed() {
         let known = if entry.get("hosts").is_some() { OF_PLAY } else { OF_TASK };
         found.extend(entry.entries().filter_map(|(key, _)| misspelt(NameKind::Keyword, key, known)));
@@ -32,7 +32,7 @@ pub(super) fn in_list(list: &Value, found: &mut Vec<Slip>) {
 }
 
 /// Adds those in the groups of an inventory.
-pub(super) fn in_groups(groups: &Value, found: &mut Vec<Slip>) {
+pub(super) fn in_groups(groups: &JinjaValue, found: &mut Vec<TemplateMistake>) {
     for (key, value) in groups.entries().flat_map(|(_, group)| group.entries()) {
         found.extend(misspelt(NameKind::KeyOfGroup, key, KEYS_OF_GROUP));
         if key.source() == "children" {
@@ -41,7 +41,7 @@ pub(super) fn in_groups(groups: &Value, found: &mut Vec<Slip>) {
     }
 }
 
-fn misspelt(kind: NameKind, key: &Value, known: &str) -> Option<Slip> {
+fn misspelt(kind: NameKind, key: &JinjaValue, known: &str) -> Option<TemplateMistake> {
     let meant = spelling::meant(key.as_str()?, known)?;
-    Some(Slip::misspelt(kind, key.place()?, key.source(), meant))
+    Some(TemplateMistake::misspelt(kind, key.place()?, key.source(), meant))
 }

@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use super::{files, variables};
-use crate::platform::ansible::repository::Goal;
-use crate::platform::ansible::run::Run;
-use crate::platform::ansible::setup::Setup;
+use crate::platform::ansible::repository::PlaybookGoal;
+use crate::platform::ansible::run::PlaybookRun;
+use crate::platform::ansible::setup::HostSetup;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::says_kafka;
-use kraftlint_model::deployments::template_mistakes::{Mistake, Slip};
+use kraftlint_model::deployments::template_mistakes::{TemplateMistake, TemplateMistakeKind};
 
 /// Those of a finished run.
-pub(in super::super) fn find(run: &mut Run<'_, '_, '_>) -> Vec<Slip> {
+pub(in super::super) fn find(run: &mut PlaybookRun<'_, '_, '_>) -> Vec<TemplateMistake> {
     let hosts = hosts_for_kafka(run);
     let owners = owners(run, &hosts);
     let setups = hosts.iter().filter_map(|host| run.setups.get(*host));
@@ -25,11 +25,13 @@ pub(in super::super) fn find(run: &mut Run<'_, '_, '_>) -> Vec<Slip> {
     feeding.extend(templates.iter().chain(&run.world.inventory.files));
     for setup in hosts.iter().filter_map(|host| run.setups.get(*host)) {
         let own = setup.syntax_errors.iter().filter(|(span, _)| feeding.contains(&span.file));
-        found.extend(own.map(|(span, why)| Slip { span: *span, mistake: Mistake::Jinja(why) }));
+        found.extend(
+            own.map(|(span, why)| TemplateMistake { span: *span, mistake: TemplateMistakeKind::Jinja(why) }),
+        );
     }
 
     // What was not read may set or use any variable.
-    if !found.iter().any(Slip::is_refused) && run.world.inventory.likely.is_none() {
+    if !found.iter().any(TemplateMistake::is_refused) && run.world.inventory.likely.is_none() {
         found.extend(variables::lacking(run, &hosts, &feeding));
         found.extend(variables::misspelt(run, &hosts, &feeding));
     }
@@ -37,9 +39,9 @@ pub(in super::super) fn find(run: &mut Run<'_, '_, '_>) -> Vec<Slip> {
 }
 
 /// A mistake may keep a host from getting its files, so the names of its groups count, too.
-fn hosts_for_kafka(run: &Run<'_, '_, '_>) -> Vec<usize> {
+fn hosts_for_kafka(run: &PlaybookRun<'_, '_, '_>) -> Vec<usize> {
     let inventory = &run.world.inventory;
-    let has_work = |setup: &Setup| !setup.files.is_empty() || !setup.tasks.is_empty();
+    let has_work = |setup: &HostSetup| !setup.files.is_empty() || !setup.tasks.is_empty();
     let is_for_kafka = |host: &usize| {
         run.setups.get(*host).is_some_and(has_work)
             || inventory.group_names(*host).iter().any(|group| says_kafka(group.as_str()))
@@ -51,7 +53,7 @@ fn hosts_for_kafka(run: &Run<'_, '_, '_>) -> Vec<usize> {
 }
 
 /// The names of these hosts and of their groups.
-fn owners(run: &Run<'_, '_, '_>, hosts: &[usize]) -> HashSet<String> {
+fn owners(run: &PlaybookRun<'_, '_, '_>, hosts: &[usize]) -> HashSet<String> {
     let inventory = &run.world.inventory;
     let groups = hosts.iter().flat_map(|host| inventory.group_names(*host));
     let names = hosts.iter().filter_map(|host| Some(&inventory.hosts.get(*host)?.name));
@@ -59,7 +61,7 @@ fn owners(run: &Run<'_, '_, '_>, hosts: &[usize]) -> HashSet<String> {
 }
 
 /// False for the variables of other hosts, and for the roles of other programs.
-fn feeds_node(run: &mut Run<'_, '_, '_>, file: FileId, owners: &HashSet<String>) -> bool {
+fn feeds_node(run: &mut PlaybookRun<'_, '_, '_>, file: FileId, owners: &HashSet<String>) -> bool {
     let reader = &*run.repository.reader;
     let name = reader.sources.name(file).to_owned();
     let depth = reader.names.below_root(&name).matches('/').count();
@@ -70,7 +72,7 @@ fn feeds_node(run: &mut Run<'_, '_, '_>, file: FileId, owners: &HashSet<String>)
                 let stem = own.rsplit_once('.').map_or(own, |(stem, _)| stem);
                 return owners.contains(own) || owners.contains(stem);
             }
-            "roles" => return run.repository.role_leads_to(Goal::Server, part, &run.home, 0),
+            "roles" => return run.repository.role_leads_to(PlaybookGoal::Server, part, &run.home, 0),
             _ => {}
         }
     }

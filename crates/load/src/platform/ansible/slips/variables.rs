@@ -4,13 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::platform::ansible::run::Run;
-use crate::platform::ansible::variables::{Layer, is_set_by_ansible};
+use crate::platform::ansible::run::PlaybookRun;
+use crate::platform::ansible::variables::{VariableLayer, is_set_by_ansible};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use kraftlint_knowledge::spelling;
-use kraftlint_model::deployments::template_mistakes::{Mistake, NameKind, Slip};
-use kraftlint_reading::jinja::{Missing, Value};
+use kraftlint_model::deployments::template_mistakes::{NameKind, TemplateMistake, TemplateMistakeKind};
+use kraftlint_reading::jinja::{JinjaValue, UndefinedVariable};
 
 /// Where a variable is first set, and for which host.
 struct Definition {
@@ -19,16 +19,16 @@ struct Definition {
 }
 
 /// The dictionaries that a host has in the inventory, `group_vars` and `host_vars`.
-fn written<'r>(run: &'r Run<'_, '_, '_>, host: usize) -> impl Iterator<Item = &'r Value> {
+fn written<'r>(run: &'r PlaybookRun<'_, '_, '_>, host: usize) -> impl Iterator<Item = &'r JinjaValue> {
     let layers = run.world.hosts.get(host).into_iter().flat_map(|host| &host.written);
-    layers.filter_map(|layer| if let Layer::Known(all) = layer { Some(all) } else { None })
+    layers.filter_map(|layer| if let VariableLayer::Known(all) = layer { Some(all) } else { None })
 }
 
-fn has(run: &Run<'_, '_, '_>, host: usize, name: &str) -> bool {
+fn has(run: &PlaybookRun<'_, '_, '_>, host: usize, name: &str) -> bool {
     written(run, host).any(|all| all.get(name).is_some())
 }
 
-fn definitions<'r>(run: &'r Run<'_, '_, '_>, hosts: &[usize]) -> BTreeMap<&'r str, Definition> {
+fn definitions<'r>(run: &'r PlaybookRun<'_, '_, '_>, hosts: &[usize]) -> BTreeMap<&'r str, Definition> {
     let (mut found, mut seen) = (BTreeMap::new(), HashSet::default());
     for &host in hosts {
         for all in written(run, host) {
@@ -43,7 +43,11 @@ fn definitions<'r>(run: &'r Run<'_, '_, '_>, hosts: &[usize]) -> BTreeMap<&'r st
 }
 
 /// The variables that the `files` need of a host, and that only other `hosts` have.
-pub(super) fn lacking(run: &Run<'_, '_, '_>, hosts: &[usize], files: &BTreeSet<FileId>) -> Vec<Slip> {
+pub(super) fn lacking(
+    run: &PlaybookRun<'_, '_, '_>,
+    hosts: &[usize],
+    files: &BTreeSet<FileId>,
+) -> Vec<TemplateMistake> {
     let defined = definitions(run, hosts);
     let (mut found, mut seen) = (Vec::new(), HashSet::default());
     for &asking in hosts {
@@ -60,7 +64,12 @@ pub(super) fn lacking(run: &Run<'_, '_, '_>, hosts: &[usize], files: &BTreeSet<F
     found
 }
 
-fn lack(run: &Run<'_, '_, '_>, host: usize, missing: &Missing, other: &Definition) -> Option<Slip> {
+fn lack(
+    run: &PlaybookRun<'_, '_, '_>,
+    host: usize,
+    missing: &UndefinedVariable,
+    other: &Definition,
+) -> Option<TemplateMistake> {
     // A vault that the other host does not have may set it.
     if !vaults(run, host).is_subset(&vaults(run, other.host)) {
         return None;
@@ -68,24 +77,28 @@ fn lack(run: &Run<'_, '_, '_>, host: usize, missing: &Missing, other: &Definitio
 
     let name = &run.world.inventory.hosts.get(host)?.name;
     let is_typo = |own: &str| spelling::is_near(own, &missing.name) && !has(run, other.host, own);
-    let typo = written(run, host).flat_map(Value::entries).find(|(own, _)| is_typo(own.source()));
-    let mistake = Mistake::Lacks {
+    let typo = written(run, host).flat_map(JinjaValue::entries).find(|(own, _)| is_typo(own.source()));
+    let mistake = TemplateMistakeKind::Lacks {
         host: name.as_str().to_owned(),
         variable: missing.name.clone(),
         used: missing.place?,
         elsewhere: other.place,
         is_misspelt: typo.is_some(),
     };
-    Some(Slip { span: typo.and_then(|(own, _)| own.place()).unwrap_or(name.place()), mistake })
+    Some(TemplateMistake { span: typo.and_then(|(own, _)| own.place()).unwrap_or(name.place()), mistake })
 }
 
-fn vaults(run: &Run<'_, '_, '_>, host: usize) -> HashSet<FileId> {
+fn vaults(run: &PlaybookRun<'_, '_, '_>, host: usize) -> HashSet<FileId> {
     let layers = run.world.hosts.get(host).into_iter().flat_map(|host| &host.written);
-    layers.filter_map(|layer| if let Layer::Vault(file) = layer { *file } else { None }).collect()
+    layers.filter_map(|layer| if let VariableLayer::Vault(file) = layer { *file } else { None }).collect()
 }
 
 /// The variables of these hosts that nothing uses, while the `files` use one with nearly the same name.
-pub(super) fn misspelt(run: &Run<'_, '_, '_>, hosts: &[usize], files: &BTreeSet<FileId>) -> Vec<Slip> {
+pub(super) fn misspelt(
+    run: &PlaybookRun<'_, '_, '_>,
+    hosts: &[usize],
+    files: &BTreeSet<FileId>,
+) -> Vec<TemplateMistake> {
     let sources = &run.repository.reader.sources;
     let defined = definitions(run, hosts);
     let mut used = BTreeSet::from_iter(files.iter().flat_map(|file| in_tags(sources.file(*file).bytes())));
@@ -100,7 +113,7 @@ pub(super) fn misspelt(run: &Run<'_, '_, '_>, hosts: &[usize], files: &BTreeSet<
         }
         let is_meant = |other: &str| spelling::is_slip(name, other) && !has(run, own.host, other);
         if let Some(meant) = used.iter().find(|other| is_meant(other)) {
-            found.insert(*name, Slip::misspelt(NameKind::Variable, own.place, name, meant));
+            found.insert(*name, TemplateMistake::misspelt(NameKind::Variable, own.place, name, meant));
         }
     }
     found.retain(|name, _| !run.repository.uses_word(name));

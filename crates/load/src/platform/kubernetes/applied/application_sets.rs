@@ -1,8 +1,8 @@
 //! The Applications that the generators `list` and `git.directories` of an ApplicationSet make.
 
-use super::paths::Paths;
+use super::paths::YamlPaths;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_reading::source::Glob;
 
 /// A larger set is not followed.
@@ -10,9 +10,9 @@ const MAX_APPLICATIONS: usize = 1000;
 
 /// The values of one Application. A tag without one stays as it is.
 #[derive(Default)]
-pub(super) struct Parameters(Vec<(String, String)>);
+pub(super) struct ApplicationParameters(Vec<(String, String)>);
 
-impl Parameters {
+impl ApplicationParameters {
     pub(super) fn fill(&self, template: &str) -> String {
         let mut parts = template.split("{{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
@@ -28,7 +28,7 @@ impl Parameters {
 }
 
 /// Those of each Application of the set in `file`.
-pub(super) fn parameters(paths: &Paths<'_>, file: &str, set: &Value) -> Vec<Parameters> {
+pub(super) fn parameters(paths: &YamlPaths<'_>, file: &str, set: &YamlValue) -> Vec<ApplicationParameters> {
     let mut all = Vec::new();
     for generator in set.items("spec.generators") {
         if generator.has("list.elements") {
@@ -37,22 +37,22 @@ pub(super) fn parameters(paths: &Paths<'_>, file: &str, set: &Value) -> Vec<Para
             let folders = folders(paths, file, generator.items("git.directories"));
             all.extend(folders.iter().map(|folder| of_folder(folder)));
         } else {
-            all.push(Parameters::default());
+            all.push(ApplicationParameters::default());
         }
 
         if all.len() > MAX_APPLICATIONS {
-            return vec![Parameters::default()];
+            return vec![ApplicationParameters::default()];
         }
     }
     all
 }
 
-fn of_element(element: &Value) -> Parameters {
+fn of_element(element: &YamlValue) -> ApplicationParameters {
     let entries = element.entries().iter();
-    Parameters(entries.map(|(key, value)| (key.to_string(), value.as_str().to_owned())).collect())
+    ApplicationParameters(entries.map(|(key, value)| (key.to_string(), value.as_str().to_owned())).collect())
 }
 
-fn of_folder(folder: &str) -> Parameters {
+fn of_folder(folder: &str) -> ApplicationParameters {
     let name = path::file_name(folder);
     let normalised = name.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric() && c != '.', "-");
     let pairs = [
@@ -61,11 +61,11 @@ fn of_folder(folder: &str) -> Parameters {
         ("path.basename", name),
         ("path.basenameNormalized", &normalised),
     ];
-    Parameters(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).into())
+    ApplicationParameters(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).into())
 }
 
 /// The folders that match, from the top of the repository.
-fn folders(paths: &Paths<'_>, file: &str, entries: &[Value]) -> Vec<String> {
+fn folders(paths: &YamlPaths<'_>, file: &str, entries: &[YamlValue]) -> Vec<String> {
     let (mut found, mut excluded) = (Vec::new(), HashSet::default());
     for entry in entries {
         let matching = matching(paths, file, entry.str("path")).unwrap_or_default();
@@ -78,7 +78,7 @@ fn folders(paths: &Paths<'_>, file: &str, entries: &[Value]) -> Vec<String> {
     distinct(found.into_iter().filter(|folder| !excluded.contains(folder)))
 }
 
-fn matching(paths: &Paths<'_>, file: &str, pattern: &str) -> Option<Vec<String>> {
+fn matching(paths: &YamlPaths<'_>, file: &str, pattern: &str) -> Option<Vec<String>> {
     let glob = Glob::new(&path::join("/", pattern)).ok()?;
     let fixed = path::parent(pattern.split(['*', '?', '[']).next()?);
     let start = paths.in_repository(file, fixed)?;

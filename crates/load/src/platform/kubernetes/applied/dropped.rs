@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use super::super::charts::deploy_kafka;
 use crate::shared::prelude::*;
-use kraftlint_model::kubernetes::applied::{Applied, Applier};
+use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 
 /// Also adds a doubt for each file of Kafka about which that is not clear.
-pub(crate) fn find(reader: &Reader<'_>, now: &mut Applied) -> HashSet<FileId> {
+pub(crate) fn find(reader: &Reader<'_>, now: &mut AppliedManifests) -> HashSet<FileId> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
     let mut change = Change::new(reader, &earlier.model.applied, now);
 
@@ -31,14 +31,14 @@ pub(crate) fn find(reader: &Reader<'_>, now: &mut Applied) -> HashSet<FileId> {
 }
 
 /// May a new deployer apply any of the files?
-pub(super) fn has_new_open_deployer(then: &Applied, now: &Applied) -> bool {
+pub(super) fn has_new_open_deployer(then: &AppliedManifests, now: &AppliedManifests) -> bool {
     !now.open_deployers.is_subset(&then.open_deployers)
 }
 
 struct Change<'c> {
     reader: &'c Reader<'c>,
-    then: &'c Applied,
-    now: &'c Applied,
+    then: &'c AppliedManifests,
+    now: &'c AppliedManifests,
     /// Each applier, with the last part of the name of an old file that it starts to apply.
     taken_up: HashSet<(&'c str, &'c str)>,
     /// The appliers that had a server among their files.
@@ -48,7 +48,7 @@ struct Change<'c> {
 }
 
 impl<'c> Change<'c> {
-    fn new(reader: &'c Reader<'c>, then: &'c Applied, now: &'c Applied) -> Change<'c> {
+    fn new(reader: &'c Reader<'c>, then: &'c AppliedManifests, now: &'c AppliedManifests) -> Change<'c> {
         let (taken_up, with_kafka, dropped, doubts) = Default::default();
         let mut change = Change { reader, then, now, taken_up, with_kafka, dropped, doubts };
         for (file, is) in &now.files {
@@ -103,7 +103,7 @@ impl<'c> Change<'c> {
     }
 
     /// False for a deployer that is dropped itself, and for a kustomization that has just lost its includer.
-    fn is_at_work(&self, by: &Applier) -> bool {
+    fn is_at_work(&self, by: &ManifestApplier) -> bool {
         let was = self.then.files.get(&by.file).map_or(&[][..], Vec::as_slice);
         let is_left_over = is_kustomization(by)
             && !was.is_empty()
@@ -112,13 +112,13 @@ impl<'c> Change<'c> {
     }
 
     /// Is what it no longer applies meant to go? A script that stops to apply a file deletes nothing.
-    fn deletes(&self, by: &Applier) -> bool {
+    fn deletes(&self, by: &ManifestApplier) -> bool {
         let exists = self.now.unfollowed.contains_key(&by.title) && !self.dropped.contains(by.file.as_str());
         by.prunes || (exists && (by.deployer.is_some() || is_kustomization(by)))
     }
 
     /// Does `other` keep a file that `by` drops? Otherwise they are two stages, and one of them loses it.
-    fn stands_in_for(&self, other: &Applier, by: &Applier) -> bool {
+    fn stands_in_for(&self, other: &ManifestApplier, by: &ManifestApplier) -> bool {
         // Each release of a chart is compared on its own.
         let is_chart = self.now.files.contains_key(&path::child(&other.path, "Chart.yaml"));
         let is_part = other.path != by.path && path::is_below(&other.path, &by.path);
@@ -127,7 +127,7 @@ impl<'c> Change<'c> {
         is_chart || is_part || is_included || (other.deployer.is_some() && by.deployer.is_none())
     }
 
-    fn may_have_replaced(&self, by: &Applier, file: &str) -> bool {
+    fn may_have_replaced(&self, by: &ManifestApplier, file: &str) -> bool {
         let unfollowed = self.now.unfollowed.get(&by.title).zip(self.then.unfollowed.get(&by.title));
         unfollowed.is_some_and(|(is, was)| !is.is_subset(was))
             || self.taken_up.contains(&(by.title.as_str(), path::file_name(file)))
@@ -135,12 +135,15 @@ impl<'c> Change<'c> {
     }
 }
 
-fn is_kustomization(by: &Applier) -> bool {
+fn is_kustomization(by: &ManifestApplier) -> bool {
     by.title == by.file
 }
 
 /// The `candidates` that are not among `appliers`.
-fn missing_from<'a>(appliers: &[Arc<Applier>], candidates: &'a [Arc<Applier>]) -> Vec<&'a Applier> {
+fn missing_from<'a>(
+    appliers: &[Arc<ManifestApplier>],
+    candidates: &'a [Arc<ManifestApplier>],
+) -> Vec<&'a ManifestApplier> {
     let titles: HashSet<&str> = appliers.iter().map(|by| by.title.as_str()).collect();
     candidates.iter().map(Arc::as_ref).filter(|by| !titles.contains(by.title.as_str())).collect()
 }

@@ -3,15 +3,15 @@
 use crate::shared::prelude::*;
 
 /// The YAML files of a run.
-pub(super) struct Paths<'p> {
+pub(super) struct YamlPaths<'p> {
     sorted: Vec<String>,
     root: &'p str,
 }
 
-impl<'p> Paths<'p> {
-    pub(super) fn new(root: &'p str, candidates: &[(Candidate, FileId)]) -> Paths<'p> {
+impl<'p> YamlPaths<'p> {
+    pub(super) fn new(root: &'p str, candidates: &[(Candidate, FileId)]) -> YamlPaths<'p> {
         let yaml = candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml);
-        Paths { sorted: distinct(yaml.map(|(candidate, _)| candidate.path.clone())), root }
+        YamlPaths { sorted: distinct(yaml.map(|(candidate, _)| candidate.path.clone())), root }
     }
 
     pub(super) fn all(&self) -> &[String] {

@@ -1,39 +1,39 @@
 //! A release without a known name or namespace gets a placeholder. That must not be compared with a real
 //! name, so the later revision takes over what the earlier one was made with.
 
-use super::super::objects::Installer;
+use super::super::objects::ChartInstaller;
 use super::super::substitution::is_plain;
 use super::dropped::has_new_open_deployer;
-use super::ways::Ways;
+use super::ways::ApplyRoutes;
 use crate::shared::prelude::*;
-use kraftlint_model::kubernetes::applied::{Applied, Release, ReleaseName};
+use kraftlint_model::kubernetes::applied::{AppliedManifests, HelmRelease, ReleaseName};
 
 /// Those of one revision.
-pub(crate) struct Releases<'r> {
-    pub(crate) ways: &'r Ways,
-    pub(crate) applied: &'r mut Applied,
+pub(crate) struct ReleasesInFiles<'r> {
+    pub(crate) ways: &'r ApplyRoutes,
+    pub(crate) applied: &'r mut AppliedManifests,
 }
 
 /// A release as the files have it.
-pub(crate) struct Written<'w> {
+pub(crate) struct ReleaseInFiles<'w> {
     /// Its `Chart.yaml`, if that is here.
     pub(crate) chart: Option<FileId>,
     /// The files with its values.
     pub(crate) values: &'w [FileId],
     /// Its key in an umbrella chart.
     pub(crate) part: Option<String>,
-    pub(crate) installer: Option<&'w Installer>,
+    pub(crate) installer: Option<&'w ChartInstaller>,
     pub(crate) own: ReleaseName,
 }
 
-impl Releases<'_> {
+impl ReleasesInFiles<'_> {
     /// What to make its objects with. `None` if the change removes its deployer, and only leaves its values.
-    pub(crate) fn name(&mut self, reader: &Reader<'_>, written: &Written<'_>) -> Option<ReleaseName> {
+    pub(crate) fn name(&mut self, reader: &Reader<'_>, written: &ReleaseInFiles<'_>) -> Option<ReleaseName> {
         let files = written.chart.iter().chain(written.values);
         let mut key = distinct(files.map(|file| reader.sources.name(*file).to_owned()));
         key.extend(written.part.clone());
 
-        let mut release = Release {
+        let mut release = HelmRelease {
             stated: self.stated(&reader.sources, written),
             used: written.own.clone(),
             deployer: written.installer.and_then(|installer| installer.deployer),
@@ -63,7 +63,7 @@ impl Releases<'_> {
     }
 
     /// An ApplicationSet may say what the installation itself does not.
-    fn stated(&self, sources: &Sources, written: &Written<'_>) -> ReleaseName {
+    fn stated(&self, sources: &Sources, written: &ReleaseInFiles<'_>) -> ReleaseName {
         let own = written.own.clone();
         let Some([way]) = written.chart.map(|file| self.ways.of(sources.name(file))) else { return own };
 
@@ -78,8 +78,8 @@ impl Releases<'_> {
         &mut self,
         file: &str,
         what: &str,
-        was: &Release,
-        is: &Release,
+        was: &HelmRelease,
+        is: &HelmRelease,
         part: fn(&ReleaseName) -> &Option<String>,
     ) -> Option<String> {
         let (old, new, used) = (part(&was.stated), part(&is.stated), part(&was.used));

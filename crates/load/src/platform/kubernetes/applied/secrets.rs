@@ -1,15 +1,15 @@
 //! Which programs need a Secret, and which objects make one. Strimzi makes one for each KafkaUser.
 
-use super::super::objects::{Object, Objects};
+use super::super::objects::{KubernetesObject, KubernetesObjects};
 use super::super::operators::kinds;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::kubernetes::applied::{Applied, Location, SecretSource, SecretUse};
+use kraftlint_model::kubernetes::applied::{AppliedManifests, ObjectLocation, SecretSource, SecretUse};
 
-pub(crate) fn add(sources: &Sources, objects: &Objects, applied: &mut Applied) {
+pub(crate) fn add(sources: &Sources, objects: &KubernetesObjects, applied: &mut AppliedManifests) {
     let plain = objects.plain().count();
     for (at, (folder, object)) in objects.applied(sources).enumerate() {
-        let location = Location {
+        let location = ObjectLocation {
             folder: folder.to_owned(),
             namespace: object.namespace().to_owned(),
             is_made: at >= plain,
@@ -32,7 +32,7 @@ pub(crate) fn add(sources: &Sources, objects: &Objects, applied: &mut Applied) {
     }
 }
 
-fn made_by(object: &Object) -> Option<&str> {
+fn made_by(object: &KubernetesObject) -> Option<&str> {
     match object.kind.as_str() {
         "ExternalSecret" if object.root.has("spec.target.name") => Some(object.root.str("spec.target.name")),
         "KafkaUser" | "Secret" | "SealedSecret" | "ExternalSecret" => Some(object.name()),
@@ -41,12 +41,12 @@ fn made_by(object: &Object) -> Option<&str> {
 }
 
 /// A Job has done its work.
-fn is_program(object: &Object) -> bool {
+fn is_program(object: &KubernetesObject) -> bool {
     let runs = !object.is("Job") && object.root.str("spec.replicas") != "0";
     runs && (object.pod().is_some() || kinds::is_resource(object))
 }
 
-fn needed_by(object: &Object) -> Vec<Text> {
+fn needed_by(object: &KubernetesObject) -> Vec<Text> {
     let mut names = Vec::new();
     for (key, value) in object.root.walk() {
         match key {

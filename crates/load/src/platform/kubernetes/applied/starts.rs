@@ -1,14 +1,14 @@
 //! The resources of Flux and Argo CD, and the calls of kubectl, that apply files.
 
 use super::super::argo;
-use super::super::commands::Call;
-use super::super::objects::Object;
+use super::super::commands::DeployToolCall;
+use super::super::objects::KubernetesObject;
 use super::super::substitution::is_plain;
-use super::application_sets::{self, Parameters};
-use super::paths::Paths;
+use super::application_sets::{self, ApplicationParameters};
+use super::paths::YamlPaths;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_model::kubernetes::applied::{Applier, Deployer};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::kubernetes::applied::{Deployer, ManifestApplier};
 use kraftlint_reading::source::Glob;
 
 /// Argo CD matches a whole path as if it were one name, so `*` also stands for folders.
@@ -16,8 +16,8 @@ const SLASH: &str = "\u{1}";
 
 /// One of them, with one of its paths as it is written.
 #[derive(Default)]
-pub(super) struct Start {
-    pub(super) by: Applier,
+pub(super) struct AppliedPath {
+    pub(super) by: ManifestApplier,
     /// The namespace of all objects.
     pub(super) forced: Option<Text>,
     /// The namespace of those that name none.
@@ -30,7 +30,7 @@ pub(super) struct Start {
     exclude: Vec<Glob>,
 }
 
-impl Start {
+impl AppliedPath {
     /// Does it take this file of a folder without a kustomization?
     pub(super) fn takes(&self, file: &str) -> bool {
         if self.is_flat && file.contains('/') {
@@ -43,17 +43,19 @@ impl Start {
 }
 
 /// A kustomization that somebody applies.
-pub(super) fn by_hand(file: &str) -> Start {
-    let by = Applier { title: file.to_owned(), file: file.to_owned(), ..Applier::default() };
-    Start { by, ..Start::default() }
+pub(super) fn by_hand(file: &str) -> AppliedPath {
+    let by = ManifestApplier { title: file.to_owned(), file: file.to_owned(), ..ManifestApplier::default() };
+    AppliedPath { by, ..AppliedPath::default() }
 }
 
-pub(super) fn of_object(paths: &Paths<'_>, file: &str, object: &Object) -> Vec<Start> {
+pub(super) fn of_object(paths: &YamlPaths<'_>, file: &str, object: &KubernetesObject) -> Vec<AppliedPath> {
     let root = &object.root;
     match object.deployer() {
         None => Vec::new(),
         Some(Deployer::Flux) => Vec::from_iter(of_flux(file, object)),
-        Some(Deployer::Argo) if object.is("Application") => of_argo(file, root, &Parameters::default()),
+        Some(Deployer::Argo) if object.is("Application") => {
+            of_argo(file, root, &ApplicationParameters::default())
+        }
         Some(Deployer::Argo) => {
             let mut all = Vec::new();
             for parameters in application_sets::parameters(paths, file, root) {
@@ -67,7 +69,7 @@ pub(super) fn of_object(paths: &Paths<'_>, file: &str, object: &Object) -> Vec<S
     }
 }
 
-fn of_flux(file: &str, object: &Object) -> Option<Start> {
+fn of_flux(file: &str, object: &KubernetesObject) -> Option<AppliedPath> {
     let spec = object.root.at("spec");
     let is_release = object.is("HelmRelease");
     let (source, named) = match is_release {
@@ -81,20 +83,20 @@ fn of_flux(file: &str, object: &Object) -> Option<Start> {
     }
 
     let prunes = is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan");
-    let by = Applier {
+    let by = ManifestApplier {
         title: format!("the {} {} in {file}", object.kind, object.name()),
         file: file.to_owned(),
         path: named.to_owned(),
         deployer: Some(Deployer::Flux),
         prunes: prunes && !spec.is_true("suspend"),
-        ..Applier::default()
+        ..ManifestApplier::default()
     };
     let target = spec.text("targetNamespace");
     let (forced, default) = if is_release { (None, target) } else { (target, None) };
-    Some(Start { by, forced, default, components: spec.texts("components"), ..Start::default() })
+    Some(AppliedPath { by, forced, default, components: spec.texts("components"), ..AppliedPath::default() })
 }
 
-fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
+fn of_argo(file: &str, root: &YamlValue, parameters: &ApplicationParameters) -> Vec<AppliedPath> {
     let filled = |text: Text| Text::decoded(parameters.fill(text.as_str()), text.span());
     let name = parameters.fill(root.str("metadata.name"));
     let has_finalizer = root.at("metadata.finalizers").texts_with("resources-finalizer").next().is_some();
@@ -107,7 +109,7 @@ fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
         // A tag without quotes is not a text.
         let named = parameters.fill(source.at("path").scalar().map_or("{{}}", Text::as_str));
         let release = source.text("helm.releaseName").map(|own| parameters.fill(own.as_str()));
-        let by = Applier {
+        let by = ManifestApplier {
             title: format!("the Application {name} in {file}"),
             file: file.to_owned(),
             deployer: Some(Deployer::Argo),
@@ -116,7 +118,7 @@ fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
             path: named,
             object: None,
         };
-        all.push(Start {
+        all.push(AppliedPath {
             by,
             forced: source.text("kustomize.namespace").map(filled),
             default: root.text("spec.destination.namespace").map(filled),
@@ -138,27 +140,28 @@ fn globs(pattern: &str) -> Vec<Glob> {
 }
 
 /// Those of a script or a pipeline.
-pub(super) fn of_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Start> {
+pub(super) fn of_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<AppliedPath> {
     let scripts = reader.scripts_with(candidate.role, file, &["kubectl", "oc "]);
     let commands = scripts.iter().flat_map(|script| &script.commands);
     commands.flat_map(|command| of_kubectl(&candidate.path, command)).collect()
 }
 
-fn of_kubectl(file: &str, command: &Command) -> Vec<Start> {
-    let Some(call @ Call { verb: "apply" | "create", .. }) = Call::of_kubectl(command) else {
+fn of_kubectl(file: &str, command: &Command) -> Vec<AppliedPath> {
+    let Some(call @ DeployToolCall { verb: "apply" | "create", .. }) = DeployToolCall::of_kubectl(command)
+    else {
         return Vec::new();
     };
 
-    let start = |named: Slice<'_>| Start {
-        by: Applier {
+    let start = |named: Slice<'_>| AppliedPath {
+        by: ManifestApplier {
             title: format!("kubectl in {file}"),
             file: file.to_owned(),
             path: named.as_str().to_owned(),
-            ..Applier::default()
+            ..ManifestApplier::default()
         },
         default: call.all(&["-n", "--namespace"]).last().map(Slice::to_text),
         is_flat: !command.has_word("-R") && !command.has_word("--recursive"),
-        ..Start::default()
+        ..AppliedPath::default()
     };
     call.all(&["-f", "--filename", "-k", "--kustomize"]).map(start).collect()
 }

@@ -2,19 +2,24 @@
 
 use std::sync::Arc;
 
-use super::super::objects::{Installer, Made, Object, Objects};
+use super::super::objects::{ChartInstaller, GeneratedObjects, KubernetesObject, KubernetesObjects};
 use super::super::operators::kinds;
 use super::super::substitution::is_plain;
-use super::ways::{Way, Ways};
+use super::ways::{ApplyRoute, ApplyRoutes};
 use crate::shared::prelude::*;
-use kraftlint_model::kubernetes::applied::{Applied, Applier, Placed, Target};
+use kraftlint_model::kubernetes::applied::{AppliedManifests, ApplyTarget, ManifestApplier, Placement};
 
-pub(crate) fn add(sources: &Sources, objects: &Objects, ways: &Ways, applied: &mut Applied) {
-    let mut add = |folder: &str, object: &Object, ways: &[Way]| {
+pub(crate) fn add(
+    sources: &Sources,
+    objects: &KubernetesObjects,
+    ways: &ApplyRoutes,
+    applied: &mut AppliedManifests,
+) {
+    let mut add = |folder: &str, object: &KubernetesObject, ways: &[ApplyRoute]| {
         if object.pod().is_some() || kinds::is_resource(object) {
             let file = sources.name(sources.template_of(object.file())).to_owned();
             let targets = ways.iter().map(|way| target(object, way)).collect();
-            applied.objects.insert((folder.to_owned(), object.title().span()), Placed { file, targets });
+            applied.objects.insert((folder.to_owned(), object.title().span()), Placement { file, targets });
         }
     };
 
@@ -34,7 +39,12 @@ pub(crate) fn add(sources: &Sources, objects: &Objects, ways: &Ways, applied: &m
 }
 
 /// `makers` has the kustomization for each file that Kustomize has printed.
-fn of_set(sources: &Sources, made: &Made, ways: &Ways, makers: &HashMap<FileId, FileId>) -> Vec<Way> {
+fn of_set(
+    sources: &Sources,
+    made: &GeneratedObjects,
+    ways: &ApplyRoutes,
+    makers: &HashMap<FileId, FileId>,
+) -> Vec<ApplyRoute> {
     if made.installers.is_empty() {
         return ways.of(sources.name(made.variant.file)).to_vec();
     }
@@ -49,27 +59,33 @@ fn of_set(sources: &Sources, made: &Made, ways: &Ways, makers: &HashMap<FileId, 
         }
 
         for outer in ways.of(file) {
-            let by =
-                Applier { deployer: installer.deployer.or(outer.by.deployer), ..Applier::clone(&outer.by) };
+            let by = ManifestApplier {
+                deployer: installer.deployer.or(outer.by.deployer),
+                ..ManifestApplier::clone(&outer.by)
+            };
             let default = [&outer.forced, &own.default, &outer.default].into_iter().find_map(Option::clone);
-            all.push(Way { by: Arc::new(by), forced: outer.forced.clone(), default });
+            all.push(ApplyRoute { by: Arc::new(by), forced: outer.forced.clone(), default });
         }
     }
     all
 }
 
-fn of_installer(installer: &Installer, file: &str) -> Way {
-    let by = Applier { title: file.to_owned(), deployer: installer.deployer, ..Applier::default() };
+fn of_installer(installer: &ChartInstaller, file: &str) -> ApplyRoute {
+    let by = ManifestApplier {
+        title: file.to_owned(),
+        deployer: installer.deployer,
+        ..ManifestApplier::default()
+    };
     let default = installer.namespace.as_ref().map(|name| Text::decoded(name, installer.place));
-    Way { by: Arc::new(by), forced: None, default }
+    ApplyRoute { by: Arc::new(by), forced: None, default }
 }
 
-fn target(object: &Object, way: &Way) -> Target {
+fn target(object: &KubernetesObject, way: &ApplyRoute) -> ApplyTarget {
     let namespace = match &way.forced {
         Some(forced) => Some(forced.clone()),
         None if object.root.has("metadata.namespace") => object.root.text("metadata.namespace"),
         None => way.default.clone(),
     };
     let is_known = |name: &Text| !name.as_str().is_empty() && is_plain(name.as_str());
-    Target { by: Arc::clone(&way.by), namespace: namespace.filter(is_known) }
+    ApplyTarget { by: Arc::clone(&way.by), namespace: namespace.filter(is_known) }
 }

@@ -1,13 +1,13 @@
 //! A chart that is not rendered may still get other values, another name or another namespace from those who install it.
 
-use super::super::charts::Charts;
-use super::super::installs::Install;
+use super::super::charts::ChartFolders;
+use super::super::installs::ChartInstall;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::ReleaseName;
 use kraftlint_reading::source::role_of;
 
 /// A plan compares commands and deployers by itself, but not a helmfile, a task or Terraform.
-fn files_with_values(sources: &Sources, install: &Install) -> impl Iterator<Item = String> {
+fn files_with_values(sources: &Sources, install: &ChartInstall) -> impl Iterator<Item = String> {
     let is_compared = |file: &&FileId| {
         let is_script = role_of(sources.name(**file)) == Some(Role::Script);
         **file == install.place.file
@@ -18,7 +18,12 @@ fn files_with_values(sources: &Sources, install: &Install) -> impl Iterator<Item
 }
 
 /// Records its releases, and a doubt if one of the earlier ones is replaced.
-pub(crate) fn add(reader: &Reader<'_>, charts: &Charts, installs: Vec<Install>, model: &mut Model) {
+pub(crate) fn add(
+    reader: &Reader<'_>,
+    charts: &ChartFolders,
+    installs: Vec<ChartInstall>,
+    model: &mut Model,
+) {
     let of_bitnami: HashSet<&str> = model
         .bitnami_releases
         .iter()

@@ -5,17 +5,17 @@ use std::sync::Arc;
 
 use super::super::kustomization_slips::misspelt;
 use super::super::kustomize::entries;
-use super::super::objects::{Object, Objects, is_kustomization};
+use super::super::objects::{KubernetesObject, KubernetesObjects, is_kustomization};
 use super::super::substitution::is_plain;
-use super::paths::Paths;
-use super::starts::{self, Start};
+use super::paths::YamlPaths;
+use super::starts::{self, AppliedPath};
 use crate::shared::prelude::*;
-use kraftlint_model::kubernetes::applied::{Applied, Applier};
+use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 
 /// One way in which a file is applied.
 #[derive(Clone)]
-pub(crate) struct Way {
-    pub(crate) by: Arc<Applier>,
+pub(crate) struct ApplyRoute {
+    pub(crate) by: Arc<ManifestApplier>,
     /// The namespace of all objects.
     pub(crate) forced: Option<Text>,
     /// The namespace of those that name none.
@@ -24,10 +24,10 @@ pub(crate) struct Way {
 
 /// Those of all files, by name.
 #[derive(Default)]
-pub(crate) struct Ways(HashMap<String, Vec<Way>>);
+pub(crate) struct ApplyRoutes(HashMap<String, Vec<ApplyRoute>>);
 
-impl Ways {
-    pub(crate) fn of(&self, file: &str) -> &[Way] {
+impl ApplyRoutes {
+    pub(crate) fn of(&self, file: &str) -> &[ApplyRoute] {
         self.0.get(file).map_or(&[], Vec::as_slice)
     }
 
@@ -43,12 +43,12 @@ impl Ways {
 pub(crate) fn find(
     reader: &Reader<'_>,
     candidates: &[(Candidate, FileId)],
-    objects: &Objects,
-    applied: &mut Applied,
-) -> Ways {
+    objects: &KubernetesObjects,
+    applied: &mut AppliedManifests,
+) -> ApplyRoutes {
     let is_compared = reader.options.is_compared;
     if !is_compared && objects.all.iter().all(|object| object.deployer().is_none()) {
-        return Ways::default();
+        return ApplyRoutes::default();
     }
 
     let mut search = Search::new(reader, candidates, objects, applied);
@@ -73,20 +73,20 @@ pub(crate) fn find(
 
 struct Search<'s> {
     sources: &'s Sources,
-    paths: Paths<'s>,
+    paths: YamlPaths<'s>,
     /// By their folders.
-    kustomizations: BTreeMap<&'s str, &'s Object>,
+    kustomizations: BTreeMap<&'s str, &'s KubernetesObject>,
     broken: HashSet<FileId>,
-    applied: &'s mut Applied,
-    ways: Ways,
+    applied: &'s mut AppliedManifests,
+    ways: ApplyRoutes,
 }
 
 impl<'s> Search<'s> {
     fn new(
         reader: &'s Reader<'_>,
         candidates: &[(Candidate, FileId)],
-        objects: &'s Objects,
-        applied: &'s mut Applied,
+        objects: &'s KubernetesObjects,
+        applied: &'s mut AppliedManifests,
     ) -> Search<'s> {
         let sources = &reader.sources;
         let mut kustomizations = BTreeMap::new();
@@ -99,11 +99,11 @@ impl<'s> Search<'s> {
             applied.open_deployers.insert(sources.name(*file).to_owned());
         }
 
-        let paths = Paths::new(reader.names.root, candidates);
-        Search { sources, paths, kustomizations, broken, applied, ways: Ways::default() }
+        let paths = YamlPaths::new(reader.names.root, candidates);
+        Search { sources, paths, kustomizations, broken, applied, ways: ApplyRoutes::default() }
     }
 
-    fn follow_deployer(&mut self, object: &Object) {
+    fn follow_deployer(&mut self, object: &KubernetesObject) {
         let file = self.sources.name(object.file());
         // With a wrong `apiVersion`, Flux applies nothing, and so prunes nothing either.
         if object.is("Kustomization") && object.root.has("spec.path") && object.deployer().is_none() {
@@ -136,7 +136,7 @@ impl<'s> Search<'s> {
     }
 
     /// `top` is what the path of `start` leads to.
-    fn follow(&mut self, top: Option<String>, start: &Start) {
+    fn follow(&mut self, top: Option<String>, start: &AppliedPath) {
         let unfollowed = match top {
             Some(top) => self.walk(top, start),
             None => vec![start.by.path.clone()],
@@ -145,9 +145,9 @@ impl<'s> Search<'s> {
     }
 
     /// Returns the entries that lead nowhere.
-    fn walk(&mut self, top: String, start: &Start) -> Vec<String> {
-        let by = Arc::new(Applier { path: top.clone(), ..start.by.clone() });
-        let first = Way { by, forced: start.forced.clone(), default: start.default.clone() };
+    fn walk(&mut self, top: String, start: &AppliedPath) -> Vec<String> {
+        let by = Arc::new(ManifestApplier { path: top.clone(), ..start.by.clone() });
+        let first = ApplyRoute { by, forced: start.forced.clone(), default: start.default.clone() };
         let components = start.components.iter().map(|one| (path::join(&top, one.as_str()), first.clone()));
         let mut open = Vec::from_iter(components);
         open.push((top, first));
@@ -183,7 +183,7 @@ impl<'s> Search<'s> {
     }
 
     /// The files of a folder without a kustomization. A folder below it that has one counts as a whole.
-    fn in_folder(&self, folder: &str, start: &Start) -> Vec<String> {
+    fn in_folder(&self, folder: &str, start: &AppliedPath) -> Vec<String> {
         let is_chart = self.paths.has(&path::child(folder, "Chart.yaml"));
         let mut found = Vec::new();
         for file in self.paths.below(folder) {

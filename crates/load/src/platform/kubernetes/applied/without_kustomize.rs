@@ -2,16 +2,16 @@
 
 use std::cell::OnceCell;
 
-use super::super::commands::Call;
+use super::super::commands::DeployToolCall;
 use super::super::objects::is_kustomization;
 use super::super::substitution::is_plain;
-use super::ways::Ways;
+use super::ways::ApplyRoutes;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments;
 
 pub(crate) struct OtherAppliers<'a> {
     reader: &'a Reader<'a>,
-    ways: &'a Ways,
+    ways: &'a ApplyRoutes,
     /// A resource of Flux or Argo CD applies a path that is not known.
     has_open_deployer: bool,
     /// Only searched for on demand, because that reads many files.
@@ -19,7 +19,11 @@ pub(crate) struct OtherAppliers<'a> {
 }
 
 impl<'a> OtherAppliers<'a> {
-    pub(crate) fn new(reader: &'a Reader<'a>, ways: &'a Ways, has_open_deployer: bool) -> OtherAppliers<'a> {
+    pub(crate) fn new(
+        reader: &'a Reader<'a>,
+        ways: &'a ApplyRoutes,
+        has_open_deployer: bool,
+    ) -> OtherAppliers<'a> {
         OtherAppliers { reader, ways, has_open_deployer, named: OnceCell::new() }
     }
 
@@ -76,7 +80,7 @@ impl NamedPaths {
 
     fn add_applied(&mut self, command: &Text) {
         let script = script::parse_words(command.slice());
-        let calls = script.commands.iter().filter_map(Call::of_kubectl);
+        let calls = script.commands.iter().filter_map(DeployToolCall::of_kubectl);
         for call in calls.filter(|call| matches!(call.verb, "apply" | "create" | "replace")) {
             for applied in call.all(&["-f", "--filename"]).filter(|path| !path.as_str().contains("://")) {
                 let last = path::file_name(applied.as_str().trim_end_matches('/'));

@@ -1,10 +1,10 @@
 //! Values that no file installs. Their keys show that they are for this chart, and for which versions.
 
-use super::super::installs::{Chart, Install};
+use super::super::installs::{ChartInstall, InstalledChart};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::bitnami_chart::{self, Instead, Version};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion, KeyReplacement};
 use kraftlint_model::ChartValue;
 
 /// A file without any of these is not parsed.
@@ -34,37 +34,40 @@ const RARE: [&str; 7] = [
 const USUAL: [&str; 4] =
     ["broker.replicaCount", "controller.replicaCount", "listeners.client", "overrideConfiguration"];
 
-pub(super) fn install(reader: &Reader<'_>, name: &str, file: FileId) -> Option<Install> {
+pub(super) fn install(reader: &Reader<'_>, name: &str, file: FileId) -> Option<ChartInstall> {
     if reader.is_manifest_or_workflow(file) || !reader.mentions(file, &WORDS) {
         return None;
     }
-    let values = Value::documents(&reader.yaml(file)).into_iter().find(|one| !one.entries().is_empty())?;
+    let values =
+        YamlValue::documents(&reader.yaml(file)).into_iter().find(|one| !one.entries().is_empty())?;
     if !is_sure(&values) && (!fits_chart(name, &values) || may_be_layer(reader, name)) {
         return None;
     }
 
-    let mut install = Install::new(Chart::Bitnami, values.entries().first()?.0.span(), path::parent(name));
+    let mut install =
+        ChartInstall::new(InstalledChart::Bitnami, values.entries().first()?.0.span(), path::parent(name));
     install.is_by_hand = true;
     install.add_file(reader, file);
     Some(install)
 }
 
 /// Do the values show that a chart which is not here is this one? It may come from a mirror.
-pub(super) fn is_recognised(install: &Install) -> bool {
+pub(super) fn is_recognised(install: &ChartInstall) -> bool {
     match &install.chart {
-        Chart::Local(name) => kafka_signs::names_server(name) && is_sure(&install.values),
+        InstalledChart::Local(name) => kafka_signs::names_server(name) && is_sure(&install.values),
         _ => is_sure(&install.values) || fits_chart(install.name.as_deref().unwrap_or(""), &install.values),
     }
 }
 
-fn is_sure(values: &Value) -> bool {
-    let has_image = Chart::remote(&values.str("image.repository").replace("legacy", ""), "").is_some();
+fn is_sure(values: &YamlValue) -> bool {
+    let has_image =
+        InstalledChart::remote(&values.str("image.repository").replace("legacy", ""), "").is_some();
     let has_roles = values.has("controller.replicaCount") || values.has("listeners.client");
     (has_image && has_roles) || bitnami_chart::has_own_keys(|key| values.has(key))
 }
 
 /// They are for Kafka, and have no key that the chart lacks.
-fn fits_chart(name: &str, values: &Value) -> bool {
+fn fits_chart(name: &str, values: &YamlValue) -> bool {
     let has_any = |keys: &[&str]| keys.iter().any(|key| values.has(key));
     let stem = path::file_name(name).split('.').next().unwrap_or(name).replace("values", "");
     let says_kafka =
@@ -96,13 +99,13 @@ fn may_be_layer(reader: &Reader<'_>, name: &str) -> bool {
 }
 
 /// The versions that read most of the keys. Values without roles may be for one that is too old to be known.
-pub(super) fn keep_fitting(versions: &mut Vec<Version>, values: &[ChartValue]) {
-    if versions.iter().any(|version| *version < Version::WITH_ROLES) {
+pub(super) fn keep_fitting(versions: &mut Vec<ChartVersion>, values: &[ChartValue]) {
+    if versions.iter().any(|version| *version < ChartVersion::WITH_ROLES) {
         return;
     }
-    let ignored = |version: &Version| {
+    let ignored = |version: &ChartVersion| {
         let unknown = values.iter().filter_map(|value| bitnami_chart::unknown(&value.path, *version));
-        unknown.filter(|unknown| unknown.instead != Instead::Nothing).count()
+        unknown.filter(|unknown| unknown.instead != KeyReplacement::Nothing).count()
     };
     let fewest = versions.iter().map(ignored).min();
     versions.retain(|version| Some(ignored(version)) == fewest);

@@ -2,16 +2,16 @@
 
 use super::super::installs::tree::{self, map, scalar};
 use super::init::{CONFIG_FILE, CONFIG_MAPS, SECRET_CONFIG};
-use super::listeners::{self, Purpose};
+use super::listeners::{self, ChartListenerPurpose};
 use super::settings;
-use super::values::{Role, Values, is_empty, joined, made, printed};
+use super::values::{BitnamiValues, ChartRole, is_empty, joined, made, printed};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart;
 use kraftlint_knowledge::image::{Family, of_family};
 use kraftlint_knowledge::kubernetes::POD_NAME_LABEL;
 
-pub(super) fn objects(values: &Values<'_>) -> Vec<Value> {
+pub(super) fn objects(values: &BitnamiValues<'_>) -> Vec<YamlValue> {
     let chart = Chart { values, place: values.place("") };
     let mut objects = vec![chart.client_service()];
     for role in values.roles() {
@@ -25,41 +25,41 @@ pub(super) fn objects(values: &Values<'_>) -> Vec<Value> {
 }
 
 /// The place of a cluster id that the chart draws at random.
-pub(super) fn random_id(values: &Values<'_>) -> Option<Span> {
+pub(super) fn random_id(values: &BitnamiValues<'_>) -> Option<Span> {
     let keys = ["clusterId", "kraft.clusterId", "existingKraftSecret", "kraft.existingClusterIdSecret"];
     keys.iter().all(|key| values.filled(key).is_none()).then(|| values.place(""))
 }
 
 struct Chart<'c> {
-    values: &'c Values<'c>,
+    values: &'c BitnamiValues<'c>,
     /// The place of all that no key of the values changes.
     place: Span,
 }
 
 impl Chart<'_> {
-    fn word(&self, word: impl AsRef<str>) -> Value {
+    fn word(&self, word: impl AsRef<str>) -> YamlValue {
         scalar(made(word.as_ref(), self.place))
     }
 
     /// The scalar at a path; missing if it is empty.
-    fn get(&self, path: &str) -> Value {
-        self.values.filled(path).map_or(Value::Missing, scalar)
+    fn get(&self, path: &str) -> YamlValue {
+        self.values.filled(path).map_or(YamlValue::Missing, scalar)
     }
 
-    fn list(&self, items: impl IntoIterator<Item = Value>) -> Value {
-        Value::List(items.into_iter().collect(), self.place)
+    fn list(&self, items: impl IntoIterator<Item = YamlValue>) -> YamlValue {
+        YamlValue::List(items.into_iter().collect(), self.place)
     }
 
     /// The items of a list at the top of the values and of that of the role.
-    fn extra(&self, role: Role, key: &str) -> Vec<Value> {
-        self.values.both(role, key).rev().flat_map(Value::list).cloned().collect()
+    fn extra(&self, role: ChartRole, key: &str) -> Vec<YamlValue> {
+        self.values.both(role, key).rev().flat_map(YamlValue::list).cloned().collect()
     }
 
-    fn object(&self, kind: &str, name: Text, mut body: Value) -> Value {
+    fn object(&self, kind: &str, name: Text, mut body: YamlValue) -> YamlValue {
         let place = name.span();
         // The others are only sketches of objects, and a group of their own keeps them from being validated.
         let group = self.word(if kind == "NetworkPolicy" { "networking.k8s.io/v1" } else { "kraftlint/v1" });
-        let namespace = self.values.namespace().map_or(Value::Missing, |name| self.word(name));
+        let namespace = self.values.namespace().map_or(YamlValue::Missing, |name| self.word(name));
         let head = [
             ("apiVersion", group),
             ("kind", scalar(made(kind, place))),
@@ -71,11 +71,11 @@ impl Chart<'_> {
     }
 
     /// The labels of the pods of a role, or those that all pods have.
-    fn selector(&self, role: Option<Role>) -> Value {
+    fn selector(&self, role: Option<ChartRole>) -> YamlValue {
         let component = role.map(|role| match role {
-            Role::Any => "kafka",
-            Role::Controller => "controller-eligible",
-            Role::Broker => "broker",
+            ChartRole::Any => "kafka",
+            ChartRole::Controller => "controller-eligible",
+            ChartRole::Broker => "broker",
         });
         let labels = [
             (
@@ -87,13 +87,13 @@ impl Chart<'_> {
                 self.label(role, "app.kubernetes.io/name", self.values.chart_name()),
             ),
             ("app\\.kubernetes\\.io/part-of", self.word("kafka")),
-            ("app\\.kubernetes\\.io/component", component.map_or(Value::Missing, |name| self.word(name))),
+            ("app\\.kubernetes\\.io/component", component.map_or(YamlValue::Missing, |name| self.word(name))),
         ];
         map(self.place, labels)
     }
 
     /// A label that the user can replace in the selectors, too.
-    fn label(&self, role: Option<Role>, name: &str, usual: impl AsRef<str>) -> Value {
+    fn label(&self, role: Option<ChartRole>, name: &str, usual: impl AsRef<str>) -> YamlValue {
         let of_role = role.and_then(|role| self.values.written(&role.key("podLabels")).get(name).scalar());
         match of_role.or(self.values.written("commonLabels").get(name).scalar()) {
             Some(own) => scalar(own.clone()),
@@ -101,16 +101,16 @@ impl Chart<'_> {
         }
     }
 
-    fn variable(&self, name: &str, value: Text) -> Value {
+    fn variable(&self, name: &str, value: Text) -> YamlValue {
         let place = value.span();
         map(place, [("name", scalar(made(name, place))), ("value", scalar(value))])
     }
 
-    fn mount(&self, name: &str, path: Value) -> Value {
+    fn mount(&self, name: &str, path: YamlValue) -> YamlValue {
         map(self.place, [("name", self.word(name)), ("mountPath", path)])
     }
 
-    fn image(&self) -> Value {
+    fn image(&self) -> YamlValue {
         let values = self.values;
         let registry = values.filled("global.imageRegistry").or_else(|| values.filled("image.registry"));
         let registry = registry.map_or_else(String::new, |registry| format!("{registry}/"));
@@ -122,7 +122,7 @@ impl Chart<'_> {
         scalar(values.made(format!("{registry}{name}{end}"), key))
     }
 
-    fn stateful_set(&self, role: Role) -> Value {
+    fn stateful_set(&self, role: ChartRole) -> YamlValue {
         let (values, place) = (self.values, self.place);
         let own = |key: &str| self.get(&role.key(key));
         let name = values.set_name(role);
@@ -130,7 +130,7 @@ impl Chart<'_> {
         for more in [values.written("commonLabels"), values.written(&role.key("podLabels"))] {
             tree::merge(
                 &mut labels,
-                Some(more).filter(|more| !more.entries().is_empty()).cloned().unwrap_or(Value::Missing),
+                Some(more).filter(|more| !more.entries().is_empty()).cloned().unwrap_or(YamlValue::Missing),
             );
         }
         let count = values.text(&role.key("replicaCount"));
@@ -156,7 +156,10 @@ impl Chart<'_> {
             ),
             map(
                 place,
-                [("name", self.word(SECRET_CONFIG)), ("secret.secretName", secret.unwrap_or(Value::Missing))],
+                [
+                    ("name", self.word(SECRET_CONFIG)),
+                    ("secret.secretName", secret.unwrap_or(YamlValue::Missing)),
+                ],
             ),
         ];
         let body = [
@@ -181,19 +184,22 @@ impl Chart<'_> {
         self.object("StatefulSet", values.made(&name, role.own_key()), map(place, body))
     }
 
-    fn claim_policy(&self, role: Role) -> Value {
+    fn claim_policy(&self, role: ChartRole) -> YamlValue {
         let policy = self.values.written(&role.key("persistentVolumeClaimRetentionPolicy"));
-        if policy.is_true("enabled") { policy.clone() } else { Value::Missing }
+        if policy.is_true("enabled") { policy.clone() } else { YamlValue::Missing }
     }
 
     /// The template of the claim that a `section` of the values describes, or else its volume.
-    fn disk(&self, role: Role, name: &str, section: &str) -> (Option<Value>, Option<Value>) {
+    fn disk(&self, role: ChartRole, name: &str, section: &str) -> (Option<YamlValue>, Option<YamlValue>) {
         let values = self.values;
         let key = |key: &str| role.key(&format!("{section}.{key}"));
         let place = values.place(&key("enabled"));
         let name = scalar(made(name, place));
         if !values.is_on(&key("enabled")) {
-            return (None, Some(map(place, [("name", name), ("emptyDir", Value::Map(Vec::new(), place))])));
+            return (
+                None,
+                Some(map(place, [("name", name), ("emptyDir", YamlValue::Map(Vec::new(), place))])),
+            );
         }
         if let Some(claim) = values.filled(&key("existingClaim")) {
             return (
@@ -211,12 +217,12 @@ impl Chart<'_> {
             ("spec.accessModes", modes.unwrap_or_else(|| self.list([self.word("ReadWriteOnce")]))),
             ("spec.resources.requests.storage", self.get(&key("size"))),
             ("spec.selector", values.written(&key("selector")).clone()),
-            ("spec.storageClassName", class.map_or(Value::Missing, scalar)),
+            ("spec.storageClassName", class.map_or(YamlValue::Missing, scalar)),
         ];
         (Some(map(place, claim)), None)
     }
 
-    fn container(&self, role: Role) -> Value {
+    fn container(&self, role: ChartRole) -> YamlValue {
         let (values, place) = (self.values, self.place);
         let heap = values.filled(&role.key("heapOpts")).unwrap_or_else(|| values.text("heapOpts"));
         let mut variables = vec![self.variable("KAFKA_HEAP_OPTS", heap)];
@@ -239,7 +245,7 @@ impl Chart<'_> {
             variables.push(self.variable("JMX_PORT", port));
         }
         // Those of versions 22 and 23 are in the file.
-        let is_in_file = |entry: &Value| {
+        let is_in_file = |entry: &YamlValue| {
             !values.has_roles()
                 && of_family(Family::Bitnami).property(entry.str("name"), VersionSet::all()).is_some()
         };
@@ -267,12 +273,12 @@ impl Chart<'_> {
         let container = [
             ("name", self.word("kafka")),
             ("image", self.image()),
-            ("command", words("command").unwrap_or(Value::Missing)),
-            ("args", words("args").unwrap_or(Value::Missing)),
+            ("command", words("command").unwrap_or(YamlValue::Missing)),
+            ("args", words("args").unwrap_or(YamlValue::Missing)),
             ("env", self.list(variables)),
             (
                 "envFrom",
-                Some(self.list(sources)).filter(|all| !all.list().is_empty()).unwrap_or(Value::Missing),
+                Some(self.list(sources)).filter(|all| !all.list().is_empty()).unwrap_or(YamlValue::Missing),
             ),
             ("ports", self.list(ports)),
             ("readinessProbe", self.readiness_probe(role)),
@@ -285,25 +291,25 @@ impl Chart<'_> {
     }
 
     /// A probe with the user's own command, unless Helm fills in a part of it.
-    fn custom_probe(&self, role: Role, key: &str) -> Value {
+    fn custom_probe(&self, role: ChartRole, key: &str) -> YamlValue {
         let probe = self.values.written(&role.key(key));
         let is_known = probe.has("exec.command") && probe.texts_with("{{").next().is_none();
-        if is_known { probe.clone() } else { Value::Missing }
+        if is_known { probe.clone() } else { YamlValue::Missing }
     }
 
     /// The chart's own only matters before version 24, where a pod that waits for others has no name until the probe succeeds.
-    fn readiness_probe(&self, role: Role) -> Value {
+    fn readiness_probe(&self, role: ChartRole) -> YamlValue {
         let values = self.values;
         let is_default = values.written("readinessProbe.enabled").as_str() != "false"
             && is_empty(values.written("customReadinessProbe"));
         let place = values.place("replicaCount");
-        match role == Role::Any && values.pods(role) > 1 && is_default {
+        match role == ChartRole::Any && values.pods(role) > 1 && is_default {
             true => map(place, [("tcpSocket.port", scalar(made("client", place)))]),
             false => self.custom_probe(role, "customReadinessProbe"),
         }
     }
 
-    fn memory(&self, role: Role) -> Value {
+    fn memory(&self, role: ChartRole) -> YamlValue {
         let own = self.values.written(&role.key("resources"));
         let preset = self.values.text(&role.key("resourcesPreset"));
         match bitnami_chart::memory_of_preset(preset.as_str()) {
@@ -312,7 +318,7 @@ impl Chart<'_> {
         }
     }
 
-    fn cluster_id(&self) -> Value {
+    fn cluster_id(&self) -> YamlValue {
         const NAME: &str = "KAFKA_KRAFT_CLUSTER_ID";
         let values = self.values;
         let secrets =
@@ -338,7 +344,7 @@ impl Chart<'_> {
     }
 
     /// Its variables are all that [`super::init`] needs.
-    fn init_container(&self, role: Role) -> Value {
+    fn init_container(&self, role: ChartRole) -> YamlValue {
         let values = self.values;
         let mut variables = vec![
             ("KAFKA_MIN_ID", values.text(&role.key("minId"))),
@@ -362,16 +368,18 @@ impl Chart<'_> {
         map(self.place, container)
     }
 
-    fn is_exposed(&self, role: Role) -> bool {
+    fn is_exposed(&self, role: ChartRole) -> bool {
         self.values.is_on("externalAccess.enabled") && !self.values.is_controller_only(role)
     }
 
     /// The variables with the external hosts and ports of the pods. The chart asks Kubernetes for missing ones.
-    fn external_address(&self, role: Role) -> Vec<(&'static str, Text)> {
+    fn external_address(&self, role: ChartRole) -> Vec<(&'static str, Text)> {
         let values = self.values;
         let one = |key: &str| values.filled(&role.external_key(key));
         let list = |key: &str| {
-            joined(values.written(&role.external_key(key)).list().iter().filter_map(Value::scalar).cloned())
+            joined(
+                values.written(&role.external_key(key)).list().iter().filter_map(YamlValue::scalar).cloned(),
+            )
         };
         let is_discovered = values.is_on("externalAccess.autoDiscovery.enabled")
             || values.is_on("defaultInitContainers.autoDiscovery.enabled");
@@ -416,7 +424,7 @@ impl Chart<'_> {
     }
 
     /// The ConfigMap with `server.properties`, and the Secret that adds to it.
-    fn configuration(&self, role: Role) -> Vec<Value> {
+    fn configuration(&self, role: ChartRole) -> Vec<YamlValue> {
         let (values, name) = (self.values, self.values.set_name(role));
         let file = |kind: &str, end: &str, path: &str, text: Text| {
             self.object(
@@ -425,11 +433,12 @@ impl Chart<'_> {
                 map(self.place, [(path, scalar(text))]),
             )
         };
-        let secret =
-            values.both(role, "secretConfig").filter_map(Value::scalar).cloned().reduce(|mut all, more| {
+        let secret = values.both(role, "secretConfig").filter_map(YamlValue::scalar).cloned().reduce(
+            |mut all, more| {
                 all.push(more.slice());
                 all
-            });
+            },
+        );
         let own = values.either(role, "existingConfigmap").is_none().then(|| settings::file(values, role));
         let own = own.map(|text| file("ConfigMap", "configuration", "data.server\\.properties", text));
         let secret = secret.map(|text| {
@@ -438,26 +447,29 @@ impl Chart<'_> {
         own.into_iter().chain(secret).collect()
     }
 
-    fn port(&self, number: &str, purpose: Purpose, node_port: Value) -> Value {
+    fn port(&self, number: &str, purpose: ChartListenerPurpose, node_port: YamlValue) -> YamlValue {
         let place = self.values.place(number);
         let target = scalar(made(port_name(purpose).unwrap_or_default(), place));
         map(place, [("port", self.get(number)), ("targetPort", target), ("nodePort", node_port)])
     }
 
-    fn client_service(&self) -> Value {
+    fn client_service(&self) -> YamlValue {
         let values = self.values;
-        let mut ports =
-            vec![self.port("service.ports.client", Purpose::Client, self.get("service.nodePorts.client"))];
+        let mut ports = vec![self.port(
+            "service.ports.client",
+            ChartListenerPurpose::Client,
+            self.get("service.nodePorts.client"),
+        )];
         if values.is_on("externalAccess.enabled") {
             ports.push(self.port(
                 "service.ports.external",
-                Purpose::External,
+                ChartListenerPurpose::External,
                 self.get("service.nodePorts.external"),
             ));
         }
         ports.extend(values.written("service.extraPorts").list().iter().cloned());
-        let role =
-            (values.has_roles() && values.is_controller_only(Role::Controller)).then_some(Role::Broker);
+        let role = (values.has_roles() && values.is_controller_only(ChartRole::Controller))
+            .then_some(ChartRole::Broker);
         let body = [
             ("spec.type", self.get("service.type")),
             ("spec.ports", self.list(ports)),
@@ -466,7 +478,7 @@ impl Chart<'_> {
         self.object("Service", values.made(values.full_name(), "service"), map(self.place, body))
     }
 
-    fn headless_service(&self, role: Role) -> Value {
+    fn headless_service(&self, role: ChartRole) -> YamlValue {
         let has_all_pods =
             self.values.has_roles() || self.values.is_on("service.headless.publishNotReadyAddresses");
         let body = [
@@ -479,7 +491,7 @@ impl Chart<'_> {
     }
 
     /// One Service for each pod, if the role is exposed.
-    fn external_services(&self, role: Role) -> Vec<Value> {
+    fn external_services(&self, role: ChartRole) -> Vec<YamlValue> {
         let values = self.values;
         let pods = values.pods(role);
         if pods == 0 || !self.is_exposed(role) {
@@ -496,8 +508,8 @@ impl Chart<'_> {
             let node_port = values.written(&role.external_key("nodePorts")).list().get(number).cloned();
             let port = self.port(
                 &role.external_key("ports.external"),
-                Purpose::External,
-                node_port.unwrap_or(Value::Missing),
+                ChartListenerPurpose::External,
+                node_port.unwrap_or(YamlValue::Missing),
             );
             let body = [
                 ("spec.type", self.get(&role.external_key("type"))),
@@ -514,7 +526,7 @@ impl Chart<'_> {
     }
 
     /// It opens the chart's ports in spite of the user's own policies. For whom, is not followed.
-    fn network_policy(&self) -> Option<Value> {
+    fn network_policy(&self) -> Option<YamlValue> {
         let body = [
             ("spec.podSelector.matchLabels", self.selector(None)),
             ("spec.ingress", self.list([map(self.place, [])])),
@@ -526,7 +538,7 @@ impl Chart<'_> {
     }
 
     /// The Job that creates topics.
-    fn provisioning(&self) -> Option<Value> {
+    fn provisioning(&self) -> Option<YamlValue> {
         let values = self.values;
         let topics = values.written("provisioning.topics").list();
         let place = values.place("provisioning");
@@ -574,12 +586,12 @@ impl Chart<'_> {
     }
 }
 
-fn port_name(purpose: Purpose) -> Option<&'static str> {
+fn port_name(purpose: ChartListenerPurpose) -> Option<&'static str> {
     match purpose {
-        Purpose::Client => Some("client"),
-        Purpose::Interbroker => Some("interbroker"),
-        Purpose::Controller => Some("controller"),
-        Purpose::External => Some("external"),
-        Purpose::Extra => None,
+        ChartListenerPurpose::Client => Some("client"),
+        ChartListenerPurpose::Interbroker => Some("interbroker"),
+        ChartListenerPurpose::Controller => Some("controller"),
+        ChartListenerPurpose::External => Some("external"),
+        ChartListenerPurpose::Extra => None,
     }
 }

@@ -3,18 +3,18 @@
 use super::super::installs::tree::scalar;
 use super::lines;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// What two values have in common, with holes for the rest.
-pub(super) fn common(one: &Value, other: &Value) -> Value {
+pub(super) fn common(one: &YamlValue, other: &YamlValue) -> YamlValue {
     match (one, other) {
-        (Value::Missing, Value::Missing) => Value::Missing,
-        (Value::Missing, _) => common(other, one),
-        (Value::Scalar(a, _), Value::Scalar(b, _)) if a.as_str() == b.as_str() => one.clone(),
-        (Value::Scalar(a, _), Value::Scalar(b, _)) if a.as_str().contains('\n') => {
+        (YamlValue::Missing, YamlValue::Missing) => YamlValue::Missing,
+        (YamlValue::Missing, _) => common(other, one),
+        (YamlValue::Scalar(a, _), YamlValue::Scalar(b, _)) if a.as_str() == b.as_str() => one.clone(),
+        (YamlValue::Scalar(a, _), YamlValue::Scalar(b, _)) if a.as_str().contains('\n') => {
             scalar(lines::common(a, b))
         }
-        (Value::Scalar(a, _), Value::Scalar(b, _)) if a.as_str().contains(':') => {
+        (YamlValue::Scalar(a, _), YamlValue::Scalar(b, _)) if a.as_str().contains(':') => {
             // The name of an image stays when its tag differs.
             let name = |text: &'_ Text| text.as_str().rsplit_once(':').map(|(name, _)| format!("{name}:"));
             let mut text = Text::decoded(
@@ -24,17 +24,17 @@ pub(super) fn common(one: &Value, other: &Value) -> Value {
             text.push_hole(a.span());
             scalar(text)
         }
-        (Value::Scalar(a, _), _) => scalar(Text::hole(a.span())),
-        (Value::List(a, place), Value::List(b, _)) if a.len() == b.len() => {
-            Value::List(a.iter().zip(b).map(|(a, b)| common(a, b)).collect(), *place)
+        (YamlValue::Scalar(a, _), _) => scalar(Text::hole(a.span())),
+        (YamlValue::List(a, place), YamlValue::List(b, _)) if a.len() == b.len() => {
+            YamlValue::List(a.iter().zip(b).map(|(a, b)| common(a, b)).collect(), *place)
         }
-        (Value::Map(entries, place), _) => {
+        (YamlValue::Map(entries, place), _) => {
             let more = other.entries().iter().filter(|(key, _)| one.get(key.as_str()).place().is_none());
-            let both = |(key, _): &(Text, Value)| {
+            let both = |(key, _): &(Text, YamlValue)| {
                 (key.clone(), common(one.get(key.as_str()), other.get(key.as_str())))
             };
-            Value::Map(entries.iter().chain(more).map(both).collect(), *place)
+            YamlValue::Map(entries.iter().chain(more).map(both).collect(), *place)
         }
-        (Value::List(_, place) | Value::Unknown(place), _) => Value::Unknown(*place),
+        (YamlValue::List(_, place) | YamlValue::Unknown(place), _) => YamlValue::Unknown(*place),
     }
 }

@@ -1,18 +1,18 @@
 //! Finds where the chart is installed, and with which values.
 
-use super::super::installs::{self, Chart, Install};
-use super::super::kustomize::Overlays;
-use super::super::objects::Objects;
+use super::super::installs::{self, ChartInstall, InstalledChart};
+use super::super::kustomize::KustomizeOverlays;
+use super::super::objects::KubernetesObjects;
 use super::by_hand;
-use super::umbrella::Umbrella;
+use super::umbrella::UmbrellaChart;
 use crate::shared::prelude::*;
 
 pub(super) fn installs(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
-    overlays: &Overlays,
-    objects: &Objects,
-) -> Vec<Install> {
+    overlays: &KustomizeOverlays,
+    objects: &KubernetesObjects,
+) -> Vec<ChartInstall> {
     let yaml = || {
         candidates
             .iter()
@@ -20,12 +20,12 @@ pub(super) fn installs(
             .map(|(candidate, file)| (candidate.path.as_str(), *file))
     };
     let written = installs::find(reader, candidates, overlays, objects);
-    let mut charts: HashMap<&str, Option<Umbrella>> = HashMap::default();
+    let mut charts: HashMap<&str, Option<UmbrellaChart>> = HashMap::default();
     for (name, file) in yaml() {
         if path::file_name(name) == "Chart.yaml" {
             charts.insert(
                 path::parent(name),
-                reader.mentions(file, &["bitnami"]).then(|| Umbrella::read(reader, file)).flatten(),
+                reader.mentions(file, &["bitnami"]).then(|| UmbrellaChart::read(reader, file)).flatten(),
             );
         }
     }
@@ -34,7 +34,7 @@ pub(super) fn installs(
     let mut used: HashSet<FileId> =
         written.iter().flat_map(|install| install.files.iter().copied()).collect();
     for install in written {
-        if install.chart == Chart::Bitnami {
+        if install.chart == InstalledChart::Bitnami {
             found.push(install);
             continue;
         }
@@ -62,8 +62,9 @@ pub(super) fn installs(
 }
 
 /// `Chart.yaml` stands for the chart with its own values, and each other values file for the chart with that file.
-fn of_umbrella(reader: &Reader<'_>, umbrella: &Umbrella, name: &str, file: FileId) -> Vec<Install> {
-    let mut whole = Install::new(Chart::Bitnami, Span::new(umbrella.file, 0..0), &umbrella.folder);
+fn of_umbrella(reader: &Reader<'_>, umbrella: &UmbrellaChart, name: &str, file: FileId) -> Vec<ChartInstall> {
+    let mut whole =
+        ChartInstall::new(InstalledChart::Bitnami, Span::new(umbrella.file, 0..0), &umbrella.folder);
     if file != umbrella.file {
         if Some(file) == umbrella.defaults || !path::relative(name, &umbrella.folder).contains("values") {
             return Vec::new();
@@ -79,7 +80,7 @@ fn of_umbrella(reader: &Reader<'_>, umbrella: &Umbrella, name: &str, file: FileI
 }
 
 /// Several releases in one folder are named after their last values file, or after the file that installs them.
-fn name_apart(reader: &Reader<'_>, installs: &mut [Install]) {
+fn name_apart(reader: &Reader<'_>, installs: &mut [ChartInstall]) {
     let mut counts: HashMap<String, usize> = HashMap::default();
     installs.iter().for_each(|install| *counts.entry(install.folder.clone()).or_default() += 1);
     for install in installs.iter_mut().filter(|install| counts.get(&install.folder) > Some(&1)) {

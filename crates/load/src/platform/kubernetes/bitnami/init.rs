@@ -2,12 +2,12 @@
 //!
 //! Source: `scripts-configmap.yaml` of versions 24 to 31, and `_init_containers.tpl` of version 32.
 
-use super::super::workload::Workload;
-use super::lines::Lines;
+use super::super::workload::WorkloadObject;
+use super::lines::LayeredProperties;
 use super::listeners::OWN_ADDRESS;
 use super::values::made;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::{MISSING, Value};
+use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::text::HOLE;
 
@@ -21,7 +21,7 @@ pub(super) const CONFIG_MAPS: &str = "kafka-configmaps";
 pub(super) const SECRET_CONFIG: &str = "kafka-secret-config";
 
 /// Gives the main process of pod `number` its file, if the workload is from the chart.
-pub(super) fn write_file<'m>(workload: &'m Workload<'m>, number: Option<usize>, process: &mut Process) {
+pub(super) fn write_file<'m>(workload: &'m WorkloadObject<'m>, number: Option<usize>, process: &mut Process) {
     let init =
         workload.spec.items("initContainers").iter().find(|one| variable(one, "KAFKA_MIN_ID").is_some());
     let mount = process.mounts.iter_mut().find(|mount| mount.target.as_str() == CONFIG_FILE);
@@ -32,18 +32,18 @@ pub(super) fn write_file<'m>(workload: &'m Workload<'m>, number: Option<usize>, 
     }
 }
 
-fn variable<'v>(container: &'v Value, name: &str) -> Option<&'v Text> {
+fn variable<'v>(container: &'v YamlValue, name: &str) -> Option<&'v Text> {
     container.items("env").iter().find(|entry| entry.str("name") == name)?.at("value").scalar()
 }
 
 struct Init<'m> {
-    workload: &'m Workload<'m>,
-    container: &'m Value,
+    workload: &'m WorkloadObject<'m>,
+    container: &'m YamlValue,
     number: Option<usize>,
 }
 
 impl<'m> Init<'m> {
-    fn volume(&self, name: &str) -> &'m Value {
+    fn volume(&self, name: &str) -> &'m YamlValue {
         self.workload
             .spec
             .items("volumes")
@@ -53,7 +53,7 @@ impl<'m> Init<'m> {
     }
 
     /// A file in the ConfigMap or the Secret that is named at `path` in a volume.
-    fn mounted(&self, kind: &'m str, name: &'m Value, file: &str) -> Option<Text> {
+    fn mounted(&self, kind: &'m str, name: &'m YamlValue, file: &str) -> Option<Text> {
         let data = self.workload.group.data(kind, name.scalar()?.as_str())?;
         data.into_iter().find(|(key, _)| key.as_str() == file).map(|(_, text)| text)
     }
@@ -61,7 +61,7 @@ impl<'m> Init<'m> {
     fn file(&self) -> Option<Text> {
         let original =
             self.mounted("ConfigMap", self.volume(CONFIG_MAPS).at("configMap.name"), "server.properties")?;
-        let mut lines = Lines::default();
+        let mut lines = LayeredProperties::default();
         lines.add(&self.filled_in(&original));
 
         let first = variable(self.container, "KAFKA_MIN_ID")?;
@@ -89,7 +89,7 @@ impl<'m> Init<'m> {
         self.container
             .items("extraInit")
             .iter()
-            .filter_map(Value::place)
+            .filter_map(YamlValue::place)
             .for_each(|place| lines.add_unknown(place));
         Some(lines.text())
     }
@@ -116,7 +116,7 @@ impl<'m> Init<'m> {
     }
 
     fn address(&self) -> String {
-        let Workload { group, object, .. } = self.workload;
+        let WorkloadObject { group, object, .. } = self.workload;
         let number = self.number.map_or(HOLE.to_string(), |number| number.to_string());
         let service = object.root.str("spec.serviceName");
         // Before version 32, the rest of the name is in the script.
@@ -144,7 +144,7 @@ impl<'m> Init<'m> {
     }
 
     /// Adds the listener for clients outside to those that are advertised.
-    fn advertise_outside(&self, lines: &mut Lines) -> Option<()> {
+    fn advertise_outside(&self, lines: &mut LayeredProperties) -> Option<()> {
         let get = |name: &str| {
             variable(self.container, &format!("EXTERNAL_ACCESS_{name}"))
                 .filter(|value| !value.as_str().is_empty())

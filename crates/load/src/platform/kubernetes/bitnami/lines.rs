@@ -4,9 +4,9 @@ use crate::shared::prelude::*;
 
 /// The text of a property file in which each part replaces the settings that were there before.
 #[derive(Default)]
-pub(super) struct Lines(Vec<Text>);
+pub(super) struct LayeredProperties(Vec<Text>);
 
-impl Lines {
+impl LayeredProperties {
     /// Adds the lines of a text.
     pub(super) fn add(&mut self, text: &Text) {
         let more = logical(text);
@@ -17,7 +17,9 @@ impl Lines {
 
     /// Adds settings whose keys the user has written.
     pub(super) fn add_pairs(&mut self, pairs: &[(Text, Text)]) {
-        self.add(&Lines(pairs.iter().map(|(key, value)| line(key.slice(), value)).collect()).text());
+        self.add(
+            &LayeredProperties(pairs.iter().map(|(key, value)| line(key.slice(), value)).collect()).text(),
+        );
     }
 
     /// Adds a setting whose key is in none of the user's files.
@@ -84,7 +86,7 @@ pub(super) fn common(one: &Text, other: &Text) -> Text {
     let files = [logical(one), logical(other)];
     let sets = files.each_ref().map(|lines| HashSet::from_iter(lines.iter().map(|line| line.as_str())));
     let mut seen = HashSet::default();
-    let mut lines = Lines::default();
+    let mut lines = LayeredProperties::default();
     for own in files.iter().flatten() {
         let key = key_of(own.as_str());
         let is_new = seen.insert(key.unwrap_or(own.as_str()));

@@ -1,9 +1,9 @@
 //! The listeners that the chart opens, and the settings for their TLS and SASL.
 
-use super::lines::Lines;
-use super::values::{Role, Values, joined, made};
+use super::lines::LayeredProperties;
+use super::values::{BitnamiValues, ChartRole, joined, made};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_knowledge::bitnami_chart::ChartVersion;
 use kraftlint_reading::text::HOLE;
 
 /// The init container replaces this with the address of its pod.
@@ -11,7 +11,7 @@ pub(super) const OWN_ADDRESS: &str = "advertised-address-placeholder";
 
 /// What a listener is for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(super) enum ChartListenerPurpose {
     Client,
     Interbroker,
     Controller,
@@ -19,15 +19,15 @@ pub(super) enum Purpose {
     Extra,
 }
 
-pub(super) struct Listener {
-    pub(super) purpose: Purpose,
+pub(super) struct ChartListener {
+    pub(super) purpose: ChartListenerPurpose,
     pub(super) name: Text,
     pub(super) port: Text,
     protocol: Text,
     client_auth: Option<Text>,
 }
 
-impl Listener {
+impl ChartListener {
     /// Its entry in a list of listeners.
     fn entry(&self, host: &str) -> Text {
         let mut entry = made(&format!("{}://{host}:", self.name.as_str().to_uppercase()), self.name.span());
@@ -41,60 +41,65 @@ impl Listener {
 }
 
 /// The listeners of all pods together.
-pub(super) fn all(values: &Values<'_>) -> Vec<Listener> {
+pub(super) fn all(values: &BitnamiValues<'_>) -> Vec<ChartListener> {
     let upper = |text: Text| made(&text.as_str().to_uppercase(), text.span());
-    let of_purpose = |purpose: Purpose, key: &str, [name, port, protocol]: [&str; 3]| match values.has_roles()
-    {
-        true => Listener {
-            purpose,
-            name: values.text(&format!("listeners.{key}.name")),
-            port: values.text(&format!("listeners.{key}.containerPort")),
-            protocol: upper(values.text(&format!("listeners.{key}.protocol"))),
-            client_auth: values.filled(&format!("listeners.{key}.sslClientAuth")),
-        },
-        false => {
-            let written = values.filled(protocol).unwrap_or_else(|| values.text("auth.clientProtocol"));
-            let protocol = match written.as_str() {
-                "plaintext" => made("PLAINTEXT", written.span()),
-                "tls" | "mtls" => made("SSL", written.span()),
-                "sasl" => made("SASL_PLAINTEXT", written.span()),
-                "sasl_tls" => made("SASL_SSL", written.span()),
-                _ => Text::hole(written.span()),
-            };
-            Listener {
+    let of_purpose = |purpose: ChartListenerPurpose, key: &str, [name, port, protocol]: [&str; 3]| {
+        match values.has_roles() {
+            true => ChartListener {
                 purpose,
-                name: values.made(name, port),
-                port: values.text(port),
-                protocol,
-                client_auth: None,
+                name: values.text(&format!("listeners.{key}.name")),
+                port: values.text(&format!("listeners.{key}.containerPort")),
+                protocol: upper(values.text(&format!("listeners.{key}.protocol"))),
+                client_auth: values.filled(&format!("listeners.{key}.sslClientAuth")),
+            },
+            false => {
+                let written = values.filled(protocol).unwrap_or_else(|| values.text("auth.clientProtocol"));
+                let protocol = match written.as_str() {
+                    "plaintext" => made("PLAINTEXT", written.span()),
+                    "tls" | "mtls" => made("SSL", written.span()),
+                    "sasl" => made("SASL_PLAINTEXT", written.span()),
+                    "sasl_tls" => made("SASL_SSL", written.span()),
+                    _ => Text::hole(written.span()),
+                };
+                ChartListener {
+                    purpose,
+                    name: values.made(name, port),
+                    port: values.text(port),
+                    protocol,
+                    client_auth: None,
+                }
             }
         }
     };
     let mut all = vec![
-        of_purpose(Purpose::Client, "client", ["CLIENT", "containerPorts.client", "auth.clientProtocol"]),
         of_purpose(
-            Purpose::Interbroker,
+            ChartListenerPurpose::Client,
+            "client",
+            ["CLIENT", "containerPorts.client", "auth.clientProtocol"],
+        ),
+        of_purpose(
+            ChartListenerPurpose::Interbroker,
             "interbroker",
             ["INTERNAL", "containerPorts.internal", "auth.interBrokerProtocol"],
         ),
     ];
     if values.is_on("externalAccess.enabled") {
         all.push(of_purpose(
-            Purpose::External,
+            ChartListenerPurpose::External,
             "external",
             ["EXTERNAL", "containerPorts.external", "auth.externalClientProtocol"],
         ));
     }
     if values.has_kraft() {
         all.push(of_purpose(
-            Purpose::Controller,
+            ChartListenerPurpose::Controller,
             "controller",
             ["CONTROLLER", "containerPorts.controller", "auth.controllerProtocol"],
         ));
     }
     all.extend(values.written("listeners.extraListeners").list().iter().filter_map(|extra| {
-        Some(Listener {
-            purpose: Purpose::Extra,
+        Some(ChartListener {
+            purpose: ChartListenerPurpose::Extra,
             name: extra.text("name")?,
             port: extra.text("containerPort")?,
             protocol: upper(extra.text("protocol")?),
@@ -105,17 +110,17 @@ pub(super) fn all(values: &Values<'_>) -> Vec<Listener> {
 }
 
 /// Do the pods of a role open this listener?
-pub(super) fn is_open(values: &Values<'_>, role: Role, listener: &Listener) -> bool {
+pub(super) fn is_open(values: &BitnamiValues<'_>, role: ChartRole, listener: &ChartListener) -> bool {
     match listener.purpose {
-        Purpose::Controller => role != Role::Broker,
-        Purpose::Extra if values.version < Version(29, 3, 14) => false,
-        Purpose::Extra if !values.has_kafka_4() => true,
+        ChartListenerPurpose::Controller => role != ChartRole::Broker,
+        ChartListenerPurpose::Extra if values.version < ChartVersion(29, 3, 14) => false,
+        ChartListenerPurpose::Extra if !values.has_kafka_4() => true,
         _ => !values.is_controller_only(role),
     }
 }
 
 /// Adds the listeners of a role, their addresses and their protocols.
-pub(super) fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
+pub(super) fn write(values: &BitnamiValues<'_>, role: ChartRole, lines: &mut LayeredProperties) {
     let all = all(values);
     // `old` is the key in versions 22 and 23, where the value may also be a list.
     let own = |old: &str, new: &str| {
@@ -135,19 +140,20 @@ pub(super) fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
 
     let is_alone = values.is_controller_only(role);
     if !is_alone {
-        let advertised = all
-            .iter()
-            .filter(|listener| !matches!(listener.purpose, Purpose::Controller | Purpose::External));
+        let advertised = all.iter().filter(|listener| {
+            !matches!(listener.purpose, ChartListenerPurpose::Controller | ChartListenerPurpose::External)
+        });
         let advertised = own("advertisedListeners", "listeners.advertisedListeners")
             .or_else(|| joined(advertised.map(|listener| listener.entry(OWN_ADDRESS))));
         set("advertised.listeners", advertised);
     }
 
-    let knows_brokers = !is_alone || values.version < Version(32, 2, 7);
+    let knows_brokers = !is_alone || values.version < ChartVersion(32, 2, 7);
     let mapped = all.iter().filter(|listener| {
-        knows_brokers || matches!(listener.purpose, Purpose::Controller | Purpose::External)
+        knows_brokers
+            || matches!(listener.purpose, ChartListenerPurpose::Controller | ChartListenerPurpose::External)
     });
-    let mapped = mapped.map(|Listener { name, protocol, .. }| {
+    let mapped = mapped.map(|ChartListener { name, protocol, .. }| {
         made(&format!("{}:{protocol}", name.as_str().to_uppercase()), protocol.span())
     });
     set(
@@ -168,7 +174,7 @@ pub(super) fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
     write_sasl(values, &all, lines);
 }
 
-fn write_tls(values: &Values<'_>, all: &[Listener], lines: &mut Lines) {
+fn write_tls(values: &BitnamiValues<'_>, all: &[ChartListener], lines: &mut LayeredProperties) {
     let Some(first) = all.iter().find(|listener| listener.has("SSL")) else { return };
     let place = first.protocol.span();
     for store in ["keystore", "truststore"] {
@@ -186,15 +192,16 @@ fn write_tls(values: &Values<'_>, all: &[Listener], lines: &mut Lines) {
     }
     // The chart writes those of the other listeners only if one of them has SASL.
     let has_sasl = all.iter().any(|listener| listener.has("SASL"));
-    let is_written =
-        |listener: &&Listener| has_sasl || listener.purpose == Purpose::Controller && !values.has_kafka_4();
+    let is_written = |listener: &&ChartListener| {
+        has_sasl || listener.purpose == ChartListenerPurpose::Controller && !values.has_kafka_4()
+    };
     for listener in all.iter().filter(|listener| listener.has("SSL")).filter(is_written) {
         let key = format!("listener.name.{}.ssl.client.auth", listener.name.as_str().to_lowercase());
         listener.client_auth.iter().for_each(|value| lines.set(&key, value));
     }
 }
 
-fn write_sasl(values: &Values<'_>, all: &[Listener], lines: &mut Lines) {
+fn write_sasl(values: &BitnamiValues<'_>, all: &[ChartListener], lines: &mut LayeredProperties) {
     let upper = |old: &str, new: &str| {
         let text = values.text(if values.has_roles() { new } else { old });
         made(&text.as_str().to_uppercase(), text.span())
@@ -204,12 +211,12 @@ fn write_sasl(values: &Values<'_>, all: &[Listener], lines: &mut Lines) {
         let prefix = format!("listener.name.{}", listener.name.as_str().to_lowercase());
         let mut mechanisms = enabled.clone();
         lines.set("sasl.enabled.mechanisms", &enabled);
-        if listener.purpose == Purpose::Interbroker {
+        if listener.purpose == ChartListenerPurpose::Interbroker {
             lines.set(
                 "sasl.mechanism.inter.broker.protocol",
                 &upper("auth.sasl.interBrokerMechanism", "sasl.interBrokerMechanism"),
             );
-        } else if listener.purpose == Purpose::Controller && values.has_roles() {
+        } else if listener.purpose == ChartListenerPurpose::Controller && values.has_roles() {
             let own = upper("", "sasl.controllerMechanism");
             lines.set("sasl.mechanism.controller.protocol", &own);
             if !values.has_kafka_4() {
@@ -243,15 +250,15 @@ fn with_place(login: &str, place: Span) -> Text {
 }
 
 /// The JAAS configuration of a listener.
-fn login(values: &Values<'_>, listener: &Listener, mechanism: &str) -> String {
+fn login(values: &BitnamiValues<'_>, listener: &ChartListener, mechanism: &str) -> String {
     let module = match mechanism {
         "PLAIN" if values.has_roles() => "plain.PlainLoginModule",
         "SCRAM-SHA-256" | "SCRAM-SHA-512" if values.has_roles() => "scram.ScramLoginModule",
         _ => return HOLE.to_string(),
     };
     let own = match listener.purpose {
-        Purpose::Interbroker => Some("sasl.interbroker"),
-        Purpose::Controller => Some("sasl.controller"),
+        ChartListenerPurpose::Interbroker => Some("sasl.interbroker"),
+        ChartListenerPurpose::Controller => Some("sasl.controller"),
         _ => None,
     };
     let hole = HOLE.to_string();
@@ -263,7 +270,8 @@ fn login(values: &Values<'_>, listener: &Listener, mechanism: &str) -> String {
         words.push(format!("username=\"{user}\" password=\"{password}\""));
         words.extend((mechanism == "PLAIN").then(|| format!("user_{user}=\"{password}\"")));
     }
-    if mechanism == "PLAIN" && (listener.purpose != Purpose::Controller || values.has_kafka_4()) {
+    if mechanism == "PLAIN" && (listener.purpose != ChartListenerPurpose::Controller || values.has_kafka_4())
+    {
         let (written, passwords) = (values.written("sasl.client.users"), passwords("sasl.client.passwords"));
         let mut passwords = passwords.split(',');
         let default = written.place().is_none().then_some("user1");

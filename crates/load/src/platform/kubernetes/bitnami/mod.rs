@@ -15,19 +15,19 @@ mod setup;
 mod umbrella;
 mod values;
 
-use super::applied::releases::{Releases, Written};
-use super::installs::{Install, slips};
-use super::kustomize::Overlays;
-use super::objects::{ChartInput, Made, Object, Objects};
-use super::workload::Workload;
+use super::applied::releases::{ReleaseInFiles, ReleasesInFiles};
+use super::installs::{ChartInstall, slips};
+use super::kustomize::KustomizeOverlays;
+use super::objects::{ChartInput, GeneratedObjects, KubernetesObject, KubernetesObjects};
+use super::workload::WorkloadObject;
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::bitnami_chart::{self, Version};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
 use kraftlint_model::kubernetes::applied::ReleaseName;
-use kraftlint_model::{BitnamiRelease, ChartValue, Lack, Variant, VariantKind};
-use kraftlint_reading::budget::{Budget, Limit, beyond};
-use values::{MAX_PODS, TOO_MANY_PODS, Values, is_empty};
+use kraftlint_model::{BitnamiRelease, ChartValue, MissingReleaseInput, Variant, VariantKind};
+use kraftlint_reading::budget::{Budget, BudgetLimit, beyond};
+use values::{BitnamiValues, MAX_PODS, TOO_MANY_PODS, is_empty};
 
 /// The chart has no key that is nested deeper.
 const MAX_DEPTH: usize = 4;
@@ -38,10 +38,10 @@ pub(super) fn read(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     rendered: &HashSet<FileId>,
-    overlays: &Overlays,
-    objects: &mut Objects,
+    overlays: &KustomizeOverlays,
+    objects: &mut KubernetesObjects,
     budget: &Budget,
-    names: &mut Releases<'_>,
+    names: &mut ReleasesInFiles<'_>,
 ) -> Vec<BitnamiRelease> {
     let installs = find::installs(reader, candidates, overlays, objects);
     let with_comments: HashSet<FileId> = objects.made.iter().flat_map(|made| made.inputs.clone()).collect();
@@ -71,7 +71,7 @@ pub(super) fn read(
                     objects.add(made);
                     release.folder = objects.made.last().map(|made| made.folder.clone());
                 }
-                Err(place) => release.lack = Some(Lack::Values(place)),
+                Err(place) => release.lack = Some(MissingReleaseInput::Values(place)),
             }
         }
 
@@ -98,9 +98,13 @@ pub(super) fn read(
     releases
 }
 
-fn name_of(reader: &Reader<'_>, install: &Install, names: &mut Releases<'_>) -> Option<ReleaseName> {
+fn name_of(
+    reader: &Reader<'_>,
+    install: &ChartInstall,
+    names: &mut ReleasesInFiles<'_>,
+) -> Option<ReleaseName> {
     let (installer, inline) = (install.installer(), [install.place.file]);
-    let written = Written {
+    let written = ReleaseInFiles {
         chart: install.parent_key.is_some().then_some(install.place.file),
         values: if install.value_files.is_empty() { &inline } else { &install.value_files },
         part: install.parent_key.clone(),
@@ -111,16 +115,16 @@ fn name_of(reader: &Reader<'_>, install: &Install, names: &mut Releases<'_>) -> 
 }
 
 /// Does for the main process of a pod what the chart's scripts do, if the workload is from the chart.
-pub(super) fn prepare<'m>(workload: &'m Workload<'m>, process: &mut Process) {
+pub(super) fn prepare<'m>(workload: &'m WorkloadObject<'m>, process: &mut Process) {
     let number = process.instance.ordinal.and_then(|number| number.try_into().ok());
     init::write_file(workload, number, process);
     setup::export_variables(number, process);
 }
 
-fn release(install: &Install) -> BitnamiRelease {
+fn release(install: &ChartInstall) -> BitnamiRelease {
     let mut values = Vec::new();
     flatten(&install.values, "", MAX_DEPTH, &mut values);
-    let mut versions = Version::allowed_by(install.version.as_ref().map_or("", Text::as_str));
+    let mut versions = ChartVersion::allowed_by(install.version.as_ref().map_or("", Text::as_str));
     // Without a fixed version, Helm takes the newest. That is at least the one for which the values were written.
     let oldest = values.iter().map(|value| bitnami_chart::first_with(&value.path)).max();
     if versions.last().copied() >= oldest {
@@ -131,8 +135,10 @@ fn release(install: &Install) -> BitnamiRelease {
     }
     let hidden = install.hidden.or(install.open_end).or_else(|| unknown_section(&install.values));
     let lack = match versions.len() {
-        0 => Some(Lack::Knowledge),
-        count => hidden.map(Lack::Values).or((count > 1).then_some(Lack::Version)),
+        0 => Some(MissingReleaseInput::Knowledge),
+        count => {
+            hidden.map(MissingReleaseInput::Values).or((count > 1).then_some(MissingReleaseInput::Version))
+        }
     };
     BitnamiRelease {
         folder: None,
@@ -148,7 +154,7 @@ fn release(install: &Install) -> BitnamiRelease {
 }
 
 /// A whole section, such as `controller`, that a variable stands for.
-fn unknown_section(values: &Value) -> Option<Span> {
+fn unknown_section(values: &YamlValue) -> Option<Span> {
     let sections = ["controller", "broker", "kraft", "listeners"].map(|key| values.get(key).scalar());
     sections
         .into_iter()
@@ -157,23 +163,23 @@ fn unknown_section(values: &Value) -> Option<Span> {
         .map(Text::span)
 }
 
-fn flatten(values: &Value, above: &str, depth: usize, out: &mut Vec<ChartValue>) {
+fn flatten(values: &YamlValue, above: &str, depth: usize, out: &mut Vec<ChartValue>) {
     for (key, value) in values.entries().iter().filter(|(_, value)| depth > 0 && !is_empty(value)) {
         let path = match bitnami_chart::is_path_as_key(above.trim_end_matches('.'), key.as_str()) {
             true => format!("{above}{}", key.as_str().replace('.', "\\.")),
             false => format!("{above}{key}"),
         };
-        let items = value.list().iter().filter_map(Value::scalar).cloned().collect();
+        let items = value.list().iter().filter_map(YamlValue::scalar).cloned().collect();
         out.push(ChartValue { path: path.clone(), key: key.span(), value: value.scalar().cloned(), items });
         flatten(value, &(path + "."), depth - 1, out);
     }
 }
 
 /// Pays for the objects that each version of the chart makes for each pod.
-fn afford(install: &Install, versions: &[Version], budget: &Budget) -> Result<(), Limit> {
+fn afford(install: &ChartInstall, versions: &[ChartVersion], budget: &Budget) -> Result<(), BudgetLimit> {
     let mut most = 0;
     for version in versions {
-        let values = Values::new(install, *version);
+        let values = BitnamiValues::new(install, *version);
         most = values.roles().into_iter().map(|role| values.pods(role)).fold(most, usize::max);
     }
     if most > MAX_PODS {
@@ -184,8 +190,13 @@ fn afford(install: &Install, versions: &[Version], budget: &Budget) -> Result<()
 
 /// The objects that all of these versions make from the values, or `None` if even their pods differ.
 /// The error is the place of a value that is needed but unknown.
-fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Option<Made>, Span> {
-    let each: Vec<Values<'_>> = versions.iter().map(|version| Values::new(install, *version)).collect();
+fn made(
+    install: &ChartInstall,
+    versions: &[ChartVersion],
+    objects: &KubernetesObjects,
+) -> Result<Option<GeneratedObjects>, Span> {
+    let each: Vec<BitnamiValues<'_>> =
+        versions.iter().map(|version| BitnamiValues::new(install, *version)).collect();
     let Some((newest, older)) = each.split_last() else { return Ok(None) };
     let mut all = chart::objects(newest);
     for values in older {
@@ -194,7 +205,7 @@ fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Op
         }
         let others = chart::objects(values);
         for object in &mut all {
-            let is_same = |other: &&Value| {
+            let is_same = |other: &&YamlValue| {
                 ["kind", "metadata.name"].iter().all(|key| other.str(key) == object.str(key))
             };
             if let Some(other) = others.iter().find(is_same) {
@@ -208,7 +219,7 @@ fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Op
 
     let random_id = if install.is_synced && older.is_empty() { chart::random_id(newest) } else { None };
     let values = install.value_files.last().copied().unwrap_or(install.place.file);
-    Ok(Some(Made {
+    Ok(Some(GeneratedObjects {
         variant: Variant::new(
             VariantKind::BitnamiValues,
             &install.folder,
@@ -217,7 +228,7 @@ fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Op
         ),
         folder: install.folder.clone(),
         installers: Vec::from_iter(install.installer()),
-        objects: all.into_iter().filter_map(Object::of).collect(),
+        objects: all.into_iter().filter_map(KubernetesObject::of).collect(),
         inputs: install.value_files.iter().copied().filter(|file| objects.of(*file).is_empty()).collect(),
         redrawn: random_id.into_iter().collect(),
     }))

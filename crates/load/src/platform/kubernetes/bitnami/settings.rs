@@ -1,16 +1,16 @@
 //! The `server.properties` that the chart makes for the pods of a role, before its init container has filled it in.
 
 use super::super::substitution;
-use super::lines::Lines;
+use super::lines::LayeredProperties;
 use super::listeners;
-use super::values::{Role, Values, joined, made, printed};
+use super::values::{BitnamiValues, ChartRole, joined, made, printed};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::bitnami_chart::{SETTINGS_OF_22, Version};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::bitnami_chart::{ChartVersion, SETTINGS_OF_22};
 use kraftlint_knowledge::image::{Family, of_family};
 
-pub(super) fn file(values: &Values<'_>, role: Role) -> Text {
-    let mut lines = Lines::default();
+pub(super) fn file(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
+    let mut lines = LayeredProperties::default();
     let whole = values.either(role, "config");
     match whole {
         Some(config) => add(values, config, &mut lines),
@@ -31,8 +31,8 @@ pub(super) fn file(values: &Values<'_>, role: Role) -> Text {
 }
 
 /// Adds the settings of a text or a mapping.
-fn add(values: &Values<'_>, settings: &Value, lines: &mut Lines) {
-    let pair = |(key, value): &(Text, Value)| {
+fn add(values: &BitnamiValues<'_>, settings: &YamlValue, lines: &mut LayeredProperties) {
+    let pair = |(key, value): &(Text, YamlValue)| {
         (
             key.clone(),
             value
@@ -43,24 +43,24 @@ fn add(values: &Values<'_>, settings: &Value, lines: &mut Lines) {
     };
     match settings {
         // Version 32 reads a text as YAML.
-        Value::Scalar(text, _) if values.has_kafka_4() => lines.add_unknown(text.span()),
-        Value::Scalar(text, _) => lines.add(&substitution::with_holes(text)),
+        YamlValue::Scalar(text, _) if values.has_kafka_4() => lines.add_unknown(text.span()),
+        YamlValue::Scalar(text, _) => lines.add(&substitution::with_holes(text)),
         _ => lines.add_pairs(&Vec::from_iter(settings.entries().iter().map(pair))),
     }
 }
 
-fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
+fn write(values: &BitnamiValues<'_>, role: ChartRole, lines: &mut LayeredProperties) {
     listeners::write(values, role, lines);
     let is_migrating =
         ["controller", "broker"].iter().any(|role| values.is_on(&format!("{role}.zookeeperMigrationMode")));
     if values.has_kraft() {
         let roles = match role {
-            Role::Any => values.text("kraft.processRoles"),
-            Role::Broker => values.made("broker", "broker"),
+            ChartRole::Any => values.text("kraft.processRoles"),
+            ChartRole::Broker => values.made("broker", "broker"),
             _ if values.is_controller_only(role) => values.made("controller", "controller.controllerOnly"),
             _ => values.made("controller,broker", "controller.controllerOnly"),
         };
-        if role != Role::Broker || !values.is_on("broker.zookeeperMigrationMode") {
+        if role != ChartRole::Broker || !values.is_on("broker.zookeeperMigrationMode") {
             lines.set("process.roles", &roles);
         }
         write_quorum(values, lines);
@@ -71,7 +71,7 @@ fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
         && (!values.has_kraft() || is_migrating)
     {
         lines.set("zookeeper.connect", &servers);
-        if role == Role::Controller || values.is_on("broker.zookeeperMigrationMode") {
+        if role == ChartRole::Controller || values.is_on("broker.zookeeperMigrationMode") {
             lines.set("zookeeper.metadata.migration.enable", &made("true", servers.span()));
             lines.set("inter.broker.protocol.version", &Text::hole(servers.span()));
         }
@@ -86,7 +86,7 @@ fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
             });
             value.iter().for_each(|value| lines.set(setting, value));
         }
-    } else if values.version >= Version(26, 6, 1) {
+    } else if values.version >= ChartVersion(26, 6, 1) {
         let folder = values.text(&role.key("persistence.mountPath"));
         lines.set("log.dir", &made(&format!("{folder}/data"), folder.span()));
     } else {
@@ -95,12 +95,12 @@ fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
     }
 }
 
-fn write_quorum(values: &Values<'_>, lines: &mut Lines) {
+fn write_quorum(values: &BitnamiValues<'_>, lines: &mut LayeredProperties) {
     let is_static = !values.has_kafka_4() || values.text("kraftVersion").as_str() == "0";
     let (role, port) = match values.has_roles() {
-        true => (Role::Controller, "listeners.controller.containerPort"),
-        false if values.version < Version(22, 1, 2) => (Role::Any, "containerPorts.controller"),
-        false => (Role::Any, "service.ports.controller"),
+        true => (ChartRole::Controller, "listeners.controller.containerPort"),
+        false if values.version < ChartVersion(22, 1, 2) => (ChartRole::Any, "containerPorts.controller"),
+        false => (ChartRole::Any, "service.ports.controller"),
     };
     let (name, domain, port) = (values.set_name(role), values.domain(role), values.text(port));
     let first = values.text(&role.key("minId"));
@@ -117,7 +117,7 @@ fn write_quorum(values: &Values<'_>, lines: &mut Lines) {
     list.iter().for_each(|list| lines.set(key, list));
 }
 
-fn zookeeper(values: &Values<'_>) -> Option<Text> {
+fn zookeeper(values: &BitnamiValues<'_>) -> Option<Text> {
     let root = values.text("zookeeperChrootPath");
     let external = values.written("externalZookeeper.servers");
     let mut servers = match values.is_on("zookeeper.enabled") {
@@ -139,7 +139,7 @@ fn zookeeper(values: &Values<'_>) -> Option<Text> {
 }
 
 /// Versions 22 and 23 leave the file to the image, which also writes the user's own variables into it.
-fn write_variables(values: &Values<'_>, lines: &mut Lines) {
+fn write_variables(values: &BitnamiValues<'_>, lines: &mut LayeredProperties) {
     for entry in values.written("extraEnvVars").list() {
         let Some(name) = entry.text("name") else { continue };
         if let Some(key) = of_family(Family::Bitnami).property(name.as_str(), VersionSet::all()) {

@@ -2,42 +2,42 @@
 
 use std::cell::Cell;
 
-use super::super::installs::Install;
+use super::super::installs::ChartInstall;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::{MISSING, Value};
-use kraftlint_knowledge::bitnami_chart::{self, Version};
-use kraftlint_knowledge::schema::Type;
-use kraftlint_reading::budget::Limit;
+use crate::shared::yaml::value::{MISSING, YamlValue};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
+use kraftlint_knowledge::schema::KubernetesType;
+use kraftlint_reading::budget::BudgetLimit;
 
 /// Lists with an entry for each pod are not made for more pods.
 pub(super) const MAX_PODS: usize = 256;
-pub(super) const TOO_MANY_PODS: Limit = "it has more than 256 pods of one kind, which is the limit";
+pub(super) const TOO_MANY_PODS: BudgetLimit = "it has more than 256 pods of one kind, which is the limit";
 
 /// One of the chart's StatefulSets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Role {
+pub(super) enum ChartRole {
     /// The only one, before version 24.
     Any,
     Controller,
     Broker,
 }
 
-impl Role {
+impl ChartRole {
     /// The path of a key for its pods.
     pub(super) fn key(self, key: &str) -> String {
         match self {
-            Role::Any => key.to_owned(),
-            Role::Controller => format!("controller.{key}"),
-            Role::Broker => format!("broker.{key}"),
+            ChartRole::Any => key.to_owned(),
+            ChartRole::Controller => format!("controller.{key}"),
+            ChartRole::Broker => format!("broker.{key}"),
         }
     }
 
     /// The key that stands for its pods.
     pub(super) fn own_key(self) -> &'static str {
         match self {
-            Role::Any => "replicaCount",
-            Role::Controller => "controller",
-            Role::Broker => "broker",
+            ChartRole::Any => "replicaCount",
+            ChartRole::Controller => "controller",
+            ChartRole::Broker => "broker",
         }
     }
 
@@ -47,20 +47,20 @@ impl Role {
     }
 }
 
-pub(super) struct Values<'v> {
-    install: &'v Install,
-    pub(super) version: Version,
+pub(super) struct BitnamiValues<'v> {
+    install: &'v ChartInstall,
+    pub(super) version: ChartVersion,
     /// A value that decides which objects there are, and that is unknown.
     pub(super) undecided: Cell<Option<Span>>,
 }
 
-impl<'v> Values<'v> {
-    pub(super) fn new(install: &'v Install, version: Version) -> Values<'v> {
-        Values { install, version, undecided: Cell::new(None) }
+impl<'v> BitnamiValues<'v> {
+    pub(super) fn new(install: &'v ChartInstall, version: ChartVersion) -> BitnamiValues<'v> {
+        BitnamiValues { install, version, undecided: Cell::new(None) }
     }
 
     /// What the user has written at a path.
-    pub(super) fn written(&self, path: &str) -> &'v Value {
+    pub(super) fn written(&self, path: &str) -> &'v YamlValue {
         let mut above = path.match_indices('.').filter_map(|(at, _)| path.get(..at)).chain([path]);
         match above.any(|key| bitnami_chart::unknown(key, self.version).is_some()) {
             true => &MISSING,
@@ -107,18 +107,22 @@ impl<'v> Values<'v> {
     /// A scalar, or the items of a list with commas between them.
     pub(super) fn listed(&self, path: &str) -> Option<Text> {
         let written = self.written(path);
-        let items = written.list().iter().chain([written]).filter_map(Value::scalar);
+        let items = written.list().iter().chain([written]).filter_map(YamlValue::scalar);
         joined(items.cloned()).filter(|text| !text.as_str().is_empty())
     }
 
     /// What the role says, or else the top of the values, unless both are empty.
-    pub(super) fn either(&self, role: Role, key: &str) -> Option<&'v Value> {
+    pub(super) fn either(&self, role: ChartRole, key: &str) -> Option<&'v YamlValue> {
         [self.written(&role.key(key)), self.written(key)].into_iter().find(|value| !is_empty(value))
     }
 
     /// The key at the top and that of the role, in the order in which they count.
-    pub(super) fn both(&self, role: Role, key: &str) -> impl DoubleEndedIterator<Item = &'v Value> + use<'v> {
-        let own = (role != Role::Any).then(|| self.written(&role.key(key)));
+    pub(super) fn both(
+        &self,
+        role: ChartRole,
+        key: &str,
+    ) -> impl DoubleEndedIterator<Item = &'v YamlValue> + use<'v> {
+        let own = (role != ChartRole::Any).then(|| self.written(&role.key(key)));
         [self.written(key)].into_iter().chain(own).filter(|value| !is_empty(value))
     }
 
@@ -139,7 +143,7 @@ impl<'v> Values<'v> {
     }
 
     /// How many pods a role has.
-    pub(super) fn pods(&self, role: Role) -> usize {
+    pub(super) fn pods(&self, role: ChartRole) -> usize {
         let count = self.deciding(&role.key("replicaCount"));
         if count.number::<usize>().is_none() {
             self.undecided.set(Some(count.span()));
@@ -148,11 +152,11 @@ impl<'v> Values<'v> {
     }
 
     pub(super) fn has_roles(&self) -> bool {
-        self.version >= Version::WITH_ROLES
+        self.version >= ChartVersion::WITH_ROLES
     }
 
     pub(super) fn has_kafka_4(&self) -> bool {
-        self.version >= Version::WITH_KAFKA_4
+        self.version >= ChartVersion::WITH_KAFKA_4
     }
 
     pub(super) fn has_kraft(&self) -> bool {
@@ -160,14 +164,16 @@ impl<'v> Values<'v> {
     }
 
     /// The roles that have pods.
-    pub(super) fn roles(&self) -> Vec<Role> {
-        let all: &[Role] = if self.has_roles() { &[Role::Controller, Role::Broker] } else { &[Role::Any] };
-        let runs = |role: &Role| self.pods(*role) > 0 && (*role != Role::Controller || self.has_kraft());
+    pub(super) fn roles(&self) -> Vec<ChartRole> {
+        let all: &[ChartRole] =
+            if self.has_roles() { &[ChartRole::Controller, ChartRole::Broker] } else { &[ChartRole::Any] };
+        let runs =
+            |role: &ChartRole| self.pods(*role) > 0 && (*role != ChartRole::Controller || self.has_kraft());
         all.iter().copied().filter(runs).collect()
     }
 
-    pub(super) fn is_controller_only(&self, role: Role) -> bool {
-        role == Role::Controller && self.is_on("controller.controllerOnly")
+    pub(super) fn is_controller_only(&self, role: ChartRole) -> bool {
+        role == ChartRole::Controller && self.is_on("controller.controllerOnly")
     }
 
     pub(super) fn release(&self) -> &str {
@@ -221,16 +227,16 @@ impl<'v> Values<'v> {
     }
 
     /// The name of a role's StatefulSet.
-    pub(super) fn set_name(&self, role: Role) -> String {
+    pub(super) fn set_name(&self, role: ChartRole) -> String {
         match role {
-            Role::Any => self.full_name(),
-            Role::Controller => self.full_name() + "-controller",
-            Role::Broker => self.full_name() + "-broker",
+            ChartRole::Any => self.full_name(),
+            ChartRole::Controller => self.full_name() + "-controller",
+            ChartRole::Broker => self.full_name() + "-broker",
         }
     }
 
     /// What follows the name of a pod in its address.
-    pub(super) fn domain(&self, role: Role) -> String {
+    pub(super) fn domain(&self, role: ChartRole) -> String {
         let namespace = self.namespace().unwrap_or_else(|| "default".to_owned());
         format!("{}-headless.{namespace}.svc.{}", self.set_name(role), self.text("clusterDomain"))
     }
@@ -249,7 +255,7 @@ pub(super) fn made(text: &str, place: Span) -> Text {
 }
 
 /// Is there nothing in it but empty texts?
-pub(super) fn is_empty(value: &Value) -> bool {
+pub(super) fn is_empty(value: &YamlValue) -> bool {
     value.walk().all(|(_, below)| below.as_str().is_empty())
 }
 
@@ -263,14 +269,17 @@ pub(super) fn joined(entries: impl IntoIterator<Item = Text>) -> Option<Text> {
 }
 
 /// A scalar as a template prints it. Helm reads each number in a file as a float, so a large one gets an exponent.
-pub(super) fn printed(value: &Value) -> Option<Text> {
+pub(super) fn printed(value: &YamlValue) -> Option<Text> {
     let (text, kind) = (value.parsed()?, value.kind());
-    Some(match text.number::<u64>().filter(|number| *number >= 1_000_000 && kind != Some(Type::Text)) {
-        Some(number) => {
-            let float = format!("{number:e}");
-            let (digits, exponent) = float.split_once('e')?;
-            Text::decoded(format!("{digits}e+{exponent:0>2}"), text.span())
-        }
-        None => text,
-    })
+    Some(
+        match text.number::<u64>().filter(|number| *number >= 1_000_000 && kind != Some(KubernetesType::Text))
+        {
+            Some(number) => {
+                let float = format!("{number:e}");
+                let (digits, exponent) = float.split_once('e')?;
+                Text::decoded(format!("{digits}e+{exponent:0>2}"), text.span())
+            }
+            None => text,
+        },
+    )
 }

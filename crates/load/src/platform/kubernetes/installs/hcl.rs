@@ -4,8 +4,8 @@
 //! the [`FUNCTIONS`] is a mapping with one key, such as `file()`, for its first argument.
 
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::schema::Type;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::schema::KubernetesType;
 
 /// The functions that give the values of a release.
 const FUNCTIONS: [&str; 4] = ["file", "templatefile", "yamlencode", "jsonencode"];
@@ -13,7 +13,7 @@ const FUNCTIONS: [&str; 4] = ["file", "templatefile", "yamlencode", "jsonencode"
 /// Anything that is nested deeper is unknown.
 const MAX_DEPTH: usize = 32;
 
-pub(super) fn parse(text: &Text) -> Value {
+pub(super) fn parse(text: &Text) -> YamlValue {
     Parser { text: text.slice(), at: 0, depth: 0 }.body()
 }
 
@@ -71,18 +71,18 @@ impl<'t> Parser<'t> {
     }
 
     /// The entries of a file, a block or an object.
-    fn body(&mut self) -> Value {
+    fn body(&mut self) -> YamlValue {
         let (start, mut entries) = (self.at, Vec::new());
         while self.has_item() {
             entries.push(self.entry());
         }
         let place = self.since(start).span();
         let entries: Option<Vec<_>> = entries.into_iter().collect();
-        entries.map_or(Value::Unknown(place), |entries| Value::Map(entries, place))
+        entries.map_or(YamlValue::Unknown(place), |entries| YamlValue::Map(entries, place))
     }
 
     /// `None` if its key is computed.
-    fn entry(&mut self) -> Option<(Text, Value)> {
+    fn entry(&mut self) -> Option<(Text, YamlValue)> {
         let mut names = Vec::new();
         while let Some(name) = self.name() {
             names.push(name);
@@ -111,12 +111,12 @@ impl<'t> Parser<'t> {
         self.take(|c| c.is_alphanumeric() || "_-.".contains(c))
     }
 
-    fn items(&mut self) -> Vec<Value> {
+    fn items(&mut self) -> Vec<YamlValue> {
         std::iter::from_fn(|| self.has_item().then(|| self.expression())).collect()
     }
 
     /// It is only known if it is a single term.
-    fn expression(&mut self) -> Value {
+    fn expression(&mut self) -> YamlValue {
         self.skip("");
         let (start, mut terms) = (self.at, Vec::new());
         while self.rest().starts_with(|c| !",\n}])".contains(c)) {
@@ -125,12 +125,12 @@ impl<'t> Parser<'t> {
         }
         match terms.pop() {
             Some(only) if terms.is_empty() => only,
-            _ => Value::Unknown(self.since(start).trim().span()),
+            _ => YamlValue::Unknown(self.since(start).trim().span()),
         }
     }
 
     /// It takes at least one character.
-    fn term(&mut self) -> Value {
+    fn term(&mut self) -> YamlValue {
         let start = self.at;
         self.depth += 1;
         let value = if self.depth > MAX_DEPTH { None } else { self.known_term() };
@@ -139,10 +139,10 @@ impl<'t> Parser<'t> {
         if self.at == start {
             self.step();
         }
-        value.unwrap_or_else(|| Value::Unknown(self.since(start).span()))
+        value.unwrap_or_else(|| YamlValue::Unknown(self.since(start).span()))
     }
 
-    fn known_term(&mut self) -> Option<Value> {
+    fn known_term(&mut self) -> Option<YamlValue> {
         let start = self.at;
         if self.eat("\"") {
             return self.string();
@@ -156,7 +156,7 @@ impl<'t> Parser<'t> {
         if self.eat("[") {
             self.skip("\n");
             let (is_loop, items) = (self.rest().starts_with("for "), self.items());
-            return (!is_loop).then(|| Value::List(items, self.since(start).span()));
+            return (!is_loop).then(|| YamlValue::List(items, self.since(start).span()));
         }
 
         let word = self.word();
@@ -165,18 +165,18 @@ impl<'t> Parser<'t> {
                 Text::decoded(format!("{}()", word.as_str()), word.span()),
                 self.items().into_iter().next()?,
             );
-            return FUNCTIONS.contains(&word.as_str()).then(|| Value::Map(vec![call], word.span()));
+            return FUNCTIONS.contains(&word.as_str()).then(|| YamlValue::Map(vec![call], word.span()));
         }
         let kind = match word.as_str() {
-            "true" | "false" => Some(Type::Boolean),
+            "true" | "false" => Some(KubernetesType::Boolean),
             "null" => None,
-            number if number.parse::<f64>().is_ok() => Some(Type::Number),
+            number if number.parse::<f64>().is_ok() => Some(KubernetesType::Number),
             _ => return None,
         };
-        Some(Value::Scalar(word.to_text(), kind))
+        Some(YamlValue::Scalar(word.to_text(), kind))
     }
 
-    fn string(&mut self) -> Option<Value> {
+    fn string(&mut self) -> Option<YamlValue> {
         let mut text = Text::at(self.since(self.at).span());
         let (first, mut is_known) = (self.at, true);
         loop {
@@ -184,14 +184,14 @@ impl<'t> Parser<'t> {
             let start = self.at;
             if self.eat("\"") {
                 let place = self.text.range(first..start).span();
-                return is_known.then(|| Value::Scalar(text.placed(place), Some(Type::Text)));
+                return is_known.then(|| YamlValue::Scalar(text.placed(place), Some(KubernetesType::Text)));
             }
 
             is_known &= !self.rest().starts_with("%{");
             if self.eat("${") || self.eat("%{") {
                 let inner = self.items().pop();
                 // `"${file("values.yaml")}"` is the old way to write the call.
-                if start == first && matches!(inner, Some(Value::Map(..))) && self.eat("\"") {
+                if start == first && matches!(inner, Some(YamlValue::Map(..))) && self.eat("\"") {
                     return inner;
                 }
                 text.push_hole(self.since(start).span());
@@ -207,7 +207,7 @@ impl<'t> Parser<'t> {
     }
 
     /// Its `${…}` stay as they are.
-    fn here_document(&mut self) -> Option<Value> {
+    fn here_document(&mut self) -> Option<YamlValue> {
         let is_indented = self.eat("-");
         let mark = self.take(|c| c != '\n').as_str().trim();
         let (start, mut lines) = (self.at, Vec::new());
@@ -227,6 +227,6 @@ impl<'t> Parser<'t> {
             text.push(line.range(indent..end));
             text.push_decoded("\n", line.range(end..end).span());
         }
-        (!text.as_str().contains("%{")).then_some(Value::Scalar(text, Some(Type::Text)))
+        (!text.as_str().contains("%{")).then_some(YamlValue::Scalar(text, Some(KubernetesType::Text)))
     }
 }

@@ -1,16 +1,16 @@
 //! One installation of a chart, and the values that it gets.
 
-use super::super::objects::Installer;
+use super::super::objects::ChartInstaller;
 use super::tree;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart::is_repository;
 use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::text::HOLE;
 
 /// Which chart is installed.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) enum Chart {
+pub(crate) enum InstalledChart {
     Bitnami,
     /// The one at this path, seen from the folder of the file that names it, or from one above.
     Local(String),
@@ -18,32 +18,32 @@ pub(crate) enum Chart {
     Unknown,
 }
 
-impl Chart {
+impl InstalledChart {
     /// The chart `name` of a repository, if it is Bitnami's for Kafka. The address may also end with the name.
-    pub(crate) fn remote(repository: &str, name: &str) -> Option<Chart> {
+    pub(crate) fn remote(repository: &str, name: &str) -> Option<InstalledChart> {
         let address = format!("{repository}/{name}");
         let (repository, name) = address.trim_end_matches(['/', '.']).rsplit_once('/')?;
-        (name == "kafka" && is_repository(repository)).then_some(Chart::Bitnami)
+        (name == "kafka" && is_repository(repository)).then_some(InstalledChart::Bitnami)
     }
 
     /// The chart that Helm takes for a name. Without a repository, that may be a path.
-    pub(crate) fn named(repository: &str, name: &str) -> Option<Chart> {
+    pub(crate) fn named(repository: &str, name: &str) -> Option<InstalledChart> {
         if repository.contains([HOLE, '{']) || path::file_name(name).contains([HOLE, '{']) {
-            return Chart::remote(repository, name).or(Some(Chart::Unknown));
+            return InstalledChart::remote(repository, name).or(Some(InstalledChart::Unknown));
         }
         if !repository.is_empty() {
-            return Chart::remote(repository, name);
+            return InstalledChart::remote(repository, name);
         }
-        match Chart::remote(name, "") {
+        match InstalledChart::remote(name, "") {
             Some(chart) if !name.starts_with('.') => Some(chart),
-            _ => Some(Chart::Local(name.to_owned())),
+            _ => Some(InstalledChart::Local(name.to_owned())),
         }
     }
 }
 
 #[derive(Clone)]
-pub(crate) struct Install {
-    pub(crate) chart: Chart,
+pub(crate) struct ChartInstall {
+    pub(crate) chart: InstalledChart,
     /// Where the chart is named.
     pub(crate) place: Span,
     pub(crate) version: Option<Text>,
@@ -57,13 +57,13 @@ pub(crate) struct Install {
     pub(crate) follows_its_file: bool,
     /// The key below which an umbrella chart has these values.
     pub(crate) parent_key: Option<String>,
-    pub(crate) values: Value,
+    pub(crate) values: YamlValue,
     /// The same for Helm itself: those from files keep their nulls, and the actions that a chart fills in.
-    pub(crate) written: Value,
+    pub(crate) written: YamlValue,
     /// Some of them are not in a values file.
     pub(crate) has_inline_values: bool,
     /// Each mapping or text with values that is written where the chart is installed.
-    pub(crate) inline_parts: Vec<Value>,
+    pub(crate) inline_parts: Vec<YamlValue>,
     /// Findings about defaults point here.
     pub(crate) anchor: Span,
     /// Where more values come from that cannot be read.
@@ -85,9 +85,9 @@ pub(crate) struct Install {
     pub(crate) has_passwords: bool,
 }
 
-impl Install {
-    pub(crate) fn new(chart: Chart, place: Span, folder: &str) -> Install {
-        Install {
+impl ChartInstall {
+    pub(crate) fn new(chart: InstalledChart, place: Span, folder: &str) -> ChartInstall {
+        ChartInstall {
             chart,
             place,
             version: None,
@@ -97,8 +97,8 @@ impl Install {
             deployer: None,
             follows_its_file: false,
             parent_key: None,
-            values: Value::Missing,
-            written: Value::Missing,
+            values: YamlValue::Missing,
+            written: YamlValue::Missing,
             has_inline_values: false,
             inline_parts: Vec::new(),
             open_end: None,
@@ -115,7 +115,7 @@ impl Install {
     }
 
     /// Sets the name and the namespace, unless they are empty or left to a variable.
-    pub(crate) fn named(mut self, name: &str, namespace: &str) -> Install {
+    pub(crate) fn named(mut self, name: &str, namespace: &str) -> ChartInstall {
         let is_name = |text: &&str| {
             !text.is_empty() && text.bytes().all(|b| b.is_ascii_alphanumeric() || b"-.".contains(&b))
         };
@@ -125,8 +125,8 @@ impl Install {
     }
 
     /// `None` if no file installs it.
-    pub(crate) fn installer(&self) -> Option<Installer> {
-        Some(Installer {
+    pub(crate) fn installer(&self) -> Option<ChartInstaller> {
+        Some(ChartInstaller {
             place: self.installed_at?,
             deployer: self.deployer,
             namespace: self.namespace.clone(),
@@ -136,27 +136,29 @@ impl Install {
 
     /// The folders in which its chart may be, the nearest first.
     pub(crate) fn chart_folders(&self) -> Vec<String> {
-        let Chart::Local(chart) = &self.chart else { return Vec::new() };
+        let InstalledChart::Local(chart) = &self.chart else { return Vec::new() };
         path::upwards(&self.folder).chain([""]).map(|above| path::join(above, known_part(chart))).collect()
     }
 
     /// Lays values on top: a mapping, or a text with YAML.
-    pub(crate) fn add(&mut self, values: &Value) {
+    pub(crate) fn add(&mut self, values: &YamlValue) {
         self.inline_parts.push(values.clone());
         match values {
-            Value::Missing => {}
-            Value::Scalar(text, _) if text.as_str().is_empty() => {}
-            Value::Scalar(text, _) => match tree::inside(text).filter(|values| values.place().is_some()) {
-                Some(values) => self.add(&values),
-                None => self.hidden = Some(text.span()),
-            },
-            Value::Map(entries, _) => {
+            YamlValue::Missing => {}
+            YamlValue::Scalar(text, _) if text.as_str().is_empty() => {}
+            YamlValue::Scalar(text, _) => {
+                match tree::inside(text).filter(|values| values.place().is_some()) {
+                    Some(values) => self.add(&values),
+                    None => self.hidden = Some(text.span()),
+                }
+            }
+            YamlValue::Map(entries, _) => {
                 let values = tree::as_received(values);
                 tree::merge(&mut self.written, values.clone());
                 tree::merge(&mut self.values, values);
                 self.has_inline_values |= !entries.is_empty();
             }
-            Value::List(_, place) | Value::Unknown(place) => self.hidden = Some(*place),
+            YamlValue::List(_, place) | YamlValue::Unknown(place) => self.hidden = Some(*place),
         }
     }
 
@@ -192,11 +194,11 @@ impl Install {
             && value.as_str().ends_with('}')
             && !value.as_str().starts_with("{{")
         {
-            true => Value::List(
+            true => YamlValue::List(
                 tree::split(value.range(1..length - 1), b',').into_iter().map(scalar).collect(),
                 value.span(),
             ),
-            false if value.as_str() == "null" => Value::Missing,
+            false if value.as_str() == "null" => YamlValue::Missing,
             false => scalar(value),
         };
         self.set_value(path, &value);
@@ -211,10 +213,10 @@ impl Install {
     }
 
     /// The same for a value of any kind. Each key of a mapping is set on its own.
-    pub(crate) fn set_any(&mut self, path: Slice<'_>, value: &Value) {
+    pub(crate) fn set_any(&mut self, path: Slice<'_>, value: &YamlValue) {
         match value {
-            Value::Scalar(text, _) => self.set(path, text.slice()),
-            Value::Map(entries, _) => {
+            YamlValue::Scalar(text, _) => self.set(path, text.slice()),
+            YamlValue::Map(entries, _) => {
                 for (key, value) in entries {
                     let mut below = path.to_text();
                     below.push_decoded(".", key.span());
@@ -226,7 +228,7 @@ impl Install {
         }
     }
 
-    fn set_value(&mut self, path: Slice<'_>, value: &Value) {
+    fn set_value(&mut self, path: Slice<'_>, value: &YamlValue) {
         if path.has_hole() {
             self.hidden = Some(path.span());
             return;
@@ -237,7 +239,7 @@ impl Install {
     }
 
     /// The same for each entry with `name` and `value`.
-    pub(crate) fn set_all(&mut self, entries: &[Value]) {
+    pub(crate) fn set_all(&mut self, entries: &[YamlValue]) {
         for entry in entries {
             let Some(name) = entry.text("name") else {
                 self.hidden = entry.place();
@@ -245,8 +247,8 @@ impl Install {
             };
             let is_text = entry.is_true("forceString") || entry.str("type") == "string";
             match entry.at("value") {
-                Value::Scalar(text, _) if is_text => self.set_text(name.slice(), text.slice()),
-                Value::Missing => self.set_any(name.slice(), &Value::Unknown(name.span())),
+                YamlValue::Scalar(text, _) if is_text => self.set_text(name.slice(), text.slice()),
+                YamlValue::Missing => self.set_any(name.slice(), &YamlValue::Unknown(name.span())),
                 value => self.set_any(name.slice(), value),
             }
         }

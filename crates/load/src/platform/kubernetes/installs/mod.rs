@@ -9,19 +9,19 @@ mod tasks;
 mod terraform;
 pub(super) mod tree;
 
-pub(super) use install::{Chart, Install};
+pub(super) use install::{ChartInstall, InstalledChart};
 
-use super::kustomize::Overlays;
-use super::objects::Objects;
+use super::kustomize::KustomizeOverlays;
+use super::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 
 /// The installations of Bitnami's chart, and of those that may be among the files.
 pub(super) fn find(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
-    overlays: &Overlays,
-    objects: &Objects,
-) -> Vec<Install> {
+    overlays: &KustomizeOverlays,
+    objects: &KubernetesObjects,
+) -> Vec<ChartInstall> {
     let mut found = scripts::find(reader, candidates);
     found.extend(resources::find(reader, overlays, objects));
     for (candidate, file) in candidates.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {

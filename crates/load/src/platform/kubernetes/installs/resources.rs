@@ -1,29 +1,33 @@
 //! The charts that Flux, Argo CD, K3s, Kustomize and Helmfile install.
 
 use super::super::argo;
-use super::super::kustomize::Overlays;
-use super::super::objects::{Object, Objects};
-use super::install::{Chart, Install};
+use super::super::kustomize::KustomizeOverlays;
+use super::super::objects::{KubernetesObject, KubernetesObjects};
+use super::install::{ChartInstall, InstalledChart};
 use super::tree::{self, scalar};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// The objects to which a release may refer, by kind and name, each with its folder.
-type Named<'o> = HashMap<(&'o str, &'o str), Vec<(&'o str, &'o Object)>>;
+type Named<'o> = HashMap<(&'o str, &'o str), Vec<(&'o str, &'o KubernetesObject)>>;
 
-pub(super) fn find(reader: &mut Reader<'_>, overlays: &Overlays, objects: &Objects) -> Vec<Install> {
+pub(super) fn find(
+    reader: &mut Reader<'_>,
+    overlays: &KustomizeOverlays,
+    objects: &KubernetesObjects,
+) -> Vec<ChartInstall> {
     const KINDS: [&str; 5] = ["HelmRelease", "HelmChart", "ApplicationSet", "Application", "Kustomization"];
     const REFERRED: [&str; 5] = ["HelmRepository", "OCIRepository", "GitRepository", "ConfigMap", "Secret"];
     // Files are opened below, so the names of the folders are copied.
-    let is_needed = |object: &Object| KINDS.iter().chain(&REFERRED).any(|kind| object.is(kind));
+    let is_needed = |object: &KubernetesObject| KINDS.iter().chain(&REFERRED).any(|kind| object.is(kind));
     let plain = objects.plain().map(|object| (path::parent(reader.sources.name(object.file())), object));
     let made =
         objects.made.iter().flat_map(|made| made.objects.iter().map(|object| (made.folder.as_str(), object)));
-    let plain: Vec<(String, &Object)> = plain
+    let plain: Vec<(String, &KubernetesObject)> = plain
         .filter(|(_, object)| is_needed(object))
         .map(|(folder, object)| (folder.to_owned(), object))
         .collect();
-    let all: Vec<(&str, &Object)> =
+    let all: Vec<(&str, &KubernetesObject)> =
         plain.iter().map(|(folder, object)| (folder.as_str(), *object)).chain(made).collect();
     let mut named = Named::default();
     for (folder, object) in &all {
@@ -60,7 +64,7 @@ pub(super) fn find(reader: &mut Reader<'_>, overlays: &Overlays, objects: &Objec
 }
 
 /// The object that a reference means: the one in the same folder, or else the only one.
-fn referred<'o>(named: &Named<'o>, folder: &str, reference: &'o Value) -> Option<&'o Object> {
+fn referred<'o>(named: &Named<'o>, folder: &str, reference: &'o YamlValue) -> Option<&'o KubernetesObject> {
     let all = named.get(&(reference.str("kind"), reference.str("name")))?;
     if let [(_, only)] = all.as_slice() {
         return Some(*only);
@@ -72,22 +76,22 @@ fn of_flux<'o>(
     reader: &mut Reader<'_>,
     named: &Named<'o>,
     folder: &str,
-    object: &'o Object,
-) -> Option<Install> {
+    object: &'o KubernetesObject,
+) -> Option<ChartInstall> {
     let spec = object.root.at("spec");
     let (chart, place, version) = match spec.at("chart.spec") {
-        Value::Missing => {
+        YamlValue::Missing => {
             let source = referred(named, folder, spec.at("chartRef"))?.root.at("spec");
             let version = source.text("ref.semver").or_else(|| source.text("ref.tag"));
-            (Chart::remote(source.str("url"), "")?, spec.span("chartRef.name")?, version)
+            (InstalledChart::remote(source.str("url"), "")?, spec.span("chartRef.name")?, version)
         }
         chart => {
             let (name, source) = (chart.text("chart")?, chart.at("sourceRef"));
             let address = referred(named, folder, source)
                 .map_or(source.str("name"), |source| source.root.str("spec.url"));
             let which = match source.str("kind") {
-                "HelmRepository" => Chart::remote(address, name.as_str())?,
-                _ => Chart::Local(name.as_str().to_owned()),
+                "HelmRepository" => InstalledChart::remote(address, name.as_str())?,
+                _ => InstalledChart::Local(name.as_str().to_owned()),
             };
             (which, name.span(), chart.text("version"))
         }
@@ -99,9 +103,10 @@ fn of_flux<'o>(
     };
     let namespace =
         Some(spec.str("targetNamespace")).filter(|name| !name.is_empty()).unwrap_or(object.namespace());
-    let mut install = Install { version, ..Install::new(chart, place, folder).named(&name, namespace) };
+    let mut install =
+        ChartInstall { version, ..ChartInstall::new(chart, place, folder).named(&name, namespace) };
     install.files.extend(install.version.as_ref().map(Text::file));
-    if install.chart != Chart::Bitnami {
+    if install.chart != InstalledChart::Bitnami {
         for file in spec.texts("chart.spec.valuesFiles") {
             install.add_named(reader, folder, &file);
         }
@@ -118,7 +123,7 @@ fn of_flux<'o>(
             // It is most likely a password.
             (Some(path), _) => single.push((path, Text::hole(name.span()))),
             // A template may print it anywhere, where nothing shows that it is secret.
-            (None, _) if source.str("kind") == "Secret" && install.chart != Chart::Bitnami => {
+            (None, _) if source.str("kind") == "Secret" && install.chart != InstalledChart::Bitnami => {
                 install.hidden = Some(name.span());
             }
             (None, Some(text)) => {
@@ -148,23 +153,23 @@ fn generated_from(named: &Named<'_>, folder: &str, name: &str, key: &str) -> Opt
     })
 }
 
-fn key_of(map: &Value, key: &str) -> Option<Span> {
+fn key_of(map: &YamlValue, key: &str) -> Option<Span> {
     map.entries().iter().find(|(own, _)| own.as_str() == key).map(|(own, _)| own.span())
 }
 
-fn of_argo(reader: &mut Reader<'_>, folder: &str, root: &Value) -> Vec<Install> {
-    let install = |source: &Value| {
+fn of_argo(reader: &mut Reader<'_>, folder: &str, root: &YamlValue) -> Vec<ChartInstall> {
+    let install = |source: &YamlValue| {
         let (address, helm) = (source.text("repoURL")?, source.at("helm"));
-        let chart = match Chart::remote(address.as_str(), source.str("chart")) {
+        let chart = match InstalledChart::remote(address.as_str(), source.str("chart")) {
             Some(chart) => chart,
-            None => Chart::Local(source.text("path")?.as_str().to_owned()),
+            None => InstalledChart::Local(source.text("path")?.as_str().to_owned()),
         };
         let name = Some(helm.str("releaseName"))
             .filter(|name| !name.is_empty())
             .unwrap_or(root.str("metadata.name"));
         let place = source.span("chart").unwrap_or(address.span());
         let mut install =
-            Install::new(chart, place, folder).named(name, root.str("spec.destination.namespace"));
+            ChartInstall::new(chart, place, folder).named(name, root.str("spec.destination.namespace"));
         (install.version, install.is_synced) = (source.text("targetRevision"), true);
         for file in helm.texts("valueFiles") {
             // Without a reference to another source, a file is part of the chart.
@@ -189,11 +194,12 @@ fn of_argo(reader: &mut Reader<'_>, folder: &str, root: &Value) -> Vec<Install> 
     argo::sources(root).iter().filter_map(install).collect()
 }
 
-fn of_k3s(folder: &str, object: &Object) -> Option<Install> {
+fn of_k3s(folder: &str, object: &KubernetesObject) -> Option<ChartInstall> {
     let spec = object.root.at("spec");
-    let chart = Chart::named(spec.str("repo"), spec.str("chart")).filter(|chart| *chart == Chart::Bitnami)?;
-    let mut install =
-        Install::new(chart, spec.span("chart")?, folder).named(object.name(), spec.str("targetNamespace"));
+    let chart = InstalledChart::named(spec.str("repo"), spec.str("chart"))
+        .filter(|chart| *chart == InstalledChart::Bitnami)?;
+    let mut install = ChartInstall::new(chart, spec.span("chart")?, folder)
+        .named(object.name(), spec.str("targetNamespace"));
     install.version = spec.text("version");
     install.hidden = key_of(spec, "valuesSecrets");
     install.add(spec.at("valuesContent"));
@@ -203,10 +209,10 @@ fn of_k3s(folder: &str, object: &Object) -> Option<Install> {
     Some(install)
 }
 
-fn of_kustomize(reader: &mut Reader<'_>, folder: &str, root: &Value) -> Vec<Install> {
-    let install = |entry: &Value| {
-        let chart = Chart::remote(entry.str("repo"), entry.str("name"))?;
-        let mut install = Install::new(chart, entry.span("name")?, folder)
+fn of_kustomize(reader: &mut Reader<'_>, folder: &str, root: &YamlValue) -> Vec<ChartInstall> {
+    let install = |entry: &YamlValue| {
+        let chart = InstalledChart::remote(entry.str("repo"), entry.str("name"))?;
+        let mut install = ChartInstall::new(chart, entry.span("name")?, folder)
             .named(entry.str("releaseName"), entry.str("namespace"));
         install.version = entry.text("version");
         entry.text("valuesFile").iter().for_each(|file| install.add_named(reader, folder, file));
@@ -218,12 +224,12 @@ fn of_kustomize(reader: &mut Reader<'_>, folder: &str, root: &Value) -> Vec<Inst
     root.items("helmCharts").iter().filter_map(install).collect()
 }
 
-pub(super) fn of_helmfile(reader: &mut Reader<'_>, file: FileId) -> Vec<Install> {
+pub(super) fn of_helmfile(reader: &mut Reader<'_>, file: FileId) -> Vec<ChartInstall> {
     let folder = path::parent(reader.sources.name(file)).to_owned();
     let tree = reader.yaml(file);
-    let documents = tree::document(&tree).map(|_| Value::documents(&tree)).unwrap_or_default();
+    let documents = tree::document(&tree).map(|_| YamlValue::documents(&tree)).unwrap_or_default();
     let all = |key: &'static str| documents.iter().flat_map(move |document| document.items(key));
-    let install = |release: &Value| {
+    let install = |release: &YamlValue| {
         if release.str("installed") == "false" {
             return None;
         }
@@ -231,12 +237,12 @@ pub(super) fn of_helmfile(reader: &mut Reader<'_>, file: FileId) -> Vec<Install>
         let name = release.text("chart")?;
         let (alias, rest) = name.as_str().split_once('/').unwrap_or_default();
         let chart = match all("repositories").find(|repository| repository.str("name") == alias) {
-            Some(repository) => Chart::remote(repository.str("url"), rest)?,
-            None => Chart::named("", name.as_str())?,
+            Some(repository) => InstalledChart::remote(repository.str("url"), rest)?,
+            None => InstalledChart::named("", name.as_str())?,
         };
 
-        let mut install =
-            Install::new(chart, name.span(), &folder).named(release.str("name"), release.str("namespace"));
+        let mut install = ChartInstall::new(chart, name.span(), &folder)
+            .named(release.str("name"), release.str("namespace"));
         install.version = release.text("version");
         for values in release.items("values").iter().chain(release.items("secrets")) {
             match values.scalar() {

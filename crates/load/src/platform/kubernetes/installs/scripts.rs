@@ -1,10 +1,10 @@
 //! `helm install` and `helm upgrade` in scripts, pipelines and task runners.
 
-use super::super::commands::Call;
-use super::install::{Chart, Install};
+use super::super::commands::DeployToolCall;
+use super::install::{ChartInstall, InstalledChart};
 use super::tree::{self, scalar};
 use crate::shared::prelude::*;
-use kraftlint_knowledge::script::Input;
+use kraftlint_knowledge::script::CommandInput;
 
 /// The options that take no value. Any other does.
 const SWITCHES: [&str; 22] = [
@@ -32,11 +32,11 @@ const SWITCHES: [&str; 22] = [
     "-i",
 ];
 
-fn helm(command: &Command) -> Option<Call<'_>> {
-    Call::with(command, &["helm", "helm3"], |option| !SWITCHES.contains(&option))
+fn helm(command: &Command) -> Option<DeployToolCall<'_>> {
+    DeployToolCall::with(command, &["helm", "helm3"], |option| !SWITCHES.contains(&option))
 }
 
-pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Install> {
+pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<ChartInstall> {
     let mut scripts = Vec::new();
     for (candidate, file) in candidates {
         // Many manifests have a label with `helm.sh`.
@@ -64,9 +64,9 @@ fn install(
     reader: &mut Reader<'_>,
     folder: &str,
     command: &Command,
-    call: &Call<'_>,
+    call: &DeployToolCall<'_>,
     repositories: &HashMap<&str, &str>,
-) -> Option<Install> {
+) -> Option<ChartInstall> {
     let is_unnamed = call.all(&["--generate-name", "-g"]).next().is_some();
     let (name, chart, rest) = match call.arguments.as_slice() {
         [chart, rest @ ..] if is_unnamed => ("", chart, rest),
@@ -78,20 +78,20 @@ fn install(
     }
 
     let which = match (call.all(&["--repo"]).last(), chart.as_str().split_once('/')) {
-        (Some(address), _) => Chart::remote(address.as_str(), chart.as_str())?,
+        (Some(address), _) => InstalledChart::remote(address.as_str(), chart.as_str())?,
         (None, Some((alias, name))) if repositories.contains_key(alias) => {
-            Chart::remote(repositories.get(alias)?, name)?
+            InstalledChart::remote(repositories.get(alias)?, name)?
         }
-        _ => Chart::named("", chart.as_str())?,
+        _ => InstalledChart::named("", chart.as_str())?,
     };
     let namespace = call.all(&["-n", "--namespace"]).last();
     let mut install =
-        Install::new(which, chart.span(), folder).named(name, namespace.map_or("", Slice::as_str));
+        ChartInstall::new(which, chart.span(), folder).named(name, namespace.map_or("", Slice::as_str));
     install.version = call.all(&["--version"]).last().map(Slice::to_text);
 
     for file in call.all(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
         match &command.input {
-            Some(Input::Text(text)) if file.as_str() == "-" => install.add(&scalar(text.clone())),
+            Some(CommandInput::Text(text)) if file.as_str() == "-" => install.add(&scalar(text.clone())),
             _ => install.add_named(reader, folder, &file.to_text()),
         }
     }

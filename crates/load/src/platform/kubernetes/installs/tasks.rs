@@ -1,15 +1,15 @@
 //! The charts that Ansible's module `helm` and Skaffold install.
 
-use super::install::{Chart, Install};
+use super::install::{ChartInstall, InstalledChart};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
-pub(super) fn find(reader: &mut Reader<'_>, file: FileId) -> Vec<Install> {
+pub(super) fn find(reader: &mut Reader<'_>, file: FileId) -> Vec<ChartInstall> {
     let folder = path::parent(reader.sources.name(file)).to_owned();
-    let documents = Value::documents(&reader.yaml(file));
+    let documents = YamlValue::documents(&reader.yaml(file));
 
     let mut found = Vec::new();
-    for (key, value) in documents.iter().flat_map(Value::walk) {
+    for (key, value) in documents.iter().flat_map(YamlValue::walk) {
         match key.rsplit('.').next() {
             Some("helm") => found.extend(of_ansible(reader, &folder, value)),
             Some("releases") => found.extend(of_skaffold(reader, &folder, value)),
@@ -19,9 +19,9 @@ pub(super) fn find(reader: &mut Reader<'_>, file: FileId) -> Vec<Install> {
     found
 }
 
-fn of_ansible(reader: &mut Reader<'_>, folder: &str, task: &Value) -> Option<Install> {
+fn of_ansible(reader: &mut Reader<'_>, folder: &str, task: &YamlValue) -> Option<ChartInstall> {
     let option = |name: &str| match task.get(name) {
-        Value::Missing => task.get(&format!("release_{name}")),
+        YamlValue::Missing => task.get(&format!("release_{name}")),
         value => value,
     };
     if option("state").as_str() == "absent" {
@@ -29,9 +29,9 @@ fn of_ansible(reader: &mut Reader<'_>, folder: &str, task: &Value) -> Option<Ins
     }
 
     let name = task.text("chart_ref")?;
-    let chart = Chart::named(task.str("chart_repo_url"), name.as_str())?;
-    let mut install =
-        Install::new(chart, name.span(), folder).named(option("name").as_str(), option("namespace").as_str());
+    let chart = InstalledChart::named(task.str("chart_repo_url"), name.as_str())?;
+    let mut install = ChartInstall::new(chart, name.span(), folder)
+        .named(option("name").as_str(), option("namespace").as_str());
     install.version = task.text("chart_version");
     install.hidden = task.span("set_values");
     for file in task.texts("values_files").into_iter().chain(task.text("values_files")) {
@@ -41,11 +41,11 @@ fn of_ansible(reader: &mut Reader<'_>, folder: &str, task: &Value) -> Option<Ins
     Some(install)
 }
 
-fn of_skaffold(reader: &mut Reader<'_>, folder: &str, release: &Value) -> Option<Install> {
+fn of_skaffold(reader: &mut Reader<'_>, folder: &str, release: &YamlValue) -> Option<ChartInstall> {
     let name = release.text("remoteChart").or_else(|| release.text("chartPath"))?;
-    let chart = Chart::named(release.str("repo"), name.as_str())?;
+    let chart = InstalledChart::named(release.str("repo"), name.as_str())?;
     let mut install =
-        Install::new(chart, name.span(), folder).named(release.str("name"), release.str("namespace"));
+        ChartInstall::new(chart, name.span(), folder).named(release.str("name"), release.str("namespace"));
     install.version = release.text("version");
     for file in release.texts("valuesFiles") {
         install.add_named(reader, folder, &file);
@@ -56,7 +56,7 @@ fn of_skaffold(reader: &mut Reader<'_>, folder: &str, release: &Value) -> Option
         install.set_any(key.slice(), value);
     }
     for (key, name) in release.pairs("setFiles") {
-        install.set_any(key.slice(), &Value::Unknown(name.span()));
+        install.set_any(key.slice(), &YamlValue::Unknown(name.span()));
     }
     Some(install)
 }

@@ -1,12 +1,12 @@
 //! The charts that Terraform's `helm_release` installs.
 
-use super::install::{Chart, Install};
+use super::install::{ChartInstall, InstalledChart};
 use super::{hcl, tree};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
-pub(super) fn find(reader: &mut Reader<'_>) -> Vec<Install> {
+pub(super) fn find(reader: &mut Reader<'_>) -> Vec<ChartInstall> {
     let files = reader.files;
     let mut found = Vec::new();
     for name in files.listed(&|name| name.ends_with(".tf")) {
@@ -24,24 +24,24 @@ pub(super) fn find(reader: &mut Reader<'_>) -> Vec<Install> {
 }
 
 /// The blocks of one kind. Since version 3 of the provider, they are the items of a list.
-fn blocks(body: &Value, kind: &str) -> Vec<Value> {
+fn blocks(body: &YamlValue, kind: &str) -> Vec<YamlValue> {
     let mut found = Vec::new();
     for (_, value) in body.entries().iter().filter(|(key, _)| key.as_str() == kind) {
         match value {
-            Value::List(items, _) => found.extend_from_slice(items),
+            YamlValue::List(items, _) => found.extend_from_slice(items),
             block => found.push(block.clone()),
         }
     }
     found
 }
 
-fn install(reader: &mut Reader<'_>, folder: &str, release: &Value) -> Option<Install> {
+fn install(reader: &mut Reader<'_>, folder: &str, release: &YamlValue) -> Option<ChartInstall> {
     if release.str("count") == "0" {
         return None;
     }
     let [repository, name] = ["repository", "chart"].map(|key| tree::as_received(release.get(key)));
-    let chart = Chart::named(repository.as_str(), name.as_str())?;
-    let mut install = Install::new(chart, name.scalar()?.span(), folder)
+    let chart = InstalledChart::named(repository.as_str(), name.as_str())?;
+    let mut install = ChartInstall::new(chart, name.scalar()?.span(), folder)
         .named(release.str("name"), release.str("namespace"));
     install.version = release.text("version");
 
@@ -60,7 +60,7 @@ fn install(reader: &mut Reader<'_>, folder: &str, release: &Value) -> Option<Ins
     Some(install)
 }
 
-fn add(reader: &mut Reader<'_>, install: &mut Install, values: &Value) {
+fn add(reader: &mut Reader<'_>, install: &mut ChartInstall, values: &YamlValue) {
     let [(function, argument)] = values.entries() else { return install.add(values) };
     let Some(name) = argument.scalar() else { return install.add(&without_calls(argument)) };
 
@@ -76,16 +76,16 @@ fn add(reader: &mut Reader<'_>, install: &mut Install, values: &Value) {
 }
 
 /// What a function gives for a single value is unknown.
-fn without_calls(value: &Value) -> Value {
+fn without_calls(value: &YamlValue) -> YamlValue {
     match value {
-        Value::Map(entries, place) if entries.iter().any(|(key, _)| key.as_str().ends_with("()")) => {
-            Value::Unknown(*place)
+        YamlValue::Map(entries, place) if entries.iter().any(|(key, _)| key.as_str().ends_with("()")) => {
+            YamlValue::Unknown(*place)
         }
-        Value::Map(entries, place) => Value::Map(
+        YamlValue::Map(entries, place) => YamlValue::Map(
             entries.iter().map(|(key, value)| (key.clone(), without_calls(value))).collect(),
             *place,
         ),
-        Value::List(items, place) => Value::List(items.iter().map(without_calls).collect(), *place),
+        YamlValue::List(items, place) => YamlValue::List(items.iter().map(without_calls).collect(), *place),
         _ => value.clone(),
     }
 }

@@ -2,9 +2,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::without_references;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::schema::Type;
-use kraftlint_reading::source::Content;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::schema::KubernetesType;
+use kraftlint_reading::source::FileContent;
 use kraftlint_reading::{jinja, yaml};
 
 /// Lists that `--set` makes are not longer.
@@ -13,24 +13,24 @@ const MAX_INDEX: usize = 256;
 /// Paths of `--set` are not longer.
 const MAX_STEPS: usize = 32;
 
-pub(crate) fn scalar(text: Text) -> Value {
-    Value::Scalar(text, Some(Type::Text))
+pub(crate) fn scalar(text: Text) -> YamlValue {
+    YamlValue::Scalar(text, Some(KubernetesType::Text))
 }
 
 /// A value of `--set`. A large number stays a text: unlike one from a file, Helm prints it as it is.
-pub(crate) fn typed(text: Text) -> Value {
+pub(crate) fn typed(text: Text) -> YamlValue {
     let kind = match text.as_str() {
-        "true" | "false" => Type::Boolean,
-        _ if text.number::<u32>().is_some_and(|number| number < 1_000_000) => Type::Number,
-        _ => Type::Text,
+        "true" | "false" => KubernetesType::Boolean,
+        _ if text.number::<u32>().is_some_and(|number| number < 1_000_000) => KubernetesType::Number,
+        _ => KubernetesType::Text,
     };
-    Value::Scalar(text, Some(kind))
+    YamlValue::Scalar(text, Some(kind))
 }
 
 /// Lays `over` on top of `base`: mappings are merged, and anything else replaces what was there.
-pub(crate) fn merge(base: &mut Value, over: Value) {
+pub(crate) fn merge(base: &mut YamlValue, over: YamlValue) {
     match (base, over) {
-        (Value::Map(entries, _), Value::Map(more, _)) => {
+        (YamlValue::Map(entries, _), YamlValue::Map(more, _)) => {
             let known: HashMap<String, usize> =
                 entries.iter().zip(0..).map(|((key, _), at)| (key.as_str().to_owned(), at)).collect();
             for (key, value) in more {
@@ -43,7 +43,7 @@ pub(crate) fn merge(base: &mut Value, over: Value) {
                 }
             }
         }
-        (_, Value::Missing) => {}
+        (_, YamlValue::Missing) => {}
         (base, over) => *base = over,
     }
 }
@@ -75,17 +75,17 @@ pub(crate) fn unescaped(text: Slice<'_>) -> Text {
 }
 
 /// Sets the value at a path such as `sasl.client.users[0]` or `data.server\.properties`.
-pub(crate) fn set(mut tree: &mut Value, path: Slice<'_>, value: Value) {
+pub(crate) fn set(mut tree: &mut YamlValue, path: Slice<'_>, value: YamlValue) {
     for step in split(path, b'.').into_iter().take(MAX_STEPS) {
         let (key, index) = step.split_once(b'[').map_or((step, None), |(key, index)| (key, Some(index)));
         let key = unescaped(key);
-        if !matches!(tree, Value::Map(..)) {
-            *tree = Value::Map(Vec::new(), step.span());
+        if !matches!(tree, YamlValue::Map(..)) {
+            *tree = YamlValue::Map(Vec::new(), step.span());
         }
-        let Value::Map(entries, _) = tree else { return };
+        let YamlValue::Map(entries, _) = tree else { return };
         let at = entries.iter().position(|(own, _)| own.as_str() == key.as_str()).unwrap_or(entries.len());
         if at == entries.len() {
-            entries.push((key.clone(), Value::Missing));
+            entries.push((key.clone(), YamlValue::Missing));
         }
         let Some(entry) = entries.get_mut(at) else { return };
         entry.0 = key;
@@ -93,11 +93,11 @@ pub(crate) fn set(mut tree: &mut Value, path: Slice<'_>, value: Value) {
         if let Some(index) =
             index.and_then(|index| index.as_str().trim_end_matches(']').parse::<usize>().ok())
         {
-            if !matches!(tree, Value::List(..)) {
-                *tree = Value::List(Vec::new(), step.span());
+            if !matches!(tree, YamlValue::List(..)) {
+                *tree = YamlValue::List(Vec::new(), step.span());
             }
-            let Value::List(items, _) = tree else { return };
-            items.resize(items.len().max(index.min(MAX_INDEX) + 1), Value::Missing);
+            let YamlValue::List(items, _) = tree else { return };
+            items.resize(items.len().max(index.min(MAX_INDEX) + 1), YamlValue::Missing);
             let Some(item) = items.get_mut(index) else { return };
             tree = item;
         }
@@ -106,8 +106,8 @@ pub(crate) fn set(mut tree: &mut Value, path: Slice<'_>, value: Value) {
 }
 
 /// A mapping at `place`, with a value at each path.
-pub(crate) fn map<const N: usize>(place: Span, entries: [(&str, Value); N]) -> Value {
-    let mut tree = Value::Map(Vec::new(), place);
+pub(crate) fn map<const N: usize>(place: Span, entries: [(&str, YamlValue); N]) -> YamlValue {
+    let mut tree = YamlValue::Map(Vec::new(), place);
     for (path, value) in entries.into_iter().filter(|(_, value)| value.place().is_some()) {
         set(&mut tree, Text::decoded(path, place).slice(), value);
     }
@@ -115,23 +115,23 @@ pub(crate) fn map<const N: usize>(place: Span, entries: [(&str, Value); N]) -> V
 }
 
 /// The same tree with other texts and places, and without nulls.
-fn changed(value: &Value, text: &dyn Fn(&Text) -> Text, span: &dyn Fn(Span) -> Span) -> Value {
+fn changed(value: &YamlValue, text: &dyn Fn(&Text) -> Text, span: &dyn Fn(Span) -> Span) -> YamlValue {
     match value {
-        Value::Missing | Value::Scalar(_, None) => Value::Missing,
-        Value::Unknown(place) => scalar(Text::hole(span(*place))),
-        Value::Scalar(own, kind) => Value::Scalar(text(own), *kind),
-        Value::List(items, place) => {
-            Value::List(items.iter().map(|item| changed(item, text, span)).collect(), span(*place))
+        YamlValue::Missing | YamlValue::Scalar(_, None) => YamlValue::Missing,
+        YamlValue::Unknown(place) => scalar(Text::hole(span(*place))),
+        YamlValue::Scalar(own, kind) => YamlValue::Scalar(text(own), *kind),
+        YamlValue::List(items, place) => {
+            YamlValue::List(items.iter().map(|item| changed(item, text, span)).collect(), span(*place))
         }
-        Value::Map(entries, place) => {
-            let entry = |(key, value): &(Text, Value)| (text(key), changed(value, text, span));
-            Value::Map(entries.iter().map(entry).collect(), span(*place))
+        YamlValue::Map(entries, place) => {
+            let entry = |(key, value): &(Text, YamlValue)| (text(key), changed(value, text, span));
+            YamlValue::Map(entries.iter().map(entry).collect(), span(*place))
         }
     }
 }
 
 /// With a hole for what Helm, Flux or a pipeline fills in.
-pub(crate) fn as_received(values: &Value) -> Value {
+pub(crate) fn as_received(values: &YamlValue) -> YamlValue {
     let text = |text: &Text| match jinja::with_holes(text) {
         known if known.as_str().contains("${") => without_references(&known, "${", "}"),
         known => known,
@@ -140,8 +140,8 @@ pub(crate) fn as_received(values: &Value) -> Value {
 }
 
 /// The first document of YAML that is itself a scalar in a file; `None` if it is not valid.
-pub(crate) fn inside(outer: &Text) -> Option<Value> {
-    let tree = yaml::parse(outer.file(), &Content::utf8(outer.as_str()), false);
+pub(crate) fn inside(outer: &Text) -> Option<YamlValue> {
+    let tree = yaml::parse(outer.file(), &FileContent::utf8(outer.as_str()), false);
     let part = |span: Span| outer.slice().range(span.range());
     let text = |inner: &Text| {
         let mut out = Text::at(part(inner.place()).span());
@@ -159,8 +159,9 @@ pub(crate) fn inside(outer: &Text) -> Option<Value> {
 }
 
 /// The values in a file; `None` if it is not valid YAML.
-pub(crate) fn document(tree: &Tree) -> Option<Value> {
-    let is_broken = tree.problems().iter().any(|problem| matches!(problem, yaml::Problem::Syntax { .. }));
-    let first = Value::documents(tree).into_iter().find(|document| matches!(document, Value::Map(..)));
-    (!is_broken).then(|| first.unwrap_or(Value::Missing))
+pub(crate) fn document(tree: &YamlTree) -> Option<YamlValue> {
+    let is_broken = tree.problems().iter().any(|problem| matches!(problem, yaml::YamlProblem::Syntax { .. }));
+    let first =
+        YamlValue::documents(tree).into_iter().find(|document| matches!(document, YamlValue::Map(..)));
+    (!is_broken).then(|| first.unwrap_or(YamlValue::Missing))
 }

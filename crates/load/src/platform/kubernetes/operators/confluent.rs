@@ -2,11 +2,11 @@
 //!
 //! Its source is closed, so its own defaults stay unknown. Ids, names and ports are those of confluentinc/confluent-kubernetes-examples.
 
-use super::members::{MAX_PODS, Members, Pod, Settings, protocol};
-use super::resource::{Found, Named, overrides};
+use super::members::{MAX_PODS, OperatorPod, OperatorPodBuilder, PodSettings, protocol};
+use super::resource::{OperatorResource, ResourcesByName, overrides};
 use super::topics;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::image;
 use kraftlint_model::Operator;
 use kraftlint_reading::text::HOLE;
@@ -15,8 +15,9 @@ use kraftlint_reading::text::HOLE;
 const OFFSET: &str = "platform.confluent.io/broker-id-offset";
 
 /// Adds the clusters among the `resources`, with their nodes and topics.
-pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
-    let (clusters, quorums) = (Named::new(resources, "Kafka"), Named::new(resources, "KRaftController"));
+pub(super) fn add(resources: &[OperatorResource<'_>], members: &mut OperatorPodBuilder<'_>) {
+    let (clusters, quorums) =
+        (ResourcesByName::new(resources, "Kafka"), ResourcesByName::new(resources, "KRaftController"));
     let (mut firsts, mut used) = (Vec::new(), HashSet::default());
     for kafka in &clusters.all {
         let meant = refer(&quorums, kafka, kafka.spec.at("dependencies.kRaftController.clusterRef"));
@@ -49,7 +50,11 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
 }
 
 /// The only one of `named` that a reference with a name and maybe a namespace leads to.
-fn refer<'r, 'm>(named: &Named<'r, 'm>, from: &'r Found<'m>, reference: &'r Value) -> Option<usize> {
+fn refer<'r, 'm>(
+    named: &ResourcesByName<'r, 'm>,
+    from: &'r OperatorResource<'m>,
+    reference: &'r YamlValue,
+) -> Option<usize> {
     let namespace = reference.at("namespace").scalar().or(from.namespace.as_ref());
     match *named.nearest(from, reference.str("name"), namespace) {
         [only] => Some(only),
@@ -59,15 +64,19 @@ fn refer<'r, 'm>(named: &Named<'r, 'm>, from: &'r Found<'m>, reference: &'r Valu
 
 /// The brokers or the controllers.
 struct Set<'r, 'm> {
-    found: &'r Found<'m>,
+    found: &'r OperatorResource<'m>,
     /// How many pods it has. If that is not certain or beyond a limit, one node stands for all.
     size: Option<u32>,
 }
 
 impl<'r, 'm> Set<'r, 'm> {
     /// Pays for its pods. Brokers name the controllers of their `quorum`, and controllers name each other.
-    fn afford(found: &'r Found<'m>, quorum: Option<&Set<'_, '_>>, members: &mut Members<'_>) -> Self {
-        let Found { group, object, spec, .. } = found;
+    fn afford(
+        found: &'r OperatorResource<'m>,
+        quorum: Option<&Set<'_, '_>>,
+        members: &mut OperatorPodBuilder<'_>,
+    ) -> Self {
+        let OperatorResource { group, object, spec, .. } = found;
         let is_open = group.all.may_set(object, "replicas") || group.all.commands.have(&["scale"], object);
         let size = spec.str("replicas").parse().ok().filter(|size| !is_open && (1..=MAX_PODS).contains(size));
         members.note_size(spec.text("replicas").as_ref());
@@ -93,7 +102,7 @@ impl<'r, 'm> Set<'r, 'm> {
     fn id(&self, ordinal: u32) -> String {
         let first = match self.found.annotation(OFFSET) {
             _ if self.size.is_none() || self.found.group.all.may_set(self.found.object, OFFSET) => None,
-            Value::Missing => Some(if self.is_quorum() { 9990 } else { 0 }),
+            YamlValue::Missing => Some(if self.is_quorum() { 9990 } else { 0 }),
             offset => offset.as_str().parse::<u32>().ok(),
         };
         first
@@ -132,13 +141,13 @@ impl<'r, 'm> Set<'r, 'm> {
         (key, Vec::from_iter(entries).join(","))
     }
 
-    fn pods(&self, quorum: Option<&Set<'_, '_>>) -> Vec<Pod> {
+    fn pods(&self, quorum: Option<&Set<'_, '_>>) -> Vec<OperatorPod> {
         let quorum = quorum.map(Set::quorum);
         (0..self.size.unwrap_or(1)).map(|ordinal| self.pod(ordinal, quorum.as_ref())).collect()
     }
 
-    fn pod(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> Pod {
-        let Found { group, spec, name, .. } = self.found;
+    fn pod(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> OperatorPod {
+        let OperatorResource { group, spec, name, .. } = self.found;
         let reference = spec.text("image.application");
         let image = reference
             .as_ref()
@@ -154,7 +163,7 @@ impl<'r, 'm> Set<'r, 'm> {
             _ => None,
         };
 
-        Pod {
+        OperatorPod {
             anchor: name.clone(),
             pool: if self.is_quorum() { "controllers" } else { "brokers" }.to_owned(),
             ordinal,
@@ -168,7 +177,7 @@ impl<'r, 'm> Set<'r, 'm> {
             cluster_id: spec.text("clusterID"),
             is_paused: self.found.annotation("platform.confluent.io/block-reconcile").as_str() == "true",
             settings: self.settings(ordinal, quorum),
-            incomplete: Some(Gap::new(
+            incomplete: Some(InputGap::new(
                 name.span(),
                 GapCause::Elsewhere,
                 "Confluent's operator adds its own defaults",
@@ -177,9 +186,9 @@ impl<'r, 'm> Set<'r, 'm> {
         }
     }
 
-    fn settings(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> Settings {
+    fn settings(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> PodSettings {
         let spec = self.found.spec;
-        let mut settings = Settings::at(self.found.name.span());
+        let mut settings = PodSettings::at(self.found.name.span());
         if self.is_quorum() || spec.has("dependencies.kRaftController") {
             settings.make("node.id", self.id(ordinal));
             settings.make("process.roles", if self.is_quorum() { "controller" } else { "broker" });
@@ -195,7 +204,7 @@ impl<'r, 'm> Set<'r, 'm> {
         settings
     }
 
-    fn listeners(&self, ordinal: u32, settings: &mut Settings) {
+    fn listeners(&self, ordinal: u32, settings: &mut PodSettings) {
         let given = self.found.spec.at("listeners");
         let usual: &[(&str, &str)] = match self.is_quorum() {
             true => &[("controller", "9074")],

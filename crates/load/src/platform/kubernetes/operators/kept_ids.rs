@@ -1,11 +1,11 @@
 //! A node of Strimzi keeps its id for life: `strimzi.io/next-node-ids` only counts for new ones.
 
-use super::resource::Found;
+use super::resource::OperatorResource;
 use crate::shared::prelude::*;
-use kraftlint_model::{Member, Operator};
+use kraftlint_model::{Operator, OperatorMember};
 
 /// The nodes that run, by the name of their cluster. There are none without an earlier revision.
-pub(super) struct Running<'m>(HashMap<&'m str, Vec<(&'m Node, &'m Member)>>);
+pub(super) struct RunningNodes<'m>(HashMap<&'m str, Vec<(&'m Node, &'m OperatorMember)>>);
 
 /// The ids of the nodes of one cluster that run, by pool. An id is `None` if it is unknown.
 #[derive(Default)]
@@ -14,8 +14,8 @@ pub(super) struct KeptIds<'m> {
     taken: HashSet<u32>,
 }
 
-impl<'m> Running<'m> {
-    pub(super) fn new(earlier: Option<&'m Model>) -> Running<'m> {
+impl<'m> RunningNodes<'m> {
+    pub(super) fn new(earlier: Option<&'m Model>) -> RunningNodes<'m> {
         let mut clusters: HashMap<_, Vec<_>> = HashMap::default();
         for node in earlier.into_iter().flat_map(|model| &model.nodes) {
             if let Some(member) = node.member.as_deref().filter(|own| own.operator == Operator::Strimzi) {
@@ -25,10 +25,10 @@ impl<'m> Running<'m> {
 
         // Alternatives may have the same name, and it is unknown which one runs.
         clusters.retain(|_, nodes| nodes.iter().filter(|(node, own)| own.first == node.at).count() == 1);
-        Running(clusters)
+        RunningNodes(clusters)
     }
 
-    pub(super) fn ids(&self, cluster: &Found<'_>) -> KeptIds<'m> {
+    pub(super) fn ids(&self, cluster: &OperatorResource<'_>) -> KeptIds<'m> {
         let mut kept = KeptIds::default();
         for (node, member) in self.0.get(cluster.title().as_str()).into_iter().flatten() {
             let id = node.id().and_then(|id| u32::try_from(id).ok());

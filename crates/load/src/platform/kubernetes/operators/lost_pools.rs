@@ -2,17 +2,17 @@
 
 use super::super::applied::without_kustomize::OtherAppliers;
 use super::super::substitution::is_plain;
-use super::resource::{Found, Named};
-use super::strimzi_pools::Pools;
+use super::resource::{OperatorResource, ResourcesByName};
+use super::strimzi_pools::ClusterPools;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::kubernetes::strimzi_details::{LostPool, Omission};
+use kraftlint_model::kubernetes::strimzi_details::{LostPool, OmittedPoolReason};
 
 /// For each cluster, the pools without a label that have it as the only cluster in their file, their folder or the folder above.
 pub(super) fn unlabelled<'r, 'm>(
-    resources: &'r [Found<'m>],
-    clusters: &Named<'r, 'm>,
-) -> Vec<Vec<&'r Found<'m>>> {
+    resources: &'r [OperatorResource<'m>],
+    clusters: &ResourcesByName<'r, 'm>,
+) -> Vec<Vec<&'r OperatorResource<'m>>> {
     let (mut by_file, mut by_folder) = (HashMap::<_, Vec<_>>::default(), HashMap::<_, Vec<_>>::default());
     for (at, cluster) in clusters.all.iter().enumerate() {
         by_file.entry(cluster.object.file()).or_default().push((at, *cluster));
@@ -34,7 +34,7 @@ pub(super) fn unlabelled<'r, 'm>(
 }
 
 /// Whether the manifest has no cluster label, and no template, kustomization or command may add one.
-fn lacks_label(Found { group, object, .. }: &Found<'_>) -> bool {
+fn lacks_label(OperatorResource { group, object, .. }: &OperatorResource<'_>) -> bool {
     let labels = object.root.at("metadata.labels");
     if labels.get(CLUSTER_LABEL).scalar().is_some() || !is_plain(labels.as_str()) || !object.is_whole() {
         return false;
@@ -48,7 +48,7 @@ fn lacks_label(Found { group, object, .. }: &Found<'_>) -> bool {
 }
 
 /// Whether the cluster's name, as it is written, would make the pool a part of it. `namePrefix` changes that name.
-fn may_own(cluster: &Found<'_>, pool: &Found<'_>) -> bool {
+fn may_own(cluster: &OperatorResource<'_>, pool: &OperatorResource<'_>) -> bool {
     let overlays = cluster.group.all.overlays.of([cluster.object.file()]);
     let namespaces = cluster.namespace.as_ref().zip(pool.namespace.as_ref());
     is_plain(cluster.name.as_str())
@@ -58,16 +58,16 @@ fn may_own(cluster: &Found<'_>, pool: &Found<'_>) -> bool {
 
 /// The lost pools with a role that no other pool of the cluster has. Any other one may be a spare.
 pub(super) fn find(
-    cluster: &Found<'_>,
-    pools: &Pools<'_, '_>,
-    unlabelled: &[&Found<'_>],
+    cluster: &OperatorResource<'_>,
+    pools: &ClusterPools<'_, '_>,
+    unlabelled: &[&OperatorResource<'_>],
     others: &OtherAppliers<'_>,
 ) -> Vec<LostPool> {
     if pools.is_open || cluster.spec.has("zookeeper") || cluster.group.all.overlays.is_patch(cluster.object) {
         return Vec::new();
     }
 
-    let mut lost = Vec::from_iter(unlabelled.iter().map(|pool| (*pool, Omission::Label)));
+    let mut lost = Vec::from_iter(unlabelled.iter().map(|pool| (*pool, OmittedPoolReason::Label)));
     let mut missing_roles = vec!["controller", "broker"];
     for (pool, _) in &pools.all {
         match missing_entry(cluster, pool, others) {
@@ -81,11 +81,11 @@ pub(super) fn find(
     lost.into_iter().map(|(pool, omission)| LostPool { name: pool.name.clone(), omission }).collect()
 }
 
-fn has_role(pool: &Found<'_>, role: &str) -> bool {
+fn has_role(pool: &OperatorResource<'_>, role: &str) -> bool {
     pool.spec.items("roles").iter().any(|own| own.as_str() == role)
 }
 
-fn may_have_role(pool: &Found<'_>, role: &str) -> bool {
+fn may_have_role(pool: &OperatorResource<'_>, role: &str) -> bool {
     has_role(pool, role)
         || !pool.object.is_whole()
         || pool.spec.at("roles").walk().any(|(_, own)| !is_plain(own.as_str()))
@@ -93,7 +93,11 @@ fn may_have_role(pool: &Found<'_>, role: &str) -> bool {
 }
 
 /// The entry that the cluster's kustomization lacks, if the pool's file is below its folder and nothing else applies that file.
-fn missing_entry(cluster: &Found<'_>, pool: &Found<'_>, others: &OtherAppliers<'_>) -> Option<Omission> {
+fn missing_entry(
+    cluster: &OperatorResource<'_>,
+    pool: &OperatorResource<'_>,
+    others: &OtherAppliers<'_>,
+) -> Option<OmittedPoolReason> {
     let (overlays, sources) = (pool.group.all.overlays, &pool.group.all.reader.sources);
     let file = pool.object.file();
     let is_listed = overlays.of([file]).iter().any(|overlay| overlay.folder.is_some());
@@ -107,7 +111,7 @@ fn missing_entry(cluster: &Found<'_>, pool: &Found<'_>, others: &OtherAppliers<'
         let is_remote = |entry: &Text| contains_any(entry.as_str(), &["://", "github.com", "git@"]);
         let folder = overlay.folder.as_deref().filter(|_| !overlay.resources.iter().any(is_remote))?;
         let is_for_cluster = |entry: &&Text| path::join(folder, entry.as_str()) == sources.name(of_cluster);
-        Some(Omission::Resource {
+        Some(OmittedPoolReason::Resource {
             path: sources.name(file).strip_prefix(&path::child(folder, ""))?.to_owned(),
             after: overlay.resources.iter().find(is_for_cluster)?.clone(),
         })

@@ -3,24 +3,24 @@
 use std::sync::Arc;
 
 use super::super::substitution;
-use super::resource::Found;
+use super::resource::OperatorResource;
 use crate::platform::copies;
 use crate::shared::prelude::*;
-use kraftlint_knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use kraftlint_knowledge::kafka::version::Named;
+use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
+use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_model::{
-    Endpoint, EndpointKind, Evidence, Instance, Member, Networking, ObjectName, Operator, Phase, Witness,
-    Workload,
+    Endpoint, EndpointKind, Instance, Networking, ObjectName, Operator, OperatorMember, ProcessPhase,
+    ReleaseEvidence, ReleaseEvidenceKind, Workload,
 };
-use kraftlint_reading::budget::{Limit, beyond};
+use kraftlint_reading::budget::{BudgetLimit, beyond};
 use kraftlint_reading::text::HOLE;
 
 /// A larger pool gets one node, which stands for all of its pods.
 pub(super) const MAX_PODS: u32 = 256;
-const TOO_MANY_PODS: Limit = "it has more than 256 pods, which is the limit";
+const TOO_MANY_PODS: BudgetLimit = "it has more than 256 pods, which is the limit";
 
 /// One pod.
-pub(super) struct Pod {
+pub(super) struct OperatorPod {
     /// The name of the resource where its settings are written.
     pub(super) anchor: Text,
     pub(super) pool: String,
@@ -40,22 +40,22 @@ pub(super) struct Pod {
     pub(super) cluster_id: Option<Text>,
     /// An annotation keeps the operator from applying changes.
     pub(super) is_paused: bool,
-    pub(super) settings: Settings,
-    pub(super) incomplete: Option<Gap>,
+    pub(super) settings: PodSettings,
+    pub(super) incomplete: Option<InputGap>,
     /// The releases that it may run, and the value that names them.
     pub(super) release: (VersionSet, Option<Text>),
 }
 
 /// The settings of a pod.
-pub(super) struct Settings {
+pub(super) struct PodSettings {
     all: KafkaSettings,
     /// Where those of the operator are shown.
     place: Span,
 }
 
-impl Settings {
-    pub(super) fn at(place: Span) -> Settings {
-        Settings { all: KafkaSettings::default(), place }
+impl PodSettings {
+    pub(super) fn at(place: Span) -> PodSettings {
+        PodSettings { all: KafkaSettings::default(), place }
     }
 
     /// Adds one that the operator makes. Its value may have holes.
@@ -69,7 +69,7 @@ impl Settings {
         }
         // The names in it are the user's.
         let text = substitution::with_holes(&text);
-        self.all.set(Setting::new(Text::decoded(key, self.place), text, Origin::Image));
+        self.all.set(Setting::new(Text::decoded(key, self.place), text, SettingOrigin::Image));
     }
 
     pub(super) fn make_unknown(&mut self, key: impl AsRef<str>) {
@@ -78,7 +78,7 @@ impl Settings {
 
     /// Adds those that the user has written.
     pub(super) fn add(&mut self, written: impl Iterator<Item = (Text, Text)>) {
-        self.all.extend(written.map(|(key, value)| Setting::new(key, value, Origin::File)));
+        self.all.extend(written.map(|(key, value)| Setting::new(key, value, SettingOrigin::File)));
     }
 }
 
@@ -91,16 +91,16 @@ pub(super) fn protocol(has_tls: bool, has_sasl: bool) -> &'static str {
     }
 }
 
-pub(super) struct Members<'m> {
+pub(super) struct OperatorPodBuilder<'m> {
     pub(super) model: &'m mut Model,
-    left_out: &'m mut Vec<Gap>,
+    left_out: &'m mut Vec<InputGap>,
     /// The names of the nodes so far.
     taken: HashSet<String>,
 }
 
-impl<'m> Members<'m> {
-    pub(super) fn new(model: &'m mut Model, left_out: &'m mut Vec<Gap>) -> Members<'m> {
-        Members { model, left_out, taken: HashSet::default() }
+impl<'m> OperatorPodBuilder<'m> {
+    pub(super) fn new(model: &'m mut Model, left_out: &'m mut Vec<InputGap>) -> OperatorPodBuilder<'m> {
+        OperatorPodBuilder { model, left_out, taken: HashSet::default() }
     }
 
     /// Names the limit if a pool has too many `replicas` to get a node for each.
@@ -113,7 +113,12 @@ impl<'m> Members<'m> {
     }
 
     /// Pays for `count` pods of a cluster that are like the `sample`, or else names the limit.
-    pub(super) fn afford(&mut self, cluster: &Found<'_>, count: usize, sample: impl FnOnce() -> Pod) -> bool {
+    pub(super) fn afford(
+        &mut self,
+        cluster: &OperatorResource<'_>,
+        count: usize,
+        sample: impl FnOnce() -> OperatorPod,
+    ) -> bool {
         let bytes = || copies::bytes_of_node(&sample().settings.all);
         let Err(limit) = copies::afford(cluster.group.all.budget, count, bytes) else { return true };
         let what = "the pods of this cluster were not checked individually";
@@ -125,8 +130,8 @@ impl<'m> Members<'m> {
     pub(super) fn add(
         &mut self,
         operator: Operator,
-        cluster: &Found<'_>,
-        pods: Vec<Pod>,
+        cluster: &OperatorResource<'_>,
+        pods: Vec<OperatorPod>,
         is_whole: bool,
     ) -> NodeRef {
         let (group, first) = (cluster.group, self.model.nodes.next());
@@ -141,10 +146,10 @@ impl<'m> Members<'m> {
                 deployment.files.push(cluster.object.file());
             }
 
-            let Pod { anchor, pool, ordinal, keeps_data, release: (versions, version), .. } = pod;
+            let OperatorPod { anchor, pool, ordinal, keeps_data, release: (versions, version), .. } = pod;
             let name = self.free_name(cluster, &pod.name.replace(HOLE, &format!("#{}", ordinal + 1)));
             let option = group.all.reader.options.at([group.folder]).kafka_version;
-            let member = Member {
+            let member = OperatorMember {
                 operator,
                 first,
                 cluster: title.clone(),
@@ -161,7 +166,7 @@ impl<'m> Members<'m> {
                 settings: pod.settings.all,
                 incomplete: pod.incomplete,
                 for_scripts: pod.heap.iter().map(heap_options).collect(),
-                stack: kraftlint_model::Stack::Container,
+                stack: kraftlint_model::NetworkStack::Container,
                 ..Node::new(&name, anchor.span(), group.folder, option.unwrap_or(versions))
             };
 
@@ -169,7 +174,12 @@ impl<'m> Members<'m> {
                 && let Some(version) = version
             {
                 let (words, span) = (version.as_str().to_owned(), Some(version.span()));
-                node.conclude(Evidence { witness: Witness::Tag, words, span, named: Named::of(versions) });
+                node.conclude(ReleaseEvidence {
+                    witness: ReleaseEvidenceKind::Tag,
+                    words,
+                    span,
+                    named: NamedReleases::of(versions),
+                });
             }
             if group.all.reader.options.is_compared {
                 node.cluster_ids.extend(pod.cluster_id.map(given_id));
@@ -183,7 +193,7 @@ impl<'m> Members<'m> {
     }
 
     /// Another file or namespace in the folder may have a pod of the same name.
-    fn free_name(&mut self, cluster: &Found<'_>, pod: &str) -> String {
+    fn free_name(&mut self, cluster: &OperatorResource<'_>, pod: &str) -> String {
         let file = path::file_name(cluster.group.all.reader.sources.name(cluster.object.file()));
         let names = [pod.to_owned(), format!("{file}:{pod}"), format!("{file}:{}:{pod}", self.taken.len())];
         let mut names = names.iter().map(|name| cluster.group.node_name(cluster.object, name));
@@ -191,11 +201,11 @@ impl<'m> Members<'m> {
     }
 }
 
-fn given_id(id: Text) -> ClusterId {
-    ClusterId { span: id.span(), source: IdSource::Format, value: IdValue::Known(id) }
+fn given_id(id: Text) -> NodeClusterId {
+    NodeClusterId { span: id.span(), source: IdSource::Format, value: IdValue::Known(id) }
 }
 
-fn process(cluster: &Found<'_>, pod: &Pod) -> Process {
+fn process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
     let place = pod.anchor.span();
     let count = pod.zero.clone().or_else(|| pod.is_many.then(|| Text::hole(place)));
     let workload = Workload::new(pod.anchor.clone(), count);
@@ -217,7 +227,7 @@ fn process(cluster: &Found<'_>, pod: &Pod) -> Process {
         _ => pod.name.as_str(),
     };
     let plain =
-        Process::named(Text::decoded(name, place), pod.anchor.file(), Arc::new(instance), Phase::Main);
+        Process::named(Text::decoded(name, place), pod.anchor.file(), Arc::new(instance), ProcessPhase::Main);
     Process { memory: pod.memory.clone(), is_operated: true, ..plain }
 }
 

@@ -16,28 +16,28 @@ mod strimzi_pools;
 mod topics;
 
 use super::applied::without_kustomize::OtherAppliers;
-use super::groups::Group;
-use super::objects::Object;
+use super::groups::ObjectGroup;
+use super::objects::KubernetesObject;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use members::Members;
-use resource::Found;
+use members::OperatorPodBuilder;
+use resource::OperatorResource;
 
 /// Adds the nodes, topics and clients of all resources. Each group comes with its deployment.
 pub(super) fn add(
-    groups: &[(DeploymentRef, &Group<'_>)],
+    groups: &[(DeploymentRef, &ObjectGroup<'_>)],
     others: &OtherAppliers<'_>,
     model: &mut Model,
-    left_out: &mut Vec<Gap>,
+    left_out: &mut Vec<InputGap>,
 ) {
-    let of = |is_its: fn(&Object) -> bool| -> Vec<Found<'_>> {
+    let of = |is_its: fn(&KubernetesObject) -> bool| -> Vec<OperatorResource<'_>> {
         let own =
             groups.iter().flat_map(|(at, group)| group.own.iter().map(move |object| (*at, *group, *object)));
         own.filter(|(.., object)| is_its(object))
-            .filter_map(|(at, group, object)| Found::new(at, group, object))
+            .filter_map(|(at, group, object)| OperatorResource::new(at, group, object))
             .collect()
     };
-    let mut members = Members::new(model, left_out);
+    let mut members = OperatorPodBuilder::new(model, left_out);
     strimzi_nodes::add(&of(kinds::is_for_strimzi), others, &mut members);
     confluent::add(&of(kinds::is_for_confluent), &mut members);
     programs::add(&of(kinds::is_resource), model);

@@ -4,25 +4,25 @@
 
 use std::sync::Arc;
 
-use super::resource::{self, Found, Named};
+use super::resource::{self, OperatorResource, ResourcesByName};
 use crate::shared::prelude::*;
 use crate::shared::programs::program::by_kind;
 use crate::shared::search::variable_references::without_references;
-use crate::shared::yaml::value::{MISSING, Value};
-use kraftlint_knowledge::kafka::catalog::Scope;
+use crate::shared::yaml::value::{MISSING, YamlValue};
+use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::neighbour::clients::ClientSetting;
 use kraftlint_knowledge::neighbour::topic_keys::topic_of_connector;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::{ClientKind, Instance, Networking, Phase, Workload};
+use kraftlint_model::{ClientKind, Instance, Networking, ProcessPhase, Workload};
 use kraftlint_reading::jinja;
 
-const PRODUCER: &[Scope] = &[Scope::Producer];
-const CONSUMER: &[Scope] = &[Scope::Consumer];
+const PRODUCER: &[ConfigScope] = &[ConfigScope::Producer];
+const CONSUMER: &[ConfigScope] = &[ConfigScope::Consumer];
 
 /// Adds the clients among the `resources`.
-pub(super) fn add(resources: &[Found<'_>], model: &mut Model) {
+pub(super) fn add(resources: &[OperatorResource<'_>], model: &mut Model) {
     let (of_strimzi, of_confluent) =
-        (Named::new(resources, "KafkaConnect"), Named::new(resources, "Connect"));
+        (ResourcesByName::new(resources, "KafkaConnect"), ResourcesByName::new(resources, "Connect"));
     let mut names = HashSet::default();
     for found in resources {
         let spec = found.spec;
@@ -78,23 +78,23 @@ struct Side {
 
 impl Side {
     /// `part` is the mapping that names the brokers.
-    fn to(part: &Value) -> Side {
+    fn to(part: &YamlValue) -> Side {
         let mut entries = resource::settings(part).into_iter();
         let servers =
             entries.find(|(key, _)| matches!(key.as_str(), "bootstrapServers" | "bootstrapEndpoint"));
         Side { servers, settings: Vec::new(), topic: None, only_reads: false, discovers: false }
     }
 
-    fn reading(part: &Value) -> Side {
+    fn reading(part: &YamlValue) -> Side {
         Side { only_reads: true, ..Side::to(part) }
     }
 
     /// Adds the entries of a mapping whose keys are Kafka's, behind a `prefix`.
-    fn with(self, config: &Value, prefix: &str, kinds: &'static [Scope]) -> Side {
+    fn with(self, config: &YamlValue, prefix: &str, kinds: &'static [ConfigScope]) -> Side {
         self.with_entries(&resource::settings(config), prefix, kinds)
     }
 
-    fn with_entries(mut self, entries: &[(Text, Text)], prefix: &str, kinds: &'static [Scope]) -> Side {
+    fn with_entries(mut self, entries: &[(Text, Text)], prefix: &str, kinds: &'static [ConfigScope]) -> Side {
         for (name, value) in entries {
             let Some(key) = name.as_str().strip_prefix(prefix) else { continue };
             if key == "bootstrap.servers" && kinds == PRODUCER {
@@ -102,7 +102,7 @@ impl Side {
             }
             // To override a setting of the worker is not to set it twice.
             self.settings.retain(|(earlier, _)| earlier.key != key || earlier.kinds != kinds);
-            let setting = Setting::new(name.clone(), filled_in(value), Origin::File);
+            let setting = Setting::new(name.clone(), filled_in(value), SettingOrigin::File);
             self.settings.push((ClientSetting { key: key.to_owned(), kinds, rank: 0 }, setting));
         }
         self
@@ -115,7 +115,7 @@ fn filled_in(value: &Text) -> Text {
 }
 
 /// A Connect worker of either operator.
-fn worker(spec: &Value) -> Side {
+fn worker(spec: &YamlValue) -> Side {
     let entries = [resource::settings(spec.get("config")), resource::overrides(spec)].concat();
     let side = match spec.has("bootstrapServers") {
         true => Side::to(spec),
@@ -129,9 +129,9 @@ fn worker(spec: &Value) -> Side {
 
 /// A connector is a client of its own if it overrides settings of its worker, which has this `name`.
 fn connector<'r, 'm>(
-    found: &'r Found<'m>,
-    config: &Value,
-    workers: &Named<'r, 'm>,
+    found: &'r OperatorResource<'m>,
+    config: &YamlValue,
+    workers: &ResourcesByName<'r, 'm>,
     name: &'r str,
 ) -> Option<Side> {
     config.entries().iter().find(|(key, _)| key.as_str().contains(".override."))?;
@@ -145,7 +145,7 @@ fn connector<'r, 'm>(
 }
 
 /// The target and the source of an entry of `mirrors`. Older resources name them by their aliases.
-fn mirror(spec: &Value, mirror: &Value) -> [Side; 2] {
+fn mirror(spec: &YamlValue, mirror: &YamlValue) -> [Side; 2] {
     let aliased = |key: &str| {
         spec.items("clusters")
             .iter()
@@ -166,7 +166,7 @@ fn mirror(spec: &Value, mirror: &Value) -> [Side; 2] {
     ]
 }
 
-fn add_client(found: &Found<'_>, name: String, side: Side, model: &mut Model) {
+fn add_client(found: &OperatorResource<'_>, name: String, side: Side, model: &mut Model) {
     let Some(deployment) = model.deployments.get_mut(found.at) else { return };
     let at = ProcessRef { deployment: found.at, process: deployment.processes.len() };
     let process = process(found);
@@ -183,8 +183,11 @@ fn add_client(found: &Found<'_>, name: String, side: Side, model: &mut Model) {
         client.kind = ClientKind::Consumer;
     }
     if !found.is_final() {
-        client.incomplete =
-            Some(Gap::new(found.name.span(), GapCause::Elsewhere, "a template or a patch may change it"));
+        client.incomplete = Some(InputGap::new(
+            found.name.span(),
+            GapCause::Elsewhere,
+            "a template or a patch may change it",
+        ));
     }
     model.clients.push(client);
 
@@ -192,10 +195,11 @@ fn add_client(found: &Found<'_>, name: String, side: Side, model: &mut Model) {
     deployment.processes.push(process);
 }
 
-fn process(found: &Found<'_>) -> Process {
+fn process(found: &OperatorResource<'_>) -> Process {
     let workload = Workload::new(found.name.clone(), None);
     let instance =
         Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
-    let plain = Process::named(found.name.clone(), found.object.file(), Arc::new(instance), Phase::Main);
+    let plain =
+        Process::named(found.name.clone(), found.object.file(), Arc::new(instance), ProcessPhase::Main);
     Process { is_operated: true, ..plain }
 }

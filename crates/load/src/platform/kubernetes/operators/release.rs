@@ -1,32 +1,32 @@
 //! The release of an operator that the files install.
 
-use super::super::objects::Objects;
+use super::super::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// The names by which files install an operator.
-pub(crate) struct Names {
+pub(crate) struct OperatorNames {
     /// A part of both others.
     word: &'static str,
     chart: &'static str,
     image: &'static str,
 }
 
-pub(crate) const STRIMZI: Names =
-    Names { word: "strimzi", chart: "strimzi-kafka-operator", image: "strimzi/operator:" };
-pub(crate) const CONFLUENT: Names =
-    Names { word: "confluent", chart: "confluent-for-kubernetes", image: "/confluent-operator:" };
+pub(crate) const STRIMZI: OperatorNames =
+    OperatorNames { word: "strimzi", chart: "strimzi-kafka-operator", image: "strimzi/operator:" };
+pub(crate) const CONFLUENT: OperatorNames =
+    OperatorNames { word: "confluent", chart: "confluent-for-kubernetes", image: "/confluent-operator:" };
 
 /// For each folder with clusters below it, the release that the nearest files name; `None` if they name several.
-pub(crate) struct Installed(HashMap<String, Option<Text>>);
+pub(crate) struct InstalledOperators(HashMap<String, Option<Text>>);
 
-impl Installed {
+impl InstalledOperators {
     pub(crate) fn find(
-        names: &Names,
+        names: &OperatorNames,
         reader: &Reader<'_>,
         candidates: &[(Candidate, FileId)],
-        objects: &Objects,
-    ) -> Installed {
+        objects: &KubernetesObjects,
+    ) -> InstalledOperators {
         let clusters = objects.applied(&reader.sources).filter(|(_, object)| object.is("Kafka"));
         let folders: HashSet<&str> = clusters.flat_map(|(folder, _)| path::upwards(folder)).collect();
         let mut found: HashMap<String, Option<Text>> = HashMap::default();
@@ -48,7 +48,7 @@ impl Installed {
                 known.take_if(|known| known.as_str() != release.as_str());
             }
         }
-        Installed(found)
+        InstalledOperators(found)
     }
 
     pub(crate) fn near(&self, folder: &str) -> Option<&Text> {
@@ -57,7 +57,7 @@ impl Installed {
 }
 
 /// The operator release that a command installs from a chart or a download.
-fn of_command(names: &Names, command: &Command) -> Option<Text> {
+fn of_command(names: &OperatorNames, command: &Command) -> Option<Text> {
     let mut words =
         command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains(names.word));
     if let Some(latest) = words.clone().find(|word| word.as_str().contains("strimzi.io/install/latest")) {
@@ -73,7 +73,7 @@ fn of_command(names: &Names, command: &Command) -> Option<Text> {
 }
 
 /// From the operator's image, a download, or its chart in Flux, Argo CD, Kustomize, Helmfile or another chart.
-fn of_value(names: &Names, value: &Value) -> Option<Text> {
+fn of_value(names: &OperatorNames, value: &YamlValue) -> Option<Text> {
     if let Some(text) = value.scalar() {
         return after(text, names.image)
             .or_else(|| after(text, &format!("{}/releases/download/", names.chart)));

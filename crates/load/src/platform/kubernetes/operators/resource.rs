@@ -1,29 +1,33 @@
 //! A resource for an operator, and how it finds the others that it names. Several environments often use the same names.
 
 use super::super::fixed;
-use super::super::groups::Group;
-use super::super::objects::Object;
+use super::super::groups::ObjectGroup;
+use super::super::objects::KubernetesObject;
 use super::super::substitution;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::DeploymentRef;
 
-pub(super) struct Found<'m> {
+pub(super) struct OperatorResource<'m> {
     pub(super) at: DeploymentRef,
-    pub(super) group: &'m Group<'m>,
-    pub(super) object: &'m Object,
-    pub(super) spec: &'m Value,
+    pub(super) group: &'m ObjectGroup<'m>,
+    pub(super) object: &'m KubernetesObject,
+    pub(super) spec: &'m YamlValue,
     pub(super) name: Text,
     pub(super) namespace: Option<Text>,
 }
 
-impl<'m> Found<'m> {
-    pub(super) fn new(at: DeploymentRef, group: &'m Group<'m>, object: &'m Object) -> Option<Found<'m>> {
+impl<'m> OperatorResource<'m> {
+    pub(super) fn new(
+        at: DeploymentRef,
+        group: &'m ObjectGroup<'m>,
+        object: &'m KubernetesObject,
+    ) -> Option<OperatorResource<'m>> {
         let (name, namespace) = (object.root.text("metadata.name")?, fixed::name_of(group, object).namespace);
-        Some(Found { at, group, object, spec: object.root.at("spec"), name, namespace })
+        Some(OperatorResource { at, group, object, spec: object.root.at("spec"), name, namespace })
     }
 
-    pub(super) fn annotation(&self, name: &str) -> &'m Value {
+    pub(super) fn annotation(&self, name: &str) -> &'m YamlValue {
         self.object.root.at("metadata.annotations").get(name)
     }
 
@@ -39,8 +43,8 @@ impl<'m> Found<'m> {
 }
 
 /// The entries of a mapping as an operator gets them, after kubectl has made JSON of them.
-pub(super) fn settings(mapping: &Value) -> Vec<(Text, Text)> {
-    let read = |value: &Value| {
+pub(super) fn settings(mapping: &YamlValue) -> Vec<(Text, Text)> {
+    let read = |value: &YamlValue| {
         let Some(text) = value.parsed() else { return value.place().map(Text::hole) };
         value.kind().map(|_| substitution::with_holes(&text))
     };
@@ -48,7 +52,7 @@ pub(super) fn settings(mapping: &Value) -> Vec<(Text, Text)> {
 }
 
 /// The lines that Confluent's operator adds to the property file of a program.
-pub(super) fn overrides(spec: &Value) -> Vec<(Text, Text)> {
+pub(super) fn overrides(spec: &YamlValue) -> Vec<(Text, Text)> {
     let pair = |line: &Text| {
         let (key, value) = line.slice().split_once(b'=')?;
         Some((key.trim().to_text(), substitution::with_holes(&value.trim().to_text())))
@@ -59,29 +63,34 @@ pub(super) fn overrides(spec: &Value) -> Vec<(Text, Text)> {
 }
 
 /// The resources of one kind, by their name and each folder above them.
-pub(super) struct Named<'r, 'm> {
-    pub(super) all: Vec<&'r Found<'m>>,
+pub(super) struct ResourcesByName<'r, 'm> {
+    pub(super) all: Vec<&'r OperatorResource<'m>>,
     below: HashMap<(&'r str, &'r str), Vec<usize>>,
 }
 
-impl<'r, 'm> Named<'r, 'm> {
-    pub(super) fn new(resources: &'r [Found<'m>], kind: &str) -> Named<'r, 'm> {
+impl<'r, 'm> ResourcesByName<'r, 'm> {
+    pub(super) fn new(resources: &'r [OperatorResource<'m>], kind: &str) -> ResourcesByName<'r, 'm> {
         let all = Vec::from_iter(resources.iter().filter(|one| one.object.is(kind)));
         let mut below: HashMap<_, Vec<usize>> = HashMap::default();
         for (at, one) in all.iter().enumerate() {
             around(one).for_each(|folder| below.entry((one.name.as_str(), folder)).or_default().push(at));
         }
-        Named { all, below }
+        ResourcesByName { all, below }
     }
 
     /// The places of those that `from` may mean: in its own file, or else in the nearest folder.
-    pub(super) fn nearest(&self, from: &'r Found<'m>, name: &'r str, namespace: Option<&Text>) -> Vec<usize> {
-        let maker = |one: &Found<'m>| one.group.made.map(|_| one.group.folder);
-        let fits = |one: &Found<'m>| {
+    pub(super) fn nearest(
+        &self,
+        from: &'r OperatorResource<'m>,
+        name: &'r str,
+        namespace: Option<&Text>,
+    ) -> Vec<usize> {
+        let maker = |one: &OperatorResource<'m>| one.group.made.map(|_| one.group.folder);
+        let fits = |one: &OperatorResource<'m>| {
             namespace.zip(one.namespace.as_ref()).is_none_or(|(a, b)| a.as_str() == b.as_str())
                 && maker(one).zip(maker(from)).is_none_or(|(a, b)| a == b)
         };
-        let those = |places: &[usize], test: &dyn Fn(&Found<'m>) -> bool| {
+        let those = |places: &[usize], test: &dyn Fn(&OperatorResource<'m>) -> bool| {
             let found = Vec::from_iter(
                 places.iter().copied().filter(|at| self.all.get(*at).is_some_and(|one| test(one))),
             );
@@ -94,6 +103,6 @@ impl<'r, 'm> Named<'r, 'm> {
     }
 }
 
-fn around<'r>(resource: &'r Found<'_>) -> impl Iterator<Item = &'r str> {
+fn around<'r>(resource: &'r OperatorResource<'_>) -> impl Iterator<Item = &'r str> {
     path::upwards(resource.group.folder).filter(|folder| !folder.is_empty()).chain([""])
 }

@@ -3,26 +3,26 @@
 use std::sync::Arc;
 
 use super::super::fixed;
-use super::super::groups::Group;
-use super::super::objects::Object;
+use super::super::groups::ObjectGroup;
+use super::super::objects::KubernetesObject;
 use super::super::substitution;
 use super::kinds;
 use super::resource::settings;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::schema;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::kubernetes::strimzi_details::StrimziDetails;
 use kraftlint_model::{
-    Pool, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
-    TopicOrUser,
+    NodePool, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziResources,
+    StrimziWorker, TopicOrUser,
 };
 
 /// Reads those of a group. Its clusters follow with their nodes, when all pools are known.
-pub(in super::super) fn read(group: &Group<'_>) -> Strimzi {
-    let mut found = Strimzi::default();
+pub(in super::super) fn read(group: &ObjectGroup<'_>) -> StrimziResources {
+    let mut found = StrimziResources::default();
     for object in group.own.iter().filter(|object| kinds::is_for_strimzi(object)) {
-        let resource = Resource::new(group, object);
+        let resource = StrimziObject::new(group, object);
         match object.kind.as_str() {
             "KafkaNodePool" => found.pools.extend(resource.pool().map(Arc::new)),
             "KafkaTopic" | "KafkaUser" => found.topics_and_users.extend(resource.topic_or_user()),
@@ -35,16 +35,16 @@ pub(in super::super) fn read(group: &Group<'_>) -> Strimzi {
     found
 }
 
-pub(super) struct Resource<'m> {
-    group: &'m Group<'m>,
-    object: &'m Object,
-    root: &'m Value,
+pub(super) struct StrimziObject<'m> {
+    group: &'m ObjectGroup<'m>,
+    object: &'m KubernetesObject,
+    root: &'m YamlValue,
     is_patched: bool,
 }
 
-impl<'m> Resource<'m> {
-    pub(super) fn new(group: &'m Group<'m>, object: &'m Object) -> Resource<'m> {
-        Resource { group, object, root: &object.root, is_patched: group.all.is_patched(object) }
+impl<'m> StrimziObject<'m> {
+    pub(super) fn new(group: &'m ObjectGroup<'m>, object: &'m KubernetesObject) -> StrimziObject<'m> {
+        StrimziObject { group, object, root: &object.root, is_patched: group.all.is_patched(object) }
     }
 
     fn namespace(&self) -> Option<String> {
@@ -114,14 +114,14 @@ impl<'m> Resource<'m> {
         }
     }
 
-    pub(super) fn pool(&self) -> Option<Pool> {
+    pub(super) fn pool(&self) -> Option<NodePool> {
         let spec = Some(self.root.at("spec")).filter(|spec| spec.has("roles"))?;
         let roles = spec.texts("roles").iter().map(substitution::with_holes).collect();
         Some(self.pool_in(spec, self.root.text("metadata.name")?, self.owner()?, roles))
     }
 
     /// The brokers of a cluster with ZooKeeper that does not use node pools.
-    pub(super) fn implied_pool(&self, cluster: &StrimziCluster) -> Option<Pool> {
+    pub(super) fn implied_pool(&self, cluster: &StrimziCluster) -> Option<NodePool> {
         let cluster = &cluster.name;
         let has_pools =
             self.annotation("strimzi.io/node-pools").is_some_and(|value| value.as_str() != "disabled");
@@ -131,9 +131,9 @@ impl<'m> Resource<'m> {
         })
     }
 
-    fn pool_in(&self, spec: &Value, name: Text, cluster: Text, roles: Vec<Text>) -> Pool {
+    fn pool_in(&self, spec: &YamlValue, name: Text, cluster: Text, roles: Vec<Text>) -> NodePool {
         let (all, object) = (self.group.all, self.object);
-        Pool {
+        NodePool {
             name,
             cluster,
             folder: self.group.folder.to_owned(),
@@ -210,14 +210,14 @@ impl<'m> Resource<'m> {
     }
 }
 
-fn listener(item: &Value) -> Option<StrimziListener> {
+fn listener(item: &YamlValue) -> Option<StrimziListener> {
     let configuration = item.at("configuration");
     let parts =
         [configuration, configuration.at("bootstrap")].into_iter().chain(configuration.items("brokers"));
     Some(StrimziListener {
         name: item.text("name").filter(|name| !substitution::is_in(name.as_str())),
         kind: item.text("type").filter(|kind| !substitution::is_in(kind.as_str()))?,
-        options: parts.flat_map(Value::entries).map(|(key, _)| key.clone()).collect(),
+        options: parts.flat_map(YamlValue::entries).map(|(key, _)| key.clone()).collect(),
         number: item.port("port")?,
         port: item.text("port")?,
         has_tls: schema::boolean(item.str("tls"))?,

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::super::objects::Objects;
+use super::super::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_model::{Resource, StrimziClient, StrimziCluster};
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_model::{StrimziClient, StrimziClientResource, StrimziCluster};
 
 /// How the name of the Service for the internal listeners ends.
 const SERVICE: &str = "-kafka-bootstrap";
@@ -13,7 +13,7 @@ const SERVICE: &str = "-kafka-bootstrap";
 /// Gives each cluster the addresses with its name, from manifests and other YAML files. The only cluster gets all of them.
 pub(in super::super) fn add(
     reader: &Reader<'_>,
-    objects: &Objects,
+    objects: &KubernetesObjects,
     candidates: &[(Candidate, FileId)],
     clusters: Vec<&mut StrimziCluster>,
 ) {
@@ -37,7 +37,7 @@ pub(in super::super) fn add(
     }
 }
 
-fn clients(root: &Value) -> impl Iterator<Item = StrimziClient> {
+fn clients(root: &YamlValue) -> impl Iterator<Item = StrimziClient> {
     let variables = root.walk().filter_map(|(_, entry)| Some((entry.span("value")?, entry.str("name"))));
     let names: HashMap<_, &str> = variables.collect();
     let texts = root.walk().filter_map(|(key, value)| Some((key, value.scalar()?)));
@@ -76,17 +76,17 @@ fn address_at(key: &str, text: &Text, end: usize) -> Option<StrimziClient> {
 }
 
 /// The object, if it is a resource of Strimzi with these bootstrap servers.
-fn resource(root: &Value, servers: &Text) -> Option<Resource> {
+fn resource(root: &YamlValue, servers: &Text) -> Option<StrimziClientResource> {
     if !root.str("apiVersion").starts_with("kafka.strimzi.io/") {
         return None;
     }
 
-    let is_its = |part: &&Value| part.span("bootstrapServers") == Some(servers.place());
+    let is_its = |part: &&YamlValue| part.span("bootstrapServers") == Some(servers.place());
     let spec = root.at("spec");
     let sources = spec.items("mirrors").iter().map(|mirror| mirror.at("source"));
     let part =
         [spec, spec.at("target")].into_iter().chain(spec.items("clusters")).chain(sources).find(is_its)?;
-    Some(Resource {
+    Some(StrimziClientResource {
         name: root.str("metadata.name").to_owned(),
         has_tls: part.has("tls"),
         authentication: part.text("authentication.type"),

@@ -1,13 +1,13 @@
 //! What the resources of Strimzi say about single brokers and volumes.
 
-use super::resource::Found;
-use super::strimzi_pools::Pools;
-use crate::shared::yaml::value::Value;
+use super::resource::OperatorResource;
+use super::strimzi_pools::ClusterPools;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::kubernetes::strimzi_details::{
     BrokerEntry, ListenerHosts, StorageField, StorageGap, StrimziDetails,
 };
 
-pub(super) fn read(cluster: &Found<'_>, pools: &Pools<'_, '_>) -> StrimziDetails {
+pub(super) fn read(cluster: &OperatorResource<'_>, pools: &ClusterPools<'_, '_>) -> StrimziDetails {
     let mut details = StrimziDetails::default();
     if cluster.is_final() {
         details.listeners.extend(cluster.spec.items("kafka.listeners").iter().filter_map(hosts));
@@ -26,7 +26,7 @@ pub(super) fn read(cluster: &Found<'_>, pools: &Pools<'_, '_>) -> StrimziDetails
 }
 
 /// `None` if a placeholder stands for a part of them.
-fn hosts(listener: &Value) -> Option<ListenerHosts> {
+fn hosts(listener: &YamlValue) -> Option<ListenerHosts> {
     let configuration = listener.at("configuration");
     if [configuration, configuration.at("bootstrap"), configuration.at("brokers")]
         .into_iter()
@@ -49,7 +49,7 @@ fn hosts(listener: &Value) -> Option<ListenerHosts> {
 }
 
 /// The storage or the volume that lacks a field.
-fn missing_field(storage: &Value) -> Option<(&Value, StorageField)> {
+fn missing_field(storage: &YamlValue) -> Option<(&YamlValue, StorageField)> {
     if storage.str("type") != "jbod" {
         return lacks_size(storage).then_some((storage, StorageField::Size));
     }
@@ -69,11 +69,11 @@ fn missing_field(storage: &Value) -> Option<(&Value, StorageField)> {
     None
 }
 
-fn lacks_size(volume: &Value) -> bool {
+fn lacks_size(volume: &YamlValue) -> bool {
     volume.str("type") == "persistent-claim" && !volume.has("size")
 }
 
 /// Is there a text in place of this list or mapping?
-fn is_placeholder(section: &Value) -> bool {
-    matches!(section, Value::Unknown(_) | Value::Scalar(_, Some(_)))
+fn is_placeholder(section: &YamlValue) -> bool {
+    matches!(section, YamlValue::Unknown(_) | YamlValue::Scalar(_, Some(_)))
 }

@@ -5,39 +5,44 @@
 use std::sync::Arc;
 
 use super::super::applied::without_kustomize::OtherAppliers;
-use super::kept_ids::{KeptIds, Running};
+use super::kept_ids::{KeptIds, RunningNodes};
 use super::lost_pools;
-use super::members::{Members, Pod, Settings, protocol};
-use super::resource::{Found, Named};
-use super::strimzi::Resource;
+use super::members::{OperatorPod, OperatorPodBuilder, PodSettings, protocol};
+use super::resource::{OperatorResource, ResourcesByName};
+use super::strimzi::StrimziObject;
 use super::strimzi_details;
-use super::strimzi_pools::{self, Pools, label};
+use super::strimzi_pools::{self, ClusterPools, label};
 use super::topics;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::strimzi::Release;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::strimzi::StrimziRelease;
 use kraftlint_model::kubernetes::strimzi_details::StrimziDetails;
-use kraftlint_model::{Operator, Platform, Pool, StrimziCluster};
+use kraftlint_model::{NodePool, Operator, Platform, StrimziCluster};
 use kraftlint_reading::text::HOLE;
 
 const CONTROL_PLANE: &str = "CONTROLPLANE-9090";
 const REPLICATION: &str = "REPLICATION-9091";
 
 /// Adds the clusters among the `resources`, with their nodes and topics.
-pub(super) fn add(resources: &[Found<'_>], others: &OtherAppliers<'_>, members: &mut Members<'_>) {
-    let clusters = Named::new(resources, "Kafka");
-    let running =
-        Running::new(resources.first().and_then(|one| Some(one.group.all.reader.options.earlier?.model)));
+pub(super) fn add(
+    resources: &[OperatorResource<'_>],
+    others: &OtherAppliers<'_>,
+    members: &mut OperatorPodBuilder<'_>,
+) {
+    let clusters = ResourcesByName::new(resources, "Kafka");
+    let running = RunningNodes::new(
+        resources.first().and_then(|one| Some(one.group.all.reader.options.earlier?.model)),
+    );
     let mut firsts = Vec::new();
     let pools = strimzi_pools::assign(resources, &clusters);
     let unlabelled = lost_pools::unlabelled(resources, &clusters);
     for ((found, mut pools), unlabelled) in clusters.all.iter().zip(pools).zip(unlabelled) {
-        let resource = Resource::new(found.group, found.object);
+        let resource = StrimziObject::new(found.group, found.object);
         let mut cluster = resource.cluster(found.name.clone());
         if pools.all.is_empty()
             && let Some(pool) = resource.implied_pool(&cluster)
         {
-            pools = Pools { all: vec![(*found, Arc::new(pool))], is_open: false };
+            pools = ClusterPools { all: vec![(*found, Arc::new(pool))], is_open: false };
         }
         cluster.pools = pools.all.iter().map(|(_, pool)| Arc::clone(pool)).collect();
         cluster.owns_pools = !pools.is_open;
@@ -67,7 +72,7 @@ pub(super) fn add(resources: &[Found<'_>], others: &OtherAppliers<'_>, members: 
 }
 
 /// Do all patches leave the release of Kafka and its mode as they are?
-fn keeps_version(Found { group, object, .. }: &Found<'_>) -> bool {
+fn keeps_version(OperatorResource { group, object, .. }: &OperatorResource<'_>) -> bool {
     let may_change =
         ["version", "image", "zookeeper", "$patch"].iter().any(|key| group.all.may_set(object, key));
     !may_change && !group.all.overlays.is_patch(object) && !object.root.has("spec.zookeeper")
@@ -75,22 +80,22 @@ fn keeps_version(Found { group, object, .. }: &Found<'_>) -> bool {
 
 /// Makes the pods of one cluster.
 struct Maker<'c> {
-    found: &'c Found<'c>,
+    found: &'c OperatorResource<'c>,
     cluster: &'c StrimziCluster,
-    kafka: &'c Value,
+    kafka: &'c YamlValue,
     release: (VersionSet, Option<Text>),
 }
 
 /// A node of a pool. Its id is a hole if it is unknown.
 struct Place<'c> {
-    pool: &'c Pool,
-    spec: &'c Value,
+    pool: &'c NodePool,
+    spec: &'c YamlValue,
     ordinal: u32,
     id: String,
 }
 
 impl<'c> Maker<'c> {
-    fn new(found: &'c Found<'c>, cluster: &'c StrimziCluster) -> Maker<'c> {
+    fn new(found: &'c OperatorResource<'c>, cluster: &'c StrimziCluster) -> Maker<'c> {
         let written =
             cluster.version.as_ref().map(|version| (releases_named(version.as_str()), Some(version.clone())));
         let by_default = || {
@@ -98,7 +103,7 @@ impl<'c> Maker<'c> {
                 return None;
             }
             let operator = cluster.operator.as_ref()?;
-            Some((VersionSet::parse(Release::named(operator.as_str())?.kafka().last()?), None))
+            Some((VersionSet::parse(StrimziRelease::named(operator.as_str())?.kafka().last()?), None))
         };
 
         let is_v1 = cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1");
@@ -107,7 +112,12 @@ impl<'c> Maker<'c> {
         Maker { found, cluster, kafka: found.spec.at("kafka"), release }
     }
 
-    fn pods(&self, pools: &'c Pools<'c, 'c>, kept: &KeptIds<'_>, members: &mut Members<'_>) -> Vec<Pod> {
+    fn pods(
+        &self,
+        pools: &'c ClusterPools<'c, 'c>,
+        kept: &KeptIds<'_>,
+        members: &mut OperatorPodBuilder<'_>,
+    ) -> Vec<OperatorPod> {
         let mut places = Vec::new();
         for ((found, pool), ids) in pools.all.iter().zip(strimzi_pools::ids(pools)) {
             members.note_size(pool.replicas.as_ref());
@@ -155,16 +165,16 @@ impl<'c> Maker<'c> {
     }
 
     /// Without usable pools, one node has the settings that all of them get.
-    fn stand_in(&self, why: &str) -> Pod {
-        let mut settings = Settings::at(self.cluster.name.span());
+    fn stand_in(&self, why: &str) -> OperatorPod {
+        let mut settings = PodSettings::at(self.cluster.name.span());
         ["node.id", "process.roles", "listeners"].into_iter().for_each(|key| settings.make_unknown(key));
-        Pod {
-            incomplete: Some(Gap::new(self.cluster.name.span(), GapCause::Elsewhere, why)),
+        OperatorPod {
+            incomplete: Some(InputGap::new(self.cluster.name.span(), GapCause::Elsewhere, why)),
             ..self.with_config(settings)
         }
     }
 
-    fn with_config(&self, mut settings: Settings) -> Pod {
+    fn with_config(&self, mut settings: PodSettings) -> OperatorPod {
         let cluster = self.cluster;
         let versions = self
             .found
@@ -184,7 +194,7 @@ impl<'c> Maker<'c> {
             () if cluster.needs_zookeeper() => Some("Strimzi generates them for clusters that use ZooKeeper"),
             () => None,
         };
-        Pod {
+        OperatorPod {
             anchor: cluster.name.clone(),
             pool: String::new(),
             ordinal: 0,
@@ -198,14 +208,14 @@ impl<'c> Maker<'c> {
             cluster_id: None,
             is_paused: self.found.annotation("strimzi.io/pause-reconciliation").as_str() == "true",
             settings,
-            incomplete: why.map(|why| Gap::new(cluster.name.span(), GapCause::Elsewhere, why)),
+            incomplete: why.map(|why| InputGap::new(cluster.name.span(), GapCause::Elsewhere, why)),
             release: self.release.clone(),
         }
     }
 
-    fn pod(&self, place: &Place<'_>, voters: &str) -> Pod {
+    fn pod(&self, place: &Place<'_>, voters: &str) -> OperatorPod {
         let (name, pool) = (self.cluster.name.as_str(), place.pool);
-        let mut settings = Settings::at(self.cluster.name.span());
+        let mut settings = PodSettings::at(self.cluster.name.span());
         if self.uses_zookeeper() {
             settings.make("broker.id", &place.id);
             settings.make("zookeeper.connect", format!("{name}-zookeeper-client:2181"));
@@ -230,7 +240,7 @@ impl<'c> Maker<'c> {
         // A pool has the resources and options of its cluster, unless it has its own.
         let part = |key: &str| if place.spec.has(key) { place.spec.at(key) } else { self.kafka.at(key) };
         let is_final = self.cluster.is_final && !pool.is_patched;
-        Pod {
+        OperatorPod {
             pool: pool.name.as_str().to_owned(),
             ordinal: place.ordinal,
             name: self.pod_name(place),
@@ -253,7 +263,7 @@ impl<'c> Maker<'c> {
         format!("{}.{}-kafka-brokers{domain}", self.pod_name(place), self.cluster.name.as_str())
     }
 
-    fn listeners(&self, place: &Place<'_>, settings: &mut Settings) {
+    fn listeners(&self, place: &Place<'_>, settings: &mut PodSettings) {
         let (host, is_broker) = (self.host(place), place.pool.role("broker").is_some());
         let (mut opened, mut advertised) = (Vec::new(), Vec::new());
         let mut protocols = vec![format!("{CONTROL_PLANE}:SSL")];
@@ -302,7 +312,7 @@ impl<'c> Maker<'c> {
         }
     }
 
-    fn plugins(&self, settings: &mut Settings) {
+    fn plugins(&self, settings: &mut PodSettings) {
         if let Some(kind) = &self.cluster.authorization {
             match kind.as_str() == "simple" && !self.uses_zookeeper() {
                 true => settings
@@ -325,7 +335,7 @@ impl<'c> Maker<'c> {
 }
 
 /// Adds what a listener of the user needs for TLS and logins, and returns its protocol.
-fn secure(name: &str, listener: &Value, settings: &mut Settings) -> &'static str {
+fn secure(name: &str, listener: &YamlValue, settings: &mut PodSettings) -> &'static str {
     let (login, has_tls) = (listener.str("authentication.type"), listener.is_true("tls"));
     let key = |key: &str| format!("listener.name.{}.{key}", name.to_lowercase());
     if has_tls {
@@ -344,7 +354,7 @@ fn secure(name: &str, listener: &Value, settings: &mut Settings) -> &'static str
 }
 
 /// The certificates come from Secrets that Strimzi makes.
-fn encrypt(listener: &str, asks_for_certificate: bool, settings: &mut Settings) {
+fn encrypt(listener: &str, asks_for_certificate: bool, settings: &mut PodSettings) {
     let key = |key: &str| format!("listener.name.{}.ssl.{key}", listener.to_lowercase());
     settings.make_unknown(key("keystore.location"));
     settings.make_unknown(key("keystore.password"));
@@ -354,7 +364,7 @@ fn encrypt(listener: &str, asks_for_certificate: bool, settings: &mut Settings) 
     }
 }
 
-fn directories(place: &Place<'_>, settings: &mut Settings) {
+fn directories(place: &Place<'_>, settings: &mut PodSettings) {
     let Some(storage) = &place.pool.storage else { return settings.make_unknown("log.dirs") };
     let folder = |volume: &kraftlint_model::PoolVolume| {
         let number = volume.id.map(|id| format!("-{id}")).unwrap_or_default();

@@ -6,26 +6,29 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use super::members::MAX_PODS;
-use super::resource::{Found, Named};
-use super::strimzi::Resource;
+use super::resource::{OperatorResource, ResourcesByName};
+use super::strimzi::StrimziObject;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
-use kraftlint_model::Pool;
+use kraftlint_model::NodePool;
 
 /// The pools of one cluster, each with its resource.
 #[derive(Default, Clone)]
-pub(super) struct Pools<'r, 'm> {
-    pub(super) all: Vec<(&'r Found<'m>, Arc<Pool>)>,
+pub(super) struct ClusterPools<'r, 'm> {
+    pub(super) all: Vec<(&'r OperatorResource<'m>, Arc<NodePool>)>,
     /// One of them may belong to another cluster, or another pool may be meant.
     pub(super) is_open: bool,
 }
 
 /// For each cluster, the pools that have it as the nearest one with the name in their label.
-pub(super) fn assign<'r, 'm>(resources: &'r [Found<'m>], clusters: &Named<'r, 'm>) -> Vec<Pools<'r, 'm>> {
-    let mut owned = vec![Pools::default(); clusters.all.len()];
+pub(super) fn assign<'r, 'm>(
+    resources: &'r [OperatorResource<'m>],
+    clusters: &ResourcesByName<'r, 'm>,
+) -> Vec<ClusterPools<'r, 'm>> {
+    let mut owned = vec![ClusterPools::default(); clusters.all.len()];
     for found in resources.iter().filter(|one| one.object.is("KafkaNodePool")) {
-        let Some(pool) = Resource::new(found.group, found.object).pool().map(Arc::new) else { continue };
+        let Some(pool) = StrimziObject::new(found.group, found.object).pool().map(Arc::new) else { continue };
         let owners =
             able_to_use(&pool, clusters.nearest(found, label(found), found.namespace.as_ref()), clusters);
         for at in &owners {
@@ -54,7 +57,7 @@ pub(super) fn assign<'r, 'm>(resources: &'r [Found<'m>], clusters: &Named<'r, 'm
 }
 
 /// Of several clusters with one name, those that can use the pool. If none can, the pool is a fault of each.
-fn able_to_use(pool: &Pool, namesakes: Vec<usize>, clusters: &Named<'_, '_>) -> Vec<usize> {
+fn able_to_use(pool: &NodePool, namesakes: Vec<usize>, clusters: &ResourcesByName<'_, '_>) -> Vec<usize> {
     let has_controllers = pool.roles.iter().any(|role| role.as_str() == "controller");
     let mut able = namesakes.clone();
     able.retain(|at| clusters.all.get(*at).is_some_and(|cluster| can_use(cluster, has_controllers)));
@@ -62,19 +65,19 @@ fn able_to_use(pool: &Pool, namesakes: Vec<usize>, clusters: &Named<'_, '_>) -> 
 }
 
 /// With ZooKeeper, a cluster only uses pools if it says so, and only has controllers while it migrates.
-fn can_use(cluster: &Found<'_>, has_controllers: bool) -> bool {
+fn can_use(cluster: &OperatorResource<'_>, has_controllers: bool) -> bool {
     let is_on = |name: &str| !matches!(cluster.annotation(name).as_str(), "" | "disabled");
     !cluster.spec.has("zookeeper")
         || is_on("strimzi.io/node-pools") && (!has_controllers || is_on("strimzi.io/kraft"))
 }
 
 /// The name of the cluster that a resource belongs to.
-pub(super) fn label<'m>(resource: &Found<'m>) -> &'m str {
+pub(super) fn label<'m>(resource: &OperatorResource<'m>) -> &'m str {
     resource.object.root.at("metadata.labels").get(CLUSTER_LABEL).as_str()
 }
 
 /// How many pods a pool has, if that is certain.
-pub(super) fn size(pool: &Pool) -> Option<u32> {
+pub(super) fn size(pool: &NodePool) -> Option<u32> {
     pool.replicas.as_ref()?.number().filter(|size| !pool.has_open_size && *size <= MAX_PODS)
 }
 
@@ -82,14 +85,14 @@ pub(super) fn size(pool: &Pool) -> Option<u32> {
 ///
 /// A new node gets the next free id of its pool's annotation, or else the lowest free one. So the order in which the pools were created
 /// and scaled decides, unless no other pool can take these ids.
-pub(super) fn ids(pools: &Pools<'_, '_>) -> Vec<Option<Vec<u32>>> {
-    let wish = |(found, pool): &(&Found<'_>, Arc<Pool>)| {
+pub(super) fn ids(pools: &ClusterPools<'_, '_>) -> Vec<Option<Vec<u32>>> {
+    let wish = |(found, pool): &(&OperatorResource<'_>, Arc<NodePool>)| {
         let size = size(pool)? as usize;
         let status =
             found.object.root.items("status.nodeIds").iter().filter_map(|id| id.as_str().parse().ok());
         let ids = match (Vec::from_iter(status), found.annotation("strimzi.io/next-node-ids")) {
             (ids, _) if ids.len() == size => ids,
-            (_, Value::Missing) => (0..).take(size).collect(),
+            (_, YamlValue::Missing) => (0..).take(size).collect(),
             (_, ranges) => listed(ranges.as_str())?.take(size).collect(),
         };
         (ids.len() == size).then_some(ids)
@@ -103,7 +106,7 @@ pub(super) fn ids(pools: &Pools<'_, '_>) -> Vec<Option<Vec<u32>>> {
 }
 
 /// The ids that a pool gives up first when it shrinks.
-pub(super) fn to_remove(pool: &Found<'_>) -> Vec<u32> {
+pub(super) fn to_remove(pool: &OperatorResource<'_>) -> Vec<u32> {
     const MOST: usize = 10_000;
     let ids = listed(pool.annotation("strimzi.io/remove-node-ids").as_str());
     ids.into_iter().flatten().take(MOST).collect()

@@ -1,13 +1,18 @@
 //! The resources `KafkaTopic` of both operators.
 
 use super::super::fixed;
-use super::resource::{Found, settings};
+use super::resource::{OperatorResource, settings};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::{ObjectName, Operator, Topic, TopicResource};
 
 /// Adds one. `owner` is the first node of its cluster, if that is in the files.
-pub(super) fn add(found: &Found<'_>, operator: Operator, owner: Option<NodeRef>, model: &mut Model) {
+pub(super) fn add(
+    found: &OperatorResource<'_>,
+    operator: Operator,
+    owner: Option<NodeRef>,
+    model: &mut Model,
+) {
     let resource = resource(found, operator, owner);
     if resource.is_final && owner.is_some() {
         model.topics.push(Topic {
@@ -29,7 +34,7 @@ pub(super) fn add(found: &Found<'_>, operator: Operator, owner: Option<NodeRef>,
     }
 }
 
-fn resource(found: &Found<'_>, operator: Operator, owner: Option<NodeRef>) -> TopicResource {
+fn resource(found: &OperatorResource<'_>, operator: Operator, owner: Option<NodeRef>) -> TopicResource {
     let (root, spec) = (&found.object.root, found.spec);
     let (name, partitions, config) = match operator {
         Operator::Strimzi => ("topicName", "partitions", "config"),

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::super::charts::deploy_kafka;
-use super::package::Package;
-use super::template::{self, Part};
-use super::values::Values;
+use super::package::ChartPackage;
+use super::template::{self, TemplatePart};
+use super::values::ChartValues;
 use crate::shared::prelude::*;
 
 /// How the APIs of the operators for Kafka begin.
@@ -14,7 +14,7 @@ const GROUPS: [&str; 3] = ["kafka.strimzi.io", "core.strimzi.io", "platform.conf
 const QUESTIONS: [&str; 2] = [".Capabilities", "lookup "];
 
 /// The APIs of operators that the templates ask for. Whoever installs the chart for its Kafka has them.
-pub(super) fn api_versions(sources: &Sources, package: &Package) -> BTreeSet<String> {
+pub(super) fn api_versions(sources: &Sources, package: &ChartPackage) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     for text in package.templates().map(|file| template::whole(sources, file)) {
         if text.as_str().contains("apabilities") {
@@ -30,7 +30,11 @@ fn is_of_operator(api: &str) -> bool {
 }
 
 /// The conditions that still hide a server. `printed` has the templates that gave one.
-pub(super) fn unanswered(reader: &Reader<'_>, package: &Package, printed: &HashSet<FileId>) -> Vec<Span> {
+pub(super) fn unanswered(
+    reader: &Reader<'_>,
+    package: &ChartPackage,
+    printed: &HashSet<FileId>,
+) -> Vec<Span> {
     let asking = package.templates().filter(|file| reader.mentions(*file, &QUESTIONS));
     let mut questions = Vec::from(QUESTIONS.map(str::to_owned));
     for text in asking.map(|file| template::whole(&reader.sources, file)) {
@@ -43,7 +47,7 @@ pub(super) fn unanswered(reader: &Reader<'_>, package: &Package, printed: &HashS
 
     let (defaults, mut found) = (package.defaults(reader), Vec::new());
     for (keys, place) in &package.charts {
-        let values = Values::new(keys.iter().fold(&defaults, |values, key| values.get(key)));
+        let values = ChartValues::new(keys.iter().fold(&defaults, |values, key| values.get(key)));
         for (name, file) in package.files_at(format!("{place}/templates/")) {
             let is_manifest = !path::file_name(name).starts_with('_') && name != "NOTES.txt";
             if is_manifest && !printed.contains(&file) && deploy_kafka(reader, &[file]) {
@@ -55,8 +59,8 @@ pub(super) fn unanswered(reader: &Reader<'_>, package: &Package, printed: &HashS
 }
 
 /// The first action that asks one of the `questions`, unless the values turn the template off anyway.
-fn question(text: &Text, questions: &[String], values: &Values<'_>) -> Option<Span> {
-    let is_off = |part: &Part<'_>| {
+fn question(text: &Text, questions: &[String], values: &ChartValues<'_>) -> Option<Span> {
+    let is_off = |part: &TemplatePart<'_>| {
         let needs_all = part.word() == "if" && !part.text.contains("or ") && !part.text.contains("not ");
         needs_all && part.paths().any(|path| path.ends_with("nabled") && values.truth(path) == Some(false))
     };

@@ -1,34 +1,34 @@
 //! Gives each release of a chart to Helm, and names what could not be rendered.
 
-use super::super::applied::releases::Releases;
-use super::super::charts::{Chart, Charts, deploy_kafka};
+use super::super::applied::releases::ReleasesInFiles;
+use super::super::charts::{ChartFolder, ChartFolders, deploy_kafka};
 use super::super::dependencies::is_bitnami_kafka;
-use super::super::installs::{Install, slips};
-use super::super::objects::Made;
-use super::jobs::{Outcome, Tools};
-use super::misspelt::Uses;
-use super::package::Package;
-use super::releases::{self, Run};
-use super::{Rendered, capabilities, values};
+use super::super::installs::{ChartInstall, slips};
+use super::super::objects::GeneratedObjects;
+use super::jobs::{RenderOutcome, RenderTools};
+use super::misspelt::ValuesInTemplates;
+use super::package::ChartPackage;
+use super::releases::{self, ReleaseWithFiles};
+use super::{RenderResults, capabilities, values};
 use crate::shared::prelude::*;
 
 /// A chart with its releases.
 struct Plan {
     /// The place that stands for the chart.
     sign: Span,
-    package: Package,
-    runs: Vec<Run>,
+    package: ChartPackage,
+    runs: Vec<ReleaseWithFiles>,
 }
 
 /// A set for each release that could be rendered.
 pub(super) fn render(
     reader: &mut Reader<'_>,
-    tools: &mut Tools<'_>,
-    charts: &Charts,
-    installs: Vec<Install>,
-    names: &mut Releases<'_>,
-    rendered: &mut Rendered,
-) -> Vec<Made> {
+    tools: &mut RenderTools<'_>,
+    charts: &ChartFolders,
+    installs: Vec<ChartInstall>,
+    names: &mut ReleasesInFiles<'_>,
+    rendered: &mut RenderResults,
+) -> Vec<GeneratedObjects> {
     let mut installed = releases::by_chart(charts, installs);
     let (mut listed, mut plans) = (Vec::new(), Vec::new());
     for (chart, sign) in charts.to_install(reader.options.releases) {
@@ -36,7 +36,7 @@ pub(super) fn render(
         rendered.tried.extend(installs.iter().map(|install| install.place.file).chain([chart.file]));
         rendered.tried.extend(charts.inside(chart).map(|inner| inner.file));
 
-        let mut package = Package::default();
+        let mut package = ChartPackage::default();
         let collected = package.collect(reader, &mut listed, &chart.folder);
         if package.only_wraps_bitnami(reader) {
             continue;
@@ -67,11 +67,11 @@ pub(super) fn render(
 /// The releases of a chart. An installation whose values are not known is named instead.
 fn runs(
     reader: &mut Reader<'_>,
-    chart: &Chart,
-    package: &Package,
-    installs: Vec<Install>,
-    rendered: &mut Rendered,
-) -> Result<Vec<Run>, String> {
+    chart: &ChartFolder,
+    package: &ChartPackage,
+    installs: Vec<ChartInstall>,
+    rendered: &mut RenderResults,
+) -> Result<Vec<ReleaseWithFiles>, String> {
     let declared = releases::declared(reader, chart)?;
     if !declared.is_empty() {
         return Ok(declared);
@@ -93,11 +93,11 @@ impl Plan {
     fn finish(
         mut self,
         reader: &mut Reader<'_>,
-        tools: &mut Tools<'_>,
-        outcomes: &mut impl Iterator<Item = Outcome>,
-        rendered: &mut Rendered,
-    ) -> Vec<Made> {
-        let uses = Uses::of(&reader.sources, &self.package);
+        tools: &mut RenderTools<'_>,
+        outcomes: &mut impl Iterator<Item = RenderOutcome>,
+        rendered: &mut RenderResults,
+    ) -> Vec<GeneratedObjects> {
+        let uses = ValuesInTemplates::of(&reader.sources, &self.package);
         let (mut sets, mut failures) = (Vec::new(), Vec::new());
         for run in std::mem::take(&mut self.runs) {
             slips::of_files(reader, &run.values);
@@ -123,7 +123,7 @@ impl Plan {
         }
 
         // A chart may require values that only the other files have.
-        let has_own_values = |run: &Run| run.file(&reader.sources).is_some();
+        let has_own_values = |run: &ReleaseWithFiles| run.file(&reader.sources).is_some();
         failures.retain(|(run, _)| has_own_values(run) || sets.is_empty());
         failures.dedup_by(|later, first| !has_own_values(&first.0) && later.1 == first.1);
         for (run, reason) in failures {
@@ -139,9 +139,9 @@ impl Plan {
     fn outputs(
         &mut self,
         reader: &Reader<'_>,
-        tools: &mut Tools<'_>,
-        run: &Run,
-        mut outcomes: Vec<Outcome>,
+        tools: &mut RenderTools<'_>,
+        run: &ReleaseWithFiles,
+        mut outcomes: Vec<RenderOutcome>,
     ) -> Result<Vec<String>, String> {
         let draws = Vec::from_iter(0..outcomes.len());
         // The first try still had those that other releases have left out since.
@@ -155,7 +155,13 @@ impl Plan {
         outcomes.into_iter().collect()
     }
 
-    fn fail(&self, reader: &Reader<'_>, run: &Run, mut reason: String, rendered: &mut Rendered) {
+    fn fail(
+        &self,
+        reader: &Reader<'_>,
+        run: &ReleaseWithFiles,
+        mut reason: String,
+        rendered: &mut RenderResults,
+    ) {
         for (file, number) in run.values.iter().zip(1..) {
             reason = reason.replace(&values::name_in_copy(number), reader.sources.name(*file));
         }
@@ -172,7 +178,7 @@ impl Plan {
     }
 
     /// Notes which servers are in the `sets`, and names those that a question to the cluster hides.
-    fn note_printed(&self, reader: &Reader<'_>, sets: &[Made], rendered: &mut Rendered) {
+    fn note_printed(&self, reader: &Reader<'_>, sets: &[GeneratedObjects], rendered: &mut RenderResults) {
         let package = &self.package;
         let missing = package.missing.iter().filter(|one| is_bitnami_kafka(&one.entry));
         let lacking: HashSet<FileId> = missing.filter_map(|one| Some(one.entry.place()?.file)).collect();

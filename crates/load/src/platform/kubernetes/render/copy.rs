@@ -13,14 +13,14 @@ const LARGEST: usize = 100 * MIB;
 const ROOT: &str = "files";
 
 /// A copy of some files in one folder, in which they keep their relative paths.
-pub(super) struct Layout {
+pub(super) struct CopyLayout {
     /// How many folders the highest file is above the working directory.
     height: usize,
 }
 
-impl Layout {
-    pub(super) fn of<'n>(names: impl Iterator<Item = &'n str>) -> Layout {
-        Layout { height: names.map(height).max().unwrap_or(0) }
+impl CopyLayout {
+    pub(super) fn of<'n>(names: impl Iterator<Item = &'n str>) -> CopyLayout {
+        CopyLayout { height: names.map(height).max().unwrap_or(0) }
     }
 
     /// The path of a file or folder in the copy.
@@ -39,7 +39,7 @@ impl Layout {
 
 /// The path from a folder to a file or folder, in any copy that has both. It starts with a dot, so no tool takes it for an address.
 pub(super) fn way(from: &str, to: &str) -> String {
-    let layout = Layout::of([from, to].into_iter());
+    let layout = CopyLayout::of([from, to].into_iter());
     let place = |name| format!("/{}", layout.place(name));
     format!("./{}", path::relative(&place(to), &place(from)))
 }
@@ -51,9 +51,9 @@ pub(super) fn shown(folder: &str) -> &str {
 
 /// How large a chart or an overlay is so far. A file counts as often as it is included.
 #[derive(Default)]
-pub(super) struct Size(usize);
+pub(super) struct RenderSize(usize);
 
-impl Size {
+impl RenderSize {
     /// Fails if the limit is met.
     pub(super) fn add(&mut self, bytes: &[u8]) -> Result<(), String> {
         self.0 += weight(bytes);

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use super::super::objects::{self, Made};
-use super::package::{FOLDER, Missing, Package};
-use super::releases::Run;
-use super::template::{self, Outline};
-use super::trace_chart::Document;
-use super::values::{self, Values};
+use super::super::objects::{self, GeneratedObjects};
+use super::package::{ChartPackage, FOLDER, MissingDependency};
+use super::releases::ReleaseWithFiles;
+use super::template::{self, TemplateOutline};
+use super::trace_chart::RenderedDocument;
+use super::values::{self, ChartValues};
 use super::{capabilities, copy, documents, random};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::{Variant, VariantKind};
 use kraftlint_reading::source::render::{Call, Job};
 use kraftlint_reading::text::HOLE;
@@ -18,15 +18,15 @@ use kraftlint_reading::text::HOLE;
 /// Helm's own choice.
 const NAMESPACE: &str = "default";
 
-impl Package {
+impl ChartPackage {
     /// How often a release is rendered. What differs between the outputs is unknown.
-    pub(super) fn draws_of(&self, run: &Run) -> usize {
+    pub(super) fn draws_of(&self, run: &ReleaseWithFiles) -> usize {
         self.draws.max(1 + usize::from(run.has_holes()))
     }
 
     /// `draw` counts the times that this release was rendered before.
-    pub(super) fn job(&self, sources: &Sources, run: &Run, draw: usize) -> Job {
-        let mut files = BTreeMap::from_iter(self.missing.iter().map(Missing::stand_in));
+    pub(super) fn job(&self, sources: &Sources, run: &ReleaseWithFiles, draw: usize) -> Job {
+        let mut files = BTreeMap::from_iter(self.missing.iter().map(MissingDependency::stand_in));
         for (place, file) in &self.files {
             let bytes =
                 if self.skipped.contains(file) { b"\n".to_vec() } else { copy::bytes(sources, *file) };
@@ -54,26 +54,26 @@ impl Package {
     }
 
     /// The values of the chart at `keys`: its own, those of each chart above it, and then the release's.
-    pub(super) fn values(&self, reader: &Reader<'_>, run: &Run, keys: &[String]) -> Value {
+    pub(super) fn values(&self, reader: &Reader<'_>, run: &ReleaseWithFiles, keys: &[String]) -> YamlValue {
         let own = (0..=keys.len()).rev().filter_map(|depth| {
             let (above, below) = keys.split_at_checked(depth)?;
             Some((self.document(reader, self.charts.get(above)?, "values.yaml"), below))
         });
         let layers = own.chain(run.values.iter().map(|file| (values::read(reader, *file), keys)));
         let inline = run.inline.iter().map(|install| (install.written.clone(), keys));
-        layers.chain(inline).fold(Value::Missing, |all, (layer, below)| {
+        layers.chain(inline).fold(YamlValue::Missing, |all, (layer, below)| {
             let global =
                 layer.entries().iter().filter(|(key, _)| key.as_str() == "global").cloned().collect();
             let all = values::merge(all, below.iter().fold(&layer, |value, key| value.get(key)).clone());
-            layer.place().map_or(all.clone(), |span| values::merge(all, Value::Map(global, span)))
+            layer.place().map_or(all.clone(), |span| values::merge(all, YamlValue::Map(global, span)))
         })
     }
 
     /// `own` is the chart's `Chart.yaml`.
-    fn empty_set(&self, reader: &Reader<'_>, run: &Run, own: FileId) -> Made {
+    fn empty_set(&self, reader: &Reader<'_>, run: &ReleaseWithFiles, own: FileId) -> GeneratedObjects {
         let file = run.file(&reader.sources).or(self.files.get("chart/values.yaml").copied()).unwrap_or(own);
         // The nodes that are read from the values are named after the same file.
-        let folder = match self.missing.iter().any(Missing::is_read_without_helm) {
+        let folder = match self.missing.iter().any(MissingDependency::is_read_without_helm) {
             true => path::child(&run.folder, "templates"),
             false => run.folder.clone(),
         };
@@ -87,9 +87,9 @@ impl Package {
     pub(super) fn read(
         &self,
         reader: &mut Reader<'_>,
-        run: &Run,
+        run: &ReleaseWithFiles,
         outputs: &[String],
-    ) -> Result<Made, String> {
+    ) -> Result<GeneratedObjects, String> {
         let (Some(first), Some(second), Some(own)) =
             (outputs.first(), outputs.last(), self.files.get("chart/Chart.yaml"))
         else {
@@ -141,8 +141,8 @@ impl Package {
     fn trace(
         &self,
         reader: &mut Reader<'_>,
-        run: &Run,
-        made: &Made,
+        run: &ReleaseWithFiles,
+        made: &GeneratedObjects,
         by_template: BTreeMap<(FileId, &[String]), Vec<FileId>>,
     ) {
         let texts: Vec<Text> = self.templates().map(|file| template::whole(&reader.sources, file)).collect();
@@ -153,18 +153,25 @@ impl Package {
             .filter_map(|text| lines.get(&text.file()))
             .flat_map(|lines| template::definitions(lines))
             .collect();
-        let roots: HashMap<FileId, &Value> =
+        let roots: HashMap<FileId, &YamlValue> =
             made.objects.iter().map(|object| (object.file(), &object.root)).collect();
         for keys in self.charts.keys() {
             let root = self.values(reader, run, keys);
-            let values = Values::new(&root);
+            let values = ChartValues::new(&root);
             for ((template, _), files) in by_template.iter().filter(|((_, own), _)| own == keys) {
-                let outline =
-                    Outline::new(lines.get(template).map_or(&[], Vec::as_slice), &definitions, &values);
+                let outline = TemplateOutline::new(
+                    lines.get(template).map_or(&[], Vec::as_slice),
+                    &definitions,
+                    &values,
+                );
                 for (file, root) in files.iter().filter_map(|file| Some((*file, *roots.get(file)?))) {
-                    let mut origins =
-                        Document::new(&template::whole(&reader.sources, file), root, &values, &definitions)
-                            .origins(&outline.documents);
+                    let mut origins = RenderedDocument::new(
+                        &template::whole(&reader.sources, file),
+                        root,
+                        &values,
+                        &definitions,
+                    )
+                    .origins(&outline.documents);
                     // The values may be in a resource that Kustomize has built.
                     origins.iter_mut().for_each(|one| one.source = reader.sources.origin(one.source));
                     reader.sources.set_origins(file, run.file(&reader.sources), origins);
@@ -174,7 +181,7 @@ impl Package {
     }
 
     /// The files that make the manifests. A template may read others, such as `files/server.properties`.
-    fn inputs(&self, reader: &Reader<'_>, run: &Run) -> Vec<FileId> {
+    fn inputs(&self, reader: &Reader<'_>, run: &ReleaseWithFiles) -> Vec<FileId> {
         let readers: Vec<FileId> =
             self.templates().filter(|file| reader.mentions(*file, &[".Files"])).collect();
         let is_input = |place: &str| {
@@ -194,12 +201,12 @@ impl Package {
             .collect()
     }
 
-    pub(super) fn uses_guessed_name(&self, reader: &Reader<'_>, run: &Run) -> bool {
+    pub(super) fn uses_guessed_name(&self, reader: &Reader<'_>, run: &ReleaseWithFiles) -> bool {
         !run.is_named && self.templates().any(|file| reader.mentions(file, &[".Release.Name"]))
     }
 
     /// A pod in the values that is not named after the release, if its name is only a guess.
-    pub(super) fn other_name(&self, reader: &Reader<'_>, run: &Run) -> Option<Span> {
+    pub(super) fn other_name(&self, reader: &Reader<'_>, run: &ReleaseWithFiles) -> Option<Span> {
         if !self.uses_guessed_name(reader, run) {
             return None;
         }

@@ -16,22 +16,22 @@ const BATCH: usize = 32 * MIB;
 const MOST_IN_BATCH: usize = 32;
 
 /// The manifests that a job gives, or why it failed.
-pub(super) type Outcome = Result<String, String>;
+pub(super) type RenderOutcome = Result<String, String>;
 
 /// The tools, and how much they have got and printed so far.
-pub(super) struct Tools<'r> {
+pub(super) struct RenderTools<'r> {
     renderer: &'r dyn Renderer,
     copied: usize,
     printed: usize,
 }
 
-impl<'r> Tools<'r> {
-    pub(super) fn new(renderer: &'r dyn Renderer) -> Tools<'r> {
-        Tools { renderer, copied: 0, printed: 0 }
+impl<'r> RenderTools<'r> {
+    pub(super) fn new(renderer: &'r dyn Renderer) -> RenderTools<'r> {
+        RenderTools { renderer, copied: 0, printed: 0 }
     }
 
     /// The outcome for each of the `wanted`. Its job is only made when its turn has come.
-    pub(super) fn run<T>(&mut self, wanted: &[T], job: impl Fn(&T) -> Job) -> Vec<Outcome> {
+    pub(super) fn run<T>(&mut self, wanted: &[T], job: impl Fn(&T) -> Job) -> Vec<RenderOutcome> {
         let mut outcomes = Vec::new();
         let mut jobs = wanted.iter().map(job);
         while outcomes.len() < wanted.len() {
@@ -88,7 +88,7 @@ mod tests {
     struct Printer(usize, AtomicUsize);
 
     impl Renderer for Printer {
-        fn render(&self, jobs: &[Job]) -> Vec<Outcome> {
+        fn render(&self, jobs: &[Job]) -> Vec<RenderOutcome> {
             self.1.fetch_max(jobs.len(), Ordering::Relaxed);
             vec![Ok("x".repeat(self.0)); jobs.len()]
         }
@@ -102,7 +102,7 @@ mod tests {
     #[test]
     fn large_jobs_come_few_at_a_time_until_the_limit() {
         let printer = Printer(1, AtomicUsize::new(0));
-        let outcomes = Tools::new(&printer).run(&[16 * MIB; 200], job);
+        let outcomes = RenderTools::new(&printer).run(&[16 * MIB; 200], job);
         assert_eq!(printer.1.into_inner(), 2);
         assert_eq!(outcomes.iter().flatten().count(), 126);
         assert_eq!(
@@ -114,7 +114,7 @@ mod tests {
     #[test]
     fn the_budget_is_for_all_calls_of_a_run() {
         let printer = Printer(MIB, AtomicUsize::new(0));
-        let mut tools = Tools::new(&printer);
+        let mut tools = RenderTools::new(&printer);
         assert!(tools.run(&[1; 257], job).iter().all(Result::is_ok));
         assert_eq!(
             tools.run(&[1], job),

@@ -4,18 +4,18 @@
 
 use super::super::charts::deploy_kafka;
 use super::super::dependencies::{is_bitnami_kafka, is_enabled};
-use super::package::{Missing, Package};
-use super::{Rendered, template};
+use super::package::{ChartPackage, MissingDependency};
+use super::{RenderResults, template};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs::names_server;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// Each takes another call of Helm.
 const MOST_SKIPPED: usize = 64;
 
 const KAFKA: [&str; 3] = ["kafka", "Kafka", "KAFKA"];
 
-impl Missing {
+impl MissingDependency {
     /// The path and the text of the empty chart.
     pub(super) fn stand_in(&self) -> (String, Vec<u8>) {
         let chart =
@@ -33,15 +33,15 @@ impl Missing {
     }
 
     /// The part of all `values` that is for the chart which includes it.
-    fn values_around<'v>(&self, values: &'v Value) -> &'v Value {
+    fn values_around<'v>(&self, values: &'v YamlValue) -> &'v YamlValue {
         self.keys.iter().rev().skip(1).rev().fold(values, |values, key| values.get(key))
     }
 }
 
-impl Package {
+impl ChartPackage {
     /// Is Bitnami's chart, which is not here, all that it has to do with Kafka?
     pub(super) fn only_wraps_bitnami(&self, reader: &Reader<'_>) -> bool {
-        self.missing.iter().any(Missing::is_read_without_helm)
+        self.missing.iter().any(MissingDependency::is_read_without_helm)
             && self.missing.iter().all(|one| one.is_read_without_helm() || !one.is_kafka())
             && !self.templates().any(|file| reader.says(file, &KAFKA))
     }
@@ -75,7 +75,7 @@ impl Package {
     }
 
     /// Fails if the nodes get default values from a missing dependency. Helm would print nothing for them.
-    pub(super) fn check_defaults(&self, reader: &Reader<'_>, values: &Value) -> Result<(), String> {
+    pub(super) fn check_defaults(&self, reader: &Reader<'_>, values: &YamlValue) -> Result<(), String> {
         for missing in &self.missing {
             let values = missing.values_around(values);
             let is_from_it = |path: &String| {
@@ -94,7 +94,7 @@ impl Package {
     }
 
     /// Says what a release with these `values` was rendered without.
-    pub(super) fn name_missing(&self, reader: &Reader<'_>, values: &Value, rendered: &mut Rendered) {
+    pub(super) fn name_missing(&self, reader: &Reader<'_>, values: &YamlValue, rendered: &mut RenderResults) {
         let inputs = self.all_files();
         for missing in self.missing.iter().filter(|one| is_enabled(&one.entry, one.values_around(values))) {
             let Some(name) = missing.entry.text("name") else { continue };
@@ -116,7 +116,7 @@ impl Package {
     }
 }
 
-fn lack<'m>(missing: impl IntoIterator<Item = &'m Missing>) -> String {
+fn lack<'m>(missing: impl IntoIterator<Item = &'m MissingDependency>) -> String {
     let names = Vec::from_iter(missing.into_iter().map(|one| one.entry.str("name")));
     format!("missing in charts/ directory: {} (run `helm dependency build`)", names.join(", "))
 }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::package::Package;
+use super::package::ChartPackage;
 use super::template;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::helm::is_typo;
 use kraftlint_model::MisspeltValue;
 
@@ -14,7 +14,7 @@ const MOST_COMPARED: usize = 256;
 
 /// What the templates of a chart and of its dependencies read.
 #[derive(Default)]
-pub(super) struct Uses {
+pub(super) struct ValuesInTemplates {
     /// The keys below each path, which ends with a dot.
     below: HashMap<String, BTreeSet<String>>,
     /// The paths that are read as a whole, so that any key below them may count.
@@ -23,9 +23,9 @@ pub(super) struct Uses {
     words: HashSet<String>,
 }
 
-impl Uses {
-    pub(super) fn of(sources: &Sources, package: &Package) -> Uses {
-        let mut uses = Uses::default();
+impl ValuesInTemplates {
+    pub(super) fn of(sources: &Sources, package: &ChartPackage) -> ValuesInTemplates {
+        let mut uses = ValuesInTemplates::default();
         for (keys, place) in &package.charts {
             for (_, file) in package.files_at(format!("{place}/templates/")) {
                 for path in template::value_paths(sources, file) {
@@ -60,7 +60,7 @@ impl Uses {
     }
 
     /// Adds the typos in the merged `values` at `path`.
-    pub(super) fn find(&self, values: &Value, path: &str, out: &mut Vec<MisspeltValue>) {
+    pub(super) fn find(&self, values: &YamlValue, path: &str, out: &mut Vec<MisspeltValue>) {
         let Some(known) = self.below.get(path) else { return };
         if self.whole.contains(path) {
             return;

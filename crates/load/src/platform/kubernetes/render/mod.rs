@@ -23,18 +23,18 @@ mod trace_helper;
 mod trace_overlay;
 mod values;
 
-use super::applied::releases::Releases;
-use super::charts::Charts;
+use super::applied::releases::ReleasesInFiles;
+use super::charts::ChartFolders;
 use super::installs;
-use super::kustomize::Overlays;
-use super::objects::{Made, Objects};
+use super::kustomize::KustomizeOverlays;
+use super::objects::{GeneratedObjects, KubernetesObjects};
 use crate::shared::files::ignore_comments::directives;
 use crate::shared::prelude::*;
-use kraftlint_model::{ChartNotes, Form, Unread, Variant};
+use kraftlint_model::{ChartNotes, UnreadDeployment, UnreadKind, Variant};
 
 /// What rendering leaves for the list of unread input.
 #[derive(Default)]
-pub(crate) struct Rendered {
+pub(crate) struct RenderResults {
     /// The files that a tool has read, and that nothing else applies.
     pub(crate) inputs: HashSet<FileId>,
     /// The manifests that the tools have printed.
@@ -45,7 +45,7 @@ pub(crate) struct Rendered {
     pub(super) other_names: HashMap<String, Span>,
     /// For the folder of a set, the name of its release if that is a guess.
     pub(super) guessed_names: HashMap<String, String>,
-    pub(crate) failures: Vec<Unread>,
+    pub(crate) failures: Vec<UnreadDeployment>,
     /// The `Chart.yaml` of each chart that Helm has rendered with all of its dependencies for Kafka.
     pub(super) with_bitnami: HashSet<FileId>,
     pub(super) notes: ChartNotes,
@@ -54,20 +54,20 @@ pub(crate) struct Rendered {
 /// Adds a set to the `objects` for each overlay and each release, if the user has asked for that.
 pub(super) fn all(
     reader: &mut Reader<'_>,
-    objects: &mut Objects,
-    charts: &Charts,
+    objects: &mut KubernetesObjects,
+    charts: &ChartFolders,
     candidates: &[(Candidate, FileId)],
-    names: &mut Releases<'_>,
-) -> Rendered {
-    let mut rendered = Rendered::default();
+    names: &mut ReleasesInFiles<'_>,
+) -> RenderResults {
+    let mut rendered = RenderResults::default();
     let Some(renderer) = reader.options.renderer else { return rendered };
-    let mut tools = jobs::Tools::new(renderer);
+    let mut tools = jobs::RenderTools::new(renderer);
     for made in overlay::render(reader, &mut tools, objects, charts, &mut rendered) {
         rendered.add(reader, objects, made);
     }
 
     // An overlay may patch the resource that installs a chart.
-    let installs = installs::find(reader, candidates, &Overlays::find(reader, objects), objects);
+    let installs = installs::find(reader, candidates, &KustomizeOverlays::find(reader, objects), objects);
     for made in chart::render(reader, &mut tools, charts, installs, names, &mut rendered) {
         rendered.add(reader, objects, made);
     }
@@ -80,8 +80,8 @@ pub(super) fn all(
     rendered
 }
 
-impl Rendered {
-    fn add(&mut self, reader: &mut Reader<'_>, objects: &mut Objects, mut made: Made) {
+impl RenderResults {
+    fn add(&mut self, reader: &mut Reader<'_>, objects: &mut KubernetesObjects, mut made: GeneratedObjects) {
         for input in made.inputs.iter().filter(|input| self.inputs.insert(**input)) {
             reader.log.note(reader.sources.name(*input), true, "rendered");
             reader.log.comments.extend(directives(&reader.sources, *input));
@@ -112,7 +112,7 @@ impl Rendered {
     pub(super) fn failed_files(&self, sources: &Sources) -> HashSet<String> {
         let mut names = HashSet::default();
         for failure in &self.failures {
-            if let Form::NotRendered { inputs, .. } = &failure.form {
+            if let UnreadKind::NotRendered { inputs, .. } = &failure.form {
                 names.extend(inputs.iter().map(|file| sources.name(*file).to_owned()));
             }
         }
@@ -121,15 +121,24 @@ impl Rendered {
 
     /// `inputs` are the files that the `reason` may quote.
     fn fail(&mut self, span: Span, what: &'static str, reason: String, inputs: &[FileId]) {
-        self.failures
-            .push(Unread { span, form: Form::NotRendered { what, reason, inputs: inputs.to_vec() } });
+        self.failures.push(UnreadDeployment {
+            span,
+            form: UnreadKind::NotRendered { what, reason, inputs: inputs.to_vec() },
+        });
     }
 }
 
 /// An empty set.
-fn set(variant: Variant) -> Made {
+fn set(variant: Variant) -> GeneratedObjects {
     let (folder, inputs) = (variant.name.clone(), variant.inputs.clone());
-    Made { folder, objects: Vec::new(), inputs, redrawn: Vec::new(), variant, installers: Vec::new() }
+    GeneratedObjects {
+        folder,
+        objects: Vec::new(),
+        inputs,
+        redrawn: Vec::new(),
+        variant,
+        installers: Vec::new(),
+    }
 }
 
 /// The documents that a tool has printed. Inside of them, every line `---` is indented.

@@ -1,15 +1,15 @@
 //! Gives each overlay to Kustomize, and reads what it prints.
 
-use super::super::charts::{Charts, deploy_kafka};
+use super::super::charts::{ChartFolders, deploy_kafka};
 use super::super::kustomize::{HARMLESS, entries};
-use super::super::objects::{self, Made, Objects, is_kustomization};
-use super::jobs::Tools;
-use super::overlay_copy::Overlay;
-use super::trace_overlay::Patches;
-use super::{Rendered, documents};
+use super::super::objects::{self, GeneratedObjects, KubernetesObjects, is_kustomization};
+use super::jobs::RenderTools;
+use super::overlay_copy::OverlayCopy;
+use super::trace_overlay::OverlayPatches;
+use super::{RenderResults, documents};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::{Variant, VariantKind};
 use kraftlint_reading::source::native;
 
@@ -19,16 +19,16 @@ const ORIGIN: &str = "config.kubernetes.io/origin";
 /// A set for each overlay that could be built.
 pub(super) fn render(
     reader: &mut Reader<'_>,
-    tools: &mut Tools<'_>,
-    objects: &Objects,
-    charts: &Charts,
-    rendered: &mut Rendered,
-) -> Vec<Made> {
+    tools: &mut RenderTools<'_>,
+    objects: &KubernetesObjects,
+    charts: &ChartFolders,
+    rendered: &mut RenderResults,
+) -> Vec<GeneratedObjects> {
     let charts = charts.for_kafka().map(|chart| path::file_name(&chart.folder)).collect();
     let mut overlays = Vec::new();
     for (folder, root) in tops(&reader.sources, objects) {
         let Some(sign) = first_key(root) else { continue };
-        let mut overlay = Overlay::collect(reader, &folder);
+        let mut overlay = OverlayCopy::collect(reader, &folder);
         if is_mere_list(&overlay, root) || !deploys_kafka(reader, &overlay, &charts) {
             continue;
         }
@@ -50,7 +50,7 @@ pub(super) fn render(
 }
 
 /// The kustomizations that no other one includes, each with its folder.
-fn tops<'o>(sources: &Sources, objects: &'o Objects) -> Vec<(String, &'o Value)> {
+fn tops<'o>(sources: &Sources, objects: &'o KubernetesObjects) -> Vec<(String, &'o YamlValue)> {
     let mut all = Vec::new();
     let mut folders = HashSet::default();
     for object in objects.plain() {
@@ -69,19 +69,19 @@ fn tops<'o>(sources: &Sources, objects: &'o Objects) -> Vec<(String, &'o Value)>
 }
 
 /// Where a finding about the whole overlay points.
-fn first_key(root: &Value) -> Option<Span> {
+fn first_key(root: &YamlValue) -> Option<Span> {
     let (key, _) = root.entries().iter().find(|(key, _)| !matches!(key.as_str(), "apiVersion" | "kind"))?;
     Some(key.span())
 }
 
 /// A mere list of manifests is read as well without a tool.
-fn is_mere_list(overlay: &Overlay, root: &Value) -> bool {
+fn is_mere_list(overlay: &OverlayCopy, root: &YamlValue) -> bool {
     overlay.kustomizations.len() == 1
         && root.entries().iter().all(|(key, _)| HARMLESS.contains(&key.as_str()))
 }
 
 /// `charts` has the names of the folders with a chart for Kafka.
-fn deploys_kafka(reader: &Reader<'_>, overlay: &Overlay, charts: &HashSet<&str>) -> bool {
+fn deploys_kafka(reader: &Reader<'_>, overlay: &OverlayCopy, charts: &HashSet<&str>) -> bool {
     let installs_chart = |file: &FileId| {
         let mut pairs = kafka_signs::lines(reader.sources.file(*file).bytes()).filter_map(|line| line.pair());
         pairs.any(|(key, name)| match key {
@@ -94,11 +94,11 @@ fn deploys_kafka(reader: &Reader<'_>, overlay: &Overlay, charts: &HashSet<&str>)
 }
 
 /// The objects in the `output`. `own` is the kustomization of the overlay itself.
-fn read(reader: &mut Reader<'_>, overlay: &Overlay, own: FileId, output: &str) -> Made {
+fn read(reader: &mut Reader<'_>, overlay: &OverlayCopy, own: FileId, output: &str) -> GeneratedObjects {
     let layout = overlay.layout(&reader.sources);
     let files: HashMap<String, FileId> =
         overlay.files.iter().map(|file| (layout.place(reader.sources.name(*file)), *file)).collect();
-    let patches = Patches::new(reader, &overlay.kustomizations, &overlay.resources);
+    let patches = OverlayPatches::new(reader, &overlay.kustomizations, &overlay.resources);
 
     let mut made =
         super::set(Variant::new(VariantKind::Overlay, &overlay.folder, own, overlay.files.clone()));

@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json, json};
 
-use super::copy::{self, Layout, Size};
-use super::overlay_fields::{self, KUSTOMIZATION, Reference, Shape, TRANSFORMER, TRANSFORMERS};
+use super::copy::{self, CopyLayout, RenderSize};
+use super::overlay_fields::{self, FieldShape, KUSTOMIZATION, OverlayReference, TRANSFORMER, TRANSFORMERS};
 use super::plain_yaml;
 use super::trace_overlay::{Kustomization, embedded};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use kraftlint_reading::source::render::{Call, Job};
 
 /// An overlay may include this many kustomizations, also the same one several times.
@@ -24,7 +24,7 @@ const MAX_DEPTH: usize = 64;
 
 /// An overlay with all that it includes.
 #[derive(Default)]
-pub(super) struct Overlay {
+pub(super) struct OverlayCopy {
     pub(super) folder: String,
     /// In the order in which they are applied.
     pub(super) kustomizations: Vec<Kustomization>,
@@ -38,7 +38,7 @@ pub(super) struct Overlay {
     written: BTreeMap<String, String>,
     /// The folders that are being included.
     open: Vec<String>,
-    size: Size,
+    size: RenderSize,
 }
 
 /// Where a value is.
@@ -53,15 +53,15 @@ struct Context<'c> {
     is_secret: bool,
 }
 
-impl Overlay {
-    pub(super) fn collect(reader: &mut Reader<'_>, folder: &str) -> Overlay {
-        let mut overlay = Overlay { folder: folder.to_owned(), ..Overlay::default() };
+impl OverlayCopy {
+    pub(super) fn collect(reader: &mut Reader<'_>, folder: &str) -> OverlayCopy {
+        let mut overlay = OverlayCopy { folder: folder.to_owned(), ..OverlayCopy::default() };
         overlay.include(reader, folder, 0);
         overlay
     }
 
-    pub(super) fn layout(&self, sources: &Sources) -> Layout {
-        Layout::of(self.files.iter().map(|file| sources.name(*file)))
+    pub(super) fn layout(&self, sources: &Sources) -> CopyLayout {
+        CopyLayout::of(self.files.iter().map(|file| sources.name(*file)))
     }
 
     /// One more kustomization around the overlay asks for the origin of each object.
@@ -102,7 +102,7 @@ impl Overlay {
 
         // Kustomize ignores all documents but the first.
         let file = self.add(reader, &name)?;
-        let root = self.documents(reader, file).into_iter().next().unwrap_or(Value::Missing);
+        let root = self.documents(reader, file).into_iter().next().unwrap_or(YamlValue::Missing);
 
         self.open.push(folder.to_owned());
         let context = Context { file: &name, key: "", first_resource, is_secret: false };
@@ -115,50 +115,54 @@ impl Overlay {
         Some(())
     }
 
-    fn documents(&mut self, reader: &Reader<'_>, file: FileId) -> Vec<Value> {
+    fn documents(&mut self, reader: &Reader<'_>, file: FileId) -> Vec<YamlValue> {
         let tree = reader.yaml(file);
         if let Some(doubt) = plain_yaml::doubt(&tree) {
             self.refuse::<()>(format!("{} {doubt}", reader.sources.name(file)));
         }
-        Value::documents(&tree)
+        YamlValue::documents(&tree)
     }
 
     /// What Kustomize gets for a value. `None` if the value is null, or refused.
     fn rewrite(
         &mut self,
         reader: &mut Reader<'_>,
-        value: &Value,
-        shape: Shape,
+        value: &YamlValue,
+        shape: FieldShape,
         at: Context<'_>,
     ) -> Option<Json> {
         match (shape, value) {
-            (_, Value::Missing | Value::Scalar(_, None)) => None,
-            (Shape::Secret(inner), _) => {
+            (_, YamlValue::Missing | YamlValue::Scalar(_, None)) => None,
+            (FieldShape::Secret(inner), _) => {
                 self.rewrite(reader, value, *inner, Context { is_secret: true, ..at })
             }
-            (Shape::Scalar, Value::Scalar(text, kind)) => {
+            (FieldShape::Scalar, YamlValue::Scalar(text, kind)) => {
                 if at.is_secret {
                     reader.sources.hide(text.span());
                 }
                 Some(plain_yaml::scalar(text.as_str(), *kind))
             }
-            (Shape::Pairs, Value::Map(entries, _)) => {
+            (FieldShape::Pairs, YamlValue::Map(entries, _)) => {
                 let mut pairs = Map::new();
                 for (key, value) in entries {
-                    let value = self.rewrite(reader, value, Shape::Scalar, at);
+                    let value = self.rewrite(reader, value, FieldShape::Scalar, at);
                     pairs.insert(key.to_string(), value.unwrap_or(Json::Null));
                 }
                 Some(pairs.into())
             }
-            (Shape::List(inner), Value::List(items, _)) => {
+            (FieldShape::List(inner), YamlValue::List(items, _)) => {
                 Some(items.iter().filter_map(|item| self.rewrite(reader, item, *inner, at)).collect())
             }
-            (Shape::Fields(fields), Value::Map(entries, _)) => {
+            (FieldShape::Fields(fields), YamlValue::Map(entries, _)) => {
                 Some(self.mapping(reader, entries, fields, at))
             }
-            (Shape::Names(reference), Value::Scalar(entry, _)) => self.follow(reader, entry, reference, at),
-            (Shape::OrFile(_), Value::Scalar(entry, _)) => self.follow(reader, entry, Reference::File, at),
-            (Shape::OrFile(inner), _) => self.rewrite(reader, value, *inner, at),
+            (FieldShape::Names(reference), YamlValue::Scalar(entry, _)) => {
+                self.follow(reader, entry, reference, at)
+            }
+            (FieldShape::OrFile(_), YamlValue::Scalar(entry, _)) => {
+                self.follow(reader, entry, OverlayReference::File, at)
+            }
+            (FieldShape::OrFile(inner), _) => self.rewrite(reader, value, *inner, at),
             _ if at.key.is_empty() => self.refuse(format!("{} is not a mapping", at.file)),
             _ => self.refuse(format!("{} has a value of the wrong type under `{}`", at.file, at.key)),
         }
@@ -167,8 +171,8 @@ impl Overlay {
     fn mapping(
         &mut self,
         reader: &mut Reader<'_>,
-        entries: &[(Text, Value)],
-        fields: &[(&[&'static str], Shape)],
+        entries: &[(Text, YamlValue)],
+        fields: &[(&[&'static str], FieldShape)],
         at: Context<'_>,
     ) -> Json {
         // Components are applied to the resources, wherever they are listed.
@@ -196,7 +200,7 @@ impl Overlay {
         &mut self,
         reader: &mut Reader<'_>,
         entry: &Text,
-        kind: Reference,
+        kind: OverlayReference,
         at: Context<'_>,
     ) -> Option<Json> {
         // Like a null, this is the same as no entry.
@@ -206,18 +210,18 @@ impl Overlay {
         let way_to = |target: &str| copy::way(path::parent(at.file), target);
 
         let target = match kind {
-            Reference::KeyAndFile => {
+            OverlayReference::KeyAndFile => {
                 let (key, name) = match entry.slice().split_once(b'=') {
                     Some((key, name)) => (key.as_str(), name),
                     None => (path::file_name(entry.as_str()), entry.slice()),
                 };
                 return Some(format!("{key}={}", way_to(&self.file(reader, name, at)?)).into());
             }
-            Reference::Patch if is_written_out(entry) => self.write_beside(at.file, entry.to_string()),
-            Reference::File | Reference::Patch => self.file(reader, entry.slice(), at)?,
-            Reference::Resource => self.resource(reader, entry, self.resources.len(), at)?,
-            Reference::Component => self.resource(reader, entry, at.first_resource, at)?,
-            Reference::Transformer => self.transformers(reader, entry, at)?,
+            OverlayReference::Patch if is_written_out(entry) => self.write_beside(at.file, entry.to_string()),
+            OverlayReference::File | OverlayReference::Patch => self.file(reader, entry.slice(), at)?,
+            OverlayReference::Resource => self.resource(reader, entry, self.resources.len(), at)?,
+            OverlayReference::Component => self.resource(reader, entry, at.first_resource, at)?,
+            OverlayReference::Transformer => self.transformers(reader, entry, at)?,
         };
         Some(way_to(&target).into())
     }

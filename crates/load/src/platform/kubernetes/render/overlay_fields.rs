@@ -2,29 +2,29 @@
 //!
 //! They are those of `api/types` and `api/internal/builtins` in Kustomize 5.8, without plugins, generators and Helm charts.
 
-use Shape::{Fields, List, Names, OrFile, Pairs, Scalar, Secret};
+use FieldShape::{Fields, List, Names, OrFile, Pairs, Scalar, Secret};
 
 /// What a field may contain.
 #[derive(Clone, Copy)]
-pub(super) enum Shape {
+pub(super) enum FieldShape {
     /// A text, a number or a boolean, which Kustomize never takes for a path.
     Scalar,
     /// Scalars under any keys, such as labels.
     Pairs,
-    List(&'static Shape),
+    List(&'static FieldShape),
     /// A mapping with these keys and no others.
-    Fields(&'static [(&'static [&'static str], Shape)]),
+    Fields(&'static [(&'static [&'static str], FieldShape)]),
     /// A text that Kustomize opens, or downloads if it looks like an address.
-    Names(Reference),
+    Names(OverlayReference),
     /// This shape, or only the path of a file.
-    OrFile(&'static Shape),
+    OrFile(&'static FieldShape),
     /// This shape; its texts and files are never shown.
-    Secret(&'static Shape),
+    Secret(&'static FieldShape),
 }
 
 /// What a path leads to.
 #[derive(Clone, Copy)]
-pub(super) enum Reference {
+pub(super) enum OverlayReference {
     /// A file whose content names no other file.
     File,
     /// The same as `PATH` or `KEY=PATH`.
@@ -39,20 +39,20 @@ pub(super) enum Reference {
     Transformer,
 }
 
-const FILE: Shape = Names(Reference::File);
+const FILE: FieldShape = Names(OverlayReference::File);
 
-pub(super) const KUSTOMIZATION: Shape = Fields(&[
+pub(super) const KUSTOMIZATION: FieldShape = Fields(&[
     (&["apiVersion", "kind", "namespace", "namePrefix", "nameSuffix"], Scalar),
     (&["metadata"], METADATA),
-    (&["resources", "bases"], List(&Names(Reference::Resource))),
-    (&["components"], List(&Names(Reference::Component))),
+    (&["resources", "bases"], List(&Names(OverlayReference::Resource))),
+    (&["components"], List(&Names(OverlayReference::Component))),
     (&["crds", "configurations"], List(&FILE)),
     (&["openapi"], Fields(&[(&["version"], Scalar), (&["path"], FILE)])),
     // Releases before 5 also take a list of paths for `patches`.
     (&["patches", "patchesJson6902"], List(&OrFile(&PATCH))),
-    (&["patchesStrategicMerge"], List(&Names(Reference::Patch))),
+    (&["patchesStrategicMerge"], List(&Names(OverlayReference::Patch))),
     (&["replacements"], List(&REPLACEMENT)),
-    (&["transformers"], List(&Names(Reference::Transformer))),
+    (&["transformers"], List(&Names(OverlayReference::Transformer))),
     (&["configMapGenerator"], List(&CONFIG_MAP)),
     (&["secretGenerator"], List(&SECRET)),
     (&["generatorOptions"], GENERATOR_OPTIONS),
@@ -70,7 +70,7 @@ pub(super) const TRANSFORMERS: [&str; 8] =
     ["Annotations", "ImageTag", "Label", "Namespace", "Prefix", "PrefixSuffix", "ReplicaCount", "Suffix"];
 
 /// The fields of all of these.
-pub(super) const TRANSFORMER: Shape = Fields(&[
+pub(super) const TRANSFORMER: FieldShape = Fields(&[
     (&["apiVersion", "kind", "prefix", "suffix", "unsetOnly", "setRoleBindingSubjects"], Scalar),
     (&["metadata"], METADATA),
     (&["labels", "annotations"], Pairs),
@@ -79,84 +79,87 @@ pub(super) const TRANSFORMER: Shape = Fields(&[
     (&["fieldSpecs"], List(&FIELD_SPEC)),
 ]);
 
-const METADATA: Shape = Fields(&[(&["name", "namespace"], Scalar), (&["labels", "annotations"], Pairs)]);
+const METADATA: FieldShape = Fields(&[(&["name", "namespace"], Scalar), (&["labels", "annotations"], Pairs)]);
 
-const PATCH: Shape =
+const PATCH: FieldShape =
     Fields(&[(&["path"], FILE), (&["patch"], Scalar), (&["target"], SELECTOR), (&["options"], Pairs)]);
 
-const SELECTOR: Shape = Fields(&[
+const SELECTOR: FieldShape = Fields(&[
     (&["group", "version", "kind", "name", "namespace"], Scalar),
     (&["labelSelector", "annotationSelector"], Scalar),
 ]);
 
-const REPLACEMENT: Shape = Fields(&[
+const REPLACEMENT: FieldShape = Fields(&[
     (&["path"], FILE),
     (&["sourceValue"], Scalar),
     (&["source"], REPLACEMENT_SOURCE),
     (&["targets"], List(&REPLACEMENT_TARGET)),
 ]);
 
-const REPLACEMENT_SOURCE: Shape = Fields(&[
+const REPLACEMENT_SOURCE: FieldShape = Fields(&[
     (&["group", "version", "kind", "name", "namespace", "fieldPath"], Scalar),
     (&["options"], FIELD_OPTIONS),
 ]);
 
-const REPLACEMENT_TARGET: Shape = Fields(&[
+const REPLACEMENT_TARGET: FieldShape = Fields(&[
     (&["select"], SELECTOR),
     (&["reject"], List(&SELECTOR)),
     (&["fieldPaths"], List(&Scalar)),
     (&["options"], FIELD_OPTIONS),
 ]);
 
-const FIELD_OPTIONS: Shape = Fields(&[(&["delimiter", "index", "encoding", "create"], Scalar)]);
+const FIELD_OPTIONS: FieldShape = Fields(&[(&["delimiter", "index", "encoding", "create"], Scalar)]);
 
-const CONFIG_MAP: Shape = Fields(&[
+const CONFIG_MAP: FieldShape = Fields(&[
     (&["name", "namespace", "behavior"], Scalar),
     (&["options"], GENERATOR_OPTIONS),
     (&["literals"], List(&Scalar)),
-    (&["files"], List(&Names(Reference::KeyAndFile))),
+    (&["files"], List(&Names(OverlayReference::KeyAndFile))),
     (&["envs"], List(&FILE)),
     (&["env"], FILE),
 ]);
 
-const SECRET: Shape = Fields(&[
+const SECRET: FieldShape = Fields(&[
     (&["name", "namespace", "behavior", "type"], Scalar),
     (&["options"], GENERATOR_OPTIONS),
     (&["literals"], Secret(&List(&Scalar))),
-    (&["files"], Secret(&List(&Names(Reference::KeyAndFile)))),
+    (&["files"], Secret(&List(&Names(OverlayReference::KeyAndFile)))),
     (&["envs"], Secret(&List(&FILE))),
     (&["env"], Secret(&FILE)),
 ]);
 
-const GENERATOR_OPTIONS: Shape =
+const GENERATOR_OPTIONS: FieldShape =
     Fields(&[(&["labels", "annotations"], Pairs), (&["disableNameSuffixHash", "immutable"], Scalar)]);
 
-const LABELS: Shape = Fields(&[
+const LABELS: FieldShape = Fields(&[
     (&["pairs"], Pairs),
     (&["includeSelectors", "includeTemplates", "includeVolumeClaimTemplates"], Scalar),
     (&["fields"], List(&FIELD_SPEC)),
 ]);
 
 /// Its `path` leads to a field, not to a file.
-const FIELD_SPEC: Shape = Fields(&[(&["group", "version", "kind", "path", "create"], Scalar)]);
+const FIELD_SPEC: FieldShape = Fields(&[(&["group", "version", "kind", "path", "create"], Scalar)]);
 
-const IMAGE: Shape = Fields(&[(&["name", "newName", "newTag", "tagSuffix", "digest"], Scalar)]);
+const IMAGE: FieldShape = Fields(&[(&["name", "newName", "newTag", "tagSuffix", "digest"], Scalar)]);
 
-const REPLICAS: Shape = Fields(&[(&["name", "count"], Scalar)]);
+const REPLICAS: FieldShape = Fields(&[(&["name", "count"], Scalar)]);
 
-const VARIABLE: Shape = Fields(&[
+const VARIABLE: FieldShape = Fields(&[
     (&["name"], Scalar),
     (&["objref"], Fields(&[(&["apiVersion", "group", "version", "kind", "name", "namespace"], Scalar)])),
     (&["fieldref"], Fields(&[(&["fieldPath"], Scalar)])),
 ]);
 
-const SORT_OPTIONS: Shape = Fields(&[
+const SORT_OPTIONS: FieldShape = Fields(&[
     (&["order"], Scalar),
     (&["legacySortOptions"], Fields(&[(&["orderFirst", "orderLast"], List(&Scalar))])),
 ]);
 
 /// The name and the shape of the field that Kustomize takes `key` for. It ignores the case of letters.
-pub(super) fn field(fields: &[(&[&'static str], Shape)], key: &str) -> Option<(&'static str, Shape)> {
+pub(super) fn field(
+    fields: &[(&[&'static str], FieldShape)],
+    key: &str,
+) -> Option<(&'static str, FieldShape)> {
     for (names, shape) in fields {
         if let Some(name) = names.iter().find(|name| name.eq_ignore_ascii_case(key)) {
             return Some((name, *shape));

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::super::dependencies;
-use super::copy::{self, Size};
+use super::copy::{self, RenderSize};
 use super::{random, values};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 
 /// The folder of the chart in the copy.
 pub(super) const FOLDER: &str = "chart";
@@ -18,9 +18,9 @@ const MAX_DEPTH: usize = 4;
 const DRAFTS: [&str; 6] = ["", "draft-04/", "draft-06/", "draft-07/", "draft/2019-09/", "draft/2020-12/"];
 
 /// A dependency that would have to be downloaded.
-pub(super) struct Missing {
+pub(super) struct MissingDependency {
     /// Its entry in `dependencies`.
-    pub(super) entry: Value,
+    pub(super) entry: YamlValue,
     /// The folder that it would have in the copy.
     pub(super) place: String,
     /// They lead to its values.
@@ -29,12 +29,12 @@ pub(super) struct Missing {
 
 /// A chart with its dependencies.
 #[derive(Default)]
-pub(super) struct Package {
+pub(super) struct ChartPackage {
     /// By their paths in the copy.
     pub(super) files: BTreeMap<String, FileId>,
     /// The folder in the copy for the chart itself and each unpacked dependency, by the keys that lead to its values.
     pub(super) charts: BTreeMap<Vec<String>, String>,
-    pub(super) missing: Vec<Missing>,
+    pub(super) missing: Vec<MissingDependency>,
     /// The templates that do not render without those. Helm gets empty files in their place.
     pub(super) skipped: Vec<FileId>,
     pub(super) has_archives: bool,
@@ -42,10 +42,10 @@ pub(super) struct Package {
     pub(super) draws: usize,
     /// The folders of the charts that are being added.
     open: Vec<String>,
-    size: Size,
+    size: RenderSize,
 }
 
-impl Package {
+impl ChartPackage {
     /// Adds the chart in `folder`. `listed` has the files that discovery has seen so far.
     pub(super) fn collect(
         &mut self,
@@ -101,7 +101,9 @@ impl Package {
                 }
                 _ if self.has_archive(&inner) => {}
                 (None, Some(local)) => self.add(reader, listed, &local, &inner, &keys)?,
-                (None, None) => self.missing.push(Missing { entry: entry.clone(), place: inner, keys }),
+                (None, None) => {
+                    self.missing.push(MissingDependency { entry: entry.clone(), place: inner, keys })
+                }
             }
         }
 
@@ -179,21 +181,23 @@ impl Package {
     }
 
     /// The default values of the chart and of its dependencies.
-    pub(super) fn defaults(&self, reader: &Reader<'_>) -> Value {
-        let mut all = Value::Missing;
+    pub(super) fn defaults(&self, reader: &Reader<'_>) -> YamlValue {
+        let mut all = YamlValue::Missing;
         for (keys, place) in self.charts.iter().rev() {
             let mut own = self.document(reader, place, "values.yaml");
             let Some(span) = own.place() else { continue };
             for key in keys.iter().rev() {
-                own = Value::Map(vec![(Text::decoded(key, span), own)], span);
+                own = YamlValue::Map(vec![(Text::decoded(key, span), own)], span);
             }
             all = values::merge(all, own);
         }
         all
     }
 
-    pub(super) fn document(&self, reader: &Reader<'_>, folder: &str, name: &str) -> Value {
-        self.files.get(&path::child(folder, name)).map_or(Value::Missing, |file| values::read(reader, *file))
+    pub(super) fn document(&self, reader: &Reader<'_>, folder: &str, name: &str) -> YamlValue {
+        self.files
+            .get(&path::child(folder, name))
+            .map_or(YamlValue::Missing, |file| values::read(reader, *file))
     }
 }
 

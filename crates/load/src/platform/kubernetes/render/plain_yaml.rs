@@ -6,13 +6,13 @@ use serde_json::Value as Json;
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields;
-use kraftlint_knowledge::schema::{self, Type};
-use kraftlint_reading::yaml::{Kind, NodeId, Plain, Problem};
+use kraftlint_knowledge::schema::{self, KubernetesType};
+use kraftlint_reading::yaml::{NodeId, ScalarType, YamlKind, YamlProblem};
 
 /// Why Kustomize may read a file in another way than we do, as the rest of a sentence about the file.
-pub(super) fn doubt(tree: &Tree) -> Option<&'static str> {
+pub(super) fn doubt(tree: &YamlTree) -> Option<&'static str> {
     match tree.problems().iter().find(|problem| !is_empty_document(tree, problem)) {
-        Some(Problem::DuplicateKey { .. }) => return Some("has a key twice"),
+        Some(YamlProblem::DuplicateKey { .. }) => return Some("has a key twice"),
         Some(_) => return Some("is not valid YAML"),
         None => {}
     }
@@ -29,15 +29,15 @@ pub(super) fn doubt(tree: &Tree) -> Option<&'static str> {
 }
 
 /// Only Compose refuses a `---` with nothing after it.
-fn is_empty_document(tree: &Tree, problem: &Problem) -> bool {
-    matches!(problem, Problem::Refused { span, .. } if tree.source().get(span.range()) == Some("---"))
+fn is_empty_document(tree: &YamlTree, problem: &YamlProblem) -> bool {
+    matches!(problem, YamlProblem::Refused { span, .. } if tree.source().get(span.range()) == Some("---"))
 }
 
-fn is_overridden_by_merge(tree: &Tree, mapping: NodeId) -> bool {
-    let Kind::Mapping(pairs) = tree.kind(mapping) else { return false };
+fn is_overridden_by_merge(tree: &YamlTree, mapping: NodeId) -> bool {
+    let YamlKind::Mapping(pairs) = tree.kind(mapping) else { return false };
     let mut earlier_keys = Vec::new();
     for (key, value) in pairs {
-        if tree.plain(*key) != Some(Plain::Merge) {
+        if tree.plain(*key) != Some(ScalarType::Merge) {
             earlier_keys.extend(tree.str(*key));
             continue;
         }
@@ -50,10 +50,10 @@ fn is_overridden_by_merge(tree: &Tree, mapping: NodeId) -> bool {
     false
 }
 
-pub(super) fn scalar(text: &str, kind: Option<Type>) -> Json {
+pub(super) fn scalar(text: &str, kind: Option<KubernetesType>) -> Json {
     let typed = match kind {
-        Some(Type::Boolean) => schema::boolean(text).map(Json::Bool),
-        Some(Type::Number) => text.parse().ok().map(Json::Number),
+        Some(KubernetesType::Boolean) => schema::boolean(text).map(Json::Bool),
+        Some(KubernetesType::Number) => text.parse().ok().map(Json::Number),
         _ => None,
     };
     typed.unwrap_or_else(|| text.into())

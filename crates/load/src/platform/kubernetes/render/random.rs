@@ -2,9 +2,9 @@
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields;
-use kraftlint_reading::source::Content;
+use kraftlint_reading::source::FileContent;
 use kraftlint_reading::text::HOLE;
-use kraftlint_reading::yaml::{self, Kind};
+use kraftlint_reading::yaml::{self, YamlKind};
 
 /// The functions of templates whose result is another one each time.
 pub(super) const FUNCTIONS: [&str; 14] = [
@@ -59,8 +59,8 @@ pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
 
 /// The places of all keys and scalars, in their order.
 fn scalars(document: &str) -> Vec<Span> {
-    let tree = yaml::parse(FileId(0), &Content::utf8(document), false);
-    let scalars = yaml_fields::nodes(&tree).filter(|node| matches!(tree.kind(*node), Kind::Scalar(_)));
+    let tree = yaml::parse(FileId(0), &FileContent::utf8(document), false);
+    let scalars = yaml_fields::nodes(&tree).filter(|node| matches!(tree.kind(*node), YamlKind::Scalar(_)));
     let mut spans: Vec<Span> = scalars.map(|node| tree.span(node)).collect();
     spans.order();
     spans

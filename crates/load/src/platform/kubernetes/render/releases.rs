@@ -1,15 +1,15 @@
 //! With which values a chart is installed: as the settings say, as other files do, and with each values file
 //! that is left.
 
-use super::super::applied::releases::{Releases, Written};
-use super::super::charts::{Chart, Charts};
-use super::super::installs::{Install, tree};
-use super::super::objects::Installer;
+use super::super::applied::releases::{ReleaseInFiles, ReleasesInFiles};
+use super::super::charts::{ChartFolder, ChartFolders};
+use super::super::installs::{ChartInstall, tree};
+use super::super::objects::ChartInstaller;
 use super::package::open;
 use super::values;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::schema::Type;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_model::kubernetes::applied::ReleaseName;
 
 /// The folders of a chart whose YAML files are not values.
@@ -17,7 +17,7 @@ const NOT_VALUES: [&str; 4] = ["templates", "charts", "crds", "tests"];
 
 /// A release, with its files.
 #[derive(Clone)]
-pub(super) struct Run {
+pub(super) struct ReleaseWithFiles {
     /// Its name, or else that of the chart.
     pub(super) name: String,
     pub(super) is_named: bool,
@@ -26,20 +26,25 @@ pub(super) struct Run {
     pub(super) folder: String,
     pub(super) values: Vec<FileId>,
     /// Its installation, if that has values of its own. They go on top of the files.
-    pub(super) inline: Option<Install>,
+    pub(super) inline: Option<ChartInstall>,
     /// All that install the chart with these values.
-    pub(super) installed_by: Vec<Installer>,
+    pub(super) installed_by: Vec<ChartInstaller>,
 }
 
-impl Run {
-    fn new(reader: &Reader<'_>, chart: &Chart, name: Option<String>, values: Vec<FileId>) -> Run {
+impl ReleaseWithFiles {
+    fn new(
+        reader: &Reader<'_>,
+        chart: &ChartFolder,
+        name: Option<String>,
+        values: Vec<FileId>,
+    ) -> ReleaseWithFiles {
         let own = || values::read(reader, chart.file).str("name").to_ascii_lowercase().replace('_', "-");
         let folder = match values.last().map(|file| reader.sources.name(*file)) {
             Some(last) => path::child(path::parent(last), stem(last)),
             None => path::child(&chart.folder, "values"),
         };
         let is_named = name.is_some();
-        Run {
+        ReleaseWithFiles {
             name: name.unwrap_or_else(own),
             is_named,
             namespace: None,
@@ -50,10 +55,10 @@ impl Run {
         }
     }
 
-    fn of_install(reader: &Reader<'_>, chart: &Chart, install: &Install) -> Run {
+    fn of_install(reader: &Reader<'_>, chart: &ChartFolder, install: &ChartInstall) -> ReleaseWithFiles {
         let own = own_values(reader, chart);
         let files = install.value_files.iter().copied().filter(|file| Some(*file) != own).collect();
-        let mut run = Run::new(reader, chart, install.name.clone(), files);
+        let mut run = ReleaseWithFiles::new(reader, chart, install.name.clone(), files);
         run.namespace.clone_from(&install.namespace);
         run.inline = install.has_inline_values.then(|| install.clone());
         if run.inline.is_some() && run.values.is_empty() {
@@ -62,8 +67,13 @@ impl Run {
         run
     }
 
-    pub(super) fn settle_name(&mut self, reader: &Reader<'_>, chart: &Chart, releases: &mut Releases<'_>) {
-        let written = Written {
+    pub(super) fn settle_name(
+        &mut self,
+        reader: &Reader<'_>,
+        chart: &ChartFolder,
+        releases: &mut ReleasesInFiles<'_>,
+    ) {
+        let written = ReleaseInFiles {
             chart: Some(chart.file),
             values: &self.values,
             part: None,
@@ -75,7 +85,7 @@ impl Run {
         };
         let Some(ReleaseName { name, namespace }) = releases.name(reader, &written) else { return };
 
-        let named = Run::new(reader, chart, name, Vec::new());
+        let named = ReleaseWithFiles::new(reader, chart, name, Vec::new());
         (self.name, self.is_named, self.namespace) = (named.name, named.is_named, namespace);
     }
 
@@ -97,8 +107,11 @@ impl Run {
 }
 
 /// The installations of each chart, by its folder.
-pub(super) fn by_chart(charts: &Charts, installs: Vec<Install>) -> HashMap<String, Vec<Install>> {
-    let mut found: HashMap<String, Vec<Install>> = HashMap::default();
+pub(super) fn by_chart(
+    charts: &ChartFolders,
+    installs: Vec<ChartInstall>,
+) -> HashMap<String, Vec<ChartInstall>> {
+    let mut found: HashMap<String, Vec<ChartInstall>> = HashMap::default();
     for install in installs {
         if let Some(folder) = install.chart_folders().into_iter().find(|folder| charts.is_at(folder)) {
             found.entry(folder).or_default().push(install);
@@ -108,23 +121,30 @@ pub(super) fn by_chart(charts: &Charts, installs: Vec<Install>) -> HashMap<Strin
 }
 
 /// The releases of a chart that the settings name.
-pub(super) fn declared(reader: &mut Reader<'_>, chart: &Chart) -> Result<Vec<Run>, String> {
+pub(super) fn declared(
+    reader: &mut Reader<'_>,
+    chart: &ChartFolder,
+) -> Result<Vec<ReleaseWithFiles>, String> {
     let mut found = Vec::new();
     for one in reader.options.releases.iter().filter(|one| path::normalise(&one.chart) == chart.folder) {
         let files = one.values.iter().map(|name| open(reader, name)).collect::<Result<_, _>>()?;
-        found.push(Run {
+        found.push(ReleaseWithFiles {
             namespace: one.namespace.clone(),
-            ..Run::new(reader, chart, one.name.clone(), files)
+            ..ReleaseWithFiles::new(reader, chart, one.name.clone(), files)
         });
     }
     Ok(found)
 }
 
 /// Its releases if they name none.
-pub(super) fn found(reader: &Reader<'_>, chart: &Chart, installs: &[Install]) -> Vec<Run> {
+pub(super) fn found(
+    reader: &Reader<'_>,
+    chart: &ChartFolder,
+    installs: &[ChartInstall],
+) -> Vec<ReleaseWithFiles> {
     let (mut found, mut places) = (Vec::new(), HashMap::default());
     for install in installs {
-        let run = Run::of_install(reader, chart, install);
+        let run = ReleaseWithFiles::of_install(reader, chart, install);
         let inline = run.inline.as_ref().map(|install| values::as_file(&install.written, 0));
         let at: usize = *places.entry((run.values.clone(), inline)).or_insert(found.len());
         if at == found.len() {
@@ -139,32 +159,32 @@ pub(super) fn found(reader: &Reader<'_>, chart: &Chart, installs: &[Install]) ->
     let own = own_values(reader, chart);
     let used: HashSet<FileId> = found.iter().flat_map(|run| run.values.clone()).chain(own).collect();
     if found.is_empty() {
-        found.push(Run::new(reader, chart, None, Vec::new()));
+        found.push(ReleaseWithFiles::new(reader, chart, None, Vec::new()));
     }
 
-    let defaults = own.map_or(Value::Missing, |file| values::read(reader, file));
+    let defaults = own.map_or(YamlValue::Missing, |file| values::read(reader, file));
     let left = chart.parts.iter().filter(|file| !used.contains(file));
     for file in left.filter(|file| is_values(reader, chart, &defaults, **file)) {
-        found.push(Run::new(reader, chart, name.clone(), vec![*file]));
+        found.push(ReleaseWithFiles::new(reader, chart, name.clone(), vec![*file]));
     }
     found
 }
 
 /// An unknown value with which a template may count or decide. Any word can stand in for an unknown text.
-pub(super) fn deciding_hole(values: &Value, defaults: &Value) -> Option<Span> {
+pub(super) fn deciding_hole(values: &YamlValue, defaults: &YamlValue) -> Option<Span> {
     if !has_hole(values) {
         let mut entries = values.entries().iter();
         return entries.find_map(|(key, value)| deciding_hole(value, defaults.get(key.as_str())));
     }
-    let is_text = matches!(defaults.kind(), None | Some(Type::Text));
+    let is_text = matches!(defaults.kind(), None | Some(KubernetesType::Text));
     if is_text && defaults.as_str().parse::<i64>().is_err() { None } else { values.place() }
 }
 
-fn has_hole(value: &Value) -> bool {
+fn has_hole(value: &YamlValue) -> bool {
     value.scalar().is_some_and(|text| text.known().is_none())
 }
 
-fn own_values(reader: &Reader<'_>, chart: &Chart) -> Option<FileId> {
+fn own_values(reader: &Reader<'_>, chart: &ChartFolder) -> Option<FileId> {
     reader.sources.find(&path::child(&chart.folder, "values.yaml"))
 }
 
@@ -174,13 +194,13 @@ fn stem(file: &str) -> &str {
 }
 
 /// Its path says so, or all of its keys are those of the chart's own values.
-fn is_values(reader: &Reader<'_>, chart: &Chart, defaults: &Value, file: FileId) -> bool {
+fn is_values(reader: &Reader<'_>, chart: &ChartFolder, defaults: &YamlValue, file: FileId) -> bool {
     let name = reader.sources.name(file).get(chart.folder.len()..).unwrap_or("").trim_start_matches('/');
     if file == chart.file || name.split('/').next().is_some_and(|top| NOT_VALUES.contains(&top)) {
         return false;
     }
     let Some(values) = tree::document(&reader.yaml(file)) else { return name.contains("values") };
-    let is_known = |(key, _): &(Text, Value)| defaults.get(key.as_str()).place().is_some();
+    let is_known = |(key, _): &(Text, YamlValue)| defaults.get(key.as_str()).place().is_some();
     // SOPS has encrypted the values of a file with this key.
     !values.entries().is_empty()
         && !["apiVersion", "sops"].iter().any(|key| values.has(key))

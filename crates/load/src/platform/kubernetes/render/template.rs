@@ -1,8 +1,8 @@
 //! The outline of a template: which lines it prints together, and which values they name. Nothing is evaluated.
 
-use super::values::Values;
+use super::values::ChartValues;
 use crate::shared::prelude::*;
-use kraftlint_reading::text::Encoding;
+use kraftlint_reading::text::ValueEncoding;
 
 /// Includes that are nested deeper are not followed.
 const MAX_DEPTH: usize = 4;
@@ -12,14 +12,14 @@ const MOST_BLOCKS: usize = 2000;
 
 /// A part of a line.
 #[derive(Clone, Copy)]
-pub(super) struct Part<'t> {
+pub(super) struct TemplatePart<'t> {
     /// For an action, what is between its braces.
     pub(super) text: &'t str,
     pub(super) span: Span,
     pub(super) is_action: bool,
 }
 
-impl<'t> Part<'t> {
+impl<'t> TemplatePart<'t> {
     pub(super) fn word(&self) -> &'t str {
         if !self.is_action {
             return "";
@@ -48,9 +48,9 @@ impl<'t> Part<'t> {
 }
 
 /// The lines of a file, each as its parts.
-pub(super) type Lines<'t> = Vec<Vec<Part<'t>>>;
+pub(super) type TemplateLines<'t> = Vec<Vec<TemplatePart<'t>>>;
 
-pub(super) fn lines(file: FileId, text: &str) -> Lines<'_> {
+pub(super) fn lines(file: FileId, text: &str) -> TemplateLines<'_> {
     let (mut lines, mut line, mut at) = (Vec::new(), Vec::new(), 0);
     while let Some(rest) = text.get(at..).filter(|rest| !rest.is_empty()) {
         let (length, part) = if rest.starts_with("{{") {
@@ -67,7 +67,7 @@ pub(super) fn lines(file: FileId, text: &str) -> Lines<'_> {
         if !part.is_empty() {
             let is_action = rest.starts_with("{{");
             let span = Span::new(file, at..at + if is_action { length } else { part.len() });
-            line.push(Part { text: part, span, is_action });
+            line.push(TemplatePart { text: part, span, is_action });
         }
 
         at += length;
@@ -79,32 +79,32 @@ pub(super) fn lines(file: FileId, text: &str) -> Lines<'_> {
 }
 
 /// The lines of each named template.
-pub(super) type Definitions<'l, 't> = HashMap<&'t str, &'l [Vec<Part<'t>>]>;
+pub(super) type NamedTemplates<'l, 't> = HashMap<&'t str, &'l [Vec<TemplatePart<'t>>]>;
 
 /// The named templates among these lines, each up to the next one.
 pub(super) fn definitions<'l, 't>(
-    lines: &'l [Vec<Part<'t>>],
-) -> impl Iterator<Item = (&'t str, &'l [Vec<Part<'t>>])> {
-    let name = |line: &Vec<Part<'t>>| line.iter().find(|part| part.word() == "define")?.quoted();
+    lines: &'l [Vec<TemplatePart<'t>>],
+) -> impl Iterator<Item = (&'t str, &'l [Vec<TemplatePart<'t>>])> {
+    let name = |line: &Vec<TemplatePart<'t>>| line.iter().find(|part| part.word() == "define")?.quoted();
     lines
         .chunk_by(move |_, next| name(next).is_none())
         .filter_map(move |body| Some((name(body.first()?)?, body)))
 }
 
 /// A line that is printed.
-pub(super) struct Line<'t> {
+pub(super) struct TemplateLine<'t> {
     /// Without its indentation.
-    pub(super) parts: Vec<Part<'t>>,
+    pub(super) parts: Vec<TemplatePart<'t>>,
     /// `None` if it is included, and so may have any.
     pub(super) indent: Option<usize>,
     pub(super) span: Span,
 }
 
 /// Lines that are printed together or not at all, or an action that prints any lines.
-pub(super) struct Block<'t> {
-    pub(super) lines: Vec<Line<'t>>,
+pub(super) struct TemplateBlock<'t> {
+    pub(super) lines: Vec<TemplateLine<'t>>,
     /// That action.
-    pub(super) open: Option<Part<'t>>,
+    pub(super) open: Option<TemplatePart<'t>>,
     /// The values that `range` and `with` go through around it.
     pub(super) scopes: Vec<&'t str>,
     /// The first block that may be printed after it.
@@ -123,23 +123,23 @@ struct Frame<'t> {
 }
 
 /// The blocks of each document of a template, with those of the templates that it includes.
-pub(super) struct Outline<'o, 't> {
-    pub(super) documents: Vec<Vec<Block<'t>>>,
-    definitions: &'o Definitions<'o, 't>,
-    values: &'o Values<'o>,
+pub(super) struct TemplateOutline<'o, 't> {
+    pub(super) documents: Vec<Vec<TemplateBlock<'t>>>,
+    definitions: &'o NamedTemplates<'o, 't>,
+    values: &'o ChartValues<'o>,
     frames: Vec<Frame<'t>>,
     /// The next line continues the last block.
     continues: bool,
     count: usize,
 }
 
-impl<'o, 't> Outline<'o, 't> {
+impl<'o, 't> TemplateOutline<'o, 't> {
     pub(super) fn new(
-        lines: &[Vec<Part<'t>>],
-        definitions: &'o Definitions<'o, 't>,
-        values: &'o Values<'o>,
-    ) -> Outline<'o, 't> {
-        let mut outline = Outline {
+        lines: &[Vec<TemplatePart<'t>>],
+        definitions: &'o NamedTemplates<'o, 't>,
+        values: &'o ChartValues<'o>,
+    ) -> TemplateOutline<'o, 't> {
+        let mut outline = TemplateOutline {
             documents: vec![Vec::new()],
             definitions,
             values,
@@ -151,12 +151,12 @@ impl<'o, 't> Outline<'o, 't> {
         outline
     }
 
-    fn read(&mut self, lines: &[Vec<Part<'t>>], depth: usize) {
+    fn read(&mut self, lines: &[Vec<TemplatePart<'t>>], depth: usize) {
         for line in lines {
-            let printed: Vec<&Part<'t>> =
+            let printed: Vec<&TemplatePart<'t>> =
                 line.iter().filter(|part| !part.is_control() && !part.text.trim().is_empty()).collect();
             let is_alive = self.frames.iter().all(|frame| !frame.is_dead);
-            let has_control = line.iter().any(Part::is_control);
+            let has_control = line.iter().any(TemplatePart::is_control);
             self.continues &= !has_control;
             match printed.as_slice() {
                 [] => {}
@@ -185,7 +185,7 @@ impl<'o, 't> Outline<'o, 't> {
         }
     }
 
-    fn control(&mut self, action: &Part<'t>) {
+    fn control(&mut self, action: &TemplatePart<'t>) {
         let path = action.paths().next();
         // Only a condition that is one value counts: `if .Values.a`, `if not .Values.a`, `range $a := .Values.b`.
         let words: Vec<&str> = action
@@ -221,7 +221,7 @@ impl<'o, 't> Outline<'o, 't> {
         }
     }
 
-    fn open(&mut self, action: Part<'t>, depth: usize) {
+    fn open(&mut self, action: TemplatePart<'t>, depth: usize) {
         let is_followed = matches!(action.word(), "include" | "template")
             && action.paths().next().is_none()
             && depth < MAX_DEPTH
@@ -241,22 +241,24 @@ impl<'o, 't> Outline<'o, 't> {
         self.continues = false;
     }
 
-    fn start(&mut self, open: Option<Part<'t>>) {
+    fn start(&mut self, open: Option<TemplatePart<'t>>) {
         let Some(blocks) = self.documents.last_mut() else { return };
         let next = self.frames.iter().find_map(|frame| frame.repeats_from).unwrap_or(blocks.len() + 1);
         let scopes = self.frames.iter().flat_map(|frame| frame.scopes.iter().copied()).collect();
-        blocks.push(Block { lines: Vec::new(), open, scopes, next });
+        blocks.push(TemplateBlock { lines: Vec::new(), open, scopes, next });
         self.count += 1;
     }
 
-    fn print(&mut self, line: &[Part<'t>], depth: usize) {
+    fn print(&mut self, line: &[TemplatePart<'t>], depth: usize) {
         let mut parts = line.to_vec();
         // What is between the first and the last control of a line may or may not be printed.
-        if let Some((first, last)) =
-            parts.iter().position(Part::is_control).zip(parts.iter().rposition(Part::is_control))
+        if let Some((first, last)) = parts
+            .iter()
+            .position(TemplatePart::is_control)
+            .zip(parts.iter().rposition(TemplatePart::is_control))
         {
             let span = parts.drain(first..=last).map(|part| part.span).reduce(Span::cover);
-            parts.splice(first..first, span.map(|span| Part { text: "", span, is_action: true }));
+            parts.splice(first..first, span.map(|span| TemplatePart { text: "", span, is_action: true }));
         }
 
         let mut indent = 0;
@@ -279,12 +281,12 @@ impl<'o, 't> Outline<'o, 't> {
         }
         if let Some(block) = self.documents.last_mut().and_then(|blocks| blocks.last_mut()) {
             let indent = if depth == 0 { Some(indent) } else { None };
-            block.lines.push(Line { parts, indent, span });
+            block.lines.push(TemplateLine { parts, indent, span });
         }
     }
 }
 
-impl Line<'_> {
+impl TemplateLine<'_> {
     /// What each part has printed, if `rendered` may be this line.
     pub(super) fn split<'r>(&self, rendered: Slice<'r>) -> Option<Vec<Slice<'r>>> {
         let (text, mut at, mut found) = (rendered.as_str(), 0, Vec::new());
@@ -307,7 +309,7 @@ impl Line<'_> {
 /// All of a file as one text.
 pub(super) fn whole(sources: &Sources, file: FileId) -> Text {
     let text = sources.file(file).as_str();
-    Text::literal(text, Span::new(file, 0..text.len()), Encoding::default())
+    Text::literal(text, Span::new(file, 0..text.len()), ValueEncoding::default())
 }
 
 /// `a.b` for each `.Values.a.b` in a template.

@@ -3,46 +3,46 @@
 //! The blocks of the template are lined up with the document, as a diff does. Where two ways to do that are equally good, a line has no
 //! origin: the name of a file is better than a wrong line.
 
-use super::template::{Block, Definitions, Part};
+use super::template::{NamedTemplates, TemplateBlock, TemplatePart};
 use super::trace_helper;
-use super::values::{Leaf, Values};
+use super::values::{ChartValues, ValuesLeaf};
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_reading::source::render::Origin;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_reading::source::render::RenderedOrigin;
 
 /// The most pairs of a line and a block that are compared for one document.
 const MOST_PAIRS: usize = 1 << 20;
 
 /// A rendered document.
-pub(super) struct Document<'d> {
+pub(super) struct RenderedDocument<'d> {
     /// Each with its indentation, and without it.
     lines: Vec<(usize, Slice<'d>)>,
-    root: &'d Value,
-    values: &'d Values<'d>,
-    definitions: &'d Definitions<'d, 'd>,
+    root: &'d YamlValue,
+    values: &'d ChartValues<'d>,
+    definitions: &'d NamedTemplates<'d, 'd>,
 }
 
 /// For each rendered line, its block and its line there.
 type Alignment = Vec<Option<(usize, usize)>>;
 
-impl<'d> Document<'d> {
+impl<'d> RenderedDocument<'d> {
     pub(super) fn new(
         text: &'d Text,
-        root: &'d Value,
-        values: &'d Values<'d>,
-        definitions: &'d Definitions<'d, 'd>,
-    ) -> Document<'d> {
+        root: &'d YamlValue,
+        values: &'d ChartValues<'d>,
+        definitions: &'d NamedTemplates<'d, 'd>,
+    ) -> RenderedDocument<'d> {
         let lines = text
             .slice()
             .split(b'\n')
             .map(|line| (line.as_str().len() - line.as_str().trim_start().len(), line.trim()));
         let is_printed =
             |(_, line): &(usize, Slice<'_>)| !line.is_empty() && !line.as_str().starts_with("# Source: ");
-        Document { lines: lines.filter(is_printed).collect(), root, values, definitions }
+        RenderedDocument { lines: lines.filter(is_printed).collect(), root, values, definitions }
     }
 
     /// `outline` has the blocks of each document of its template.
-    pub(super) fn origins(&self, outline: &[Vec<Block<'_>>]) -> Vec<Origin> {
+    pub(super) fn origins(&self, outline: &[Vec<TemplateBlock<'_>>]) -> Vec<RenderedOrigin> {
         let mut all: Vec<_> =
             outline.iter().filter_map(|blocks| Some((self.align(blocks)?, blocks))).collect();
         all.order_by_key(|((score, _), _)| *score);
@@ -71,7 +71,7 @@ impl<'d> Document<'d> {
     }
 
     /// How much of the lines from `at` on a block explains, if it may have printed them.
-    fn weight(&self, at: usize, block: &Block<'_>) -> Option<usize> {
+    fn weight(&self, at: usize, block: &TemplateBlock<'_>) -> Option<usize> {
         let rendered = self.lines.get(at..at + block.lines.len())?;
 
         let mut weight = 0;
@@ -92,7 +92,7 @@ impl<'d> Document<'d> {
     }
 
     /// The best score, and the pairs of line and block on which the best alignments agree.
-    fn align(&self, blocks: &[Block<'_>]) -> Option<(usize, Alignment)> {
+    fn align(&self, blocks: &[TemplateBlock<'_>]) -> Option<(usize, Alignment)> {
         let (rows, width) = (self.lines.len(), blocks.len() + 1);
         if rows * width > MOST_PAIRS {
             return None;
@@ -144,15 +144,15 @@ impl<'d> Document<'d> {
     fn printed(
         &self,
         at: usize,
-        block: &Block<'_>,
+        block: &TemplateBlock<'_>,
         line: usize,
-        all: &[Block<'_>],
-        origins: &mut Vec<Origin>,
+        all: &[TemplateBlock<'_>],
+        origins: &mut Vec<RenderedOrigin>,
     ) {
         let (Some((_, rendered)), Some(line)) = (self.lines.get(at), block.lines.get(line)) else { return };
-        let mut found = vec![Origin { rendered: rendered.span(), source: line.span, through: None }];
+        let mut found = vec![RenderedOrigin { rendered: rendered.span(), source: line.span, through: None }];
         for (part, text) in line.parts.iter().zip(line.split(*rendered).unwrap_or_default()) {
-            found.push(Origin { rendered: text.span(), source: part.span, through: None });
+            found.push(RenderedOrigin { rendered: text.span(), source: part.span, through: None });
             if part.is_action {
                 found.extend(trace_helper::origins(part, unquoted(text), self.definitions, self.values));
                 found.extend(self.taken(at, part, unquoted(text), block));
@@ -170,8 +170,14 @@ impl<'d> Document<'d> {
     }
 
     /// The values that an action has printed as `text`.
-    fn taken(&self, at: usize, action: &Part<'_>, text: Slice<'_>, block: &Block<'_>) -> Vec<Origin> {
-        let origin = |text: Slice<'_>, source: Span| Origin {
+    fn taken(
+        &self,
+        at: usize,
+        action: &TemplatePart<'_>,
+        text: Slice<'_>,
+        block: &TemplateBlock<'_>,
+    ) -> Vec<RenderedOrigin> {
+        let origin = |text: Slice<'_>, source: Span| RenderedOrigin {
             rendered: text.span(),
             source,
             through: Some(action.span),
@@ -183,7 +189,7 @@ impl<'d> Document<'d> {
             && !action.text.contains(".Chart");
         let subject = action.text.split_whitespace().next().unwrap_or("");
         let field = subject.rsplit_once('.').map(|(_, field)| field).filter(|field| !field.is_empty());
-        let is_it = |leaf: &Leaf<'_>| {
+        let is_it = |leaf: &ValuesLeaf<'_>| {
             let fits = || match field {
                 // With a default, an item may have no such field.
                 Some(field) => {
@@ -204,7 +210,7 @@ impl<'d> Document<'d> {
         }
 
         // A variable may stand for any section of the values, as in `$pool.replicas`.
-        let has_field = |leaf: &&Leaf<'_>| leaf.key.is_some_and(|key| Some(key.as_str()) == field);
+        let has_field = |leaf: &&ValuesLeaf<'_>| leaf.key.is_some_and(|key| Some(key.as_str()) == field);
         if is_local
             && block.scopes.is_empty()
             && !action.text.contains("default")
@@ -229,7 +235,7 @@ impl<'d> Document<'d> {
             None
         };
 
-        let mut found: Vec<Origin> = items.collect();
+        let mut found: Vec<RenderedOrigin> = items.collect();
         if let [path] = paths.as_slice()
             && found.len() > 1
             && found.len() == text.split(b',').count()
@@ -253,23 +259,23 @@ impl<'d> Document<'d> {
     }
 
     /// The origins in a line that none of the template's lines has printed.
-    fn inserted(&self, at: usize, between: &[Block<'_>], origins: &mut Vec<Origin>) {
+    fn inserted(&self, at: usize, between: &[TemplateBlock<'_>], origins: &mut Vec<RenderedOrigin>) {
         let copied = self.copied(at, between);
-        if let ([], [Block { open: Some(action), .. }], Some((_, line))) =
+        if let ([], [TemplateBlock { open: Some(action), .. }], Some((_, line))) =
             (copied.as_slice(), between, self.lines.get(at))
         {
-            origins.push(Origin { rendered: line.span(), source: action.span, through: None });
+            origins.push(RenderedOrigin { rendered: line.span(), source: action.span, through: None });
         }
         origins.extend(copied);
     }
 
     /// The line, or its key and its value, in the values that one of these blocks prints as a whole.
-    fn copied(&self, at: usize, blocks: &[Block<'_>]) -> Vec<Origin> {
+    fn copied(&self, at: usize, blocks: &[TemplateBlock<'_>]) -> Vec<RenderedOrigin> {
         let Some((_, line)) = self.lines.get(at).copied() else { return Vec::new() };
         let (key, value) = pair(line).map_or((None, unquoted(item(line))), |(key, value)| (Some(key), value));
         let mut found = Vec::new();
         for (action, block) in blocks.iter().filter_map(|block| Some((block.open.as_ref()?, block))) {
-            let origin = |rendered: Slice<'_>, source: Span| Origin {
+            let origin = |rendered: Slice<'_>, source: Span| RenderedOrigin {
                 rendered: rendered.span(),
                 source,
                 through: Some(action.span),
@@ -285,7 +291,7 @@ impl<'d> Document<'d> {
                     .filter(|own| own.as_str() == line.as_str())
                     .map(|own| vec![origin(line, own.span())]),
             );
-            let is_it = |leaf: &&Leaf<'_>| {
+            let is_it = |leaf: &&ValuesLeaf<'_>| {
                 leaf.key.map(Text::as_str) == key.map(Slice::as_str)
                     && paths.iter().any(|path| leaf.is_below(path))
                     && self.names_item(value.span(), leaf)
@@ -299,7 +305,7 @@ impl<'d> Document<'d> {
     }
 
     /// Does the line name the key of a value? A variable has its name on the line before.
-    fn names_key(&self, at: usize, leaf: &Leaf<'_>) -> bool {
+    fn names_key(&self, at: usize, leaf: &ValuesLeaf<'_>) -> bool {
         let line = |at: usize| self.lines.get(at).map_or("", |(_, line)| line.as_str());
         let name = if line(at).starts_with("value:") {
             line(at.saturating_sub(1))
@@ -310,13 +316,13 @@ impl<'d> Document<'d> {
     }
 
     /// Whether `place` is inside something named after the list item that holds `leaf`. True without such an item.
-    fn names_item(&self, place: Span, leaf: &Leaf<'_>) -> bool {
+    fn names_item(&self, place: Span, leaf: &ValuesLeaf<'_>) -> bool {
         if !leaf.is_in_list {
             return true;
         }
         let Some(item) = leaf.item else { return true };
 
-        let around = std::iter::successors(Some(self.root), |value: &&Value| {
+        let around = std::iter::successors(Some(self.root), |value: &&YamlValue| {
             let below = value.list().iter().chain(value.entries().iter().map(|(_, value)| value));
             below.take_while(|one| one.place().is_some_and(|own| own.start <= place.start)).last()
         });

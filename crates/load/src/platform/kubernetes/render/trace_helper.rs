@@ -1,24 +1,27 @@
 //! Where a value comes from that a helper computes, as in `value: {{ include "kafka.voters" . }}`.
 
-use super::template::{Definitions, Part};
-use super::values::Values;
+use super::template::{NamedTemplates, TemplatePart};
+use super::values::ChartValues;
 use crate::shared::prelude::*;
-use kraftlint_reading::source::render::Origin;
+use kraftlint_reading::source::render::RenderedOrigin;
 
 /// No more helpers are followed for one action.
 const MOST_HELPERS: usize = 8;
 
 /// The origins in the `text` that an `action` has printed.
 pub(super) fn origins(
-    action: &Part<'_>,
+    action: &TemplatePart<'_>,
     text: Slice<'_>,
-    definitions: &Definitions<'_, '_>,
-    values: &Values<'_>,
-) -> Vec<Origin> {
+    definitions: &NamedTemplates<'_, '_>,
+    values: &ChartValues<'_>,
+) -> Vec<RenderedOrigin> {
     let lines = lines_of_helpers(action, definitions);
-    let paths: HashSet<&str> = lines.iter().copied().flatten().flat_map(Part::paths).collect();
-    let origin =
-        |part: Slice<'_>, source: Span| Origin { rendered: part.span(), source, through: Some(action.span) };
+    let paths: HashSet<&str> = lines.iter().copied().flatten().flat_map(TemplatePart::paths).collect();
+    let origin = |part: Slice<'_>, source: Span| RenderedOrigin {
+        rendered: part.span(),
+        source,
+        through: Some(action.span),
+    };
     let from_value = |part: Slice<'_>| {
         let all = paths.iter().filter_map(|path| values.root.at(path).scalar());
         let mut equal = all.filter(|value| value.as_str() == part.as_str());
@@ -40,13 +43,16 @@ pub(super) fn origins(
     whole.into_iter().chain(ports).collect()
 }
 
-fn included<'t>(action: &Part<'t>) -> Option<&'t str> {
+fn included<'t>(action: &TemplatePart<'t>) -> Option<&'t str> {
     let mut rests = ["include \"", "template \""].into_iter().filter_map(|call| action.text.split_once(call));
     rests.next()?.1.split('"').next()
 }
 
 /// The lines of the helper that `action` includes, and of those that this includes.
-fn lines_of_helpers<'l, 't>(action: &Part<'_>, definitions: &Definitions<'l, 't>) -> Vec<&'l [Part<'t>]> {
+fn lines_of_helpers<'l, 't>(
+    action: &TemplatePart<'_>,
+    definitions: &NamedTemplates<'l, 't>,
+) -> Vec<&'l [TemplatePart<'t>]> {
     let (mut names, mut lines) = (Vec::from_iter(included(action)), Vec::new());
     for at in 0..MOST_HELPERS {
         let Some(body) = names.get(at).and_then(|name| definitions.get(*name)) else { continue };
@@ -61,8 +67,8 @@ fn lines_of_helpers<'l, 't>(action: &Part<'_>, definitions: &Definitions<'l, 't>
 }
 
 /// The one line whose fixed words make up most of `text`. The signs of an address count most.
-fn printing_line(lines: &[&[Part<'_>]], text: &str) -> Option<Span> {
-    let score = |line: &[Part<'_>]| {
+fn printing_line(lines: &[&[TemplatePart<'_>]], text: &str) -> Option<Span> {
+    let score = |line: &[TemplatePart<'_>]| {
         let words = Vec::from_iter(line.iter().flat_map(fixed_words));
         let found = words.iter().filter(|word| text.contains(**word));
         (found.clone().any(|word| word.contains([':', '@'])), found.map(|word| word.len()).sum::<usize>())
@@ -73,7 +79,7 @@ fn printing_line(lines: &[&[Part<'_>]], text: &str) -> Option<Span> {
 }
 
 /// Plain text, or what the format of a `printf` has around its verbs.
-fn fixed_words<'t>(part: &Part<'t>) -> Vec<&'t str> {
+fn fixed_words<'t>(part: &TemplatePart<'t>) -> Vec<&'t str> {
     if !part.is_action {
         return vec![part.text.trim()];
     }

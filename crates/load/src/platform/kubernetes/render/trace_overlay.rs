@@ -2,18 +2,18 @@
 
 use std::ops::Range;
 
-use super::super::objects::Object;
+use super::super::objects::KubernetesObject;
 use super::template;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_reading::source::Content;
-use kraftlint_reading::source::render::Origin;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_reading::source::FileContent;
+use kraftlint_reading::source::render::RenderedOrigin;
 use kraftlint_reading::yaml;
 use regex::Regex;
 
 pub(super) struct Kustomization {
     pub(super) folder: String,
-    pub(super) root: Value,
+    pub(super) root: YamlValue,
     /// The numbers of the files that it changes.
     pub(super) resources: Range<usize>,
 }
@@ -28,15 +28,15 @@ struct Patch {
     is_uncertain: bool,
     /// Where its value goes.
     path: Vec<String>,
-    value: Value,
+    value: YamlValue,
     resources: Range<usize>,
 }
 
 /// The bases and the patches of an overlay.
-pub(super) struct Patches {
+pub(super) struct OverlayPatches {
     all: Vec<Patch>,
     /// The objects in each file, and the numbers that it has among the resources.
-    bases: HashMap<FileId, (Vec<Value>, Vec<usize>)>,
+    bases: HashMap<FileId, (Vec<YamlValue>, Vec<usize>)>,
     /// `newTag` or `newName` of each entry of `images`.
     images: Vec<Text>,
 }
@@ -46,40 +46,42 @@ pub(super) struct Patches {
 struct Layer<'p> {
     /// The way from this field down to its value.
     path: &'p [String],
-    value: &'p Value,
+    value: &'p YamlValue,
     is_certain: bool,
 }
 
-impl Patches {
+impl OverlayPatches {
     pub(super) fn new(
         reader: &Reader<'_>,
         kustomizations: &[Kustomization],
         resources: &[FileId],
-    ) -> Patches {
-        let mut found = Patches { all: Vec::new(), bases: HashMap::default(), images: Vec::new() };
+    ) -> OverlayPatches {
+        let mut found = OverlayPatches { all: Vec::new(), bases: HashMap::default(), images: Vec::new() };
         for (number, file) in resources.iter().enumerate() {
             found
                 .bases
                 .entry(*file)
-                .or_insert_with(|| (Value::documents(&reader.yaml(*file)), Vec::new()))
+                .or_insert_with(|| (YamlValue::documents(&reader.yaml(*file)), Vec::new()))
                 .1
                 .push(number);
         }
 
         for Kustomization { folder, root, resources } in kustomizations {
-            let mut add = |target: &Value, kind: &str, name: &str, path: Vec<String>, value: Value| {
-                let name = if name.is_empty() { None } else { Regex::new(&format!("^(?:{name})$")).ok() };
-                let is_uncertain =
-                    ["labelSelector", "annotationSelector", "namespace"].iter().any(|key| target.has(key));
-                found.all.push(Patch {
-                    kind: kind.to_owned(),
-                    name,
-                    is_uncertain,
-                    path,
-                    value,
-                    resources: resources.clone(),
-                });
-            };
+            let mut add =
+                |target: &YamlValue, kind: &str, name: &str, path: Vec<String>, value: YamlValue| {
+                    let name = if name.is_empty() { None } else { Regex::new(&format!("^(?:{name})$")).ok() };
+                    let is_uncertain = ["labelSelector", "annotationSelector", "namespace"]
+                        .iter()
+                        .any(|key| target.has(key));
+                    found.all.push(Patch {
+                        kind: kind.to_owned(),
+                        name,
+                        is_uncertain,
+                        path,
+                        value,
+                        resources: resources.clone(),
+                    });
+                };
             let steps = |path: &str| {
                 Vec::from_iter(path.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")))
             };
@@ -89,11 +91,11 @@ impl Patches {
                 for (key, value) in generated(reader, generator, &file) {
                     let name = format!(".*{}.*", regex::escape(generator.str("name")));
                     add(
-                        &Value::Missing,
+                        &YamlValue::Missing,
                         "ConfigMap",
                         &name,
                         vec!["data".to_owned()],
-                        Value::Map(vec![(key.clone(), Value::Scalar(value, None))], key.span()),
+                        YamlValue::Map(vec![(key.clone(), YamlValue::Scalar(value, None))], key.span()),
                     );
                 }
             }
@@ -103,16 +105,16 @@ impl Patches {
                 .flat_map(|key| root.items(key))
             {
                 let Some(text) =
-                    [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(Value::scalar)
+                    [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(YamlValue::scalar)
                 else {
                     continue;
                 };
                 let target = patch.at("target");
                 for body in file(text.as_str())
-                    .map_or_else(|| embedded(text), |file| Value::documents(&reader.yaml(file)))
+                    .map_or_else(|| embedded(text), |file| YamlValue::documents(&reader.yaml(file)))
                 {
                     let (kind, name) = match target {
-                        Value::Missing => (body.str("kind"), body.str("metadata.name")),
+                        YamlValue::Missing => (body.str("kind"), body.str("metadata.name")),
                         _ => (target.str("kind"), target.str("name")),
                     };
                     for step in body.list() {
@@ -125,9 +127,15 @@ impl Patches {
             }
 
             for one in root.items("replicas") {
-                add(&Value::Missing, "", one.str("name"), steps("/spec/replicas"), one.at("count").clone());
+                add(
+                    &YamlValue::Missing,
+                    "",
+                    one.str("name"),
+                    steps("/spec/replicas"),
+                    one.at("count").clone(),
+                );
             }
-            add(&Value::Missing, "", "", steps("/metadata/namespace"), root.at("namespace").clone());
+            add(&YamlValue::Missing, "", "", steps("/metadata/namespace"), root.at("namespace").clone());
             found.images.extend(
                 root.items("images")
                     .iter()
@@ -138,12 +146,17 @@ impl Patches {
     }
 
     /// `base` is the file that Kustomize names for the object, and `overlay` the one that was built.
-    pub(super) fn origins(&self, object: &Object, base: Option<FileId>, overlay: FileId) -> Vec<Origin> {
+    pub(super) fn origins(
+        &self,
+        object: &KubernetesObject,
+        base: Option<FileId>,
+        overlay: FileId,
+    ) -> Vec<RenderedOrigin> {
         let (documents, numbers) = base
             .and_then(|file| self.bases.get(&file))
             .map_or((&[][..], &[][..]), |(all, numbers)| (all, numbers));
         // A prefix or a suffix may have changed its name.
-        let is_it = |one: &&Value| {
+        let is_it = |one: &&YamlValue| {
             one.str("kind") == object.kind.as_str() && object.name().contains(one.str("metadata.name"))
         };
         let own = documents.iter().filter(is_it).max_by_key(|one| one.str("metadata.name").len());
@@ -170,15 +183,16 @@ impl Patches {
     fn trace(
         &self,
         key: &str,
-        built: &Value,
+        built: &YamlValue,
         layers: &[Layer<'_>],
         overlay: FileId,
-        origins: &mut Vec<Origin>,
+        origins: &mut Vec<RenderedOrigin>,
     ) {
         let here = || layers.iter().filter(|layer| layer.path.is_empty());
-        let mut add = |rendered: Span, source: Span| origins.push(Origin { rendered, source, through: None });
+        let mut add =
+            |rendered: Span, source: Span| origins.push(RenderedOrigin { rendered, source, through: None });
         match built {
-            Value::Scalar(text, _) => match self.source(key, text, here()) {
+            YamlValue::Scalar(text, _) => match self.source(key, text, here()) {
                 Some(source) if source.as_str() == text.as_str() => {
                     add(text.place(), source.span());
                     let lines = text.slice().split(b'\n').zip(source.slice().split(b'\n'));
@@ -188,7 +202,7 @@ impl Patches {
                 }
                 source => add(text.place(), source.map_or(Span::new(overlay, 0..0), Text::span)),
             },
-            Value::List(items, span) => {
+            YamlValue::List(items, span) => {
                 here()
                     .filter_map(|layer| layer.value.place())
                     .take(1)
@@ -207,7 +221,7 @@ impl Patches {
                     let source = own.map(|(own, _)| own.span()).or_else(|| {
                         below.iter().find(|one| one.path.is_empty() && one.is_certain)?.value.place()
                     });
-                    origins.extend(source.map(|source| Origin {
+                    origins.extend(source.map(|source| RenderedOrigin {
                         rendered: key.place(),
                         source,
                         through: None,
@@ -262,7 +276,7 @@ impl<'p> Layer<'p> {
     }
 
     /// Items are told apart by their names, or else by their numbers. A patch may have moved them.
-    fn item(self, number: usize, built: &Value) -> Option<Layer<'p>> {
+    fn item(self, number: usize, built: &YamlValue) -> Option<Layer<'p>> {
         let name = built.str("name");
         match self.path {
             [] => {
@@ -284,7 +298,7 @@ impl<'p> Layer<'p> {
 /// The entries of a ConfigMap that a generator makes.
 fn generated(
     reader: &Reader<'_>,
-    generator: &Value,
+    generator: &YamlValue,
     file: &dyn Fn(&str) -> Option<FileId>,
 ) -> Vec<(Text, Text)> {
     let whole = |name: &str| file(name).map(|file| template::whole(&reader.sources, file));
@@ -304,8 +318,8 @@ fn generated(
 }
 
 /// The documents of a patch that is written out, with their places in its file.
-pub(super) fn embedded(outer: &Text) -> Vec<Value> {
-    fn moved(value: Value, outer: &Text) -> Value {
+pub(super) fn embedded(outer: &Text) -> Vec<YamlValue> {
+    fn moved(value: YamlValue, outer: &Text) -> YamlValue {
         let place = |span: Span| outer.slice().range(span.range()).span();
         let text = |inner: Text| {
             let mut text = Text::at(place(inner.place()));
@@ -317,17 +331,17 @@ pub(super) fn embedded(outer: &Text) -> Vec<Value> {
             text
         };
         match value {
-            Value::Scalar(inner, kind) => Value::Scalar(text(inner), kind),
-            Value::List(items, span) => {
-                Value::List(items.into_iter().map(|item| moved(item, outer)).collect(), place(span))
+            YamlValue::Scalar(inner, kind) => YamlValue::Scalar(text(inner), kind),
+            YamlValue::List(items, span) => {
+                YamlValue::List(items.into_iter().map(|item| moved(item, outer)).collect(), place(span))
             }
-            Value::Map(entries, span) => Value::Map(
+            YamlValue::Map(entries, span) => YamlValue::Map(
                 entries.into_iter().map(|(key, value)| (text(key), moved(value, outer))).collect(),
                 place(span),
             ),
-            _ => Value::Missing,
+            _ => YamlValue::Missing,
         }
     }
-    let tree = yaml::parse(outer.file(), &Content::utf8(outer.as_str()), false);
-    Value::documents(&tree).into_iter().map(|document| moved(document, outer)).collect()
+    let tree = yaml::parse(outer.file(), &FileContent::utf8(outer.as_str()), false);
+    YamlValue::documents(&tree).into_iter().map(|document| moved(document, outer)).collect()
 }

@@ -4,15 +4,15 @@ use serde_json::Value as Json;
 
 use super::plain_yaml;
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
-use kraftlint_knowledge::schema::Type;
+use crate::shared::yaml::value::YamlValue;
+use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_reading::text::HOLE;
 
 /// With more equal values than this, none is looked for.
 const MOST_EQUAL: usize = 256;
 
-pub(super) fn read(reader: &Reader<'_>, file: FileId) -> Value {
-    Value::documents(&reader.yaml(file)).into_iter().next().unwrap_or(Value::Missing)
+pub(super) fn read(reader: &Reader<'_>, file: FileId) -> YamlValue {
+    YamlValue::documents(&reader.yaml(file)).into_iter().next().unwrap_or(YamlValue::Missing)
 }
 
 pub(super) fn name_in_copy(number: usize) -> String {
@@ -20,43 +20,43 @@ pub(super) fn name_in_copy(number: usize) -> String {
 }
 
 /// A values file for Helm. An unknown text is another word in each `draw`, so it comes back as a hole.
-pub(super) fn as_file(values: &Value, draw: usize) -> Vec<u8> {
+pub(super) fn as_file(values: &YamlValue, draw: usize) -> Vec<u8> {
     plain_yaml::write(&json(values, if draw == 0 { "abcdefgh" } else { "stuvwxyz" })).into_bytes()
 }
 
-fn json(value: &Value, unknown: &str) -> Json {
+fn json(value: &YamlValue, unknown: &str) -> Json {
     match value {
-        Value::Missing | Value::Scalar(_, None) => Json::Null,
-        Value::Unknown(_) => unknown.into(),
-        Value::Scalar(text, kind) => plain_yaml::scalar(&text.as_str().replace(HOLE, unknown), *kind),
-        Value::List(items, _) => items.iter().map(|item| json(item, unknown)).collect(),
-        Value::Map(entries, _) => {
+        YamlValue::Missing | YamlValue::Scalar(_, None) => Json::Null,
+        YamlValue::Unknown(_) => unknown.into(),
+        YamlValue::Scalar(text, kind) => plain_yaml::scalar(&text.as_str().replace(HOLE, unknown), *kind),
+        YamlValue::List(items, _) => items.iter().map(|item| json(item, unknown)).collect(),
+        YamlValue::Map(entries, _) => {
             entries.iter().map(|(key, value)| (key.as_str(), json(value, unknown))).collect()
         }
     }
 }
 
 /// As Helm merges: mappings key by key, and anything else as a whole.
-pub(super) fn merge(base: Value, over: Value) -> Value {
+pub(super) fn merge(base: YamlValue, over: YamlValue) -> YamlValue {
     match (base, over) {
-        (base, Value::Missing) => base,
-        (Value::Map(base, _), Value::Map(over, span)) => {
-            let mut below: HashMap<String, (Text, Value)> =
+        (base, YamlValue::Missing) => base,
+        (YamlValue::Map(base, _), YamlValue::Map(over, span)) => {
+            let mut below: HashMap<String, (Text, YamlValue)> =
                 base.into_iter().map(|entry| (entry.0.to_string(), entry)).collect();
-            let mut merged = |(key, value): (Text, Value)| {
-                let base = below.remove(key.as_str()).map_or(Value::Missing, |entry| entry.1);
+            let mut merged = |(key, value): (Text, YamlValue)| {
+                let base = below.remove(key.as_str()).map_or(YamlValue::Missing, |entry| entry.1);
                 (key, merge(base, value))
             };
             let mut entries: Vec<_> = over.into_iter().map(&mut merged).collect();
             entries.extend(below.into_values());
-            Value::Map(entries, span)
+            YamlValue::Map(entries, span)
         }
         (_, over) => over,
     }
 }
 
 /// A scalar in the values.
-pub(super) struct Leaf<'v> {
+pub(super) struct ValuesLeaf<'v> {
     /// Its keys, with dots between them.
     path: String,
     /// `None` in a list.
@@ -67,7 +67,7 @@ pub(super) struct Leaf<'v> {
     pub(super) is_in_list: bool,
 }
 
-impl Leaf<'_> {
+impl ValuesLeaf<'_> {
     pub(super) fn is_at(&self, path: &str) -> bool {
         self.path == path && self.key.is_some()
     }
@@ -78,14 +78,14 @@ impl Leaf<'_> {
 }
 
 /// The values of one chart, by what a template prints for them.
-pub(super) struct Values<'v> {
-    pub(super) root: &'v Value,
-    leaves: HashMap<String, Vec<Leaf<'v>>>,
+pub(super) struct ChartValues<'v> {
+    pub(super) root: &'v YamlValue,
+    leaves: HashMap<String, Vec<ValuesLeaf<'v>>>,
 }
 
-impl<'v> Values<'v> {
-    pub(super) fn new(root: &'v Value) -> Values<'v> {
-        let mut leaves: HashMap<String, Vec<Leaf<'v>>> = HashMap::default();
+impl<'v> ChartValues<'v> {
+    pub(super) fn new(root: &'v YamlValue) -> ChartValues<'v> {
+        let mut leaves: HashMap<String, Vec<ValuesLeaf<'v>>> = HashMap::default();
         let mut open = vec![(String::new(), None, root, None, false)];
         while let Some((path, key, value, item, is_in_list)) = open.pop() {
             for one in value.list() {
@@ -102,7 +102,7 @@ impl<'v> Values<'v> {
                 open.push((below, Some(key), one, item, is_in_list));
             }
             if let Some(text) = value.scalar() {
-                leaves.entry(printed(text.as_str())).or_default().push(Leaf {
+                leaves.entry(printed(text.as_str())).or_default().push(ValuesLeaf {
                     path,
                     key,
                     text,
@@ -111,10 +111,10 @@ impl<'v> Values<'v> {
                 });
             }
         }
-        Values { root, leaves }
+        ChartValues { root, leaves }
     }
 
-    pub(super) fn equal_to(&self, word: &str) -> &[Leaf<'v>] {
+    pub(super) fn equal_to(&self, word: &str) -> &[ValuesLeaf<'v>] {
         self.leaves
             .get(&printed(word))
             .filter(|all| all.len() <= MOST_EQUAL && !word.is_empty())
@@ -129,13 +129,13 @@ impl<'v> Values<'v> {
     /// Does `if` take the value at a path for true? `None` if that is not sure.
     pub(super) fn truth(&self, path: &str) -> Option<bool> {
         match self.root.at(path) {
-            Value::Missing => Some(false),
-            Value::Unknown(_) => None,
-            Value::List(items, _) => Some(!items.is_empty()),
-            Value::Map(entries, _) => Some(!entries.is_empty()),
-            Value::Scalar(_, None) => Some(false),
-            Value::Scalar(text, Some(Type::Text)) => Some(!text.as_str().is_empty()),
-            Value::Scalar(text, _) => Some(
+            YamlValue::Missing => Some(false),
+            YamlValue::Unknown(_) => None,
+            YamlValue::List(items, _) => Some(!items.is_empty()),
+            YamlValue::Map(entries, _) => Some(!entries.is_empty()),
+            YamlValue::Scalar(_, None) => Some(false),
+            YamlValue::Scalar(text, Some(KubernetesType::Text)) => Some(!text.as_str().is_empty()),
+            YamlValue::Scalar(text, _) => Some(
                 !["false", "no", "off", "n", "0", "0.0"]
                     .contains(&text.as_str().to_ascii_lowercase().as_str()),
             ),

@@ -1,6 +1,6 @@
 //! Finds the program of a command behind wrappers such as `sudo`, and its arguments behind options such as `docker --context`.
 
-use kraftlint_knowledge::script::{self, Command, Word};
+use kraftlint_knowledge::script::{self, Command, ShellWord};
 use kraftlint_reading::source::path;
 
 /// The options that choose the machine of Docker or Podman.
@@ -23,10 +23,10 @@ const WITH_VALUE: [&str; 9] = [
 #[derive(Clone, Copy)]
 pub(crate) struct BareCommand<'c> {
     /// `sudo -u ops A=b` in `sudo -u ops A=b docker compose up`.
-    pub(crate) wrappers: &'c [Word],
+    pub(crate) wrappers: &'c [ShellWord],
     /// `None` if the command only has assignments.
-    pub(crate) program: Option<&'c Word>,
-    pub(crate) arguments: &'c [Word],
+    pub(crate) program: Option<&'c ShellWord>,
+    pub(crate) arguments: &'c [ShellWord],
     /// The value of `--context` or `-H`.
     pub(crate) engine: Option<&'c str>,
 }
@@ -85,7 +85,7 @@ fn runs_containers(program: &str) -> bool {
 }
 
 /// Skips `$SUDO` in `$SUDO docker`, and the variables in `env $(cat prod.env) A=b docker`.
-fn behind_unknown_words(words: &[Word]) -> &[Word] {
+fn behind_unknown_words(words: &[ShellWord]) -> &[ShellWord] {
     let count = words.iter().take_while(|word| only_leads_on(word)).count();
     match words.get(count..) {
         Some(rest @ [program, ..]) if runs_containers(path::file_name(program.text.as_str())) => rest,
@@ -93,6 +93,6 @@ fn behind_unknown_words(words: &[Word]) -> &[Word] {
     }
 }
 
-fn only_leads_on(word: &Word) -> bool {
+fn only_leads_on(word: &ShellWord) -> bool {
     word.text.slice().is_all_hole() || word.text.as_str().contains('=')
 }

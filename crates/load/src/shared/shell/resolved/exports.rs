@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::folder::Folder;
-use kraftlint_knowledge::script::{self, Command, Word};
+use super::folder::ShellDirectory;
+use kraftlint_knowledge::script::{self, Command, ShellWord};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::Text;
@@ -14,10 +14,10 @@ pub(crate) const BYTES_OF_VARIABLE: usize = 1000;
 
 /// The variables that a command gets from its script.
 #[derive(Clone, Default)]
-pub(crate) struct Exports {
+pub(crate) struct ExportedVariables {
     /// By name. There are several if branches set it.
-    pub(crate) variables: BTreeMap<String, Vec<Export>>,
-    pub(crate) loads: Vec<Load>,
+    pub(crate) variables: BTreeMap<String, Vec<ExportedValue>>,
+    pub(crate) loads: Vec<VariableImport>,
     /// The names that the shell has unset, or set without `export`. A loaded file or the caller may have exported them.
     pub(super) changed: BTreeSet<String>,
     /// The names that make exports without giving them a value. An included file or the caller may have one.
@@ -28,7 +28,7 @@ pub(crate) struct Exports {
 
 /// One value of an exported variable.
 #[derive(Clone)]
-pub(crate) struct Export {
+pub(crate) struct ExportedValue {
     pub(crate) name: Text,
     pub(crate) value: Text,
     /// Where people find it: its name, or the line or section that exports it.
@@ -42,13 +42,13 @@ pub(crate) struct Export {
 
 /// A command that may set any variable: `source FILE`, `export $(cat FILE)` or `eval "$(…)"`.
 #[derive(Clone)]
-pub(crate) struct Load {
+pub(crate) struct VariableImport {
     /// The file of `source`. It may have holes.
     pub(crate) path: Option<String>,
     pub(crate) place: Span,
     pub(crate) kind: LoadKind,
     /// The folder in which it runs.
-    pub(super) folder: Rc<Folder>,
+    pub(super) folder: Rc<ShellDirectory>,
     pub(crate) is_certain: bool,
     /// The command goes on without the file: `-include`, `[ -f FILE ] && . FILE` or `EnvironmentFile=-FILE`.
     pub(super) is_optional: bool,
@@ -69,8 +69,8 @@ pub(crate) enum LoadKind {
 
 /// The exported variables of one shell.
 #[derive(Clone, Default)]
-pub(super) struct Environment {
-    pub(super) exports: Rc<Exports>,
+pub(super) struct ShellExports {
+    pub(super) exports: Rc<ExportedVariables>,
     /// `set -a`, with whether that has certainly run.
     exports_all: Option<bool>,
     /// The file whose existence was tested last.
@@ -81,18 +81,18 @@ pub(super) struct Environment {
 
 #[derive(Clone, Default)]
 struct Function {
-    exports: Vec<Export>,
+    exports: Vec<ExportedValue>,
     /// The programs that it runs. They may be functions that are defined further down.
     programs: BTreeSet<String>,
 }
 
-impl Environment {
-    pub(super) fn new(exports: Rc<Exports>) -> Environment {
-        Environment { exports, ..Environment::default() }
+impl ShellExports {
+    pub(super) fn new(exports: Rc<ExportedVariables>) -> ShellExports {
+        ShellExports { exports, ..ShellExports::default() }
     }
 
     /// Takes in the next command of the shell.
-    pub(super) fn follow(&mut self, command: &Command, folder: &Rc<Folder>) {
+    pub(super) fn follow(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
         if let Some(name) = script::function_of(command) {
             self.function_mut(name).programs.insert(command.program().to_owned());
         }
@@ -138,9 +138,9 @@ impl Environment {
         Rc::make_mut(Rc::make_mut(&mut self.functions).entry(name.to_owned()).or_default())
     }
 
-    fn source(&mut self, command: &Command, folder: &Rc<Folder>) {
+    fn source(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
         let written = command.texts().nth(1);
-        let load = Load {
+        let load = VariableImport {
             path: written.map(|path| path.trim_start_matches('-').to_owned()),
             // In a unit, a `-` says that the file is optional.
             is_optional: written.is_some_and(|path| path.starts_with('-'))
@@ -149,16 +149,16 @@ impl Environment {
             is_certain: !command.is_conditional && self.exports_all != Some(false),
             // Only the `EnvironmentFile` of a unit delegates.
             exports_all: self.exports_all.is_some() || command.delegates,
-            ..Load::of_lines(command.span, folder)
+            ..VariableImport::of_lines(command.span, folder)
         };
         self.exports_mut().loads.push(load);
     }
 
-    fn load_output(&mut self, command: &Command, folder: &Rc<Folder>) {
-        let load = Load {
+    fn load_output(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
+        let load = VariableImport {
             is_certain: !command.is_conditional,
             is_optional: self.is_behind_test(command, None),
-            ..Load::of_lines(command.span, folder)
+            ..VariableImport::of_lines(command.span, folder)
         };
         self.exports_mut().loads.push(load);
     }
@@ -169,7 +169,7 @@ impl Environment {
         load.is_conditional && self.tested.as_ref().is_some_and(is_tested)
     }
 
-    fn assign(&mut self, command: &Command, folder: &Rc<Folder>) {
+    fn assign(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
         let is_certain = !command.is_conditional;
         let is_export = command.program() == "export" || command.texts().any(|word| has_flag(word, '-', 'x'));
 
@@ -201,35 +201,50 @@ impl Environment {
         }
     }
 
-    fn exports_mut(&mut self) -> &mut Exports {
+    fn exports_mut(&mut self) -> &mut ExportedVariables {
         Rc::make_mut(&mut self.exports)
     }
 }
 
-impl Export {
+impl ExportedValue {
     /// A value that is always set, before any load.
-    pub(super) fn new(name: Text, value: Text) -> Export {
-        Export { place: name.span(), name, value, is_certain: true, is_default: false, earlier_loads: 0 }
+    pub(super) fn new(name: Text, value: Text) -> ExportedValue {
+        ExportedValue {
+            place: name.span(),
+            name,
+            value,
+            is_certain: true,
+            is_default: false,
+            earlier_loads: 0,
+        }
     }
 }
 
-impl Load {
+impl VariableImport {
     /// Whether its file may give a program any variable. Without a plain `export`, make only passes on those that it is told to.
     pub(crate) fn may_export_any(&self) -> bool {
         self.exports_all || self.kind == LoadKind::Source
     }
 
     /// A load that always runs, and exports each line of a file or of a program's output.
-    pub(super) fn of_lines(place: Span, folder: &Rc<Folder>) -> Load {
+    pub(super) fn of_lines(place: Span, folder: &Rc<ShellDirectory>) -> VariableImport {
         let folder = Rc::clone(folder);
         let kind = LoadKind::Lines;
-        Load { path: None, place, kind, folder, is_certain: true, is_optional: false, exports_all: true }
+        VariableImport {
+            path: None,
+            place,
+            kind,
+            folder,
+            is_certain: true,
+            is_optional: false,
+            exports_all: true,
+        }
     }
 }
 
-impl Exports {
-    pub(super) fn cut_off() -> Exports {
-        Exports { is_cut_off: true, ..Exports::default() }
+impl ExportedVariables {
+    pub(super) fn cut_off() -> ExportedVariables {
+        ExportedVariables { is_cut_off: true, ..ExportedVariables::default() }
     }
 
     pub(crate) fn is_exported(&self, name: &str) -> bool {
@@ -238,11 +253,11 @@ impl Exports {
 
     /// What the program of a command gets of these, behind its assignments and its `wrappers`.
     pub(super) fn passed_through(
-        self: &Rc<Exports>,
+        self: &Rc<ExportedVariables>,
         command: &Command,
-        wrappers: &[Word],
-        folder: &Rc<Folder>,
-    ) -> Rc<Exports> {
+        wrappers: &[ShellWord],
+        folder: &Rc<ShellDirectory>,
+    ) -> Rc<ExportedVariables> {
         let mut exports = Rc::clone(self);
         for (name, value) in &command.assignments {
             Rc::make_mut(&mut exports).set(name.clone(), value.clone(), true);
@@ -252,9 +267,9 @@ impl Exports {
         for (at, word) in wrappers.iter().enumerate() {
             is_behind_env |= path::file_name(word.text.as_str()) == "env";
             if drops_variables(wrappers.get(at..).unwrap_or_default()) {
-                exports = Rc::new(Exports::cut_off());
+                exports = Rc::new(ExportedVariables::cut_off());
             } else if is_behind_env && word.text.slice().is_all_hole() {
-                Rc::make_mut(&mut exports).loads.push(Load::of_lines(word.span, folder));
+                Rc::make_mut(&mut exports).loads.push(VariableImport::of_lines(word.span, folder));
             } else if is_behind_env && word.text.as_str() == "-u" {
                 wrappers
                     .get(at + 1)
@@ -280,20 +295,24 @@ impl Exports {
     }
 
     fn set(&mut self, name: Text, value: Text, is_certain: bool) {
-        self.add(Export { is_certain, earlier_loads: self.loads.len(), ..Export::new(name, value) });
+        self.add(ExportedValue {
+            is_certain,
+            earlier_loads: self.loads.len(),
+            ..ExportedValue::new(name, value)
+        });
     }
 
     /// Adds a value that the variable may have instead of its present ones.
-    pub(super) fn add_possible(&mut self, export: &Export) {
+    pub(super) fn add_possible(&mut self, export: &ExportedValue) {
         if !self.has(export) {
-            self.add(Export { is_certain: false, earlier_loads: self.loads.len(), ..export.clone() });
+            self.add(ExportedValue { is_certain: false, earlier_loads: self.loads.len(), ..export.clone() });
         }
     }
 
     /// Adds what the same command gets on `other` occasions. Only what both have stays certain.
-    pub(super) fn add_alternative(&mut self, other: &Exports) {
+    pub(super) fn add_alternative(&mut self, other: &ExportedVariables) {
         let further_loads = other.loads.iter().skip(self.loads.len());
-        self.loads.extend(further_loads.map(|load| Load { is_certain: false, ..load.clone() }));
+        self.loads.extend(further_loads.map(|load| VariableImport { is_certain: false, ..load.clone() }));
         self.changed.extend(other.changed.iter().cloned());
         for (name, values) in &mut self.variables {
             if !other.variables.contains_key(name) {
@@ -304,26 +323,26 @@ impl Exports {
     }
 
     /// Adds what a shell has exported and loaded between an `earlier` state and a `later` one.
-    pub(super) fn add_changes(&mut self, earlier: &Exports, later: &Exports) {
+    pub(super) fn add_changes(&mut self, earlier: &ExportedVariables, later: &ExportedVariables) {
         self.loads.extend(later.loads.iter().skip(earlier.loads.len()).cloned());
         for name in later.changed.difference(&earlier.changed) {
             self.unset(name);
         }
         for export in later.variables.values().flatten().filter(|export| !earlier.has(export)) {
             if export.is_certain {
-                self.add(Export { earlier_loads: self.loads.len(), ..export.clone() });
+                self.add(ExportedValue { earlier_loads: self.loads.len(), ..export.clone() });
             } else {
                 self.add_possible(export);
             }
         }
     }
 
-    fn has(&self, export: &Export) -> bool {
+    fn has(&self, export: &ExportedValue) -> bool {
         let mut values = self.variables.get(export.name.as_str()).into_iter().flatten();
         values.any(|own| own.place == export.place)
     }
 
-    pub(super) fn add(&mut self, export: Export) {
+    pub(super) fn add(&mut self, export: ExportedValue) {
         let values = self.variables.entry(export.name.to_string()).or_default();
         if export.is_certain {
             values.clear();
@@ -333,7 +352,7 @@ impl Exports {
 }
 
 /// Do these words begin with a wrapper that does not pass variables on?
-fn drops_variables(words: &[Word]) -> bool {
+fn drops_variables(words: &[ShellWord]) -> bool {
     let mut words = words.iter().map(|word| word.text.as_str());
     match words.next().map(path::file_name) {
         Some("sudo") => !words.any(|word| has_flag(word, '-', 'E') || word.starts_with("--preserve-env")),
@@ -363,7 +382,7 @@ fn has_flag(word: &str, sign: char, letter: char) -> bool {
     word.strip_prefix(sign).is_some_and(|letters| !letters.starts_with('-') && letters.contains(letter))
 }
 
-fn assignment(word: &Word) -> Option<(Text, Text)> {
+fn assignment(word: &ShellWord) -> Option<(Text, Text)> {
     let (name, value) = word.text.slice().split_once(b'=')?;
     is_name(name.as_str()).then(|| (name.to_text(), value.to_text()))
 }

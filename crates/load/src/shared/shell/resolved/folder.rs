@@ -8,7 +8,7 @@ const HOME: &str = "~";
 
 /// Where a shell is, seen from the folder in which it began.
 #[derive(Clone, Default)]
-pub(crate) struct Folder {
+pub(crate) struct ShellDirectory {
     /// All of its path, with holes. It is absolute or begins with `~` if the script says where it is on its host.
     pub(crate) path: String,
     /// The part of the path behind the last unknown folder, which is usually that of the script or of the repository.
@@ -23,29 +23,29 @@ pub(crate) struct Folder {
     pub(crate) place: Option<Span>,
 }
 
-impl Folder {
-    pub(super) fn home() -> Folder {
-        Folder { path: HOME.to_owned(), ..Folder::default() }
+impl ShellDirectory {
+    pub(super) fn home() -> ShellDirectory {
+        ShellDirectory { path: HOME.to_owned(), ..ShellDirectory::default() }
     }
 
     /// Where `cd written` leads from here.
-    pub(crate) fn enter(&self, written: &str) -> Folder {
+    pub(crate) fn enter(&self, written: &str) -> ShellDirectory {
         let path = path_on_host(&self.path, written);
         let below_unknown =
             written.strip_prefix(HOLE).filter(|rest| rest.is_empty() || rest.starts_with('/'));
         match below_unknown {
             Some(rest) => {
                 let way = path::normalise(rest.trim_start_matches('/'));
-                Folder { path, way, is_guessed: true, ..Folder::default() }
+                ShellDirectory { path, way, is_guessed: true, ..ShellDirectory::default() }
             }
-            None => Folder { path, way: path_on_host(&self.way, written), place: None, ..*self },
+            None => ShellDirectory { path, way: path_on_host(&self.way, written), place: None, ..*self },
         }
     }
 
     /// A folder of which nothing is known, as after a `popd` without a `pushd`.
-    pub(super) fn lost(&self) -> Folder {
+    pub(super) fn lost(&self) -> ShellDirectory {
         let way = HOLE.to_string();
-        Folder { path: path_on_host(&self.path, &way), way, ..*self }
+        ShellDirectory { path: path_on_host(&self.path, &way), way, ..*self }
     }
 
     /// The folders of the repository that it may be, the likeliest first. People run a `script` from its folder, or from one above it.

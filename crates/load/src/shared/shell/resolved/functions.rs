@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::exports::{BYTES_OF_VARIABLE, Exports};
+use super::exports::{BYTES_OF_VARIABLE, ExportedVariables};
 use super::shells::{ResolvedCommand, commands_of};
-use crate::shared::shell::routines::Shell;
+use crate::shared::shell::routines::ShellSession;
 use kraftlint_knowledge::script;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -12,7 +12,7 @@ use kraftlint_reading::source::Span;
 
 /// The commands of a shell in the order of its text. Those in a function have the variables of all of its callers.
 pub(crate) fn commands_as_called<'s>(
-    shell: &'s Shell,
+    shell: &'s ShellSession,
     budget: &Budget,
 ) -> impl Iterator<Item = ResolvedCommand<'s>> + use<'s> {
     let calls = Calls::find(shell, budget);
@@ -34,30 +34,30 @@ pub(crate) fn commands_as_called<'s>(
 struct Calls<'s> {
     functions: HashMap<&'s str, Function<'s>>,
     /// The variables behind the last command.
-    at_end: Rc<Exports>,
+    at_end: Rc<ExportedVariables>,
 }
 
 #[derive(Default)]
 struct Function<'s> {
     /// The variables in front of its text.
-    at_definition: Option<Rc<Exports>>,
+    at_definition: Option<Rc<ExportedVariables>>,
     /// The names of the variables that it sets.
     assigned: Vec<Span>,
     /// What the calls outside of any function give it. A value is only certain if all of them have it.
-    from_outside: Option<Rc<Exports>>,
+    from_outside: Option<Rc<ExportedVariables>>,
     /// The functions that call it, each with the assignments in front of that call.
-    callers: Vec<(&'s str, Rc<Exports>)>,
+    callers: Vec<(&'s str, Rc<ExportedVariables>)>,
 }
 
 /// The function whose commands are being listed.
 struct Body<'s> {
     name: &'s str,
-    at_definition: Rc<Exports>,
-    from_callers: Rc<Exports>,
+    at_definition: Rc<ExportedVariables>,
+    from_callers: Rc<ExportedVariables>,
 }
 
 impl<'s> Calls<'s> {
-    fn find(shell: &'s Shell, budget: &Budget) -> Calls<'s> {
+    fn find(shell: &'s ShellSession, budget: &Budget) -> Calls<'s> {
         let mut calls = Calls::default();
         if shell.commands().any(|command| script::function_of(command).is_some()) {
             for resolved in commands_of(shell).take_while(|_| budget.spend(1)) {
@@ -88,7 +88,7 @@ impl<'s> Calls<'s> {
         variables.retain(|_, values| !values.is_empty());
     }
 
-    fn add(&mut self, shell: &Shell, resolved: &ResolvedCommand<'s>) {
+    fn add(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'s>) {
         let command = resolved.command;
         let around = script::function_of(command);
         if let Some(name) = around {
@@ -106,7 +106,8 @@ impl<'s> Calls<'s> {
         let function = self.functions.entry(command.program()).or_default();
         match around {
             Some(caller) => {
-                let assigned = Rc::<Exports>::default().passed_through(command, &[], &resolved.folder);
+                let assigned =
+                    Rc::<ExportedVariables>::default().passed_through(command, &[], &resolved.folder);
                 function.callers.push((caller, assigned));
             }
             None => join(&mut function.from_outside, &resolved.exports()),
@@ -119,7 +120,7 @@ impl<'s> Calls<'s> {
     }
 
     /// What a function gets from all calls that lead to it.
-    fn given_to(&self, name: &'s str) -> Rc<Exports> {
+    fn given_to(&self, name: &'s str) -> Rc<ExportedVariables> {
         let (mut joined, mut assigned) = (None, Vec::new());
         let (mut open, mut seen) = (vec![name], HashSet::from_iter([name]));
         while let Some(function) = open.pop().and_then(|name| self.functions.get(name)) {
@@ -143,7 +144,7 @@ impl<'s> Calls<'s> {
     }
 }
 
-fn join(joined: &mut Option<Rc<Exports>>, exports: &Rc<Exports>) {
+fn join(joined: &mut Option<Rc<ExportedVariables>>, exports: &Rc<ExportedVariables>) {
     match joined {
         None => *joined = Some(Rc::clone(exports)),
         Some(known) if Rc::ptr_eq(known, exports) => {}
@@ -153,7 +154,7 @@ fn join(joined: &mut Option<Rc<Exports>>, exports: &Rc<Exports>) {
 
 impl Body<'_> {
     /// The variables of the callers, and then what the function itself has exported or loaded up to `so_far`.
-    fn on_top_of_callers(&self, so_far: &Rc<Exports>) -> Rc<Exports> {
+    fn on_top_of_callers(&self, so_far: &Rc<ExportedVariables>) -> Rc<ExportedVariables> {
         let mut exports = Rc::clone(&self.from_callers);
         if !Rc::ptr_eq(so_far, &self.at_definition) {
             Rc::make_mut(&mut exports).add_changes(&self.at_definition, so_far);

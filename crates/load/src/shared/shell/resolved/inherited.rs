@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::exports::{Export, Exports};
+use super::exports::{ExportedValue, ExportedVariables};
 use super::make::MakeExports;
 use crate::shared::shell::routines::Routine;
 use crate::shared::yaml::yaml_fields::at;
@@ -11,48 +11,48 @@ use crate::shared::yaml::yaml_parts::pairs;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
-use kraftlint_reading::yaml::{NodeId, Tree};
+use kraftlint_reading::yaml::{NodeId, YamlTree};
 
 /// The keys under which a pipeline, a job or a step has its variables.
 const SECTIONS: [&str; 3] = ["env", "environment", "variables"];
 
 /// The file around a shell.
-pub(crate) enum Surroundings {
+pub(crate) enum EnclosingFile {
     /// A script or a unit, which adds nothing.
     Plain,
-    Pipeline(Pipeline),
+    Pipeline(PipelineFile),
     Makefile(MakeExports),
 }
 
 /// The file of a pipeline.
-pub(crate) struct Pipeline {
-    tree: Rc<Tree>,
+pub(crate) struct PipelineFile {
+    tree: Rc<YamlTree>,
     /// The variables that each list of mappings gives. Most steps share theirs.
-    known: RefCell<HashMap<Vec<NodeId>, Rc<Exports>>>,
+    known: RefCell<HashMap<Vec<NodeId>, Rc<ExportedVariables>>>,
 }
 
-impl Surroundings {
-    pub(crate) fn of_pipeline(tree: Rc<Tree>) -> Surroundings {
-        Surroundings::Pipeline(Pipeline { tree, known: RefCell::default() })
+impl EnclosingFile {
+    pub(crate) fn of_pipeline(tree: Rc<YamlTree>) -> EnclosingFile {
+        EnclosingFile::Pipeline(PipelineFile { tree, known: RefCell::default() })
     }
 
     /// What the command at `place` inherits.
-    pub(crate) fn exports_at(&self, routine: &Routine, place: Span) -> Rc<Exports> {
+    pub(crate) fn exports_at(&self, routine: &Routine, place: Span) -> Rc<ExportedVariables> {
         match self {
-            Surroundings::Plain => Rc::default(),
-            Surroundings::Pipeline(pipeline) => pipeline.exports_at(routine, place),
-            Surroundings::Makefile(exports) => exports.for_target(&routine.name),
+            EnclosingFile::Plain => Rc::default(),
+            EnclosingFile::Pipeline(pipeline) => pipeline.exports_at(routine, place),
+            EnclosingFile::Makefile(exports) => exports.for_target(&routine.name),
         }
     }
 }
 
-impl Pipeline {
-    fn exports_at(&self, routine: &Routine, place: Span) -> Rc<Exports> {
+impl PipelineFile {
+    fn exports_at(&self, routine: &Routine, place: Span) -> Rc<ExportedVariables> {
         // A step may be an alias of one outside its job.
         let place = if routine.place.contains(place) { place } else { last_byte(routine.place) };
         let mut known = self.known.borrow_mut();
         let exports = known.entry(self.mappings_with_variables(place)).or_insert_with_key(|mappings| {
-            let mut exports = Exports::default();
+            let mut exports = ExportedVariables::default();
             mappings.iter().for_each(|node| add_section(&self.tree, *node, &mut exports));
             Rc::new(exports)
         });
@@ -81,7 +81,7 @@ fn last_byte(span: Span) -> Span {
 }
 
 /// The way from `root` down to `place`.
-fn nodes_around(tree: &Tree, root: NodeId, place: Span) -> Vec<NodeId> {
+fn nodes_around(tree: &YamlTree, root: NodeId, place: Span) -> Vec<NodeId> {
     let is_around = |node: &NodeId| tree.span(*node).contains(place);
     let child = |node: &NodeId| {
         let values = pairs(tree, *node).iter().map(|(_, value)| *value);
@@ -91,7 +91,7 @@ fn nodes_around(tree: &Tree, root: NodeId, place: Span) -> Vec<NodeId> {
 }
 
 /// Adds the variables of a pipeline, a job or a step. They replace those from further out.
-fn add_section(tree: &Tree, node: NodeId, exports: &mut Exports) {
+fn add_section(tree: &YamlTree, node: NodeId, exports: &mut ExportedVariables) {
     for key in SECTIONS {
         let Some(entry) = tree.get(node, key) else { continue };
         let Some(section) = tree.resolve(entry.value) else { continue };
@@ -103,7 +103,7 @@ fn add_section(tree: &Tree, node: NodeId, exports: &mut Exports) {
             let Some(name) = tree.text(name) else { continue };
             let value = tree.text(value).filter(|value| !value.as_str().contains(['$', '{']));
             let value = value.unwrap_or_else(|| Text::hole(name.span()));
-            exports.add(Export { place: tree.span(entry.key), ..Export::new(name, value) });
+            exports.add(ExportedValue { place: tree.span(entry.key), ..ExportedValue::new(name, value) });
         }
     }
 }

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use super::exports::{Export, Exports, Load, LoadKind, is_name};
-use kraftlint_knowledge::script::makefile::{self, Assignment, Line};
+use super::exports::{ExportedValue, ExportedVariables, LoadKind, VariableImport, is_name};
+use kraftlint_knowledge::script::makefile::{self, MakeAssignment, MakeLine};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Slice, Text};
@@ -13,9 +13,9 @@ use kraftlint_reading::words::contains_any;
 
 /// What a makefile exports.
 pub(crate) struct MakeExports {
-    of_all: Rc<Exports>,
+    of_all: Rc<ExportedVariables>,
     /// The variables that single targets have on top of those.
-    of_targets: HashMap<String, Vec<Export>>,
+    of_targets: HashMap<String, Vec<ExportedValue>>,
 }
 
 impl MakeExports {
@@ -27,7 +27,7 @@ impl MakeExports {
             of_all.loads.iter_mut().for_each(|load| load.kind = LoadKind::Verbatim);
         }
 
-        let mut of_targets: HashMap<String, Vec<Export>> = HashMap::default();
+        let mut of_targets: HashMap<String, Vec<ExportedValue>> = HashMap::default();
         for line in &lines {
             let Some((targets, rest)) = line.for_targets() else { continue };
             let Some(export) = assigned(rest, of_all.loads.len()) else { continue };
@@ -41,7 +41,7 @@ impl MakeExports {
                     of_targets
                         .entry(target.to_owned())
                         .or_default()
-                        .push(Export { is_certain, ..export.clone() });
+                        .push(ExportedValue { is_certain, ..export.clone() });
                 }
             }
         }
@@ -49,7 +49,7 @@ impl MakeExports {
     }
 
     /// What the recipe of a target gets.
-    pub(crate) fn for_target(&self, target: &str) -> Rc<Exports> {
+    pub(crate) fn for_target(&self, target: &str) -> Rc<ExportedVariables> {
         let mut exports = Rc::clone(&self.of_all);
         for export in self.of_targets.get(target).into_iter().flatten() {
             Rc::make_mut(&mut exports).add(export.clone());
@@ -59,17 +59,17 @@ impl MakeExports {
 }
 
 /// Whether the makefile has a construct that is not followed, and that may rewrite or withhold the values of an included file.
-fn may_change_included_values(code: &str, lines: &[Line<'_>]) -> bool {
+fn may_change_included_values(code: &str, lines: &[MakeLine<'_>]) -> bool {
     let is_guarded =
-        |line: &Line<'_>| line.is_conditional && contains_any(line.text.as_str(), &["export", "include"]);
+        |line: &MakeLine<'_>| line.is_conditional && contains_any(line.text.as_str(), &["export", "include"]);
     contains_any(code, &["$(eval", "define ", "export $(", "override ", "unexport"])
         || lines.iter().any(is_guarded) && !code.contains("$(wildcard")
 }
 
-fn exported_to_all(lines: &[Line<'_>], exports_all: bool) -> Exports {
-    let mut exports = Exports::default();
+fn exported_to_all(lines: &[MakeLine<'_>], exports_all: bool) -> ExportedVariables {
+    let mut exports = ExportedVariables::default();
     // `None` if a variable is set several times, or under a condition.
-    let mut values: HashMap<String, Option<Export>> = HashMap::default();
+    let mut values: HashMap<String, Option<ExportedValue>> = HashMap::default();
     let mut named = HashSet::default();
     for line in lines {
         exports.loads.extend(included(*line, exports_all));
@@ -91,7 +91,7 @@ fn exported_to_all(lines: &[Line<'_>], exports_all: bool) -> Exports {
         for name in exported(line.text.as_str(), exports_all) {
             match values.get(name) {
                 _ if withdrawn.contains(name) => exports.add(unknown(name, place, &exports)),
-                Some(Some(export)) => exports.add(Export { place, ..export.clone() }),
+                Some(Some(export)) => exports.add(ExportedValue { place, ..export.clone() }),
                 Some(None) => exports.add(unknown(name, place, &exports)),
                 None => _ = exports.passed_on.insert(name.to_owned()),
             }
@@ -101,26 +101,35 @@ fn exported_to_all(lines: &[Line<'_>], exports_all: bool) -> Exports {
 }
 
 /// A variable whose value is not known, whatever the included files say.
-fn unknown(name: &str, place: Span, exports: &Exports) -> Export {
-    let export = Export::new(Text::decoded(name, place), Text::hole(place));
-    Export { is_certain: false, earlier_loads: exports.loads.len(), ..export }
+fn unknown(name: &str, place: Span, exports: &ExportedVariables) -> ExportedValue {
+    let export = ExportedValue::new(Text::decoded(name, place), Text::hole(place));
+    ExportedValue { is_certain: false, earlier_loads: exports.loads.len(), ..export }
 }
 
-fn included(line: Line<'_>, exports_all: bool) -> Vec<Load> {
+fn included(line: MakeLine<'_>, exports_all: bool) -> Vec<VariableImport> {
     // The usual condition is `ifneq (,$(wildcard FILE))`.
     let is_optional = !line.text.as_str().starts_with("include") || line.is_conditional;
-    let load = || Load { is_optional, exports_all, ..Load::of_lines(line.text.span(), &Rc::default()) };
+    let load = || VariableImport {
+        is_optional,
+        exports_all,
+        ..VariableImport::of_lines(line.text.span(), &Rc::default())
+    };
     let paths = line.included().map(|file| file.replace('$', &HOLE.to_string()));
-    paths.map(|path| Load { path: Some(path), ..load() }).collect()
+    paths.map(|path| VariableImport { path: Some(path), ..load() }).collect()
 }
 
 /// The variable in `export A ?= b`, behind this many loads. Its value is a hole if make works it out.
-fn assigned(line: Slice<'_>, earlier_loads: usize) -> Option<Export> {
-    let Assignment { name, value, is_default } =
+fn assigned(line: Slice<'_>, earlier_loads: usize) -> Option<ExportedValue> {
+    let MakeAssignment { name, value, is_default } =
         makefile::assignment(line).filter(|one| is_name(one.name.as_str()))?;
     // An included file wins over `?=`, wherever it stands.
     let earlier_loads = if is_default { 0 } else { earlier_loads };
-    Some(Export { place: line.span(), is_default, earlier_loads, ..Export::new(name.to_text(), value) })
+    Some(ExportedValue {
+        place: line.span(),
+        is_default,
+        earlier_loads,
+        ..ExportedValue::new(name.to_text(), value)
+    })
 }
 
 /// `export` alone, or with a list that make works out.

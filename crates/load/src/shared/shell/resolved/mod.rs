@@ -11,6 +11,6 @@ pub(crate) mod sourced;
 pub(crate) mod variables;
 
 pub(crate) use bare::BareCommand;
-pub(crate) use folder::{Folder, is_on_host, path_on_host};
+pub(crate) use folder::{ShellDirectory, is_on_host, path_on_host};
 pub(crate) use functions::commands_as_called;
 pub(crate) use shells::{ResolvedCommand, commands_of, stays_in_folder};

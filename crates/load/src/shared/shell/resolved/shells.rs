@@ -4,9 +4,9 @@ use std::mem::{replace, take};
 use std::rc::Rc;
 
 use super::bare::BareCommand;
-use super::exports::{Environment, Exports};
-use super::folder::{Folder, is_on_host};
-use crate::shared::shell::routines::Shell;
+use super::exports::{ExportedVariables, ShellExports};
+use super::folder::{ShellDirectory, is_on_host};
+use crate::shared::shell::routines::ShellSession;
 use kraftlint_knowledge::script::{self, Command, Script};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Text};
@@ -15,15 +15,15 @@ use kraftlint_reading::text::{HOLE, Text};
 pub(crate) struct ResolvedCommand<'c> {
     pub(crate) command: &'c Command,
     pub(crate) bare: BareCommand<'c>,
-    pub(crate) folder: Rc<Folder>,
+    pub(crate) folder: Rc<ShellDirectory>,
     /// It may not run, or the `ssh` around it may not.
     pub(crate) is_conditional: bool,
-    pub(super) of_shell: Rc<Exports>,
+    pub(super) of_shell: Rc<ExportedVariables>,
 }
 
 impl ResolvedCommand<'_> {
     /// The variables that reach its program, behind `A=b`, `env` and `sudo`.
-    pub(crate) fn exports(&self) -> Rc<Exports> {
+    pub(crate) fn exports(&self) -> Rc<ExportedVariables> {
         self.of_shell.passed_through(self.command, self.bare.wrappers, &self.folder)
     }
 
@@ -38,7 +38,7 @@ impl ResolvedCommand<'_> {
 }
 
 /// The commands of a shell, in their order.
-pub(crate) fn commands_of(shell: &Shell) -> impl Iterator<Item = ResolvedCommand<'_>> {
+pub(crate) fn commands_of(shell: &ShellSession) -> impl Iterator<Item = ResolvedCommand<'_>> {
     let own = if shell.is_remote { Session::login() } else { Session::in_folder(&shell.folder) };
     let mut shells = Shells::new(Session { is_conditional: shell.is_optional(), ..own });
     let commands = shell.steps.iter().flat_map(|step| step.script().commands.iter().enumerate());
@@ -76,12 +76,12 @@ struct Session {
     /// How many hosts deep it is.
     hosts: usize,
     is_conditional: bool,
-    environment: Environment,
-    folder: Rc<Folder>,
+    environment: ShellExports,
+    folder: Rc<ShellDirectory>,
     /// Where `cd -` leads.
-    previous: Option<Rc<Folder>>,
+    previous: Option<Rc<ShellDirectory>>,
     /// Where each `popd` leads.
-    pushed: Vec<Rc<Folder>>,
+    pushed: Vec<Rc<ShellDirectory>>,
     /// The latest command was a `cd` that may not run.
     may_have_moved: bool,
 }
@@ -91,8 +91,8 @@ struct Launcher {
     span: Span,
     /// How many subshells are around it.
     depth: usize,
-    exports: Rc<Exports>,
-    folder: Rc<Folder>,
+    exports: Rc<ExportedVariables>,
+    folder: Rc<ShellDirectory>,
 }
 
 impl Shells {
@@ -159,7 +159,7 @@ impl Shells {
             return Session { hosts, is_conditional: self.was_conditional, ..Session::login() };
         }
         let (environment, folder) = match self.launchers.last().filter(|one| one.depth == self.inner.len()) {
-            Some(launcher) => (Environment::new(Rc::clone(&launcher.exports)), Rc::clone(&launcher.folder)),
+            Some(launcher) => (ShellExports::new(Rc::clone(&launcher.exports)), Rc::clone(&launcher.folder)),
             None => (outer.environment.clone(), Rc::clone(&outer.folder)),
         };
         Session { hosts, is_conditional: outer.is_conditional, environment, folder, ..Session::default() }
@@ -168,13 +168,13 @@ impl Shells {
 
 impl Session {
     fn in_folder(written: &str) -> Session {
-        Session { folder: Rc::new(Folder::default().enter(written)), ..Session::default() }
+        Session { folder: Rc::new(ShellDirectory::default().enter(written)), ..Session::default() }
     }
 
     /// A shell on another host. It gets neither the folder nor the variables.
     fn login() -> Session {
-        let environment = Environment::new(Rc::new(Exports::cut_off()));
-        Session { environment, folder: Rc::new(Folder::home()), ..Session::default() }
+        let environment = ShellExports::new(Rc::new(ExportedVariables::cut_off()));
+        Session { environment, folder: Rc::new(ShellDirectory::home()), ..Session::default() }
     }
 
     fn follow(&mut self, command: &Command) {
@@ -196,7 +196,7 @@ impl Session {
         self.previous = Some(left);
     }
 
-    fn enter(&mut self, written: &str, cd: &Command, is_other_branch: bool) -> Rc<Folder> {
+    fn enter(&mut self, written: &str, cd: &Command, is_other_branch: bool) -> Rc<ShellDirectory> {
         let mut folder = self.folder.enter(written);
         folder.is_conditional |= cd.is_conditional;
         folder.place = cd.words.last().map(|word| word.text.span());

@@ -4,17 +4,17 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::exports::{Load, LoadKind};
-use super::folder::{Folder, is_on_host};
+use super::exports::{LoadKind, VariableImport};
+use super::folder::{ShellDirectory, is_on_host};
 use crate::shared::files::full_of_nuls::FullOfNuls;
-use kraftlint_knowledge::script::makefile::{self, Assignment, Line};
+use kraftlint_knowledge::script::makefile::{self, MakeAssignment, MakeLine};
 use kraftlint_knowledge::script::{self, Command};
 use kraftlint_reading::by_name;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Files, Sources, Span, path};
 use kraftlint_reading::text::{HOLE, Holes as _, Text};
 
-/// A file of the repository that a [`Load`] reads. It is not made one of the sources, because most have nothing for Compose.
+/// A file of the repository that a [`VariableImport`] reads. It is not made one of the sources, because most have nothing for Compose.
 pub(crate) struct SourcedFile {
     pub(crate) path: String,
     /// In the order of its lines.
@@ -29,16 +29,16 @@ pub(crate) struct SourcedVariable {
     /// The file has `export` or `set -a` for it.
     pub(crate) is_exported: bool,
     /// `None` unless its line always runs and has a plain value.
-    pub(crate) literal: Option<Literal>,
+    pub(crate) literal: Option<SourcedValue>,
 }
 
 /// A plain value, with the places of its name and of itself in the file.
-pub(crate) struct Literal {
+pub(crate) struct SourcedValue {
     pub(crate) value: String,
     pub(crate) places: [Range<usize>; 2],
 }
 
-impl Load {
+impl VariableImport {
     /// The path of its file as it is written, without an unknown folder in front. `None` if the name is unknown.
     pub(crate) fn written_path(&self, sources: &Sources) -> Option<String> {
         let Some(path) = &self.path else { return env_file_in(sources, self.place) };
@@ -61,7 +61,7 @@ impl Load {
         let script = sources.name(self.place.file);
         let is_from_script = self.path.as_ref().is_some_and(|path| path.starts_with(HOLE));
         let folders = if is_from_script {
-            Folder::default().candidates(script)
+            ShellDirectory::default().candidates(script)
         } else {
             self.folder.candidates(script)
         };
@@ -121,13 +121,13 @@ impl<'f> SourcedFiles<'f> {
     }
 
     /// The file of a load, if that is in the repository.
-    pub(crate) fn read(&self, load: &Load) -> Found {
+    pub(crate) fn read(&self, load: &VariableImport) -> Found {
         // One `include` may name several files.
         let key = (load.place, load.path.clone());
         self.by_place.borrow_mut().entry(key).or_insert_with(|| self.find(load)).clone()
     }
 
-    fn find(&self, load: &Load) -> Found {
+    fn find(&self, load: &VariableImport) -> Found {
         let reading = load.reading(self.sources);
         if is_on_host(&load.written_path(self.sources)?) {
             return None;
@@ -185,13 +185,13 @@ fn is_plain_assignment(command: &Command) -> bool {
         && script::subshells_of(command).is_empty()
 }
 
-fn literal(name: &Text, value: &Text) -> Option<Literal> {
+fn literal(name: &Text, value: &Text) -> Option<SourcedValue> {
     let text = value.known()?.trim_end_matches('\r');
-    Some(Literal { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
+    Some(SourcedValue { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
 }
 
 /// The assignment that make reads where `command` begins, among the `lines` of its file.
-fn assignment_of_make<'c>(lines: &[Line<'c>], command: &Command) -> Option<Assignment<'c>> {
+fn assignment_of_make<'c>(lines: &[MakeLine<'c>], command: &Command) -> Option<MakeAssignment<'c>> {
     let line = lines.get(lines.partition_point(|line| line.text.span().end <= command.span.start))?;
     makefile::assignment(line.text).filter(|found| command.span.contains(found.name.span()))
 }

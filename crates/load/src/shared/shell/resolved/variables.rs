@@ -4,15 +4,15 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::exports::{Export, Exports, Load, LoadKind};
+use super::exports::{ExportedValue, ExportedVariables, LoadKind, VariableImport};
 use super::sourced::{SourcedFile, SourcedFiles, SourcedVariable};
 use crate::shared::files::full_of_nuls::FullOfNuls;
 use crate::shared::search::variable_references::is_in_name;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_reading::by_name;
-use kraftlint_reading::compose::Assignment;
+use kraftlint_reading::compose::PlainAssignment;
 use kraftlint_reading::hash::HashSet;
-use kraftlint_reading::sort::Order as _;
+use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{Files, Role, Sources, Span, role_of};
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
@@ -36,9 +36,9 @@ const FEW: usize = 64;
 
 /// The variables of one program.
 #[derive(Default)]
-pub(crate) struct Variables {
+pub(crate) struct CommandVariables {
     /// Of a long list, only those that Compose may use.
-    pub(crate) by_name: BTreeMap<String, Value>,
+    pub(crate) by_name: BTreeMap<String, CommandVariable>,
     /// A command that may set any other, from a file or a program that was not read.
     pub(crate) unread: Option<Span>,
     /// The name of a file that is loaded if it exists, and that does not exist here.
@@ -48,16 +48,16 @@ pub(crate) struct Variables {
 }
 
 /// What is known about one variable.
-pub(crate) enum Value {
+pub(crate) enum CommandVariable {
     /// The script, makefile or pipeline always sets it. The value may have holes.
     Written {
         name: Text,
         value: Text,
-        /// See [`Export::is_default`].
+        /// See [`ExportedValue::is_default`].
         is_default: bool,
     },
     /// A file that is always loaded has a plain value for it.
-    Loaded(Assignment),
+    Loaded(PlainAssignment),
     /// Only a branch sets it, or something may replace it.
     MayBeWritten,
     /// The file with this path sets it, but may not be loaded, or works out the value.
@@ -65,7 +65,7 @@ pub(crate) enum Value {
 }
 
 /// Works out the variables of one command after another.
-pub(crate) struct Loader<'l> {
+pub(crate) struct VariableResolver<'l> {
     pub(crate) sources: &'l Sources,
     files: SourcedFiles<'l>,
     /// The words in all YAML files but pipelines. Empty until a long list needs them.
@@ -73,16 +73,16 @@ pub(crate) struct Loader<'l> {
     /// The variables that are the whole value of a node's setting. Empty until a quoted value needs them.
     settings: OnceCell<HashSet<String>>,
     /// The address of each list that a command has got. The commands keep them, so none is used twice.
-    lists: RefCell<HashSet<*const Exports>>,
+    lists: RefCell<HashSet<*const ExportedVariables>>,
 }
 
-impl<'l> Loader<'l> {
+impl<'l> VariableResolver<'l> {
     pub(crate) fn new(
         files: &'l dyn Files,
         sources: &'l Sources,
         full_of_nuls: &'l FullOfNuls,
-    ) -> Loader<'l> {
-        Loader {
+    ) -> VariableResolver<'l> {
+        VariableResolver {
             sources,
             files: SourcedFiles::new(files, sources, full_of_nuls),
             words: OnceCell::new(),
@@ -92,13 +92,17 @@ impl<'l> Loader<'l> {
     }
 
     /// Whether no command has got this very list before.
-    pub(crate) fn is_new(&self, list: &Rc<Exports>) -> bool {
+    pub(crate) fn is_new(&self, list: &Rc<ExportedVariables>) -> bool {
         self.lists.borrow_mut().insert(Rc::as_ptr(list))
     }
 
     /// What is left when the `layers` are applied in their order. `is_own` knows the `.env` that Compose reads anyway.
-    pub(crate) fn variables(&self, layers: [&Exports; 2], is_own: &dyn Fn(&Load) -> bool) -> Variables {
-        let mut variables = Variables::default();
+    pub(crate) fn variables(
+        &self,
+        layers: [&ExportedVariables; 2],
+        is_own: &dyn Fn(&VariableImport) -> bool,
+    ) -> CommandVariables {
+        let mut variables = CommandVariables::default();
         for exports in layers {
             let mut latest = self.latest_exports(exports).into_iter().peekable();
             for (position, load) in exports.loads.iter().enumerate() {
@@ -114,8 +118,8 @@ impl<'l> Loader<'l> {
         variables
     }
 
-    /// How many variables [`Loader::variables`] has to look at for these.
-    pub(crate) fn count(&self, exports: &Exports) -> usize {
+    /// How many variables [`VariableResolver::variables`] has to look at for these.
+    pub(crate) fn count(&self, exports: &ExportedVariables) -> usize {
         let loaded = exports.loads.iter().filter_map(|load| self.files.read(load));
         exports.variables.len()
             + exports.passed_on.len()
@@ -124,7 +128,7 @@ impl<'l> Loader<'l> {
     }
 
     /// The last value of each variable, in the order in which loads may replace them.
-    fn latest_exports<'e>(&self, exports: &'e Exports) -> Vec<&'e Export> {
+    fn latest_exports<'e>(&self, exports: &'e ExportedVariables) -> Vec<&'e ExportedValue> {
         let mut latest = Vec::from_iter(exports.variables.values().filter_map(|values| values.last()));
         if latest.len() > FEW {
             latest.retain(|export| self.may_be_used(export.name.as_str()));
@@ -133,8 +137,14 @@ impl<'l> Loader<'l> {
         latest
     }
 
-    /// `passed_on`: see [`Exports::passed_on`].
-    fn apply(&self, load: &Load, is_own: bool, passed_on: &BTreeSet<String>, variables: &mut Variables) {
+    /// `passed_on`: see [`ExportedVariables::passed_on`].
+    fn apply(
+        &self,
+        load: &VariableImport,
+        is_own: bool,
+        passed_on: &BTreeSet<String>,
+        variables: &mut CommandVariables,
+    ) {
         let Some(file) = self.files.read(load) else {
             // Compose looks for that file anyway, so its values are no less known than those of a plain command.
             variables.lacks_own_file |= is_own;
@@ -163,14 +173,19 @@ impl<'l> Loader<'l> {
 
     /// Whether make keeps quotes in a value that is not a whole setting of a node. No rule reports them there, as in the tag of an
     /// image, and they would only hide the findings about the value itself.
-    fn has_stray_quotes(&self, load: &Load, variable: &SourcedVariable) -> bool {
+    fn has_stray_quotes(&self, load: &VariableImport, variable: &SourcedVariable) -> bool {
         let has_quotes = variable.literal.as_ref().is_some_and(|own| own.value.contains(['"', '\'']));
         has_quotes
             && load.kind == LoadKind::Verbatim
             && !self.settings.get_or_init(|| whole_settings(self.sources)).contains(&variable.name)
     }
 
-    fn miss_file(&self, load: &Load, passed_on: &BTreeSet<String>, variables: &mut Variables) {
+    fn miss_file(
+        &self,
+        load: &VariableImport,
+        passed_on: &BTreeSet<String>,
+        variables: &mut CommandVariables,
+    ) {
         match load.written_path(self.sources).filter(|_| load.is_optional) {
             Some(path) if load.may_export_any() || !passed_on.is_empty() => variables.absent = Some(path),
             Some(_) => {}
@@ -178,18 +193,23 @@ impl<'l> Loader<'l> {
         }
     }
 
-    fn miss_variables(&self, load: &Load, passed_on: &BTreeSet<String>, variables: &mut Variables) {
+    fn miss_variables(
+        &self,
+        load: &VariableImport,
+        passed_on: &BTreeSet<String>,
+        variables: &mut CommandVariables,
+    ) {
         if load.may_export_any() {
             variables.unread = Some(load.place);
-            variables.doubt(|_, value| matches!(value, Value::Loaded(_)));
+            variables.doubt(|_, value| matches!(value, CommandVariable::Loaded(_)));
             return;
         }
         for name in passed_on.iter().filter(|name| passed_on.len() <= FEW || self.may_be_used(name)) {
-            variables.by_name.insert(name.clone(), Value::MayBeWritten);
+            variables.by_name.insert(name.clone(), CommandVariable::MayBeWritten);
         }
     }
 
-    fn is_for_tools(&self, load: &Load) -> bool {
+    fn is_for_tools(&self, load: &VariableImport) -> bool {
         contains_any(&self.sources.text(load.place), &FOR_TOOLS)
     }
 
@@ -198,15 +218,15 @@ impl<'l> Loader<'l> {
     }
 }
 
-fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool) -> Value {
+fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool) -> CommandVariable {
     match &variable.literal {
-        Some(literal) if is_certain => Value::Loaded(Assignment {
+        Some(literal) if is_certain => CommandVariable::Loaded(PlainAssignment {
             file: file.path.clone(),
             name: variable.name.clone(),
             value: literal.value.clone(),
             places: Some(literal.places.clone()),
         }),
-        _ => Value::MayBeLoaded(file.path.clone()),
+        _ => CommandVariable::MayBeLoaded(file.path.clone()),
     }
 }
 
@@ -225,7 +245,7 @@ fn whole_settings(sources: &Sources) -> HashSet<String> {
                 .trim_matches([' ', '"', '\''])
                 .strip_prefix('$')
                 .map(|rest| rest.trim_matches(['{', '}']));
-            if let Some(name) = name.filter(|_| !catalog::defs(Scope::Server, &key).is_empty()) {
+            if let Some(name) = name.filter(|_| !catalog::defs(ConfigScope::Server, &key).is_empty()) {
                 names.extend(name.split([':', '-', '?']).next().map(str::to_owned));
             }
         }
@@ -245,36 +265,40 @@ fn words_in_yaml(sources: &Sources) -> HashSet<String> {
     words
 }
 
-impl Variables {
+impl CommandVariables {
     /// Whether the program may get variables from a file or a program that was not read.
     pub(crate) fn may_have_others(&self) -> bool {
         self.unread.is_some() || self.absent.is_some() || self.lacks_own_file
     }
 
     /// Forgets the values that `may_be_replaced`.
-    pub(crate) fn doubt(&mut self, may_be_replaced: impl Fn(&str, &Value) -> bool) {
+    pub(crate) fn doubt(&mut self, may_be_replaced: impl Fn(&str, &CommandVariable) -> bool) {
         for (name, value) in &mut self.by_name {
             if may_be_replaced(name, value) {
-                *value = Value::MayBeWritten;
+                *value = CommandVariable::MayBeWritten;
             }
         }
     }
 
-    fn set(&mut self, export: &Export) {
-        let Export { name, value, is_certain, is_default, .. } = export.clone();
+    fn set(&mut self, export: &ExportedValue) {
+        let ExportedValue { name, value, is_certain, is_default, .. } = export.clone();
         let key = name.to_string();
-        let value = if is_certain { Value::Written { name, value, is_default } } else { Value::MayBeWritten };
+        let value = if is_certain {
+            CommandVariable::Written { name, value, is_default }
+        } else {
+            CommandVariable::MayBeWritten
+        };
         self.by_name.insert(key, value);
     }
 }
 
-impl Value {
+impl CommandVariable {
     /// Its text, if all of that is known.
     pub(crate) fn known(&self) -> Option<&str> {
         match self {
-            Value::Written { value, .. } => value.known(),
-            Value::Loaded(assignment) => Some(&assignment.value),
-            Value::MayBeWritten | Value::MayBeLoaded(_) => None,
+            CommandVariable::Written { value, .. } => value.known(),
+            CommandVariable::Loaded(assignment) => Some(&assignment.value),
+            CommandVariable::MayBeWritten | CommandVariable::MayBeLoaded(_) => None,
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use crate::group::grouping;
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
 
-pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
+pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for client in model.clients.iter().filter(|client| !is_pod(model, client)) {
         aliases(model, client, doubts);
@@ -17,12 +17,12 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
         "kraftlint assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))
     );
-    doubts.add(Doubt::assumed(About::Together, text), in_other_folders(search, clusters));
+    doubts.add(Doubt::assumed(DoubtAbout::Together, text), in_other_folders(search, clusters));
 }
 
 /// The addresses of those clients in Kubernetes that are not in a folder with a cluster.
-fn in_other_folders(search: &Search<'_>, clusters: &Clusters) -> Vec<Target> {
-    let Search { reader, model, .. } = search;
+fn in_other_folders(search: &NameSearch<'_>, clusters: &Clusters) -> Vec<DoubtTarget> {
+    let NameSearch { reader, model, .. } = search;
     let homes: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
     let is_away = |place: &Span| !homes.contains(path::parent(reader.sources.name(place.file)));
 
@@ -36,7 +36,7 @@ fn in_other_folders(search: &Search<'_>, clusters: &Clusters) -> Vec<Target> {
         model.strimzi().flat_map(|all| &all.clusters).filter(|one| names.insert(one.name.as_str()));
     let of_strimzi = operated.flat_map(|cluster| cluster.clients.iter()).map(|client| &client.address);
 
-    of_pods.chain(of_strimzi).map(Text::place).filter(is_away).map(Target::Text).collect()
+    of_pods.chain(of_strimzi).map(Text::place).filter(is_away).map(DoubtTarget::Text).collect()
 }
 
 fn is_pod(model: &Model, client: &Client) -> bool {
@@ -55,7 +55,7 @@ fn aliases(model: &Model, client: &Client, doubts: &mut Doubts) {
 
         let text =
             format!("kraftlint assumes that {host} is not an alias or a load balancer for the brokers.");
-        doubts.add(Doubt::assumed(About::Together, text), [Target::Text(servers.place())]);
+        doubts.add(Doubt::assumed(DoubtAbout::Together, text), [DoubtTarget::Text(servers.place())]);
     }
 }
 

@@ -1,13 +1,13 @@
 //! That a cluster has no brokers but those in the files. The voters only list its controllers.
 
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
 
 const TEXT: &str = "If the cluster has other brokers, pass their files to kraftlint too.";
 
-pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
+pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for (at, cluster) in clusters.entries().filter(|(_, cluster)| !cluster.declared) {
         let in_doubt: HashSet<NodeRef> = model.files_in_doubt(doubts, cluster).into_iter().collect();
@@ -20,7 +20,7 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
         // Clusters of such nodes rarely have further brokers.
         let is_likely = nodes.iter().all(|node| node.is_broker() && node.is_controller())
             || nodes.iter().all(|node| model.is_pod(node) && node.is_complete());
-        doubts.add(Doubt::assumed(About::AllNodes { is_likely }, TEXT), [Target::Cluster(at)]);
+        doubts.add(Doubt::assumed(DoubtAbout::AllNodes { is_likely }, TEXT), [DoubtTarget::Cluster(at)]);
     }
 }
 

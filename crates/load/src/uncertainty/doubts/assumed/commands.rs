@@ -3,12 +3,12 @@
 use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
+use crate::shared::search::name_uses::NameSearch;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::text::Holes as _;
 
-pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
+pub(super) fn find(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts) {
     let model = search.model;
     let used_names = LazyCell::new(|| used_names(model));
     let scripts = Vec::from_iter(model.all_scripts().map(|(_, script)| script).filter(|one| runs_tool(one)));
@@ -21,7 +21,7 @@ pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
                 continue;
             };
             idle.insert(command.span);
-            doubts.add(never_called(name), [Target::Text(command.span)]);
+            doubts.add(never_called(name), [DoubtTarget::Text(command.span)]);
         }
     }
     files_of_idle_tools(model, &idle, doubts);
@@ -36,7 +36,7 @@ pub(super) fn find(search: &Search<'_>, budget: &Budget, doubts: &mut Doubts) {
             let text = format!(
                 "kraftlint assumes that the command runs. The script ends early without {variable}, which no file sets."
             );
-            doubts.add(Doubt::assumed(About::AsWritten, text), [Target::Text(rest)]);
+            doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), [DoubtTarget::Text(rest)]);
         }
     }
 }
@@ -45,7 +45,7 @@ fn runs_tool(script: &Script) -> bool {
     script.commands.iter().any(|command| starts_with_any(command.program(), &["kafka", "kcat"]))
 }
 
-fn is_set(search: &Search<'_>, name: &str) -> bool {
+fn is_set(search: &NameSearch<'_>, name: &str) -> bool {
     let mut variables = search.model.processes().flat_map(|(_, process)| &process.environment);
     let ways = [format!("{name}="), format!("{name}: "), format!("ENV {name} "), format!("read -r {name}")];
     variables.any(|variable| variable.name.as_str() == name)
@@ -55,7 +55,7 @@ fn is_set(search: &Search<'_>, name: &str) -> bool {
 fn never_called(function: &str) -> Doubt {
     let text =
         format!("kraftlint assumes that the command runs, but the function {function} is never called.");
-    Doubt::assumed(About::AsWritten, text)
+    Doubt::assumed(DoubtAbout::AsWritten, text)
 }
 
 /// Every word of every command that could be the name of a function.
@@ -85,10 +85,10 @@ fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts)
         }
     }
 
-    let unused = is_used.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| Target::File(file));
+    let unused = is_used.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| DoubtTarget::File(file));
     let text =
         "kraftlint assumes that the file is used, but it is only read by a function that is never called.";
-    doubts.add(Doubt::assumed(About::AsWritten, text), unused);
+    doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), unused);
 }
 
 /// The variable in `if [ -z "$NAME" ]; then exit 0; fi`, and all that follows.

@@ -10,9 +10,9 @@ mod settings;
 mod start_variables;
 mod values;
 
-use super::notes::Notes;
+use super::notes::DoubtCollector;
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     values::find(notes);
     commands::find(notes.search, notes.budget, &mut notes.doubts);
     for find in

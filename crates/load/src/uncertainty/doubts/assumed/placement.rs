@@ -1,40 +1,46 @@
 //! That a node gets the files that it was read with.
 
-use crate::shared::search::name_uses::Search;
-use kraftlint_knowledge::kafka::setting::Origin;
-use kraftlint_model::uncertainty::doubts::{About, Cause, Doubt, Doubts, Target};
-use kraftlint_model::{Aspect, BuildSource, Clusters, Model, Node};
+use crate::shared::search::name_uses::NameSearch;
+use kraftlint_knowledge::kafka::setting::SettingOrigin;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget, Doubts};
+use kraftlint_model::{BuildSource, Clusters, DoubtAspect, Model, Node};
 
-pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
+pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
     if !assumed.left_empty.is_empty() {
         let text = "If the start script takes this value from a variable, set that variable on the container instead; it is not set in these files.";
-        doubts.add(Doubt::assumed(About::Placed, text), assumed.left_empty.iter().copied().map(Target::Text));
+        doubts.add(
+            Doubt::assumed(DoubtAbout::Placed, text),
+            assumed.left_empty.iter().copied().map(DoubtTarget::Text),
+        );
     }
     for node in &search.model.nodes {
         if let Some(text) = node.host.as_ref().and_then(|host| assumed.inventories.get(&host.inventory)) {
-            doubts.add(Doubt::assumed(About::Placed, *text), [Target::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtAbout::Placed, *text), [DoubtTarget::Node(node.at)]);
         }
         if let Some(gap) = &node.incomplete
             && assumed.rewritten.contains(&(node.process, node.anchor))
         {
-            doubts.add(Cause::OtherTool.may_change(Aspect::Settings, gap.span), [Target::Node(node.at)]);
+            doubts.add(
+                DoubtCause::OtherTool.may_change(DoubtAspect::Settings, gap.span),
+                [DoubtTarget::Node(node.at)],
+            );
             let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
             let written = node
                 .settings
                 .iter()
-                .filter(|setting| !matches!(setting.origin, Origin::Override | Origin::Image));
+                .filter(|setting| !matches!(setting.origin, SettingOrigin::Override | SettingOrigin::Image));
             let places = written.flat_map(|setting| {
                 setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
             });
-            doubts.add(Doubt::assumed(About::Placed, text), places.map(Target::Text));
+            doubts.add(Doubt::assumed(DoubtAbout::Placed, text), places.map(DoubtTarget::Text));
         }
         if let Some(text) = assumed_dockerfile(search.model, node) {
-            doubts.add(Doubt::assumed(About::BuiltByHand, text), [Target::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtAbout::BuiltByHand, text), [DoubtTarget::Node(node.at)]);
         }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
             let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
-            doubts.add(Doubt::assumed(About::Placed, text), [Target::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtAbout::Placed, text), [DoubtTarget::Node(node.at)]);
         }
     }
 }

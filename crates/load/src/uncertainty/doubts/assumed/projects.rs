@@ -1,12 +1,12 @@
 //! That the compose files of a project are started together, and in this order.
 
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
 
-pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
-    let Search { reader, model, .. } = search;
+pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
+    let NameSearch { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
         let Some(starts) = model.compose.stages.starts.get(&at).filter(|starts| starts.guessed.len() > 1)
         else {
@@ -19,8 +19,8 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
             names.join(", ")
         );
         doubts.add(
-            Doubt::assumed(About::Merged(starts.guessed.clone()), text),
-            starts.guessed.iter().copied().map(Target::File),
+            Doubt::assumed(DoubtAbout::Merged(starts.guessed.clone()), text),
+            starts.guessed.iter().copied().map(DoubtTarget::File),
         );
     }
 }

@@ -1,16 +1,16 @@
 //! That a node runs with settings which only stand in for a file that was not read. They give warnings at most, and never "ok".
 
-use crate::shared::files::assumed::Provisional;
+use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
-use kraftlint_model::{Aspect, Clusters};
+use crate::shared::search::name_uses::NameSearch;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::{Clusters, DoubtAspect};
 
 /// These decide what a node is, and so what each of its other settings means.
 const DEFINING: [&str; 3] =
     ["process.roles", "controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
-pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
+pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     let all = &search.reader.assumed.provisional;
     if all.is_empty() {
         return;
@@ -22,25 +22,29 @@ pub(super) fn find(search: &Search<'_>, _: &Clusters, doubts: &mut Doubts) {
     }
 }
 
-fn add_doubts(node: &Node, provisional: &Provisional, doubts: &mut Doubts) {
-    let placed = Doubt::assumed(About::Placed, provisional.assumption.clone());
-    let may_differ =
-        Doubt { about: About::Aspect(Aspect::Settings), place: Some(provisional.place), ..placed.clone() };
+fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubts) {
+    let placed = Doubt::assumed(DoubtAbout::Placed, provisional.assumption.clone());
+    let may_differ = Doubt {
+        about: DoubtAbout::Aspect(DoubtAspect::Settings),
+        place: Some(provisional.place),
+        ..placed.clone()
+    };
 
     let mut own = Vec::new();
     for key in keys(node, provisional) {
         own.push(may_differ.clone().subject(Some(key)));
         own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING.contains(key))));
     }
-    doubts.add_all(own, [Target::Node(node.at)]);
-    doubts.add(Doubt { about: About::Example, ..placed.clone() }, provisional.file.map(Target::File));
-    doubts.add(placed, provisional.file.map(Target::File));
+    doubts.add_all(own, [DoubtTarget::Node(node.at)]);
+    doubts
+        .add(Doubt { about: DoubtAbout::Example, ..placed.clone() }, provisional.file.map(DoubtTarget::File));
+    doubts.add(placed, provisional.file.map(DoubtTarget::File));
 }
 
-fn keys<'n>(node: &'n Node, provisional: &Provisional) -> Vec<&'n str> {
+fn keys<'n>(node: &'n Node, provisional: &ProvisionalSettings) -> Vec<&'n str> {
     let is_provisional = |setting: &&Setting| match provisional.file {
         Some(file) => setting.name.file() == file,
-        None => !matches!(setting.origin, Origin::Image | Origin::Override),
+        None => !matches!(setting.origin, SettingOrigin::Image | SettingOrigin::Override),
     };
     let has_id = node.cluster_ids.iter().any(|id| Some(id.span.file) == provisional.file);
     let settings = node.settings.iter().filter(is_provisional).map(Setting::key);

@@ -1,19 +1,20 @@
 //! That a node, a client or a neighbour has no settings but those in the files.
 
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
-use kraftlint_knowledge::kafka::catalog::{self, Scope};
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Program, Target};
+use crate::shared::search::name_uses::NameSearch;
+use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, DoubtedProgram, Doubts};
 use kraftlint_model::{Cluster, Clusters};
 
 /// An image with this prefix passes all such variables on to Kafka.
 const ONLY_FOR_SETTINGS: &str = "KAFKA_CFG_";
 
-pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts) {
+pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for node in &model.nodes {
         if let Some(why) = unseen_by_node(model, node) {
-            doubts.add(no_others(Program::Node(node.at), &node.name, why), [Target::Node(node.at)]);
+            doubts
+                .add(no_others(DoubtedProgram::Node(node.at), &node.name, why), [DoubtTarget::Node(node.at)]);
             place_in_cluster(node, why, doubts);
         }
         if !node.image_known {
@@ -28,29 +29,29 @@ pub(super) fn find(search: &Search<'_>, clusters: &Clusters, doubts: &mut Doubts
     for (at, client) in model.clients.iter().enumerate() {
         let gap = client.incomplete.as_ref().map(|gap| gap.why.as_str());
         if let Some(why) = unseen_variables(model, client.process).or(gap) {
-            doubts.add(no_others(Program::Client(at), &client.name, why), text_of_client(client));
+            doubts.add(no_others(DoubtedProgram::Client(at), &client.name, why), text_of_client(client));
         }
     }
 
     for (at, neighbour) in model.neighbours.iter().enumerate().filter(|(_, one)| !one.is_complete) {
         if let Some(why) = unseen_variables(model, neighbour.process) {
             let settings = neighbour.settings.iter().map(|setting| setting.value.place());
-            let places = settings.chain([neighbour.anchor]).map(Target::Text);
-            doubts.add(no_others(Program::Neighbour(at), &neighbour.name, why), places);
+            let places = settings.chain([neighbour.anchor]).map(DoubtTarget::Text);
+            doubts.add(no_others(DoubtedProgram::Neighbour(at), &neighbour.name, why), places);
         }
     }
 }
 
-pub(super) fn no_others(program: Program, name: &str, why: &str) -> Doubt {
+pub(super) fn no_others(program: DoubtedProgram, name: &str, why: &str) -> Doubt {
     let text = format!("kraftlint assumes that {name} has no other settings, but {why}.");
-    Doubt::assumed(About::AllSettings(program), text)
+    Doubt::assumed(DoubtAbout::AllSettings(program), text)
 }
 
 /// The places at which findings about a client point.
-pub(super) fn text_of_client(client: &Client) -> impl Iterator<Item = Target> {
+pub(super) fn text_of_client(client: &Client) -> impl Iterator<Item = DoubtTarget> {
     let settings = client.all_settings().flat_map(KafkaSettings::iter).map(|setting| &setting.value);
     let values = settings.chain(client.bootstrap.iter().map(|(_, servers)| servers));
-    values.map(Text::place).chain([client.anchor]).map(Target::Text)
+    values.map(Text::place).chain([client.anchor]).map(DoubtTarget::Text)
 }
 
 /// The rules know what an operator, an installer or a known image may add.
@@ -58,7 +59,8 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     if node.member.is_some() || node.is_finished {
         return None;
     }
-    let is_of_image = |gap: &&Gap| gap.span == node.anchor && node.image.facts.is_kafka() && node.image_known;
+    let is_of_image =
+        |gap: &&InputGap| gap.span == node.anchor && node.image.facts.is_kafka() && node.image_known;
     if let Some(gap) = node.owners_gap().filter(|gap| !is_of_image(gap)) {
         return Some(&gap.why);
     }
@@ -84,7 +86,7 @@ fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
         let text = format!(
             "kraftlint assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
         );
-        doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
+        doubts.add(Doubt::assumed(DoubtAbout::OneCluster, text), [DoubtTarget::Node(node.at)]);
     }
 }
 
@@ -103,7 +105,7 @@ fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
         {
             let text =
                 format!("kraftlint assumes that {node} is in this cluster. Its address is unknown: {why}.");
-            doubts.add(Doubt::assumed(About::OneCluster, text), [Target::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtAbout::OneCluster, text), [DoubtTarget::Node(node.at)]);
         }
     }
 }
@@ -112,12 +114,12 @@ fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
 fn own_variables(node: &Node, doubts: &mut Doubts) {
     let is_own = |setting: &&Setting| {
         setting.mapped.is_some()
-            && setting.origin != Origin::File
+            && setting.origin != SettingOrigin::File
             && !setting.name.as_str().starts_with(ONLY_FOR_SETTINGS)
-            && Scope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)
+            && ConfigScope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)
     };
-    let names = node.settings.iter().filter(is_own).map(|setting| Target::Text(setting.name.place()));
+    let names = node.settings.iter().filter(is_own).map(|setting| DoubtTarget::Text(setting.name.place()));
     let text = "kraftlint assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
         scripts may read it.";
-    doubts.add(Doubt::assumed(About::AsWritten, text), names);
+    doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), names);
 }

@@ -2,18 +2,20 @@
 
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::compose::known_starts;
-use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, Source, Usage};
+use crate::shared::compose::plain_values::{
+    self, CallIndex, KnownStarts, PlainValueSource, VariableInCompose,
+};
 use crate::shared::prelude::*;
-use crate::shared::search::name_uses::Search;
-use crate::shared::shell::resolved::variables::Value;
+use crate::shared::search::name_uses::NameSearch;
+use crate::shared::shell::resolved::variables::CommandVariable;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Target};
-use kraftlint_reading::compose::{Basis, Starts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::text::HOLE;
 
 /// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
-pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
-    let Search { reader, model, .. } = search;
+pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts) {
+    let NameSearch { reader, model, .. } = search;
     let index = CallIndex::new(reader);
     for (at, starts) in starts_by_project(reader, model, &index) {
         let Some(project) = model.deployments.get(at).filter(|_| starts.may_set_variables()) else {
@@ -30,8 +32,8 @@ pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
                 starts.doubt(reader, &index, &usage, &project.env_files)
             });
             if let Some(doubt) = doubt {
-                let mounted = mounted_through(&reader.sources, project, usage.place).map(Target::File);
-                let value = Target::Text(with_quotes(&reader.sources, usage.place));
+                let mounted = mounted_through(&reader.sources, project, usage.place).map(DoubtTarget::File);
+                let value = DoubtTarget::Text(with_quotes(&reader.sources, usage.place));
                 doubts.add(Doubt { project: Some(at), ..doubt.clone() }, mounted.chain([value]));
             }
         }
@@ -39,24 +41,25 @@ pub(super) fn set_by_start_scripts(search: &Search<'_>, doubts: &mut Doubts) {
 }
 
 /// An `--env-file` wins over those before it, and over the default in `${NAME:-default}`.
-pub(super) fn set_by_missing_env_files(search: &Search<'_>, doubts: &mut Doubts) {
-    let Search { reader, model, .. } = search;
+pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Doubts) {
+    let NameSearch { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
         let starts = model.compose.stages.starts.get(&at);
-        let Some(start) = starts.and_then(Starts::without_an_env_file) else { continue };
+        let Some(start) = starts.and_then(ComposeStarts::without_an_env_file) else { continue };
         let Some((missing, earlier)) = start.missing_env_file() else { continue };
-        let mut targets =
-            Vec::from_iter(earlier.iter().filter_map(|name| reader.sources.find(name)).map(Target::File));
+        let mut targets = Vec::from_iter(
+            earlier.iter().filter_map(|name| reader.sources.find(name)).map(DoubtTarget::File),
+        );
 
         for usage in plain_values::usages(reader, &project.files, &project.env_files) {
             let is_given = start.variables.iter().any(|(own, _)| own.as_str() == usage.name);
-            if !is_given && usage.source != Source::EnvFile {
-                targets.push(Target::Text(with_quotes(&reader.sources, usage.place)));
+            if !is_given && usage.source != PlainValueSource::EnvFile {
+                targets.push(DoubtTarget::Text(with_quotes(&reader.sources, usage.place)));
             }
         }
         let missing = path::file_name(missing).replace(HOLE, "*");
         let text = format!("kraftlint assumes that {missing}, which is missing, does not set another value.");
-        doubts.add(Doubt::assumed(About::Placed, text), targets);
+        doubts.add(Doubt::assumed(DoubtAbout::Placed, text), targets);
     }
 }
 
@@ -73,7 +76,8 @@ fn starts_by_project<'r>(
     }
     for at in model.deployments.refs() {
         let Some(starts) = stages.starts.get(&at) else { continue };
-        let owners = if starts.basis() == Basis::Plain { with_same_files(model, at) } else { vec![at] };
+        let owners =
+            if starts.basis() == StartEvidence::Plain { with_same_files(model, at) } else { vec![at] };
         for start in owners.iter().filter_map(|owner| stages.starts.get(owner)).flat_map(|own| &own.all) {
             all.entry(at).or_default().add(start, index);
         }
@@ -99,11 +103,13 @@ fn replaced_default_of_make(
     reader: &Reader<'_>,
     starts: &KnownStarts<'_>,
     index: &CallIndex<'_>,
-    usage: &Usage,
+    usage: &VariableInCompose,
 ) -> Option<Doubt> {
     let may_give_way = |call: &&ComposeCall| {
-        let is_default =
-            matches!(call.variables.by_name.get(&usage.name), Some(Value::Written { is_default: true, .. }));
+        let is_default = matches!(
+            call.variables.by_name.get(&usage.name),
+            Some(CommandVariable::Written { is_default: true, .. })
+        );
         is_default && (call.variables.unread.is_some() || call.variables.absent.is_some())
     };
     if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_give_way)) {
@@ -111,7 +117,7 @@ fn replaced_default_of_make(
         let text = format!(
             "kraftlint assumes that {name} keeps this value, but {file} includes a file that was not read."
         );
-        return Some(Doubt::assumed(About::Placed, text));
+        return Some(Doubt::assumed(DoubtAbout::Placed, text));
     }
     let callers = starts.calls.iter().map(|call| index.replaces_default(call, &usage.name));
     let caller = *callers.collect::<Option<Vec<_>>>()?.first()?;

@@ -5,14 +5,14 @@ use std::cell::LazyCell;
 use super::settings::no_others;
 use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{Notes, Whom};
-use kraftlint_model::uncertainty::doubts::{About, Doubt, Doubts, Program, Target};
-use kraftlint_model::{Form, cluster_of};
+use crate::uncertainty::doubts::notes::{DoubtCollector, DoubtReach};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, DoubtedProgram, Doubts};
+use kraftlint_model::{UnreadKind, cluster_of};
 
 /// What scripts and templates change a file with.
 const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     replaced_by_overlays(notes.model, &mut notes.doubts);
     set_by_start_scripts(notes.search, &mut notes.doubts);
     set_by_missing_env_files(notes.search, &mut notes.doubts);
@@ -23,14 +23,17 @@ pub(super) fn find(notes: &mut Notes<'_>) {
 fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
     let text = "kraftlint assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
         --render to check the result.";
-    doubts
-        .add(Doubt::assumed(About::AsWritten, text), model.replaced_values.iter().copied().map(Target::Text));
+    doubts.add(
+        Doubt::assumed(DoubtAbout::AsWritten, text),
+        model.replaced_values.iter().copied().map(DoubtTarget::Text),
+    );
 }
 
 /// A template of Terraform, for example, completes the file of an image on each machine.
-fn edited_by_unread_files(notes: &mut Notes<'_>) {
-    let Notes { reader, model, search, clusters, .. } = *notes;
-    let unread = model.unread.iter().filter(|one| matches!(one.form, Form::Template | Form::Settings));
+fn edited_by_unread_files(notes: &mut DoubtCollector<'_>) {
+    let DoubtCollector { reader, model, search, clusters, .. } = *notes;
+    let unread =
+        model.unread.iter().filter(|one| matches!(one.form, UnreadKind::Template | UnreadKind::Settings));
     let cluster_of = LazyCell::new(|| cluster_of(clusters, model));
 
     for file in unread.map(|one| one.span.file) {
@@ -47,7 +50,7 @@ fn edited_by_unread_files(notes: &mut Notes<'_>) {
         let is_named = |node: &&Node| {
             node.process.is_none() && says(path::file_name(reader.sources.name(node.anchor.file)))
         };
-        for node in notes.near(&Whom::All, Span::new(file, 0..0)).into_iter().filter(is_named) {
+        for node in notes.near(&DoubtReach::All, Span::new(file, 0..0)).into_iter().filter(is_named) {
             if !notes.budget.spend(code.as_str().len()) {
                 return;
             }
@@ -55,14 +58,17 @@ fn edited_by_unread_files(notes: &mut Notes<'_>) {
             let why = format!("{} changes its file and was not read", path::file_name(name));
             let changed = node.settings.iter().filter(|setting| says(setting.key()));
             let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
-            let values = changed.map(|setting| Target::Text(setting.value.place()));
-            doubts.add(Doubt::assumed(About::AsWritten, text), values);
-            doubts.add(no_others(Program::Node(node.at), &node.name, &why), [Target::Node(node.at)]);
+            let values = changed.map(|setting| DoubtTarget::Text(setting.value.place()));
+            doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), values);
+            doubts.add(
+                no_others(DoubtedProgram::Node(node.at), &node.name, &why),
+                [DoubtTarget::Node(node.at)],
+            );
 
             if ["node.id", "broker.id", "controller.quorum."].into_iter().any(says) {
                 let text = format!("kraftlint assumes that {node} runs on one machine only, but {why}.");
-                let cluster = cluster_of.get(node.at).copied().flatten().map(Target::Cluster);
-                doubts.add(Doubt::assumed(About::AllNodes { is_likely: false }, text), cluster);
+                let cluster = cluster_of.get(node.at).copied().flatten().map(DoubtTarget::Cluster);
+                doubts.add(Doubt::assumed(DoubtAbout::AllNodes { is_likely: false }, text), cluster);
             }
         }
     }

@@ -1,9 +1,9 @@
 //! Commands and tasks that write the settings of nodes.
 
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::Value;
+use crate::shared::yaml::value::YamlValue;
 use crate::uncertainty::doubts::keys;
-use crate::uncertainty::doubts::notes::{Aspect, Cause, Notes, Whom};
+use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use kraftlint_model::uncertainty::doubts::KEYS;
 
 /// They only look at what they are given.
@@ -13,7 +13,7 @@ const READERS: [&str; 10] = ["", "[", "[[", "curl", "egrep", "grep", "kafkacat",
 const FOR_FILES: [&str; 4] = ["blockinfile:", "ini_file:", "lineinfile:", "replace:"];
 const FOR_OBJECTS: [&str; 3] = ["k8s:", "k8s_json_patch:", "k8s_scale:"];
 
-pub(super) fn in_script(notes: &mut Notes<'_>, script: &Script) {
+pub(super) fn in_script(notes: &mut DoubtCollector<'_>, script: &Script) {
     let has_properties = script.mentions(".properties");
     for command in script.commands.iter().filter(|command| !only_reads(command)) {
         match command.program() {
@@ -22,9 +22,9 @@ pub(super) fn in_script(notes: &mut Notes<'_>, script: &Script) {
                 yaml_editor(notes, command)
             }
             _ if has_properties && command.hosts.is_empty() => {
-                set_keys(notes, &Whom::WithFile, command, None)
+                set_keys(notes, &DoubtReach::WithFile, command, None)
             }
-            _ if has_properties => set_keys(notes, &Whom::All, command, None),
+            _ if has_properties => set_keys(notes, &DoubtReach::All, command, None),
             _ => {}
         }
     }
@@ -35,7 +35,7 @@ pub(super) fn in_script(notes: &mut Notes<'_>, script: &Script) {
 }
 
 /// Whichever tool fills in the template of a script, its commands stay the same.
-pub(super) fn in_templates(notes: &mut Notes<'_>) {
+pub(super) fn in_templates(notes: &mut DoubtCollector<'_>) {
     let reader = notes.reader;
     for file in distinct(notes.of_other_tools.iter().copied()) {
         let source = reader.sources.file(file);
@@ -58,42 +58,52 @@ fn only_reads(command: &Command) -> bool {
 }
 
 /// It only concerns the nodes of the files that it names.
-fn yaml_editor(notes: &mut Notes<'_>, command: &Command) {
+fn yaml_editor(notes: &mut DoubtCollector<'_>, command: &Command) {
     for file in command.texts().filter(|word| by_name::is_read_as_yaml(word)).map(path::file_name) {
-        set_keys(notes, &Whom::All, command, Some(file));
+        set_keys(notes, &DoubtReach::All, command, Some(file));
         if command.mentions("replicas") {
-            notes.add(Whom::All, Cause::Edit.may_change(Aspect::Count, command.span).workload(Some(file)));
+            notes.add(
+                DoubtReach::All,
+                DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(file)),
+            );
         }
     }
 }
 
 /// The command sets the keys that it names.
-pub(super) fn set_keys(notes: &mut Notes<'_>, whom: &Whom, command: &Command, workload: Option<&str>) {
+pub(super) fn set_keys(
+    notes: &mut DoubtCollector<'_>,
+    whom: &DoubtReach,
+    command: &Command,
+    workload: Option<&str>,
+) {
     for key in new_keys(notes, command.span.file, &Vec::from_iter(command.operands().map(Text::as_str))) {
-        notes.add(whom.clone(), Cause::Edit.may_set(key, command.span).workload(workload));
+        notes.add(whom.clone(), DoubtCause::Edit.may_set(key, command.span).workload(workload));
     }
 }
 
 /// The keys in these words, unless a reader has followed them.
-fn new_keys(notes: &Notes<'_>, file: FileId, words: &[&str]) -> Vec<&'static str> {
+fn new_keys(notes: &DoubtCollector<'_>, file: FileId, words: &[&str]) -> Vec<&'static str> {
     // A pattern escapes the dots of a key.
     let named = keys::named_in(&words.join(" ").replace("\\n", " ").replace('\\', ""));
     named.into_iter().map(|(key, _)| key).filter(|key| !notes.is_followed(file, key)).collect()
 }
 
-pub(super) fn in_tasks(notes: &mut Notes<'_>) {
+pub(super) fn in_tasks(notes: &mut DoubtCollector<'_>) {
     let reader = notes.reader;
     for file in reader.sources.ids().filter(|file| by_name::is_read_as_yaml(reader.sources.name(*file))) {
         let edits_file = reader.mentions(file, &FOR_FILES) && reader.mentions(file, &[".properties"]);
         if edits_file || reader.mentions(file, &FOR_OBJECTS) {
-            for tasks in Value::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty()) {
+            for tasks in
+                YamlValue::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty())
+            {
                 tasks.walk().for_each(|(_, task)| in_task(notes, task));
             }
         }
     }
 }
 
-fn in_task(notes: &mut Notes<'_>, task: &Value) {
+fn in_task(notes: &mut DoubtCollector<'_>, task: &YamlValue) {
     for (module, _) in task.entries() {
         let is_it = |known: &&str| known.strip_suffix(':') == module.as_str().rsplit('.').next();
         let is_for_pods = FOR_OBJECTS.iter().any(is_it);
@@ -106,33 +116,35 @@ fn in_task(notes: &mut Notes<'_>, task: &Value) {
         let words = Vec::from_iter(parts.flat_map(|(key, value)| [key, value.as_str()]));
         for key in new_keys(notes, module.file(), &words) {
             notes.add(
-                if is_for_pods { Whom::Pods } else { Whom::WithFile },
-                Cause::Edit.may_set(key, module.span()),
+                if is_for_pods { DoubtReach::Pods } else { DoubtReach::WithFile },
+                DoubtCause::Edit.may_set(key, module.span()),
             );
         }
         if is_for_pods && words.iter().any(|word| word.contains("replicas")) {
-            let doubt = Cause::Edit.may_change(Aspect::Count, module.span());
-            words
-                .iter()
-                .for_each(|name| notes.add(Whom::Pods, doubt.clone().workload(Some(path::file_name(name)))));
+            let doubt = DoubtCause::Edit.may_change(DoubtAspect::Count, module.span());
+            words.iter().for_each(|name| {
+                notes.add(DoubtReach::Pods, doubt.clone().workload(Some(path::file_name(name))))
+            });
         }
     }
 }
 
 /// `sed s/9093/9094/ server.properties`, and `cat more >> server.properties`.
-fn of_properties(notes: &mut Notes<'_>, script: &Script) {
+fn of_properties(notes: &mut DoubtCollector<'_>, script: &Script) {
     for edit in script.edits().iter().filter(|edit| is_for_server(edit.file.as_str())) {
         let place = edit.words.first().unwrap_or(&edit.file).span();
         let adds_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
         if !adds_file && !edit.is_sed() || edit.words.iter().any(|word| word.as_str().contains('=')) {
             continue;
         }
-        for node in notes.near(&Whom::WithFile, place).into_iter().filter(|n| n.anchor.file != place.file) {
+        for node in
+            notes.near(&DoubtReach::WithFile, place).into_iter().filter(|n| n.anchor.file != place.file)
+        {
             for key in KEYS {
                 let Some(setting) = node.settings.get(key) else { continue };
                 let replaces = edit.is_sed() && edit.speaks_of(key, setting.value.as_str());
                 if (adds_file || replaces) && !notes.is_followed(place.file, key) {
-                    notes.give(node, Cause::Edit.may_set(key, place));
+                    notes.give(node, DoubtCause::Edit.may_set(key, place));
                 }
             }
         }
@@ -144,17 +156,17 @@ fn is_for_server(file: &str) -> bool {
 }
 
 /// `sed s/9093/9094/ kafka.yaml | kubectl apply -f -`
-fn of_yaml(notes: &mut Notes<'_>, script: &Script) {
+fn of_yaml(notes: &mut DoubtCollector<'_>, script: &Script) {
     for (file, pattern) in script.replacements().into_iter().filter(|(_, pattern)| pattern.len() > 2) {
         let place = file.span();
-        for node in notes.near(&Whom::All, place) {
+        for node in notes.near(&DoubtReach::All, place) {
             if node.process.is_none() || !notes.is_called(node, path::file_name(file.as_str())) {
                 continue;
             }
             let has_pattern =
                 |key: &&str| node.settings.get(key).is_some_and(|own| own.value.as_str().contains(&pattern));
             for key in KEYS.into_iter().filter(has_pattern) {
-                notes.give(node, Cause::Edit.may_set(key, place));
+                notes.give(node, DoubtCause::Edit.may_set(key, place));
             }
         }
     }

@@ -2,24 +2,24 @@
 
 use super::workloads::{NamedObject, named_objects};
 use super::{docker, edits};
-use crate::platform::kubernetes::commands::Call;
+use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{Aspect, Cause, Notes, Whom};
+use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 
 /// With these, kubectl may change settings without naming them.
 const OPAQUE: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];
 
-pub(super) fn kubectl(notes: &mut Notes<'_>, command: &Command, call: &Call<'_>) {
-    let doubt = |aspect| Cause::Command.may_change(aspect, command.span);
+pub(super) fn kubectl(notes: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
+    let doubt = |aspect| DoubtCause::Command.may_change(aspect, command.span);
     match call.verb {
-        "apply" | "create" | "replace" => edits::set_keys(notes, &Whom::Pods, command, None),
+        "apply" | "create" | "replace" => edits::set_keys(notes, &DoubtReach::Pods, command, None),
         "autoscale" | "scale" => {
             let count = command.value("--replicas").and_then(|count| count.known()?.parse().ok());
             for object in named_objects(call) {
                 scale(notes, command, object, count);
             }
         }
-        "cp" => docker::copy(notes, command, Whom::Pods),
+        "cp" => docker::copy(notes, command, DoubtReach::Pods),
         "edit" | "patch" | "set" => {
             for object in named_objects(call) {
                 change(notes, command, object);
@@ -28,13 +28,13 @@ pub(super) fn kubectl(notes: &mut Notes<'_>, command: &Command, call: &Call<'_>)
         "expose" => {
             let service =
                 command.value("--name").map_or(call.object().map(|(_, name)| name), |own| own.known());
-            notes.add(Whom::Pods, doubt(Aspect::Names).subject(service));
+            notes.add(DoubtReach::Pods, doubt(DoubtAspect::Names).subject(service));
         }
         // `LOCAL:REMOTE`. A program on the host may mean this port, whatever else runs there.
         "port-forward" => {
             for ports in call.arguments.iter().skip(1) {
                 let local = ports.known().and_then(|ports| ports.split(':').next());
-                notes.add(Whom::Hosts, doubt(Aspect::Ports).subject(local));
+                notes.add(DoubtReach::Hosts, doubt(DoubtAspect::Ports).subject(local));
             }
         }
         _ => {}
@@ -42,18 +42,18 @@ pub(super) fn kubectl(notes: &mut Notes<'_>, command: &Command, call: &Call<'_>)
 }
 
 /// Scaling to 0 only stops the nodes, and scaling to the number in the manifest brings them back.
-fn scale(notes: &mut Notes<'_>, command: &Command, object: NamedObject<'_>, count: Option<u32>) {
+fn scale(notes: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>, count: Option<u32>) {
     if count == Some(0) {
         return;
     }
     let model = notes.model;
-    for node in notes.near(&Whom::Pods, command.span) {
+    for node in notes.near(&DoubtReach::Pods, command.span) {
         let own = model.process_of(node).map(|process| process.workload().name.as_str());
         let is_other = object.name.zip(own).is_some_and(|(named, own)| named != own);
         let keeps_count = count.is_some() && model.pod(node).is_some() && count == model.replicas(node);
         if !is_other && !keeps_count && object.may_be_like(model, node) {
-            let doubt = Cause::Command.may_change(Aspect::Count, command.span);
-            notes.add(Whom::Pods, doubt.workload(object.name.or(own)));
+            let doubt = DoubtCause::Command.may_change(DoubtAspect::Count, command.span);
+            notes.add(DoubtReach::Pods, doubt.workload(object.name.or(own)));
         }
     }
 }
@@ -66,14 +66,14 @@ fn patched_count(command: &Command) -> Option<u32> {
     rest.trim_start_matches(PUNCTUATION).split(['}', ',', ' ', '\n']).next()?.parse().ok()
 }
 
-fn change(notes: &mut Notes<'_>, command: &Command, object: NamedObject<'_>) {
+fn change(notes: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>) {
     let NamedObject { kind, name, .. } = object;
-    if !notes.near(&Whom::Pods, command.span).iter().any(|node| object.may_be_like(notes.model, node)) {
+    if !notes.near(&DoubtReach::Pods, command.span).iter().any(|node| object.may_be_like(notes.model, node)) {
         return;
     }
     let has_any = |signs: &[&str]| signs.iter().any(|sign| command.mentions(sign));
     // Any pod may read a ConfigMap.
-    edits::set_keys(notes, &Whom::Pods, command, object.workload_kind().and(name));
+    edits::set_keys(notes, &DoubtReach::Pods, command, object.workload_kind().and(name));
 
     let file = command.value("-f").map(|file| path::file_name(file.as_str()));
     let Some(name) = name.or(file) else { return };
@@ -81,44 +81,53 @@ fn change(notes: &mut Notes<'_>, command: &Command, object: NamedObject<'_>) {
         match file {
             Some(_) => {
                 notes.add(
-                    Whom::Pods,
-                    Cause::Edit.may_change(Aspect::Count, command.span).workload(Some(name)),
+                    DoubtReach::Pods,
+                    DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(name)),
                 );
             }
             None => scale(notes, command, object, patched_count(command)),
         }
     }
     if command.has_word("edit") || has_any(&OPAQUE) {
-        notes.add(Whom::Pods, Cause::Edit.may_change(Aspect::Settings, command.span).workload(Some(name)));
+        notes.add(
+            DoubtReach::Pods,
+            DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span).workload(Some(name)),
+        );
     }
 
     if matches!(kind, "svc" | "service" | "services") && has_any(&["selector", "targetPort"]) {
-        for node in notes.near(&Whom::Pods, command.span) {
+        for node in notes.near(&DoubtReach::Pods, command.span) {
             if node
                 .quorum_list()
                 .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == name))
             {
-                notes.give(node, Cause::Edit.may_change(Aspect::Ports, command.span));
+                notes.give(node, DoubtCause::Edit.may_change(DoubtAspect::Ports, command.span));
             }
         }
     }
 }
 
-pub(super) fn helm(notes: &mut Notes<'_>, command: &Command, call: &Call<'_>) {
-    edits::set_keys(notes, &Whom::Pods, command, None);
+pub(super) fn helm(notes: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
+    edits::set_keys(notes, &DoubtReach::Pods, command, None);
     // The names of a chart's Services begin with that of its release.
     if matches!(call.verb, "install" | "upgrade") {
         let release = call.arguments.first().and_then(|name| name.known());
-        notes.add(Whom::Pods, Cause::Command.may_change(Aspect::Names, command.span).subject(release));
+        notes.add(
+            DoubtReach::Pods,
+            DoubtCause::Command.may_change(DoubtAspect::Names, command.span).subject(release),
+        );
     }
 }
 
-pub(super) fn kustomize(notes: &mut Notes<'_>, command: &Command) {
-    edits::set_keys(notes, &Whom::Pods, command, None);
+pub(super) fn kustomize(notes: &mut DoubtCollector<'_>, command: &Command) {
+    edits::set_keys(notes, &DoubtReach::Pods, command, None);
     // `edit set replicas NAME=3`
     for (name, _) in
         command.texts().skip_while(|word| *word != "replicas").filter_map(|word| word.split_once('='))
     {
-        notes.add(Whom::Pods, Cause::Command.may_change(Aspect::Count, command.span).workload(Some(name)));
+        notes.add(
+            DoubtReach::Pods,
+            DoubtCause::Command.may_change(DoubtAspect::Count, command.span).workload(Some(name)),
+        );
     }
 }

@@ -7,14 +7,14 @@ mod network;
 mod owners;
 mod workloads;
 
-use super::notes::{Aspect, Cause, Notes, Whom};
-use crate::platform::kubernetes::commands::Call;
+use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::BareCommand;
-use kraftlint_model::scripts::commands::Origin;
+use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
 
-pub(super) fn find(notes: &mut Notes<'_>) {
+pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     let deployed = notes.model.files_of_deployments();
     for (origin, script) in notes.model.all_scripts() {
         let Some(first) = script.commands.first() else { continue };
@@ -25,7 +25,7 @@ pub(super) fn find(notes: &mut Notes<'_>) {
             docker::other_containers(notes, script);
         }
         // The edits in a container were followed, or have left holes.
-        if origin != Origin::Container {
+        if origin != CommandOrigin::Container {
             edits::in_script(notes, script);
         }
     }
@@ -34,11 +34,11 @@ pub(super) fn find(notes: &mut Notes<'_>) {
     owners::in_guides_and_images(notes);
 }
 
-fn of_command(notes: &mut Notes<'_>, command: &Command) {
-    if let Some(call) = Call::of_kubectl(command) {
+fn of_command(notes: &mut DoubtCollector<'_>, command: &Command) {
+    if let Some(call) = DeployToolCall::of_kubectl(command) {
         return kubernetes::kubectl(notes, command, &call);
     }
-    if let Some(call) = Call::of(command, &["helm"]) {
+    if let Some(call) = DeployToolCall::of(command, &["helm"]) {
         return kubernetes::helm(notes, command, &call);
     }
     if BareCommand::of(command).runs_containers() {
@@ -53,8 +53,11 @@ fn of_command(notes: &mut Notes<'_>, command: &Command) {
 }
 
 /// A store whose name is known is among the files that scripts create.
-fn keytool(notes: &mut Notes<'_>, command: &Command) {
+fn keytool(notes: &mut DoubtCollector<'_>, command: &Command) {
     if command.value("-keystore").is_some_and(|store| store.as_str().ends_with(HOLE)) {
-        notes.add(Whom::All, Cause::Command.may_change(Aspect::Files, command.span).subject(Some("*.jks")));
+        notes.add(
+            DoubtReach::All,
+            DoubtCause::Command.may_change(DoubtAspect::Files, command.span).subject(Some("*.jks")),
+        );
     }
 }

@@ -1,12 +1,12 @@
 //! Ports and names that no deployment declares.
 
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{Aspect, Cause, Notes, Whom};
+use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 
 const HOSTS: &str = "/etc/hosts";
 
 /// The ports that a command opens and leads elsewhere.
-pub(super) fn tunnel(notes: &mut Notes<'_>, command: &Command) {
+pub(super) fn tunnel(notes: &mut DoubtCollector<'_>, command: &Command) {
     let words = || command.texts();
     let ports: Vec<&str> = match command.program() {
         // `-L [ADDRESS:]PORT:HOST:PORT`
@@ -21,12 +21,15 @@ pub(super) fn tunnel(notes: &mut Notes<'_>, command: &Command) {
         _ => Vec::new(),
     };
     for port in ports.into_iter().filter(|port| port.parse::<u16>().is_ok()) {
-        notes.add(Whom::All, Cause::Command.may_change(Aspect::Ports, command.span).subject(Some(port)));
+        notes.add(
+            DoubtReach::All,
+            DoubtCause::Command.may_change(DoubtAspect::Ports, command.span).subject(Some(port)),
+        );
     }
 }
 
 /// The names that a script adds to the hosts file: `echo "127.0.0.1 kafka" | sudo tee -a /etc/hosts`.
-pub(super) fn hosts_file(notes: &mut Notes<'_>, script: &Script) {
+pub(super) fn hosts_file(notes: &mut DoubtCollector<'_>, script: &Script) {
     let mut printed: Option<&Command> = None;
     for command in script.commands.iter().filter(|command| !command.delegates) {
         match command.program() {
@@ -43,11 +46,13 @@ pub(super) fn hosts_file(notes: &mut Notes<'_>, script: &Script) {
                 .flat_map(|echo| &echo.words)
                 .flat_map(|word| word.text.as_str().split_whitespace());
             let names = Vec::from_iter(words.skip_while(|word| !address::is_ip(word)).skip(1));
-            let doubt = || Cause::Command.may_change(Aspect::Names, command.span);
+            let doubt = || DoubtCause::Command.may_change(DoubtAspect::Names, command.span);
             if names.is_empty() || !names.iter().all(|name| name.chars().all(address::is_host_char)) {
-                notes.add(Whom::Containers, doubt());
+                notes.add(DoubtReach::Containers, doubt());
             } else {
-                names.into_iter().for_each(|name| notes.add(Whom::Containers, doubt().subject(Some(name))));
+                names
+                    .into_iter()
+                    .for_each(|name| notes.add(DoubtReach::Containers, doubt().subject(Some(name))));
             }
         }
     }

@@ -1,21 +1,21 @@
 //! Commands that change the owner or the mode of files.
 
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{Aspect, Cause, Doubt, Notes, Whom};
-use kraftlint_model::uncertainty::doubts::About;
+use crate::uncertainty::doubts::notes::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use kraftlint_model::uncertainty::doubts::DoubtAbout;
 use kraftlint_reading::text::HOLE;
 
-pub(super) fn change(notes: &mut Notes<'_>, command: &Command) {
+pub(super) fn change(notes: &mut DoubtCollector<'_>, command: &Command) {
     for doubt in doubts(command) {
         let folder = path::parent(notes.reader.sources.name(command.span.file));
         if let Some(beside) = doubt.subject.as_deref().and_then(|subject| sibling(folder, subject)) {
-            notes.add(Whom::Mounting(beside), doubt.clone());
+            notes.add(DoubtReach::Mounting(beside), doubt.clone());
         }
-        notes.add(Whom::All, doubt);
+        notes.add(DoubtReach::All, doubt);
     }
 }
 
-pub(super) fn in_guides_and_images(notes: &mut Notes<'_>) {
+pub(super) fn in_guides_and_images(notes: &mut DoubtCollector<'_>) {
     let (sources, model) = (&notes.reader.sources, notes.model);
     let readmes = sources.ids().filter(|file| sources.name(*file).ends_with("README.md"));
     for guide in readmes.flat_map(|file| code_blocks(sources, file)) {
@@ -29,8 +29,8 @@ pub(super) fn in_guides_and_images(notes: &mut Notes<'_>) {
     {
         let modes = built.runs.iter().flat_map(|run| &run.actions().commands).flat_map(doubts);
         let workload = model.process(at).map(|process| process.name.as_str());
-        for doubt in modes.filter(|doubt| doubt.about == About::Aspect(Aspect::Modes)) {
-            notes.add(Whom::Deployment(at.deployment), doubt.workload(workload));
+        for doubt in modes.filter(|doubt| doubt.about == DoubtAbout::Aspect(DoubtAspect::Modes)) {
+            notes.add(DoubtReach::Deployment(at.deployment), doubt.workload(workload));
         }
     }
 }
@@ -49,20 +49,20 @@ fn doubts(command: &Command) -> Vec<Doubt> {
     let first = operands.first().copied().unwrap_or_default();
     let lets_write =
         first.contains(['w', HOLE]) || first.chars().rev().take(2).any(|digit| "2367".contains(digit));
-    let aspects: &[Aspect] = match program {
-        "chmod" if lets_write || has(&['R']) => &[Aspect::Owners, Aspect::Modes],
-        "chmod" => &[Aspect::Modes],
+    let aspects: &[DoubtAspect] = match program {
+        "chmod" if lets_write || has(&['R']) => &[DoubtAspect::Owners, DoubtAspect::Modes],
+        "chmod" => &[DoubtAspect::Modes],
         "install" | "mkdir" if !has(&['o', 'g', 'm']) => &[],
-        _ => &[Aspect::Owners],
+        _ => &[DoubtAspect::Owners],
     };
     // The first operand is the owner or the mode.
     let paths: Vec<_> =
         if is_indirect { vec![None] } else { operands.into_iter().skip(1).map(subject).collect() };
-    let about = |aspect: &Aspect| {
+    let about = |aspect: &DoubtAspect| {
         Vec::from_iter(
             paths
                 .iter()
-                .map(|path| Cause::Command.may_change(*aspect, command.span).subject(path.as_deref())),
+                .map(|path| DoubtCause::Command.may_change(*aspect, command.span).subject(path.as_deref())),
         )
     };
     aspects.iter().flat_map(about).collect()

@@ -1,6 +1,6 @@
 //! The workloads that a call of kubectl names.
 
-use crate::platform::kubernetes::commands::Call;
+use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
 
 /// Each kind of workload, with its short name.
@@ -22,7 +22,7 @@ pub(super) struct NamedObject<'c> {
 }
 
 /// The objects in `sts a b` or `sts/a deploy/b`. A file or a selector may stand for any.
-pub(super) fn named_objects<'c>(call: &Call<'c>) -> Vec<NamedObject<'c>> {
+pub(super) fn named_objects<'c>(call: &DeployToolCall<'c>) -> Vec<NamedObject<'c>> {
     let namespace = call.all(&["-n", "--namespace"]).last().and_then(|name| name.known());
     let (mut kind, mut found) = ("", Vec::new());
     for word in call.arguments.iter().copied().skip(usize::from(call.verb == "set")) {

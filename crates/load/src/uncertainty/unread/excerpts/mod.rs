@@ -10,14 +10,14 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use kraftlint_model::{Excerpt, Form};
+use kraftlint_model::{Excerpt, UnreadKind};
 use kraftlint_reading::jinja;
-use kraftlint_reading::text::Encoding;
-use surroundings::Surroundings;
+use kraftlint_reading::text::ValueEncoding;
+use surroundings::ExcerptContext;
 
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Excerpt> {
     let files = open_files(reader, model);
-    let surroundings = Surroundings::new(reader, model);
+    let surroundings = ExcerptContext::new(reader, model);
 
     let mut found = Vec::new();
     for (file, part_of) in &files {
@@ -41,10 +41,11 @@ fn open_files(reader: &Reader<'_>, model: &Model) -> BTreeMap<FileId, Option<Nod
     for unread in &model.unread {
         let file = unread.span.file;
         match unread.form {
-            Form::Template | Form::Settings | Form::Pod | Form::BrokenManifest(..) => {
-                _ = files.insert(file, None)
-            }
-            Form::Chart(_) => {
+            UnreadKind::Template
+            | UnreadKind::Settings
+            | UnreadKind::Pod
+            | UnreadKind::BrokenManifest(..) => _ = files.insert(file, None),
+            UnreadKind::Chart(_) => {
                 _ = of_charts.insert(path::child(path::parent(sources.name(file)), "templates"))
             }
             _ => {}
@@ -93,12 +94,12 @@ fn text_of(reader: &Reader<'_>, file: FileId) -> Text {
     if by_name::is_script(source) {
         return reader.code(file);
     }
-    Text::literal(source.as_str(), Span::new(file, 0..source.bytes().len()), Encoding::default())
+    Text::literal(source.as_str(), Span::new(file, 0..source.bytes().len()), ValueEncoding::default())
 }
 
 fn in_file(
     reader: &Reader<'_>,
-    surroundings: &Surroundings<'_>,
+    surroundings: &ExcerptContext<'_>,
     file: FileId,
     part_of: Option<NodeRef>,
 ) -> Vec<Excerpt> {
@@ -112,7 +113,11 @@ fn in_file(
         let (shown, anchor) = (reader.names.below_root(name), Span::new(file, 0..0));
         let node = Node {
             settings: part.settings,
-            incomplete: Some(Gap::new(anchor, GapCause::Placeholder, "only its literal settings are known")),
+            incomplete: Some(InputGap::new(
+                anchor,
+                GapCause::Placeholder,
+                "only its literal settings are known",
+            )),
             ..Node::new(shown, anchor, path::parent(name), reader.options_in(file).versions())
         };
         found.push(Excerpt {

@@ -3,10 +3,10 @@
 //!
 //! Lines in different parts are not compared, except for the size limits of one script. A key that may be set twice is unknown.
 
-use super::tags::{self, Covered, STATEMENT, Turn};
-use super::values::{self, Mention};
+use super::tags::{self, STATEMENT, TagEffect, TextWithoutTags};
+use super::values::{self, KeyMention};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::{self, Line};
+use crate::shared::search::kafka_signs::{self, BareLine};
 
 /// Every setting is compared with every branch, so a file with more is left alone.
 const MOST_SETTINGS: usize = 256;
@@ -14,7 +14,7 @@ const MOST_SETTINGS: usize = 256;
 /// These are meant for topics and producers, so they count for all sections.
 const FOR_WHOLE_FILE: [&str; 2] = ["max.message.bytes", "max.request.size"];
 
-pub(super) struct Part {
+pub(super) struct ExcerptPart {
     pub(super) settings: KafkaSettings,
     /// Its section has settings outside of its condition, or in another branch.
     pub(super) is_branch: bool,
@@ -36,12 +36,12 @@ struct Place {
 }
 
 impl Place {
-    fn take(&mut self, turn: Turn, position: usize) {
+    fn take(&mut self, turn: TagEffect, position: usize) {
         match (turn, self.branches.last_mut()) {
-            (Turn::Open, _) => self.branches.push(Branch { condition: position, number: 0 }),
-            (Turn::Else, Some(last)) => last.number += 1,
-            (Turn::Else, None) => self.section += 1,
-            (Turn::Close, _) => _ = self.branches.pop(),
+            (TagEffect::Open, _) => self.branches.push(Branch { condition: position, number: 0 }),
+            (TagEffect::Else, Some(last)) => last.number += 1,
+            (TagEffect::Else, None) => self.section += 1,
+            (TagEffect::Close, _) => _ = self.branches.pop(),
         }
     }
 
@@ -57,14 +57,14 @@ struct Entry {
 }
 
 /// One for each branch of each section that has a setting.
-pub(super) fn of(file: &Text) -> Vec<Part> {
+pub(super) fn of(file: &Text) -> Vec<ExcerptPart> {
     let entries = entries(file, &tags::cover(file.as_str())).unwrap_or_default();
     let mut seen = HashSet::default();
     let places = entries.iter().map(|entry| &entry.place).filter(|place| seen.insert(*place));
     places.map(|place| part_at(place, &entries)).collect()
 }
 
-fn part_at(place: &Place, entries: &[Entry]) -> Part {
+fn part_at(place: &Place, entries: &[Entry]) -> ExcerptPart {
     let (mut settings, mut is_branch) = (KafkaSettings::default(), false);
     for Entry { place: own, setting, is_edit } in entries {
         let is_here = own.section == place.section || FOR_WHOLE_FILE.contains(&setting.key());
@@ -78,17 +78,17 @@ fn part_at(place: &Place, entries: &[Entry]) -> Part {
         let value = if is_certain { setting.value.clone() } else { Text::hole(setting.value.span()) };
         settings.set(Setting { value, ..setting.clone() });
     }
-    Part { settings, is_branch, is_unconditional: place.branches.is_empty() }
+    ExcerptPart { settings, is_branch, is_unconditional: place.branches.is_empty() }
 }
 
-fn entries(file: &Text, covered: &Covered) -> Option<Vec<Entry>> {
+fn entries(file: &Text, covered: &TextWithoutTags) -> Option<Vec<Entry>> {
     let lines = Vec::from_iter(kafka_signs::lines(covered.text.as_bytes()));
     let mut turns = covered.turns.iter().peekable();
     let (mut place, mut sections, mut found) = (Place::default(), Sections::default(), Vec::new());
 
     for (number, line) in lines.iter().enumerate() {
         let mention = values::mention(*line, lines.get(number + 1));
-        let start = mention.as_ref().map_or(line.place(""), Mention::bytes).start;
+        let start = mention.as_ref().map_or(line.place(""), KeyMention::bytes).start;
         while let Some((position, turn)) = turns.next_if(|(position, _)| *position < start) {
             place.take(*turn, *position);
         }
@@ -96,7 +96,7 @@ fn entries(file: &Text, covered: &Covered) -> Option<Vec<Entry>> {
 
         if let Some(mut mention) = mention {
             let mut inside = turns.clone().take_while(|(position, _)| mention.bytes().contains(position));
-            if inside.any(|(_, turn)| *turn == Turn::Else) {
+            if inside.any(|(_, turn)| *turn == TagEffect::Else) {
                 mention.forget_value();
             }
             let setting = mention.setting(file, &covered.text);
@@ -121,7 +121,7 @@ struct Sections<'t> {
 }
 
 impl<'t> Sections<'t> {
-    fn begins_at(&mut self, line: Line<'t>, whole: &str, has_setting: bool) -> bool {
+    fn begins_at(&mut self, line: BareLine<'t>, whole: &str, has_setting: bool) -> bool {
         let before = whole.get(..line.place("").start).unwrap_or_default();
         let indentation = before.len() - before.trim_end_matches([' ', '\t']).len();
         let is_tag = line.text.starts_with([STATEMENT, tags::VALUE]) && !line.text.ends_with(':');

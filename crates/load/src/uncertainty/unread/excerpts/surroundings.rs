@@ -4,19 +4,23 @@ use std::cell::OnceCell;
 
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
-use crate::shared::search::name_uses::Search;
+use crate::shared::search::name_uses::NameSearch;
 
-pub(super) struct Surroundings<'a> {
-    search: Search<'a>,
+pub(super) struct ExcerptContext<'a> {
+    search: NameSearch<'a>,
     /// For each folder, how many lines in it or below it name a node id.
     ids: OnceCell<HashMap<&'a str, usize>>,
     /// The folders with a Service that changes a port.
     forwarding: OnceCell<HashSet<&'a str>>,
 }
 
-impl<'a> Surroundings<'a> {
-    pub(super) fn new(reader: &'a Reader<'a>, model: &'a Model) -> Surroundings<'a> {
-        Surroundings { search: Search::new(reader, model), ids: OnceCell::new(), forwarding: OnceCell::new() }
+impl<'a> ExcerptContext<'a> {
+    pub(super) fn new(reader: &'a Reader<'a>, model: &'a Model) -> ExcerptContext<'a> {
+        ExcerptContext {
+            search: NameSearch::new(reader, model),
+            ids: OnceCell::new(),
+            forwarding: OnceCell::new(),
+        }
     }
 
     /// Is its address filled in for each host, while its id is the only one around?
@@ -69,7 +73,7 @@ impl<'a> Surroundings<'a> {
         };
         let (target, same) = (format!(":{port}"), format!("{port}:{port}"));
 
-        let publishes = |line: kafka_signs::Line<'_>| match line.pair() {
+        let publishes = |line: kafka_signs::BareLine<'_>| match line.pair() {
             Some(("target" | "to" | "internal", value)) => value.parse() == Ok(port),
             Some(("hostPort" | "nodePort", _)) => true,
             _ => line.text.contains(&target) && !line.text.contains(&same) && !line.text.contains("://"),

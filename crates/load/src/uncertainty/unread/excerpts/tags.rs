@@ -8,16 +8,16 @@ pub(super) const STATEMENT: char = '\u{2}';
 
 /// What a statement does to the lines after it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Turn {
+pub(super) enum TagEffect {
     Open,
     Else,
     Close,
 }
 
-pub(super) struct Covered {
+pub(super) struct TextWithoutTags {
     pub(super) text: String,
     /// With their positions, in order.
-    pub(super) turns: Vec<(usize, Turn)>,
+    pub(super) turns: Vec<(usize, TagEffect)>,
 }
 
 /// What opens a tag, what closes it, and what covers it.
@@ -38,8 +38,8 @@ const TAGS: [(&str, &str, char); 14] = [
     ("$(", ")", VALUE),
 ];
 
-pub(super) fn cover(mut rest: &str) -> Covered {
-    let mut covered = Covered { text: String::with_capacity(rest.len()), turns: Vec::new() };
+pub(super) fn cover(mut rest: &str) -> TextWithoutTags {
+    let mut covered = TextWithoutTags { text: String::with_capacity(rest.len()), turns: Vec::new() };
     while let Some(next) = rest.chars().next() {
         let Some((tag, mut sign)) = tag_at(rest) else {
             covered.text.push(next);
@@ -78,30 +78,30 @@ fn is_in_word(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
-fn turn(tag: &str) -> Option<Turn> {
+fn turn(tag: &str) -> Option<TagEffect> {
     let inside = tag.get(2..)?.strip_suffix("%>").unwrap_or(tag.get(2..)?.trim_end_matches('}'));
     let inside = inside.trim_matches(['-', '+', '~', '%', ' ', '\t', '\r', '\n']);
     let is_of_ruby = tag.starts_with("<%");
 
     match inside.trim_start_matches(['}', ' ']).split(|c| !is_in_word(c)).next()? {
         "if" | "unless" | "case" | "for" | "range" | "with" | "define" | "macro" | "block" => {
-            Some(Turn::Open)
+            Some(TagEffect::Open)
         }
-        "else" | "elif" | "elsif" | "when" => Some(Turn::Else),
-        "end" | "endif" | "endfor" | "endwith" | "endmacro" | "endblock" => Some(Turn::Close),
-        _ if is_of_ruby && inside == "}" => Some(Turn::Close),
-        _ if is_of_ruby && (inside.ends_with(['|', '{']) || inside.ends_with(" do")) => Some(Turn::Open),
+        "else" | "elif" | "elsif" | "when" => Some(TagEffect::Else),
+        "end" | "endif" | "endfor" | "endwith" | "endmacro" | "endblock" => Some(TagEffect::Close),
+        _ if is_of_ruby && inside == "}" => Some(TagEffect::Close),
+        _ if is_of_ruby && (inside.ends_with(['|', '{']) || inside.ends_with(" do")) => Some(TagEffect::Open),
         _ => None,
     }
 }
 
 /// The same for a line of a shell script.
-pub(super) fn turn_of_shell(line: &str) -> Option<Turn> {
+pub(super) fn turn_of_shell(line: &str) -> Option<TagEffect> {
     match line.split([' ', ';']).next()? {
-        "if" if !line.ends_with("fi") => Some(Turn::Open),
-        "case" if !line.ends_with("esac") => Some(Turn::Open),
-        "else" | "elif" => Some(Turn::Else),
-        "fi" | "esac" => Some(Turn::Close),
-        _ => line.ends_with(";;").then_some(Turn::Else),
+        "if" if !line.ends_with("fi") => Some(TagEffect::Open),
+        "case" if !line.ends_with("esac") => Some(TagEffect::Open),
+        "else" | "elif" => Some(TagEffect::Else),
+        "fi" | "esac" => Some(TagEffect::Close),
+        _ => line.ends_with(";;").then_some(TagEffect::Else),
     }
 }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::tags::{STATEMENT, VALUE};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs::Line;
+use crate::shared::search::kafka_signs::BareLine;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_knowledge::kafka::placeholder;
 
@@ -29,7 +29,7 @@ const SETTERS: [&str; 9] = ["", "name", "export", "echo", "printf", "sed", "e", 
 const QUOTES: [char; 2] = ['"', '\''];
 
 /// A key, with the bytes of its name and of its value.
-pub(super) struct Mention {
+pub(super) struct KeyMention {
     pub(super) key: &'static str,
     name: Range<usize>,
     /// `None` if the line does not simply set it.
@@ -39,7 +39,7 @@ pub(super) struct Mention {
 }
 
 /// The last mention of a setting in `line`, because `sed` has the old value first.
-pub(super) fn mention(line: Line<'_>, next: Option<&Line<'_>>) -> Option<Mention> {
+pub(super) fn mention(line: BareLine<'_>, next: Option<&BareLine<'_>>) -> Option<KeyMention> {
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '\\');
     let (name, key) = line.text.rsplit(|c| !is_in_name(c)).find_map(|name| Some((name, key_of(name)?)))?;
     let (before, after) = line.text.rsplit_once(name)?;
@@ -57,7 +57,7 @@ pub(super) fn mention(line: Line<'_>, next: Option<&Line<'_>>) -> Option<Mention
     };
     let is_set = SETTERS.contains(&command) && !before.contains(['&', '[']);
     let value = if is_set { value } else { None };
-    Some(Mention { key, name: end - name.len()..end, value, is_edit })
+    Some(KeyMention { key, name: end - name.len()..end, value, is_edit })
 }
 
 fn key_of(name: &str) -> Option<&'static str> {
@@ -70,7 +70,7 @@ fn key_of(name: &str) -> Option<&'static str> {
 }
 
 /// Where this end of a line starts.
-fn start_of(line: Line<'_>, rest: &str) -> usize {
+fn start_of(line: BareLine<'_>, rest: &str) -> usize {
     line.place(line.text).end - rest.len()
 }
 
@@ -80,13 +80,13 @@ fn value_after_name(after: &str) -> Option<&str> {
 }
 
 /// `value: …`, as Kubernetes has it.
-fn in_field(line: Line<'_>) -> Option<Range<usize>> {
+fn in_field(line: BareLine<'_>) -> Option<Range<usize>> {
     let (_, after) = line.text.split_once("value")?;
     literal(line, value_after_name(after)?, false)
 }
 
 /// The value at the start of `rest`, if it ends there.
-fn literal(line: Line<'_>, rest: &str, is_edit: bool) -> Option<Range<usize>> {
+fn literal(line: BareLine<'_>, rest: &str, is_edit: bool) -> Option<Range<usize>> {
     // In Terraform's own language, text without quotes is an expression.
     if starts_with_any(rest, &["var.", "local.", "each.", "count."]) {
         return None;
@@ -110,7 +110,7 @@ fn literal(line: Line<'_>, rest: &str, is_edit: bool) -> Option<Range<usize>> {
     (ends && !value.is_empty() && !value.ends_with(',')).then_some(start..start + value.len())
 }
 
-impl Mention {
+impl KeyMention {
     pub(super) fn bytes(&self) -> Range<usize> {
         self.name.start..self.value.as_ref().map_or(self.name.end, |value| value.end)
     }
@@ -123,7 +123,7 @@ impl Mention {
     pub(super) fn setting(&self, file: &Text, covered: &str) -> Setting {
         let place = file.slice().range(self.name.clone()).span();
         let value = self.value(file, covered).unwrap_or_else(|| Text::hole(place));
-        Setting::new(Text::decoded(self.key, place), value, Origin::File)
+        Setting::new(Text::decoded(self.key, place), value, SettingOrigin::File)
     }
 
     fn value(&self, file: &Text, covered: &str) -> Option<Text> {

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use super::vocabulary;
-use super::words::{self, Pattern, runs};
+use super::words::{self, MaskPattern, runs};
 use crate::base::diagnostic::mask::harmless::is_ordinary;
 use crate::base::diagnostic::mask::{is_configuration, merge, of_file, secrets, touching, unknown};
 use kraftlint_reading::hash::HashSet;
@@ -16,16 +16,18 @@ const SHORTEST_SECRET: usize = 3;
 /// A tool has no reason to say a longer number of its own: it is a value.
 const LONGEST_NUMBER: usize = 5;
 
-static ACTION: LazyLock<Pattern> = LazyLock::new(|| Pattern::new(r"(?s)\{\{.*?\}\}"));
-static STRING: LazyLock<Pattern> = LazyLock::new(|| Pattern::new(r#""((?:[^"\\]|\\.)*)"|`([^`]*)`"#));
+static ACTION: LazyLock<MaskPattern> = LazyLock::new(|| MaskPattern::new(r"(?s)\{\{.*?\}\}"));
+static STRING: LazyLock<MaskPattern> = LazyLock::new(|| MaskPattern::new(r#""((?:[^"\\]|\\.)*)"|`([^`]*)`"#));
 
 /// The string after these is written to be read: it is a message, or the name of a template.
-static BEFORE_PROSE: LazyLock<Pattern> =
-    LazyLock::new(|| Pattern::new(r#"(?:fail|required|include|template|define)[ (]+(?:printf?[ (]+)?["`]$"#));
+static BEFORE_PROSE: LazyLock<MaskPattern> = LazyLock::new(|| {
+    MaskPattern::new(r#"(?:fail|required|include|template|define)[ (]+(?:printf?[ (]+)?["`]$"#)
+});
 
 /// The lists of files and folders in a kustomization.
-static PATHS: LazyLock<Pattern> =
-    LazyLock::new(|| Pattern::new(r"(?m)^(?:resources|bases|components|crds|transformers):.*(?:\n[ -].*)*"));
+static PATHS: LazyLock<MaskPattern> = LazyLock::new(|| {
+    MaskPattern::new(r"(?m)^(?:resources|bases|components|crds|transformers):.*(?:\n[ -].*)*")
+});
 
 /// All words are in lower case, but those of the pairs.
 #[derive(Debug, Default)]

@@ -2,16 +2,16 @@
 
 use std::sync::LazyLock;
 
-use super::words::{Pattern, Word};
+use super::words::{MaskPattern, MessageWord};
 use crate::base::diagnostic::mask::harmless::{is_ordinary, is_setting};
 use kraftlint_knowledge::secret::is_secret_key;
 
-fn whole(forms: &[&str]) -> Pattern {
-    Pattern::new(&format!("^(?:{})$", forms.join("|")))
+fn whole(forms: &[&str]) -> MaskPattern {
+    MaskPattern::new(&format!("^(?:{})$", forms.join("|")))
 }
 
 /// These may have any letters and digits.
-static ADDRESS: LazyLock<Pattern> = LazyLock::new(|| {
+static ADDRESS: LazyLock<MaskPattern> = LazyLock::new(|| {
     whole(&[
         // A URL up to its port. `places` has hidden the password.
         r"[A-Za-z][A-Za-z0-9+:_-]*://(?:[A-Za-z0-9._-]*:?\*+@)?[A-Za-z0-9._-]*(?::-?[0-9]{1,5})?",
@@ -29,7 +29,7 @@ static ADDRESS: LazyLock<Pattern> = LazyLock::new(|| {
 });
 
 /// These must also consist of ordinary words.
-static NAME: LazyLock<Pattern> = LazyLock::new(|| {
+static NAME: LazyLock<MaskPattern> = LazyLock::new(|| {
     whole(&[
         r"(?:~|\.{1,2})?/[A-Za-z0-9._-]+/[A-Za-z0-9._/-]*|\.{1,2}/[A-Za-z0-9._-]+",
         r"[A-Za-z0-9._/-]+\.(?:ya?ml|json|tpl|txt|md|tgz|lock|env|properties|conf|sh|log|jar|jks|p12|pem|crt|key|py|go|js)(?::[0-9]+)*",
@@ -48,7 +48,7 @@ pub(super) fn is_name(word: &str) -> bool {
 }
 
 /// False for `admin:admin`, `Welcome@1` and `broker-secret`, which are made of known words, but not by a program.
-pub(super) fn may_be_prose(word: &Word<'_>) -> bool {
+pub(super) fn may_be_prose(word: &MessageWord<'_>) -> bool {
     let text = word.text.trim_start_matches(['$', '#', '%', '@', '!', ':']).trim_end_matches(['$', '%']);
     let is_login =
         text.contains(':') && text.contains(char::is_lowercase) && !text.ends_with(char::is_numeric);

@@ -16,9 +16,9 @@ use kraftlint_reading::source::{FileId, Sources};
 
 use super::HIDDEN;
 use super::harmless::is_ordinary;
-use context::Context;
+use context::LineContext;
 use files::FileWords;
-use words::{Word, runs};
+use words::{MessageWord, runs};
 
 /// A longer text in quotes is a message of its own, not a value.
 const LONGEST_QUOTE: usize = 5;
@@ -41,11 +41,11 @@ impl LogMask {
     /// `line` as it may be shown.
     pub fn shown(&self, line: &str) -> String {
         let line = places::hide(line);
-        masked(&line, &self.0, Some(&Context::of(&line)))
+        masked(&line, &self.0, Some(&LineContext::of(&line)))
     }
 }
 
-fn masked(text: &str, files: &FileWords, context: Option<&Context<'_>>) -> String {
+fn masked(text: &str, files: &FileWords, context: Option<&LineContext<'_>>) -> String {
     let words = words::of(text);
 
     let mut hidden: Vec<bool> = words.iter().map(|word| !is_harmless(word, files, context)).collect();
@@ -55,7 +55,7 @@ fn masked(text: &str, files: &FileWords, context: Option<&Context<'_>>) -> Strin
     with_stars(text, &words, &hidden)
 }
 
-fn is_harmless(word: &Word<'_>, files: &FileWords, context: Option<&Context<'_>>) -> bool {
+fn is_harmless(word: &MessageWord<'_>, files: &FileWords, context: Option<&LineContext<'_>>) -> bool {
     if files.is_secret(word.text) {
         return is_in_known_phrase(word, files);
     }
@@ -69,16 +69,16 @@ fn is_harmless(word: &Word<'_>, files: &FileWords, context: Option<&Context<'_>>
 }
 
 /// The password may be `build`, and Helm still says `helm dependency build`.
-fn is_in_known_phrase(word: &Word<'_>, files: &FileWords) -> bool {
+fn is_in_known_phrase(word: &MessageWord<'_>, files: &FileWords) -> bool {
     let vouches = |neighbour: &str, first: &str, second: &str| {
         !files.is_secret(neighbour) && (vocabulary::has_pair(first, second) || files.has_pair(first, second))
     };
-    let Word { previous, text, next, .. } = *word;
+    let MessageWord { previous, text, next, .. } = *word;
     runs(text).all(vocabulary::has) && (vouches(previous, previous, text) || vouches(next, text, next))
 }
 
 /// A password may have any punctuation in it, so what touches a hidden word may be the rest of it.
-fn hide_attached(words: &[Word<'_>], hidden: &mut [bool]) {
+fn hide_attached(words: &[MessageWord<'_>], hidden: &mut [bool]) {
     let mut is_open = false;
     for (word, is_hidden) in words.iter().zip(hidden.iter_mut()) {
         *is_hidden |= is_open && words::joins(word.before) && !forms::is_name(word.text);
@@ -94,7 +94,7 @@ fn hide_attached(words: &[Word<'_>], hidden: &mut [bool]) {
 }
 
 /// A password may have blanks in it, so a short text in quotes is hidden as a whole.
-fn hide_quoted(words: &[Word<'_>], hidden: &mut [bool]) {
+fn hide_quoted(words: &[MessageWord<'_>], hidden: &mut [bool]) {
     for first in 0..words.len() {
         let Some(length) = words.get(first..).and_then(quote_length) else { continue };
         let Some(quote) = hidden.get_mut(first..first + length) else { continue };
@@ -105,7 +105,7 @@ fn hide_quoted(words: &[Word<'_>], hidden: &mut [bool]) {
 }
 
 /// The number of words in the short quote that starts with the first of `words`, if there is one.
-fn quote_length(words: &[Word<'_>]) -> Option<usize> {
+fn quote_length(words: &[MessageWord<'_>]) -> Option<usize> {
     let sign = words.first()?.before.chars().last()?;
     if !words::QUOTES.contains(&sign) {
         return None;
@@ -122,7 +122,7 @@ fn quote_length(words: &[Word<'_>]) -> Option<usize> {
 }
 
 /// Hidden words in a row get one set of stars, so that neither their number nor their length is told.
-fn with_stars(text: &str, words: &[Word<'_>], hidden: &[bool]) -> String {
+fn with_stars(text: &str, words: &[MessageWord<'_>], hidden: &[bool]) -> String {
     let mut shown = String::with_capacity(text.len());
     let (mut end, mut was_hidden) = (0, false);
     for (word, is_hidden) in words.iter().zip(hidden) {

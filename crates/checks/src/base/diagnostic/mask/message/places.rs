@@ -3,14 +3,14 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use super::words::{self, Pattern, QUOTES, Word, separator};
+use super::words::{self, MaskPattern, MessageWord, QUOTES, separator};
 use super::{forms, vocabulary};
-use crate::base::diagnostic::mask::harmless::{Trust, trust};
+use crate::base::diagnostic::mask::harmless::{ShownWords, trust};
 use crate::base::diagnostic::mask::{HIDDEN, credentials, merge};
 use kraftlint_knowledge::secret::{is_reference, is_secret_key};
 
 /// The group of each is the secret. A message may be cut, so its end also closes a quote.
-static SENTENCES: LazyLock<[Pattern; 2]> = LazyLock::new(|| {
+static SENTENCES: LazyLock<[MaskPattern; 2]> = LazyLock::new(|| {
     let of_parsers = [
         // A quote in a password shifts the rest of a JAAS entry into these places.
         r"Value not specified for key '(.*?)(?:' in JAAS|$)",
@@ -28,12 +28,12 @@ static SENTENCES: LazyLock<[Pattern; 2]> = LazyLock::new(|| {
         r" (?:-u|--user)[ =][\x22']?[^ :]+:([^ ]+)",
         r"(?:name=[^ ]*|\[),?(?:salted)?password=((?:[^\]]|\][^ '\x22,.)])*)",
     ];
-    [Pattern::new(&of_parsers.join("|")), Pattern::new(&of_logins.join("|"))]
+    [MaskPattern::new(&of_parsers.join("|")), MaskPattern::new(&of_logins.join("|"))]
 });
 
 /// Kafka names the setting after a value that it refuses.
-static REFUSED: LazyLock<Pattern> =
-    LazyLock::new(|| Pattern::new(r"[Ii]nvalid value:? (.*?) for (?:configuration|config|key) [^ ]"));
+static REFUSED: LazyLock<MaskPattern> =
+    LazyLock::new(|| MaskPattern::new(r"[Ii]nvalid value:? (.*?) for (?:configuration|config|key) [^ ]"));
 
 /// The words with which a sentence about a password goes on. Any other word may be the password.
 const ABOUT_PASSWORDS: &str = "a and are at authentication available be but callback can cannot configured could did do does empty \
@@ -43,7 +43,7 @@ const ABOUT_PASSWORDS: &str = "a and are at authentication available be but call
 
 /// `message` with stars in these places.
 pub(super) fn hide(message: &str) -> String {
-    let mut secrets = refused_values(message, Trust::Nothing);
+    let mut secrets = refused_values(message, ShownWords::Nothing);
     secrets.extend(credentials(message));
     for found in SENTENCES.iter().flat_map(|pattern| pattern.find(message)) {
         if !found.as_str().ends_with("[end of file]") {
@@ -55,7 +55,7 @@ pub(super) fn hide(message: &str) -> String {
 }
 
 /// The values that `message` refuses for the settings that get this trust.
-pub(super) fn refused_values(message: &str, given: Trust) -> Vec<Range<usize>> {
+pub(super) fn refused_values(message: &str, given: ShownWords) -> Vec<Range<usize>> {
     let mut values = Vec::new();
     for value in REFUSED.find(message) {
         let setting = message.get(value.end()..).and_then(|rest| rest.split([' ', ':']).nth(3)).unwrap_or("");
@@ -91,7 +91,7 @@ fn after_keys(message: &str) -> Vec<Range<usize>> {
     secrets
 }
 
-fn announces_secret(word: &Word<'_>) -> bool {
+fn announces_secret(word: &MessageWord<'_>) -> bool {
     let is_key = is_secret_key(word.text) && !word.text.contains('/') && !word.text.ends_with("Exception")
         || word.text.starts_with("user_")
         || word.text.eq_ignore_ascii_case("authorization") && !["Basic", "Bearer"].contains(&word.next);
@@ -113,13 +113,13 @@ fn announces_secret(word: &Word<'_>) -> bool {
     }
 }
 
-fn goes_on(word: &Word<'_>) -> bool {
+fn goes_on(word: &MessageWord<'_>) -> bool {
     vocabulary::has_pair(word.text, word.next)
         || ABOUT_PASSWORDS.split_whitespace().any(|known| known.eq_ignore_ascii_case(word.next))
 }
 
 /// The value of `key`, which starts with the first of the words that follow.
-fn value(message: &str, key: &Word<'_>, following: &[Word<'_>]) -> Option<Range<usize>> {
+fn value(message: &str, key: &MessageWord<'_>, following: &[MessageWord<'_>]) -> Option<Range<usize>> {
     let gap = key.after.trim_start_matches(['\\', '"', '\'']).trim_start_matches(' ');
     let gap = gap.strip_prefix(['=', ':']).unwrap_or(gap).trim_start_matches(' ');
     let start = key.end() + key.after.len() - gap.len();
@@ -153,7 +153,7 @@ fn value(message: &str, key: &Word<'_>, following: &[Word<'_>]) -> Option<Range<
     Some(start..end)
 }
 
-fn begins_something(word: &Word<'_>) -> bool {
+fn begins_something(word: &MessageWord<'_>) -> bool {
     forms::is_name(word.text)
         || separator(word.after) == Some('=')
         || word.text.starts_with('-')

@@ -7,19 +7,19 @@ use regex::Regex;
 pub(super) const QUOTES: [char; 3] = ['"', '\'', '`'];
 
 /// An escaped line end, a URL up to its port, or anything up to the next blank, quote, bracket or separator.
-static WORD: LazyLock<Pattern> = LazyLock::new(|| {
-    Pattern::new(r#"\\[nrt]|[A-Za-z][A-Za-z0-9+:_-]*://[A-Za-z0-9.:@*_-]*|[^\s"'`,;()\[\]{}<>|=\\&?*]+"#)
+static WORD: LazyLock<MaskPattern> = LazyLock::new(|| {
+    MaskPattern::new(r#"\\[nrt]|[A-Za-z][A-Za-z0-9+:_-]*://[A-Za-z0-9.:@*_-]*|[^\s"'`,;()\[\]{}<>|=\\&?*]+"#)
 });
 
 /// A regular expression of ours. Tests show that each compiles.
 #[derive(Debug)]
-pub(super) struct Pattern(Option<Regex>);
+pub(super) struct MaskPattern(Option<Regex>);
 
-impl Pattern {
-    pub(super) fn new(pattern: &str) -> Pattern {
+impl MaskPattern {
+    pub(super) fn new(pattern: &str) -> MaskPattern {
         let regex = Regex::new(pattern);
         debug_assert!(regex.is_ok(), "{regex:?}");
-        Pattern(regex.ok())
+        MaskPattern(regex.ok())
     }
 
     pub(super) fn is_in(&self, text: &str) -> bool {
@@ -37,7 +37,7 @@ impl Pattern {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Word<'t> {
+pub(super) struct MessageWord<'t> {
     pub(super) text: &'t str,
     pub(super) start: usize,
     /// The blanks and the punctuation between the previous word and this one.
@@ -48,7 +48,7 @@ pub(super) struct Word<'t> {
     pub(super) next: &'t str,
 }
 
-impl Word<'_> {
+impl MessageWord<'_> {
     pub(super) fn end(&self) -> usize {
         self.start + self.text.len()
     }
@@ -72,16 +72,16 @@ pub(super) fn joins(gap: &str) -> bool {
     !gap.contains(char::is_whitespace) && !["\":", ",\"", "\\n"].iter().any(|sign| gap.contains(sign))
 }
 
-pub(super) fn of(text: &str) -> Vec<Word<'_>> {
-    let mut words: Vec<Word<'_>> = Vec::new();
+pub(super) fn of(text: &str) -> Vec<MessageWord<'_>> {
+    let mut words: Vec<MessageWord<'_>> = Vec::new();
     for found in WORD.find(text) {
         let own = found.as_str().trim_end_matches(['.', ':', '!']);
         if own.is_empty() || own.starts_with('\\') {
             continue;
         }
 
-        let mut word = Word { text: own, start: found.start(), ..Word::default() };
-        word.before = text.get(words.last().map_or(0, Word::end)..word.start).unwrap_or("");
+        let mut word = MessageWord { text: own, start: found.start(), ..MessageWord::default() };
+        word.before = text.get(words.last().map_or(0, MessageWord::end)..word.start).unwrap_or("");
         if let Some(last) = words.last_mut() {
             (last.after, last.next, word.previous) = (word.before, word.text, last.text);
         }

@@ -7,7 +7,7 @@ use super::words::refused;
 use crate::base::english::count;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_knowledge::bitnami_chart::ChartVersion;
 use kraftlint_knowledge::schema;
 use kraftlint_model::{BitnamiRelease, ChartValue};
 
@@ -22,7 +22,7 @@ pub(super) fn finding(release: &BitnamiRelease) -> Option<Finding> {
 
 struct Access<'r> {
     release: &'r BitnamiRelease,
-    version: Version,
+    version: ChartVersion,
 }
 
 impl Access<'_> {
@@ -42,7 +42,7 @@ impl Access<'_> {
         if !self.is_on("externalAccess.enabled")? {
             return None;
         }
-        let discovery = match self.version >= Version::WITH_KAFKA_4 {
+        let discovery = match self.version >= ChartVersion::WITH_KAFKA_4 {
             true => "defaultInitContainers.autoDiscovery.enabled",
             false => "externalAccess.autoDiscovery.enabled",
         };
@@ -50,7 +50,7 @@ impl Access<'_> {
             return self.without_rights(self.release.get(discovery)?);
         }
 
-        match self.version >= Version::WITH_ROLES {
+        match self.version >= ChartVersion::WITH_ROLES {
             true => self.node_ports("controller.").or_else(|| self.node_ports("broker.")),
             false => self.node_ports(""),
         }

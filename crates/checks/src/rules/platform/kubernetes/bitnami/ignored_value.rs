@@ -1,13 +1,13 @@
 //! KL670: a key in the values that has no effect.
 
-use super::lost_value::{Lost, is_below};
+use super::lost_value::{IneffectiveKey, is_below};
 use super::words::chart;
 use crate::base::lookups::cost;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
 use crate::rules::platform::kubernetes::charts::{dotted, typo};
-use kraftlint_knowledge::bitnami_chart::{self, Instead, Version};
-use kraftlint_model::{ChartValue, Lack};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion, KeyReplacement};
+use kraftlint_model::{ChartValue, MissingReleaseInput};
 
 /// The keys below a role that give its pods settings of Kafka.
 const FOR_SETTINGS: [&str; 6] = [
@@ -35,7 +35,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         while let Some((value, later)) = rest.split_first() {
             let (tree, beside) =
                 rest.split_at(1 + later.iter().take_while(|one| is_below(one, value)).count());
-            let lost = Lost { release, value, tree, broker };
+            let lost = IneffectiveKey { release, value, tree, broker };
             let causes = [with_dots, of_other_version, without_effect, misspelt, split_password];
             let Some(finding) = causes.iter().find_map(|cause| cause(&lost)) else {
                 rest = later;
@@ -47,8 +47,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn with_dots(lost: &Lost<'_>) -> Option<Finding> {
-    let Lost { release, value, .. } = *lost;
+fn with_dots(lost: &IneffectiveKey<'_>) -> Option<Finding> {
+    let IneffectiveKey { release, value, .. } = *lost;
     let (start, _) = value.path.split_once("\\.")?;
     let plain = value.path.replace("\\.", ".");
     let right = plain.trim_start_matches('.');
@@ -63,33 +63,33 @@ fn with_dots(lost: &Lost<'_>) -> Option<Finding> {
     Some(dotted(value.key, &whole, written).severity(cost::severity(lost.is_costly_as(right))))
 }
 
-fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
-    let Lost { release, value, .. } = *lost;
+fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
+    let IneffectiveKey { release, value, .. } = *lost;
     let each = release.versions.iter().map(|version| bitnami_chart::unknown(&value.path, *version));
     let (unknown, version) = (each.collect::<Option<Vec<_>>>()?.pop()?, *release.versions.last()?);
     let settings = key(release, bitnami_chart::settings_key(version));
     let written = value.value.as_ref().map(Text::as_str);
     let advice = match unknown.instead {
-        Instead::Key(other) if other.ends_with("overrideConfiguration") && written.is_some() => {
+        KeyReplacement::Key(other) if other.ends_with("overrideConfiguration") && written.is_some() => {
             format!("Move the settings to {}, each as `key: value`.", key(release, other))
         }
-        Instead::Key(other) => format!("Use {} instead.", key(release, other)),
-        Instead::Setting(setting) => format!("Set {setting} under {settings} instead."),
-        Instead::Nothing if version < unknown.changed_in => "Remove it, or upgrade the chart.".to_owned(),
+        KeyReplacement::Key(other) => format!("Use {} instead.", key(release, other)),
+        KeyReplacement::Setting(setting) => format!("Set {setting} under {settings} instead."),
+        KeyReplacement::Nothing if version < unknown.changed_in => "Remove it, or upgrade the chart.".to_owned(),
         // It asks for what this version does anyway.
-        Instead::Nothing if matches!((value.path.as_str(), written), ("kraft.enabled", Some("true"))) => {
+        KeyReplacement::Nothing if matches!((value.path.as_str(), written), ("kraft.enabled", Some("true"))) => {
             return None;
         }
-        Instead::Nothing if written == Some("false") && value.path != "kraft.enabled" => return None,
-        Instead::Nothing => {
+        KeyReplacement::Nothing if written == Some("false") && value.path != "kraft.enabled" => return None,
+        KeyReplacement::Nothing => {
             "Newer charts only support KRaft. If the cluster still uses ZooKeeper, migrate it with chart version 31 \
              first; otherwise remove this value.".to_owned()
         }
     };
     let is_costly = match unknown.instead {
-        Instead::Key(other) => lost.is_costly_as(other),
-        Instead::Setting(setting) => lost.is_costly_setting(setting, written),
-        Instead::Nothing => true,
+        KeyReplacement::Key(other) => lost.is_costly_as(other),
+        KeyReplacement::Setting(setting) => lost.is_costly_setting(setting, written),
+        KeyReplacement::Nothing => true,
     };
 
     let change = if version < unknown.changed_in { "added" } else { "removed" };
@@ -103,20 +103,20 @@ fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
         "{advice} Helm silently ignores values that the chart does not use. If the cluster already has \
          data, check the effect of your edit before you deploy it."
     ));
-    let finding = if release.lack == Some(Lack::Version) {
+    let finding = if release.lack == Some(MissingReleaseInput::Version) {
         finding
     } else {
         finding.related(release.place, "the Helm release")
     };
-    let is_idle = matches!(unknown.instead, Instead::Key(other) if lost.is_for_unused_tls(other));
+    let is_idle = matches!(unknown.instead, KeyReplacement::Key(other) if lost.is_for_unused_tls(other));
     Some(finding.severity(cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
 }
 
 /// Reports a key that the chart version reads, but that has no effect because of other values.
-fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
-    let Lost { release, value, .. } = *lost;
+fn without_effect(lost: &IneffectiveKey<'_>) -> Option<Finding> {
+    let IneffectiveKey { release, value, .. } = *lost;
     let version = *release.versions.first()?;
-    if version < Version::WITH_ROLES || !release.has_all_values() {
+    if version < ChartVersion::WITH_ROLES || !release.has_all_values() {
         return None;
     }
 
@@ -163,8 +163,8 @@ fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
     )
 }
 
-fn misspelt(lost: &Lost<'_>) -> Option<Finding> {
-    let Lost { release, value, .. } = *lost;
+fn misspelt(lost: &IneffectiveKey<'_>) -> Option<Finding> {
+    let IneffectiveKey { release, value, .. } = *lost;
     let (meant, version) = (bitnami_chart::meant_key(&value.path)?, release.versions.last()?);
     let right = match value.path.rsplit_once('.') {
         Some((section, _)) => format!("{section}.{meant}"),
@@ -176,8 +176,8 @@ fn misspelt(lost: &Lost<'_>) -> Option<Finding> {
 }
 
 /// The init container reads the list with `tr ',;' ' '`.
-fn split_password(lost: &Lost<'_>) -> Option<Finding> {
-    let Lost { release, value, .. } = *lost;
+fn split_password(lost: &IneffectiveKey<'_>) -> Option<Finding> {
+    let IneffectiveKey { release, value, .. } = *lost;
     if value.path != "sasl.client.passwords" || release.get("sasl.existingSecret").is_some() {
         return None;
     }

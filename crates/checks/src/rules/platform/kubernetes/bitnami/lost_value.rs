@@ -10,7 +10,7 @@ const WITH_SETTINGS: [&str; 5] =
     ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration", "secretConfig"];
 
 /// A key that may have no effect.
-pub(super) struct Lost<'m> {
+pub(super) struct IneffectiveKey<'m> {
     pub(super) release: &'m BitnamiRelease,
     pub(super) value: &'m ChartValue,
     /// The key itself and all those below it.
@@ -19,7 +19,7 @@ pub(super) struct Lost<'m> {
     pub(super) broker: Option<&'m Node>,
 }
 
-impl Lost<'_> {
+impl IneffectiveKey<'_> {
     /// Is the loss costly, if the key was to do the job of the one at the path `right`?
     pub(super) fn is_costly_as(&self, right: &str) -> bool {
         let has_settings = right.rsplit('.').next().is_some_and(|name| WITH_SETTINGS.contains(&name));

@@ -6,12 +6,12 @@ use super::words::chart;
 use crate::base::lookups::{cost, heap_size};
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::{self, Version};
-use kraftlint_knowledge::image::bitnami_scripts::Scripts;
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
+use kraftlint_knowledge::image::bitnami_scripts::BitnamiModeSelection;
 use kraftlint_model::BitnamiRelease;
 
 /// The first version that tells the image not to use KRaft.
-const PASSES_MODE_ON: Version = Version(22, 1, 1);
+const PASSES_MODE_ON: ChartVersion = ChartVersion(22, 1, 1);
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let releases = cx.model.bitnami_releases.iter();
@@ -33,7 +33,7 @@ pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// `heapOpts` only counts for a role whose own key is set to nothing.
 fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
     let value = release.get("heapOpts")?;
-    if *release.versions.first()? < Version::WITH_ROLES {
+    if *release.versions.first()? < ChartVersion::WITH_ROLES {
         return None;
     }
 
@@ -68,8 +68,8 @@ fn kraft_stays_on(release: &BitnamiRelease, process: &Process) -> Option<Finding
     if process.variable(SWITCH).is_some() || unseen.iter().any(|path| release.get(path).is_some()) {
         return None;
     }
-    let scripts = Scripts::of(&Reference::parse(process.image.as_ref()?.as_str()));
-    if release.get("image.tag").is_some() && scripts != Some(Scripts::KraftByDefault) {
+    let scripts = BitnamiModeSelection::of(&ImageReference::parse(process.image.as_ref()?.as_str()));
+    if release.get("image.tag").is_some() && scripts != Some(BitnamiModeSelection::KraftByDefault) {
         return None;
     }
 

@@ -6,7 +6,7 @@ use super::external_access;
 use super::words::refused;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
-use kraftlint_knowledge::bitnami_chart::Version;
+use kraftlint_knowledge::bitnami_chart::ChartVersion;
 use kraftlint_model::BitnamiRelease;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -19,7 +19,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Reports values that the chart accepts for neither KRaft mode nor ZooKeeper mode.
 fn of_mode(release: &BitnamiRelease) -> Option<Finding> {
-    let has_both_modes = |version: &Version| (Version::WITH_ROLES..Version::WITH_KAFKA_4).contains(version);
+    let has_both_modes =
+        |version: &ChartVersion| (ChartVersion::WITH_ROLES..ChartVersion::WITH_KAFKA_4).contains(version);
     let version = *release.versions.first()?;
     if !release.has_all_values() || !release.versions.iter().all(has_both_modes) {
         return None;

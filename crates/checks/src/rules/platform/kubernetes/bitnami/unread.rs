@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::wording::supply;
-use kraftlint_model::{BitnamiRelease, Lack};
+use kraftlint_model::{BitnamiRelease, MissingReleaseInput};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let finished = &cx.model.finished.charts;
@@ -13,23 +13,23 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn finding(cx: &Context<'_>, release: &BitnamiRelease) -> Option<Finding> {
     let (place, message, kind) = match release.lack? {
-        Lack::Version if release.folder.is_some() => (
+        MissingReleaseInput::Version if release.folder.is_some() => (
             release.place,
             "the version of Bitnami's chart is not specified in these files, so settings that depend on it \
              were not checked",
             supply::chart_version(cx, release),
         ),
-        Lack::Version => (
+        MissingReleaseInput::Version => (
             release.place,
             "the version of Bitnami's chart is not specified in these files, so its nodes are not known",
             supply::chart_version(cx, release),
         ),
-        Lack::Knowledge => (
+        MissingReleaseInput::Knowledge => (
             release.place,
             "this version of Bitnami's chart was not checked: kraftlint only supports versions 22 to 32",
             GapKind::UnsupportedChart,
         ),
-        Lack::Values(place) => (
+        MissingReleaseInput::Values(place) => (
             place,
             "the nodes of Bitnami's chart were not checked, because kraftlint cannot read the values that \
              are passed to it here",

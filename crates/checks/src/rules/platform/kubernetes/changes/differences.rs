@@ -4,11 +4,11 @@ use std::cmp::Ordering;
 
 use crate::base::prelude::*;
 use crate::base::wording::command;
-use kraftlint_model::{Field, ObjectName};
-use kraftlint_reading::size::Units;
+use kraftlint_model::{ObjectField, ObjectName};
+use kraftlint_reading::size::SizeNotation;
 
 /// One change to an object.
-pub(super) struct Difference<'m> {
+pub(super) struct ObjectChange<'m> {
     pub(super) key: &'static str,
     /// Where it shows in the later revision.
     pub(super) place: &'m Text,
@@ -17,28 +17,32 @@ pub(super) struct Difference<'m> {
     pub(super) label: String,
 }
 
-impl<'m> Difference<'m> {
+impl<'m> ObjectChange<'m> {
     /// `None` if the values are the same, or one is unknown. `owner` follows the key, as in ` of volume 1`.
-    pub(super) fn of(key: &'static str, owner: &str, old: &Text, new: &'m Text) -> Option<Difference<'m>> {
+    pub(super) fn of(key: &'static str, owner: &str, old: &Text, new: &'m Text) -> Option<ObjectChange<'m>> {
         let (was, is) = old.known().zip(new.known()).filter(|(was, is)| was != is)?;
         let [was, is] = [was, is].map(|value| if value.is_empty() { "unset" } else { value });
         let text = format!("{key}{owner} changes from {was} to {is}");
-        Some(Difference { key, place: new, text, label: format!("was {was}") })
+        Some(ObjectChange { key, place: new, text, label: format!("was {was}") })
     }
 }
 
-pub(super) fn in_fields<'m>(owner: &str, old: &[Field], new: &'m [Field]) -> Vec<Difference<'m>> {
-    old.iter().zip(new).filter_map(|((_, old), (key, new))| Difference::of(key, owner, old, new)).collect()
+pub(super) fn in_fields<'m>(
+    owner: &str,
+    old: &[ObjectField],
+    new: &'m [ObjectField],
+) -> Vec<ObjectChange<'m>> {
+    old.iter().zip(new).filter_map(|((_, old), (key, new))| ObjectChange::of(key, owner, old, new)).collect()
 }
 
 /// How the new size compares with the old one, if both are known.
 pub(super) fn growth(old: &Text, new: &Text) -> Option<Ordering> {
-    let bytes = |size: &Text| Units::Kubernetes.bytes(size.known()?);
+    let bytes = |size: &Text| SizeNotation::Kubernetes.bytes(size.known()?);
     Some(bytes(new)?.cmp(&bytes(old)?))
 }
 
 /// One finding for all changes to an object, since they are accepted or refused together.
-pub(super) fn report(code: Code, outcome: &str, all: &[Difference<'_>]) -> Option<Finding> {
+pub(super) fn report(code: Code, outcome: &str, all: &[ObjectChange<'_>]) -> Option<Finding> {
     let (first, others) = all.split_first()?;
     // A value that is no longer set has no place of its own, so the message has to name it.
     let texts: Vec<&str> = all.iter().map(|one| one.text.as_str()).collect();

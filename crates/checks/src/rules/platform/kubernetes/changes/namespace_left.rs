@@ -1,21 +1,21 @@
 //! KL970 and KL971: a deployer, an overlay or a command applies the same manifest to another namespace.
 
 use super::topics::{self, TopicChange};
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
 use crate::rules::changes::advice::NEW_CLUSTER;
 use kraftlint_model::TopicResource;
-use kraftlint_model::kubernetes::applied::Placed;
-use kraftlint_model::kubernetes::deployer::{self, Move};
+use kraftlint_model::kubernetes::applied::Placement;
+use kraftlint_model::kubernetes::deployer::{self, NamespaceMove};
 use kraftlint_model::storage::disks::Disk;
 
 pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     for change in cx.clusters {
         let Some(cluster) = change.after else { continue };
         let mut pairs =
-            change.nodes.iter().filter_map(|node| Some(Pair { old: node.before?, new: node.after? }));
+            change.nodes.iter().filter_map(|node| Some(NodePair { old: node.before?, new: node.after? }));
         out.extend(pairs.find_map(|pair| of_node(cx, pair)).map(|finding| finding.cluster(cluster)));
     }
     for topic in topics::of(cx) {
@@ -23,12 +23,12 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     }
 }
 
-fn moved<'m>(cx: &WholeChange<'m>, Pair { old, new }: Pair<'_>) -> Option<Move<'m>> {
+fn moved<'m>(cx: &WholeChange<'m>, NodePair { old, new }: NodePair<'_>) -> Option<NamespaceMove<'m>> {
     deployer::moved(cx.before.model.placement_of(old)?, cx.model.placement_of(new)?)
 }
 
-fn of_node(cx: &WholeChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Move { by, from, to } = moved(cx, pair)?;
+fn of_node(cx: &WholeChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NamespaceMove { by, from, to } = moved(cx, pair)?;
     if !seems_to_keep_claim(cx, pair) {
         return None;
     }
@@ -46,7 +46,7 @@ fn of_node(cx: &WholeChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 /// If the manifests themselves show the move, KL952 and KL968 report it.
-fn seems_to_keep_claim(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+fn seems_to_keep_claim(cx: &WholeChange<'_>, NodePair { old, new }: NodePair<'_>) -> bool {
     if let (Some(was), Some(is)) = (&old.member, &new.member) {
         return was.keeps_data && !was.object.is_apart_from(&is.object);
     }
@@ -57,7 +57,7 @@ fn seems_to_keep_claim(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> boo
 }
 
 fn of_topic(cx: &WholeChange<'_>, topic: &TopicChange<'_>) -> Option<Finding> {
-    let Move { by, from, to } =
+    let NamespaceMove { by, from, to } =
         deployer::moved(placed(&cx.before.model, topic.old)?, placed(cx.model, topic.new?)?)?;
     // It goes with its cluster, or only now gets to it.
     if topic.broker.is_some_and(|broker| moved(cx, broker).is_some() || is_only_in(cx.model, broker.new, to))
@@ -75,7 +75,7 @@ fn of_topic(cx: &WholeChange<'_>, topic: &TopicChange<'_>) -> Option<Finding> {
     Some(Finding::at(Code::KL971, to.slice(), message).label(format!("goes to {to}")).help(help).key(title))
 }
 
-fn placed<'m>(model: &'m Model, topic: &TopicResource) -> Option<&'m Placed> {
+fn placed<'m>(model: &'m Model, topic: &TopicResource) -> Option<&'m Placement> {
     model.applied.objects.get(&(topic.folder.clone(), topic.object.name.span()))
 }
 

@@ -6,8 +6,8 @@
 
 use std::cmp::Ordering;
 
-use super::differences::{Difference, growth, in_fields, kubectl, report};
-use crate::base::changes::view::Pair;
+use super::differences::{ObjectChange, growth, in_fields, kubectl, report};
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::save_data::before_deleting_pods;
@@ -53,7 +53,7 @@ struct Update<'m> {
 }
 
 impl<'m> Update<'m> {
-    fn judge(&self, cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+    fn judge(&self, cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
         match self.new.kind.as_str() {
             "PersistentVolumeClaim" => self.of_claim(),
             "Service" => self.of_service(cx, pair.new),
@@ -116,7 +116,7 @@ impl<'m> Update<'m> {
         Some(finding.help(help).advise(self.replacement(node, "")))
     }
 
-    fn of_selector(&self, cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+    fn of_selector(&self, cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
         let finding = self.refused(&[self.difference("selector")?])?;
         if !cx.before.model.keeps_data(pair.old) || leaves_data(cx) || before_deleting_pods(cx).is_some() {
             return Some(
@@ -136,7 +136,7 @@ impl<'m> Update<'m> {
     }
 
     /// The values may be secrets.
-    fn in_immutable(&self) -> Option<Difference<'m>> {
+    fn in_immutable(&self) -> Option<ObjectChange<'m>> {
         let text = match self.values("immutable")? {
             ("true", "false") => "it cannot stop being immutable",
             ("true", _) if self.values("data").is_some_and(|(was, is)| was != is) => {
@@ -145,7 +145,7 @@ impl<'m> Update<'m> {
             _ => return None,
         };
         let (place, label) = (&self.new.object.name, "was created with `immutable: true`".to_owned());
-        Some(Difference { key: "immutable", place, text: text.to_owned(), label })
+        Some(ObjectChange { key: "immutable", place, text: text.to_owned(), label })
     }
 
     /// A warning, because only `kubectl apply` is known to fail.
@@ -159,12 +159,12 @@ impl<'m> Update<'m> {
         let help = "The server has filled in rollingUpdate, which OnDelete does not allow. Remove it in the same change:";
         let steps = vec![
             "Write `rollingUpdate: null` next to the type.".into(),
-            Advice::Apply(node.at, Apply::WithoutRestart),
+            Advice::Apply(node.at, ApplyStep::WithoutRestart),
         ];
         Some(self.refused(&[difference])?.severity(Severity::Warning).help(help).advise(Advice::Steps(steps)))
     }
 
-    fn refused(&self, all: &[Difference<'_>]) -> Option<Finding> {
+    fn refused(&self, all: &[ObjectChange<'_>]) -> Option<Finding> {
         let outcome = format!("Kubernetes refuses to update the {} {}", self.new.kind, self.new.object.name);
         report(Code::KL966, &outcome, all)
     }
@@ -179,7 +179,7 @@ impl<'m> Update<'m> {
         );
         Advice::Steps(vec![
             explained(format!("Delete only the {kind}: run `{delete}`.")).into(),
-            Advice::Apply(node.at, Apply::WithoutRestart),
+            Advice::Apply(node.at, ApplyStep::WithoutRestart),
         ])
     }
 
@@ -188,8 +188,8 @@ impl<'m> Update<'m> {
         self.old.field(key)?.known().zip(self.new.field(key)?.known())
     }
 
-    fn difference(&self, key: &'static str) -> Option<Difference<'m>> {
-        Difference::of(key, "", self.old.field(key)?, self.new.field(key)?)
+    fn difference(&self, key: &'static str) -> Option<ObjectChange<'m>> {
+        ObjectChange::of(key, "", self.old.field(key)?, self.new.field(key)?)
     }
 
     fn shrinks(&self, key: &str) -> bool {

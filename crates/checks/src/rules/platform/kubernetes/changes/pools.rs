@@ -1,32 +1,32 @@
 //! A cluster of Strimzi and its node pools in two revisions.
 
-use super::differences::Difference;
-use crate::base::changes::view::Pair;
+use super::differences::ObjectChange;
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::advice::tools_before;
-use kraftlint_model::{Pool, StrimziCluster};
+use kraftlint_model::{NodePool, StrimziCluster};
 
-pub(super) struct Pools<'m> {
+pub(super) struct ComparedPools<'m> {
     /// The first node of the cluster.
     pub(super) node: &'m Node,
     pub(super) old_cluster: &'m StrimziCluster,
     pub(super) cluster: &'m StrimziCluster,
     /// The pools that stay: the earlier one and the later one.
-    pub(super) kept: Vec<(&'m Pool, &'m Pool)>,
-    pub(super) removed: Vec<&'m Pool>,
-    pub(super) added: Vec<&'m Pool>,
+    pub(super) kept: Vec<(&'m NodePool, &'m NodePool)>,
+    pub(super) removed: Vec<&'m NodePool>,
+    pub(super) added: Vec<&'m NodePool>,
     /// Claims have data of the earlier cluster.
     pub(super) has_data: bool,
     /// Those of the earlier cluster.
-    pub(super) tools: Tools,
+    pub(super) tools: KafkaTools,
 }
 
 /// The Strimzi clusters that exist in both revisions. A cluster has no pools here if it is replaced, or if
 /// its pools are unknown in either revision.
-pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
+pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = ComparedPools<'m>> {
     let (before, after) = (&cx.before.model, cx.model);
     let mut seen = HashSet::default();
-    cx.pairs().filter_map(move |Pair { old: old_node, new: node }| {
+    cx.pairs().filter_map(move |NodePair { old: old_node, new: node }| {
         let (old_cluster, cluster) = (before.strimzi_cluster(old_node)?, after.strimzi_cluster(node)?);
         let node = after.node(cluster.node)?;
         if !seen.insert(node.at) {
@@ -37,12 +37,12 @@ pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
             (Some(old), Some(new)) if replacement(old_cluster, cluster).is_none() => (old, new),
             _ => (Vec::new(), Vec::new()),
         };
-        let by_name = |pools: &[&'m Pool]| -> HashMap<&'m str, &'m Pool> {
+        let by_name = |pools: &[&'m NodePool]| -> HashMap<&'m str, &'m NodePool> {
             pools.iter().map(|pool| (pool.name.as_str(), *pool)).collect()
         };
         let (had, has) = (by_name(&old), by_name(&new));
 
-        Some(Pools {
+        Some(ComparedPools {
             node,
             old_cluster,
             cluster,
@@ -56,13 +56,13 @@ pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
 }
 
 /// The new name or namespace that makes it another cluster.
-pub(super) fn replacement<'m>(old: &StrimziCluster, new: &'m StrimziCluster) -> Option<Difference<'m>> {
+pub(super) fn replacement<'m>(old: &StrimziCluster, new: &'m StrimziCluster) -> Option<ObjectChange<'m>> {
     let (old, new) = (&old.object, &new.object);
-    Difference::of("name", "", &old.name, &new.name)
-        .or_else(|| Difference::of("namespace", "", old.namespace.as_ref()?, new.namespace.as_ref()?))
+    ObjectChange::of("name", "", &old.name, &new.name)
+        .or_else(|| ObjectChange::of("namespace", "", old.namespace.as_ref()?, new.namespace.as_ref()?))
 }
 
-impl Pools<'_> {
+impl ComparedPools<'_> {
     /// How to move all partitions off some `brokers`.
     pub(super) fn empty_brokers(&self, brokers: &str) -> Advice {
         let rebalance = format!("Empty {brokers} with a KafkaRebalance in the mode remove-brokers.");
@@ -71,7 +71,7 @@ impl Pools<'_> {
 
     /// A KafkaRebalance needs Cruise Control, so the help also has the way without it.
     pub(super) fn or_reassign(&self, rebalance: String, plan: &str) -> Advice {
-        let reassign = Task::Reassign { plan: plan.to_owned() };
+        let reassign = AdminTask::Reassign { plan: plan.to_owned() };
         Advice::from(rebalance).then(self.tools.run_after("If you have no Cruise Control,", reassign))
     }
 
@@ -82,6 +82,6 @@ impl Pools<'_> {
 }
 
 /// How many controllers these pools have, if that is certain.
-pub(super) fn controllers<'m>(mut pools: impl Iterator<Item = &'m Pool>) -> Option<u32> {
+pub(super) fn controllers<'m>(mut pools: impl Iterator<Item = &'m NodePool>) -> Option<u32> {
     pools.try_fold(0, |sum: u32, pool| sum.checked_add(pool.nodes_with("controller")?))
 }

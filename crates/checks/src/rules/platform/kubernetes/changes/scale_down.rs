@@ -3,12 +3,12 @@
 //! Source: strimzi-kafka-operator `KafkaClusterCreator.java`, and "Limitations with static controller
 //! quorums" in its documentation.
 
-use super::differences::{Difference, kubectl, report};
-use super::pools::{self, Pools, controllers};
+use super::differences::{ObjectChange, kubectl, report};
+use super::pools::{self, ComparedPools, controllers};
 use crate::base::prelude::*;
 use crate::base::wording::command::explained;
-use kraftlint_knowledge::strimzi::Release;
-use kraftlint_model::Pool;
+use kraftlint_knowledge::strimzi::StrimziRelease;
+use kraftlint_model::NodePool;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx).filter(|pools| pools.has_data) {
@@ -22,17 +22,17 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// Why a pool has another number of nodes with this role.
-fn in_role<'m>(role: &str, old: &Pool, new: &'m Pool) -> Option<Difference<'m>> {
+fn in_role<'m>(role: &str, old: &NodePool, new: &'m NodePool) -> Option<ObjectChange<'m>> {
     old.nodes_with(role).zip(new.nodes_with(role)).filter(|(was, is)| was != is)?;
     let (place, verb, label) = match (old.role(role), new.role(role)) {
         (None, Some(entry)) => (entry, "gets", "new".to_owned()),
         (Some(_), None) => (new.roles.first()?, "loses", format!("also had the role {role}")),
         _ => {
             let owner = format!(" of the node pool {}", new.name);
-            return Difference::of("replicas", &owner, old.replicas.as_ref()?, new.replicas.as_ref()?);
+            return ObjectChange::of("replicas", &owner, old.replicas.as_ref()?, new.replicas.as_ref()?);
         }
     };
-    Some(Difference {
+    Some(ObjectChange {
         key: "roles",
         place,
         text: format!("the node pool {} {verb} the role {role}", new.name),
@@ -40,7 +40,7 @@ fn in_role<'m>(role: &str, old: &Pool, new: &'m Pool) -> Option<Difference<'m>> 
     })
 }
 
-fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
+fn fewer_brokers(pools: &ComparedPools<'_>, old: &NodePool, new: &NodePool) -> Option<Finding> {
     let gone = old.nodes_with("broker")?.checked_sub(new.nodes_with("broker")?)?;
     let difference = in_role("broker", old, new)?;
     let cluster = pools.cluster;
@@ -74,7 +74,7 @@ fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
     let mut steps = vec![
         explained(look_up).into(),
         pools.empty_brokers("these brokers"),
-        Advice::Apply(pools.node.at, Apply::WithoutRestart),
+        Advice::Apply(pools.node.at, ApplyStep::WithoutRestart),
     ];
     steps.extend(unregister(pools));
 
@@ -84,20 +84,21 @@ fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
 }
 
 /// From 0.43 on, Strimzi does that itself.
-fn unregister(pools: &Pools<'_>) -> Option<Advice> {
-    let release = Release::named(pools.cluster.operator.as_ref()?.as_str())?;
+fn unregister(pools: &ComparedPools<'_>) -> Option<Advice> {
+    let release = StrimziRelease::named(pools.cluster.operator.as_ref()?.as_str())?;
     if release.name >= "0.43" || pools.cluster.needs_zookeeper() {
         return None;
     }
 
-    let run = pools.tools.run_after("For each removed broker,", Task::Unregister { id: "ID".to_owned() });
+    let run =
+        pools.tools.run_after("For each removed broker,", AdminTask::Unregister { id: "ID".to_owned() });
     let why = "does not unregister it, and Kafka would refuse the next upgrade of metadata.version.";
     Some(run.then(format!("Strimzi {} {why}", release.name)))
 }
 
 /// A migration from ZooKeeper adds the first controllers, and KL968 reports a pool that is removed with
 /// its data.
-fn other_controllers(pools: &Pools<'_>) -> Option<Finding> {
+fn other_controllers(pools: &ComparedPools<'_>) -> Option<Finding> {
     let is_reported = pools.removed.iter().any(|pool| pool.role("controller").is_some() && pool.keeps_data());
     if pools.old_cluster.has_zookeeper || is_reported {
         return None;
@@ -112,7 +113,7 @@ fn other_controllers(pools: &Pools<'_>) -> Option<Finding> {
     let mut all: Vec<_> =
         pools.kept.iter().filter_map(|(old, new)| in_role("controller", old, new)).collect();
     all.extend(pools.added.iter().filter(|pool| pool.nodes_with("controller") != Some(0)).map(|pool| {
-        Difference {
+        ObjectChange {
             key: "roles",
             place: &pool.name,
             text: format!("the node pool {} is added", pool.name),

@@ -1,8 +1,8 @@
 //! KL972: a client still asks a Service that no longer leads to a broker at that port.
 
 use crate::base::prelude::*;
-use kraftlint_model::Service;
-use kraftlint_model::network::connections::{self, Route};
+use kraftlint_model::KubernetesService;
+use kraftlint_model::network::connections::{self, AddressTarget};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let (had, has) = (services(&cx.before.model, cx.earlier()), services(cx.model, cx.later()));
@@ -12,7 +12,9 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
     let mut lists = Groups::default();
     for connection in connections::of(&cx.before.model, cx.old_cluster) {
-        if connection.tool.is_none() && matches!(connection.route, Route::Broker(_) | Route::Unknown) {
+        if connection.tool.is_none()
+            && matches!(connection.route, AddressTarget::Broker(_) | AddressTarget::Unknown)
+        {
             lists.add((connection.caller, connection.key), connection);
         }
     }
@@ -31,7 +33,10 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-fn services<'m>(model: &'m Model, nodes: impl Iterator<Item = &'m Node>) -> HashMap<&'m str, &'m Service> {
+fn services<'m>(
+    model: &'m Model,
+    nodes: impl Iterator<Item = &'m Node>,
+) -> HashMap<&'m str, &'m KubernetesService> {
     let pods = nodes.filter(|node| node.serves_clients()).filter_map(|node| model.pod(node));
     pods.flat_map(|pod| &pod.services).map(|service| (service.name.as_str(), service.as_ref())).collect()
 }
@@ -39,12 +44,12 @@ fn services<'m>(model: &'m Model, nodes: impl Iterator<Item = &'m Node>) -> Hash
 struct Judge<'a, 'm> {
     cx: &'a OneChange<'m>,
     /// The Services that select a broker, before and after the change.
-    had: HashMap<&'m str, &'m Service>,
-    has: HashMap<&'m str, &'m Service>,
+    had: HashMap<&'m str, &'m KubernetesService>,
+    has: HashMap<&'m str, &'m KubernetesService>,
 }
 
 impl Judge<'_, '_> {
-    fn loss(&self, connection: &Connection<'_>) -> Option<String> {
+    fn loss(&self, connection: &ClientConnection<'_>) -> Option<String> {
         let asked = address::host_port(connection.asked)?;
         let (host, port) = (asked.host.known()?, asked.port()?);
         let name = host.split('.').next()?;
@@ -69,7 +74,7 @@ impl Judge<'_, '_> {
     }
 
     /// What has become of a Service that selects no broker any more. `None` if it may still lead to one.
-    fn fate(&self, was: &Service) -> Option<&'static str> {
+    fn fate(&self, was: &KubernetesService) -> Option<&'static str> {
         let (cx, name) = (self.cx, was.name.as_str());
         let beside = &cx.later().find_map(|node| cx.model.resources_of(node))?.services;
         if let Some(is) = beside.iter().find(|is| is.name.as_str() == name) {
@@ -84,12 +89,12 @@ impl Judge<'_, '_> {
     }
 }
 
-fn has_port(service: &Service, port: u16) -> bool {
+fn has_port(service: &KubernetesService, port: u16) -> bool {
     service.is_headless || service.ports.iter().any(|own| own.port == port)
 }
 
 /// Where the later files have the same list. Without the Service, its program may not count as a client.
-fn still_asked<'m>(cx: &OneChange<'m>, connection: &Connection<'_>) -> Option<&'m Text> {
+fn still_asked<'m>(cx: &OneChange<'m>, connection: &ClientConnection<'_>) -> Option<&'m Text> {
     let list = connection.asked.text();
     let file = cx.before.report.sources.name(list.file());
 

@@ -4,10 +4,10 @@
 
 use std::cmp::Ordering;
 
-use super::differences::{Difference, growth, in_fields, report};
-use super::pools::{self, Pools};
+use super::differences::{ObjectChange, growth, in_fields, report};
+use super::pools::{self, ComparedPools};
 use crate::base::prelude::*;
-use kraftlint_model::{Pool, PoolStorage};
+use kraftlint_model::{NodePool, PoolStorage};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx) {
@@ -17,8 +17,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// The changes that are not allowed. With one of them, Strimzi ignores all others, too.
-pub(super) fn forbidden<'m>(old: &PoolStorage, new: &'m PoolStorage) -> Vec<Difference<'m>> {
-    if let Some(kind) = Difference::of("type", "", &old.kind, &new.kind) {
+pub(super) fn forbidden<'m>(old: &PoolStorage, new: &'m PoolStorage) -> Vec<ObjectChange<'m>> {
+    if let Some(kind) = ObjectChange::of("type", "", &old.kind, &new.kind) {
         return vec![kind];
     }
     let mut all = Vec::new();
@@ -26,13 +26,13 @@ pub(super) fn forbidden<'m>(old: &PoolStorage, new: &'m PoolStorage) -> Vec<Diff
         let owner = is.id.map(|id| format!(" of volume {id}")).unwrap_or_default();
         all.extend(in_fields(&owner, &was.fields, &is.fields));
         if growth(&was.size, &is.size) == Some(Ordering::Less) {
-            all.extend(Difference::of("size", &owner, &was.size, &is.size));
+            all.extend(ObjectChange::of("size", &owner, &was.size, &is.size));
         }
     }
     all
 }
 
-fn judge(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
+fn judge(pools: &ComparedPools<'_>, old: &NodePool, new: &NodePool) -> Option<Finding> {
     let (was, is) = (old.storage.as_ref()?, new.storage.as_ref()?);
     let outcome = format!("Strimzi ignores the new storage of the node pool {}", new.name);
     let finding = report(Code::KL967, &outcome, &forbidden(was, is))?;
@@ -41,7 +41,7 @@ fn judge(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
     Some(finding.help(help).advise(other_disks(pools, old)))
 }
 
-fn other_disks(pools: &Pools<'_>, pool: &Pool) -> Advice {
+fn other_disks(pools: &ComparedPools<'_>, pool: &NodePool) -> Advice {
     if pool.role("controller").is_some() {
         return Advice::from(
             "Strimzi cannot replace a pool of controllers. For other disks, create a new cluster and copy \

@@ -2,7 +2,7 @@
 //!
 //! Source: strimzi-kafka-operator `BatchingTopicController.java`.
 
-use super::differences::{Difference, report};
+use super::differences::{ObjectChange, report};
 use super::topics::{self, TopicChange};
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
@@ -56,7 +56,7 @@ fn changed(old: &TopicResource, new: &TopicResource) -> Option<Finding> {
 
 fn other_name(old: &TopicResource, new: &TopicResource) -> Option<Finding> {
     let key = if new.operator == Operator::Strimzi { "topicName" } else { "name" };
-    let difference = Difference::of(key, &of_topic(new), &old.name, &new.name)?;
+    let difference = ObjectChange::of(key, &of_topic(new), &old.name, &new.name)?;
 
     let finding = report(Code::KL971, "a topic cannot be renamed", &[difference])?;
     let help =
@@ -67,7 +67,8 @@ fn other_name(old: &TopicResource, new: &TopicResource) -> Option<Finding> {
 fn other_cluster(old: &TopicResource, new: &TopicResource) -> Option<Finding> {
     // The old name may have been a typo.
     old.owner?;
-    let difference = Difference::of("cluster", &of_topic(new), old.cluster.as_ref()?, new.cluster.as_ref()?)?;
+    let difference =
+        ObjectChange::of("cluster", &of_topic(new), old.cluster.as_ref()?, new.cluster.as_ref()?)?;
 
     let finding = report(Code::KL971, "a topic cannot be moved", &[difference])?;
     Some(finding.help(format!("The messages do not follow. Keep the cluster. To move, {SECOND_TOPIC}")))
@@ -80,7 +81,7 @@ fn fewer_partitions(old: &TopicResource, new: &TopicResource) -> Option<Finding>
     }
 
     let key = if new.operator == Operator::Strimzi { "partitions" } else { "partitionCount" };
-    let difference = Difference::of(key, &of_topic(new), was, is)?;
+    let difference = ObjectChange::of(key, &of_topic(new), was, is)?;
     let finding = report(Code::KL971, "Kafka cannot remove partitions", &[difference])?;
     let help = format!("The operator refuses the change. Keep {was}. To get fewer, {SECOND_TOPIC}");
     Some(finding.effect(Effect::Misbehaves, None).help(help))

@@ -3,8 +3,8 @@
 use super::topics;
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use crate::rules::changes::retention_lowered::{LIMITS, Limit, lost_by_policy};
-use crate::rules::changes::values::Number;
+use crate::rules::changes::retention_lowered::{LIMITS, RetentionLimit, lost_by_policy};
+use crate::rules::changes::values::EffectiveNumber;
 use kraftlint_model::TopicResource;
 
 const POLICY: &str = "cleanup.policy";
@@ -17,10 +17,10 @@ struct Side<'m> {
 }
 
 impl<'m> Side<'m> {
-    fn limit(self, limit: &Limit) -> Option<i64> {
+    fn limit(self, limit: &RetentionLimit) -> Option<i64> {
         match self.topic.config(limit.topic_key?) {
             Some(own) => own.number(),
-            None => Some(Number::of(self.broker?, limit.key)?.value),
+            None => Some(EffectiveNumber::of(self.broker?, limit.key)?.value),
         }
     }
 
@@ -44,7 +44,7 @@ pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
     }
 }
 
-fn lower_limit(old: Side<'_>, new: Side<'_>, limit: &Limit) -> Option<Finding> {
+fn lower_limit(old: Side<'_>, new: Side<'_>, limit: &RetentionLimit) -> Option<Finding> {
     // Compaction alone knows no limits.
     if new.policy().is_some_and(|policy| !policy.contains("delete")) {
         return None;

@@ -1,6 +1,6 @@
 //! The resources `KafkaTopic` in two revisions.
 
-use crate::base::changes::view::Pair;
+use crate::base::changes::view::NodePair;
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use kraftlint_model::TopicResource;
@@ -11,7 +11,7 @@ pub(super) struct TopicChange<'m> {
     /// `None` if it is deleted.
     pub(super) new: Option<&'m TopicResource>,
     /// A node of its cluster, if that is in the files. It is a broker, if one stays.
-    pub(super) broker: Option<Pair<'m>>,
+    pub(super) broker: Option<NodePair<'m>>,
 }
 
 impl TopicChange<'_> {
@@ -41,7 +41,7 @@ pub(super) fn of<'m>(cx: &WholeChange<'m>) -> Vec<TopicChange<'m>> {
 }
 
 /// A node of each cluster that stays, by the first node that the cluster had.
-fn brokers<'m>(cx: &WholeChange<'m>) -> HashMap<NodeRef, Pair<'m>> {
+fn brokers<'m>(cx: &WholeChange<'m>) -> HashMap<NodeRef, NodePair<'m>> {
     let mut brokers = HashMap::default();
     for node in cx.clusters.iter().flat_map(|change| &change.nodes) {
         let (Some(old), Some(new)) = (node.before, node.after) else { continue };
@@ -50,7 +50,7 @@ fn brokers<'m>(cx: &WholeChange<'m>) -> HashMap<NodeRef, Pair<'m>> {
         let is_same =
             was.object.name.as_str() == is.object.name.as_str() && !was.object.is_apart_from(&is.object);
         if is_same && (old.is_broker() || !brokers.contains_key(&was.first)) {
-            brokers.insert(was.first, Pair { old, new });
+            brokers.insert(was.first, NodePair { old, new });
         }
     }
     brokers

@@ -4,12 +4,12 @@
 
 use std::cmp::Ordering;
 
-use super::differences::{Difference, growth, in_fields, kubectl, report};
-use crate::base::changes::view::Pair;
+use super::differences::{ObjectChange, growth, in_fields, kubectl, report};
+use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::base::shell_word::quoted;
 use crate::base::wording::command::{explained, object_name};
-use crate::base::wording::generated::{Part, input_of};
+use crate::base::wording::generated::{GeneratedPart, input_of};
 use crate::rules::changes::advice::NEW_CLUSTER;
 use crate::rules::changes::save_data::before_deleting_pods;
 use kraftlint_model::storage::disks::{DataDir, Disk};
@@ -25,8 +25,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(cx.pairs().filter_map(|pair| judge(cx, pair)));
 }
 
-fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old: old_node, new: node } = pair;
+fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
+    let NodePair { old: old_node, new: node } = pair;
     let (old, new) = (cx.before.model.pod(old_node)?.fixed.as_ref()?, cx.model.pod(node)?.fixed.as_ref()?);
     if old.object.name.as_str() != new.object.name.as_str() || old.object.is_apart_from(&new.object) {
         return None;
@@ -45,7 +45,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
             let known = all.len();
             let owner = format!(" of the claim template {}", is.name);
             let size = growth(&was.size, &is.size).filter(|growth| growth.is_ne());
-            all.extend(size.and_then(|_| Difference::of("size", &owner, &was.size, &is.size)));
+            all.extend(size.and_then(|_| ObjectChange::of("size", &owner, &was.size, &is.size)));
             all.extend(in_fields(&owner, &was.fields, &is.fields).into_iter().map(of_claims));
             changes_data_claim |= all.len() > known && has_claim(&dirs, was, old);
             grown.extend((size == Some(Ordering::Greater)).then_some(is));
@@ -97,8 +97,8 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
 }
 
 /// `keep` says how to undo the change in a StatefulSet that the user writes.
-fn keep_claims(cx: &OneChange<'_>, pair: Pair<'_>, keep: &str) -> Advice {
-    let keep = match input_of(cx, pair.new, Part::Disk) {
+fn keep_claims(cx: &OneChange<'_>, pair: NodePair<'_>, keep: &str) -> Advice {
+    let keep = match input_of(cx, pair.new, GeneratedPart::Disk) {
         Some(input) => format!("Leave {input} unchanged."),
         None => keep.to_owned(),
     };
@@ -106,9 +106,9 @@ fn keep_claims(cx: &OneChange<'_>, pair: Pair<'_>, keep: &str) -> Advice {
 }
 
 /// Marks the changes that an existing claim cannot follow.
-fn of_claims(one: Difference<'_>) -> Difference<'_> {
+fn of_claims(one: ObjectChange<'_>) -> ObjectChange<'_> {
     const OF_DISK: [&str; 5] = ["accessModes", "selector", "storageClassName", "volumeMode", "volumeName"];
-    Difference { key: if OF_DISK.contains(&one.key) { "claim" } else { one.key }, ..one }
+    ObjectChange { key: if OF_DISK.contains(&one.key) { "claim" } else { one.key }, ..one }
 }
 
 /// Is one of the directories on a claim of this template, for any pod of the set?
@@ -132,7 +132,7 @@ fn in_names<'m>(
     new: &'m [ClaimTemplate],
     set: &'m Text,
     is_left: impl Fn(&ClaimTemplate) -> bool,
-) -> Vec<Difference<'m>> {
+) -> Vec<ObjectChange<'m>> {
     let mut added = new.iter().filter(|is| named(old, is).is_none());
     let mut all = Vec::new();
     for was in old.iter().filter(|was| named(new, was).is_none()) {
@@ -141,9 +141,9 @@ fn in_names<'m>(
             Some(is) => (&is.name, format!("is renamed to {}", is.name), format!("was {name}")),
             None => (set, "is removed".to_owned(), format!("had the claim template {name}")),
         };
-        all.push(Difference { key, place, text: format!("the claim template {name} {text}"), label });
+        all.push(ObjectChange { key, place, text: format!("the claim template {name} {text}"), label });
     }
-    all.extend(added.map(|is| Difference {
+    all.extend(added.map(|is| ObjectChange {
         key: TEMPLATES,
         place: &is.name,
         text: format!("the claim template {} is added", is.name),
@@ -151,7 +151,7 @@ fn in_names<'m>(
     }));
     if all.is_empty() {
         let moved = old.iter().zip(new).find(|(was, is)| was.name.as_str() != is.name.as_str());
-        all.extend(moved.map(|(was, is)| Difference {
+        all.extend(moved.map(|(was, is)| ObjectChange {
             key: "order",
             place: &is.name,
             text: format!("the claim template {} now comes before {}", is.name, was.name),
@@ -162,7 +162,7 @@ fn in_names<'m>(
 }
 
 /// How to put a new StatefulSet over the pods and claims of the old one.
-fn replacement(node: &Node, set: &FixedSpec, all: &[Difference<'_>], grown: &[&ClaimTemplate]) -> Advice {
+fn replacement(node: &Node, set: &FixedSpec, all: &[ObjectChange<'_>], grown: &[&ClaimTemplate]) -> Advice {
     let changes = |key: &str| all.iter().any(|one| one.key == key);
     let (kubectl, name, pod) =
         (kubectl(&set.object), object_name(set.object.name.as_str()), object_name(&set.first_pod));
@@ -174,7 +174,7 @@ fn replacement(node: &Node, set: &FixedSpec, all: &[Difference<'_>], grown: &[&C
         let label = format!("{kubectl} label pod {pod} --overwrite KEY=VALUE");
         steps.push(explained(format!("Give each pod each label of the new selector, as KEY=VALUE. For the first pod, run `{label}`.")).into());
     }
-    steps.push(Advice::Apply(node.at, Apply::WithoutRestart));
+    steps.push(Advice::Apply(node.at, ApplyStep::WithoutRestart));
 
     if changes("serviceName") {
         steps.push(Advice::from(

@@ -2,7 +2,7 @@
 
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
-use kraftlint_model::kubernetes::applied::{Location, SecretSource, SecretUse};
+use kraftlint_model::kubernetes::applied::{ObjectLocation, SecretSource, SecretUse};
 
 const LOGINS: [&str; 3] = ["scram-sha-512", "tls", "tls-external"];
 
@@ -24,7 +24,7 @@ fn sources<'m>(model: &'m Model, need: &SecretUse) -> Vec<&'m SecretSource> {
     named.filter(|source| may_meet(&source.location, &need.location)).collect()
 }
 
-fn may_meet(one: &Location, other: &Location) -> bool {
+fn may_meet(one: &ObjectLocation, other: &ObjectLocation) -> bool {
     let is_apart = one.is_made && other.is_made && one.folder != other.folder;
     !is_apart && (one.namespace == other.namespace || one.namespace.is_empty() || other.namespace.is_empty())
 }

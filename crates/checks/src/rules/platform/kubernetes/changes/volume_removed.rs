@@ -4,12 +4,12 @@
 //! Source: strimzi-kafka-operator `PvcReconciler.java`, `PersistentVolumeClaimUtils.java` and `kafka_run.sh`.
 
 use super::differences::{kubectl, report};
-use super::pools::{self, Pools};
+use super::pools::{self, ComparedPools};
 use super::storage_ignored::forbidden;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, object_name};
 use crate::rules::changes::advice::NEW_CLUSTER;
-use kraftlint_model::{Pool, PoolStorage, PoolVolume};
+use kraftlint_model::{NodePool, PoolStorage, PoolVolume};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx).filter(|pools| pools.has_data) {
@@ -40,9 +40,9 @@ fn severity(is_certain: bool) -> Severity {
     if is_certain { Severity::Error } else { Severity::Warning }
 }
 
-fn replaced_cluster(pools: &Pools<'_>) -> Option<Finding> {
+fn replaced_cluster(pools: &ComparedPools<'_>) -> Option<Finding> {
     let difference = pools::replacement(pools.old_cluster, pools.cluster)?;
-    let is_deleted = pools.old_cluster.known_pools()?.into_iter().any(Pool::deletes_claims);
+    let is_deleted = pools.old_cluster.known_pools()?.into_iter().any(NodePool::deletes_claims);
     let help = format!(
         "The claims are named after the cluster, and belong to its namespace. When the old resources are \
          deleted, {}. Keep the {}. If the cluster needs another one, {NEW_CLUSTER}",
@@ -54,10 +54,10 @@ fn replaced_cluster(pools: &Pools<'_>) -> Option<Finding> {
     Some(report(Code::KL968, &outcome, &[difference])?.severity(Severity::Error).help(help))
 }
 
-fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
+fn removed_pool(pools: &ComparedPools<'_>, pool: &NodePool) -> Option<Finding> {
     let (name, cluster) = (&pool.name, &pools.cluster.name);
     let is_controller = pool.role("controller").is_some();
-    let has_same_roles = |new: &&&Pool| {
+    let has_same_roles = |new: &&&NodePool| {
         ["broker", "controller"].iter().all(|role| new.role(role).is_some() == pool.role(role).is_some())
     };
     let finding = match pools.added.iter().find(has_same_roles) {
@@ -101,7 +101,12 @@ fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Finding> {
 }
 
 /// A controller that gets another volume for the metadata log fetches that log from the other controllers.
-fn lost_metadata(pools: &Pools<'_>, pool: &Pool, old: &PoolStorage, new: &PoolStorage) -> Option<Finding> {
+fn lost_metadata(
+    pools: &ComparedPools<'_>,
+    pool: &NodePool,
+    old: &PoolStorage,
+    new: &PoolStorage,
+) -> Option<Finding> {
     if pools.old_controllers()? != 1 || pool.nodes_with("controller")? != 1 {
         return None;
     }
@@ -128,8 +133,8 @@ fn lost_metadata(pools: &Pools<'_>, pool: &Pool, old: &PoolStorage, new: &PoolSt
 
 /// A node that is only a controller has no partitions.
 fn removed_volume(
-    pools: &Pools<'_>,
-    pool: &Pool,
+    pools: &ComparedPools<'_>,
+    pool: &NodePool,
     volume: &PoolVolume,
     storage: &PoolStorage,
 ) -> Option<Finding> {
@@ -148,9 +153,9 @@ fn removed_volume(
     Some(finding.key(format!("{} volume {id}", pool.name)))
 }
 
-fn empty_volume(pools: &Pools<'_>, id: u32) -> Advice {
+fn empty_volume(pools: &ComparedPools<'_>, id: u32) -> Advice {
     let rebalance = "Move its partitions with a KafkaRebalance in the mode remove-disks.".to_owned();
-    let describe = pools.tools.run(Task::command("log-dirs", "--describe"));
+    let describe = pools.tools.run(AdminTask::command("log-dirs", "--describe"));
 
     Advice::from("Empty the volume first:").then(Advice::Steps(vec![
         "Keep it in the files, alongside any new volume.".into(),

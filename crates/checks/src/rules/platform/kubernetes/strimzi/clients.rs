@@ -5,8 +5,8 @@
 use super::resources::clusters;
 use crate::base::platform::kubernetes::service_names::is_defined;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::Place;
-use kraftlint_model::{Resource, StrimziClient, StrimziCluster, StrimziListener};
+use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::{StrimziClient, StrimziClientResource, StrimziCluster, StrimziListener};
 
 /// The port over which the brokers talk to each other.
 const REPLICATION: u16 = 9091;
@@ -40,7 +40,8 @@ pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
         let own = connection.credentials(cx.model, cx.cluster);
         let (Some(speaks), Some((_, port))) = (own.protocol.known(), rest.rsplit_once(':')) else { continue };
         let mut named = clusters(cx).filter(|cluster| cluster.is_at(connection.asked.as_str()));
-        let (Some(cluster), None, Place::Container(_)) = (named.next(), named.next(), connection.place)
+        let (Some(cluster), None, CallerLocation::Container(_)) =
+            (named.next(), named.next(), connection.place)
         else {
             continue;
         };
@@ -143,7 +144,7 @@ fn closed_port(
 
 fn misfit(
     client: &StrimziClient,
-    resource: &Resource,
+    resource: &StrimziClientResource,
     cluster: &StrimziCluster,
     listener: &StrimziListener,
 ) -> Option<Finding> {

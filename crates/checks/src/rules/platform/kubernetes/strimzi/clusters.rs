@@ -4,11 +4,11 @@
 
 use super::resources::{all, clusters};
 use crate::base::advice::fewer_replicas::for_brokers;
-use crate::base::faults::temporary_data::Purpose;
+use crate::base::faults::temporary_data::ClusterPurpose;
 use crate::base::lookups::cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::version_number;
-use kraftlint_model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
+use kraftlint_model::{NodePool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
 struct ByCluster<'m, T>(HashMap<(&'m str, Option<&'m str>), Vec<&'m T>>);
@@ -68,7 +68,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // `lost_pool` reports the pool that has the missing role.
         let mut lost = cluster.details.lost_pools.iter();
         let has_all_pools = !lost.any(|pool| {
-            matches!(pool.omission, kraftlint_model::kubernetes::strimzi_details::Omission::Label)
+            matches!(pool.omission, kraftlint_model::kubernetes::strimzi_details::OmittedPoolReason::Label)
         });
         if has_all_pools {
             found.extend(without_role(cluster, pools));
@@ -91,7 +91,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The topics of a Connect worker have three replicas unless it says otherwise.
-fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziWorker) -> Option<Finding> {
+fn copies_of_worker(
+    cluster: &StrimziCluster,
+    pools: &[&NodePool],
+    worker: &StrimziWorker,
+) -> Option<Finding> {
     let name = cluster.name.as_str();
     let servers = worker.servers.as_ref()?.as_str();
     let is_beside = servers.contains('.') || worker.namespace == cluster.namespace;
@@ -144,13 +148,13 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
 }
 
 /// How many nodes have a role; `None` if that is unknown.
-fn having(pools: &[&Pool], role: &str) -> Option<u32> {
+fn having(pools: &[&NodePool], role: &str) -> Option<u32> {
     let pools = pools.iter().filter(|pool| pool.roles.iter().any(|r| r.as_str() == role));
     pools.map(|pool| pool.replicas.as_ref()?.known()?.trim().parse::<u32>().ok()).sum()
 }
 
 /// The settings that Strimzi itself compares with the number of brokers.
-fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     const KEYS: [&str; 4] = [
         "transaction.state.log.min.isr",
         "offsets.topic.replication.factor",
@@ -176,7 +180,7 @@ fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option
         .label("more replicas than brokers")
         .help("Strimzi will not create or update the cluster.")
         .advise(lowered.advice_after("Unless you add brokers,"))
-        .harm(Harm::Rejected)
+        .harm(ClusterHarm::Rejected)
         .key(key.as_str());
     for (_, value) in others {
         finding = finding.related_text(value, "also too high");
@@ -204,7 +208,11 @@ fn topics_and_users_of<'m>(
 }
 
 /// Topics with more replicas than there are brokers.
-fn copies_of_topics(cluster: &StrimziCluster, pools: &[&Pool], created: &[&TopicOrUser]) -> Option<Finding> {
+fn copies_of_topics(
+    cluster: &StrimziCluster,
+    pools: &[&NodePool],
+    created: &[&TopicOrUser],
+) -> Option<Finding> {
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
     let topics = created.iter().filter_map(|topic| Some((&topic.name, topic.replicas.as_ref()?)));
     let mut all = topics.filter(|(_, replicas)| replicas.as_str().parse().is_ok_and(|n: u32| n > brokers));
@@ -255,7 +263,7 @@ fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]
 }
 
 /// Reports a `min.insync.replicas` that requires several copies while new topics get only one.
-fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+fn single_copy(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     const FACTOR: &str = "default.replication.factor";
     let get =
         |name: &str| cluster.config.iter().find(|(key, _)| key.as_str() == name).map(|(_, value)| value);
@@ -281,7 +289,7 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
 }
 
 /// KRaft mode has had several log directories since Kafka 3.7.
-fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet) -> Option<Finding> {
+fn several_disks(cluster: &StrimziCluster, pools: &[&NodePool], versions: VersionSet) -> Option<Finding> {
     let is_old =
         versions.within(VersionSet::before((3, 7, 0))) && cluster.is_annotated && !cluster.has_zookeeper;
     if !is_old {
@@ -304,8 +312,8 @@ fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet
 }
 
 /// Every cluster needs both roles.
-fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
-    let is_known = |pool: &&Pool| {
+fn without_role(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
+    let is_known = |pool: &&NodePool| {
         !pool.roles.is_empty() && pool.roles.iter().all(|r| r.known().is_some_and(|role| !role.is_empty()))
     };
     let first = pools.first()?;
@@ -328,7 +336,7 @@ fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
 }
 
 /// A pool without replicas does not count for its roles (`NodePoolUtils.java`).
-fn role_without_replicas(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+fn role_without_replicas(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     if cluster.has_zookeeper || !cluster.owns_pools {
         return None;
     }
@@ -345,7 +353,7 @@ fn role_without_replicas(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Fi
 }
 
 /// A pool in the same folder belongs to a cluster that does not exist, and this one has none.
-fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     let exists = |name: &Text| clusters(cx).any(|o| o.name.as_str() == name.as_str());
     let is_plain = |text: &Text| text.known().is_some_and(|text| !text.contains(['{', '$']));
     if !pools.is_empty() {
@@ -394,7 +402,7 @@ fn unknown_mode(cluster: &StrimziCluster) -> Option<Finding> {
 }
 
 /// Until a migration starts, each pool must only have brokers (`validateZooKeeperBasedProcessRoles` in `NodePoolUtils.java`).
-fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&NodePool]) -> Option<Finding> {
     let is_disabled = cluster.mode.as_ref().is_none_or(|mode| mode.as_str().eq_ignore_ascii_case("disabled"));
     if !cluster.has_zookeeper || !is_disabled || cluster.may_get_annotations || !cluster.owns_pools {
         return None;
@@ -420,7 +428,11 @@ fn controllers_with_zookeeper(cluster: &StrimziCluster, pools: &[&Pool]) -> Opti
 }
 
 /// Strimzi up to 0.45 takes a cluster without annotations for one with ZooKeeper.
-fn without_annotations(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet) -> Option<Finding> {
+fn without_annotations(
+    cluster: &StrimziCluster,
+    pools: &[&NodePool],
+    versions: VersionSet,
+) -> Option<Finding> {
     if cluster.is_annotated || cluster.may_get_annotations || cluster.has_zookeeper || pools.is_empty() {
         return None;
     }
@@ -445,7 +457,12 @@ fn is_old(release: &str) -> bool {
 }
 
 /// The data of a pool is lost with its pods.
-fn ephemeral(cx: &Context<'_>, cluster: &StrimziCluster, pool: &Pool, pools: &[&Pool]) -> Option<Finding> {
+fn ephemeral(
+    cx: &Context<'_>,
+    cluster: &StrimziCluster,
+    pool: &NodePool,
+    pools: &[&NodePool],
+) -> Option<Finding> {
     let kind = pool.ephemeral.as_ref()?;
     let lasting = || pools.iter().filter(|pool| pool.has_claims);
     if pool.role("controller").is_some()
@@ -468,7 +485,7 @@ fn ephemeral(cx: &Context<'_>, cluster: &StrimziCluster, pool: &Pool, pools: &[&
             .help("Unless the cluster is only for tests, write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
             .keeps_data()
             .key("storage");
-    let mut finding = Purpose::of_node(cx, cx.model.node(cluster.node)?).grade(finding);
+    let mut finding = ClusterPurpose::of_node(cx, cx.model.node(cluster.node)?).grade(finding);
     finding.identity.is_hint_in_old_baselines = true;
     Some(finding)
 }

@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let mut finding = Finding::at(Code::KL643, place.slice(), message)
                 .label("refused by Strimzi")
                 .help(format!("Strimzi will not create or update the cluster. {advice}"))
-                .harm(Harm::Rejected)
+                .harm(ClusterHarm::Rejected)
                 .key("listeners");
             if cluster.is_patched || !is_certain {
                 finding = finding.severity(Severity::Warning);

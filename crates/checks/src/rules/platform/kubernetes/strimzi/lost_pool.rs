@@ -4,15 +4,15 @@ use super::resources::clusters;
 use crate::base::prelude::*;
 use kraftlint_knowledge::strimzi::CLUSTER_LABEL;
 use kraftlint_model::StrimziCluster;
-use kraftlint_model::kubernetes::strimzi_details::{LostPool, Omission};
+use kraftlint_model::kubernetes::strimzi_details::{LostPool, OmittedPoolReason};
 
 pub(super) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
         let (mut found, mut unlabelled) = (Vec::new(), Vec::new());
         for LostPool { name, omission } in &cluster.details.lost_pools {
             match omission {
-                Omission::Label => unlabelled.push(name),
-                Omission::Resource { path, after } => {
+                OmittedPoolReason::Label => unlabelled.push(name),
+                OmittedPoolReason::Resource { path, after } => {
                     found.push(not_listed(name, &cluster.name, path, after))
                 }
             }

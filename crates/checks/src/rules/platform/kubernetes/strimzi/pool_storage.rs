@@ -4,7 +4,7 @@
 
 use super::resources::clusters;
 use crate::base::prelude::*;
-use kraftlint_model::Pool;
+use kraftlint_model::NodePool;
 use kraftlint_model::kubernetes::strimzi_details::{StorageField, StorageGap};
 
 const FROZEN: &str = "Strimzi ignores every change to the storage of such a pool.";
@@ -33,7 +33,7 @@ fn missing_field(gap: &StorageGap) -> Finding {
         .precaution("If the pool has data, use the ids and sizes of its claims.")
 }
 
-fn repeated_id(pool: &Pool) -> Option<Finding> {
+fn repeated_id(pool: &NodePool) -> Option<Finding> {
     let mut seen = HashSet::default();
     let second = pool.storage.as_ref()?.volumes.iter().find(|volume| !seen.insert(volume.id))?;
 
@@ -45,7 +45,7 @@ fn repeated_id(pool: &Pool) -> Option<Finding> {
     Some(finding)
 }
 
-fn second_metadata_volume(pool: &Pool) -> Option<Finding> {
+fn second_metadata_volume(pool: &NodePool) -> Option<Finding> {
     let mut marks = pool.storage.as_ref()?.volumes.iter().filter_map(|volume| volume.metadata.as_ref());
     let (first, second) = (marks.next()?, marks.next()?);
 

@@ -1,12 +1,12 @@
 //! The resources of Strimzi in all deployments.
 
 use crate::base::context::Context;
-use kraftlint_model::{Strimzi, StrimziCluster};
+use kraftlint_model::{StrimziCluster, StrimziResources};
 
 /// The resources of one kind in all deployments.
 pub(super) fn all<'m, T: 'm>(
     cx: &Context<'m>,
-    kind: fn(&Strimzi) -> &Vec<T>,
+    kind: fn(&StrimziResources) -> &Vec<T>,
 ) -> impl Iterator<Item = &'m T> + Clone + use<'m, T> {
     cx.model.strimzi().flat_map(kind)
 }

@@ -3,7 +3,7 @@
 use super::resources::clusters;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use kraftlint_knowledge::strimzi::Release;
+use kraftlint_knowledge::strimzi::StrimziRelease;
 use kraftlint_model::StrimziCluster;
 
 /// The Kafka that a cluster is to run.
@@ -30,21 +30,21 @@ impl<'m> Wanted<'m> {
         Some(Wanted { name: place.to_string(), place, target: None })
     }
 
-    fn is_dropped_by(&self, release: Release) -> bool {
+    fn is_dropped_by(&self, release: StrimziRelease) -> bool {
         match self.target {
             Some(target) => target.iter().all(|kafka| release.has_dropped(kafka.name())),
             None => release.has_dropped(self.place.as_str()),
         }
     }
 
-    fn is_too_new_for(&self, release: Release) -> bool {
+    fn is_too_new_for(&self, release: StrimziRelease) -> bool {
         match self.target {
             Some(target) => target.iter().all(|kafka| release.is_too_old_for(kafka.name())),
             None => release.is_too_old_for(self.place.as_str()),
         }
     }
 
-    fn runs_on(&self, release: Release) -> bool {
+    fn runs_on(&self, release: StrimziRelease) -> bool {
         match self.target {
             Some(target) => target.iter().any(|kafka| release.runs(kafka.name())),
             None => release.runs(self.place.as_str()),
@@ -66,14 +66,16 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let found = by_kafka(cluster, wanted.as_ref())
             .or_else(|| by_operator(cluster, wanted.as_ref()))
             .or_else(|| by_newer_kafka(cluster, wanted.as_ref()?));
-        out.extend(found.map(|finding| cx.about(cx.model.node(cluster.node), finding.harm(Harm::Rejected))));
+        out.extend(
+            found.map(|finding| cx.about(cx.model.node(cluster.node), finding.harm(ClusterHarm::Rejected))),
+        );
     }
 }
 
 /// No release that runs its Kafka takes the resource.
 fn by_kafka(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Finding> {
     let wanted = wanted?;
-    let running = || Release::all().filter(|release| wanted.runs_on(*release));
+    let running = || StrimziRelease::all().filter(|release| wanted.runs_on(*release));
     let finding = refusal(cluster, running(), &format!("every Strimzi release for Kafka {}", wanted.name))?;
     Some(finding.related_text(
         wanted.place,
@@ -84,7 +86,7 @@ fn by_kafka(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Fin
 /// Another release than the one in the files may run, so this is a warning.
 fn by_operator(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<Finding> {
     let named = cluster.operator.as_ref()?;
-    let release = Release::up_to(named.as_str())?;
+    let release = StrimziRelease::up_to(named.as_str())?;
     let who = format!("Strimzi {named}");
     let finding = refusal(cluster, [release].into_iter(), &who)
         .or_else(|| lacks_kafka(named.as_str(), release, wanted?))?;
@@ -93,7 +95,7 @@ fn by_operator(cluster: &StrimziCluster, wanted: Option<&Wanted<'_>>) -> Option<
 
 /// Only a Strimzi that is newer than the known ones can run its Kafka, so this is a warning.
 fn by_newer_kafka(cluster: &StrimziCluster, wanted: &Wanted<'_>) -> Option<Finding> {
-    let newest = Release::all().last().filter(|newest| wanted.is_too_new_for(*newest))?;
+    let newest = StrimziRelease::all().last().filter(|newest| wanted.is_too_new_for(*newest))?;
     let finding =
         refusal(cluster, [newest].into_iter(), &format!("a Strimzi that runs Kafka {}", wanted.name))?;
     let label = format!("Kafka {} needs a Strimzi newer than {}", wanted.name, newest.name);
@@ -101,14 +103,14 @@ fn by_newer_kafka(cluster: &StrimziCluster, wanted: &Wanted<'_>) -> Option<Findi
 }
 
 /// The `installed` Strimzi may be newer than the known `release`. Then it may also run a newer Kafka.
-fn lacks_kafka(installed: &str, release: Release, wanted: &Wanted<'_>) -> Option<Finding> {
+fn lacks_kafka(installed: &str, release: StrimziRelease, wanted: &Wanted<'_>) -> Option<Finding> {
     let is_known = installed == release.name;
     if wanted.runs_on(release) || !is_known && !wanted.is_dropped_by(release) {
         return None;
     }
 
     let version = &wanted.name;
-    let advice = match Release::all().find(|other| wanted.runs_on(*other)) {
+    let advice = match StrimziRelease::all().find(|other| wanted.runs_on(*other)) {
         Some(first) if wanted.target.is_some() && first.name > release.name => format!(
             "Upgrade Strimzi to {} first, in steps: before each, move Kafka to a version that both releases \
              of Strimzi support.",
@@ -135,7 +137,11 @@ fn lacks_kafka(installed: &str, release: Release, wanted: &Wanted<'_>) -> Option
 }
 
 /// Why all of these releases refuse the cluster.
-fn refusal(cluster: &StrimziCluster, releases: impl Iterator<Item = Release>, who: &str) -> Option<Finding> {
+fn refusal(
+    cluster: &StrimziCluster,
+    releases: impl Iterator<Item = StrimziRelease>,
+    who: &str,
+) -> Option<Finding> {
     let releases = Some(Vec::from_iter(releases)).filter(|all| !all.is_empty())?;
     if let Some(api) = cluster.api.as_ref().filter(|api| !releases.iter().any(|one| one.serves(api.as_str())))
     {

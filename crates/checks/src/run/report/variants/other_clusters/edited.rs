@@ -1,8 +1,8 @@
 //! The files whose other users a run must know before it prints its findings.
 
 use super::needs::{clusters_of_finding, need_of_mark};
-use super::usage::Usages;
-use super::users::{Users, is_for_ansible};
+use super::usage::LineUsages;
+use super::users::{VariantsByFile, is_for_ansible};
 use crate::base::prelude::*;
 use crate::base::survey::EditedFiles;
 
@@ -13,7 +13,7 @@ pub(crate) fn asks_for_edit(finding: &Finding) -> bool {
 
 /// The files of the clusters and variants that have these `findings`.
 pub(crate) fn edited_files(cx: &Context<'_>, findings: &[&Finding]) -> EditedFiles {
-    let (usages, users) = (Usages::new(cx), Users::new(cx.model));
+    let (usages, users) = (LineUsages::new(cx), VariantsByFile::new(cx.model));
     let mut edited = EditedFiles::default();
 
     let clusters = distinct(findings.iter().flat_map(|finding| clusters_of_finding(cx, finding)));

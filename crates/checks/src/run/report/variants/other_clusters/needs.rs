@@ -1,16 +1,16 @@
 //! The changes that a finding asks for, in a form that can be compared between clusters.
 
 use super::blocks::{block_around, block_of, line_around};
-use super::users::Users;
-use crate::base::advice::new_lines::{Sample, written};
+use super::users::VariantsByFile;
+use crate::base::advice::new_lines::{SampleEntry, written};
 use crate::base::finding::advice::NewValues;
 use crate::base::prelude::*;
-use crate::base::survey::{Action, Need, Needs, Slip};
-use crate::base::wording::set_key::Spelling;
+use crate::base::survey::{NeededAction, NeededChange, NeededChanges, SharedMistake};
+use crate::base::wording::set_key::KeySpelling;
 
 /// What each cluster needs because of `findings`.
-pub(crate) fn needs_of_all(cx: &Context<'_>, findings: &[&Finding]) -> Needs {
-    let (mut all, users) = (Needs::default(), Users::new(cx.model));
+pub(crate) fn needs_of_all(cx: &Context<'_>, findings: &[&Finding]) -> NeededChanges {
+    let (mut all, users) = (NeededChanges::default(), VariantsByFile::new(cx.model));
     for finding in findings {
         let mut needs = vec![need_of_mark(finding)];
         needs.extend(finding.fixes.iter().flat_map(|fix| &fix.edits).map(|edit| need_of_edit(cx, edit)));
@@ -29,12 +29,12 @@ pub(crate) fn needs_of_all(cx: &Context<'_>, findings: &[&Finding]) -> Needs {
 }
 
 /// What the finding corrects, as other clusters would have it. Theirs may have the same advice, but no fix.
-pub(super) fn slip_of_finding(cx: &Context<'_>, finding: &Finding) -> Slip {
+pub(super) fn slip_of_finding(cx: &Context<'_>, finding: &Finding) -> SharedMistake {
     let mut new_values = Vec::from_iter(advised_values(finding).cloned());
     if new_values.is_empty() {
         new_values.extend(fixed_values(finding).cloned());
     }
-    Slip { code: finding.code, place: cx.sources.origin(need_of_mark(finding).place), new_values }
+    SharedMistake { code: finding.code, place: cx.sources.origin(need_of_mark(finding).place), new_values }
 }
 
 /// The values that its advice and its fixes write.
@@ -71,14 +71,14 @@ pub(super) fn client_process(cx: &Context<'_>, finding: &Finding) -> Option<Proc
 }
 
 /// The need to correct the line that the finding marks.
-pub(super) fn need_of_mark(finding: &Finding) -> Need {
+pub(super) fn need_of_mark(finding: &Finding) -> NeededChange {
     let place = finding.causes().first().copied().or(finding.to_change).unwrap_or(finding.primary.span);
-    Need { place, action: Action::Correct(finding.code) }
+    NeededChange { place, action: NeededAction::Correct(finding.code) }
 }
 
 /// The need behind one edit of a fix.
-pub(super) fn need_of_edit(cx: &Context<'_>, edit: &Edit) -> Need {
-    let write = |place| Need { place, action: Action::Write(edit.replacement.clone()) };
+pub(super) fn need_of_edit(cx: &Context<'_>, edit: &Edit) -> NeededChange {
+    let write = |place| NeededChange { place, action: NeededAction::Write(edit.replacement.clone()) };
     if !edit.span.is_empty() {
         return write(edit.span);
     }
@@ -88,8 +88,8 @@ pub(super) fn need_of_edit(cx: &Context<'_>, edit: &Edit) -> Need {
 
     let lines = Vec::from_iter(edit.replacement.lines().filter(|line| !line.trim().is_empty()));
     let depth = lines.first().map_or(0, |first| first.len() - first.trim_start().len());
-    let action = Action::Add(lines.into_iter().map(name_and_value).collect());
-    Need { place: block_around(cx.sources, edit.span, depth), action }
+    let action = NeededAction::Add(lines.into_iter().map(name_and_value).collect());
+    NeededChange { place: block_around(cx.sources, edit.span, depth), action }
 }
 
 /// The same for `KEY: "1"` and `- KEY=1`, because each cluster may write its variables in another way.
@@ -100,7 +100,7 @@ fn name_and_value(line: &str) -> (String, String) {
 }
 
 /// What pasting the lines of this advice would change, on each node that it is for.
-pub(super) fn needs_of_values(cx: &Context<'_>, new: &NewValues) -> Vec<Need> {
+pub(super) fn needs_of_values(cx: &Context<'_>, new: &NewValues) -> Vec<NeededChange> {
     let mut needs = Vec::new();
     for node in addressed_nodes(cx, new) {
         needs.extend(new.values.iter().filter_map(|(key, value)| need_of_setting(cx, node, key, value)));
@@ -118,15 +118,18 @@ pub(super) fn addressed_nodes<'m>(cx: &Context<'m>, new: &NewValues) -> Vec<&'m 
     nodes
 }
 
-fn need_of_setting(cx: &Context<'_>, node: &Node, key: &str, value: &str) -> Option<Need> {
-    let spelling = Spelling::of(cx, node, key);
+fn need_of_setting(cx: &Context<'_>, node: &Node, key: &str, value: &str) -> Option<NeededChange> {
+    let spelling = KeySpelling::of(cx, node, key);
     let Some(setting) = written(node, key) else {
-        let place = block_of(cx.sources, Sample::of_node(cx, node)?.name);
-        return Some(Need { place, action: Action::Add(vec![name_and_value(&spelling.line(value))]) });
+        let place = block_of(cx.sources, SampleEntry::of_node(cx, node)?.name);
+        return Some(NeededChange {
+            place,
+            action: NeededAction::Add(vec![name_and_value(&spelling.line(value))]),
+        });
     };
 
     // A script may write the setting from a variable, whose line is then the one to replace.
     let variable = cx.process_of(node).and_then(|process| process.variable(&spelling.name));
     let name = variable.map_or(&setting.name, |variable| &variable.name);
-    Some(Need { place: name.span(), action: Action::Write(value.to_owned()) })
+    Some(NeededChange { place: name.span(), action: NeededAction::Write(value.to_owned()) })
 }

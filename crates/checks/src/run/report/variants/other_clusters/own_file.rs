@@ -1,20 +1,20 @@
 //! Where a Compose service can get variables that no other cluster gets, and the lines that set them there.
 
 use super::blocks::{block_around, block_of};
-use super::reach::{Owners, Reach};
-use super::spared::Spared;
-use crate::base::advice::notation::Notation;
-use crate::base::advice::yaml_lines::{Entry, YamlFile, nested};
+use super::reach::{ChangeOwners, SharingClusters};
+use super::spared::DependentCluster;
+use crate::base::advice::notation::EntryNotation;
+use crate::base::advice::yaml_lines::{YamlEntry, YamlFile, nested};
 use crate::base::english::these_lines;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
-use crate::base::survey::{Action, Need};
+use crate::base::survey::{NeededAction, NeededChange};
 use kraftlint_reading::compose::{is_default_file, stage_in};
 
-const MAPPING: Notation = Notation::Mapping { quotes_numbers: false };
+const MAPPING: EntryNotation = EntryNotation::Mapping { quotes_numbers: false };
 
 /// The variables that some services should get.
-pub(super) struct Variables {
+pub(super) struct ServiceVariables {
     /// The first one stands for all.
     pub(super) services: Vec<ProcessRef>,
     /// The start of the sentence already says which services are meant.
@@ -33,9 +33,9 @@ pub(super) struct OwnLines {
 /// The files of one cluster, apart from those that it shares with the `spared` ones.
 pub(super) struct OwnFiles<'r, 'm> {
     pub(super) cx: &'m Context<'m>,
-    pub(super) reach: &'r Reach<'m>,
-    pub(super) owners: &'r Owners<'m>,
-    pub(super) spared: &'r [Spared<'m>],
+    pub(super) reach: &'r SharingClusters<'m>,
+    pub(super) owners: &'r ChangeOwners<'m>,
+    pub(super) spared: &'r [DependentCluster<'m>],
 }
 
 /// A place that wins over all shared ones.
@@ -43,7 +43,7 @@ enum OwnPlace {
     /// The `environment` that the service has in this file.
     Environment {
         file: FileId,
-        notation: Notation,
+        notation: EntryNotation,
         block: Span,
     },
     /// A compose file without an `environment` for the service.
@@ -59,7 +59,7 @@ struct NewFile {
 
 impl OwnFiles<'_, '_> {
     /// How to set the variables for this cluster alone. `None` if Compose does not start its services.
-    pub(super) fn lines_for(&self, variables: &Variables) -> Option<OwnLines> {
+    pub(super) fn lines_for(&self, variables: &ServiceVariables) -> Option<OwnLines> {
         let first = *variables.services.first()?;
         if let Some(lines) = self.in_env_file(first, variables) {
             return Some(lines);
@@ -109,7 +109,7 @@ impl OwnFiles<'_, '_> {
 
         if let Some(first) = yaml.first_entry(&["services", service, "environment"]) {
             let block = block_of(sources, first.place);
-            let notation = if first.is_in_list { Notation::assignment("- ", None) } else { MAPPING };
+            let notation = if first.is_in_list { EntryNotation::assignment("- ", None) } else { MAPPING };
             return self.is_own(block).then_some(OwnPlace::Environment { file, notation, block });
         }
         if yaml.has(&keys) {
@@ -123,7 +123,9 @@ impl OwnFiles<'_, '_> {
     }
 
     fn is_own(&self, block: Span) -> bool {
-        self.reach.spared(self.owners, &Need { place: block, action: Action::Add(Vec::new()) }).is_empty()
+        self.reach
+            .spared(self.owners, &NeededChange { place: block, action: NeededAction::Add(Vec::new()) })
+            .is_empty()
     }
 
     fn new_file(&self, service: ProcessRef, project: &Deployment) -> Option<NewFile> {
@@ -134,7 +136,7 @@ impl OwnFiles<'_, '_> {
         if project.files.len() == 1
             && is_default_file(path::file_name(base))
             && self.cx.sources.find(&override_file).is_none()
-            && !self.spared.iter().any(Spared::has_same_files)
+            && !self.spared.iter().any(DependentCluster::has_same_files)
         {
             return Some(NewFile { name: override_file, is_found: true });
         }
@@ -147,8 +149,8 @@ impl OwnFiles<'_, '_> {
     fn in_environment(
         &self,
         first: &Process,
-        variables: &Variables,
-        (file, notation, block): (FileId, Notation, Span),
+        variables: &ServiceVariables,
+        (file, notation, block): (FileId, EntryNotation, Span),
     ) -> OwnLines {
         let lines = Vec::from_iter(variables.values.iter().map(|(name, value)| notation.write(name, value)));
         let is_there = |name: &str| first.variable(name).is_some_and(|old| block.contains(old.name.span()));
@@ -167,23 +169,23 @@ impl OwnFiles<'_, '_> {
         OwnLines { what: format!("{verb} {} {preposition} {place}:", these_lines(&lines)), lines }
     }
 
-    fn service_names(&self, variables: &Variables) -> String {
+    fn service_names(&self, variables: &ServiceVariables) -> String {
         join_nodes(variables.services.iter().filter_map(|at| self.cx.model.process(*at)))
     }
 
-    fn as_overlay(&self, first: ProcessRef, variables: &Variables) -> Vec<String> {
+    fn as_overlay(&self, first: ProcessRef, variables: &ServiceVariables) -> Vec<String> {
         let mut entries = Vec::new();
         let in_project = variables.services.iter().filter(|at| at.deployment == first.deployment);
         for service in in_project.filter_map(|at| self.cx.model.process(*at)) {
             for (name, value) in &variables.values {
-                entries.push(Entry::new(["services", service.name.as_str(), "environment", name], value));
+                entries.push(YamlEntry::new(["services", service.name.as_str(), "environment", name], value));
             }
         }
         nested(&entries)
     }
 
     /// A stage with an env file of its own needs no new compose file, if each value is a variable of that file.
-    fn in_env_file(&self, first: ProcessRef, variables: &Variables) -> Option<OwnLines> {
+    fn in_env_file(&self, first: ProcessRef, variables: &ServiceVariables) -> Option<OwnLines> {
         let (project, service) = (self.cx.model.deployment_of(first)?, self.cx.model.process(first)?);
         let file = self.cx.model.stage_of(Some(first))?.own_file?;
         if !project.env_files.contains(&file)
@@ -218,7 +220,7 @@ impl OwnFiles<'_, '_> {
 }
 
 /// Does `source` also fill in a variable that is to stay as it is?
-fn has_other_uses(project: &Deployment, at: DeploymentRef, source: &str, changed: &Variables) -> bool {
+fn has_other_uses(project: &Deployment, at: DeploymentRef, source: &str, changed: &ServiceVariables) -> bool {
     for (process, service) in project.processes.iter().enumerate() {
         let is_changed = changed.services.contains(&ProcessRef { deployment: at, process });
         for variable in &service.environment {

@@ -4,35 +4,35 @@ use std::borrow::Cow;
 
 use super::edited::asks_for_edit;
 use super::needs::{clusters_of_finding, need_of_edit, needs_of_all, slip_of_finding};
-use super::repeated::Repeated;
-use super::spared::{Spared, names_of_spared};
+use super::repeated::SurveyOverlap;
+use super::spared::{DependentCluster, names_of_spared};
 use super::users::all_variants;
-use super::view::View;
+use super::view::ModelView;
 use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::prelude::*;
-use crate::base::survey::{Need, Outside, Slip};
+use crate::base::survey::{NeededChange, OutsideFacts, SharedMistake};
 use crate::run::passes::confidence::plain_starts::is_plain_start;
 use kraftlint_model::{Variant, VariantKind};
 
 /// The clusters that share the files of a run: its own, and those that a survey has found around them.
-pub(crate) struct Reach<'m> {
-    run: View<'m>,
-    survey: Option<View<'m>>,
-    repeated: Repeated<'m>,
+pub(crate) struct SharingClusters<'m> {
+    run: ModelView<'m>,
+    survey: Option<ModelView<'m>>,
+    repeated: SurveyOverlap<'m>,
     unsearched: &'m HashSet<FileId>,
 }
 
 /// Those who need the changes of one finding.
-pub(crate) struct Owners<'m> {
+pub(crate) struct ChangeOwners<'m> {
     pub(super) clusters: Vec<ClusterRef>,
     /// The variant of the finding comes first, and then the others that have the fault.
     variants: Vec<&'m Variant>,
-    slip: Slip,
+    slip: SharedMistake,
 }
 
-impl<'m> Owners<'m> {
-    pub(crate) fn new(cx: &Context<'m>, finding: &Finding) -> Owners<'m> {
-        Owners {
+impl<'m> ChangeOwners<'m> {
+    pub(crate) fn new(cx: &Context<'m>, finding: &Finding) -> ChangeOwners<'m> {
+        ChangeOwners {
             clusters: clusters_of_finding(cx, finding),
             variants: Vec::new(),
             slip: slip_of_finding(cx, finding),
@@ -40,8 +40,8 @@ impl<'m> Owners<'m> {
     }
 
     /// For a finding about the variant `own`.
-    pub(crate) fn with_variants(self, own: &'m Variant, with_fault: &[&'m Variant]) -> Owners<'m> {
-        Owners { variants: [&[own], with_fault].concat(), ..self }
+    pub(crate) fn with_variants(self, own: &'m Variant, with_fault: &[&'m Variant]) -> ChangeOwners<'m> {
+        ChangeOwners { variants: [&[own], with_fault].concat(), ..self }
     }
 
     pub(crate) fn rule(&self) -> Code {
@@ -49,13 +49,13 @@ impl<'m> Owners<'m> {
     }
 }
 
-impl<'m> Reach<'m> {
+impl<'m> SharingClusters<'m> {
     /// `None` if no two clusters read the same file, as in most runs. `surveyed` is the model of the survey in `outside`.
     pub(crate) fn new(
         cx: &'m Context<'m>,
-        (outside, surveyed): (&'m Outside, Option<&'m Context<'m>>),
+        (outside, surveyed): (&'m OutsideFacts, Option<&'m Context<'m>>),
         findings: &[&Finding],
-    ) -> Option<Reach<'m>> {
+    ) -> Option<SharingClusters<'m>> {
         let variants = all_variants(cx.model).count();
         let has_others = surveyed.is_some() || !outside.unsearched.is_empty() || variants > 1;
         if !has_others && cx.clusters_with_nodes().nth(1).is_none()
@@ -64,24 +64,28 @@ impl<'m> Reach<'m> {
             return None;
         }
 
-        let mut run = View::new(cx, cx, outside);
+        let mut run = ModelView::new(cx, cx, outside);
         if !has_others && variants == 0 && cx.sources.ids().all(|file| run.readers(file).len() < 2) {
             return None;
         }
         run.needs = Cow::Owned(needs_of_all(cx, findings));
 
-        let mut reach =
-            Reach { run, survey: None, repeated: Repeated::default(), unsearched: &outside.unsearched };
+        let mut reach = SharingClusters {
+            run,
+            survey: None,
+            repeated: SurveyOverlap::default(),
+            unsearched: &outside.unsearched,
+        };
         if let (Some(surveyed), Some(survey)) = (surveyed, &outside.survey) {
-            let mut view = View::new(cx, surveyed, outside);
+            let mut view = ModelView::new(cx, surveyed, outside);
             view.needs = Cow::Borrowed(&survey.needs);
-            (reach.survey, reach.repeated) = (Some(view), Repeated::find(cx, surveyed, outside));
+            (reach.survey, reach.repeated) = (Some(view), SurveyOverlap::find(cx, surveyed, outside));
         }
         Some(reach)
     }
 
     /// All but the `owners` that the change of `need` would reach, and that do not have the same need.
-    pub(crate) fn spared(&self, owners: &Owners<'_>, need: &Need) -> Vec<Spared<'m>> {
+    pub(crate) fn spared(&self, owners: &ChangeOwners<'_>, need: &NeededChange) -> Vec<DependentCluster<'m>> {
         let mut spared = match owners.variants.is_empty() {
             true => self.clusters_beside_cluster(owners, need),
             false => self.clusters_beside_variant(owners, need),
@@ -89,16 +93,18 @@ impl<'m> Reach<'m> {
         for view in self.views() {
             let mut reached = self.other_variants(view, owners, need);
             reached.retain(|variant| !view.variant_has_slip(variant, &owners.slip));
-            spared.extend(reached.into_iter().map(|variant| Spared::Variant(variant, view.cx.sources)));
+            spared.extend(
+                reached.into_iter().map(|variant| DependentCluster::Variant(variant, view.cx.sources)),
+            );
         }
         if spared.is_empty() && self.unsearched.contains(&need.place.file) {
-            spared.push(Spared::Unknown);
+            spared.push(DependentCluster::Unknown);
         }
         spared
     }
 
     /// A run only lists the changed values and the risks of its own clusters, so an unsafe fix names the others that it changes.
-    pub(crate) fn name_unchecked(&self, owners: &Owners<'_>, fix: &mut Fix) {
+    pub(crate) fn name_unchecked(&self, owners: &ChangeOwners<'_>, fix: &mut Fix) {
         let Some(survey) = self.survey.as_ref().filter(|_| fix.safety == Safety::Unsafe) else { return };
         let own_files = self.compose_files_of_first(&owners.clusters);
 
@@ -110,7 +116,9 @@ impl<'m> Reach<'m> {
                 &own_files,
             ));
             let variants = self.other_variants(survey, owners, &need);
-            unchecked.extend(variants.into_iter().map(|variant| Spared::Variant(variant, survey.cx.sources)));
+            unchecked.extend(
+                variants.into_iter().map(|variant| DependentCluster::Variant(variant, survey.cx.sources)),
+            );
         }
         if !unchecked.is_empty() {
             let names = distinct(names_of_spared(&unchecked, owners.variants.first().copied()));
@@ -123,16 +131,20 @@ impl<'m> Reach<'m> {
         self.views().any(|view| view.has_inventory_beside(inventory.file))
     }
 
-    fn views(&self) -> impl Iterator<Item = &View<'m>> {
+    fn views(&self) -> impl Iterator<Item = &ModelView<'m>> {
         [&self.run].into_iter().chain(&self.survey)
     }
 
-    fn is_run(&self, view: &View<'m>) -> bool {
+    fn is_run(&self, view: &ModelView<'m>) -> bool {
         std::ptr::eq(view, &self.run)
     }
 
     /// The clusters to spare if the owners are in containers or in property files.
-    fn clusters_beside_cluster(&self, owners: &Owners<'_>, need: &Need) -> Vec<Spared<'m>> {
+    fn clusters_beside_cluster(
+        &self,
+        owners: &ChangeOwners<'_>,
+        need: &NeededChange,
+    ) -> Vec<DependentCluster<'m>> {
         let own = &owners.clusters;
         if !self.has_other_readers(need.place.file) {
             return Vec::new();
@@ -166,7 +178,11 @@ impl<'m> Reach<'m> {
     }
 
     /// The same if they are variants, whose files a Compose project may read as well.
-    fn clusters_beside_variant(&self, owners: &Owners<'_>, need: &Need) -> Vec<Spared<'m>> {
+    fn clusters_beside_variant(
+        &self,
+        owners: &ChangeOwners<'_>,
+        need: &NeededChange,
+    ) -> Vec<DependentCluster<'m>> {
         let mut spared = Vec::new();
         for view in self.views() {
             let mut reached = self.other_clusters(view, owners, need);
@@ -177,7 +193,12 @@ impl<'m> Reach<'m> {
     }
 
     /// The clusters of `view` that the change reaches, apart from the owners and those that [`Self::other_variants`] has.
-    fn other_clusters(&self, view: &View<'m>, owners: &Owners<'_>, need: &Need) -> Vec<ClusterRef> {
+    fn other_clusters(
+        &self,
+        view: &ModelView<'m>,
+        owners: &ChangeOwners<'_>,
+        need: &NeededChange,
+    ) -> Vec<ClusterRef> {
         let is_other = |cluster: &ClusterRef| {
             let is_own = match self.is_run(view) {
                 true => owners.clusters.contains(cluster),
@@ -192,7 +213,12 @@ impl<'m> Reach<'m> {
     }
 
     /// The variants of `view` that the change reaches, apart from the owners.
-    fn other_variants(&self, view: &View<'m>, owners: &Owners<'_>, need: &Need) -> Vec<&'m Variant> {
+    fn other_variants(
+        &self,
+        view: &ModelView<'m>,
+        owners: &ChangeOwners<'_>,
+        need: &NeededChange,
+    ) -> Vec<&'m Variant> {
         let mut reached = view.variants_with(need.place.file);
         if reached.is_empty() {
             return reached;
@@ -218,9 +244,9 @@ impl<'m> Reach<'m> {
     /// The names of the variants that are owners, or that another answer has.
     fn known_variants<'k>(
         &'k self,
-        view: &View<'m>,
-        owners: &'k Owners<'_>,
-        need: &Need,
+        view: &ModelView<'m>,
+        owners: &'k ChangeOwners<'_>,
+        need: &NeededChange,
     ) -> HashSet<&'k str> {
         let mut variants = Vec::new();
         if owners.variants.is_empty() {

@@ -1,23 +1,23 @@
 //! Takes from a finding the fixes that would reach another cluster, and sends its advice to the cluster's own file.
 
 use super::needs::{addressed_nodes, client_process, need_of_edit, need_of_mark, needs_of_values};
-use super::own_file::{OwnFiles, OwnLines, Variables};
-use super::reach::{Owners, Reach};
-use super::spared::{Spared, is_only_suspected, who_else_uses};
-use crate::base::advice::new_lines::{Sample, written};
+use super::own_file::{OwnFiles, OwnLines, ServiceVariables};
+use super::reach::{ChangeOwners, SharingClusters};
+use super::spared::{DependentCluster, is_only_suspected, who_else_uses};
+use crate::base::advice::new_lines::{SampleEntry, written};
 use crate::base::diagnostic::Secrets;
 use crate::base::english::{sentence, these_lines};
 use crate::base::finding::advice::NewValues;
 use crate::base::prelude::*;
-use crate::base::survey::Need;
-use crate::base::wording::set_key::{Spelling, with_moved_port};
+use crate::base::survey::NeededChange;
+use crate::base::wording::set_key::{KeySpelling, with_moved_port};
 use crate::run::passes::confidence::plain_starts::is_plain_start;
 
 /// Changes the fixes and the advice of `finding` so that they spare other clusters. False if they do that anyway.
 pub(crate) fn spare_other_clusters<'m>(
     cx: &'m Context<'m>,
-    reach: &Reach<'m>,
-    owners: &Owners<'m>,
+    reach: &SharingClusters<'m>,
+    owners: &ChangeOwners<'m>,
     finding: &mut Finding,
 ) -> bool {
     if owners.clusters.is_empty() {
@@ -73,14 +73,14 @@ fn send_to_variable(finding: &mut Finding) -> bool {
 /// One finding's view of the other clusters.
 struct Redirect<'r, 'm> {
     cx: &'m Context<'m>,
-    reach: &'r Reach<'m>,
-    owners: &'r Owners<'m>,
+    reach: &'r SharingClusters<'m>,
+    owners: &'r ChangeOwners<'m>,
 }
 
 /// A place that other clusters need as it is.
 struct Shared<'m> {
     file: FileId,
-    spared: Vec<Spared<'m>>,
+    spared: Vec<DependentCluster<'m>>,
 }
 
 impl Shared<'_> {
@@ -91,7 +91,7 @@ impl Shared<'_> {
 }
 
 impl<'m> Redirect<'_, 'm> {
-    fn first_shared(&self, needs: impl IntoIterator<Item = Need>) -> Option<Shared<'m>> {
+    fn first_shared(&self, needs: impl IntoIterator<Item = NeededChange>) -> Option<Shared<'m>> {
         for need in needs {
             let spared = self.reach.spared(self.owners, &need);
             if !spared.is_empty() {
@@ -150,7 +150,7 @@ impl<'m> Redirect<'_, 'm> {
         }
 
         let node = self.cx.model.node(new.node);
-        let line = |(key, value): &(String, String)| Some(Spelling::of(self.cx, node?, key).line(value));
+        let line = |(key, value): &(String, String)| Some(KeySpelling::of(self.cx, node?, key).line(value));
         let lines = Vec::from_iter(new.values.iter().filter_map(line));
         let file = self.cx.sources.name(shared.file);
         let what = format!(
@@ -161,20 +161,20 @@ impl<'m> Redirect<'_, 'm> {
     }
 
     /// `None` if one of the keys is not set by a variable, which a variable would then not override.
-    fn variables_for_values(&self, new: &NewValues) -> Option<Variables> {
+    fn variables_for_values(&self, new: &NewValues) -> Option<ServiceVariables> {
         let node = self.cx.model.node(new.node)?;
         let process = self.cx.process_of(node)?;
         let mut values = Vec::new();
         for (key, value) in &new.values {
-            let name = Spelling::of(self.cx, node, key).name;
+            let name = KeySpelling::of(self.cx, node, key).name;
             let is_variable = match written(node, key) {
                 Some(_) => process.variable(&name).is_some(),
-                None => Sample::of_node(self.cx, node).is_some_and(|sample| sample.is_variable),
+                None => SampleEntry::of_node(self.cx, node).is_some_and(|sample| sample.is_variable),
             };
             values.push(is_variable.then(|| (name, value.clone()))?);
         }
         let services = addressed_nodes(self.cx, new).iter().filter_map(|node| node.process).collect();
-        Some(Variables { services, is_addressed: new.is_for_several(), values })
+        Some(ServiceVariables { services, is_addressed: new.is_for_several(), values })
     }
 
     /// What to add to advice that only says in words what to change.
@@ -222,8 +222,8 @@ impl<'m> Redirect<'_, 'm> {
     }
 
     /// The variables as `fix` would leave them. `None` if it changes anything else, or the services in different ways.
-    fn variables_for_fix(&self, services: &[ProcessRef], fix: &Fix) -> Option<Variables> {
-        let mut changed = Variables { services: Vec::new(), is_addressed: false, values: Vec::new() };
+    fn variables_for_fix(&self, services: &[ProcessRef], fix: &Fix) -> Option<ServiceVariables> {
+        let mut changed = ServiceVariables { services: Vec::new(), is_addressed: false, values: Vec::new() };
         let mut left: HashSet<Span> = fix.edits.iter().map(|edit| edit.span).collect();
         for service in services {
             let mut values = Vec::new();

@@ -3,12 +3,12 @@
 use super::users::all_variants;
 use super::view::nodes;
 use crate::base::prelude::*;
-use crate::base::survey::Outside;
+use crate::base::survey::OutsideFacts;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 
 /// What a survey has in common with its run.
 #[derive(Default)]
-pub(super) struct Repeated<'m> {
+pub(super) struct SurveyOverlap<'m> {
     pub(super) clusters: HashSet<ClusterRef>,
     /// By their names in the survey.
     pub(super) variants: HashSet<&'m str>,
@@ -18,7 +18,7 @@ pub(super) struct Repeated<'m> {
 #[derive(Clone, Copy)]
 struct Side<'s, 'm> {
     cx: &'s Context<'m>,
-    outside: &'m Outside,
+    outside: &'m OutsideFacts,
 }
 
 /// What makes a node the same in two models: where it is defined, and what it is started with. Its name depends on the PATH.
@@ -34,8 +34,12 @@ type Lines<'m> = Vec<(&'m str, u32)>;
 /// By the file and the offset of the node, and the key.
 type Values<'m> = HashMap<((&'m str, u32), &'m str), &'m str>;
 
-impl<'m> Repeated<'m> {
-    pub(super) fn find(run: &Context<'m>, survey: &Context<'m>, outside: &'m Outside) -> Repeated<'m> {
+impl<'m> SurveyOverlap<'m> {
+    pub(super) fn find(
+        run: &Context<'m>,
+        survey: &Context<'m>,
+        outside: &'m OutsideFacts,
+    ) -> SurveyOverlap<'m> {
         let (run, survey) = (Side { cx: run, outside }, Side { cx: survey, outside });
         let mut clusters = started_alike(run, survey);
         if !run.cx.settings.compose.picks_one_start() {
@@ -45,7 +49,7 @@ impl<'m> Repeated<'m> {
         let known = HashSet::from_iter(all_variants(run.cx.model).map(|variant| run.identity(variant.file)));
         let variants =
             all_variants(survey.cx.model).filter(|variant| known.contains(survey.identity(variant.file)));
-        Repeated { clusters, variants: variants.map(|variant| variant.name.as_str()).collect() }
+        SurveyOverlap { clusters, variants: variants.map(|variant| variant.name.as_str()).collect() }
     }
 }
 
@@ -106,7 +110,7 @@ impl<'m> Side<'_, 'm> {
     fn lines(self, cluster: ClusterRef) -> Lines<'m> {
         let mut places = Vec::new();
         for node in nodes(self.cx, cluster) {
-            let written = node.settings.iter().filter(|setting| setting.origin != Origin::Image);
+            let written = node.settings.iter().filter(|setting| setting.origin != SettingOrigin::Image);
             places.extend(written.map(|setting| setting.name.span()).chain([node.anchor]));
         }
         distinct(places.into_iter().map(|place| (self.identity(place.file), place.start)))
@@ -116,7 +120,7 @@ impl<'m> Side<'_, 'm> {
         let mut values = Values::default();
         for node in nodes(self.cx, cluster) {
             let anchor = (self.identity(node.anchor.file), node.anchor.start);
-            let written = node.settings.iter().filter(|setting| setting.origin != Origin::Image);
+            let written = node.settings.iter().filter(|setting| setting.origin != SettingOrigin::Image);
             for (key, value) in
                 written.map(|setting| (setting.key(), &setting.value)).chain(cluster_ids(node))
             {

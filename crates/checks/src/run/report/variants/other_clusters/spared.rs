@@ -5,7 +5,7 @@ use kraftlint_model::{Variant, VariantKind};
 use kraftlint_reading::source::Sources;
 
 /// Somebody who needs a line as it is, or may.
-pub(crate) enum Spared<'m> {
+pub(crate) enum DependentCluster<'m> {
     Cluster(OtherCluster),
     /// An overlay, a release or an inventory, with the files that it was read from.
     Variant(&'m Variant, &'m Sources),
@@ -25,28 +25,31 @@ pub(crate) struct OtherCluster {
     pub(super) needs_more: bool,
 }
 
-impl Spared<'_> {
+impl DependentCluster<'_> {
     /// See [`OtherCluster::has_same_files`].
     pub(super) fn has_same_files(&self) -> bool {
-        matches!(self, Spared::Cluster(other) if other.has_same_files)
+        matches!(self, DependentCluster::Cluster(other) if other.has_same_files)
     }
 }
 
 /// Whether nobody is known to use the line, although somebody may.
-pub(crate) fn is_only_suspected(spared: &[Spared<'_>]) -> bool {
-    spared.iter().all(|other| matches!(other, Spared::Unknown))
+pub(crate) fn is_only_suspected(spared: &[DependentCluster<'_>]) -> bool {
+    spared.iter().all(|other| matches!(other, DependentCluster::Unknown))
 }
 
 /// The sentence that says who else uses a file, or the `part` of it. `own` is the variant that needs the change.
 pub(crate) fn who_else_uses(
     (part, file): (&str, &str),
-    spared: &[Spared<'_>],
+    spared: &[DependentCluster<'_>],
     own: Option<&Variant>,
 ) -> String {
     if is_only_suspected(spared) {
         return format!("Other clusters may use {file}, but there are too many files to search for them.");
     }
-    let why = match spared.iter().all(|other| matches!(other, Spared::Cluster(other) if other.needs_more)) {
+    let why = match spared
+        .iter()
+        .all(|other| matches!(other, DependentCluster::Cluster(other) if other.needs_more))
+    {
         true => "where this change alone is not enough",
         false => "where this change is not needed",
     };
@@ -57,14 +60,14 @@ pub(crate) fn who_else_uses(
 }
 
 /// `prod` for a stage or a variant, and `the cluster of oak1` for any other.
-pub(super) fn names_of_spared(spared: &[Spared<'_>], own: Option<&Variant>) -> Vec<String> {
+pub(super) fn names_of_spared(spared: &[DependentCluster<'_>], own: Option<&Variant>) -> Vec<String> {
     let (mut variants, mut stages, mut nodes) = (Vec::from_iter(own), Vec::new(), Vec::new());
     for other in spared {
         match other {
-            Spared::Variant(variant, _) => variants.push(variant),
-            Spared::Cluster(OtherCluster { stage: Some(stage), .. }) => stages.push(stage.clone()),
-            Spared::Cluster(OtherCluster { node, .. }) => nodes.push(node),
-            Spared::Unknown => {}
+            DependentCluster::Variant(variant, _) => variants.push(variant),
+            DependentCluster::Cluster(OtherCluster { stage: Some(stage), .. }) => stages.push(stage.clone()),
+            DependentCluster::Cluster(OtherCluster { node, .. }) => nodes.push(node),
+            DependentCluster::Unknown => {}
         }
     }
 

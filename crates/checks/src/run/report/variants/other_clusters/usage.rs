@@ -7,7 +7,7 @@ use crate::base::prelude::*;
 
 /// A place that gives something to a node of a cluster, or to a program beside it.
 #[derive(Clone, Copy)]
-pub(super) struct Usage<'m> {
+pub(super) struct LineUsage<'m> {
     pub(super) cluster: ClusterRef,
     pub(super) process: Option<&'m Process>,
     /// A later value replaces the one that is there. Only a new line beside it would count.
@@ -16,18 +16,18 @@ pub(super) struct Usage<'m> {
 }
 
 /// The usages of all clusters with nodes.
-pub(super) struct Usages<'m> {
+pub(super) struct LineUsages<'m> {
     cx: &'m Context<'m>,
     processes: HashMap<ClusterRef, Vec<ProcessRef>>,
     by_file: HashMap<FileId, Vec<ClusterRef>>,
     /// Empty until a finding is in a shared file, which is rare.
-    by_line: OnceCell<HashMap<(FileId, usize), Vec<Usage<'m>>>>,
+    by_line: OnceCell<HashMap<(FileId, usize), Vec<LineUsage<'m>>>>,
     with_places: OnceCell<HashSet<(ClusterRef, FileId)>>,
 }
 
-impl<'m> Usages<'m> {
-    pub(super) fn new(cx: &'m Context<'m>) -> Usages<'m> {
-        let mut usages = Usages {
+impl<'m> LineUsages<'m> {
+    pub(super) fn new(cx: &'m Context<'m>) -> LineUsages<'m> {
+        let mut usages = LineUsages {
             cx,
             processes: processes_by_cluster(cx),
             by_file: HashMap::default(),
@@ -48,7 +48,7 @@ impl<'m> Usages<'m> {
     }
 
     /// The usages that overlap `place`.
-    pub(super) fn at(&self, place: Span) -> Vec<Usage<'m>> {
+    pub(super) fn at(&self, place: Span) -> Vec<LineUsage<'m>> {
         let by_line = self.by_line.get_or_init(|| self.index());
         let on_lines = self.lines(place).filter_map(|line| by_line.get(&(place.file, line))).flatten();
         on_lines.filter(|usage| overlap(usage.place, place)).copied().collect()
@@ -90,8 +90,8 @@ impl<'m> Usages<'m> {
         distinct(files)
     }
 
-    fn index(&self) -> HashMap<(FileId, usize), Vec<Usage<'m>>> {
-        let mut by_line: HashMap<_, Vec<Usage<'m>>> = HashMap::default();
+    fn index(&self) -> HashMap<(FileId, usize), Vec<LineUsage<'m>>> {
+        let mut by_line: HashMap<_, Vec<LineUsage<'m>>> = HashMap::default();
         for (at, cluster) in running_clusters(self.cx) {
             for usage in self.of_cluster(at, cluster) {
                 for line in self.lines(usage.place) {
@@ -102,10 +102,15 @@ impl<'m> Usages<'m> {
         by_line
     }
 
-    fn of_cluster(&self, at: ClusterRef, cluster: &'m Cluster) -> Vec<Usage<'m>> {
+    fn of_cluster(&self, at: ClusterRef, cluster: &'m Cluster) -> Vec<LineUsage<'m>> {
         let mut all = Vec::new();
         let mut add = |process, places: Vec<Span>, is_overridden| {
-            all.extend(places.into_iter().map(|place| Usage { cluster: at, process, is_overridden, place }));
+            all.extend(places.into_iter().map(|place| LineUsage {
+                cluster: at,
+                process,
+                is_overridden,
+                place,
+            }));
         };
         for node in self.cx.nodes(cluster) {
             let process = self.cx.process_of(node);
@@ -184,7 +189,8 @@ fn files_of_container(cx: &Context<'_>, process: &Process) -> Vec<FileId> {
 }
 
 fn places_of_node(node: &Node) -> Vec<Span> {
-    let own = node.settings.iter().chain(&node.provided).filter(|setting| setting.origin != Origin::Image);
+    let own =
+        node.settings.iter().chain(&node.provided).filter(|setting| setting.origin != SettingOrigin::Image);
     let mut places = places_of_texts(own.flat_map(|setting| [&setting.name, &setting.value]));
     places.extend(node.cluster_ids.iter().map(|id| id.span));
     places

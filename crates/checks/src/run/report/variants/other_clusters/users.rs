@@ -5,17 +5,17 @@ use crate::base::prelude::*;
 use kraftlint_model::{Variant, VariantKind};
 
 /// The variants that use each file.
-pub(crate) struct Users<'m>(HashMap<FileId, Vec<&'m Variant>>);
+pub(crate) struct VariantsByFile<'m>(HashMap<FileId, Vec<&'m Variant>>);
 
-impl<'m> Users<'m> {
-    pub(crate) fn new(model: &'m Model) -> Users<'m> {
+impl<'m> VariantsByFile<'m> {
+    pub(crate) fn new(model: &'m Model) -> VariantsByFile<'m> {
         let mut users: HashMap<FileId, Vec<&Variant>> = HashMap::default();
         for variant in all_variants(model) {
             for file in HashSet::from_iter(variant.inputs.iter().chain(&variant.outputs)) {
                 users.entry(*file).or_default().push(variant);
             }
         }
-        Users(users)
+        VariantsByFile(users)
     }
 
     pub(crate) fn of_file(&self, file: FileId) -> &[&'m Variant] {

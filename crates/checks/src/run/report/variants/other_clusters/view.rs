@@ -3,29 +3,29 @@
 use std::borrow::Cow;
 
 use super::blocks::merging_blocks;
-use super::spared::{OtherCluster, Spared};
-use super::usage::{Usage, Usages, files_of_node};
-use super::users::{Users, is_for_all_hosts};
+use super::spared::{DependentCluster, OtherCluster};
+use super::usage::{LineUsage, LineUsages, files_of_node};
+use super::users::{VariantsByFile, is_for_all_hosts};
 use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::platform::containers::project_with_overlays;
 use crate::base::prelude::*;
-use crate::base::survey::{Action, Need, Needs, Outside, Slip};
+use crate::base::survey::{NeededAction, NeededChange, NeededChanges, OutsideFacts, SharedMistake};
 use kraftlint_model::Variant;
 use kraftlint_model::compose::stage::Stage;
 
 /// The model of the run itself, or that of a survey. Its methods take places of the run.
-pub(super) struct View<'m> {
+pub(super) struct ModelView<'m> {
     pub(super) cx: &'m Context<'m>,
-    outside: &'m Outside,
-    pub(super) usages: Usages<'m>,
-    users: Users<'m>,
-    pub(super) needs: Cow<'m, Needs>,
+    outside: &'m OutsideFacts,
+    pub(super) usages: LineUsages<'m>,
+    users: VariantsByFile<'m>,
+    pub(super) needs: Cow<'m, NeededChanges>,
     /// For a file of the run, each file of this model that is the same on disk.
     same_files: HashMap<FileId, Vec<FileId>>,
 }
 
-impl<'m> View<'m> {
-    pub(super) fn new(run: &Context<'_>, cx: &'m Context<'m>, outside: &'m Outside) -> View<'m> {
+impl<'m> ModelView<'m> {
+    pub(super) fn new(run: &Context<'_>, cx: &'m Context<'m>, outside: &'m OutsideFacts) -> ModelView<'m> {
         let mut by_identity: HashMap<&str, Vec<FileId>> = HashMap::default();
         for file in cx.sources.ids() {
             by_identity.entry(outside.identity(cx.sources.name(file))).or_default().push(file);
@@ -35,11 +35,11 @@ impl<'m> View<'m> {
             let same = by_identity.get(outside.identity(run.sources.name(file)));
             same_files.extend(same.map(|same| (file, same.clone())));
         }
-        View {
+        ModelView {
             cx,
             outside,
-            usages: Usages::new(cx),
-            users: Users::new(cx.model),
+            usages: LineUsages::new(cx),
+            users: VariantsByFile::new(cx.model),
             needs: Cow::default(),
             same_files,
         }
@@ -67,11 +67,11 @@ impl<'m> View<'m> {
     }
 
     /// The clusters for which the change makes a difference.
-    pub(super) fn users(&self, need: &Need) -> Vec<ClusterRef> {
+    pub(super) fn users(&self, need: &NeededChange) -> Vec<ClusterRef> {
         let mut users = Vec::new();
         for place in self.same_places(need.place) {
             let mut usages = self.usages.at(place);
-            if let Action::Add(entries) = &need.action {
+            if let NeededAction::Add(entries) = &need.action {
                 let merging = merging_blocks(self.cx.sources, place);
                 usages.extend(merging.into_iter().flat_map(|block| self.usages.at(block)));
                 usages.retain(|usage| !overrides_all(usage, entries));
@@ -84,7 +84,7 @@ impl<'m> View<'m> {
     }
 
     /// A run fixes no other file of a surveyed cluster. So all of its brokers must get the change, or they would differ.
-    pub(super) fn is_cured_by(&self, cluster: ClusterRef, need: &Need, slip: &Slip) -> bool {
+    pub(super) fn is_cured_by(&self, cluster: ClusterRef, need: &NeededChange, slip: &SharedMistake) -> bool {
         let mut brokers = nodes(self.cx, cluster).filter(|node| node.is_broker());
         self.needs_it_too(cluster, need, slip) && brokers.all(|node| self.reads(node, need.place.file))
     }
@@ -94,23 +94,28 @@ impl<'m> View<'m> {
     }
 
     /// Whether the cluster asks for this very change, or for the same values at the line of the `slip` that it corrects.
-    pub(super) fn needs_it_too(&self, cluster: ClusterRef, need: &Need, slip: &Slip) -> bool {
-        let replaces_text = matches!(need.action, Action::Write(_));
+    pub(super) fn needs_it_too(
+        &self,
+        cluster: ClusterRef,
+        need: &NeededChange,
+        slip: &SharedMistake,
+    ) -> bool {
+        let replaces_text = matches!(need.action, NeededAction::Write(_));
         self.has_need(cluster, need)
             || replaces_text && !slip.new_values.is_empty() && self.cluster_has_slip(cluster, slip)
     }
 
-    fn has_need(&self, cluster: ClusterRef, need: &Need) -> bool {
+    fn has_need(&self, cluster: ClusterRef, need: &NeededChange) -> bool {
         let mut places = self.same_places(need.place);
-        places.any(|place| self.needs.contains(cluster, &Need { place, action: need.action.clone() }))
+        places.any(|place| self.needs.contains(cluster, &NeededChange { place, action: need.action.clone() }))
     }
 
     pub(super) fn describe_all(
         &self,
         clusters: &[ClusterRef],
-        need: &Need,
+        need: &NeededChange,
         own_files: &[&str],
-    ) -> Vec<Spared<'m>> {
+    ) -> Vec<DependentCluster<'m>> {
         let mut all = Vec::new();
         for &cluster in clusters {
             let reader = nodes(self.cx, cluster).find(|node| self.reads(node, need.place.file));
@@ -119,7 +124,7 @@ impl<'m> View<'m> {
             let has_same_files = self.compose_files(cluster) == own_files;
             // An overlay keeps the names of the base's nodes, so these would not tell the clusters apart.
             let overlay = last_overlay(self.cx, node).filter(|_| !has_same_files);
-            all.push(Spared::Cluster(OtherCluster {
+            all.push(DependentCluster::Cluster(OtherCluster {
                 node: node.name.clone(),
                 stage: stage.or(overlay).map(str::to_owned),
                 has_same_files: stage.is_some() && has_same_files,
@@ -182,21 +187,21 @@ impl<'m> View<'m> {
         others.any(|other| other.inputs.iter().any(|file| own_folders.contains(&folder(file))))
     }
 
-    pub(super) fn cluster_has_slip(&self, cluster: ClusterRef, slip: &Slip) -> bool {
+    pub(super) fn cluster_has_slip(&self, cluster: ClusterRef, slip: &SharedMistake) -> bool {
         self.same_slips(slip).any(|same| self.needs.of_clusters.contains(&(cluster, same)))
     }
 
-    pub(super) fn variant_has_slip(&self, variant: &Variant, slip: &Slip) -> bool {
+    pub(super) fn variant_has_slip(&self, variant: &Variant, slip: &SharedMistake) -> bool {
         self.same_slips(slip).any(|same| self.needs.of_variants.contains(&(variant.name.clone(), same)))
     }
 
-    fn same_slips(&self, slip: &Slip) -> impl Iterator<Item = Slip> {
-        self.same_places(slip.place).map(|place| Slip { place, ..slip.clone() })
+    fn same_slips(&self, slip: &SharedMistake) -> impl Iterator<Item = SharedMistake> {
+        self.same_places(slip.place).map(|place| SharedMistake { place, ..slip.clone() })
     }
 }
 
 /// Does the container have a variable of its own for each of the new `entries`? Those of an env file would lose against them.
-fn overrides_all(usage: &Usage<'_>, entries: &[(String, String)]) -> bool {
+fn overrides_all(usage: &LineUsage<'_>, entries: &[(String, String)]) -> bool {
     let Some(process) = usage.process else { return false };
     let is_set = |name: &str| process.variable(name).is_some_and(|variable| !variable.from_file);
     !entries.is_empty() && entries.iter().all(|(name, _)| is_set(name))
