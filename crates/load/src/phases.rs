@@ -6,216 +6,250 @@ use crate::compose_starts::{
 };
 use crate::diff::{deploy_effects, deploy_routines, hole_sources, node_inputs, saved_state};
 use crate::group;
+use crate::nodes::container::{self, ContainerResults};
 use crate::nodes::saved_nodes::SavedNodeFolders;
-use crate::nodes::{container, host, release, setup_scripts};
+use crate::nodes::{host, release, setup_scripts};
 use crate::options::LoadOptions;
 use crate::platform::{self, PlatformResults, kubernetes};
-use crate::select::{discover, server_files};
+use crate::select::discover::{self, FoundFiles};
+use crate::select::server_files::{self, ServerFileSelection};
 use crate::shared::files::node_names::NodeNamer;
+use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::LocatedScript;
 use crate::uncertainty::{
     commands, doubts, overlooked_nodes, partial_input, referenced_paths, test_data, unread,
 };
+use kraftlint_model::files::note::FileNote;
 use kraftlint_model::snapshots::nodes::SnapshotView;
-use kraftlint_model::{HostNameIndex, LoadedModel};
+use kraftlint_model::{Clusters, HostNameIndex, LoadedModel};
 use kraftlint_reading::source::FilteredFiles;
 
-/// Reads everything below `roots` and builds the model.
-pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> LoadedModel {
-    let files = &discover::reports::WithoutReports(files);
-    let mut loaded = load_view(SnapshotView::Both, files, roots, options);
-
-    // A model has one value for each setting. If files saved from running nodes may disagree with the other files, each side gets a
-    // model of its own, so that neither hides a problem in the other.
-    let finished = &loaded.model.finished;
-    let views = [
-        (SnapshotView::Source, !finished.files.is_empty()),
-        (SnapshotView::Saved, !finished.differences.is_empty()),
-    ];
-    for (view, is_needed) in views {
-        if is_needed {
-            loaded.other_views.push((view, load_view(view, files, roots, options)));
-        }
-    }
-
-    // Editing an example changes nothing that runs, and what was saved from a running cluster is better evidence.
-    if options.is_for_plan || !options.states.is_empty() || !loaded.model.finished.files.is_empty() {
-        return loaded;
-    }
-    add_dotenv_examples(loaded, files, roots, options)
-}
-
-/// If a missing `.env` has an example, loads the files again with its values. Returns the model to report on, with the other one as
-/// its counterpart.
-fn add_dotenv_examples(
-    without: LoadedModel,
-    files: &dyn Files,
-    roots: &[String],
-    options: &LoadOptions<'_>,
-) -> LoadedModel {
-    let dotenv_examples = platform::compose::dotenv_examples::find(files, &without);
-    if dotenv_examples.is_empty() {
-        return without;
-    }
-    let compose = &mut options.compose.clone();
-    compose.run.dotenv_examples = dotenv_examples;
-    let with = load_view(SnapshotView::Both, files, roots, &LoadOptions { compose, ..*options });
-    if with.model.compose.dotenv_examples.is_empty() {
-        return without;
-    }
-
-    let needs_real_files = options.is_strict || options.is_compared;
-    let (mut reported, mut counterpart) = if needs_real_files { (without, with) } else { (with, without) };
-    for loaded in [&mut reported, &mut counterpart] {
-        platform::compose::dotenv_examples::mark_lines_with_variables(loaded);
-    }
-    reported.counterpart = Some(Box::new(counterpart));
-    reported
-}
-
 /// Runs all phases once. `view` says whether the files saved from running nodes fill gaps, win, or are left out.
-fn load_view(
+pub(crate) fn load_view(
     view: SnapshotView,
     files: &dyn Files,
     roots: &[String],
     options: &LoadOptions<'_>,
 ) -> LoadedModel {
-    let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
-    let deployed = FilteredFiles::new(files, |file| discover::why_foreign(file, &normalised).is_none());
-    let mut reader = Reader::new(&deployed, *options, NodeNamer::new(&normalised));
-    let mut found = discover::files(&mut reader, files, &normalised);
-    let mut saved_nodes = SavedNodeFolders::take(&mut reader, &mut found, view);
-    // Samples and backups are removed first, so that no later phase treats them as evidence.
-    let mut selected = server_files::files(&mut reader, &mut found);
-    let PlatformResults { mut model, manifests, mut other_files, templates, unused_inventories } =
-        platform::read(&mut reader, &found.files);
-    // A property file or a script that was rendered is not also run as it is.
-    for files in [&mut found.files, &mut other_files] {
-        files.retain(|(_, file)| !manifests.rendered.inputs.contains(file) && !templates.contains(file));
-    }
+    let roots = &Vec::from_iter(roots.iter().map(|root| path::normalise(root)));
+    let deployed = FilteredFiles::new(files, |file| discover::why_foreign(file, roots).is_none());
+    let mut reader = Reader::new(&deployed, *options, NodeNamer::new(roots));
 
-    partial_input::mark_deployments(&reader, &mut model);
-
-    // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
-    let mut containers = container::read(&mut reader, &mut model, 0);
-    kubernetes::note_used(&mut reader, &model, &manifests.objects);
-    selected.compare_with_containers(&mut reader, &model);
-    let set_aside: HashSet<FileId> = selected.files_set_aside().collect();
-    for files in [&mut found.files, &mut other_files] {
-        files.retain(|(_, file)| !set_aside.contains(file));
-    }
-    let scripts = host::read(
-        &mut reader,
-        &mut model,
-        &found.files,
-        &other_files,
-        &manifests.objects,
-        std::mem::take(&mut containers.formats),
-    );
-    // A Dockerfile that nothing builds is only checked on its own if no node is near it.
-    let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
-    container::read(&mut reader, &mut model, first_image);
-    partial_input::mark_programs(&reader, &mut model);
-    selected.add_doubts(&reader.sources, &mut model);
-    saved_nodes.apply(&mut reader, &mut model, view);
-
-    // All nodes exist now. Their final settings are evidence for their Kafka releases, and determine their host names.
-    model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
-    release::weigh(&reader, &mut model);
-    model.neighbours.extend(application::find_inline(&model, &containers.unknown));
-    model.places = HostNameIndex::new(&model.deployments, &model.nodes, &model.neighbours);
-    setup_scripts::firewalls::read(&mut reader, &mut model, &other_files);
-    setup_scripts::other_files::find(&mut reader, &mut model);
-
+    let mut selected = select_files(&mut reader, files, roots, view);
+    let (mut model, mut platforms) = read_deployments(&mut reader, &mut selected.found);
+    let (containers, scripts) = read_nodes(&mut reader, &mut model, &mut selected, &mut platforms, view);
+    complete_nodes(&mut reader, &mut model, &platforms, &containers);
     // An application is recognised by an address that leads to a node.
     application::read(&mut reader, &mut model, &containers.unknown);
 
-    // What is missing or unread is only known once all phases that read deployments have run.
-    model.paths = referenced_paths::find(&mut reader, &model);
-    partial_input::forget_missing_files(&reader, &mut model);
-    model.scripts.downloads = release::downloads(&reader, &model);
-    let notes = reader.log.take_notes();
-    model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &unused_inventories, &notes);
-    model.excerpts = unread::excerpts::find(&mut reader, &model);
-    model.slips = std::mem::take(&mut reader.log.slips);
-    model.slips.push(kubernetes::kustomization_slips::find(&reader, &model, &manifests.objects));
-
-    // A node that names no release runs that of its cluster.
-    let clusters = group::clusters(&reader, &mut model, &scripts, &selected);
-    release::share_from_installers(&reader.sources, &mut model, &clusters);
-    release::share(&mut model.nodes, &clusters);
-    setup_scripts::formats::share(&mut reader, &mut model, &clusters);
-    setup_scripts::unit_ids::fill_in(&mut reader, &mut model, &clusters);
-    setup_scripts::directory_ids::find(&reader.sources, &mut model);
+    let notes = find_unread_input(&mut reader, &mut model, &platforms);
+    let clusters = group_nodes(&mut reader, &mut model, &scripts, &selected.server_files);
     let mut notes = reader.log.take_notes_after(notes);
     platform::launch::note_scripts(&reader, &mut notes);
+    model.selection.test_data = test_data::find(&reader, &model, roots, &selected.found.named);
 
-    model.selection.test_data = test_data::find(&reader, &model, &normalised, &found.named);
+    find_how_nodes_start(&mut reader, &mut model, &clusters, &selected.found, &platforms);
+    account_for_files(&mut reader, &mut model, &mut selected, &platforms, &containers, &mut notes);
+    // Doubts come last, so that they cannot change how a file is read.
+    find_doubts(&mut reader, &mut model, &clusters, &platforms);
+    size_limits::add(&mut reader, &mut model, &clusters);
+    unread::comments::add_rest(&mut reader, &mut model);
+    source_files::note(&reader.sources, &model, &mut notes);
+    model.deletions = discover::deletions::read(files, roots);
 
-    deploy_effects::find_erasures_at_start(&mut model);
-    if options.is_compared {
-        hole_sources::add(&reader.sources, &mut model);
-        let on_hosts = project_names::add(&reader, &mut model, &clusters, &found.files);
-        deploy_effects::collect(&reader, &mut model, &manifests.objects);
-        deploy_routines::add(&mut reader, &mut model, &found.files, &on_hosts);
-        working_directories::add(&reader, &mut model);
+    let (sources, comments) = (reader.sources, reader.log.comments);
+    let mut loaded =
+        LoadedModel { sources, notes, comments, model, clusters, other_views: Vec::new(), counterpart: None };
+    // A saved state may be out of date, so it must not affect how the files are read.
+    saved_state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
+    loaded
+}
+
+/// The files below the roots, and what has been decided about them.
+struct SelectedFiles {
+    /// The files that are still to be read.
+    found: FoundFiles,
+    saved_nodes: SavedNodeFolders,
+    server_files: ServerFileSelection,
+}
+
+/// Finds the files. Samples and backups are removed first, so that no later phase treats them as evidence.
+fn select_files(
+    reader: &mut Reader<'_>,
+    files: &dyn Files,
+    roots: &[String],
+    view: SnapshotView,
+) -> SelectedFiles {
+    let mut found = discover::files(reader, files, roots);
+    let saved_nodes = SavedNodeFolders::take(reader, &mut found, view);
+    let server_files = server_files::files(reader, &mut found);
+    SelectedFiles { found, saved_nodes, server_files }
+}
+
+/// Starts the model with what runs where.
+fn read_deployments(reader: &mut Reader<'_>, found: &mut FoundFiles) -> (Model, PlatformResults) {
+    let (mut model, mut platforms) = platform::read(reader, &found.files);
+    // A property file or a script that was rendered is not also run as it is.
+    let PlatformResults { manifests, other_files, templates, .. } = &mut platforms;
+    for files in [&mut found.files, other_files] {
+        files.retain(|(_, file)| !manifests.rendered.inputs.contains(file) && !templates.contains(file));
+    }
+    partial_input::mark_deployments(reader, &mut model);
+    (model, platforms)
+}
+
+/// Adds all nodes. Returns what later phases need of the containers, and the scripts that run on hosts.
+fn read_nodes(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    selected: &mut SelectedFiles,
+    platforms: &mut PlatformResults,
+    view: SnapshotView,
+) -> (ContainerResults, Vec<LocatedScript>) {
+    let SelectedFiles { found, saved_nodes, server_files } = selected;
+    let PlatformResults { manifests, other_files, .. } = platforms;
+
+    // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
+    let mut containers = container::read(reader, model, 0);
+    kubernetes::note_used(reader, model, &manifests.objects);
+    server_files.compare_with_containers(reader, model);
+    let set_aside: HashSet<FileId> = server_files.files_set_aside().collect();
+    found.files.retain(|(_, file)| !set_aside.contains(file));
+    other_files.retain(|(_, file)| !set_aside.contains(file));
+    let formats = std::mem::take(&mut containers.formats);
+    let scripts = host::read(reader, model, &found.files, other_files, &manifests.objects, formats);
+
+    // A Dockerfile that nothing builds is only checked on its own if no node is near it.
+    let first_image = platform::add_lone_images(reader, model, &found.dockerfiles);
+    container::read(reader, model, first_image);
+    partial_input::mark_programs(reader, model);
+    server_files.add_doubts(&reader.sources, model);
+    saved_nodes.apply(reader, model, view);
+    (containers, scripts)
+}
+
+/// Adds what follows from the final settings of all nodes, such as their Kafka releases and host names.
+fn complete_nodes(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    platforms: &PlatformResults,
+    containers: &ContainerResults,
+) {
+    model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
+    release::weigh(reader, model);
+    model.neighbours.extend(application::find_inline(model, &containers.unknown));
+    model.places = HostNameIndex::new(&model.deployments, &model.nodes, &model.neighbours);
+    setup_scripts::firewalls::read(reader, model, &platforms.other_files);
+    setup_scripts::other_files::find(reader, model);
+}
+
+/// Records what is missing or unread, which is only known once all deployments are read. Returns the notes on the files so far.
+fn find_unread_input(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    platforms: &PlatformResults,
+) -> Vec<FileNote> {
+    let PlatformResults { manifests, other_files, unused_inventories, .. } = platforms;
+    model.paths = referenced_paths::find(reader, model);
+    partial_input::forget_missing_files(reader, model);
+    model.scripts.downloads = release::downloads(reader, model);
+    let notes = reader.log.take_notes();
+    model.unread = unread::find(reader, model, other_files, manifests, unused_inventories, &notes);
+    model.excerpts = unread::excerpts::find(reader, model);
+    model.slips = std::mem::take(&mut reader.log.slips);
+    model.slips.push(kubernetes::kustomization_slips::find(reader, model, &manifests.objects));
+    notes
+}
+
+/// Returns the clusters, and gives each node what it takes from its cluster, such as a release if it names none.
+fn group_nodes(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    scripts: &[LocatedScript],
+    server_files: &ServerFileSelection,
+) -> Clusters {
+    let clusters = group::clusters(reader, model, scripts, server_files);
+    release::share_from_installers(&reader.sources, model, &clusters);
+    release::share(&mut model.nodes, &clusters);
+    setup_scripts::formats::share(reader, model, &clusters);
+    setup_scripts::unit_ids::fill_in(reader, model, &clusters);
+    setup_scripts::directory_ids::find(&reader.sources, model);
+    clusters
+}
+
+/// Records how the nodes are deployed and started. Much of that is only needed to compare two revisions.
+fn find_how_nodes_start(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    clusters: &Clusters,
+    found: &FoundFiles,
+    platforms: &PlatformResults,
+) {
+    let objects = &platforms.manifests.objects;
+    deploy_effects::find_erasures_at_start(model);
+    if reader.options.is_compared {
+        hole_sources::add(&reader.sources, model);
+        let on_hosts = project_names::add(reader, model, clusters, &found.files);
+        deploy_effects::collect(reader, model, objects);
+        deploy_routines::add(reader, model, &found.files, &on_hosts);
+        working_directories::add(reader, model);
     }
     // The commands that start a project on a host are only known once it has its name.
-    start_environments::add(&reader, &mut model);
-    unknown_variables::add_unknown_variables(&reader.sources, &mut model);
-    example_variables::add(&reader, &mut model);
-    if options.is_for_plan {
-        platform::base_images::collect(&mut reader, &mut model, &found.files);
+    start_environments::add(reader, model);
+    unknown_variables::add_unknown_variables(&reader.sources, model);
+    example_variables::add(reader, model);
+    if reader.options.is_for_plan {
+        platform::base_images::collect(reader, model, &found.files);
         // No rule reads the inputs, so files that only this phase opens are not added to the sources.
-        node_inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
+        node_inputs::collect(reader, model, objects, &found.files);
     }
+}
 
+/// Records the problems of the files, and why those with server settings that gave no node were left out.
+fn account_for_files(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    selected: &mut SelectedFiles,
+    platforms: &PlatformResults,
+    containers: &ContainerResults,
+    notes: &mut Vec<FileNote>,
+) {
+    let SelectedFiles { found, saved_nodes, server_files } = selected;
     // Files that git ignores are reported late, because another file may have referred to them by now.
-    overlooked_nodes::gitignored::report(&mut reader, &found.gitignored);
+    overlooked_nodes::gitignored::report(reader, &found.gitignored);
     model.problems = std::mem::take(&mut reader.log.problems);
     let mut places = HashSet::default();
     model.left_out = std::mem::take(&mut reader.log.left_out);
     model.left_out.retain(|gap| places.insert(gap.span));
-    model.selection.set_aside = selected.take_unused(&reader.sources, &notes);
-    model.selection.contradictions = std::mem::take(&mut selected.contradictions);
+    model.selection.set_aside = server_files.take_unused(&reader.sources, notes);
+    model.selection.contradictions = std::mem::take(&mut server_files.contradictions);
+
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
     model.selection.overlooked =
-        overlooked_nodes::find_overlooked(&mut reader, &model, &manifests, &containers);
+        overlooked_nodes::find_overlooked(reader, model, &platforms.manifests, containers);
     if model.nodes.iter().any(|node| node.unknown_image.is_some()) || !model.selection.overlooked.is_empty() {
-        model.selection.unbuilt_dockerfile =
-            crate::shared::image::dockerfiles::only_unbuilt_for_kafka(&reader, &model);
+        model.selection.unbuilt_dockerfile = dockerfiles::only_unbuilt_for_kafka(reader, model);
     }
-    overlooked_nodes::note_windows_scripts(&reader.sources, &model, &mut notes);
-    unread::comments::add(&mut reader, &model);
-    saved_nodes.notice_edits(&reader, &mut model);
-    saved_nodes.close_gaps(&reader, &mut model);
+    overlooked_nodes::note_windows_scripts(&reader.sources, model, notes);
+    unread::comments::add(reader, model);
+    saved_nodes.notice_edits(reader, model);
+    saved_nodes.close_gaps(reader, model);
+    drop_comments_of_unchecked_files(reader, model);
+}
 
+/// Forgets the ignore comments in rendered files, and in files that were set aside and get no warning for contradicting a container.
+fn drop_comments_of_unchecked_files(reader: &mut Reader<'_>, model: &Model) {
     let unused: HashSet<FileId> = model.selection.set_aside.iter().map(|file| file.place.file).collect();
     let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
     let with_warning: HashSet<FileId> =
         model.selection.contradictions.iter().map(|one| one.of_copy.span().file).collect();
     reader.log.comments.retain(|comment| is_checked(comment.file) || with_warning.contains(&comment.file));
+}
 
-    // Doubts come last, so that they cannot change how a file is read.
-    commands::add(&reader, &mut model);
-    partial_input::add_doubts(&reader, &mut model);
-    doubts::add(&mut reader, &mut model, &clusters, &manifests.objects);
-    size_limits::add(&mut reader, &mut model, &clusters);
-    unread::comments::add_rest(&mut reader, &mut model);
-    source_files::note(&reader.sources, &model, &mut notes);
-
-    model.deletions = discover::deletions::read(files, &normalised);
-
-    // A saved state may be out of date, so it must not affect how the files are read.
-    let mut loaded = LoadedModel {
-        sources: reader.sources,
-        notes,
-        comments: reader.log.comments,
-        model,
-        clusters,
-        other_views: Vec::new(),
-        counterpart: None,
-    };
-    saved_state::add(&mut loaded, options.states, reader.names.of_root(), options.earlier);
-    loaded
+/// Records the reasons why what runs may differ from the files.
+fn find_doubts(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters, platforms: &PlatformResults) {
+    commands::add(reader, model);
+    partial_input::add_doubts(reader, model);
+    doubts::add(reader, model, clusters, &platforms.manifests.objects);
 }

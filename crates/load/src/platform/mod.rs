@@ -25,10 +25,8 @@ use ansible::AnsibleResults;
 use kraftlint_reading::source::role_of;
 use kubernetes::Manifests;
 
-/// What the platforms have found.
+/// What the platforms have found, apart from the model.
 pub(crate) struct PlatformResults {
-    /// It only has deployments yet, and the nodes of operators and hosts.
-    pub(crate) model: Model,
     /// The objects of Kubernetes, and their overlays.
     pub(crate) manifests: Manifests,
     /// The files that are not for Compose.
@@ -39,8 +37,8 @@ pub(crate) struct PlatformResults {
     pub(crate) unused_inventories: Vec<Span>,
 }
 
-/// Reads the deployments in `files`.
-pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> PlatformResults {
+/// Reads the deployments in `files`. The model only has those yet, and the nodes of operators and hosts.
+pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> (Model, PlatformResults) {
     let mut model = Model::default();
     // Ansible comes first: its templates may have the names of finished files.
     let AnsibleResults { mut machines, used: of_ansible, unused: unused_inventories, variants } =
@@ -78,7 +76,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     let manifests = kubernetes::read(reader, &mut model, &other_files);
     builds::link(reader, &mut model, &other_files);
     host_paths::follow(reader, &mut model);
-    PlatformResults { model, manifests, other_files, templates, unused_inventories }
+    (model, PlatformResults { manifests, other_files, templates, unused_inventories })
 }
 
 /// Records that a template or a file of Ansible was used, with its comments if one of them may be for kraftlint.
