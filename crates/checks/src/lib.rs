@@ -5,6 +5,8 @@
 //! - `base` has the types and lookups that rules share.
 //! - `rules` has the rules, with a folder for each theme.
 //! - `run` calls the rules, assesses their findings and builds the report. Start with `run/pipeline.rs`.
+//!
+//! `logs` stands beside `run`. It finds what went wrong in a log, and the rules behind it.
 
 mod base;
 pub mod logs;

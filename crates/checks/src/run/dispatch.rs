@@ -108,21 +108,26 @@ pub(crate) struct CheckResults {
 }
 
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
-pub(crate) fn search(checks: &[&[Check]], loaded: &LoadedModel, settings: &Settings) -> CheckResults {
+///
+/// The `clusters` are those of `loaded`, unless the caller tries another assumption.
+pub(crate) fn search(
+    checks: &[&[Check]],
+    loaded: &LoadedModel,
+    clusters: &Clusters,
+    settings: &Settings,
+) -> CheckResults {
     let _marking = marking();
-    let cx = Context::new(loaded, settings);
+    let cx = Context::with_clusters(loaded, clusters, settings);
     let (mut found, mut of_operators, mut fallbacks) = (Sink::new(), Sink::new(), Sink::new());
     for check in checks.iter().copied().flatten() {
         match check.sees {
             CheckScope::Operator(look) => {
-                check.run(&mut of_operators, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+                check.run(&mut of_operators, |out| look(&WholeRun::new(&cx), out), |_| {})
             }
             CheckScope::Fallback(look) => {
-                check.run(&mut fallbacks, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+                check.run(&mut fallbacks, |out| look(&WholeRun::new(&cx), out), |_| {})
             }
-            CheckScope::Run(look) => {
-                check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
-            }
+            CheckScope::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx), out), |_| {}),
             CheckScope::File(look) => {
                 for file in loaded.model.documents.iter().map(|document| OneFile::new(&cx, document)) {
                     check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
@@ -144,7 +149,7 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &LoadedModel, settings: &Setti
     found.extend(in_parts(&deployments, |part| {
         part.chunks(BATCH).flat_map(|batch| in_deployments(checks, &cx, batch)).collect()
     }));
-    let clusters: Vec<_> = loaded.clusters.entries().collect();
+    let clusters: Vec<_> = clusters.entries().collect();
     let results = in_parts(&clusters, |part| {
         part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
     });

@@ -57,11 +57,11 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: LoadedModel, setting
 }
 
 /// Only finds out which changes the clusters need, for a run that shares files with them.
-pub fn survey(mut loaded: LoadedModel, settings: &Settings) -> Survey {
-    let CheckResults { mut found, .. } = dispatch::search(&CHECKS, &loaded, settings);
+pub fn survey(loaded: LoadedModel, settings: &Settings) -> Survey {
+    let CheckResults { mut found, .. } = dispatch::search(&CHECKS, &loaded, &loaded.clusters, settings);
     let _marking = marking();
-    files_in_doubt::mark_faults_among_containers(&mut found, &mut loaded, settings);
-    guessed_joins::mark_faults_of_parts(&mut found, &mut loaded, settings);
+    files_in_doubt::mark_faults_among_containers(&mut found, &loaded, &loaded.clusters, settings);
+    guessed_joins::mark_faults_of_parts(&mut found, &loaded, &loaded.clusters, settings);
     let cx = Context::new(&loaded, settings);
     assess(&mut found, &cx, &loaded.clusters, None);
     let needs = needs_of_all(&cx, &Vec::from_iter(&found));
@@ -86,7 +86,8 @@ struct Run<'r> {
 impl<'r> Run<'r> {
     /// Runs the checks.
     fn find(before: Option<&'r Revision>, mut loaded: LoadedModel, settings: &'r Settings) -> Run<'r> {
-        let CheckResults { mut found, judgements, wirings } = dispatch::search(&CHECKS, &loaded, settings);
+        let CheckResults { mut found, judgements, wirings } =
+            dispatch::search(&CHECKS, &loaded, &loaded.clusters, settings);
         assumed_images::add_refusals(&mut found, &mut loaded, settings);
         let clusters = clusters::clusters(&loaded, &found, settings.detail);
         let is_compared = before.is_some() || !settings.run.states.is_empty();
@@ -105,8 +106,8 @@ impl<'r> Run<'r> {
             mixed_versions::allow_upgrades(found, earlier, loaded);
         }
 
-        files_in_doubt::mark_faults_among_containers(found, loaded, settings);
-        guessed_joins::mark_faults_of_parts(found, loaded, settings);
+        files_in_doubt::mark_faults_among_containers(found, loaded, &loaded.clusters, settings);
+        guessed_joins::mark_faults_of_parts(found, loaded, &loaded.clusters, settings);
         let assessed = assess(found, &Context::new(loaded, settings), &loaded.clusters, *before);
         files_in_doubt::separate_findings(found, loaded, settings, *before);
         assessed

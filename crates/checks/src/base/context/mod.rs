@@ -46,7 +46,16 @@ pub(crate) struct Context<'m> {
 
 impl<'m> Context<'m> {
     pub(crate) fn new(loaded: &'m LoadedModel, settings: &'m Settings) -> Context<'m> {
-        let LoadedModel { sources, model, clusters, .. } = loaded;
+        Context::with_clusters(loaded, &loaded.clusters, settings)
+    }
+
+    /// Creates a context in which the nodes form these `clusters`, whatever loading has made of them.
+    pub(crate) fn with_clusters(
+        loaded: &'m LoadedModel,
+        clusters: &'m Clusters,
+        settings: &'m Settings,
+    ) -> Context<'m> {
+        let LoadedModel { sources, model, .. } = loaded;
         let cluster_of = cluster_of(clusters, model);
         let mut cx = Context {
             sources,
@@ -216,17 +225,16 @@ fn brokers_without_quorum(model: &Model) -> HashMap<DeploymentRef, Vec<&Node>> {
 /// The whole run: every file, and the clusters next to each other.
 pub(crate) struct WholeRun<'m> {
     context: &'m Context<'m>,
-    clusters: &'m Clusters,
 }
 
 impl<'m> WholeRun<'m> {
-    pub(crate) fn new(context: &'m Context<'m>, loaded: &'m LoadedModel) -> WholeRun<'m> {
-        WholeRun { context, clusters: &loaded.clusters }
+    pub(crate) fn new(context: &'m Context<'m>) -> WholeRun<'m> {
+        WholeRun { context }
     }
 
     /// The clusters that have nodes.
     pub(crate) fn clusters(&self) -> impl Iterator<Item = (ClusterRef, &'m Cluster)> + use<'m> {
-        self.clusters.entries().filter(|(_, c)| !c.nodes.is_empty())
+        self.context.clusters_with_nodes()
     }
 }
 

@@ -151,6 +151,11 @@ impl Finding {
         self
     }
 
+    /// Appends a sentence that names what the finding takes for granted. `assumption` is a clause without a full stop.
+    pub(crate) fn assuming(self, assumption: impl AsRef<str>) -> Finding {
+        self.advise(format!("kraftlint assumes that {}.", assumption.as_ref()))
+    }
+
     /// Records the kind of gap that the finding reports, and appends its action to the help text.
     pub(crate) fn gap(self, kind: GapKind) -> Finding {
         let action = kind.action();

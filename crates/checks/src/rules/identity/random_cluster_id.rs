@@ -24,8 +24,8 @@ fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
         .severity(Severity::Warning)
         .key("cluster.id");
     if let Some(word) = &drawn.narrowed_by {
-        finding = finding.advise(format!(
-            "kraftlint assumes that each host runs the script, although \"{word}\" in its path suggests otherwise."
+        finding = finding.assuming(format!(
+            "each host runs the script, although \"{word}\" in its path suggests otherwise"
         ));
         if drawn.is_standalone {
             finding = finding.severity(Severity::Info);

@@ -124,12 +124,12 @@ fn finding(cx: &OneCluster<'_>, users: &[User<'_>]) -> Option<Finding> {
         .node(node)
         .key("log.dirs");
     if node.process.is_none() && !is_one_machine(node, first) {
-        let assumption =
-            "kraftlint assumes that the nodes run on one machine, because they have the same address.";
-        finding = finding.severity(Severity::Warning).advise(assumption);
+        finding = finding
+            .severity(Severity::Warning)
+            .assuming("the nodes run on one machine, because they have the same address");
     } else if node.process.is_none() && node.host.is_none() && node.run_volumes.is_empty() {
         // Containers on the host's network share its address, but not its disk.
-        finding = finding.advise("kraftlint assumes that the nodes share one file system.");
+        finding = finding.assuming("the nodes share one file system");
         finding.impact.condition = Some("the nodes share one file system");
     }
     Some(users.iter().fold(finding, |finding, (node, dir)| {

@@ -10,13 +10,18 @@ use crate::base::settings::Settings;
 use crate::run::dispatch;
 use crate::run::passes::assess::assess;
 use crate::run::table::CHECKS;
-use kraftlint_model::LoadedModel;
+use kraftlint_model::{Clusters, LoadedModel};
 
 /// A fault, whatever its words are.
 type Fault = (Code, Span);
 
 /// Marks the faults that the containers have by themselves, so that the doubt about a file beside them lowers none of these.
-pub(crate) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut LoadedModel, settings: &Settings) {
+pub(crate) fn mark_faults_among_containers(
+    found: &mut Sink,
+    loaded: &LoadedModel,
+    clusters: &Clusters,
+    settings: &Settings,
+) {
     let unused = loaded.model.nodes.iter().filter(|node| loaded.model.may_be_unused(node));
     let (nodes, files): (HashSet<NodeRef>, HashSet<FileId>) =
         unused.map(|node| (node.at, node.anchor.file)).unzip();
@@ -28,7 +33,7 @@ pub(crate) fn mark_faults_among_containers(found: &mut Sink, loaded: &mut Loaded
         return;
     }
 
-    let own = without_nodes(&nodes, loaded, |loaded| dispatch::search(&CHECKS, loaded, settings).found);
+    let own = dispatch::search(&CHECKS, loaded, &without_nodes(clusters, &nodes), settings).found;
     // With the files, a comparison may mark another of the values that differ.
     let mut faults = HashSet::default();
     for finding in own.iter().filter(|finding| !finding.assessment.quiet) {
@@ -52,7 +57,7 @@ pub(crate) fn lower_changes_of_unused_files(found: &mut [Finding], model: &Model
 /// Replaces the findings of the clusters that have such files. `found` has those with the files.
 pub(crate) fn separate_findings(
     found: &mut Sink,
-    loaded: &mut LoadedModel,
+    loaded: &LoadedModel,
     settings: &Settings,
     before: Option<&Revision>,
 ) {
@@ -218,32 +223,23 @@ fn fault(finding: &Finding) -> Fault {
 
 fn findings_without(
     nodes: &HashSet<NodeRef>,
-    loaded: &mut LoadedModel,
+    loaded: &LoadedModel,
     settings: &Settings,
     before: Option<&Revision>,
 ) -> Sink {
-    without_nodes(nodes, loaded, |loaded| {
-        let mut found = dispatch::search(&CHECKS, loaded, settings).found;
-        mark_faults_among_containers(&mut found, loaded, settings);
-        guessed_joins::mark_faults_of_parts(&mut found, loaded, settings);
-        assess(&mut found, &Context::new(loaded, settings), &loaded.clusters, before);
-        found
-    })
+    let clusters = &without_nodes(&loaded.clusters, nodes);
+    let mut found = dispatch::search(&CHECKS, loaded, clusters, settings).found;
+    mark_faults_among_containers(&mut found, loaded, clusters, settings);
+    guessed_joins::mark_faults_of_parts(&mut found, loaded, clusters, settings);
+    assess(&mut found, &Context::with_clusters(loaded, clusters, settings), clusters, before);
+    found
 }
 
-/// Calls `find` while the `nodes` are in no cluster.
-fn without_nodes(
-    nodes: &HashSet<NodeRef>,
-    loaded: &mut LoadedModel,
-    find: impl FnOnce(&mut LoadedModel) -> Sink,
-) -> Sink {
-    let members = Vec::from_iter(loaded.clusters.iter().map(|cluster| cluster.nodes.clone()));
-    loaded.clusters.iter_mut().for_each(|cluster| cluster.nodes.retain(|node| !nodes.contains(node)));
-
-    let found = find(loaded);
-
-    for (cluster, nodes) in loaded.clusters.iter_mut().zip(members) {
-        cluster.nodes = nodes;
+/// Returns a copy of the `clusters` in which the `nodes` belong to none.
+fn without_nodes(clusters: &Clusters, nodes: &HashSet<NodeRef>) -> Clusters {
+    let mut clusters = clusters.clone();
+    for cluster in clusters.iter_mut() {
+        cluster.nodes.retain(|node| !nodes.contains(node));
     }
-    found
+    clusters
 }

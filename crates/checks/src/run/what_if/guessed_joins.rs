@@ -8,15 +8,18 @@ use crate::run::table::CHECKS;
 use kraftlint_model::{Clusters, LoadedModel};
 
 /// Marks the findings that do not depend on that guess.
-pub(crate) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut LoadedModel, settings: &Settings) {
+pub(crate) fn mark_faults_of_parts(
+    found: &mut Sink,
+    loaded: &LoadedModel,
+    clusters: &Clusters,
+    settings: &Settings,
+) {
     if loaded.model.nodes.iter().all(|node| node.joined_by_guess.is_none()) {
         return;
     }
 
-    let separate = separate_clusters(loaded);
-    let joined = std::mem::replace(&mut loaded.clusters, separate);
-    let apart = dispatch::search(&CHECKS, loaded, settings).found;
-    loaded.clusters = joined;
+    let separate = separate_clusters(&loaded.model, clusters);
+    let apart = dispatch::search(&CHECKS, loaded, &separate, settings).found;
 
     // With more nodes, a comparison may mark another of the values that differ.
     let mut faults = HashSet::default();
@@ -24,7 +27,7 @@ pub(crate) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut LoadedModel, s
         faults.extend(finding.labels().map(|(label, _)| (finding.code, label.span)));
     }
     let cured = nodes_with_cured_errors(&apart, found);
-    found.extend(lost_errors(apart, found, loaded));
+    found.extend(lost_errors(apart, found, &loaded.model, clusters));
     for finding in found.iter_mut() {
         let has_fault = finding.labels().any(|(label, _)| faults.contains(&(finding.code, label.span)));
         let fails_anyway = finding.is_founding() && finding.nodes.iter().any(|node| cured.contains(node));
@@ -34,18 +37,18 @@ pub(crate) fn mark_faults_of_parts(found: &mut Sink, loaded: &mut LoadedModel, s
 
 /// The errors of a node that is a whole quorum by itself, if the joined cluster does not have them. With two nodes for one voter,
 /// only one of them is compared with that voter's address.
-fn lost_errors(apart: Sink, joined: &[Finding], loaded: &LoadedModel) -> Sink {
+fn lost_errors(apart: Sink, joined: &[Finding], model: &Model, clusters: &Clusters) -> Sink {
     let known = HashSet::from_iter(
         joined.iter().flat_map(|one| one.labels().map(|(label, _)| (one.code, label.span))),
     );
-    let cluster_of = kraftlint_model::cluster_of(&loaded.clusters, &loaded.model);
+    let cluster_of = kraftlint_model::cluster_of(clusters, model);
 
     let mut lost = Sink::new();
     for mut finding in apart
         .into_iter()
         .filter(|one| one.is_error() && !one.assessment.quiet && !one.assessment.counts_brokers)
     {
-        let Some(node) = finding.nodes.first().and_then(|at| loaded.model.node(*at)) else { continue };
+        let Some(node) = finding.nodes.first().and_then(|at| model.node(*at)) else { continue };
         let is_whole_quorum =
             node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id]));
         if is_whole_quorum && !finding.labels().any(|(label, _)| known.contains(&(finding.code, label.span)))
@@ -58,10 +61,10 @@ fn lost_errors(apart: Sink, joined: &[Finding], loaded: &LoadedModel) -> Sink {
 }
 
 /// Each part as a cluster. The first one keeps its position, since the model refers to clusters by that.
-fn separate_clusters(loaded: &LoadedModel) -> Clusters {
-    let mut separate = loaded.clusters.clone();
-    for (at, cluster) in loaded.clusters.entries() {
-        let mut parts = loaded.model.parts_joined_by_guess(cluster).into_iter();
+fn separate_clusters(model: &Model, clusters: &Clusters) -> Clusters {
+    let mut separate = clusters.clone();
+    for (at, cluster) in clusters.entries() {
+        let mut parts = model.parts_joined_by_guess(cluster).into_iter();
         if let Some((own, first)) = separate.get_mut(at).zip(parts.next()) {
             own.nodes = first;
         }

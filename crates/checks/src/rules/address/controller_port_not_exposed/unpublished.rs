@@ -81,19 +81,17 @@ pub(super) fn finding(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> Option<Findin
     // A name server may have the address of the container for a name.
     let is_name = !address::is_ip(host.as_str()) && !address::is_docker_host(host.as_str());
     if is_name && host.known().is_some() && (is_one_project || cx.model.on_shared_network(node)) {
-        finding = finding.severity(Severity::Warning).advise(format!(
-            "kraftlint assumes that {host} is a machine, because no container has that name."
-        ));
-    }
-    if let Some(name) = cx.model.client_port_variable(node) {
-        finding = finding.severity(Severity::Warning).advise(format!(
-            "kraftlint assumes that {name} is not {container_port}, because clients use that port."
-        ));
-    }
-    if may_have_base {
         finding = finding
             .severity(Severity::Warning)
-            .advise("kraftlint assumes that no other compose file adds the port.");
+            .assuming(format!("{host} is a machine, because no container has that name"));
+    }
+    if let Some(name) = cx.model.client_port_variable(node) {
+        finding = finding
+            .severity(Severity::Warning)
+            .assuming(format!("{name} is not {container_port}, because clients use that port"));
+    }
+    if may_have_base {
+        finding = finding.severity(Severity::Warning).assuming("no other compose file adds the port");
     }
     let reach = if mapping.is_some_and(is_local) { " for other hosts" } else { "" };
     Some(finding.node(node).keys(KEYS).summary(format!("{node} does not publish port {host_port}{reach}")))

@@ -39,9 +39,7 @@ pub(super) fn check(cx: &OneCluster<'_>, ids: &[GivenClusterId<'_>]) -> Option<F
     }
     let proven = by_id.values().filter(|group| !group.iter().all(Occurrence::is_assumed));
     if proven.count() < 2 {
-        finding = finding
-            .severity(Severity::Warning)
-            .advise("kraftlint assumes that the unknown image sets no id of its own.");
+        finding = finding.severity(Severity::Warning).assuming("the unknown image sets no id of its own");
     }
 
     finding = match id_of_quorum(cx, expected, &deviating) {

@@ -21,7 +21,7 @@ fn finding(cx: &OneCluster<'_>, key: ForeignKey) -> Option<Finding> {
         .label(format!("not a setting of {library}"))
         .help("The producer itself rejects larger messages with a RecordTooLargeException.")
         .advise(advice)
-        .advise("kraftlint assumes that no code of the application reads this key.");
+        .assuming("no code of the application reads this key");
     finding.impact.size_fault = Some("a producer rejects messages above 1 MiB".to_owned());
     Some(finding.cluster(cx.at).key(MAX_REQUEST_SIZE))
 }

@@ -27,7 +27,8 @@ const AS_SAVED: &str = "The node had this problem when its files were saved, but
 pub(crate) fn judge(loaded: &mut LoadedModel, settings: &Settings, found: &mut Sink) -> ShownBySource {
     let mut shown = ShownBySource::default();
     for (view, mut other) in std::mem::take(&mut loaded.other_views) {
-        let CheckResults { found: mut faults, judgements, .. } = dispatch::search(&CHECKS, &other, settings);
+        let CheckResults { found: mut faults, judgements, .. } =
+            dispatch::search(&CHECKS, &other, &other.clusters, settings);
         if view == SnapshotView::Source {
             shown = passed(&other, &judgements);
         }
