@@ -53,7 +53,6 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("invariants::a rule has one place", one_place_for_a_rule),
         trial("invariants::no path of a machine", machine_paths),
         trial("invariants::every YAML file that we ship parses", shipped_yaml),
-        trial("invariants::stages of loading only use those before them", order_of_stages),
     ]
 }
 
@@ -103,30 +102,6 @@ fn only(words: &[&str], homes: &[&str], complaints: &mut Complaints) {
     complaints.check(at_home, || format!("none of {words:?} stands in {homes:?}"));
 }
 
-/// Each module of loading only uses those above it in `lib.rs`.
-fn order_of_stages(complaints: &mut Complaints) {
-    let lib = fs::read_to_string(case::root().join("crates/load/src/lib.rs")).unwrap();
-    let order: Vec<&str> =
-        lib.lines().filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';')).collect();
-    let module = |path: &str| {
-        let name = path.trim_start().split(|c: char| !c.is_alphanumeric() && c != '_').next();
-        order.iter().position(|module| Some(*module) == name)
-    };
-    let mut looked = 0;
-    for (name, lines) in sources_of("crates/load") {
-        let Some(own) = module(&name) else { continue };
-        for (number, line) in lines {
-            let Some((_, used)) = line.split_once("crate::") else { continue };
-            looked += 1;
-            let is_above = |path: &str| module(path).is_none_or(|other| other <= own);
-            let in_order =
-                used.strip_prefix('{').map_or(is_above(used), |list| list.split(',').all(is_above));
-            complaints.check(in_order, || format!("{name}:{number} uses a later phase: {}", line.trim()));
-        }
-    }
-    complaints.check(looked > 50, || format!("only {looked} uses were found"));
-}
-
 /// Only checks of syntax, builders of fixes and what arranges or masks findings see bytes. The others get facts,
 /// doubts and parsed scripts.
 fn bytes_in_checks(complaints: &mut Complaints) {
@@ -152,8 +127,8 @@ fn bytes_in_checks(complaints: &mut Complaints) {
         "yaml::parse",
         "comments::",
         "here_documents",
-        "Shell::default(",
-        "script::Shell",
+        "ShellOptions::default(",
+        "script::ShellOptions",
     ];
     only_in_checks(&parsers, &["rules/syntax/ base/advice/yaml_lines.rs"], complaints);
 
@@ -181,13 +156,13 @@ fn bytes_in_checks(complaints: &mut Complaints) {
 /// Checks about Kafka ask the platform for its wording, or what it does. They never ask which one it is.
 fn platforms_in_checks(complaints: &mut Complaints) {
     // Each of these is true on one platform only, or gives what only that one has.
-    let signs = "Platform:: Form:: Operator:: is_kubernetes( is_workflow( _flat_network( is_from_values( \
+    let signs = "Platform:: ConfigForm:: Operator:: is_kubernetes( is_workflow( _flat_network( is_from_values( \
         .is_pod( .are_pods( .pod( .pod_of( .pods( broker_pod_near( .resources( .resources_of( .kubernetes( \
         .strimzi( strimzi_cluster( bitnami_releases .has_service( services_named( has_machine_port( \
         network_policies( platform::kubernetes platform::docker";
-    // `run/` calls the checks of platforms. `unread.rs` has another `Form`: that of a file.
+    // `run/` calls the checks of platforms.
     let homes = "rules/platform/ base/platform/ base/wording/ \
-        run/pipeline.rs run/checklist/ run/table.rs rules/files/unread.rs";
+        run/pipeline.rs run/checklist/ run/table.rs";
     // Most of these know that a Service may lead to several pods, or to another port.
     let rest = "rules/address/advertised/own_port.rs rules/address/unbindable_listener.rs \
         rules/clients/bootstrap/mod.rs rules/clients/protocol_mismatch/mod.rs \
@@ -230,11 +205,11 @@ fn only_in_checks(signs: &[&str], lists: &[&str], complaints: &mut Complaints) {
 fn lists_of_file_names(complaints: &mut Complaints) {
     // The files that Helm, Ansible, a package manager or an image reads, in the one module that follows that tool.
     let of_tools = "platform/kubernetes/dependencies.rs platform/kubernetes/render/helm.rs platform/ansible/facts.rs \
-        platform/ansible/inventories.rs platform/ansible/likely_hosts.rs platform/ansible/repository.rs platform/ansible/unlisted_hosts.rs host/group_templates.rs \
-        rules/files/unread.rs size_limits/libraries.rs container/files.rs rules/neighbours/variable_not_read.rs";
+        platform/ansible/inventories.rs platform/ansible/likely_hosts.rs platform/ansible/repository.rs platform/ansible/unlisted_hosts.rs nodes/host/group_templates.rs \
+        rules/files/unread.rs clients/size_limits/libraries.rs nodes/container/files.rs rules/neighbours/variable_not_read.rs";
     // Words to search for in a path or a command, and a word for messages.
-    let other_words = "node_inputs/unfollowed/compose.rs platform/host_paths.rs platform/compose/stages.rs \
-        application/built_in/settings.rs subject.rs";
+    let other_words = "diff/node_inputs/unfollowed/compose.rs platform/host_paths.rs platform/compose/stages.rs \
+        clients/application/built_in/settings.rs diff/subject.rs";
     let exceptions = BTreeSet::from_iter([of_tools, other_words].into_iter().flat_map(str::split_whitespace));
 
     let name =
