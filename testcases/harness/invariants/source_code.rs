@@ -201,7 +201,7 @@ fn only_in_checks(signs: &[&str], lists: &[&str], complaints: &mut Complaints) {
     }
 }
 
-/// A second list of names soon disagrees with the first, so `reading::by_name` has them all. The exceptions may only shrink.
+/// A second list of names soon disagrees with the first, so `kraftlint_reading::by_name` has them all. The exceptions may only shrink.
 fn lists_of_file_names(complaints: &mut Complaints) {
     // The files that Helm, Ansible, a package manager or an image reads, in the one module that follows that tool.
     let of_tools = "platform/kubernetes/dependencies.rs platform/kubernetes/render/helm.rs platform/ansible/facts.rs \

@@ -1,4 +1,4 @@
-//! The results of the images' own entrypoints for an environment (`oracle/images`) match those of `Facts::start`,
+//! The results of the images' own entrypoints for an environment (`oracle/images`) match those of `ImageFacts::start`,
 //! and each image gets its own facts.
 
 use std::borrow::Cow;

@@ -1,6 +1,6 @@
 //! The top layer: runs the checks, decides which findings to report and with which severity, and builds the report.
 //!
-//! Start with `examine`, which runs all steps. `assess` lists the passes that add, drop or change findings.
+//! Start with `pipeline`, which runs all steps. `passes::assess` lists the passes that add, drop or change findings.
 
 pub(crate) mod checklist;
 pub(crate) mod dispatch;

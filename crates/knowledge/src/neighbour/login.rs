@@ -4,7 +4,7 @@ use crate::kafka::jaas;
 use crate::kafka::setting::{KafkaSettings, Setting};
 use std::borrow::Cow;
 
-/// How a program is configured to log in. All keys are relative to the part of [`Connection::servers`](super::ProgramConnection::servers)
+/// How a program is configured to log in. All keys are relative to the part of [`ProgramConnection::servers`](super::ProgramConnection::servers)
 /// up to its last `*`.
 #[derive(Debug)]
 pub enum LoginKeys {

@@ -39,21 +39,21 @@ pub struct ComposeCommand {
     pub has_unread_source: bool,
     /// It may get variables that are not among its values.
     pub has_open_variables: bool,
-    /// See [`Start::series`](super::ComposeStart::series).
+    /// See [`ComposeStart::series`](super::ComposeStart::series).
     pub series: Option<Span>,
-    /// See [`Start::is_remote`](super::ComposeStart::is_remote).
+    /// See [`ComposeStart::is_remote`](super::ComposeStart::is_remote).
     pub is_remote: bool,
-    /// See [`Start::hosts`](super::ComposeStart::hosts).
+    /// See [`ComposeStart::hosts`](super::ComposeStart::hosts).
     pub hosts: Vec<String>,
-    /// See [`Start::is_in_test`](super::ComposeStart::is_in_test).
+    /// See [`ComposeStart::is_in_test`](super::ComposeStart::is_in_test).
     pub is_in_test: bool,
     /// Its shell may get the variables of a `.env` in a way that its values do not show.
     pub may_load_dotenv: bool,
-    /// See [`Start::unknown_variables`](super::ComposeStart::unknown_variables).
+    /// See [`ComposeStart::unknown_variables`](super::ComposeStart::unknown_variables).
     pub unknown_variables: Vec<String>,
     /// It is a `docker stack deploy`.
     pub is_stack: bool,
-    /// See [`Start::is_in_prose`](super::ComposeStart::is_in_prose).
+    /// See [`ComposeStart::is_in_prose`](super::ComposeStart::is_in_prose).
     pub(super) is_in_prose: bool,
     pub(super) env_files: Vec<String>,
     pub(super) project_directory: Option<String>,

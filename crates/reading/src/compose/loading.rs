@@ -41,7 +41,7 @@ pub(super) struct ProjectLoader<'r, 'a> {
     pub(super) problems: ComposeProblems,
     /// If it is read for one host: the env files of that host, its own last.
     pub(super) of_host: Vec<String>,
-    /// See [`Start::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
+    /// See [`ComposeStart::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
     pub(super) has_raw_env_files: bool,
     /// Models of files that `extends` names, and of documents in progress.
     pub(super) models: Vec<MergedFiles>,

@@ -102,11 +102,11 @@ pub(super) struct ProjectSpec {
     pub(super) variables: Vec<(Text, Text)>,
     /// The last env file is that of one host.
     pub(super) is_for_host: bool,
-    /// See [`Start::skips_dotenv`](super::ComposeStart::skips_dotenv).
+    /// See [`ComposeStart::skips_dotenv`](super::ComposeStart::skips_dotenv).
     pub(super) skips_dotenv: bool,
-    /// See [`Start::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
+    /// See [`ComposeStart::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
     pub(super) has_raw_env_files: bool,
-    /// See [`Start::unknown_variables`](super::ComposeStart::unknown_variables).
+    /// See [`ComposeStart::unknown_variables`](super::ComposeStart::unknown_variables).
     pub(super) unknown_variables: Vec<String>,
     /// `-p`, which wins over every other name.
     pub(super) name: Option<String>,

@@ -19,7 +19,7 @@ const MAX_DEPTH: usize = 8;
 /// The mappings that may also be lists of `name=value`.
 const PAIRS: [&str; 5] = ["annotations", "args", "extra_hosts", "labels", "sysctls"];
 
-/// What a `Mount` and a `Port` already have of an entry in the long form.
+/// What a `Mount` and a `PortMapping` already have of an entry in the long form.
 const KNOWN_KEYS: [&str; 7] = ["host_ip", "protocol", "published", "read_only", "source", "target", "type"];
 
 pub(super) fn read(

@@ -9,7 +9,7 @@
 //! [`parse_raw`] reads the other format, `format: raw` (docker/cli `pkg/kvfile`), which has no quotes or
 //! variables.
 //!
-//! For scripts that a shell reads, which look similar, see `knowledge::script`. The order of files is up to the caller,
+//! For scripts that a shell reads, which look similar, see `kraftlint_knowledge::script`. The order of files is up to the caller,
 //! which passes [`resolve`] the variables that are defined before and after the file.
 
 mod parser;

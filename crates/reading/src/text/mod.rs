@@ -6,7 +6,7 @@
 //! changed there ([`Text::edit`]). An unknown part is a *hole*: one [`HOLE`] character that represents any
 //! text.
 //!
-//! The parsers create texts, and the value types of `knowledge::kafka` take slices of them.
+//! The parsers create texts, and the value types of `kraftlint_knowledge::kafka` take slices of them.
 
 mod encoding;
 mod slice;

@@ -25,7 +25,7 @@ pub(crate) enum Advice {
     Probe(NewProbe),
     /// Do these in order. Each gets a number.
     Steps(Vec<Advice>),
-    /// Run one of Kafka's tools, or change a topic. `Tools::run` makes it.
+    /// Run one of Kafka's tools, or change a topic. `KafkaTools::run` makes it.
     Run(Box<ToolRun>),
     /// Bring changed files into effect, on the platform of this node.
     Apply(NodeRef, ApplyStep),
@@ -120,7 +120,7 @@ pub(crate) enum OldTest {
     OtherPort,
 }
 
-/// The values that a node should get. `Assignments` makes them.
+/// The values that a node should get. `SettingAssignments` makes them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct NewValues {
     pub(crate) node: NodeRef,

@@ -1,6 +1,6 @@
 //! KL636: a container that runs as a user who may not write Kafka's configuration, or whom the image does not have.
 //!
-//! Sources: the Dockerfiles of the images (`knowledge::image::contents`); moby `daemon/oci_linux.go`.
+//! Sources: the Dockerfiles of the images (`kraftlint_knowledge::image::contents`); moby `daemon/oci_linux.go`.
 
 use crate::base::prelude::*;
 

@@ -1,16 +1,16 @@
 //! Decides how certain each finding is, and whether it only follows from another one.
 //!
 //! A rule only reports what it sees. The passes below then add, drop, hide, lower or raise findings, in this order. [`assess`] runs
-//! those of the second table; the others are called from `examine.rs`, or from `search.rs` where noted.
+//! those of the second table; the others are called from `run/pipeline.rs`, or from `run/dispatch.rs` where noted.
 //!
 //! | before the assessment | may | why here |
 //! |---|---|---|
-//! | `consequences::fall_back` (in `search.rs`) | drop | a fallback check only reports lines that have no other error or warning |
-//! | `consequences::prefer` (in `search.rs`) | drop | an operator's check replaces a general one that reports the same rule and line |
+//! | `consequences::fall_back` (in `dispatch.rs`) | drop | a fallback check only reports lines that have no other error or warning |
+//! | `consequences::prefer` (in `dispatch.rs`) | drop | an operator's check replaces a general one that reports the same rule and line |
 //! | `assumed_images::add_refusals` | add hints | all later passes must see these findings |
 //! | `mixed_versions::allow_upgrades` | replace with hints | it needs the earlier revision, which the rule does not get |
-//! | `files_in_doubt::mark_faults_among_containers` | mark | `weigh` must not lower what also holds without a file that may be unused |
-//! | `guessed_joins::mark_faults_of_parts` | mark, add | `weigh` must not lower what also holds if the nodes are separate clusters |
+//! | `files_in_doubt::mark_faults_among_containers` | mark | `confidence` must not lower what also holds without a file that may be unused |
+//! | `guessed_joins::mark_faults_of_parts` | mark, add | `confidence` must not lower what also holds if the nodes are separate clusters |
 //!
 //! | the assessment | may | why here |
 //! |---|---|---|
@@ -30,12 +30,12 @@
 //! |---|---|---|
 //! | `files_in_doubt::separate_findings` | replace, drop, move, lower | it repeats the assessment without the files in doubt |
 //! | `dotenv_examples::merge` | add, lower | it compares the assessed findings with and without the example of a missing `.env` |
-//! | `views::judge`, `dispatch::search_states` | add | saved files and states must hide no finding in the other files |
+//! | `saved_files::judge`, `dispatch::search_states` | add | saved files and states must hide no finding in the other files |
 //! | `answers::of` | add | it reports why one of the six checks has no result, given all findings so far |
 //! | `odd_ones::find` | mark | the verdict, which comes next, must know which nodes are at fault |
 //! | `garbled::mark_typos` | hide, raise | the verdict, which comes just before, must see each problem in full |
-//! | `stakes::lower` | lower | it also comes after the verdict |
-//! | `unfilled::gather` | merge, move, lower | it also comes after the verdict |
+//! | `harmless::lower` | lower | it also comes after the verdict |
+//! | `dotenv_placeholders::gather` | merge, move, lower | it also comes after the verdict |
 //! | `dotenv_examples::ask_for_real_files` | reword | it needs the gaps that the answers have added |
 //! | `confidence::explain_warnings` | reword | it only explains the findings that are still warnings |
 //! | `cluster_id_changed::advise_earlier_id` | reword | it needs the findings about a change, which are added here |
@@ -44,14 +44,14 @@
 //! | `plain_starts::keep_own_faults` | drop | it compares the final findings of all `docker compose` commands |
 //! | `choose::choose` | add, drop, merge, lower, raise | the user's selection, comments, `--strict` and `[severity]` apply last |
 //!
-//! Findings about a change have their own passes, which run between `files_in_doubt::separate_findings` and `views::judge`. Only the
+//! Findings about a change have their own passes, which run between `files_in_doubt::separate_findings` and `saved_files::judge`. Only the
 //! last one runs later, when these findings are added to the others.
 //!
 //! | for a change | may | why here |
 //! |---|---|---|
-//! | `unproven::weigh` (in `search.rs`) | drop, lower | it needs the pairs of old and new nodes of one cluster |
-//! | `catching_up::weigh` (in `search.rs`) | lower | it needs those pairs, and the saved state of the cluster |
-//! | `safeguard::try_steps` (in `search.rs`) | reword | it tries the steps of the findings that are left |
+//! | `unproven::weigh` (in `dispatch.rs`) | drop, lower | it needs the pairs of old and new nodes of one cluster |
+//! | `catching_up::weigh` (in `dispatch.rs`) | lower | it needs those pairs, and the saved state of the cluster |
+//! | `safeguard::try_steps` (in `dispatch.rs`) | reword | it tries the steps of the findings that are left |
 //! | `leave_to_strimzi` | drop | only the findings that remain need to be lowered |
 //! | `lower_changes_of_unused_files` | lower | the plan and the verdict use the result |
 //! | `lower_provisional_changes`, `lower_changes_of_plain_starts` | drop, lower | the plan and the verdict use the result |

@@ -1,4 +1,4 @@
-//! A quick test whether two names can be alike. `build/catalog.rs` uses this file too, and stores the result for every key.
+//! A quick test whether two names can be alike. `build.rs` uses this file too, and stores the result for every key.
 
 /// Which letters a lower-cased name has, and how often: two bits a letter (once, twice or more), three for dots, two for
 /// digits, two for anything else. One edit of a text changes at most two bits, so texts whose bags differ in more than

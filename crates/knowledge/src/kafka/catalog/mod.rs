@@ -2,7 +2,7 @@
 //! row for each distinct definition.
 //!
 //! Sources: `catalog/configs.tsv`, `classes.tsv` and `dynamic.tsv`, exported from the jars by `oracle/kafka`;
-//! `extra.tsv` and `key-changes.tsv` beside them, maintained by hand. `build/catalog.rs` turns them into static
+//! `extra.tsv` and `key-changes.tsv` beside them, maintained by hand. `build.rs` turns them into static
 //! tables.
 
 use std::ops::Range;

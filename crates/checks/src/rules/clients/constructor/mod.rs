@@ -1,5 +1,5 @@
 //! KL804, and the part of KL505 that `ConfigDef` does not check: configurations that the constructors of producer, consumer and admin
-//! client refuse although each value alone has the right form (for single values see `startup/values.rs`).
+//! client refuse although each value alone has the right form (for single values see `startup/values/`).
 //!
 //! Each row of the tables names the keys that trigger a check, and a function that decides for one release. Sources: `KafkaProducer`,
 //! `KafkaConsumer`, `KafkaAdminClient` and their configuration classes, run in all releases (`oracle/kafka/clients.py`).

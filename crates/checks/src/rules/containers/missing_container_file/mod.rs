@@ -1,6 +1,6 @@
 //! KL617: a file that Kafka needs, at a path where its container has none.
 //!
-//! Only what an image cannot bring with it: Java agents with their rules, JAAS files, key and trust stores. `missing_program_file.rs`
+//! Only what an image cannot bring with it: Java agents with their rules, JAAS files, key and trust stores. `missing_program_file`
 //! does the same for other programs.
 
 pub(crate) mod program;
