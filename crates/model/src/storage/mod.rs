@@ -1,4 +1,6 @@
 //! Where a node keeps its data: its directories, the mounts over them, and the disks behind those.
+//!
+//! What a restart does to such a disk depends on the platform: see `checks/src/base/platform/data_loss_on_restart.rs`.
 
 pub mod dirs;
 pub mod disks;

@@ -4,6 +4,7 @@ pub(crate) mod applying;
 pub(crate) mod bitnami_logins;
 pub(crate) mod bitnami_release;
 pub(crate) mod containers;
+pub(crate) mod data_loss_on_restart;
 pub(crate) mod files;
 pub(crate) mod kubernetes;
 pub(crate) mod one_node;

@@ -13,7 +13,7 @@ use crate::base::finding::task::ToolRun;
 use crate::base::lookups::dynamic_quorum::{IF_NOT_A_VOTER, bootstrap_servers, image_needs_voters};
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::lookups::voter_lists::lone_voter;
-use crate::base::platform::rolling::is_erased_by_restart;
+use crate::base::platform::data_loss_on_restart::is_erased_by_restart;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::script::FormatCall;

@@ -5,7 +5,8 @@
 use super::cluster_ids::known_id;
 use crate::base::changes::view::NodePair;
 use crate::base::lookups::outliers::saved::id_on_disk;
-use crate::base::platform::rolling::{compose_name, is_erased_by_restart, leaves_container_data};
+use crate::base::platform::data_loss_on_restart::{is_erased_by_restart, leaves_container_data};
+use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
 use kraftlint_model::storage::disks::DataDir;
 use kraftlint_model::storage::keeper::DirectoryKeeper;

@@ -1,8 +1,8 @@
 //! Files of clients and topics that name no cluster. They are taken to be for the only one beside them.
 
+use super::by_folder::{ClustersByFolder, one};
 use super::declared::DeclaredClusters;
 use super::unproven::UnprovenMatches;
-use super::{Near, one};
 use crate::group::grouping;
 use crate::shared::prelude::*;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
@@ -11,7 +11,7 @@ use kraftlint_model::{ClientKind, ClusterRef, Clusters, TopicFile};
 pub(super) struct AdjacentClusters<'m> {
     pub(super) sources: &'m Sources,
     pub(super) clusters: &'m Clusters,
-    pub(super) near: &'m Near<'m>,
+    pub(super) near: &'m ClustersByFolder<'m>,
     pub(super) declared: &'m DeclaredClusters<'m>,
     pub(super) unproven: UnprovenMatches<'m>,
     /// The files whose cluster is only assumed.

@@ -1,6 +1,6 @@
 //! Which node or cluster a `kafka-storage format` in a script is for.
 
-use super::{Around, Near};
+use super::by_folder::{ClustersByFolder, NodesBelowFolder};
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::LocatedScript;
 use kraftlint_knowledge::script::FormatCall;
@@ -19,7 +19,7 @@ pub(super) struct FormatTargetFinder<'m, 'p> {
     model: &'m Model,
     clusters: &'p Clusters,
     cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
-    near: &'p Near<'m>,
+    near: &'p ClustersByFolder<'m>,
     /// Nodes outside containers, by file.
     files: HashMap<&'m str, Vec<NodeRef>>,
     /// Nodes by the end of their files' paths that distinguishes one host from another.
@@ -37,7 +37,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
         sources: &'m Sources,
         scripts: &'p [LocatedScript],
         cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
-        near: &'p Near<'m>,
+        near: &'p ClustersByFolder<'m>,
     ) -> FormatTargetFinder<'m, 'p> {
         let mut formats = FormatTargetFinder {
             model,
@@ -90,7 +90,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     }
 
     /// Those of `nodes` that are in the surrounding folders.
-    fn within(&self, nodes: Option<&Vec<NodeRef>>, around: &Around) -> Vec<NodeRef> {
+    fn within(&self, nodes: Option<&Vec<NodeRef>>, around: &NodesBelowFolder) -> Vec<NodeRef> {
         let Some(nodes) = nodes else { return Vec::new() };
         let cluster = |n: &NodeRef| self.cluster_of.get(*n).copied().flatten();
         let is_around = |n: &NodeRef| cluster(n).is_some_and(|c| around.clusters.binary_search(&c).is_ok());
@@ -104,7 +104,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     }
 
     /// The node that the command names, otherwise every cluster around the script.
-    fn one(&self, folder: &str, format: &FormatCall, around: &Around) -> Vec<FormatTarget> {
+    fn one(&self, folder: &str, format: &FormatCall, around: &NodesBelowFolder) -> Vec<FormatTarget> {
         let container = format.host.as_ref().map(|h| h.as_str());
         let volumes = container.and_then(|c| self.volumes.get(c)).map_or(&[][..], Vec::as_slice);
         // The path of the file, relative to the script.

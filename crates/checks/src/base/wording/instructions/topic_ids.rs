@@ -5,7 +5,7 @@ use super::RolloutInstructions;
 use super::moved_logs::how_to_reach;
 use crate::base::changes::order::{MovedLog, RolloutOrder};
 use crate::base::changes::transition::ClusterTransition;
-use crate::base::platform::rolling::is_erased_by_restart;
+use crate::base::platform::data_loss_on_restart::is_erased_by_restart;
 use crate::base::prelude::*;
 use crate::base::wording::command::explained;
 use crate::base::wording::kafka_steps::{KafkaSteps, tool_sentence, tools_among};

@@ -7,7 +7,7 @@ mod words;
 
 use super::together::{NodeFinding, once_per_value};
 use crate::base::changes::view::NodePair;
-use crate::base::platform::rolling::is_meant_to_last;
+use crate::base::platform::data_loss_on_restart::is_meant_to_last;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
 use kraftlint_model::network::connections;

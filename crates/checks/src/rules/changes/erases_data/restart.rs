@@ -8,7 +8,7 @@ use crate::base::changes::view::{NodePair, has_partitions};
 use crate::base::context::health::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::own_commands::ACCEPT;
-use crate::base::platform::rolling::{is_erased_by_restart, leaves_container_data};
+use crate::base::platform::data_loss_on_restart::{is_erased_by_restart, leaves_container_data};
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms_in_revision;
 

@@ -9,7 +9,7 @@ use super::together::{NodeFinding, once_per_value};
 use crate::base::changes::view::NodePair;
 use crate::base::lookups::calls::CalledRole;
 use crate::base::lookups::dynamic_quorum::SERVERS;
-use crate::base::platform::rolling::is_meant_to_last;
+use crate::base::platform::data_loss_on_restart::is_meant_to_last;
 use crate::base::prelude::*;
 use handshake::Handshake;
 use kraftlint_model::OwnLogin;

@@ -7,8 +7,8 @@ use crate::base::changes::view::NodePair;
 use crate::base::context::health::NodeAbility;
 use crate::base::context::revision::Revision;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
+use crate::base::platform::data_loss_on_restart::is_erased_by_restart;
 use crate::base::platform::operators::operator_keeps_claims;
-use crate::base::platform::rolling::is_erased_by_restart;
 use crate::base::prelude::*;
 use kraftlint_model::storage::disks::DataDir;
 
