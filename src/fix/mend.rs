@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::parts::FindingsByCluster;
+use super::by_cluster::FindingsByCluster;
 use crate::fix::{self, Plan, cure};
 use crate::input::RunInput;
 use crate::output;

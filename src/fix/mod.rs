@@ -2,9 +2,9 @@
 //!
 //! [`plan()`] chooses the fixes of a report that fit together, and [`apply`] gives the new bytes of one file.
 
+mod by_cluster;
 pub(crate) mod cure;
 pub(crate) mod mend;
-mod parts;
 pub(crate) mod promise;
 pub(crate) mod review;
 

@@ -1,9 +1,9 @@
 //! Findings with their source lines, for people: what stops a cluster first, a fault that several nodes share once.
 
+mod labels;
 mod likeness;
 mod line;
-mod page;
-mod places;
+mod printer;
 pub(super) mod sections;
 mod snippet;
 
@@ -20,7 +20,7 @@ use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::FileId;
 use sections::{FindingSection, sections};
 
-pub(super) use page::FindingPrinter;
+pub(super) use printer::FindingPrinter;
 
 /// Findings of one rule in one file that are shown; more would not be read. The others are counted.
 const MOST_FINDINGS: usize = 200;

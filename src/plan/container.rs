@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::data_location;
 use super::difference::{DifferenceKind, PlanDifference};
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use super::parts::first_other_value;
 use super::project;
 use super::side::NodeInRevision;

@@ -1,6 +1,6 @@
 //! Asks for a review if unknown variables decide whether a node keeps its data directory.
 
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use kraftlint_model::storage::disks::DataDir;
 
 pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {

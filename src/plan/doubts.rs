@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::difference::PlanLocation;
 use super::document::ComparedDocument;
 use super::meaning::is_start_script;
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use super::parts::PartComparison;
 use super::side::{IndexedRevision, NodeInRevision};
 use kraftlint_checks::diagnostic::{Code, Severity, mask};

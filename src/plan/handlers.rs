@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::difference::{DifferenceKind, PlanDifference, PlanLocation};
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use super::side::NodeInRevision;
 use kraftlint_checks::join_names;
 use kraftlint_model::diff::ansible_handlers::TaskOutcome;

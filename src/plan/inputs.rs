@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use super::difference::{DifferenceKind, PlanDifference};
 use super::document::{ComparedDocument, ComparedLine, LineEdit, first_difference};
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use super::parts::{ChangedPart, PartComparison};
 use super::side::NodeInRevision;
 use kraftlint_knowledge::kafka::setting::{Setting, SettingOrigin};

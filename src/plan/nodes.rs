@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::difference::{DifferenceKind, PlanDifference, PlanLocation};
 use super::handlers::RestartHandlers;
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use super::parts::PartComparison;
 use super::side::IndexedRevision;
 use super::{container, doubts, inputs, meaning, settings};

@@ -1,7 +1,7 @@
 //! Compares the name of a Compose project. Two names that only a guess makes equal leave a doubt.
 
 use super::difference::DifferenceKind;
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use kraftlint_model::compose::project_name::ProjectName;
 use kraftlint_model::diff::effective::EffectiveValue;
 use kraftlint_model::diff::subject::InputSubject;

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use super::difference::{BeforeAndAfter, DifferenceKind, PlanDifference, PrintableValue};
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use crate::upgrade::{NewDefault, new_defaults};
 use kraftlint_knowledge::kafka::spelling::normalise;
 use kraftlint_knowledge::kafka::synonyms;

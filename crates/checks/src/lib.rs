@@ -13,7 +13,7 @@ pub mod logs;
 mod rules;
 mod run;
 
-pub use base::context::health::ProblemCounts;
+pub use base::context::problem_counts::ProblemCounts;
 pub use base::context::revision::Revision;
 pub use base::english::join_names;
 pub use base::{diagnostic, nested, path_base, policy, report, settings};

@@ -16,7 +16,7 @@ mod nodes;
 
 mod compose_starts;
 
-mod group;
+mod clusters;
 
 mod uncertainty;
 

@@ -1,11 +1,11 @@
 //! Runs the phases of loading, and explains their order.
 
 use crate::clients::{application, size_limits, source_files};
+use crate::clusters;
 use crate::compose_starts::{
     example_variables, project_names, start_environments, unknown_variables, working_directories,
 };
 use crate::diff::{deploy_effects, deploy_routines, hole_sources, node_inputs, saved_state};
-use crate::group;
 use crate::nodes::container::{self, ContainerResults};
 use crate::nodes::saved_nodes::SavedNodeFolders;
 use crate::nodes::{host, release, setup_scripts};
@@ -169,7 +169,7 @@ fn group_nodes(
     scripts: &[LocatedScript],
     server_files: &ServerFileSelection,
 ) -> Clusters {
-    let clusters = group::clusters(reader, model, scripts, server_files);
+    let clusters = clusters::clusters(reader, model, scripts, server_files);
     release::share_from_installers(&reader.sources, model, &clusters);
     release::share(&mut model.nodes, &clusters);
     setup_scripts::formats::share(reader, model, &clusters);

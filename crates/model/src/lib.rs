@@ -43,7 +43,9 @@ pub use kafka::node_names::NodeNameParts;
 pub use kafka::release_evidence::{ReleaseEvidence, ReleaseEvidenceKind};
 pub use kubernetes::bitnami::{BitnamiRelease, ChartValue, MissingReleaseInput};
 pub use kubernetes::charts::{ChartNotes, MisspeltValue};
-pub use kubernetes::fixed::{ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
+pub use kubernetes::immutable_fields::{
+    ClaimTemplate, FixedSpec, ObjectField, ObjectName, PoolStorage, PoolVolume,
+};
 pub use kubernetes::invalid::{FieldFlaw, InvalidField, InvalidObject};
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyRule};
 pub use kubernetes::operator::{Operator, OperatorMember};

@@ -8,7 +8,7 @@ use super::shape::{LineShape, PROMPT};
 use super::{MOST_PIECES, commands, restarts, yaml};
 use kraftlint_checks::logs::faults_in;
 use kraftlint_checks::report::Report;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 
 const GUESS: &str =
     "kraftlint assumes that each file starts where its keys repeat. Put an empty line between the files.";
@@ -187,7 +187,8 @@ impl<'t> Scanner<'_, 't> {
         let is_one_file = whole.printed == Some(PrintedExtent::All)
             && filled(&self.above).next_back().is_some_and(names_one_file);
         let starts = if is_one_file { Vec::new() } else { restarts::find(kind, block) };
-        let guess = restarts::are_guessed(block, &starts).then(|| Doubt::assumed(DoubtAbout::Placed, GUESS));
+        let guess =
+            restarts::are_guessed(block, &starts).then(|| Doubt::assumed(DoubtedClaim::Placed, GUESS));
 
         let mut start = 0;
         for end in starts.into_iter().take(MOST_PIECES).chain([block.len()]) {

@@ -4,7 +4,7 @@ use super::excerpts::RECAP;
 use super::node::{PieceIdentity, nodes};
 use super::piece::{PastedPiece, places};
 use super::versions::FOREIGN;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 
 /// For each file. This keeps the work in proportion to the text.
 const MOST_KEYS: usize = 200;
@@ -20,10 +20,10 @@ pub(super) fn cast_doubt(pieces: &mut [PastedPiece<'_>]) {
         for (change, key) in keys.take(MOST_KEYS) {
             let names_node = change.ids() == node.ids || change.host.is_some();
             let about = match file.has(key) {
-                false => DoubtAbout::AsWritten,
+                false => DoubtedClaim::AsWritten,
                 true if file.agrees_on(key, change) => continue,
-                true if names_node => DoubtAbout::AsWritten,
-                true if is_alone => DoubtAbout::Placed,
+                true if names_node => DoubtedClaim::AsWritten,
+                true if is_alone => DoubtedClaim::Placed,
                 true => continue,
             };
             let guess = format!(

@@ -3,7 +3,7 @@
 use super::lines::filled;
 use super::piece::{PastedPiece, PieceKind, places};
 use super::services;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_model::uncertainty::partial_input::FileCoverage;
 
 pub(super) const RECAP: &str = "a recap";
@@ -166,7 +166,7 @@ pub(super) fn borrow(pieces: &mut [PastedPiece<'_>]) {
             places(&[piece.bounds()]),
             places(&[base.bounds()])
         );
-        piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess));
+        piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess));
         piece.note_settings(&lines);
         piece.borrowed = lines;
         if is_common {

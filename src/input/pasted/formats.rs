@@ -7,7 +7,7 @@ use super::pattern::LazyPattern;
 use super::piece::{PastedPiece, PieceKind};
 use super::placeholders::{ID_OPTION, stands_for_id};
 use super::steps::EARLIER;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_reading::sort::distinct;
 
 static FORMAT: LazyPattern = LazyPattern::new(r#"kafka-storage(?:\.sh|\.bat)?"?[\s\\]+format\b(.*)"#);
@@ -66,7 +66,7 @@ pub(super) fn choose(pieces: &mut Vec<PastedPiece<'_>>) {
     let nodes = pieces.iter().filter(|piece| piece.is_node()).count();
     for script in pieces.iter_mut().filter(|piece| may_format_again(piece, nodes)) {
         let guess = "kraftlint assumes that no format command replaces an earlier one.";
-        script.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess).subject(Some("cluster.id")));
+        script.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess).subject(Some("cluster.id")));
     }
 }
 

@@ -8,7 +8,7 @@ use super::pattern::LazyPattern;
 use super::shape::LineShape;
 use super::yaml;
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_model::uncertainty::partial_input::{FileCoverage, PartialFile};
 
 static VARIABLE: LazyPattern =
@@ -165,7 +165,7 @@ impl<'t> PastedPiece<'t> {
 
         let (own, later) = (places(&[self.bounds()]), places(&[change.bounds()]));
         let guess = format!("kraftlint assumes that the node in {own} is changed by {later}.");
-        self.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess));
+        self.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess));
     }
 
     fn is_about_kafka(&self) -> bool {

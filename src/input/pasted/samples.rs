@@ -7,7 +7,7 @@ use super::lines::PastedLine;
 use super::pattern::LazyPattern;
 use super::piece::{PastedPiece, places};
 use kraftlint_knowledge::image::samples;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_reading::sort::distinct;
 
 static SAMPLE: LazyPattern =
@@ -65,7 +65,7 @@ impl<'t> NamedSamples<'t> {
                     "kraftlint assumes that the node in {} has its other settings from Kafka's sample file.",
                     places(&[piece.bounds()])
                 );
-                piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::Placed, guess).subject(Some(key)));
+                piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::Placed, guess).subject(Some(key)));
             }
         }
     }

@@ -6,7 +6,7 @@ use super::caption::hosts_in;
 use super::lines::{PastedLine, dedent, filled};
 use super::pattern::LazyPattern;
 use super::piece::{PastedPiece, PieceKind, places};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_model::uncertainty::partial_input::FileCoverage;
 use kraftlint_reading::hash::HashSet;
 
@@ -36,7 +36,7 @@ pub(super) fn are_for(file: &PastedPiece<'_>, piece: &PastedPiece<'_>) -> bool {
 pub(super) fn add<'t>(file: &mut PastedPiece<'t>, piece: &PastedPiece<'t>) {
     let guess =
         format!("kraftlint assumes that {} belong to the compose file above.", places(&[piece.bounds()]));
-    let doubts = names(piece).map(|name| Doubt::assumed(DoubtAbout::Placed, &guess).workload(Some(name)));
+    let doubts = names(piece).map(|name| Doubt::assumed(DoubtedClaim::Placed, &guess).workload(Some(name)));
     file.caveat.guesses.extend(doubts);
     // Their volumes and networks may not be declared.
     file.caveat.extent =

@@ -2,7 +2,7 @@
 
 use super::node::{PieceIdentity, nodes};
 use super::piece::{PastedPiece, PieceKind};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_model::uncertainty::partial_input::FileCoverage;
 
 pub(super) const EARLIER: &str = "an earlier step";
@@ -72,7 +72,7 @@ fn carry_over(node: &PieceIdentity<'_>, later: &[PieceIdentity<'_>], pieces: &mu
             "kraftlint assumes that the node in {} runs at the same time as those below.",
             node.place
         );
-        piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::OneCluster, guess));
+        piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::OneCluster, guess));
     }
 }
 

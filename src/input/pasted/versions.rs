@@ -6,7 +6,7 @@
 use super::caption::hosts_in;
 use super::node::{PieceIdentity, nodes};
 use super::piece::PastedPiece;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_model::uncertainty::partial_input::FileCoverage;
 use kraftlint_reading::sort::{Groups, distinct};
 
@@ -116,7 +116,7 @@ fn settle(twins: &[&PieceIdentity<'_>], all: &[PieceIdentity<'_>], pieces: &mut 
                     "kraftlint assumes that {} and {} are the files of two nodes.",
                     node.place, other.place
                 );
-                piece.caveat.guesses.push(Doubt::assumed(DoubtAbout::OneCluster, guess));
+                piece.caveat.guesses.push(Doubt::assumed(DoubtedClaim::OneCluster, guess));
             }
             Some((Relation::OtherSetup, _)) if seats.pieces <= 1 => {
                 piece.caveat.setup = node.voters.join(",")

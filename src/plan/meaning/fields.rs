@@ -1,7 +1,7 @@
 //! What it means if a field of the platform differs, or a variable of the node itself.
 
 use super::{Meaning, is_in, knows_disks};
-use crate::plan::pair::NodeDifferences;
+use crate::plan::node_differences::NodeDifferences;
 use kraftlint_reading::words::ends_with_any;
 
 /// With one of these words in its name, a field runs code or decides about rights, whatever else it says.

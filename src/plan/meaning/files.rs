@@ -3,7 +3,7 @@
 use super::pointers::FilePointers;
 use super::{Meaning, by_commands, fields, is_in, objects};
 use crate::plan::document::ComparedDocument;
-use crate::plan::pair::NodeDifferences;
+use crate::plan::node_differences::NodeDifferences;
 use crate::plan::parts::ChangedPart;
 use crate::plan::side::NodeInRevision;
 use kraftlint_knowledge::image::dockerfile;

@@ -9,7 +9,7 @@ mod pointers;
 mod settings;
 
 use super::difference::{DifferenceKind, PlanDifference, PrintableValue};
-use super::pair::NodeDifferences;
+use super::node_differences::NodeDifferences;
 use super::side::NodeInRevision;
 use kraftlint_model::diff::subject::{InputSubject, TaskEffect};
 use kraftlint_model::storage::disks::Disk;

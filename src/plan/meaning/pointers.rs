@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use super::Meaning;
 use super::fields::PlatformKeys;
 use crate::plan::document::ComparedDocument;
-use crate::plan::pair::NodeDifferences;
+use crate::plan::node_differences::NodeDifferences;
 use crate::plan::side::NodeInRevision;
 use kraftlint_model::diff::node_inputs::{InputContent, InputParts};
 use kraftlint_model::diff::subject::{FileRoute, InputSubject};

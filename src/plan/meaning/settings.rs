@@ -1,7 +1,7 @@
 //! What it means if a setting of Kafka differs.
 
 use super::{Meaning, is_in, knows_disks};
-use crate::plan::pair::NodeDifferences;
+use crate::plan::node_differences::NodeDifferences;
 use crate::plan::side::without_listener;
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope, ConfigType};
 use kraftlint_model::Node;

@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::Code;
 use crate::base::diagnostic::gap::GapKind;
-pub use crate::base::diagnostic::traits::FoundingCheck;
+pub use crate::base::diagnostic::rule_properties::FoundingCheck;
 use kraftlint_model::mention::unmarked;
 use kraftlint_reading::source::Span;
 

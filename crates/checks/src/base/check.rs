@@ -9,8 +9,8 @@ use crate::base::context::{Context, OneCluster, OneDeployment, OneFile, OneNode,
 use crate::base::diagnostic::code::Code;
 pub(crate) use crate::base::diagnostic::code::Code::*;
 use crate::base::finding::{Finding, Sink};
+use crate::base::founding_rule::FoundingRule;
 use crate::base::lookups::brokers::Brokers;
-use crate::base::outcome::FoundingRule;
 
 /// A check, and the rules that it reports. Several rules share a check if they need the same parsed values.
 pub(crate) struct Check {

@@ -2,7 +2,7 @@
 
 use kraftlint_model::Node;
 use kraftlint_model::mention::{Mention, mention};
-use kraftlint_model::network::connections::ClientConnection;
+use kraftlint_model::network::client_connections::ClientConnection;
 
 /// `1 node`, `3 nodes`.
 pub(crate) fn count(n: usize, what: &str) -> String {

@@ -4,7 +4,7 @@ pub(crate) use super::changes::view::OneChange;
 pub(crate) use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub(crate) use super::finding::refusal::refusal;
 pub(crate) use crate::base::diagnostic::gap::GapKind;
-pub(crate) use crate::base::diagnostic::traits::{ClusterHarm, FoundingCheck};
+pub(crate) use crate::base::diagnostic::rule_properties::{ClusterHarm, FoundingCheck};
 pub(crate) use crate::base::diagnostic::{
     Code, Edit, Effect, Fix, ProgramOption, RefusedBy, Safety, Severity, UnsetVariableUse,
 };
@@ -21,7 +21,7 @@ pub(crate) use kraftlint_knowledge::kafka::voter::Voter;
 pub(crate) use kraftlint_knowledge::kafka::{address, list};
 pub(crate) use kraftlint_knowledge::script::{Command, Script};
 pub(crate) use kraftlint_model::mention::mention;
-pub(crate) use kraftlint_model::network::connections::ClientConnection;
+pub(crate) use kraftlint_model::network::client_connections::ClientConnection;
 pub(crate) use kraftlint_model::{
     AdvertisedListener, Client, ClientKind, Cluster, ClusterRef, Connector, Deployment, DeploymentRef,
     DoubtAspect, HostPortTarget, Model, Neighbour, NetworkStack, Node, NodeRef, Process, ProcessRef,

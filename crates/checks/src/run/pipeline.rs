@@ -1,22 +1,22 @@
 //! One run of all rules: from what was loaded to the report.
 
 use super::checklist::answers;
-use super::checklist::judgements::FoundingResults;
+use super::checklist::results::FoundingResults;
 use super::dispatch::{self, CheckResults};
 use super::passes::assess::{AssessmentResults, assess};
 use super::passes::consequences::{self, garbled};
 use super::passes::{confidence, deletions, dotenv_placeholders, harmless, skipped_dotenv, worsened};
 use super::report::passed_secrets::hide_passed_secrets;
 use super::report::variants::other_clusters::needs::needs_of_all;
-use super::report::{clusters, odd_ones};
+use super::report::{clusters, nodes_at_fault};
 use super::suppress::choose::{ChosenFindings, choose, drop_accepted};
 use super::table::CHECKS;
 use super::verdict;
-use super::verdict::wiring::LinkSummary;
+use super::verdict::link_summary::LinkSummary;
 use super::what_if::dotenv_examples::{self, OtherRun};
 use super::what_if::{assumed_images, files_in_doubt, guessed_joins, saved_files};
 use crate::base::context::Context;
-use crate::base::context::health::ProblemCounts;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Code;
 use crate::base::finding::{Finding, Sink};
@@ -130,7 +130,7 @@ impl<'r> Run<'r> {
             found.extend(answers.gaps);
         }
 
-        odd_ones::find(found, cx.model, cx.sources);
+        nodes_at_fault::find(found, cx.model, cx.sources);
         // A change says nothing about the files alone, but a node that its disk refuses cannot join.
         let mut refusals = Vec::from_iter(of_change.iter().filter(|one| is_refused_by_disk(one)));
         drop_accepted(&mut refusals, *before, loaded, &cx);

@@ -5,9 +5,9 @@
 
 use super::Family;
 use super::contents::{ConfigFolder, ImageContents, USUAL};
-use super::demand::{FIRST, SECRETS};
 use super::facts::{ImageFacts, WrittenFolders};
 use super::java::ImageJvm;
+use super::required_variables::{FIRST, SECRETS};
 use super::start::{EntrypointRun, PropertyWriter};
 use super::storage::{DataFolder, DataKind, EntrypointFormatting, LogDirs};
 use super::tools::ToolPaths;

@@ -5,9 +5,9 @@
 use super::Family;
 use super::apache::{SAMPLE, SAMPLE_OF_4};
 use super::contents::{ConfigFolder, ImageContents, USUAL};
-use super::demand::{EVER, FIRST, RequiredVariable, RequiredWhen};
 use super::facts::{ImageFacts, WrittenFolders};
 use super::java::ImageJvm;
+use super::required_variables::{EVER, FIRST, RequiredVariable, RequiredWhen};
 use super::start::{EntrypointRun, MissingId, PropertyWriter};
 use super::storage::{DataFolder, DataKind, EntrypointFormatting};
 use super::tools::ToolPaths;

@@ -6,9 +6,9 @@
 use super::Family;
 use super::apache::{everywhere, key_stores};
 use super::contents::{ConfigFolder, ImageContents, USUAL};
-use super::demand::{CONTROLLER_SECRETS, EVER, FIRST, RequiredVariable, RequiredWhen, SECRETS};
 use super::facts::{ImageFacts, WrittenFolders};
 use super::java::ImageJvm;
+use super::required_variables::{CONTROLLER_SECRETS, EVER, FIRST, RequiredVariable, RequiredWhen, SECRETS};
 use super::start::{EntrypointRun, MissingId, PropertyWriter};
 use super::storage::{DataFolder, DataKind, EntrypointFormatting};
 use super::tools::ToolPaths;

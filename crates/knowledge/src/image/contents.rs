@@ -3,8 +3,8 @@
 //!
 //! Each image's file has its table, from the build files that it names. A tool is missing if the build does not install it.
 
-use super::demand::FIRST;
 use super::reference::ImageReference;
+use super::required_variables::FIRST;
 use crate::kafka::version::{VersionNumbers, VersionSet};
 use kraftlint_reading::source::path::is_below;
 

@@ -5,10 +5,10 @@
 use super::Family;
 use super::apache::default_file;
 use super::contents::{ImageContents, USUAL};
-use super::demand::FIRST;
 use super::facts::ImageFacts;
 use super::java::ImageJvm;
 use super::reference::ImageReference;
+use super::required_variables::FIRST;
 use super::start::{EntrypointRun, PropertyWriter};
 use super::storage::{DataFolder, DataKind, LogDirs};
 use super::tools::ToolPaths;

@@ -2,9 +2,9 @@
 
 use super::Family;
 use super::contents::{self, ImageContents};
-use super::demand::RequiredVariable;
 use super::java::ImageJvm;
 use super::reference::ImageReference;
+use super::required_variables::RequiredVariable;
 use super::start::{self, EntrypointInput, EntrypointResult, EntrypointRun};
 use super::storage::{DataFolder, EntrypointFormatting, LogDirs};
 use super::tools::ToolPaths;

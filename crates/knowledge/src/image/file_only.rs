@@ -2,9 +2,9 @@
 
 use super::Family;
 use super::contents::{ImageContents, USUAL};
-use super::demand::FIRST;
 use super::facts::ImageFacts;
 use super::reference::ImageReference;
+use super::required_variables::FIRST;
 use super::start::EntrypointRun;
 use super::storage::EntrypointFormatting;
 use super::tools::ToolPaths;

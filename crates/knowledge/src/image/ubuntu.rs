@@ -5,9 +5,9 @@
 use super::Family;
 use super::apache::property;
 use super::contents::{ImageContents, USUAL};
-use super::demand::FIRST;
 use super::facts::ImageFacts;
 use super::reference::ImageReference;
+use super::required_variables::FIRST;
 use super::start::{EntrypointRun, MissingId, PropertyWriter};
 use super::storage::EntrypointFormatting;
 use super::tools::ToolPaths;

@@ -3,7 +3,7 @@
 
 use crate::shared::prelude::*;
 use kraftlint_model::DoubtAspect;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim};
 use kraftlint_model::uncertainty::partial_input::FileCoverage;
 use kraftlint_reading::compose::ComposeProblem;
 
@@ -71,7 +71,7 @@ pub(crate) fn add_doubts(reader: &Reader<'_>, model: &mut Model) {
         doubts.add_all(own.cloned().collect(), [DoubtTarget::Node(node.at)]);
         if caveat.extent == FileCoverage::Unsure {
             let text = format!("kraftlint assumes that all settings of {node} are shown.");
-            doubts.add(Doubt::assumed(DoubtAbout::WholeFile(node.at), text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::WholeFile(node.at), text), [DoubtTarget::Node(node.at)]);
         }
 
         let Some((at, process)) = node.process.zip(model.process_of(node)) else { continue };
@@ -84,7 +84,7 @@ pub(crate) fn add_doubts(reader: &Reader<'_>, model: &mut Model) {
         ];
         for (aspect, _) in aspects.into_iter().filter(|(_, is_hidden)| *is_hidden) {
             let target = DoubtTarget::Deployment(at.deployment);
-            if !doubts.about(target).any(|known| known.about == DoubtAbout::Aspect(aspect)) {
+            if !doubts.about(target).any(|known| known.about == DoubtedClaim::Aspect(aspect)) {
                 doubts.add(DoubtCause::Code.may_change(aspect, node.anchor), [target]);
             }
         }

@@ -1,7 +1,7 @@
 //! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them. `load/src/select/server_files/`
 //! decides which files these are.
 
-use crate::uncertainty::doubts::{DoubtAbout, DoubtTarget, Doubts};
+use crate::uncertainty::doubts::{DoubtTarget, DoubtedClaim, Doubts};
 use crate::{Cluster, Model, Node, NodeRef};
 
 impl Model {
@@ -51,7 +51,7 @@ impl Model {
 
 fn has_doubt_about_use(doubts: &Doubts, node: &Node) -> bool {
     node.process.is_none()
-        && doubts.about(DoubtTarget::File(node.anchor.file)).any(|doubt| doubt.about == DoubtAbout::InUse)
+        && doubts.about(DoubtTarget::File(node.anchor.file)).any(|doubt| doubt.about == DoubtedClaim::InUse)
 }
 
 impl Node {

@@ -4,7 +4,7 @@ use super::node::Node;
 use crate::deployments::variant::Variant;
 use crate::model::Model;
 use crate::table::ProcessRef;
-use crate::uncertainty::doubts::{DoubtAbout, DoubtAspect, DoubtTarget};
+use crate::uncertainty::doubts::{DoubtAspect, DoubtTarget, DoubtedClaim};
 
 impl Model {
     /// How many containers or pods the node represents; `None` if that is unknown.
@@ -79,6 +79,6 @@ impl Model {
             return false;
         }
         let mut own = self.doubts.about(DoubtTarget::Node(node.at));
-        !own.any(|doubt| doubt.about == DoubtAbout::Aspect(DoubtAspect::Count))
+        !own.any(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Count))
     }
 }

@@ -1,6 +1,6 @@
 //! What decides whether Kubernetes accepts the objects of the nodes, and which pods get an update.
 
-use super::fixed::{ObjectField, ObjectName};
+use super::immutable_fields::{ObjectField, ObjectName};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;

@@ -5,7 +5,7 @@ pub mod applied;
 pub(crate) mod bitnami;
 pub(crate) mod charts;
 pub mod deployer;
-pub(crate) mod fixed;
+pub(crate) mod immutable_fields;
 pub(crate) mod invalid;
 pub(crate) mod lookup;
 pub(crate) mod network_policy;

@@ -1,6 +1,6 @@
 //! The nodes that an operator makes of its resources.
 
-use super::fixed::ObjectName;
+use super::immutable_fields::ObjectName;
 use crate::table::NodeRef;
 
 /// An operator that runs Kafka.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::fixed::FixedSpec;
+use super::immutable_fields::FixedSpec;
 use super::service::{KubernetesService, ServiceLink, ServicePort};
 use super::volume::PodVolume;
 use crate::deployments::probe::{Probe, ProbeAction};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::fixed::{ObjectName, PoolStorage};
+use super::immutable_fields::{ObjectName, PoolStorage};
 use super::strimzi_details::StrimziDetails;
 use crate::table::NodeRef;
 use kraftlint_knowledge::kafka::version::VersionSet;

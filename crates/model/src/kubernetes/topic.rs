@@ -1,6 +1,6 @@
 //! The topics that an operator keeps as their resources say.
 
-use super::fixed::ObjectName;
+use super::immutable_fields::ObjectName;
 use super::operator::Operator;
 use crate::table::NodeRef;
 use kraftlint_reading::text::Text;

@@ -1,8 +1,8 @@
-//! Who can reach whom. `links` has the connections between nodes, and `connections` those from clients to brokers.
+//! Who can reach whom. `node_links` follows the connections between nodes, and `client_connections` those from clients to brokers.
 
-pub mod connections;
+pub mod client_connections;
 pub mod firewall;
-pub mod links;
+pub mod node_links;
 pub(crate) mod places;
 mod shared_machine;
 pub(crate) mod stack;

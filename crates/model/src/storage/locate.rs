@@ -1,8 +1,8 @@
 //! Follows each data directory of a node through its mounts to the disk that holds it.
 
+use super::backing::DirectoryBacking;
 use super::dirs::{partly_known_dirs, with_relative};
 use super::disks::{DataDir, Disk, PathStart};
-use super::keeper::DirectoryKeeper;
 use super::mounts::is_at_or_below;
 use super::partly_known::{PartlyKnown, WORKING_DIRECTORY, normalise, with_variable_names};
 use crate::compose::project_name::{NameSource, WorkingDirectory};
@@ -209,11 +209,11 @@ impl<'m> Locator<'m, '_> {
             (_, Some((MountSource::Named(_), _) | (MountSource::Other, MountKind::Volume(None)))) => {
                 Location::unknown()
             }
-            (DirectoryKeeper::Other, Some((MountSource::Variable(source), _))) => {
+            (DirectoryBacking::Other, Some((MountSource::Variable(source), _))) => {
                 self.in_bind(deployment, source, None)
             }
-            (DirectoryKeeper::Named, Some((MountSource::Volume(key), _))) => self.in_volume(deployment, key),
-            (DirectoryKeeper::Named, Some((MountSource::Bind(source, found), _))) => {
+            (DirectoryBacking::Named, Some((MountSource::Volume(key), _))) => self.in_volume(deployment, key),
+            (DirectoryBacking::Named, Some((MountSource::Bind(source, found), _))) => {
                 self.in_bind(deployment, source, found.as_deref())
             }
             _ => Location::in_container(),

@@ -2,12 +2,12 @@
 //!
 //! What a restart does to such a disk depends on the platform: see `checks/src/base/platform/data_loss_on_restart.rs`.
 
+pub mod backing;
 pub mod dirs;
 pub mod disks;
-pub mod keeper;
 pub mod locate;
 pub mod mounts;
 pub(crate) mod nesting;
 pub mod partly_known;
-pub mod rights;
+pub mod permissions;
 pub mod volumes;

@@ -1,6 +1,6 @@
 //! Looks up the doubts about one node, client, process, deployment or path.
 
-use super::doubts::{Doubt, DoubtAbout, DoubtAspect, DoubtTarget};
+use super::doubts::{Doubt, DoubtAspect, DoubtTarget, DoubtedClaim};
 use crate::clients::client::Client;
 use crate::clients::neighbour::Neighbour;
 use crate::kafka::node::Node;
@@ -62,7 +62,7 @@ impl Model {
         let reaches =
             |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
         self.doubts_of(of).any(|doubt| {
-            doubt.about == DoubtAbout::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches)
+            doubt.about == DoubtedClaim::Aspect(about) && doubt.subject.as_deref().is_none_or(reaches)
         })
     }
 
@@ -76,7 +76,7 @@ impl Model {
     ) -> bool {
         let subject = subject.into();
         self.doubts_of(of).any(|doubt| {
-            doubt.about == DoubtAbout::Aspect(about) && may_be(doubt.subject.as_deref(), subject)
+            doubt.about == DoubtedClaim::Aspect(about) && may_be(doubt.subject.as_deref(), subject)
         })
     }
 

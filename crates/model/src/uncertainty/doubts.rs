@@ -28,7 +28,7 @@ pub const KEYS: [&str; 11] = [
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Doubt {
     /// What is in doubt.
-    pub about: DoubtAbout,
+    pub about: DoubtedClaim,
     /// Which key, name, port or path; `None` if it may be any. It is shown, so it is never the value of a setting.
     pub subject: Option<String>,
     /// The name of the workload that it concerns, or of the file of a node; `None` if it may be any.
@@ -74,7 +74,7 @@ pub enum DoubtCause {
 
 /// What may not be true.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum DoubtAbout {
+pub enum DoubtedClaim {
     /// The files show this aspect.
     Aspect(DoubtAspect),
     /// The node is in one cluster with the other nodes.
@@ -198,7 +198,7 @@ impl DoubtCause {
     /// A doubt about any subject of this aspect.
     pub fn may_change(self, aspect: DoubtAspect, place: Span) -> Doubt {
         Doubt {
-            about: DoubtAbout::Aspect(aspect),
+            about: DoubtedClaim::Aspect(aspect),
             subject: None,
             workload: None,
             cause: self,
@@ -220,7 +220,7 @@ impl DoubtCause {
 
 impl Doubt {
     /// One about what loading has assumed.
-    pub fn assumed(about: DoubtAbout, text: impl Into<String>) -> Doubt {
+    pub fn assumed(about: DoubtedClaim, text: impl Into<String>) -> Doubt {
         Doubt {
             about,
             subject: None,
@@ -233,13 +233,13 @@ impl Doubt {
 
     /// The aspect that may differ and the place that shows it. `None` for a doubt about something else, or without a place.
     pub fn evidence(&self) -> Option<(DoubtAspect, Span)> {
-        let DoubtAbout::Aspect(aspect) = self.about else { return None };
+        let DoubtedClaim::Aspect(aspect) = self.about else { return None };
         Some((aspect, self.place?))
     }
 
     /// Whether another text may take the place of its target.
     pub fn may_replace_text(&self) -> bool {
-        matches!(self.about, DoubtAbout::AsWritten | DoubtAbout::Replaced)
+        matches!(self.about, DoubtedClaim::AsWritten | DoubtedClaim::Replaced)
     }
 
     /// Whether it may concern this node.

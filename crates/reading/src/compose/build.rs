@@ -1,9 +1,9 @@
 //! `build`: how a service's image is built.
 
 use super::field::Field;
-use super::loading::ProjectLoader;
-use super::model::RawService;
+use super::merged_files::RawService;
 use super::project::ServiceBuild;
+use super::project_loader::ProjectLoader;
 use super::values::InterpolatedFile;
 use super::windows_paths;
 use crate::source::path;

@@ -5,10 +5,10 @@
 //! Compose checks nothing else in the services of an extended file that no service extends. The schema itself
 //! is in `schema`.
 
-use super::loading::ProjectLoader;
-use super::model::{FieldLayer, RawService};
+use super::merged_files::{FieldLayer, RawService};
 use super::mount_syntax;
 use super::port_syntax::{self, ParsedPort};
+use super::project_loader::ProjectLoader;
 use super::schema::{self, SchemaViolation};
 use super::values::InterpolatedFile;
 use crate::hash::HashSet;

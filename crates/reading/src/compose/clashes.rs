@@ -2,8 +2,8 @@
 //! are checked. For the form of single fields, see `forms`.
 
 use super::field::Field;
-use super::loading::ProjectLoader;
-use super::model::RawService;
+use super::merged_files::RawService;
+use super::project_loader::ProjectLoader;
 use super::scalar;
 use super::values::InterpolatedFile;
 use crate::size;

@@ -1,7 +1,7 @@
 //! What Compose rejects in a whole project (compose-go `loader/validate.go`, `graph/cycle.go`; docker compose
 //! `CheckContainerNameUnicity`), and what the project needs from other files.
 
-use super::model::{MergedFiles, RawTop};
+use super::merged_files::{MergedFiles, RawTop};
 use super::named::NamedItems;
 use super::problem::{ComposeProblem, ComposeProblems};
 use super::project::ComposeService;

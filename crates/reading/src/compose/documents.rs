@@ -4,9 +4,11 @@
 //! resolve includes, remove from earlier documents what its tags say, resolve `extends`, then merge it on top.
 
 use super::field::Field;
-use super::loading::{MergeStage, ProjectLoader};
-use super::model::{FieldLayer, MergedFiles, RawService, RawTop, ScopedNode, TagReset, TopLevelSection};
+use super::merged_files::{
+    FieldLayer, MergedFiles, RawService, RawTop, ScopedNode, TagReset, TopLevelSection,
+};
 use super::problem::ComposeProblem;
+use super::project_loader::{MergeStage, ProjectLoader};
 use super::tags::{tags_below_merge, tags_of_entries};
 use super::values::InterpolatedFile;
 use super::{canonical, file_checks, resources, schema, service};

@@ -8,9 +8,9 @@ use std::rc::Rc;
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
-use super::loading::{MergeStage, ProjectLoader, TOO_LARGE};
-use super::model::RawService;
+use super::merged_files::RawService;
 use super::problem::{ComposeProblem, ComposeProblems};
+use super::project_loader::{MergeStage, ProjectLoader, TOO_LARGE};
 use super::scalar;
 use super::service_env_files::{ServiceEnvFile, files, one_file};
 use super::values::InterpolatedFile;

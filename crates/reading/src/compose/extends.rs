@@ -6,9 +6,9 @@
 use std::rc::Rc;
 
 use super::field::Field;
-use super::loading::ProjectLoader;
-use super::model::{ExtendsState, FieldLayer, MergedFiles, TagReset, apply_one};
+use super::merged_files::{ExtendsState, FieldLayer, MergedFiles, TagReset, apply_one};
 use super::problem::ComposeProblem;
+use super::project_loader::ProjectLoader;
 use super::{canonical, file_checks};
 use crate::gap::{GapCause, InputGap};
 use crate::hash::HashMap;

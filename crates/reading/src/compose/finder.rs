@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use super::file_cache::ComposeFileCache;
 use super::load::{LoadedProject, load};
 use super::options::{Options, ProjectSpec, ProjectView};
 use super::project_env_files::{self, ProjectVariables};
 use super::start::{ComposeStart, StartEvidence};
-use super::store::ComposeFileCache;
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, path};
 

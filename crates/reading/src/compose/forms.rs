@@ -5,8 +5,8 @@
 use super::canonical;
 use super::field::Field;
 use super::layers::{self, is_long};
-use super::loading::ProjectLoader;
-use super::model::{FieldLayer, RawService};
+use super::merged_files::{FieldLayer, RawService};
+use super::project_loader::ProjectLoader;
 use super::schema::{self, SchemaViolation};
 use super::values::InterpolatedFile;
 use super::variables::ComposeVariables;

@@ -7,10 +7,10 @@
 use std::rc::Rc;
 
 use super::field::Field;
-use super::loading::{MergeStage, ProjectLoader};
-use super::model::{FieldLayer, MergedFiles, RawService, TopLevelSection};
+use super::merged_files::{FieldLayer, MergedFiles, RawService, TopLevelSection};
 use super::options::ProjectView;
 use super::problem::ComposeProblem;
+use super::project_loader::{MergeStage, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::variables::ComposeVariables;
 use super::{project_env_files, resources, schema, service, windows_paths};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::loading::ProjectLoader;
-use super::model::{FieldLayer, RawService};
+use super::merged_files::{FieldLayer, RawService};
 use super::problem::ComposeProblems;
+use super::project_loader::ProjectLoader;
 use super::values::InterpolatedFile;
 use super::variables::ComposeVariables;
 use crate::hash::{HashMap, HashSet};

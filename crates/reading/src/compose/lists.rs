@@ -2,8 +2,8 @@
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
-use super::loading::ProjectLoader;
-use super::model::{FieldLayer, RawService};
+use super::merged_files::{FieldLayer, RawService};
+use super::project_loader::ProjectLoader;
 use super::schema;
 use super::values::InterpolatedFile;
 use crate::hash::HashSet;

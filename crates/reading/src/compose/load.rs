@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use super::consistency::{self, UndeclaredItem, UndeclaredUse};
-use super::loading::ProjectLoader;
+use super::file_cache::ComposeFileCache;
 use super::options::{Options, ProjectSpec, ProjectView};
 use super::problem::{ComposeProblem, ComposeProblems};
 use super::project::{ComposeProject, ComposeService};
 use super::project_env_files::ProjectVariables;
+use super::project_loader::ProjectLoader;
 use super::start::{ComposeStarts, StartEvidence};
-use super::store::ComposeFileCache;
 use super::values::InterpolatedFile;
 use super::variables::ComposeVariables;
 use super::{other_options, resources, service, volumes};

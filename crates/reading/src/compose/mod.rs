@@ -20,12 +20,12 @@ mod starts;
 
 // One project: its variables, files and services.
 mod consistency;
+mod file_cache;
 mod load;
-mod loading;
 mod parsed;
 mod project_env_files;
+mod project_loader;
 mod started;
-mod store;
 mod variables;
 
 // From files to layers: which places speak about which field of which service.
@@ -35,7 +35,7 @@ mod field;
 mod file_checks;
 mod include;
 mod includer;
-mod model;
+mod merged_files;
 mod named;
 mod tags;
 

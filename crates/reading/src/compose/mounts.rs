@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::field::Field;
 use super::layers::{has_next, has_own, made_long, refuse_null, stays_short, unify, was_apart};
-use super::loading::{MergeStage, ProjectLoader};
-use super::model::{FieldLayer, MergedFiles, RawService, ScopedNode};
+use super::merged_files::{FieldLayer, MergedFiles, RawService, ScopedNode};
 use super::mount_syntax::{ParsedMount, clean, local, plain, tmpfs, volume};
+use super::project_loader::{MergeStage, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::{canonical, scalar, windows_paths};
 use crate::container::{Mount, MountKind, MountSource};

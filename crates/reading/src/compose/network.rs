@@ -6,9 +6,9 @@
 use super::field::Field;
 use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated, unique_key};
-use super::loading::ProjectLoader;
-use super::model::RawService;
+use super::merged_files::RawService;
 use super::project::NetworkAttachment;
+use super::project_loader::ProjectLoader;
 use super::schema;
 use crate::hash::{HashMap, HashSet};
 use crate::text::{Slice, Text};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::field::Field;
-use super::loading::ProjectLoader;
-use super::model::{FieldLayer, MergedFiles, RawService, RawTop};
+use super::merged_files::{FieldLayer, MergedFiles, RawService, RawTop};
+use super::project_loader::ProjectLoader;
 use super::service::ServiceWithReferences;
 use super::values::InterpolatedFile;
 use crate::container::{FORM_OF, OtherOption};

@@ -3,9 +3,9 @@
 use crate::by_name;
 use std::rc::Rc;
 
+use super::file_cache::ComposeFileCache;
 use super::options::{DotenvExample, Options, ProjectSpec, ProjectView};
 use super::problem::{ComposeProblem, ComposeProblems};
-use super::store::ComposeFileCache;
 use super::variables::ComposeVariables;
 use crate::dotenv;
 use crate::source::{FileId, ReadError, Span, path};

@@ -4,6 +4,7 @@
 //! project of its own, except for those that only work together with others: see `fragments`. Where files can be
 //! started in several ways, `starts` makes a project for each.
 
+use super::file_cache::ComposeFileCache;
 use super::finder::ProjectFinder;
 use super::fragments::{is_fragment, may_join};
 use super::load::LoadedProject;
@@ -13,7 +14,6 @@ use super::project::ComposeProject;
 use super::recognise::{self, OVERRIDE};
 use super::start::{ComposeStarts, StartEvidence};
 use super::starts::StartKnowledge;
-use super::store::ComposeFileCache;
 use crate::by_name::COMPOSE_FILES;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::StableSort as _;

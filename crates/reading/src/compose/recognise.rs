@@ -1,7 +1,7 @@
 //! Decides whether a YAML file is a compose file, from its name and its contents.
 
 use super::field::Field;
-use super::model::TopLevelSection;
+use super::merged_files::TopLevelSection;
 use super::parsed::ParsedComposeFile;
 use crate::by_name::COMPOSE_FILES;
 use crate::source::path;

@@ -3,10 +3,10 @@
 use super::field::Field;
 use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated};
-use super::loading::ProjectLoader;
-use super::model::{FieldLayer, RawService};
+use super::merged_files::{FieldLayer, RawService};
 use super::named::NamedItems;
 use super::project::ServiceDependency;
+use super::project_loader::ProjectLoader;
 use super::scalar;
 use crate::hash::{HashMap, HashSet};
 use crate::text::Text;

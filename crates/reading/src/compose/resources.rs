@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::loading::{MergeStage, ProjectLoader};
-use super::model::{MergedFiles, RawTop};
+use super::merged_files::{MergedFiles, RawTop};
 use super::project::ComposeNetwork;
+use super::project_loader::{MergeStage, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::{scalar, schema};
 use crate::source::Span;

@@ -4,10 +4,10 @@
 use super::field::Field;
 use super::layers::{self, refuse_null};
 use super::lists::{is_skipped, is_unknown, refuse_non_string, unique_key};
-use super::loading::{MergeStage, ProjectLoader};
-use super::model::{MergedFiles, RawService};
+use super::merged_files::{MergedFiles, RawService};
 use super::mount_syntax::ParsedMount;
 use super::project::{ComposeService, HealthLimits, NetworkAttachment};
+use super::project_loader::{MergeStage, ProjectLoader};
 use super::references::{contexts, depends_on, models, needs, secrets};
 use super::values::InterpolatedFile;
 use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};

@@ -2,10 +2,10 @@
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null, stays_short};
-use super::loading::ProjectLoader;
-use super::model::RawService;
+use super::merged_files::RawService;
 use super::options::ProjectView;
 use super::problem::ComposeProblem;
+use super::project_loader::ProjectLoader;
 use super::values::InterpolatedFile;
 use super::variable_table::VariableTable;
 use super::variables::ComposeVariables;

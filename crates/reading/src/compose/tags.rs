@@ -1,7 +1,7 @@
 //! What `!reset` and `!override` in a service remove from earlier documents.
 
 use super::field::Field;
-use super::model::{FieldLayer, ScopedNode, TagReset, TopLevelSection};
+use super::merged_files::{FieldLayer, ScopedNode, TagReset, TopLevelSection};
 use super::values::InterpolatedFile;
 use crate::yaml::{self, NodeId};
 

@@ -1,8 +1,8 @@
 //! The volumes that a project declares at the top level.
 
-use super::loading::ProjectLoader;
-use super::model::{MergedFiles, RawTop};
+use super::merged_files::{MergedFiles, RawTop};
 use super::project::ComposeVolume;
+use super::project_loader::ProjectLoader;
 use super::scalar;
 
 pub(super) fn declared(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) -> Vec<ComposeVolume> {

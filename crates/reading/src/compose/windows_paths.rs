@@ -3,9 +3,9 @@
 //! compose-go joins a path to its folder with Go's `filepath.Join` (`paths/resolve.go`, `paths/unix.go`). On Windows, both kinds of slash
 //! separate folders. Elsewhere a backslash is part of a name, so the file is not found. Rules get the file that was meant, on each system.
 
-use super::loading::ProjectLoader;
 use super::options::ProjectView;
 use super::problem::{ComposeProblem, WindowsPath};
+use super::project_loader::ProjectLoader;
 use crate::source::path;
 use crate::text::Text;
 

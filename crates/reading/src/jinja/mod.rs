@@ -7,13 +7,13 @@ mod certain;
 mod evaluator;
 mod expressions;
 mod failures;
-mod fault;
 mod filters;
 mod growth;
 mod library;
 mod lists;
 mod stand_in;
 mod statements;
+mod syntax_errors;
 mod traced;
 mod value;
 

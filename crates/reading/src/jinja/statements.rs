@@ -6,7 +6,7 @@ use minijinja::machinery::{
 };
 
 use super::evaluator::{EvaluationPass, TemplateVariable};
-use super::fault;
+use super::syntax_errors;
 use super::traced::{ANY_LINES, TracedText};
 use super::value::JinjaValue;
 use crate::hash::HashMap;
@@ -83,7 +83,7 @@ impl<'t> EvaluationPass<'_, '_, 't> {
             let has_raw_strings = self.is_variable && source.contains('\\');
             if !has_own_marks
                 && !has_raw_strings
-                && let Some(fault) = fault::first(source)
+                && let Some(fault) = syntax_errors::first(source)
             {
                 let place = self.source.range(fault.range).span();
                 self.evaluator.failures.syntax.get_or_insert((place, fault.why));

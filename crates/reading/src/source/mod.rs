@@ -7,7 +7,6 @@
 mod content;
 mod discovery;
 mod disk;
-mod elsewhere;
 mod excluded;
 mod failures;
 mod files_by_name;
@@ -28,6 +27,7 @@ mod nearest;
 mod opened;
 mod overlay;
 pub mod path;
+mod relocated;
 pub mod render;
 mod roots;
 mod search;
@@ -50,7 +50,6 @@ pub use content::{BYTE_ORDER_MARK, FileContent, FileEncoding, without_mark};
 pub use discovery::{
     Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
 };
-pub use elsewhere::RelocatedFiles;
 pub use excluded::{ExcludePatterns, exclude_within, excludes_something};
 pub use failures::UnreadablePaths;
 pub use filtered::FilteredFiles;
@@ -63,6 +62,7 @@ pub use memory::MemoryFiles;
 pub use nearest::NearestByFolder;
 pub use opened::OpenedPaths;
 pub use overlay::OverlayFiles;
+pub use relocated::RelocatedFiles;
 pub use roots::{DiskFiles, recording_in, unreadable_on, with_named_paths, without_untracked};
 pub use size::has_more_entries;
 pub use state_folder::StateFolder;

@@ -6,8 +6,8 @@ use std::ops::Range;
 
 use granit_parser::{Event, Parser, ScalarStyle, Span as Mark, StrInput, StructureStyle, YamlVersion};
 
-use super::fault::{self, Leniency};
 use super::resolve::untagged;
+use super::syntax_errors::{self, Leniency};
 use super::{
     NO_LINES, Node, NodeId, Properties, Shape, Stretch, YamlProblem, YamlStyle, YamlTree, check, decode,
 };
@@ -174,7 +174,7 @@ impl<'s, 't> TreeBuilder<'s, 't> {
                     }
                     // Something that follows the root without a `---` breaks the document that seemed to have
                     // ended.
-                    let spoilt = fault::is_behind_root(error.kind()) || !self.open.is_empty();
+                    let spoilt = syntax_errors::is_behind_root(error.kind()) || !self.open.is_empty();
                     if !spoilt {
                         check::root(self.tree, self.source, ended);
                     }
@@ -199,21 +199,25 @@ impl<'s, 't> TreeBuilder<'s, 't> {
     fn hide(&self, error: &granit_parser::ScanError) -> Option<HiddenSource> {
         let at = error.marker().byte_offset()?;
         let from = self.content_end as usize;
-        let (range, what) = match fault::leniency(error.kind())? {
+        let (range, what) = match syntax_errors::leniency(error.kind())? {
             Leniency::Comment => {
                 let rest = self.source.get(at..).filter(|rest| rest.starts_with('#'))?;
                 (at..at + rest.find(['\r', '\n']).unwrap_or(rest.len()), HiddenKind::Comment)
             }
-            Leniency::Escape => (fault::quoted_with_apostrophes(self.source, at)?, HiddenKind::Escapes),
-            Leniency::Indentation | Leniency::Tab if fault::quoted(self.source, from, at).is_some() => {
-                (fault::quoted(self.source, from, at)?, HiddenKind::Breaks)
+            Leniency::Escape => {
+                (syntax_errors::quoted_with_apostrophes(self.source, at)?, HiddenKind::Escapes)
+            }
+            Leniency::Indentation | Leniency::Tab
+                if syntax_errors::quoted(self.source, from, at).is_some() =>
+            {
+                (syntax_errors::quoted(self.source, from, at)?, HiddenKind::Breaks)
             }
             Leniency::Indentation => return None,
             Leniency::Tab => {
                 let open = self.open.iter().find(|open| open.is_flow);
                 let open = open.map(|open| self.tree.span(open.id).start as usize);
-                let bracket = open.or_else(|| fault::open_bracket(self.source, from, at))?;
-                (bracket..fault::behind_bracket(self.source, bracket), HiddenKind::Tabs)
+                let bracket = open.or_else(|| syntax_errors::open_bracket(self.source, from, at))?;
+                (bracket..syntax_errors::behind_bracket(self.source, bracket), HiddenKind::Tabs)
             }
         };
         let known = self.hidden.iter().any(|h| h.range == range && h.what == what);
@@ -527,13 +531,14 @@ impl<'s, 't> TreeBuilder<'s, 't> {
     fn syntax_error(&mut self, error: &granit_parser::ScanError) {
         let at = error.marker().byte_offset().unwrap_or(self.source.len());
         let from = self.content_end as usize;
-        if let Some((range, message)) = (!self.is_ascii).then(|| fault::invisible(self.source, at)).flatten()
+        if let Some((range, message)) =
+            (!self.is_ascii).then(|| syntax_errors::invisible(self.source, at)).flatten()
         {
             let span = Span::new(self.tree.file, range);
             self.tree.problems.push(YamlProblem::Syntax { span, message, inside: None, stops_libyaml: true });
             return;
         }
-        let fault = fault::explain(error.kind(), self.source, at, from, self.last_scalar());
+        let fault = syntax_errors::explain(error.kind(), self.source, at, from, self.last_scalar());
         let span = Span::new(self.tree.file, fault.range);
         let opened = fault.opened.map(|at| Span::new(self.tree.file, at..at + 1));
         let inside = opened.filter(|opened| *opened != span).or_else(|| self.inside(span));

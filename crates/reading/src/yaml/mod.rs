@@ -15,11 +15,11 @@
 
 mod check;
 mod decode;
-mod fault;
 mod load;
 mod merge;
 mod parse;
 mod resolve;
+mod syntax_errors;
 #[cfg(test)]
 mod tests;
 

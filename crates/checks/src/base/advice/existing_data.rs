@@ -1,6 +1,6 @@
 //! What to do first if the cluster has data. A help describes the right configuration, but the way there can lose messages.
 
-use crate::base::diagnostic::traits::DataPrecaution;
+use crate::base::diagnostic::rule_properties::DataPrecaution;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_knowledge::kafka::data_keys::{DataAtStake, stake};

@@ -3,7 +3,7 @@
 use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::protocols::{self, MAP};
 use crate::base::prelude::*;
-use crate::base::wording::form::is_compose_service;
+use crate::base::wording::config_form::is_compose_service;
 use kraftlint_knowledge::kafka::listener::{ListenerList, PROTOCOLS};
 
 /// One entry of `listeners` or `advertised.listeners`.

@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use super::transition::ClusterTransition;
 use crate::base::context::Context;
-use crate::base::context::health::ProblemCounts;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::platform::operators::operator_keeps_claims;
 use kraftlint_model::diff::change::{ClusterChange, NodeChange};

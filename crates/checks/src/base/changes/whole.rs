@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use crate::base::context::Context;
-use crate::base::context::health::ProblemCounts;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, DeletedItem};
 use crate::base::finding::Finding;

@@ -2,7 +2,7 @@
 //!
 //! Each view leads to a [`Context`], in which everything can be looked up but other clusters.
 
-pub(crate) mod health;
+pub(crate) mod problem_counts;
 pub(crate) mod revision;
 pub(crate) mod state;
 
@@ -18,8 +18,8 @@ use crate::base::settings::Settings;
 use crate::base::wording::container::{PlatformWording, wording};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::files::config_scope;
-use kraftlint_model::network::connections::{self, ClientConnection};
-use kraftlint_model::network::links::ClusterLinks;
+use kraftlint_model::network::client_connections::{self, ClientConnection};
+use kraftlint_model::network::node_links::ClusterLinks;
 use kraftlint_model::{
     Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, DoubtAspect, LoadedModel, Model,
     Neighbour, Node, NodeRef, Process, ProcessRef, PropertyFile, Table, Topic, cluster_of,
@@ -256,7 +256,7 @@ pub(crate) struct OneCluster<'m> {
 impl<'m> OneCluster<'m> {
     pub(crate) fn new(context: &'m Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> OneCluster<'m> {
         let listed = voter_lists::listed(context.nodes(cluster));
-        let connections = connections::of(context.model, cluster);
+        let connections = client_connections::of(context.model, cluster);
         OneCluster {
             context,
             at,

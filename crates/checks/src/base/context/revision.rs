@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::context::health::ProblemCounts;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::diagnostic::{Code, Diagnostic};
 use crate::base::report::Report;
 use kraftlint_model::diff::change::RevisionModel;

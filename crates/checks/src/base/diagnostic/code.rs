@@ -1,7 +1,7 @@
 //! The rules' names and metadata, from the pages under `rules/`. `cargo run -p codegen` writes their table.
 
 use super::grades::{Effect, RefusedBy, Safety, Severity};
-use super::traits::{ClusterHarm, DataPrecaution, FoundingCheck, OutlierMistake, RuleTopic};
+use super::rule_properties::{ClusterHarm, DataPrecaution, FoundingCheck, OutlierMistake, RuleTopic};
 
 macro_rules! rules {
     ($(

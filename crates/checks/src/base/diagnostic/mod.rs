@@ -16,10 +16,10 @@ mod markup;
 pub mod mask;
 pub mod own_commands;
 pub mod party;
+pub(crate) mod rule_properties;
 mod secrets;
 pub mod themes;
 pub(crate) mod trace;
-pub(crate) mod traits;
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -44,9 +44,9 @@ use kraftlint_reading::source::{Sources, Span, path};
 pub use kraftlint_reading::text::Edit;
 use kraftlint_reading::text::Slice;
 pub(crate) use markup::DiagnosticMarkup;
+pub use rule_properties::RuleTopic;
 pub use secrets::Secrets;
 pub(crate) use secrets::hide_earlier_remarks;
-pub use traits::RuleTopic;
 
 /// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
 /// thousands.

@@ -1,7 +1,7 @@
 //! How lists of rules are arranged for people: by theme, with the six founding checks marked.
 
 use super::Code;
-use super::traits::FoundingCheck;
+use super::rule_properties::FoundingCheck;
 
 /// The six founding checks, each with its main rule.
 pub const FOUNDING_RULES: [(FoundingCheck, Code); 6] = [

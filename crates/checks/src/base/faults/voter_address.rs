@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 const WHY: &str = "The other nodes only contact a controller at its address in the voter list. They cannot request this \
      controller's vote, and if it becomes the leader, brokers cannot register.";

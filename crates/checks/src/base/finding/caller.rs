@@ -1,6 +1,6 @@
 //! The client that a finding is about.
 
-use kraftlint_model::network::connections::ClientConnection;
+use kraftlint_model::network::client_connections::ClientConnection;
 use kraftlint_model::{Client, ProcessRef, ToolInvocation};
 use kraftlint_reading::source::Span;
 

@@ -1,6 +1,6 @@
 //! What it would do to correct a line that does not work as it is written.
 
-use kraftlint_model::network::connections::audience::ListenerAudience;
+use kraftlint_model::network::client_connections::audience::ListenerAudience;
 
 /// A rule only states this. `run/passes/harmless.rs` decides whether anything is lost.
 #[derive(Debug, Clone)]

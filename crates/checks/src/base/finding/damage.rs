@@ -1,6 +1,6 @@
 //! What one finding does to its cluster, where that depends on the case.
 
-use crate::base::diagnostic::traits::ClusterHarm;
+use crate::base::diagnostic::rule_properties::ClusterHarm;
 use kraftlint_model::NodeRef;
 
 #[derive(Debug, Clone)]

@@ -1,11 +1,11 @@
 //! What the problem of a finding does to its nodes and its cluster.
 
 use super::{ClusterDamage, Correction, Finding, IntendedValue};
-use crate::base::diagnostic::traits::{ClusterHarm, FoundingCheck};
+use crate::base::diagnostic::rule_properties::{ClusterHarm, FoundingCheck};
 use crate::base::diagnostic::{Effect, Meta, RefusedBy};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::Node;
-use kraftlint_model::network::connections::audience::ListenerAudience;
+use kraftlint_model::network::client_connections::audience::ListenerAudience;
 use kraftlint_reading::source::Span;
 
 /// The consequences of a problem. They start as those on the rule's page, and the rule refines them.

@@ -1,4 +1,4 @@
-//! The only code that sets the severity of a finding.
+//! The methods through which rules and passes set the severity of a finding.
 //!
 //! A finding starts with the severity on its rule's page, and the rule may choose another one with [`Finding::severity`].
 //! Every later change calls [`Finding::lower`] or [`Finding::raise`], so a search for `.lower(` shows each pass that

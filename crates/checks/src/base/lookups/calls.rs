@@ -1,6 +1,6 @@
 //! How a node connects to the controllers or to other brokers: listener, protocol and login.
 
-use crate::base::diagnostic::traits::ClusterHarm;
+use crate::base::diagnostic::rule_properties::ClusterHarm;
 use crate::base::finding::ClusterDamage;
 use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_model::{Model, Node, OwnLogin};

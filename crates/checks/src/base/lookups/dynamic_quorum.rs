@@ -3,7 +3,7 @@
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::EntrypointFormatting;
-use kraftlint_model::network::links::{AddressSource, LinkBarrier, LinkOutcome, NodeLink};
+use kraftlint_model::network::node_links::{AddressSource, LinkBarrier, LinkOutcome, NodeLink};
 
 pub(crate) const VOTERS: &str = "controller.quorum.voters";
 

@@ -2,7 +2,7 @@
 
 use super::voter_lists::is_own_host;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::initial;
+use kraftlint_model::network::node_links::initial_voters;
 
 /// Do its `peers` fill every place among the static or initial voters of the `witness`, none of which has its address?
 pub(crate) fn is_extra<'m>(
@@ -44,6 +44,8 @@ fn voters(node: &Node) -> Option<Vec<(i32, &str)>> {
     match node.voters() {
         Some((_, list)) if list.incomplete || list.is_empty() => None,
         Some((_, list)) => list.iter().map(|voter| voter.id.zip(voter.host())).collect(),
-        None => initial::entries(node)?.iter().map(|one| one.id.zip(one.address.host.known())).collect(),
+        None => {
+            initial_voters::entries(node)?.iter().map(|one| one.id.zip(one.address.host.known())).collect()
+        }
     }
 }

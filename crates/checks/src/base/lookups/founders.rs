@@ -3,7 +3,7 @@
 
 use super::formats;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::initial;
+use kraftlint_model::network::node_links::initial_voters;
 
 /// `None` unless the files show how each controller is formatted.
 pub(crate) fn known<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<&'m Node>> {
@@ -28,7 +28,7 @@ pub(crate) fn is_founder(node: &Node) -> Option<bool> {
         return Some(false);
     }
     let id = node.id()?;
-    Some(initial::entries(node)?.iter().any(|voter| voter.id == Some(id)))
+    Some(initial_voters::entries(node)?.iter().any(|voter| voter.id == Some(id)))
 }
 
 /// The nodes that find the leader: those that know it, and whoever asks a node that has found it. `asks` has a

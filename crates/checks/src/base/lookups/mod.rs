@@ -1,12 +1,11 @@
 //! What the checks of several themes work out from the model.
 
-pub(crate) mod beside;
 pub(crate) mod brokers;
 pub(crate) mod calls;
 pub(crate) mod channels;
 pub(crate) mod client_limits;
+pub(crate) mod cluster_programs;
 pub(crate) mod config_providers;
-pub(crate) mod cost;
 pub(crate) mod dynamic_quorum;
 pub(crate) mod extra_controller;
 pub(crate) mod format_refusals;
@@ -16,6 +15,7 @@ pub(crate) mod health_command;
 pub(crate) mod health_target;
 pub(crate) mod heap_size;
 pub(crate) mod helm_numbers;
+pub(crate) mod ignored_setting_cost;
 pub(crate) mod inherited_ports;
 pub(crate) mod jaas_file;
 pub(crate) mod jvm;

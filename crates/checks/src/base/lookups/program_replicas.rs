@@ -1,6 +1,6 @@
 //! How many replicas a program wants for its own topics.
 
-use super::beside::leads_to;
+use super::cluster_programs::leads_to;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::{ProgramTopic, TopicCreationTime};
 

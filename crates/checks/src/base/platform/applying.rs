@@ -5,7 +5,7 @@
 
 use crate::base::lookups::minor_release::MinorRelease;
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use kraftlint_knowledge::kafka::synonyms;
 use kraftlint_knowledge::strimzi;
 use kraftlint_model::diff::node_inputs::TakesEffect;

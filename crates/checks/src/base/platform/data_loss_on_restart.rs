@@ -5,10 +5,10 @@
 
 use super::rolling::compose_name;
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use kraftlint_knowledge::image::LogDirs;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::disks::{DataDir, Disk};
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_reading::container::MountKind;
 
 /// Nobody takes care to keep a node running if a restart loses its data anyway.
@@ -54,7 +54,7 @@ fn uses_image_volume(model: &Model, node: &Node) -> bool {
     model
         .data_dirs(node)
         .iter()
-        .any(|dir| dir.lasts() && matches!(node.keeper(process, dir.path), DirectoryKeeper::Image))
+        .any(|dir| dir.lasts() && matches!(node.keeper(process, dir.path), DirectoryBacking::Image))
 }
 
 /// The directories that no lasting disk has. A broker's copy of the metadata log is no loss.
@@ -83,12 +83,12 @@ fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
         _ => model.is_in_swarm(node),
     };
     match node.keeper(process, dir.path) {
-        DirectoryKeeper::Anonymous | DirectoryKeeper::Image => loses_unnamed_volumes,
+        DirectoryBacking::Anonymous | DirectoryBacking::Image => loses_unnamed_volumes,
         // An unknown image may declare a volume.
-        DirectoryKeeper::Container => {
+        DirectoryBacking::Container => {
             loses_unnamed_volumes || node.image_known && node.image.facts.is_kafka()
         }
-        DirectoryKeeper::Named | DirectoryKeeper::Other => {
+        DirectoryBacking::Named | DirectoryBacking::Other => {
             dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs)
         }
     }

@@ -1,7 +1,7 @@
 //! Whether advice can single out one node.
 
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 
 /// Can it be changed and stopped by itself? The pods of a workload or an operator only do that together.
 pub(crate) fn stands_alone(model: &Model, node: &Node) -> bool {

@@ -1,7 +1,7 @@
 //! Who restarts the nodes, the user or the platform, and in which order the platform does it.
 
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use kraftlint_model::diff::change::NodeChange;
 
 /// The pods that are down together, step by step, once the files are applied: each workload replaces its

@@ -12,7 +12,7 @@
 
 use super::applier::ApplyTool;
 use super::command::{argument, explained};
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
 use super::stack::{STOP_SERVICE, deploy_stack};
 use super::start_variables::NodeStarts;

@@ -1,6 +1,6 @@
 //! The values that give Bitnami's chart a setting of Kafka, or another image.
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use crate::base::advice::yaml_lines::{YamlEntry, nested, quoted, scalar};
 use crate::base::diagnostic::HelpPart;
 use crate::base::english::sentence;

@@ -1,6 +1,6 @@
 //! What a chart, a collection or an operator writes for the user. Advice must name the input, not the result.
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use super::manuals::CONFLUENT_QUORUM;
 use crate::base::platform::bitnami_release::release_of;
 use crate::base::prelude::*;

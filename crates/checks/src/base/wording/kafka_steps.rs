@@ -3,8 +3,8 @@
 //! Real clusters have followed these commands; `testcases/harness/oracles/procedures.rs` names the recordings.
 
 use super::command::argument;
+use super::config_form::ConfigForm;
 use super::downgrade::pinned_metadata_version;
-use super::form::ConfigForm;
 use super::repair_page::{LONE_VOTER, ONE_STARTS_EMPTY, REAL_VOTERS};
 use super::run_tool;
 use crate::base::changes::order::RolloutOrder;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use crate::base::prelude::*;
 
 /// Says so if they are deleted when the node's workload is.

@@ -1,6 +1,6 @@
 //! How each platform gives a node the directory back that it had.
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use super::generated::{GeneratedPart, input_of, workload_name};
 use super::target::seen_from;
 use crate::base::advice::assignments::SettingAssignments;

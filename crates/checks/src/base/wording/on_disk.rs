@@ -5,14 +5,14 @@
 //! unnamed ones, and works if the node has exited or its image has no shell.
 
 use super::command::{argument, explained};
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use super::start_variables::NodeStarts;
 use super::target::{AS_STARTED, ComposeInvocation, option_words};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::disks::DataDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.
 const WITH_MESSAGES: &str = "-name '*.log' -size +0 ! -path '*/__cluster_metadata-0/*'";
@@ -137,7 +137,7 @@ impl<'m> Access<'m> {
             return Some(Access { dirs, metadata_dir, container: None });
         };
         if all.iter().any(|dir| {
-            matches!(node.keeper(process, dir.path), DirectoryKeeper::Container | DirectoryKeeper::Other)
+            matches!(node.keeper(process, dir.path), DirectoryBacking::Container | DirectoryBacking::Other)
         }) {
             return None;
         }

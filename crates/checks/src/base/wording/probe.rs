@@ -1,6 +1,6 @@
 //! How each platform writes a health check.
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use crate::base::diagnostic::HelpPart;
 use crate::base::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::base::prelude::*;

@@ -1,8 +1,8 @@
 //! How each platform sets a key of Kafka.
 
 use super::bitnami;
+use super::config_form::ConfigForm;
 use super::container::of_operator;
-use super::form::ConfigForm;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::{SampleEntry, name_beside, written};
 use crate::base::advice::notation::EntryNotation;

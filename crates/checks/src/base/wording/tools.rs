@@ -2,7 +2,7 @@
 //!
 //! Sources: the build files of the images; apache/kafka `bin/kafka-run-class.sh`.
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use crate::base::changes::view::NodePair;
 use crate::base::finding::task::{CommandLocation, ToolRun};
 use crate::base::lookups::inherited_ports::{VARIABLES, opener};

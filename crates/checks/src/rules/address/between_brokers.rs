@@ -3,7 +3,7 @@
 use super::firewall;
 use crate::base::finding::alike;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 const WHY: &str =
     "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated.";

@@ -6,7 +6,7 @@
 use crate::base::lookups::health_target::{HealthCheckTarget, asked};
 use crate::base::platform::containers::is_named_by_id;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::asked;
+use kraftlint_model::network::node_links::link_address;
 
 /// A controller whose listener has no host, at a published port.
 struct Nameless<'m> {
@@ -126,7 +126,7 @@ fn leads_in(
 /// The hosts in the node's list of controllers that are machines, and not containers.
 fn quorum_machines(cx: &Context<'_>, node: &Node) -> Vec<String> {
     let mut machines = Vec::new();
-    for one in asked::all(node).into_iter().flatten() {
+    for one in link_address::all(node).into_iter().flatten() {
         if let Some(host) = one.address.host.known()
             && let ResolvedHost::Outside(host) = cx.model.resolve(node, host)
             && (address::is_ip(&host) || !cx.model.on_shared_network(node))

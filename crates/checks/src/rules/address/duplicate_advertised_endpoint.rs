@@ -1,8 +1,8 @@
 //! KL225: brokers of one cluster that advertise the same host and port.
 
 use crate::base::prelude::*;
-use crate::base::wording::supply;
-use kraftlint_model::network::connections::audience::ListenerAudience;
+use crate::base::wording::gap_kinds;
+use kraftlint_model::network::client_connections::audience::ListenerAudience;
 
 /// A broker that advertises a certain address.
 struct Advertiser<'m> {
@@ -51,8 +51,8 @@ fn host_of(cx: &Context<'_>, node: &Node, listener: &Listener<'_>) -> Option<Str
     }
     let host = listener.host.to_text();
     let mut text = format!("{} in {}", host.as_str(), node.process?.deployment);
-    for hole in supply::holes(&host) {
-        text.extend([" ", supply::unset_variable_at(cx, node, hole)?]);
+    for hole in gap_kinds::holes(&host) {
+        text.extend([" ", gap_kinds::unset_variable_at(cx, node, hole)?]);
     }
     Some(text)
 }

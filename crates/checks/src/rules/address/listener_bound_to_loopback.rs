@@ -4,7 +4,7 @@
 
 use super::sent_astray::CallersByListener;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink, PeerIndex};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink, PeerIndex};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -5,7 +5,7 @@
 
 use crate::base::lookups::outliers::outlier::may_be_one_host;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::PeerIndex;
+use kraftlint_model::network::node_links::PeerIndex;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));

@@ -1,7 +1,7 @@
 //! KL226: an advertised address with the port of another listener, or with the name of another node.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::network::client_connections::{AddressTarget, on_port};
 
 /// The node's own name, with the port of a listener that is of no use to these clients.
 pub(super) fn other_listener(

@@ -3,7 +3,7 @@
 use super::for_others;
 use crate::base::finding::CallingClient;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AdvertisedTarget, CallerLocation};
+use kraftlint_model::network::client_connections::{AdvertisedTarget, CallerLocation};
 
 const ONLY_FIRST: &str =
     "Clients switch to the advertised address after their first connection, and then fail.";

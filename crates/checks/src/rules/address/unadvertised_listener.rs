@@ -2,7 +2,7 @@
 
 use crate::base::advice::assignments::SettingAssignments;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::AnsweringListener;
+use kraftlint_model::network::client_connections::AnsweringListener;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();

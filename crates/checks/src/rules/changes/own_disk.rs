@@ -8,8 +8,8 @@ use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::platform::data_loss_on_restart::{is_erased_by_restart, leaves_container_data};
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::disks::DataDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_reading::source::Sources;
 
 /// What the `meta.properties` of a node says.
@@ -41,7 +41,7 @@ pub(super) fn unnamed_volume<'m>(
 
     let is_unnamed = |model: &Model, node: &Node, path: &str| {
         let keeper = model.process_of(node).map(|process| node.keeper(process, path));
-        matches!(keeper, Some(DirectoryKeeper::Anonymous | DirectoryKeeper::Image))
+        matches!(keeper, Some(DirectoryBacking::Anonymous | DirectoryBacking::Image))
     };
     let mut dirs = cx.model.data_dirs(new).into_iter();
     dirs.find(|dir| is_unnamed(before, old, dir.path) && is_unnamed(cx.model, new, dir.path))

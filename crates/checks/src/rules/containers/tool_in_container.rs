@@ -7,7 +7,7 @@ use super::broken_healthcheck::inherited::{TakenPort, taken};
 use super::tool_not_in_image::{MisnamedTool, misnamed};
 use crate::base::lookups::health_target::{HealthCheckTarget, asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::network::client_connections::{AddressTarget, on_port};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {

@@ -2,7 +2,7 @@
 //!
 //! Source: `kafka.Kafka` reads its settings from a file and from `--override`, and no system properties.
 
-use crate::base::lookups::{cost, jvm};
+use crate::base::lookups::{ignored_setting_cost, jvm};
 use crate::base::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -35,10 +35,10 @@ fn finding(name: &Text, value: &Text) -> Option<Finding> {
         return None;
     }
     let (option, key) = jvm::options(value).find_map(|option| Some((option, setting(option)?)))?;
-    let is_costly = jvm::options(value).filter_map(setting).any(cost::matters);
+    let is_costly = jvm::options(value).filter_map(setting).any(ignored_setting_cost::matters);
     let message = format!("Kafka does not read {key} from the JVM options");
     let finding = Finding::at(Code::KL020, option, message)
-        .severity(cost::severity(is_costly))
+        .severity(ignored_setting_cost::severity(is_costly))
         .label("has no effect here")
         .help(format!(
             "{name} only configures the JVM. Set {key} in Kafka's properties file or, in a container, as \

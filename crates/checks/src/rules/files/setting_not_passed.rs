@@ -2,7 +2,7 @@
 //!
 //! Compose only replaces `${NAME}` in the compose file by it: https://docs.docker.com/compose/how-tos/environment-variables/
 
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_model::EnvEntry;
 
@@ -37,12 +37,13 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
         if is_passed(name.as_str()) { None } else { Some((name, key)) }
     });
     let (name, key) = lost.next()?;
-    let is_costly = cost::matters(&key) || lost.clone().any(|(_, key)| cost::matters(&key));
+    let is_costly = ignored_setting_cost::matters(&key)
+        || lost.clone().any(|(_, key)| ignored_setting_cost::matters(&key));
 
     let (place, own) = (name.span(), name.as_str());
     let message = format!("{own} in {} does not reach {node}", cx.sources.name(place.file));
     let mut finding = Finding::new(Code::KL018, place, message)
-        .severity(cost::severity(is_costly))
+        .severity(ignored_setting_cost::severity(is_costly))
         .label("not passed to any container")
         .help(format!(
             "Compose only uses .env to fill in ${{{own}}} in the compose file. Add `{own}: ${{{own}}}` to the environment of the service, or \

@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::mask::message;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::gap::InputGap;
 
@@ -35,14 +35,17 @@ fn is_for_ansible(cx: &WholeRun<'_>, place: Span) -> bool {
 }
 
 fn beyond_limit(gap: &InputGap) -> Finding {
-    Finding::new(Code::KL903, gap.span, &gap.why).label("not checked").gap(supply::of_gap(gap)).key("limit")
+    Finding::new(Code::KL903, gap.span, &gap.why)
+        .label("not checked")
+        .gap(gap_kinds::of_gap(gap))
+        .key("limit")
 }
 
 fn finding(cx: &WholeRun<'_>, UnreadDeployment { span, form }: &UnreadDeployment) -> Finding {
     let unread = |key: &str, message: &str, kind: GapKind| {
         Finding::new(Code::KL903, *span, message)
             .label("not checked")
-            .gap(supply::at(cx, *span, kind))
+            .gap(gap_kinds::at(cx, *span, kind))
             .key(key)
     };
     match form {

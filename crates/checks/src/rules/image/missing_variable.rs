@@ -5,7 +5,7 @@ use super::whole_node;
 use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::listener_plan::{ListenerPlan, own_voter_port};
 use crate::base::prelude::*;
-use kraftlint_knowledge::image::demand::{RequiredVariable, RequiredWhen};
+use kraftlint_knowledge::image::required_variables::{RequiredVariable, RequiredWhen};
 use kraftlint_model::ImageEntrypoint;
 
 /// What Confluent's images need in KRaft mode.

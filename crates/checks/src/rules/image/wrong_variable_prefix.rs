@@ -1,7 +1,7 @@
 //! KL601: a variable with the prefix of another image, or spelt differently.
 
 use super::node_settings::{has, is_blank, lacking};
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
 use kraftlint_knowledge::image::variable::without_prefix;
@@ -204,7 +204,9 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
         let by = if image { RefusedBy::Image } else { RefusedBy::Config };
         finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
     }
-    if needed.is_empty() && !lost.iter().any(|l| cost::is_costly_on(node, &l.key, l.value.as_str())) {
+    if needed.is_empty()
+        && !lost.iter().any(|l| ignored_setting_cost::is_costly_on(node, &l.key, l.value.as_str()))
+    {
         finding = finding.severity(Severity::Info);
     }
     for lost in lost {

@@ -6,7 +6,7 @@
 use super::finding::{at, help_to_rename, rename, shown};
 use super::loss::meant_as;
 use super::owner::SettingsOwner;
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 
 /// The mechanisms with a dash in their names, as variables without `___` spell them.
@@ -50,7 +50,11 @@ fn letter_case(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> 
         let message = format!("change it to {right}");
         finding = finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] });
     }
-    Some(finding.severity(cost::severity(!cost::is_tuning(own))).meant([meant_as(owner, setting, &right)]))
+    Some(
+        finding
+            .severity(ignored_setting_cost::severity(!ignored_setting_cost::is_tuning(own)))
+            .meant([meant_as(owner, setting, &right)]),
+    )
 }
 
 /// A variable that writes an underscore or dash of a listener or mechanism name as a single underscore.
@@ -88,7 +92,7 @@ fn underscores(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> 
         "{} is never read: one underscore in a variable becomes a dot, but Kafka looks for {right}",
         shown(setting)
     );
-    let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(own)))
+    let mut finding = at(Code::KL501, setting, message).severity(ignored_setting_cost::severity(ignored_setting_cost::matters(own)))
         .label(if listener.is_some() { "read as a setting of another listener" } else { "unknown key" })
         .help(if has_escapes(node.image.facts, setting.name.as_str()) {
             "Write two underscores for an underscore in the name of a listener or mechanism, and three for a dash."
@@ -138,5 +142,9 @@ fn misspelt(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<Finding> {
         let safety = if only_case { Safety::Safe } else { Safety::Unsafe };
         finding = finding.fix(Fix { safety, message: format!("rename it to {right}"), edits: vec![edit] });
     }
-    Some(finding.severity(cost::severity(cost::matters(&near))).meant([meant_as(owner, setting, &right)]))
+    Some(
+        finding
+            .severity(ignored_setting_cost::severity(ignored_setting_cost::matters(&near)))
+            .meant([meant_as(owner, setting, &right)]),
+    )
 }

@@ -2,7 +2,7 @@
 
 use super::owner::SettingsOwner;
 use crate::base::finding::IntendedValue;
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::catalog::NearestKey;
 
@@ -28,8 +28,8 @@ pub(super) fn instead(owner: &SettingsOwner<'_>, setting: &Setting) -> Option<St
     // Another rule reports that.
     let is_invalid = wanted.parse::<i64>().is_err() && actual.parse::<i64>().is_ok();
     // More than another program's limit allows will fail; less always fits.
-    let fits = is_size(key) && !cost::may_exceed(wanted, &actual);
-    let is_costly = !is_invalid && !fits && cost::is_costly(meant, wanted, Some(&actual));
+    let fits = is_size(key) && !ignored_setting_cost::may_exceed(wanted, &actual);
+    let is_costly = !is_invalid && !fits && ignored_setting_cost::is_costly(meant, wanted, Some(&actual));
     is_costly.then(|| format!("On this {}, {meant} is {actual}.", owner.what))
 }
 
@@ -50,14 +50,16 @@ pub(super) fn by_unknown(owner: &SettingsOwner<'_>, setting: &Setting, near: Opt
     match (owner.node, near.filter(|near| owner.scopes.contains(&near.scope))) {
         (Some(node), _) if key == "create.topics" => !are_created_anyway(node, wanted),
         (Some(_), _) if key == "fetch.message.max.bytes" => exceeds(limit()),
-        (Some(node), Some(near)) => cost::is_costly_on(node, near.key, wanted),
-        (None, Some(near)) => cost::is_costly(near.key, wanted, actual(owner, near.key).as_deref()),
+        (Some(node), Some(near)) => ignored_setting_cost::is_costly_on(node, near.key, wanted),
+        (None, Some(near)) => {
+            ignored_setting_cost::is_costly(near.key, wanted, actual(owner, near.key).as_deref())
+        }
         // Producers keep their default, whatever the broker accepts.
         (_, None) if key.ends_with("request.size") => exceeds(Some(1 << 20)),
         (_, None) if has(&["bytes", "size"]) && has(&["message", "fetch"]) => exceeds(limit()),
         // One replica is what a cluster has at least.
         (_, None) if has(&["replication", "replicas", "isr"]) => exceeds(Some(1)),
-        (_, None) => has(&RELIED_ON) && cost::matters(key),
+        (_, None) => has(&RELIED_ON) && ignored_setting_cost::matters(key),
     }
 }
 
@@ -139,5 +141,5 @@ fn actual(owner: &SettingsOwner<'_>, key: &str) -> Option<String> {
         let default = || catalog::defs(*owner.scopes.first()?, key).last()?.default.value();
         return set.unwrap_or_else(default).map(|v| v.trim().to_owned());
     };
-    cost::actual(node, key)
+    ignored_setting_cost::actual(node, key)
 }

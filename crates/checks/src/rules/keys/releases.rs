@@ -4,7 +4,7 @@
 
 use super::finding::{at, rename, shown};
 use super::owner::{SettingsOwner, runs_kraft};
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::catalog::{ChangeKind, KeyChange};
 
@@ -76,7 +76,7 @@ fn removed(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> O
     // Another key replaces it and is not set, so nothing does what the file asks for.
     let mut instead = change.into_iter().flat_map(KeyChange::instead).peekable();
     if sure
-        && instead.peek().is_some_and(|key| cost::matters(key))
+        && instead.peek().is_some_and(|key| ignored_setting_cost::matters(key))
         && instead.all(|key| owner.settings.get(key).is_none())
     {
         finding = finding.severity(Severity::Warning);
@@ -125,7 +125,7 @@ fn not_yet(owner: &SettingsOwner<'_>, setting: &Setting, known: VersionSet) -> O
         .help(format!("{IGNORED} Remove the setting, or run Kafka {} or later.", short(from.name())));
     // Kafka's own examples for one broker have these, and they are needed after an upgrade.
     let is_for_later = setting.key().starts_with("share.coordinator.state.topic.");
-    if !sure || is_for_later || !cost::matters(setting.key()) {
+    if !sure || is_for_later || !ignored_setting_cost::matters(setting.key()) {
         finding = finding.severity(Severity::Info);
     }
     Some(finding)

@@ -1,6 +1,6 @@
 //! Programs that can be members of the same group, because they are of one kind and run together.
 
-use crate::base::lookups::beside::{beside, of_absent_brokers, servers};
+use crate::base::lookups::cluster_programs::{beside, of_absent_brokers, servers};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::{WorkerGroup, karapace};
 

@@ -1,7 +1,7 @@
 //! KL815: a user or password is set, but not the switch that makes the program use it.
 
 use super::unread_login_setting::{is_misspelt, lookalike};
-use crate::base::lookups::beside::{may_get_elsewhere, may_get_more_variables};
+use crate::base::lookups::cluster_programs::{may_get_elsewhere, may_get_more_variables};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::login::{LoginKeys, LoginPart, OwnLoginKeys};
 use kraftlint_knowledge::neighbour::{SchemeHandling, connect, fits};

@@ -1,6 +1,6 @@
 //! KL825: a program that asks a broker for its metrics, but gets none.
 
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::KAFKA_EXPORTER;

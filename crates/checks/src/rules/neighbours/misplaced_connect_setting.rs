@@ -3,7 +3,7 @@
 //! Source: `Worker.baseProducerConfigs`, `baseConsumerConfigs` and `connectorClientConfigOverrides` of Kafka Connect, and its package
 //! `connector.policy`.
 
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::connect::{self, has_own_clients};
 
@@ -51,12 +51,12 @@ fn of_connector(connector: &Connector) -> Option<Finding> {
         is_ignored.then_some((key, right))
     });
     let fix = Fix::replace_all(ignored.clone().map(|(key, right)| (key.slice(), right)));
-    let is_costly = ignored
-        .clone()
-        .any(|(key, _)| key.as_str().split_once('.').is_some_and(|(_, own)| cost::matters(own)));
+    let is_costly = ignored.clone().any(|(key, _)| {
+        key.as_str().split_once('.').is_some_and(|(_, own)| ignored_setting_cost::matters(own))
+    });
     let (key, right) = ignored.next()?;
     let finding = Finding::at(Code::KL876, key.slice(), format!("{key} has no effect in a connector"))
-        .severity(cost::severity(is_costly))
+        .severity(ignored_setting_cost::severity(is_costly))
         .label("only a worker reads this key")
         .help(format!("The connector keeps the value of its worker. Write {right}."))
         .fix_if(fix)

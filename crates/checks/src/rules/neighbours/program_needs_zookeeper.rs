@@ -1,6 +1,6 @@
 //! KL811: a program that looks for Kafka through ZooKeeper, beside a cluster in KRaft mode.
 
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::lookups::links::hosts;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::{PropertiesParser, ZooKeeper, login};

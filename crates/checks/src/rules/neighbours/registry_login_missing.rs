@@ -3,7 +3,7 @@
 //! Source: `RestService.configure` and `UserInfoCredentialProvider` in confluentinc/schema-registry.
 
 use super::unusable_http_login::demands_login;
-use crate::base::lookups::beside::may_get_elsewhere;
+use crate::base::lookups::cluster_programs::may_get_elsewhere;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::{KSQLDB, SPRING, connect};
 

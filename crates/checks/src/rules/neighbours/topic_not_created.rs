@@ -1,6 +1,6 @@
 //! KL828: a topic that a program uses, but that nothing creates.
 
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
 use crate::base::wording::command::argument;
 

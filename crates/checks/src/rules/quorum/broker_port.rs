@@ -5,7 +5,7 @@
 use crate::base::advice::assignments::SettingAssignments;
 use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 /// Gives the finding about the `entries` for one voter the corrected list, and a fix for these entries.
 pub(super) fn correct_voter(cx: &OneCluster<'_>, entries: &[&NodeLink<'_>], mut finding: Finding) -> Finding {

@@ -4,7 +4,7 @@
 
 use crate::base::lookups::health_target::{HealthCheckTarget, asked};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::network::client_connections::{AddressTarget, on_port};
 
 const OPTION: &str = "--bootstrap-controller";
 

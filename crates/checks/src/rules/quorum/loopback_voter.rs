@@ -1,7 +1,7 @@
 //! KL120: localhost in the voter list of nodes that do not share a network stack.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{AddressSource, LinkBarrier, NodeLink, PeerIndex};
+use kraftlint_model::network::node_links::{AddressSource, LinkBarrier, NodeLink, PeerIndex};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut hits = Vec::from_iter(cx.links.listed.iter().filter(|link| is_loopback_voter(link)));

@@ -1,7 +1,7 @@
 //! KL117 and KL124 without hosts or ids: a controller that an entry means does not have its port.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The checks that know more come first.

@@ -4,8 +4,8 @@ use crate::base::faults::temporary_data::ClusterPurpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use kraftlint_knowledge::image::LogDirs;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 
 /// A node whose data goes with its container.
 struct Lost<'m> {
@@ -53,14 +53,14 @@ fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
 
 fn keeps_all(cx: &Context<'_>, node: &Node) -> bool {
     let (Some(process), Some(dirs)) = (container(cx, node), node.data_dirs()) else { return false };
-    dirs.iter().all(|dir| matches!(node.keeper(process, dir.path), DirectoryKeeper::Named))
+    dirs.iter().all(|dir| matches!(node.keeper(process, dir.path), DirectoryBacking::Named))
 }
 
 fn lost<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Lost<'m>> {
     let process = container(cx, node)?;
     let dirs = node.lost_dirs(process)?;
     let place = match node.keeper(process, dirs.first()?.path) {
-        DirectoryKeeper::Container => "in the container itself",
+        DirectoryBacking::Container => "in the container itself",
         _ => terms(cx, node).unnamed,
     };
     Some(Lost { node, dirs, place })

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_model::storage::mounts::provider;
 
 /// A node with one of its directories.
@@ -55,7 +55,7 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &StorageDir) -> Option<Place> {
         return Some((None, format!("{machine} {}", dir.path)));
     };
     let process = cx.model.process(at).filter(|s| !s.has_unknown_mount())?;
-    if !matches!(node.keeper(process, dir.path), DirectoryKeeper::Named) {
+    if !matches!(node.keeper(process, dir.path), DirectoryBacking::Named) {
         return None;
     }
     let volume = cx.model.volume_at(node, dir.path)?;

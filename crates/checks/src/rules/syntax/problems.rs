@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::unfilled_names::unfilled_names;
 use super::{list_entries, nul_bytes, properties, unset_variable, variable_uses};
 use crate::base::lookups::projects::is_only_for_scripts;
-use crate::base::lookups::{cost, jvm};
+use crate::base::lookups::{ignored_setting_cost, jvm};
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::style;
 use kraftlint_knowledge::neighbour::PropertiesParser;
@@ -159,7 +159,9 @@ fn find(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Does the variable stand for a setting that only tunes Kafka?
 fn is_tuning(name: &str) -> bool {
-    style::of_variable(name).property(name, VersionSet::all()).is_some_and(|key| cost::is_tuning(&key))
+    style::of_variable(name)
+        .property(name, VersionSet::all())
+        .is_some_and(|key| ignored_setting_cost::is_tuning(&key))
 }
 
 /// The parts of a project that belong to Kafka.
@@ -344,7 +346,7 @@ fn one(
             let same = cx.sources.text(*first) == cx.sources.text(*second) || written(first) == written(second);
             let mut finding =
                 Finding::new(Code::KL005, *second, format!("{name} is set twice for {service}; the last one wins"))
-                    .severity(cost::severity(!is_tuning(name)))
+                    .severity(ignored_setting_cost::severity(!is_tuning(name)))
                     .label(if same { "repeats the same value" } else { "overrides the earlier value" })
                     .related(*first, if same { "first defined here" } else { "this value is ignored" })
                     .help("Keep the entry that you want, and remove the other. Compose silently uses the last \

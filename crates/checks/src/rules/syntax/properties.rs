@@ -3,7 +3,7 @@
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
 use super::known_keys::{is_known, refuses, scopes};
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::catalog::ConfigType;
 use kraftlint_knowledge::kafka::placeholder;
@@ -43,7 +43,7 @@ fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
         after.key.slice(),
         format!("{key} is set more than once; the last one wins"),
     )
-    .severity(cost::severity(!cost::is_tuning(key)))
+    .severity(ignored_setting_cost::severity(!ignored_setting_cost::is_tuning(key)))
     .label(if same { "repeats the same value" } else { "set again here" })
     .related_value(before.key.slice(), if same { "first set here" } else { "this value is ignored" })
     .help("Keep the line that you want, and remove the rest. Kafka silently uses the last value.")

@@ -1,7 +1,7 @@
 //! What a variable without a value hides, so that the summary only names those that matter.
 
 use crate::base::prelude::*;
-use crate::base::wording::supply::holes;
+use crate::base::wording::gap_kinds::holes;
 use kraftlint_reading::compose::ComposeProblem;
 
 /// A variable of an application with one of these in its name is for its Kafka client.

@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use super::guard;
-use super::judgements::FoundingResults;
+use super::results::FoundingResults;
 use super::saved::{self, ShownBySource};
 use crate::base::check::Check;
-use crate::base::outcome::{FoundingOutcome, FoundingResult, FoundingRule, Inconclusive, InconclusiveReason};
+use crate::base::founding_rule::{
+    FoundingOutcome, FoundingResult, FoundingRule, Inconclusive, InconclusiveReason,
+};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FoundingCheck, Status};
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use crate::rules::files::partly_seen::reported::ReportedLines;
 use crate::rules::files::partly_seen::skipped;
 use crate::run::passes::unparsed::UnparsedFiles;
@@ -144,7 +146,7 @@ impl Judge<'_> {
             let mut judgement =
                 self.unparsed.gap(self.cx, cluster).and(self.without_suspicion(at, check)).and(judgement);
             if let Err(missing) = &mut judgement {
-                missing.kind = supply::at(self.cx, missing.place, missing.kind.clone());
+                missing.kind = gap_kinds::at(self.cx, missing.place, missing.kind.clone());
             }
             let saved_file = self.shown.needed_file(self.cx, cluster, check);
             if let Some(place) = saved_file {

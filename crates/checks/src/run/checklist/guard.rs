@@ -3,14 +3,14 @@
 //! A check compares what was read, and declares what it relies on. If a doubt
 //! touches that, the answer is "not known".
 
-use crate::base::outcome::{FixedMembers, FoundingContext, FoundingPremise, Inconclusive};
+use crate::base::founding_rule::{FixedMembers, FoundingContext, FoundingPremise, Inconclusive};
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::platform::reserved_keys;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use crate::run::checklist::barriers;
 use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim};
 
 const META: &str = "meta.properties";
 const CLUSTER_ID: &str = "cluster.id";
@@ -35,10 +35,10 @@ pub(super) fn pass(cx: &FoundingContext<'_>, reliance: &FoundingPremise) -> Resu
 /// Does the guard look at the value behind this doubt? If it passes then, the doubt is settled.
 pub(super) fn weighs(reliance: &FoundingPremise, doubt: &Doubt) -> bool {
     match (&doubt.about, doubt.subject.as_deref()) {
-        (DoubtAbout::Aspect(DoubtAspect::Settings), Some(key)) => {
+        (DoubtedClaim::Aspect(DoubtAspect::Settings), Some(key)) => {
             reliance.keys.contains(&"message.max.bytes") && is_message_size_limit(key)
         }
-        (DoubtAbout::Aspect(DoubtAspect::Files), Some(META)) => reliance.keys.contains(&CLUSTER_ID),
+        (DoubtedClaim::Aspect(DoubtAspect::Files), Some(META)) => reliance.keys.contains(&CLUSTER_ID),
         _ => false,
     }
 }
@@ -46,7 +46,7 @@ pub(super) fn weighs(reliance: &FoundingPremise, doubt: &Doubt) -> bool {
 impl Guard<'_> {
     /// What the check relies on, in words, if the doubt touches that.
     fn touched(&self, node: &Node, doubt: &Doubt) -> Option<String> {
-        let DoubtAbout::Aspect(aspect) = doubt.about else { return None };
+        let DoubtedClaim::Aspect(aspect) = doubt.about else { return None };
         let relies_on = |key: &str| self.reliance.keys.contains(&key) && self.may_change(node, key);
         let port = || Some(format!("port {} on {node}", self.port?));
 
@@ -88,7 +88,7 @@ impl Guard<'_> {
     /// An operator gives each further copy an id of its own.
     fn counts(&self, node: &Node) -> bool {
         match self.reliance.members {
-            _ if supply::is_left_to_operator(node, "node.id") || node.is_finished => false,
+            _ if gap_kinds::is_left_to_operator(node, "node.id") || node.is_finished => false,
             FixedMembers::Any => false,
             FixedMembers::Controllers => node.may_be_controller(),
             FixedMembers::All => true,
@@ -108,14 +108,14 @@ fn doubts(guard: &Guard<'_>, node: &Node) -> Option<Inconclusive> {
 fn may_format(cx: &FoundingContext<'_>, node: &Node, file: FileId) -> bool {
     let is_compared = cx.cluster.formats.iter().any(|format| cx.sources.origin(format.tool).file == file);
     let has_own =
-        !node.formats.is_empty() || !node.metas.is_empty() || supply::cluster_id(cx, node).is_some();
+        !node.formats.is_empty() || !node.metas.is_empty() || gap_kinds::cluster_id(cx, node).is_some();
     node.process.is_none() && !has_own && !is_compared && !cx.is_single_node()
 }
 
 /// Says how the doubt touches `thing`, and which kind of gap that is.
 fn explain(doubt: &Doubt, thing: &str) -> (String, GapKind) {
     let differs = format!("{thing} may differ from the files");
-    let is_about = |aspect| doubt.about == DoubtAbout::Aspect(aspect);
+    let is_about = |aspect| doubt.about == DoubtedClaim::Aspect(aspect);
     match doubt.cause {
         DoubtCause::Command | DoubtCause::Code if is_about(DoubtAspect::Ports) => {
             (differs, GapKind::PossibleBarrier)

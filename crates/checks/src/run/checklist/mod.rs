@@ -7,5 +7,5 @@
 pub(super) mod answers;
 pub(crate) mod barriers;
 mod guard;
-pub(super) mod judgements;
+pub(super) mod results;
 pub(super) mod saved;

@@ -1,6 +1,6 @@
 //! The answers that rest on the saved files of running nodes. They say so, and are not known once these files are out of date.
 
-use crate::base::outcome::{FoundingOutcome, FoundingResult, Inconclusive};
+use crate::base::founding_rule::{FoundingOutcome, FoundingResult, Inconclusive};
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 

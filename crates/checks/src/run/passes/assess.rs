@@ -32,7 +32,7 @@
 //! | `dotenv_examples::merge` | add, lower | it compares the assessed findings with and without the example of a missing `.env` |
 //! | `saved_files::judge`, `dispatch::search_states` | add | saved files and states must hide no finding in the other files |
 //! | `answers::of` | add | it reports why one of the six checks has no result, given all findings so far |
-//! | `odd_ones::find` | mark | the verdict, which comes next, must know which nodes are at fault |
+//! | `nodes_at_fault::find` | mark | the verdict, which comes next, must know which nodes are at fault |
 //! | `garbled::mark_typos` | hide, raise | the verdict, which comes just before, must see each problem in full |
 //! | `harmless::lower` | lower | it also comes after the verdict |
 //! | `dotenv_placeholders::gather` | merge, move, lower | it also comes after the verdict |
@@ -61,7 +61,7 @@ use super::consequences::{self, garbled};
 use super::unparsed::UnparsedFiles;
 use super::{blame, confidence, installer_placeholders};
 use crate::base::context::Context;
-use crate::base::context::health::ProblemCounts;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::finding::{Sink, refusal};
 use crate::rules::changes::kept_volumes;

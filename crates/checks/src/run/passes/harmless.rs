@@ -1,10 +1,10 @@
 //! A warning needs a consequence for this deployment. Without one, a finding is a hint that says why.
 
-use crate::base::diagnostic::traits::RuleTopic;
+use crate::base::diagnostic::rule_properties::RuleTopic;
 use crate::base::finding::{Correction, IntendedValue};
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
-use kraftlint_model::network::connections::audience::{self, ListenerAudience};
+use kraftlint_model::network::client_connections::audience::{self, ListenerAudience};
 
 const TEST_DATA: &str = "This is only a hint because the file is test data. To check it as a deployment, run kraftlint on its folder.";
 const ONE_MACHINE: &str =

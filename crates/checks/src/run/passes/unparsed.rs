@@ -1,7 +1,7 @@
 //! A file that does not parse is no fact. Any setting or node may be behind its error, so it only gets KL002.
 
 use crate::base::context::revision::Revision;
-use crate::base::outcome::Inconclusive;
+use crate::base::founding_rule::Inconclusive;
 use crate::base::platform::files::is_needed_by;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;

@@ -4,7 +4,7 @@
 //! A problem is worse if its effect is, if a warning has become an error, or if it concerns another voter. If the verdict on a
 //! cluster is worse, so are the problems that have led to that verdict.
 
-use crate::base::context::health::{ProblemSubject, TrackedProblem};
+use crate::base::context::problem_counts::{ProblemSubject, TrackedProblem};
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::report::{self, ClusterVerdict, Formation};

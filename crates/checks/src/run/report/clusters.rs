@@ -11,12 +11,11 @@ use crate::base::settings::Detail;
 use crate::rules::clients::constructor;
 use crate::rules::identity::cluster_ids;
 use crate::rules::startup::values::undecided;
-use crate::run::report::attendance;
-use crate::run::report::outside;
-use crate::run::report::routes::ReportedConnections;
+use crate::run::report::reported_connections::ReportedConnections;
+use crate::run::report::{missing_voters, outside_requirements};
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_knowledge::kafka::version::KafkaRelease;
-use kraftlint_model::network::links::ClusterLinks;
+use kraftlint_model::network::node_links::ClusterLinks;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget};
 use kraftlint_model::{InDeployment as _, LoadedModel, ReleaseEvidence, Table};
 use kraftlint_reading::source::Sources;
@@ -92,7 +91,7 @@ pub(crate) fn clusters(
         })
         .map(|(cluster, links)| report::Cluster {
             name: cluster.name.clone(),
-            complete: attendance::has_every_voter(model, cluster),
+            complete: missing_voters::has_every_voter(model, cluster),
             evidence: cluster.evidence.clone(),
             nodes: cluster
                 .nodes
@@ -194,7 +193,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     if wanted == Detail::Names {
         return named;
     }
-    let (undecided, outside) = (undecided(node), !outside::needs(node).is_empty());
+    let (undecided, outside) = (undecided(node), !outside_requirements::needs(node).is_empty());
     let verdict = |release: VersionSet| {
         let stops = refused.starts.is_some_and(|r| release.within(r));
         let config = match refused.config {

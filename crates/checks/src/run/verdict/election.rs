@@ -4,9 +4,9 @@
 //! node that nobody reaches can still win, and then nobody follows it. What the files do not show is taken to work.
 
 use super::fault::{self, FaultImpact, VerdictFault};
+use super::link_summary::{LinkState, SummarisedLink};
 use super::roster::{ClusterRoster, may_be_broker};
 use super::start;
-use super::wiring::{LinkState, SummarisedLink};
 use crate::base::lookups::founders;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;

@@ -1,12 +1,12 @@
 //! Applies the harm that a finding declares to the nodes of one cluster.
 
+use super::link_summary::LinkState;
 use super::roster::ClusterRoster;
 use super::start;
-use super::wiring::LinkState;
 use crate::base::lookups::calls::{CalledRole, NodeCall};
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use crate::rules::identity::cluster_ids::{as_stored, comparable, effective};
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 
@@ -253,7 +253,7 @@ fn camps(finding: &Finding, roster: &ClusterRoster<'_>) -> HashMap<NodeRef, Clus
         let id = effective(node);
         let is_unseen =
             id.is_some_and(|id| matches!(id.value, IdValue::Unknown)) && node.first_id().is_none();
-        let in_secret = || Some(as_stored(supply::secret_cluster_id(roster.cx, node)?.1, node.versions));
+        let in_secret = || Some(as_stored(gap_kinds::secret_cluster_id(roster.cx, node)?.1, node.versions));
         let camp = match id.and_then(|id| comparable(id, node.versions)).or_else(in_secret) {
             Some(value) => ClusterIdGroup::Written(value),
             None if !named.contains(&node.at) => continue,

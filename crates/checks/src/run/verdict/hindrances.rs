@@ -2,7 +2,7 @@
 
 use super::fault::{FaultImpact, VerdictFault, also_stopped};
 use super::roster::ClusterRoster;
-use crate::base::context::health::{NodeAbility, NodeHindrances};
+use crate::base::context::problem_counts::{NodeAbility, NodeHindrances};
 use crate::base::prelude::*;
 
 /// Counts each of the `faults` for the nodes that have it or suffer from it.

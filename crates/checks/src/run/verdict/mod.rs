@@ -10,15 +10,15 @@
 mod election;
 mod fault;
 mod hindrances;
+pub(crate) mod link_summary;
 mod roster;
 mod start;
 mod unseen;
-pub(crate) mod wiring;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::context::health::NodeHindrances;
+use crate::base::context::problem_counts::NodeHindrances;
 use crate::base::platform::operators::manager_of_quorum;
 use crate::base::prelude::*;
 use crate::base::report::{
@@ -33,8 +33,8 @@ use hindrances::add_hindrances;
 use kraftlint_knowledge::kafka::newer::NewerRelease;
 use kraftlint_model::mention::unmarked;
 use kraftlint_model::{Clusters, Table};
+use link_summary::LinkSummary;
 use roster::ClusterRoster;
-use wiring::LinkSummary;
 
 /// Adds the verdict and the fault tolerance to each reported cluster that has nodes. The clusters must already have the results of the
 /// six checks.

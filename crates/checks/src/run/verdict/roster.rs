@@ -1,6 +1,6 @@
 //! The nodes of the cluster that a verdict is about.
 
-use super::wiring::LinkSummary;
+use super::link_summary::LinkSummary;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 

@@ -1,14 +1,14 @@
 //! What the files leave open about a cluster that no finding speaks against.
 
+use super::link_summary::{LinkState, SummarisedLink};
 use super::roster::{ClusterRoster, may_be_broker};
-use super::wiring::{LinkState, SummarisedLink};
+use crate::base::founding_rule::{SERVERS, VOTERS};
 use crate::base::lookups::founders;
-use crate::base::outcome::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::report::{Answer, FateReason, FoundingCheck, Status};
-use crate::base::wording::supply::{self, is_left_to_operator};
+use crate::base::wording::gap_kinds::{self, is_left_to_operator};
 use crate::rules::startup::values::shows_all_settings;
-use crate::run::report::outside::{self, OutsideRequirement};
+use crate::run::report::outside_requirements::{self, OutsideRequirement};
 use crate::run::what_if::assumed_images::assumed_image;
 use kraftlint_knowledge::image::EntrypointFormatting;
 use kraftlint_knowledge::script::FormatCall;
@@ -31,7 +31,7 @@ pub(super) fn step(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Option<Fat
     let gap = |what, place, kind| FateReason::Gap {
         what,
         place: cx.sources.origin(place),
-        kind: supply::at(cx, place, kind),
+        kind: gap_kinds::at(cx, place, kind),
     };
     // An answer that is not known says more exactly what is missing.
     let mut of_quorum = answers.iter().filter(|one| one.status == Status::Unknown && !one.waits_for_fix);
@@ -94,22 +94,22 @@ pub(super) fn step(roster: &ClusterRoster<'_>, answers: &[Answer]) -> Option<Fat
 /// The first gap of a node with hidden settings: its reason, its place and its kind.
 fn first_hidden(cx: &Context<'_>, node: &Node) -> (String, Span, GapKind) {
     for setting in KEYS.iter().chain(&["node.id", "process.roles"]).filter_map(|key| node.settings.get(key)) {
-        if let Some(hole) = supply::holes(&setting.value).next() {
+        if let Some(hole) = gap_kinds::holes(&setting.value).next() {
             return (
                 format!("a part of {} is only filled in at deployment", setting.key()),
                 hole,
-                supply::value(cx, node, setting),
+                gap_kinds::value(cx, node, setting),
             );
         }
     }
-    if let Some(mount) = supply::missing_mount(cx, node) {
-        return (mount.why.clone(), mount.span, supply::of_gap(&mount));
+    if let Some(mount) = gap_kinds::missing_mount(cx, node) {
+        return (mount.why.clone(), mount.span, gap_kinds::of_gap(&mount));
     }
     let gap = node.incomplete.as_ref().map(|gap| gap.span).or(node.unknown_image);
     (
         "the server.properties that Kafka starts with is not in these files".to_owned(),
         gap.unwrap_or(node.anchor),
-        supply::settings(cx, node),
+        gap_kinds::settings(cx, node),
     )
 }
 
@@ -184,7 +184,7 @@ fn has_value_of_example(model: &Model, node: &Node) -> bool {
 pub(super) fn needs(roster: &ClusterRoster<'_>) -> Vec<(&'static str, Span)> {
     let mut all = Vec::new();
     for node in &roster.nodes {
-        for need in distinct(outside::needs(node)) {
+        for need in distinct(outside_requirements::needs(node)) {
             let what = match need {
                 OutsideRequirement::StrimziCertificates => continue,
                 OutsideRequirement::Certificates => "TLS certificates",
@@ -192,7 +192,7 @@ pub(super) fn needs(roster: &ClusterRoster<'_>) -> Vec<(&'static str, Span)> {
                 OutsideRequirement::Plugins => "plugins",
             };
             if all.iter().all(|(known, _)| *known != what) {
-                all.push((what, roster.cx.sources.origin(outside::place(node, need))));
+                all.push((what, roster.cx.sources.origin(outside_requirements::place(node, need))));
             }
         }
     }

@@ -2,10 +2,10 @@
 //!
 //! But the verdict must not say "should form if it works like Bitnami's" where Bitnami's would refuse the same files.
 
-use crate::base::outcome::{SERVERS, VOTERS};
+use crate::base::founding_rule::{SERVERS, VOTERS};
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use crate::run::dispatch;
 use crate::run::table::CHECKS;
 use kraftlint_model::LoadedModel;
@@ -21,9 +21,8 @@ pub(crate) fn assumed_image(node: &Node) -> Option<&'static str> {
         Some("bitnami") => Some("the image works like Bitnami's"),
         Some("confluent") => Some("the image works like Confluent's"),
         Some("apache") => Some("the image works like apache/kafka"),
-        _ => {
-            supply::has_mounted_settings(node).then_some("the image uses the mounted property file as it is")
-        }
+        _ => gap_kinds::has_mounted_settings(node)
+            .then_some("the image uses the mounted property file as it is"),
     }
 }
 

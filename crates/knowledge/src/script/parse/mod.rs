@@ -5,12 +5,12 @@
 //! uncertain.
 
 mod branch;
-mod calls;
 mod conditions;
 mod files;
+mod function_effects;
 mod functions;
 mod list;
-mod listing;
+mod loop_input;
 mod messages;
 mod numbers;
 mod output;

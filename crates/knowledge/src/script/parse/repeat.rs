@@ -4,7 +4,7 @@
 //! [`crate::script::ShellOptions`] asks for it, because most questions need each command once.
 
 use super::branch::OpenConditional;
-use super::listing::LoopInput;
+use super::loop_input::LoopInput;
 use super::state::ShellScopeKind;
 use super::word::WordBuilder;
 use super::{Parser, numbers};

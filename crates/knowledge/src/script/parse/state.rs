@@ -5,7 +5,7 @@ use super::messages::OutputBlocks;
 use kraftlint_reading::hash::{HashMap, HashSet};
 
 use super::MAX_DEPTH;
-use super::calls::FunctionEffects;
+use super::function_effects::FunctionEffects;
 use crate::script::effect::{FileEffect, effects};
 use crate::script::environment::{InheritedVariables, may_be_given};
 use crate::script::wrapper::{WrappedCommand, inner, is_name};

@@ -14,14 +14,14 @@ use super::sends::{SendingFiles, module_of};
 use super::spring::{self, KeyUse, SpringApplication, SpringKeyReaders, SpringRun};
 use super::target::{ProducerTarget, ProducerTargets};
 use super::topics;
-use crate::group::assign::beside;
+use crate::clusters::assign_clients::adjacent;
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::clients::size_limits::{
     DefaultProducer, ForeignKey, LikelyProducer, LikelyTopic, LimitUse, NamedSizeLimits, NearbyLimits,
     ProducerDoubt, ProducerReach,
 };
-use kraftlint_model::uncertainty::doubts::{self, Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{self, Doubt, DoubtedClaim};
 use kraftlint_model::{ClusterRef, Clusters, LooseLimit};
 
 #[derive(Default)]
@@ -268,7 +268,7 @@ impl<'m> Sorter<'m> {
             let doubt = if target.is_named {
                 takes_effect(mention)
             } else {
-                beside::doubt(self.sources.name(program.file), self.clusters)
+                adjacent::doubt(self.sources.name(program.file), self.clusters)
             };
             self.found.doubts.push((doubt, size.written.span()));
         }
@@ -508,7 +508,7 @@ fn loose(mention: &LimitMention) -> LooseLimit {
 fn takes_effect(mention: &LimitMention) -> Doubt {
     let key = mention.name.identifier();
     Doubt::assumed(
-        DoubtAbout::Together,
+        DoubtedClaim::Together,
         format!("kraftlint assumes that a Kafka producer uses this value of {key}."),
     )
 }

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::clues::OwnerClues;
 use super::programs::LimitedProgram;
-use crate::group::assign::by_folder::{advertises_localhost, has_own_machine, is_behind_service};
-use crate::group::assign::declared::DeclaredClusters;
-use crate::group::assign::unproven::UnprovenMatches;
+use crate::clusters::assign_clients::by_folder::{advertises_localhost, has_own_machine, is_behind_service};
+use crate::clusters::assign_clients::declared::DeclaredClusters;
+use crate::clusters::assign_clients::unproven::UnprovenMatches;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::hosted;
 use kraftlint_model::clients::size_limits::{ProducerDoubt, ProducerReach};

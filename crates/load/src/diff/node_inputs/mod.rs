@@ -38,7 +38,7 @@ pub(crate) fn collect(
     let opener = InputOpener::new(reader, model);
     let mut kubernetes = KubernetesInputs::new(&opener, model, objects, candidates);
 
-    let disk = LazyCell::new(|| host::disk::HostFiles::new(&opener, model));
+    let disk = LazyCell::new(|| host::host_files::HostFiles::new(&opener, model));
 
     let mut inputs = Vec::new();
     for node in &model.nodes {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::nearby::is_named_in;
-use super::reach::{self, ScriptNodeFinder};
+use super::script_nodes::{self, ScriptNodeFinder};
 use crate::shared::firewall::changes::{self, FirewallChange, FirewallStep};
 use crate::shared::firewall::{reloads, replay, tasks};
 use crate::shared::prelude::*;
@@ -41,7 +41,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
     for (candidate, file) in files {
         let Some(script) = commands(reader, candidate, *file) else { continue };
         let starts = script.commands.iter().any(starts_kafka);
-        scripts.push((reach::is_aside(reader, model, *file), *file, starts, Changes::new(&script)));
+        scripts.push((script_nodes::is_aside(reader, model, *file), *file, starts, Changes::new(&script)));
     }
     scripts.retain(|(.., changes)| !changes.steps.is_empty());
     // One in a folder such as `old` only counts for a machine that has no other.
@@ -125,7 +125,7 @@ fn commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Option<
         Role::Script
             if reader.script_mentions(file, &tasks::SIGNS) && !reader.in_containers.contains(&file) =>
         {
-            Some(reach::unrolled(reader, file))
+            Some(script_nodes::unrolled(reader, file))
         }
         Role::Yaml => {
             let lines = cloud_init::commands(reader, file, "kafka")?;

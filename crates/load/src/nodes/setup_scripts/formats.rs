@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::drawn_ids::{self, FormatRun};
 use super::nearby::is_named_in;
-use super::reach::{self, ScriptNodeFinder};
+use super::script_nodes::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
 use kraftlint_knowledge::script::FormatCall;
@@ -24,10 +24,10 @@ pub(crate) fn share(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clust
     for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
         let members = LazyCell::new(|| Members::new(model, cluster));
         for file in formatting_scripts(reader, model, cluster) {
-            let script = scripts.entry(file).or_insert_with(|| reach::unrolled(reader, file));
+            let script = scripts.entry(file).or_insert_with(|| script_nodes::unrolled(reader, file));
             let reached = reach.nodes(reader, file);
             let runs = runs(reader, &reached, &members, file, script);
-            let name = reach::below_setup(reader, model, file);
+            let name = script_nodes::below_setup(reader, model, file);
             for run in &runs {
                 let choice = Choice::of(script, run, &runs, narrowing_word(&name, &run.format));
                 run.nodes.iter().for_each(|node| by_node.add(node.at, choice.clone()));
@@ -122,7 +122,7 @@ fn runs<'r>(
     script: &'r Script,
 ) -> Vec<FormatRun<'r>> {
     let formats = script.formats();
-    let per_format = reached.len() * reach::PER_NODE + script.commands.len();
+    let per_format = reached.len() * script_nodes::PER_NODE + script.commands.len();
     if !reader.log.affords(file, formats.len() * per_format) {
         return Vec::new();
     }
@@ -154,10 +154,10 @@ fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &Format
         nodes.retain(|node| is_named_in(node, host));
     }
 
-    if !reach::keep_likeliest(sources, &mut nodes, config) {
+    if !script_nodes::keep_likeliest(sources, &mut nodes, config) {
         // Each host gets a copy of its file under this name.
-        reach::keep_role(&mut nodes, path::file_name(config));
-        nodes.retain(|_| reach::is_installed(config));
+        script_nodes::keep_role(&mut nodes, path::file_name(config));
+        nodes.retain(|_| script_nodes::is_installed(config));
     }
 
     // On one machine, one path is one file.

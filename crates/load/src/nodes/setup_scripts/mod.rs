@@ -8,5 +8,5 @@ pub(crate) mod firewalls;
 pub(crate) mod formats;
 mod nearby;
 pub(crate) mod other_files;
-mod reach;
+mod script_nodes;
 pub(crate) mod unit_ids;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::reach::{self, ScriptNodeFinder};
+use super::script_nodes::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
 use kraftlint_model::{OtherFile, ScriptFile};
 use kraftlint_reading::text::Holes as _;
@@ -32,7 +32,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
         let has_paths = script.is_for_kafka || reader.mentions(script.file, &[".properties"]);
         if has_paths
             && !reader.in_containers.contains(&script.file)
-            && !reach::is_aside(reader, model, script.file)
+            && !script_nodes::is_aside(reader, model, script.file)
         {
             collect(reader, &mut reach, script, &mut by_node);
         }
@@ -76,7 +76,7 @@ fn collect(
     }
     for path in formatted {
         let mut meant = nodes.clone();
-        reach::keep_likeliest(sources, &mut meant, path.as_str());
+        script_nodes::keep_likeliest(sources, &mut meant, path.as_str());
         meant.iter().for_each(|node| by_node.entry(node.at).or_default().own.push(path.clone()));
     }
 }
@@ -94,7 +94,7 @@ fn started_paths(reader: &Reader<'_>, script: &ScriptFile) -> Vec<Text> {
 
 /// Many files are called `server.properties`, so for those the folder must fit, too.
 fn is_file_of(sources: &Sources, written: &str, node: &Node) -> bool {
-    reach::likeness(sources, written, node) > usize::from(written.ends_with("/server.properties"))
+    script_nodes::likeness(sources, written, node) > usize::from(written.ends_with("/server.properties"))
 }
 
 /// Kafka's samples name no machine, and keep their data in `/tmp`.
@@ -122,7 +122,7 @@ fn other_file(sources: &Sources, node: &Node, paths: &Paths) -> Option<OtherFile
     let written = match paths.own.first() {
         // KL129 compares the commands of one script.
         Some(own) if node.starts.iter().any(|start| start.span.file == own.place().file) => return None,
-        Some(own) if reach::is_installed(own.as_str()) || own.as_str().contains("config/kraft/") => {
+        Some(own) if script_nodes::is_installed(own.as_str()) || own.as_str().contains("config/kraft/") => {
             own.clone()
         }
         _ if paths.starts_zookeeper_sample => beside_sample(sources, node, started)?,

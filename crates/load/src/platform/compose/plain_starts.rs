@@ -7,7 +7,7 @@ use crate::shared::compose::plain_values::{self, CallIndex, KnownStarts, PlainVa
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::stage::{ReplacedValues, Stage, StageKind};
-use kraftlint_model::uncertainty::doubts::DoubtAbout;
+use kraftlint_model::uncertainty::doubts::DoubtedClaim;
 use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 
 /// The name of its stage, or the end of that name if its files have several.
@@ -73,7 +73,7 @@ fn plain_start(
     usages.retain(|usage| usage.source != PlainValueSource::Nowhere && in_all.remove(usage.name.as_str()));
     let mut doubts =
         usages.iter().filter_map(|usage| starts.doubt(reader, index, usage, &first.project.env_files));
-    let is_suspect = doubts.any(|doubt| doubt.about == DoubtAbout::Replaced);
+    let is_suspect = doubts.any(|doubt| doubt.about == DoubtedClaim::Replaced);
 
     let mut start = ComposeStart {
         basis: StartEvidence::Plain,

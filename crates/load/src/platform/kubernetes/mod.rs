@@ -73,7 +73,7 @@ pub(crate) fn read(
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
     let mut objects = KubernetesObjects::decode(reader, candidates);
-    let mut ways = applied::ways::find(reader, candidates, &objects, &mut model.applied);
+    let mut ways = applied::routes::find(reader, candidates, &objects, &mut model.applied);
     let dropped = applied::dropped::find(reader, &mut model.applied);
     objects.leave_out(&dropped);
     ways.leave_out(&reader.sources, &dropped);

@@ -32,7 +32,7 @@ use crate::shared::files::load_log::LoadLog;
 use crate::shared::prelude::*;
 use kraftlint_model::files::note::FileNote;
 use kraftlint_model::files::selection::{ContradictingCopy, SetAside};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim};
 use servers::{FileVerdict, ServerFile, ServerFiles};
 
 /// What the later phases need to know of the decisions.
@@ -136,9 +136,9 @@ impl ServerFileSelection {
             );
             let doubts = &mut model.doubts;
             if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
-                doubts.add(Doubt::assumed(DoubtAbout::Note, text.clone()), [DoubtTarget::File(file)]);
+                doubts.add(Doubt::assumed(DoubtedClaim::Note, text.clone()), [DoubtTarget::File(file)]);
             }
-            doubts.add(Doubt::assumed(DoubtAbout::InUse, text), [DoubtTarget::File(file)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::InUse, text), [DoubtTarget::File(file)]);
         }
     }
 

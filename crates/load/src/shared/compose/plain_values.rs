@@ -16,7 +16,7 @@ use super::env_writers::WrittenVariables;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::variables_in;
 use crate::shared::shell::resolved::variables::CommandVariable;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 use kraftlint_reading::dotenv;
 
@@ -191,13 +191,13 @@ impl<'s> KnownStarts<'s> {
         let (about, why) = match effects.into_iter().min_by_key(|effect| effect.rank(is_suspect))? {
             Effect::Keeps => return None,
             Effect::LacksFile(file, absent) => {
-                (DoubtAbout::Placed, format!("{file} loads {absent} if it exists"))
+                (DoubtedClaim::Placed, format!("{file} loads {absent} if it exists"))
             }
             Effect::LoadsUnread(file) => {
-                (DoubtAbout::AsWritten, format!("{file} loads variables that were not read"))
+                (DoubtedClaim::AsWritten, format!("{file} loads variables that were not read"))
             }
             Effect::Replaces { file, .. } if is_suspect => return Some(replaced_by(name, file)),
-            Effect::Replaces { file, .. } => (DoubtAbout::AsWritten, format!("{file} sets it")),
+            Effect::Replaces { file, .. } => (DoubtedClaim::AsWritten, format!("{file} sets it")),
         };
         let text =
             format!("kraftlint assumes that {name} keeps this value, but {why}. Pass its value with --env.");
@@ -210,7 +210,7 @@ pub(crate) fn replaced_by(name: &str, file: &str) -> Doubt {
     let text = format!(
         "kraftlint assumes that someone also starts the project with this value of {name}, although {file} sets another. If nobody does, remove the value."
     );
-    Doubt::assumed(DoubtAbout::Replaced, text)
+    Doubt::assumed(DoubtedClaim::Replaced, text)
 }
 
 impl Effect<'_> {

@@ -1,6 +1,6 @@
 //! What source code, templates and the files of other programs do to a cluster. They are searched, not parsed.
 
-use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
 

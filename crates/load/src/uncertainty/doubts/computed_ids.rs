@@ -1,6 +1,6 @@
 //! Cluster ids that may not be the ones compared: each container computes its own, or a node is formatted twice.
 
-use super::notes::{DoubtCause, DoubtCollector};
+use super::collector::{DoubtCause, DoubtCollector};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 

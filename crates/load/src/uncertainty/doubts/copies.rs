@@ -1,6 +1,6 @@
 //! Nodes that run once on each machine.
 
-use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields::at;
 

@@ -1,6 +1,6 @@
 //! Firewalls of machines and clouds that were not followed. Their rules are not read.
 
-use super::notes::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;
 use kraftlint_reading::source::role_of;

@@ -1,5 +1,5 @@
 //! Finds *doubts*: reasons why the running cluster may differ from its files, such as a `kubectl scale` command. `platform`, `select`,
-//! `group`, `size_limits` and `partial_input` add the doubts that only they can see.
+//! `clusters`, `size_limits` and `partial_input` add the doubts that only they can see.
 //!
 //! Text without an effect raises no doubt: comments, descriptions, labels, annotations, schemas, and output to the terminal or a log.
 //! Output to another file, a pipe or a variable does. In YAML for unknown tools, only commands, variables and sections for Kafka are
@@ -7,11 +7,11 @@
 
 mod assumed;
 mod code;
+mod collector;
 mod computed_ids;
 mod copies;
 mod firewalls;
 mod keys;
-mod notes;
 mod other_tools;
 mod policies;
 mod programs;
@@ -24,10 +24,10 @@ mod variables;
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
+use collector::DoubtCollector;
 use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
 use kraftlint_model::{Clusters, DoubtAspect};
 use kraftlint_reading::budget::{Budget, beyond};
-use notes::DoubtCollector;
 
 /// An answer names the first doubt that concerns it, so the plainest come first.
 const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[

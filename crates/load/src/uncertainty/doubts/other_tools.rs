@@ -1,6 +1,6 @@
 //! The keys of the founding checks in files for Terraform, Vagrant, cloud-init and other tools without a reader.
 
-use super::notes::{DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtCause, DoubtCollector, DoubtReach};
 use super::{firewalls, keys, policies, variables};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;

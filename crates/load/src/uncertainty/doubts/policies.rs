@@ -1,6 +1,6 @@
 //! Policies of Cilium, Calico, Istio and others. Only the pods that they select are read, and not their rules.
 
-use super::notes::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kafka::mention::says_kafka;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim};
 use kraftlint_model::{DeploymentRef, DoubtAspect, NetworkStack, Platform, ResolvedHost};
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
@@ -113,7 +113,7 @@ fn compose_files(model: &Model) -> HashSet<FileId> {
 fn platform_of(doubt: &Doubt, objects: &KubernetesObjects, compose_files: &HashSet<FileId>) -> DoubtReach {
     let is_local = matches!(
         doubt.about,
-        DoubtAbout::Aspect(
+        DoubtedClaim::Aspect(
             DoubtAspect::Settings | DoubtAspect::Files | DoubtAspect::Owners | DoubtAspect::Modes
         )
     );

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
 

@@ -1,6 +1,6 @@
 //! Clusters of Confluent's operator that span several sites. There the user chooses the ids and the voters, site by site.
 
-use super::notes::{DoubtCause, DoubtCollector};
+use super::collector::{DoubtCause, DoubtCollector};
 use kraftlint_model::Operator;
 
 const OFFSET: &str = "platform.confluent.io/broker-id-offset";

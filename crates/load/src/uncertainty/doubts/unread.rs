@@ -2,7 +2,7 @@
 //!
 //! A chart beside a compose file is another way to run Kafka, so the kind of the file decides.
 
-use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_model::files::selection::OverlookedSettings;
 use kraftlint_model::{ResolvedHost, UnreadDeployment, UnreadKind};

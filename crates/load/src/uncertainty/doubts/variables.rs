@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::compose::compose_calls::{RoutineAction, RoutineCalls};
 use crate::shared::compose::env_writers::may_write_env_file;
 use crate::shared::prelude::*;

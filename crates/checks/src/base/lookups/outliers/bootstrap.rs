@@ -3,11 +3,11 @@
 use super::majority::have;
 use super::outlier::{ComparableNodes, IntendedPart, Outlier};
 use super::quorum_list::{AgreedEntry, QuorumList};
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::dynamic_quorum::{SERVERS, bootstrap_servers};
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::voter::{self, BootstrapServer};
-use kraftlint_model::network::links::{ClusterLinks, NodeLink};
+use kraftlint_model::network::node_links::{ClusterLinks, NodeLink};
 
 pub(super) fn find<'m>(peers: &ComparableNodes<'_, 'm>) -> Vec<Outlier<'m>> {
     let usual = QuorumList::bootstrap_servers(peers).entries;

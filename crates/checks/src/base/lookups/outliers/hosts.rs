@@ -6,7 +6,7 @@ use super::outlier::{
     names_no_machine, without_domain,
 };
 use super::seats::VoterSeats;
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::prelude::*;
 use kraftlint_knowledge::spelling::is_near;
 

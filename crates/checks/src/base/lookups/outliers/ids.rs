@@ -4,7 +4,7 @@ use super::majority::Majority;
 use super::outlier::{ComparableNodes, IntendedPart, Outlier, roles};
 use super::saved::id_on_disk;
 use super::seats::{SeatEvidence, VoterSeats};
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::voter_lists::{free_id, lists_id_twice};
 use crate::base::prelude::*;
 

@@ -20,7 +20,7 @@ pub(crate) mod saved;
 mod seats;
 mod voters;
 
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::voter_lists;
 use crate::base::prelude::*;
 use outlier::{ComparableNodes, EarlierIds, Outlier};

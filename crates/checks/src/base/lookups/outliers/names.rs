@@ -6,7 +6,7 @@ use super::name_sets::{CONTROLLER, INTER_BROKER, KEYS, MAP, NameSets, written_na
 use super::outlier::{ADVERTISED, ComparableNodes, IntendedPart, LISTENERS, Outlier, roles};
 use super::seats::VoterSeats;
 use crate::base::advice::listener_plan::own_voter_port;
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::voter_lists::is_listed_as_controller;
 use crate::base::prelude::*;
 use kraftlint_model::InterBroker;

@@ -1,8 +1,8 @@
 //! A row of the table, and the nodes that it is worked out from.
 
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::prelude::*;
-use crate::base::wording::supply::is_left_to_operator;
+use crate::base::wording::gap_kinds::is_left_to_operator;
 
 pub(super) const LISTENERS: &str = "listeners";
 pub(super) const ADVERTISED: &str = "advertised.listeners";

@@ -3,7 +3,7 @@
 use super::majority::have;
 use super::outlier::{ADVERTISED, ComparableNodes, IntendedPart, LISTENERS, Outlier};
 use super::seats::VoterSeats;
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::prelude::*;
 
 /// A listener, and an address at which others look for it.

@@ -4,7 +4,7 @@ use super::majority::Majority;
 use super::outlier::ComparableNodes;
 use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkAddress, asked, initial};
+use kraftlint_model::network::node_links::{LinkAddress, initial_voters, link_address};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct AgreedEntry<'m> {
@@ -59,7 +59,7 @@ impl<'m> QuorumList<'m> {
     }
 
     fn initial_controllers(peers: &ComparableNodes<'_, 'm>) -> Option<QuorumList<'m>> {
-        let lists = Vec::from_iter(peers.iter().filter_map(|node| initial::entries(node)));
+        let lists = Vec::from_iter(peers.iter().filter_map(|node| initial_voters::entries(node)));
         let entry = |one: &LinkAddress<'m>| AgreedEntry { id: one.id, host: one.host(), port: one.port() };
         let [entries] =
             distinct(lists.iter().map(|list| distinct(list.iter().map(entry)))).try_into().ok()?;
@@ -69,9 +69,11 @@ impl<'m> QuorumList<'m> {
 
     /// The addresses that more than half of the nodes have.
     pub(super) fn bootstrap_servers(peers: &ComparableNodes<'_, 'm>) -> QuorumList<'m> {
-        let lists = Vec::from_iter(peers.iter().filter_map(asked::all));
+        let lists = Vec::from_iter(peers.iter().filter_map(link_address::all));
         let mut votes = Groups::default();
-        for one in lists.iter().flatten().filter(|one| one.source == asked::AddressSource::BootstrapServer) {
+        for one in
+            lists.iter().flatten().filter(|one| one.source == link_address::AddressSource::BootstrapServer)
+        {
             votes.add(AgreedEntry { id: None, host: one.host(), port: one.port() }, ());
         }
 

@@ -1,7 +1,7 @@
 //! A disk or a saved state outvotes the files.
 
 use super::outlier::{ComparableNodes, IntendedPart, Outlier};
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::prelude::*;
 use kraftlint_model::snapshots::cluster_state::address_of;
 use kraftlint_reading::state::ClusterState;

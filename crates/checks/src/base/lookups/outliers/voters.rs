@@ -4,7 +4,7 @@ use super::difference::{VoterListDifference, agree, differences, printable};
 use super::majority::{Majority, have};
 use super::outlier::{ComparableNodes, IntendedPart, Outlier, may_be_one_host, names_no_machine, roles};
 use super::reference::{self, EntryEvidence};
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::dynamic_quorum::VOTERS;
 use crate::base::lookups::voter_lists::{NodeWithVoters, agreed_voters, is_on_loopback};
 use crate::base::prelude::*;

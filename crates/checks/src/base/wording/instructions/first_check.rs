@@ -8,7 +8,7 @@ use crate::base::changes::order::{RolloutOrder, SpecialNodes};
 use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
 use crate::base::platform::data_loss_on_restart::is_erased_by_restart;
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use crate::base::wording::kafka_steps::{KafkaSteps, lacks_quorum_tool, list_lags, tools_among};
 
 const WITH_CP_ANSIBLE: &str = "If some nodes are down, first update those together: run the playbook with `--limit HOSTS -e \

@@ -3,7 +3,7 @@
 use crate::base::context::revision::Revision;
 use crate::base::prelude::*;
 use crate::base::wording::command::argument;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use crate::base::wording::kafka_steps::has_format_step;
 use kraftlint_knowledge::script::{self, FormatCall, FormatClusterId, harm};
 use kraftlint_model::ScriptFile;

@@ -8,7 +8,7 @@ use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
 use crate::base::wording::apply::{uses_compose, with_cp_ansible};
 use crate::base::wording::command::argument;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use crate::base::wording::kafka_steps::{IF_USED_BEFORE, KafkaSteps};
 use crate::base::wording::stack::{STOP_SERVICE, deploy_stack, place_of};
 use crate::base::wording::start_variables::NodeStarts;

@@ -11,7 +11,7 @@ mod topic_ids;
 use super::applier::ApplyTool;
 use super::apply;
 use super::command::{argument, explained, kubectl};
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use super::kafka_steps::KafkaSteps;
 use super::target::namespace;
 use crate::base::changes::order::RolloutOrder;

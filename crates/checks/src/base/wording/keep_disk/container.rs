@@ -2,7 +2,7 @@
 
 use super::data::KeptDirectories;
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 
 /// Docker gives a new volume to root unless the image has a folder at its path, and Kafka does not run as
 /// root. So the data goes to the folder that the image provides.

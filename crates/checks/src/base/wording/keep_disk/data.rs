@@ -4,7 +4,7 @@ use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use kraftlint_knowledge::image::DataKind;
 use kraftlint_model::storage::mounts::is_at_or_below;
 

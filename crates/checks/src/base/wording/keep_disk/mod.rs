@@ -4,7 +4,7 @@ mod container;
 mod data;
 mod pod;
 
-use super::form::ConfigForm;
+use super::config_form::ConfigForm;
 use crate::base::advice::existing_data::COPY_DATA;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;

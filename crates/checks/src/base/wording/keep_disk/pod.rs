@@ -2,7 +2,7 @@
 
 use super::data::KeptDirectories;
 use crate::base::prelude::*;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use kraftlint_model::{Pod, PodVolume, VolumeSource};
 
 const CLAIM_SPEC: &str = "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}";

@@ -1,12 +1,12 @@
 //! Which tools to ask about a cluster, and at which address.
 
-use super::entrance::ToolBroker;
 use super::preamble::{StatePreamble, is_name};
+use super::tool_broker::ToolBroker;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::Secrets;
 use crate::base::prelude::*;
 use crate::base::shell_word::quoted;
-use crate::base::wording::form::ConfigForm;
+use crate::base::wording::config_form::ConfigForm;
 use crate::base::wording::tools::{is_made_up, is_open};
 
 struct Question {

@@ -3,7 +3,7 @@
 use super::Look;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::audience::ListenerAudience;
+use kraftlint_model::network::client_connections::audience::ListenerAudience;
 
 impl<'m> Look<'_, 'm> {
     /// KL228: a container's id as host name, advertised to clients that connect through a published port.

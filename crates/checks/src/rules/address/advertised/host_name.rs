@@ -6,7 +6,7 @@ use crate::base::english::own_address;
 use crate::base::prelude::*;
 use crate::base::wording::container::PlatformWording;
 use crate::rules::address::for_others;
-use kraftlint_model::network::links::LinkBarrier;
+use kraftlint_model::network::node_links::LinkBarrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL227: a listener that is there for the host, with a name for containers. The host may have that name in `/etc/hosts`.

@@ -5,8 +5,8 @@ use crate::base::english::own_address;
 use crate::base::prelude::*;
 use crate::rules::address::{only_exposed, only_inner_published, publish_fix};
 use kraftlint_model::is_local;
-use kraftlint_model::network::connections::on_port;
-use kraftlint_model::network::links::LinkBarrier;
+use kraftlint_model::network::client_connections::on_port;
+use kraftlint_model::network::node_links::LinkBarrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL226, KL241: the host's address, with a port that does not lead to the listener.

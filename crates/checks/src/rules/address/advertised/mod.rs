@@ -14,7 +14,7 @@ use super::{mixed_up, moved_port};
 use crate::base::faults::misspelt_host;
 use crate::base::lookups::projects::{NodeProjects, in_one_project};
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, LinkOutcome};
+use kraftlint_model::network::node_links::{LinkBarrier, LinkOutcome};
 use own_port::unopened_port;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

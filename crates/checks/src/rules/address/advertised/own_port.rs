@@ -3,8 +3,8 @@
 use super::Look;
 use crate::base::english::own_address;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, on_port};
-use kraftlint_model::network::links::LinkBarrier;
+use kraftlint_model::network::client_connections::{AddressTarget, on_port};
+use kraftlint_model::network::node_links::LinkBarrier;
 
 impl<'m> Look<'_, 'm> {
     /// KL226: the node's own name, with a port that it does not open.

@@ -11,14 +11,14 @@ use std::collections::BTreeMap;
 
 use super::firewall;
 use crate::base::finding::alike;
-use crate::base::lookups::dynamic_quorum;
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
     FoundingRule, Inconclusive, SERVERS, USES_ZOOKEEPER, VOTERS, does_not_apply,
 };
+use crate::base::lookups::dynamic_quorum;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
-use kraftlint_model::network::links::{LinkBarrier, LinkOutcome, NodeLink, UnknownRoute};
+use crate::base::wording::gap_kinds;
+use kraftlint_model::network::node_links::{LinkBarrier, LinkOutcome, NodeLink, UnknownRoute};
 
 const NAMES: &str = "controller.listener.names";
 
@@ -140,7 +140,7 @@ fn has_open_port(cx: &FoundingContext<'_>, link: &NodeLink<'_>) -> Result<(), In
             Inconclusive::to_supply(
                 format!("the ports that {to} publishes are not known"),
                 place,
-                supply::ports(cx, to),
+                gap_kinds::ports(cx, to),
             )
         }
         LinkOutcome::Unknown(UnknownRoute::Forwarded) => {

@@ -1,10 +1,10 @@
 //! Why the controller port is open, for the row of a check that holds.
 
-use crate::base::outcome::FoundingContext;
+use crate::base::founding_rule::FoundingContext;
 use crate::base::prelude::*;
 use crate::base::wording::open_port::shared_network;
 use crate::rules::address::published_ports::is_open_without_login;
-use kraftlint_model::network::links::{LinkOutcome, NodeLink};
+use kraftlint_model::network::node_links::{LinkOutcome, NodeLink};
 
 pub(super) fn why_open(cx: &FoundingContext<'_>) -> String {
     let links = between_nodes(cx);

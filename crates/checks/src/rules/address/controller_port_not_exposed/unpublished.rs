@@ -8,7 +8,7 @@ use crate::base::prelude::*;
 use crate::rules::address::only_exposed;
 use crate::rules::address::publish_fix::publish;
 use kraftlint_model::is_local;
-use kraftlint_model::network::links::{AddressSource, LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{AddressSource, LinkBarrier, NodeLink};
 
 const KEYS: [&str; 2] = ["ports", "controller.quorum.voters"];
 

@@ -10,7 +10,7 @@ use crate::base::changes::view::NodePair;
 use crate::base::platform::data_loss_on_restart::is_meant_to_last;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::listener::PROTOCOLS;
-use kraftlint_model::network::connections;
+use kraftlint_model::network::client_connections;
 use loss::ListenerLoss;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         pair.old.serves_clients() && pair.new.serves_clients() && is_meant_to_last(&cx.before.model, pair.old)
     });
 
-    let clients = connections::of(&cx.before.model, cx.old_cluster);
+    let clients = client_connections::of(&cx.before.model, cx.old_cluster);
     let is_alone = cx.old_cluster.complete && cx.earlier().filter(|old| old.serves_clients()).count() == 1;
     let judge = Judge { cx, clients, is_alone };
 

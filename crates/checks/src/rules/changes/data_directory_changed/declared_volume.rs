@@ -4,14 +4,14 @@ use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::undo::EVEN_AS_UNDO;
 use kraftlint_knowledge::image::dockerfile;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::disks::DataDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
     let NodePair { old, new } = pair;
     let (declared, process) = (dockerfile::volumes(new.built.as_ref()?), cx.process_of(new)?);
     let is_covered =
-        |dir: &DataDir<'_>| dir.lasts() && matches!(new.keeper(process, dir.path), DirectoryKeeper::Image);
+        |dir: &DataDir<'_>| dir.lasts() && matches!(new.keeper(process, dir.path), DirectoryBacking::Image);
     let dir = cx.changed_dirs(pair).lost.into_iter().find(is_covered)?;
 
     let (folder, mount) = (new.image_volume_at(dir.path)?, process.mount_at(dir.path)?);

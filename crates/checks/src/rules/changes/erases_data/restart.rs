@@ -5,7 +5,7 @@
 
 use crate::base::changes::transition::ClusterTransition;
 use crate::base::changes::view::{NodePair, has_partitions};
-use crate::base::context::health::ProblemCounts;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::platform::data_loss_on_restart::{is_erased_by_restart, leaves_container_data};

@@ -11,7 +11,7 @@ use crate::base::prelude::*;
 use crate::base::wording::repair_page::{LONE_VOTER, ONE_QUORUM};
 use crate::rules::changes::advice::{full_stop, tools_before};
 use crate::rules::changes::repairs::{RepairedNodes, stores_voters};
-use kraftlint_model::network::links::initial;
+use kraftlint_model::network::node_links::initial_voters;
 
 /// The disks of a dynamic quorum keep the voters that they were formatted with.
 pub(super) fn first_voters(cx: &OneChange<'_>, repairs: &RepairedNodes) -> Option<Finding> {
@@ -154,7 +154,7 @@ fn keep_disks(cx: &OneChange<'_>, leader: NodePair<'_>) -> Vec<Advice> {
 
 /// Did the other initial controllers have a majority, while `stray` ran by itself?
 fn elect_without(cx: &OneChange<'_>, stray: &Node) -> bool {
-    let listed = |old| Some(initial::entries(old)?.len());
+    let listed = |old| Some(initial_voters::entries(old)?.len());
     let others = Vec::from_iter(cx.earlier().filter(|old| *old != stray).filter_map(listed));
     others.first().is_some_and(|voters| 2 * others.len() > *voters) && steps::is_dynamic_voter(stray)
 }

@@ -4,7 +4,7 @@ use super::peer::CallingNode;
 use crate::base::changes::transition::ClusterTransition;
 use crate::base::lookups::calls::CalledRole;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{AddressSource, ClusterLinks, NodeLink};
+use kraftlint_model::network::node_links::{AddressSource, ClusterLinks, NodeLink};
 
 /// The blocked links of one cluster, by the refs of the earlier revision.
 #[derive(Default)]

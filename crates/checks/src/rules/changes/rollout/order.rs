@@ -4,7 +4,7 @@ use super::copies;
 use crate::base::changes::order::{MovedLog, RolloutOrder, SpecialNodes};
 use crate::base::changes::transition::ClusterTransition;
 use crate::base::changes::view::NodePair;
-use crate::base::context::health::NodeAbility;
+use crate::base::context::problem_counts::NodeAbility;
 use crate::base::context::revision::Revision;
 use crate::base::lookups::dynamic_quorum::bootstrap_servers;
 use crate::base::platform::data_loss_on_restart::is_erased_by_restart;

@@ -7,7 +7,7 @@ use crate::base::platform::kubernetes::service_names::other_namespace;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::names_servers;
 use kraftlint_model::Networking;
-use kraftlint_model::network::connections::{
+use kraftlint_model::network::client_connections::{
     AddressTarget, AdvertisedTarget, AnsweringListener, CallerLocation,
 };
 

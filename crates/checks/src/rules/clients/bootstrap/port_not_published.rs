@@ -1,7 +1,7 @@
 //! KL801: a program on the host that asks `localhost` for a port that a broker only has inside its container.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::AddressTarget;
+use kraftlint_model::network::client_connections::AddressTarget;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();

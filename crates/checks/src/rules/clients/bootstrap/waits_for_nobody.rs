@@ -3,7 +3,7 @@
 use crate::base::lookups::health_target::asked;
 use crate::base::lookups::jvm;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::network::client_connections::{AddressTarget, on_port};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, _) in cx.processes() {

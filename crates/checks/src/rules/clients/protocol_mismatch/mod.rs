@@ -6,7 +6,7 @@ mod without_address;
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::login::{self, ConnectionCredentials, DecidedBy, LoginPart};
-use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::network::client_connections::CallerLocation;
 use kraftlint_model::{LoginRefusal, LoginResult, RejectedLoginPart, SaslLogin};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -90,7 +90,10 @@ fn protocol(
     let name = caller_of(connection);
     // The check of Strimzi's resources reports this, and points to the listener there.
     if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.is_at(connection.asked.as_str()))
-        && matches!(connection.place, kraftlint_model::network::connections::CallerLocation::Container(_))
+        && matches!(
+            connection.place,
+            kraftlint_model::network::client_connections::CallerLocation::Container(_)
+        )
     {
         return None;
     }

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_model::network::connections::{AddressTarget, AnsweringListener, CallerLocation};
+use kraftlint_model::network::client_connections::{AddressTarget, AnsweringListener, CallerLocation};
 
 /// One finding for each such file, if `refused` has one for all of its possible connections.
 pub(super) fn check(

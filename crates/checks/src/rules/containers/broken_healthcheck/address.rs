@@ -3,7 +3,7 @@
 use super::checked::CheckedNode;
 use crate::base::lookups::health_target::{HealthCheckTarget, asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, AnsweringListener, WantedRole, on_port};
+use kraftlint_model::network::client_connections::{AddressTarget, AnsweringListener, WantedRole, on_port};
 
 const ZOOKEEPER: u16 = 2181;
 

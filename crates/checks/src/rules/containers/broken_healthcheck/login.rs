@@ -3,7 +3,7 @@
 use super::checked::CheckedNode;
 use crate::base::lookups::health_target::{asked, tool};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::on_port;
+use kraftlint_model::network::client_connections::on_port;
 
 pub(super) fn missing(checked: &CheckedNode<'_>, command: &Command) -> Option<Finding> {
     let (node, tool) = (checked.node, tool(command)?);

@@ -6,7 +6,7 @@ use std::cell::LazyCell;
 
 use crate::base::lookups::jaas_file::needed_jaas_file;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use kraftlint_model::{MissingFileFacts, Table};
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::container::MountKind;
@@ -123,7 +123,7 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
     if finding.current_severity() == Severity::Info {
         finding.gap = Some(match absent.sample {
             Some(example) if path::file_name(path) == ".env" => GapKind::MissingDotenv(example),
-            _ => supply::at(cx, span, supply::missing_file(path)),
+            _ => gap_kinds::at(cx, span, gap_kinds::missing_file(path)),
         });
     }
     finding

@@ -8,7 +8,7 @@ pub(super) mod set_aside;
 mod values;
 
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::gap::{GapCause, InputGap};
@@ -67,7 +67,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             }
 
             let Some(gap) = node.owners_gap() else { continue };
-            if supply::has_operator_defaults(cx, node) || !reported.insert(gap.span) {
+            if gap_kinds::has_operator_defaults(cx, node) || !reported.insert(gap.span) {
                 continue;
             }
             if gap.span == node.anchor
@@ -78,24 +78,25 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
                 continue;
             }
             let why =
-                if gap.span == node.anchor && supply::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
+                if gap.span == node.anchor && gap_kinds::lacks_image(cx, node) { NO_IMAGE } else { &gap.why };
             let exact =
                 placeholder(cx, node, gap).map(|text| format!("a line contains the placeholder `{text}`"));
-            let (name, kind) = (mention(cx.model.workload_name(node)), supply::settings(cx, node));
-            let message =
-                match supply::missing_mount(cx, node).filter(|_| matches!(kind, GapKind::MissingFile(_))) {
-                    Some(InputGap { why: missing, .. }) => {
-                        format!("{missing}, so some settings of {name} are not known")
-                    }
-                    None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
-                };
+            let (name, kind) = (mention(cx.model.workload_name(node)), gap_kinds::settings(cx, node));
+            let message = match gap_kinds::missing_mount(cx, node)
+                .filter(|_| matches!(kind, GapKind::MissingFile(_)))
+            {
+                Some(InputGap { why: missing, .. }) => {
+                    format!("{missing}, so some settings of {name} are not known")
+                }
+                None => may_have_more(&name, exact.as_deref().unwrap_or(why)),
+            };
             out.push(skipped(gap.span, message, kind).node(node).cluster(at));
         }
     }
 
     out.extend(images.into_values().filter_map(|nodes| unknown_image(cx, &nodes)));
     for ((why, ..), nodes) in implied {
-        out.extend(of_nodes(cx, &nodes, supply::settings, |names| may_have_more(&names, why)));
+        out.extend(of_nodes(cx, &nodes, gap_kinds::settings, |names| may_have_more(&names, why)));
     }
 }
 
@@ -106,8 +107,9 @@ fn placeholder(cx: &Context<'_>, node: &Node, gap: &InputGap) -> Option<String> 
         return None;
     }
     let harmless = node.settings.iter().filter(|setting| !is_secret_key(setting.key()));
-    let hole =
-        harmless.flat_map(|setting| supply::holes(&setting.value)).find(|hole| gap.span.contains(*hole))?;
+    let hole = harmless
+        .flat_map(|setting| gap_kinds::holes(&setting.value))
+        .find(|hole| gap.span.contains(*hole))?;
 
     let text = cx.sources.text(hole);
     let name = text.trim_matches(['<', '>', '$', '{', '}', '[', ']', '%', '@']);
@@ -126,7 +128,7 @@ fn may_have_more(names: &str, why: &str) -> String {
 fn in_deployment(problem: &ComposeProblem, reported: &HashSet<Span>) -> Option<Finding> {
     Some(match problem {
         ComposeProblem::NotSeen(gap) if !reported.contains(&gap.span) => {
-            skipped(gap.span, format!("not checked: {}", gap.why), supply::of_gap(gap))
+            skipped(gap.span, format!("not checked: {}", gap.why), gap_kinds::of_gap(gap))
         }
         ComposeProblem::Unreadable {
             asked: Some(span),
@@ -135,7 +137,7 @@ fn in_deployment(problem: &ComposeProblem, reported: &HashSet<Span>) -> Option<F
         } => skipped(*span, format!("{path} was not read: {reason}"), GapKind::SettingsElsewhere),
         ComposeProblem::MissingReference { span, path, what } if !reported.contains(span) => {
             let message = format!("the {what} {path} does not exist, so its settings are unknown");
-            skipped(*span, message, supply::missing_file(path))
+            skipped(*span, message, gap_kinds::missing_file(path))
         }
         _ => return None,
     })
@@ -147,7 +149,7 @@ fn in_other_file(cx: &WholeRun<'_>, problem: &ComposeProblem) -> Option<Finding>
     Some(match problem {
         ComposeProblem::NotSeen(gap) => {
             let kind = match gap.cause {
-                GapCause::StartScript | GapCause::ClientOfPlaybook => supply::of_gap(gap),
+                GapCause::StartScript | GapCause::ClientOfPlaybook => gap_kinds::of_gap(gap),
                 _ => GapKind::UnreadFile(gap.why.clone()),
             };
             skipped(gap.span, format!("not checked: {}", gap.why), kind)
@@ -178,7 +180,7 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
     let read_as = match first.image.facts.name() {
         Some(style) => format!("it works like the {style} image"),
-        None if supply::has_mounted_settings(first) => {
+        None if gap_kinds::has_mounted_settings(first) => {
             "it uses the mounted property file as it is".to_owned()
         }
         None => "it converts KAFKA_* variables to Kafka settings in the usual way".to_owned(),
@@ -192,7 +194,7 @@ fn unknown_image(cx: &Context<'_>, nodes: &[Place<'_>]) -> Option<Finding> {
     let message = |names: String| {
         format!("kraftlint does not know the image used by {names}{name}, and assumes that {read_as}")
     };
-    let mut finding = of_nodes(cx, nodes, supply::image, message)?.label("unknown image");
+    let mut finding = of_nodes(cx, nodes, gap_kinds::image, message)?.label("unknown image");
     if matches!(finding.gap, Some(GapKind::UnsetVariables(_))) {
         finding = finding.needs(ProgramOption::Env);
     }

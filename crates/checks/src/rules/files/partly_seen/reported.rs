@@ -2,7 +2,7 @@
 
 use super::values;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 
 /// Their lines. A comment accepts all gaps of a line, and none of the next.
 #[derive(Default)]
@@ -40,5 +40,5 @@ fn explained_holes(node: &Node) -> impl Iterator<Item = Span> {
         has_open_file && matches!(own.origin, SettingOrigin::File | SettingOrigin::Image)
     };
     let settings = node.settings.iter().filter(is_in_file).chain(values::compared(node));
-    settings.flat_map(|setting| supply::holes(&setting.value))
+    settings.flat_map(|setting| gap_kinds::holes(&setting.value))
 }

@@ -1,7 +1,7 @@
 //! KL903 for a sample, a backup or any other settings that may be a node after all.
 
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings, SetAside};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -28,9 +28,10 @@ fn overlooked(
         OverlookedReason::WindowsScript => return windows_script(*place),
         OverlookedReason::Command => ("its command does not seem to start Kafka", GapKind::StartScript),
         OverlookedReason::IgnoredByImage => ("its image does not read them", GapKind::FileInImage),
-        OverlookedReason::UnknownImage => {
-            ("kraftlint cannot tell what its image does with them", supply::image_of_container(cx, container))
-        }
+        OverlookedReason::UnknownImage => (
+            "kraftlint cannot tell what its image does with them",
+            gap_kinds::image_of_container(cx, container),
+        ),
         OverlookedReason::UnknownUse => ("kraftlint cannot tell how they are used", GapKind::SkippedFile),
     };
 
@@ -38,7 +39,7 @@ fn overlooked(
     let message = format!("{owner} has Kafka node settings that were not checked, because {why}");
     let finding = Finding::new(Code::KL903, *place, message)
         .label("not treated as a node")
-        .gap(supply::at(cx, *place, kind));
+        .gap(gap_kinds::at(cx, *place, kind));
     match container {
         Some(_) => finding.key("image"),
         None => finding.key("settings").needs(ProgramOption::Exclude),

@@ -3,7 +3,7 @@
 use super::skipped;
 use crate::base::diagnostic::trace;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_model::snapshots::nodes::FOUNDING_KEYS;
 
@@ -34,7 +34,7 @@ pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
 /// The unknown settings without which the nodes of a cluster cannot be compared. An unknown host in `listeners` does no harm.
 pub(crate) fn compared(node: &Node) -> Vec<&Setting> {
     let keys =
-        FOUNDING_KEYS.iter().filter(|key| **key != "listeners" && !supply::is_left_to_operator(node, key));
+        FOUNDING_KEYS.iter().filter(|key| **key != "listeners" && !gap_kinds::is_left_to_operator(node, key));
     keys.filter_map(|key| node.settings.get(key)).filter(|setting| setting.value.known().is_none()).collect()
 }
 
@@ -46,14 +46,14 @@ fn not_known(cx: &Context<'_>, node: &Node, first: &Setting, rest: &[&Setting]) 
     let all = || [first].into_iter().chain(rest.iter().copied());
     let keys = Vec::from_iter(all().map(Setting::key));
     let are = if rest.is_empty() { "is" } else { "are" };
-    let message = format!("{} of {node} {are} not known {}", join_names(&keys), supply::HAS_HOLE);
+    let message = format!("{} of {node} {are} not known {}", join_names(&keys), gap_kinds::HAS_HOLE);
 
     let is_rendered = node.host.is_some() && trace::is_rendered(node.anchor, cx.sources);
-    let hole = if is_rendered { supply::holes(&first.value).next() } else { None };
-    let kind = common_kind(all().map(|setting| supply::value(cx, node, setting)));
+    let hole = if is_rendered { gap_kinds::holes(&first.value).next() } else { None };
+    let kind = common_kind(all().map(|setting| gap_kinds::value(cx, node, setting)));
 
     let mut finding = skipped(hole.unwrap_or(first.name.span()), message, kind).label("not known");
-    finding.assessment.is_tolerated = all().all(|setting| supply::lacks_only_facts(node, setting));
+    finding.assessment.is_tolerated = all().all(|setting| gap_kinds::lacks_only_facts(node, setting));
     finding
 }
 
@@ -80,9 +80,9 @@ fn left_to_script(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         None => format!("{} of {node} is", first.key()),
         Some(_) => format!("{} and other settings of {node} are", first.key()),
     };
-    let place = supply::holes(&first.value).next()?;
+    let place = gap_kinds::holes(&first.value).next()?;
     let mut finding =
-        skipped(place, format!("{what} only known when the script runs"), supply::settings(cx, node));
+        skipped(place, format!("{what} only known when the script runs"), gap_kinds::settings(cx, node));
 
     // A script is the usual way to give a node the address or the rack of its machine.
     let is_of_machine = |key| matches!(key, "advertised.listeners" | "listeners" | "broker.rack");

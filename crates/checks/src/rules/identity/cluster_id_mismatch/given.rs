@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use crate::base::lookups::one_start::is_one_start;
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use crate::rules::identity::cluster_ids::{as_stored, comparable};
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 use kraftlint_model::compose::unknown_variable::UnknownVariable;
@@ -64,7 +64,7 @@ pub(super) fn all<'m>(
         let mut given = GivenClusterId { node, id, identity, secret: None };
 
         if matches!(id.value, IdValue::Unknown)
-            && let Some((place, value)) = node.and_then(|node| supply::secret_cluster_id(cx, node))
+            && let Some((place, value)) = node.and_then(|node| gap_kinds::secret_cluster_id(cx, node))
         {
             given.identity = Some(ClusterIdKey::Value(as_stored(value, versions)));
             given.secret = Some(place);

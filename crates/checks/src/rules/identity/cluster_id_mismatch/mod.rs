@@ -14,12 +14,12 @@ mod values;
 
 use super::cluster_ids::effective;
 use super::{generated_ids, random_cluster_id};
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
     FoundingRule, Inconclusive, InconclusiveReason, SINGLE_NODE, USES_ZOOKEEPER, does_not_apply,
 };
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use given::GivenClusterId;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, checking_releases};
 use kraftlint_model::files::selection::OverlookedReason;
@@ -47,16 +47,17 @@ fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
     if cx.is_single_node() {
         return does_not_apply(SINGLE_NODE);
     }
-    if let Some(why) = supply::cluster_id(cx, first)
+    if let Some(why) = gap_kinds::cluster_id(cx, first)
         && cx.members().all(|node| has_same_maker(node, first))
     {
         return does_not_apply(why);
     }
 
     let shared = shared_id(cx, first, &ids)?;
-    if shared.value().is_none() && supply::becomes_empty(cx, shared.node.unwrap_or(first), shared.id.span) {
+    if shared.value().is_none() && gap_kinds::becomes_empty(cx, shared.node.unwrap_or(first), shared.id.span)
+    {
         let what = "the variable with the cluster id is not set in these files".to_owned();
-        let kind = supply::variable_at(cx, shared.node.unwrap_or(first), shared.id.span);
+        let kind = gap_kinds::variable_at(cx, shared.node.unwrap_or(first), shared.id.span);
         return Err(Inconclusive::beyond_files(
             what,
             shared.id.span,
@@ -114,7 +115,7 @@ fn contradictions(cx: &OneCluster<'_>, ids: &[GivenClusterId<'_>]) -> Vec<Findin
 /// Whether an operator sets the cluster id of `node`, or both nodes are in the same deployment.
 fn has_same_maker(node: &Node, other: &Node) -> bool {
     let deployment = |node: &Node| node.process.map(|at| at.deployment);
-    supply::is_left_to_operator(node, "cluster.id") || deployment(node) == deployment(other)
+    gap_kinds::is_left_to_operator(node, "cluster.id") || deployment(node) == deployment(other)
 }
 
 /// The cluster id that all nodes get. No two ids contradict each other at this point, so an id that is not the same must be unknown.
@@ -149,7 +150,7 @@ fn shared_id<'i, 'm>(
 
 fn not_known(cx: &FoundingContext<'_>, node: &Node, given: &GivenClusterId<'_>) -> Inconclusive {
     let place = given.id.span;
-    let kind = supply::variable_at(cx, node, place).unwrap_or(GapKind::ClusterIdElsewhere);
+    let kind = gap_kinds::variable_at(cx, node, place).unwrap_or(GapKind::ClusterIdElsewhere);
     Inconclusive::beyond_files(format!("the cluster id of {node} is only known at run time"), place, kind)
 }
 
@@ -179,8 +180,8 @@ fn not_formatted(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
         );
         return Inconclusive::beyond_files(what, node.anchor, GapKind::NoFormatCommand);
     }
-    if let Some(mount) = supply::missing_mount(cx, node) {
-        return Inconclusive::beyond_files(mount.why.clone(), mount.span, supply::of_gap(&mount));
+    if let Some(mount) = gap_kinds::missing_mount(cx, node) {
+        return Inconclusive::beyond_files(mount.why.clone(), mount.span, gap_kinds::of_gap(&mount));
     }
 
     let what = format!("kraftlint found no `kafka-storage format` command for {node}");
@@ -205,5 +206,5 @@ fn in_unknown_image(cx: &FoundingContext<'_>, node: &Node) -> Inconclusive {
         return cx.missing(node, "cluster.id");
     };
     let what = format!("the files do not show whether the image of {node} uses this cluster id");
-    Inconclusive::beyond_files(what, id.value.span(), supply::settings(cx, node))
+    Inconclusive::beyond_files(what, id.value.span(), gap_kinds::settings(cx, node))
 }

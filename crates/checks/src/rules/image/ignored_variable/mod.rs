@@ -5,7 +5,7 @@ mod own_start;
 pub(crate) mod without_variables;
 
 use super::node_settings::is_blank;
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use crate::base::wording::bitnami::instead_of_variables;
 use kraftlint_knowledge::image::{of_family, style, variable};
@@ -30,7 +30,7 @@ fn cut_twice(setting: &Setting) -> Option<Finding> {
     let meant = format!("kafka.{}", setting.key());
     (!catalog::defs(ConfigScope::Server, &meant).is_empty()).then(|| {
         Finding::at(Code::KL602, setting.name.slice(), format!("{name} has no effect: this release of the image turns it into {}", setting.key()))
-            .severity(cost::severity(cost::matters(&meant)))
+            .severity(ignored_setting_cost::severity(ignored_setting_cost::matters(&meant)))
             .label("both KAFKA_ prefixes are removed")
             .help(format!("Set {meant} in a file that you mount at /mnt/shared/config/server.properties, or use a newer image."))
             .key(meant)
@@ -195,11 +195,13 @@ fn severity(node: &Node, ignored: &[(&Variable, String)]) -> Severity {
         if catalog::defs(ConfigScope::Server, key).is_empty() {
             return false;
         }
-        let Some(wanted) = variable.value.as_ref().map(Text::as_str) else { return cost::matters(key) };
+        let Some(wanted) = variable.value.as_ref().map(Text::as_str) else {
+            return ignored_setting_cost::matters(key);
+        };
         let is_used = node.lookup(key).known().is_some_and(|used| means_same(key, used, wanted));
-        !is_used && cost::is_costly_on(node, key, wanted)
+        !is_used && ignored_setting_cost::is_costly_on(node, key, wanted)
     };
-    cost::severity(ignored.iter().any(is_lost))
+    ignored_setting_cost::severity(ignored.iter().any(is_lost))
 }
 
 /// Do the file and a variable mean the same for `key`? The order of a list does not matter, nor do further entries of a map.

@@ -1,6 +1,6 @@
 //! KL501 in programs beside the brokers: a setting that is passed on to a Kafka client, which does not know it.
 
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::lookups::librdkafka::OF_LIBRDKAFKA;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
@@ -68,7 +68,8 @@ fn misspelt(
         true => "Remove it, or correct the name and use a Deserializer as its value.",
         false => "Correct the name.",
     };
-    let severity = cost::severity(!is_springs_default(neighbour, right, setting.value.as_str().trim()));
+    let severity =
+        ignored_setting_cost::severity(!is_springs_default(neighbour, right, setting.value.as_str().trim()));
     let right = neighbour.written_like(setting, right);
     Some(
         Finding::at(
@@ -127,7 +128,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         true => setting.value.as_str().trim() == "false",
         false => is_default,
     };
-    let is_costly = !is_default && cost::matters(right);
+    let is_costly = !is_default && ignored_setting_cost::matters(right);
     let right = format!("{start}{right}");
     if neighbour.get(&right).is_some() {
         return None;
@@ -139,7 +140,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         setting.name
     );
     let finding = Finding::at(Code::KL501, setting.name.slice(), message)
-        .severity(cost::severity(is_costly))
+        .severity(ignored_setting_cost::severity(is_costly))
         .label(why)
         .help("Correct the name. The client ignores unknown settings, so the default applies.")
         .key(setting.name.as_str());

@@ -2,7 +2,7 @@
 
 pub(crate) mod scram;
 
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::release::is_since;
 use kraftlint_knowledge::neighbour::{self, ProtocolVersionKey};

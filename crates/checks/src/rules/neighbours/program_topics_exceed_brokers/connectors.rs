@@ -3,8 +3,8 @@
 //! Sources: `SinkConnectorConfig`, `TopicCreationConfig` and `MirrorSourceConfig` of Kafka Connect; the licence settings of
 //! Confluent's commercial connectors.
 
-use crate::base::lookups::beside::{beside, leads_to};
 use crate::base::lookups::brokers::Brokers;
+use crate::base::lookups::cluster_programs::{beside, leads_to};
 use crate::base::prelude::*;
 
 /// Topics that a connector creates in the cluster of its worker.

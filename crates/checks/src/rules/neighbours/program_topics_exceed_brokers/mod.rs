@@ -6,8 +6,8 @@ pub(crate) mod spring;
 use std::cmp::Reverse;
 
 use crate::base::english::join_all;
-use crate::base::lookups::beside::beside;
 use crate::base::lookups::brokers::Brokers;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::lookups::program_replicas::{factor, is_source, is_target};
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::{ProgramTopic, TopicCreationTime, mirror_maker};

@@ -2,8 +2,8 @@
 //!
 //! Source: `KafkaAdmin.initialize` of Spring for Apache Kafka, which logs the failure and goes on.
 
-use crate::base::lookups::beside::beside;
 use crate::base::lookups::brokers::Brokers;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::variables::bare;
 use kraftlint_model::NeighbourConnection;

@@ -3,7 +3,7 @@
 //!
 //! Sources: telegraf `plugins/inputs/kafka_consumer`, opentelemetry-collector-contrib `receiver/kafkareceiver`.
 
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
 use crate::rules::neighbours::groups::run_together;
 use kraftlint_knowledge::neighbour::base;

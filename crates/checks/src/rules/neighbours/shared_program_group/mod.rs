@@ -3,7 +3,7 @@
 pub(crate) mod default_group;
 
 use super::groups::pairs;
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::lookups::program_values::value;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::WorkerGroup;

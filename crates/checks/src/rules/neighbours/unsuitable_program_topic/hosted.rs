@@ -1,7 +1,7 @@
 //! KL822: a program that creates topics with a replication factor that a hosted Kafka does not allow.
 
 use crate::base::english::join_all;
-use crate::base::lookups::beside::{of_absent_brokers, servers};
+use crate::base::lookups::cluster_programs::{of_absent_brokers, servers};
 use crate::base::lookups::program_replicas::factor;
 use crate::base::prelude::*;
 use crate::rules::neighbours::program_topics_exceed_brokers::name_of;

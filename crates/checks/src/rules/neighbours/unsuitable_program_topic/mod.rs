@@ -2,7 +2,7 @@
 
 pub(crate) mod hosted;
 
-use crate::base::lookups::beside::beside;
+use crate::base::lookups::cluster_programs::beside;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::neighbour::APICURIO;

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Platform;
-use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::network::client_connections::CallerLocation;
 
 const HOST: &str = "host.docker.internal";
 

@@ -4,7 +4,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::Networking;
-use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::network::client_connections::CallerLocation;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -3,7 +3,7 @@
 use super::operator_labels;
 use crate::base::finding;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::network::client_connections::CallerLocation;
 use kraftlint_model::{KubernetesResources, Labels, NetworkPolicy, NodeRef};
 
 /// How many blocked connections to one node are reported for each direction.

@@ -1,6 +1,6 @@
 //! KL670 for a misspelt or dotted key in the values of a chart, and KL903 for dependencies that were left out.
 
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 
 /// No chart has deeper values.
@@ -9,12 +9,13 @@ const MAX_NESTING: usize = 16;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let notes = &cx.model.chart_notes;
     for one in &notes.misspelt {
-        let is_costly = cost::matters_in_chart(&one.path) && cost::matters_in_chart(&one.meant);
+        let is_costly = ignored_setting_cost::matters_in_chart(&one.path)
+            && ignored_setting_cost::matters_in_chart(&one.meant);
         let finding = match one.meant == one.key.as_str() {
             true => dotted(one.key.span(), &one.path, &one.meant),
             false => typo(one.key.span(), &one.path, &one.meant),
         };
-        out.push(finding.severity(cost::severity(is_costly)).key(&one.path));
+        out.push(finding.severity(ignored_setting_cost::severity(is_costly)).key(&one.path));
     }
     out.extend(notes.left_out.chunk_by(|a, b| a.file() == b.file()).filter_map(left_out));
 }

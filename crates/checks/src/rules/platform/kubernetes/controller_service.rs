@@ -4,14 +4,16 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::KubernetesService;
-use kraftlint_model::network::links::{LinkAddress, asked};
+use kraftlint_model::network::node_links::{LinkAddress, link_address};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(pod) = cx.model.pod(node).filter(|_| node.is_controller()) else { return };
 
     for caller in [node].into_iter().chain(cx.some_peers(node)) {
-        for asked in asked::readable(caller).iter().filter(|asked| is_for_controller(asked, caller, node)) {
+        for asked in
+            link_address::readable(caller).iter().filter(|asked| is_for_controller(asked, caller, node))
+        {
             let host = asked.address.host.as_str();
             let mut ways =
                 pod.service_ports().filter(|(service, _)| leads_to(cx, caller, host, service)).peekable();

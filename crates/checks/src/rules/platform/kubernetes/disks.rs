@@ -5,8 +5,8 @@
 use crate::base::faults::folder_in_log_dirs;
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_model::{Pod, PodVolume};
 
 /// Storage classes with these words provide folders of the machine or of a file server, for everybody.
@@ -27,7 +27,8 @@ fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[StorageDir]) -> Option<Finding> 
     let user = node.image.facts.data?.user;
 
     // A volume of the image inside the disk hides it.
-    let visible = dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), DirectoryKeeper::Image));
+    let visible =
+        dirs.iter().filter(|dir| !matches!(node.keeper(process, dir.path), DirectoryBacking::Image));
     let used: HashSet<&str> =
         visible.filter_map(|dir| pod.volume_at(dir.path)).map(PodVolume::path).collect();
     let mut volumes = pod.volumes.iter().filter(|volume| used.contains(volume.path()));

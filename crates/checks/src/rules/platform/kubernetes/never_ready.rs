@@ -8,7 +8,7 @@ use crate::base::wording::command::{explained, kubectl, object_name};
 use kraftlint_knowledge::kafka::address::{is_loopback, is_name_of_service};
 use kraftlint_knowledge::kafka::voter::VoterList;
 use kraftlint_model::deployments::health_check::{CheckKind, HealthTest};
-use kraftlint_model::network::connections::{AddressTarget, on_port};
+use kraftlint_model::network::client_connections::{AddressTarget, on_port};
 use kraftlint_model::{KubernetesService, Pod};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -4,7 +4,7 @@
 
 use crate::base::platform::kubernetes::service_names::{may_exist, names, other_namespace};
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::{AddressTarget, CallerLocation};
+use kraftlint_model::network::client_connections::{AddressTarget, CallerLocation};
 use kraftlint_model::{Networking, Pod};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -10,7 +10,7 @@ use crate::base::lookups::dynamic_quorum::has_other_port;
 use crate::base::lookups::founders;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::voter;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 const USE_CONTROLLER_LISTENERS: &str = "Use the host and port of each controller's controller listener (the one named in controller.listener.names).";

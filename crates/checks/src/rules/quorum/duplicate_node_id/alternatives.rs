@@ -1,7 +1,7 @@
 //! Which nodes may share an id, because only one of them runs at a time.
 
+use crate::base::founding_rule::Inconclusive;
 use crate::base::lookups::voter_lists::is_own_address;
-use crate::base::outcome::Inconclusive;
 use crate::base::prelude::*;
 
 /// Those of the `nodes`, which have one id, that are not alternatives.

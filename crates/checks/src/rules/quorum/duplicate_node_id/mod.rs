@@ -12,11 +12,11 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use crate::base::english::join_all;
-use crate::base::lookups::outliers;
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
     FoundingRule, Inconclusive, SINGLE_NODE, does_not_apply,
 };
+use crate::base::lookups::outliers;
 use crate::base::prelude::*;
 
 const KEYS: &[&str] = &["node.id", "broker.id"];

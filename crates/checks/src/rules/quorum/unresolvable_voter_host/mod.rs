@@ -11,7 +11,7 @@ use crate::base::lookups::projects::in_one_project;
 use crate::base::lookups::voter_lists::NodeWithVoters;
 use crate::base::prelude::*;
 use kraftlint_model::EndpointKind;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 /// The entries with the same host, each with the list it is in.
 type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c NodeWithVoters<'m>, Voter<'m>)>>;

@@ -5,7 +5,7 @@
 use crate::base::advice::existing_data::OLD_FIRST_VOTERS;
 use crate::base::lookups::{formats, founders};
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, LinkOutcome, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, LinkOutcome, NodeLink};
 
 const ONLY_AT_FIRST: &str = "The list only takes effect when an empty directory is formatted.";
 

@@ -10,7 +10,7 @@ use crate::base::faults::voter_address::{VOTERS, finding};
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::majority::Majority;
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 use kraftlint_reading::text::Equality;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

@@ -1,7 +1,7 @@
 //! A voter whose roles or controller listener are not written down. If no listener at all has its port, the port is wrong anyway.
 
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkBarrier, NodeLink};
+use kraftlint_model::network::node_links::{LinkBarrier, NodeLink};
 
 pub(super) fn finding(link: &NodeLink<'_>) -> Option<Finding> {
     let LinkBarrier::WrongPort { through: None, listener: None } = link.barrier()? else { return None };

@@ -1,12 +1,12 @@
 //! The answer if no two lists differ. It holds if all of them are known, and their links lead to the controllers.
 
-use crate::base::lookups::one_start::{is_one_start, with_variables};
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     FoundingContext, FoundingOutcome, FoundingResult, Inconclusive, ROLES, SERVERS, USES_ZOOKEEPER, VOTERS,
     does_not_apply,
 };
+use crate::base::lookups::one_start::{is_one_start, with_variables};
 use crate::base::prelude::*;
-use kraftlint_model::network::links::{LinkOutcome, NodeLink, UnknownRoute};
+use kraftlint_model::network::node_links::{LinkOutcome, NodeLink, UnknownRoute};
 
 pub(super) fn answer(cx: &FoundingContext<'_>) -> FoundingResult {
     let Some(first) = cx.kraft_nodes().next() else { return does_not_apply(USES_ZOOKEEPER) };

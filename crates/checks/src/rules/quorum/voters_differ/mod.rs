@@ -8,13 +8,13 @@ mod mismatch;
 pub(super) mod other_cluster;
 
 use crate::base::advice::existing_data::KEEP_VOTERS;
-use crate::base::lookups::outliers::difference::{VoterListDifference, agree, describe};
-use crate::base::lookups::outliers::reference;
-use crate::base::lookups::voter_lists::{NodeWithVoters, agreed_voters, is_on_loopback};
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     self, FixedMembers, FoundingCheck, FoundingContext, FoundingPremise, FoundingResult, FoundingRule, ROLES,
     SERVERS, VOTERS,
 };
+use crate::base::lookups::outliers::difference::{VoterListDifference, agree, describe};
+use crate::base::lookups::outliers::reference;
+use crate::base::lookups::voter_lists::{NodeWithVoters, agreed_voters, is_on_loopback};
 use crate::base::prelude::*;
 use mismatch::{MismatchOutcome, VoterMismatch};
 
@@ -35,7 +35,7 @@ fn judge(cx: &FoundingContext<'_>, out: &mut Sink) -> FoundingResult {
         return agreed::answer(cx);
     }
     out.extend(differing);
-    Ok(outcome::FoundingOutcome::Broken)
+    Ok(founding_rule::FoundingOutcome::Broken)
 }
 
 /// One finding for each voter list that differs from the reference, which is the list most likely to be right.

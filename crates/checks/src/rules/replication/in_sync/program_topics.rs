@@ -1,6 +1,6 @@
 //! KL311 for the topics that a program beside Kafka creates: fewer replicas than must be in sync.
 
-use crate::base::lookups::beside::{beside, may_get_more_variables};
+use crate::base::lookups::cluster_programs::{beside, may_get_more_variables};
 use crate::base::lookups::numbers::number;
 use crate::base::lookups::object_storage::replaces_replicas;
 use crate::base::lookups::program_replicas::factor;

@@ -1,9 +1,9 @@
 //! What keeps the check from holding, although no two limits are known to contradict each other.
 
 use crate::base::diagnostic::gap::ComparedLimits;
+use crate::base::founding_rule::{FoundingContext, Inconclusive, first_hole};
 use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
 use crate::base::lookups::size_limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, number};
-use crate::base::outcome::{FoundingContext, Inconclusive, first_hole};
 use crate::base::prelude::*;
 use crate::rules::sizes::accepted::{UNKNOWN, is_internal};
 use crate::rules::sizes::comparison::{ClusterLimits, MessageFit, SOCKET_LIMIT, SizeComparison};

@@ -16,12 +16,12 @@ use super::comparison::{ClusterLimits, MessageFit, SizeComparison};
 use super::message_exceeds_socket_request;
 use super::producers::Producers;
 use crate::base::english::rough_size;
-use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
-use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
     FoundingRule, does_not_apply,
 };
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
+use crate::base::lookups::size_limits::{MESSAGE_MAX_BYTES, broker_limits, number, possible_brokers};
 use crate::base::prelude::*;
 use misplaced::IgnoredLimits;
 use rejections::Rejections;

@@ -3,9 +3,9 @@
 //! Sources: `max.request.size` in Kafka's `ProducerConfig`, `message.max.bytes` in librdkafka's
 //! `CONFIGURATION.md`.
 
+use crate::base::founding_rule::Inconclusive;
 use crate::base::lookups::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
 use crate::base::lookups::size_limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, number};
-use crate::base::outcome::Inconclusive;
 use crate::base::prelude::*;
 use kraftlint_knowledge::neighbour::connect;
 

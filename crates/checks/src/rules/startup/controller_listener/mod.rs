@@ -7,7 +7,7 @@
 mod finding;
 
 use super::{listeners, partly_known};
-use crate::base::outcome::{
+use crate::base::founding_rule::{
     FixedMembers, FoundingCheck, FoundingContext, FoundingOutcome, FoundingPremise, FoundingResult,
     FoundingRule, Inconclusive, ROLES, USES_ZOOKEEPER, does_not_apply,
 };

@@ -4,7 +4,7 @@ use super::settings_differ;
 use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::existing_data::CHECK_RETENTION;
 use crate::base::context::state::{OneState, RunningNode};
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::platform::operators::operator_updates;
 use crate::base::prelude::*;
 use crate::base::wording::generated::is_only_modelled;
@@ -63,7 +63,7 @@ impl<'m> Override<'m> {
         if self.written.is_some() || stake(self.key).is_some() {
             return Some(settings_differ::severity(cx, self.node, self.key));
         }
-        cost::matters(self.key).then_some(Severity::Info)
+        ignored_setting_cost::matters(self.key).then_some(Severity::Info)
     }
 }
 

@@ -3,7 +3,7 @@
 //! Source: `ChannelBuilders`.
 
 use super::as_written;
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 
 const KEY: &str = "ssl.client.auth";
@@ -40,7 +40,7 @@ fn unread(node: &Node) -> Option<Finding> {
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)
-        .severity(cost::severity(cost::is_asked_for(setting)))
+        .severity(ignored_setting_cost::severity(ignored_setting_cost::is_asked_for(setting)))
         .label("only applies to the SSL protocol")
         .help(help)
         .key(KEY);

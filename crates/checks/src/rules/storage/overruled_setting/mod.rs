@@ -2,7 +2,7 @@
 
 pub(crate) mod certificates_with_sasl;
 
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::synonyms;
 
@@ -22,8 +22,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             // A shorter unit in the same file is the usual way to change Kafka's sample file.
             let is_later = layer(loses.origin) > layer(wins.origin);
             if !is_same && (is_later || unit == 0) {
-                let is_costly = cost::matters(loses.key()) && cost::is_asked_for(loses);
-                out.push(finding(wins, loses).severity(cost::severity(is_costly)));
+                let is_costly =
+                    ignored_setting_cost::matters(loses.key()) && ignored_setting_cost::is_asked_for(loses);
+                out.push(finding(wins, loses).severity(ignored_setting_cost::severity(is_costly)));
             }
         }
     }

@@ -5,8 +5,8 @@ pub(crate) mod mount;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, path_argument};
 use kraftlint_knowledge::image::contents::ImageContents;
+use kraftlint_model::storage::backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
-use kraftlint_model::storage::keeper::DirectoryKeeper;
 use kraftlint_reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -71,7 +71,7 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
         .map(|path| StorageDir { path, set: None, setting: None });
     node.data_dirs().unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
         // The image's own volume has the right owner, and hides that part of a volume at a folder above.
-        if matches!(node.keeper(process, dir.path), DirectoryKeeper::Image) {
+        if matches!(node.keeper(process, dir.path), DirectoryBacking::Image) {
             return None;
         }
 

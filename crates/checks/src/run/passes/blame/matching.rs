@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::base::diagnostic::traits::{ClusterHarm, FoundingCheck, OutlierMistake};
+use crate::base::diagnostic::rule_properties::{ClusterHarm, FoundingCheck, OutlierMistake};
 use crate::base::lookups::outliers::outlier::{IntendedPart, Outlier};
 use crate::base::prelude::*;
 use kraftlint_reading::source::Sources;

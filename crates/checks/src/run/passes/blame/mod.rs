@@ -14,7 +14,7 @@ mod wrong_file;
 
 use crate::base::advice::existing_data::{KEEP_NODE_ID, KEEP_VOTERS, NO_FIX_FOR_VOTERS, OLD_FIRST_VOTERS};
 use crate::base::context::revision::Revision;
-use crate::base::diagnostic::traits::{DataPrecaution, OutlierMistake};
+use crate::base::diagnostic::rule_properties::{DataPrecaution, OutlierMistake};
 use crate::base::finding::Blame;
 use crate::base::lookups::outliers;
 use crate::base::lookups::outliers::outlier::{EarlierIds, Outlier};

@@ -4,7 +4,7 @@ use super::wrong_file::WrongFile;
 use crate::base::advice::assignments::SettingAssignments;
 use crate::base::advice::key_spelling::spelled;
 use crate::base::advice::new_lines::{variable_line, written};
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::diagnostic::{Label, trace};
 use crate::base::lookups::outliers::outlier::{IntendedPart, Outlier};
 use crate::base::prelude::*;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use crate::base::advice::new_lines::{variable_line, written};
 use crate::base::diagnostic::Label;
-use crate::base::diagnostic::traits::OutlierMistake;
+use crate::base::diagnostic::rule_properties::OutlierMistake;
 use crate::base::lookups::outliers::outlier::Outlier;
 use crate::base::prelude::*;
 use kraftlint_reading::container::VARIABLES_FROM;

@@ -20,7 +20,7 @@ use std::cell::OnceCell;
 use crate::base::prelude::*;
 use crate::base::report::FoundingCheck;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget, DoubtedProgram};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim, DoubtedProgram};
 use plain_starts::is_of_plain_start;
 
 /// Lowers each finding according to the doubt that limits its severity most.
@@ -32,7 +32,9 @@ pub(crate) fn findings(found: &mut [Finding], cx: &Context<'_>, clusters: &Clust
         let beneath = near(finding, cx.model).filter(|doubt| rests_on(finding, doubt, cx, clusters, &places));
         let mut beneath = Vec::from_iter(beneath.chain(about_ids(finding, cx.model)).chain(&unset));
         // If the finding is for values that every known command replaces, the doubt about that value alone decides its severity.
-        if !beneath.iter().any(|doubt| doubt.about == DoubtAbout::Replaced && is_of_plain_start(cx, finding))
+        if !beneath
+            .iter()
+            .any(|doubt| doubt.about == DoubtedClaim::Replaced && is_of_plain_start(cx, finding))
         {
             beneath.extend(of_stages.get(&position));
         }
@@ -53,7 +55,10 @@ pub(crate) fn explain_warnings(found: &mut [Finding]) {
 /// Whether the finding assumes that there are no further settings or nodes. Files saved from running nodes settle that question.
 pub(crate) fn assumes_no_more(finding: &Finding, cx: &Context<'_>, clusters: &Clusters) -> bool {
     let is_about_more = |doubt: &&Doubt| {
-        matches!(doubt.about, DoubtAbout::AllSettings(DoubtedProgram::Node(_)) | DoubtAbout::AllNodes { .. })
+        matches!(
+            doubt.about,
+            DoubtedClaim::AllSettings(DoubtedProgram::Node(_)) | DoubtedClaim::AllNodes { .. }
+        )
     };
     near(finding, cx.model)
         .filter(is_about_more)
@@ -80,7 +85,7 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
         finding.assessment.is_guessed = finding.is_serious();
     }
     // With other files, the node may run, and then the fix changes it.
-    if matches!(doubt.about, DoubtAbout::Placed | DoubtAbout::BuiltByHand | DoubtAbout::Replaced) {
+    if matches!(doubt.about, DoubtedClaim::Placed | DoubtedClaim::BuiltByHand | DoubtedClaim::Replaced) {
         finding.fixes.iter_mut().for_each(|fix| fix.safety = Safety::Unsafe);
     }
     if finding.current_severity() >= ceiling {
@@ -91,18 +96,20 @@ fn lower(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 /// The highest severity that a finding may have if it depends on this doubt.
 fn ceiling(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
-        DoubtAbout::AsWritten | DoubtAbout::Example | DoubtAbout::Note => Severity::Info,
-        DoubtAbout::AllNodes { is_likely: true }
-        | DoubtAbout::Placed
-        | DoubtAbout::BuiltByHand
-        | DoubtAbout::Replaced
-        | DoubtAbout::InUse
-        | DoubtAbout::WholeFile(_) => Severity::Warning,
+        DoubtedClaim::AsWritten | DoubtedClaim::Example | DoubtedClaim::Note => Severity::Info,
+        DoubtedClaim::AllNodes { is_likely: true }
+        | DoubtedClaim::Placed
+        | DoubtedClaim::BuiltByHand
+        | DoubtedClaim::Replaced
+        | DoubtedClaim::InUse
+        | DoubtedClaim::WholeFile(_) => Severity::Warning,
         // A script whose default is `localhost` runs against whichever cluster its user names.
-        DoubtAbout::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => Severity::Info,
-        DoubtAbout::Together if doubt.subject.is_some() => Severity::Warning,
+        DoubtedClaim::Together if doubt.subject.as_deref().is_some_and(address::is_loopback) => {
+            Severity::Info
+        }
+        DoubtedClaim::Together if doubt.subject.is_some() => Severity::Warning,
         // The protocol and the mechanism match, which suggests that the client is meant for this cluster.
-        DoubtAbout::Together if finding.code == Code::KL807 => Severity::Warning,
+        DoubtedClaim::Together if finding.code == Code::KL807 => Severity::Warning,
         // The conflicting values are in the files, so the problem is likely despite the doubt.
         _ if finding.is_founding() => Severity::Warning,
         _ => Severity::Info,
@@ -145,35 +152,37 @@ fn rests_on(
     match &doubt.about {
         _ if !is_in_project(finding, doubt, cx.model, clusters) => false,
         // The rules handle these doubts themselves, and so does `unset`.
-        DoubtAbout::Aspect(_) => false,
-        DoubtAbout::AsWritten | DoubtAbout::Placed
+        DoubtedClaim::Aspect(_) => false,
+        DoubtedClaim::AsWritten | DoubtedClaim::Placed
             if doubt.subject.as_deref().is_some_and(|key| !relies_on(finding, key, cx.model)) =>
         {
             false
         }
-        DoubtAbout::AsWritten | DoubtAbout::Replaced => true,
-        DoubtAbout::Example => provisional::may_be_left_to_fill_in(finding),
+        DoubtedClaim::AsWritten | DoubtedClaim::Replaced => true,
+        DoubtedClaim::Example => provisional::may_be_left_to_fill_in(finding),
         // Compose and Kubernetes reject the file without looking at Kafka's settings.
-        DoubtAbout::Placed | DoubtAbout::BuiltByHand | DoubtAbout::AllSettings(_)
+        DoubtedClaim::Placed | DoubtedClaim::BuiltByHand | DoubtedClaim::AllSettings(_)
             if finding.impact.refused_by == Some(RefusedBy::Compose) =>
         {
             false
         }
-        DoubtAbout::AllSettings(_) if finding.impact.refused_by == Some(RefusedBy::Kubernetes) => false,
-        DoubtAbout::Placed => true,
-        DoubtAbout::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
-        DoubtAbout::Note => files_of(finding).len() < 2,
-        DoubtAbout::InUse => !finding.assessment.is_among_containers,
-        DoubtAbout::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
-        DoubtAbout::JoinedByVoter => !finding.assessment.holds_without_join,
-        DoubtAbout::Together => {
+        DoubtedClaim::AllSettings(_) if finding.impact.refused_by == Some(RefusedBy::Kubernetes) => false,
+        DoubtedClaim::Placed => true,
+        DoubtedClaim::BuiltByHand => !is_fault_of_property_files(finding, cx.model),
+        DoubtedClaim::Note => files_of(finding).len() < 2,
+        DoubtedClaim::InUse => !finding.assessment.is_among_containers,
+        DoubtedClaim::OneCluster => finding.nodes.len() > 1 && !stops_in_any_cluster(finding, cx.model),
+        DoubtedClaim::JoinedByVoter => !finding.assessment.holds_without_join,
+        DoubtedClaim::Together => {
             !finding.nodes.is_empty()
                 || shows_cluster(finding, places.get_or_init(|| places_of(cx.model, clusters)))
         }
-        DoubtAbout::Merged(files) => files_of(finding).iter().filter(|file| files.contains(file)).count() > 1,
-        DoubtAbout::AllSettings(program) => unset::is_needed(finding, *program, cx.model),
-        DoubtAbout::WholeFile(node) => unset::is_needed(finding, DoubtedProgram::Node(*node), cx.model),
-        DoubtAbout::AllNodes { .. } => finding.assessment.counts_brokers,
+        DoubtedClaim::Merged(files) => {
+            files_of(finding).iter().filter(|file| files.contains(file)).count() > 1
+        }
+        DoubtedClaim::AllSettings(program) => unset::is_needed(finding, *program, cx.model),
+        DoubtedClaim::WholeFile(node) => unset::is_needed(finding, DoubtedProgram::Node(*node), cx.model),
+        DoubtedClaim::AllNodes { .. } => finding.assessment.counts_brokers,
     }
 }
 

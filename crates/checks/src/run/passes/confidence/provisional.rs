@@ -2,7 +2,7 @@
 
 use crate::base::diagnostic::deletion::EARLIER;
 use crate::base::prelude::*;
-use kraftlint_model::uncertainty::doubts::{DoubtAbout, DoubtCause, DoubtTarget};
+use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget, DoubtedClaim};
 use kraftlint_reading::source::Sources;
 
 /// Whether it is about a value that does not parse, or about a host or a voter that does not exist. Examples have these on purpose.
@@ -25,13 +25,13 @@ fn is_edit_of_example(finding: &Finding, model: &Model, sources: &Sources) -> bo
     // A line that was removed is in the earlier copy of its file.
     let name = sources.name(finding.primary.span.file);
     let Some(file) = sources.find(name.trim_end_matches(EARLIER)) else { return false };
-    model.doubts.about(DoubtTarget::File(file)).any(|doubt| doubt.about == DoubtAbout::Example)
+    model.doubts.about(DoubtTarget::File(file)).any(|doubt| doubt.about == DoubtedClaim::Example)
 }
 
 fn assumption<'m>(finding: &Finding, model: &'m Model) -> Option<&'m str> {
     let mut doubts = model.doubts.about(DoubtTarget::Node(*finding.nodes.first()?));
     doubts.find_map(|doubt| match (&doubt.about, &doubt.cause, &doubt.subject) {
-        (DoubtAbout::Aspect(DoubtAspect::Settings), DoubtCause::Assumption(text), Some(key))
+        (DoubtedClaim::Aspect(DoubtAspect::Settings), DoubtCause::Assumption(text), Some(key))
             if finding.has_key(key) =>
         {
             Some(text.as_str())

@@ -4,7 +4,7 @@ use super::unset;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
 use kraftlint_model::compose::stage::{Stage, StageKind};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtedProgram};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim, DoubtedProgram};
 use kraftlint_reading::by_name::is_base_file;
 use kraftlint_reading::compose::StartEvidence;
 
@@ -61,9 +61,9 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
             (StartEvidence::BaseAlone, _) if count == 1 => (
                 // If the other hosts run without an overlay, this one probably does too.
                 if finding.is_founding() && has_plain_host(cx.model, cluster) {
-                    DoubtAbout::Placed
+                    DoubtedClaim::Placed
                 } else {
-                    DoubtAbout::AsWritten
+                    DoubtedClaim::AsWritten
                 },
                 format!(
                     "kraftlint assumes that {} is also started on its own, although kraftlint found no command \
@@ -72,14 +72,14 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                 ),
             ),
             (StartEvidence::Plain, _) if count == 1 => (
-                DoubtAbout::AsWritten,
+                DoubtedClaim::AsWritten,
                 "kraftlint assumes that the project is also started without the variables that its start commands set."
                     .to_owned(),
             ),
             (_, Some(file)) => {
                 let file = cx.sources.name(file);
                 (
-                    DoubtAbout::Together,
+                    DoubtedClaim::Together,
                     format!(
                         "kraftlint assumes that {file} is used with {}, and not only in another environment.",
                         stage.title
@@ -87,7 +87,7 @@ pub(super) fn doubts(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -
                 )
             }
             (StartEvidence::Rival, _) if siblings.get(&stages.first_cluster(at)) > Some(&count) => (
-                DoubtAbout::Placed,
+                DoubtedClaim::Placed,
                 format!("kraftlint assumes that Compose is run with {} and no other override file. {SETTLE}", stage.title),
             ),
             _ => continue,

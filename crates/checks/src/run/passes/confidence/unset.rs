@@ -1,7 +1,7 @@
 //! Whether a finding rests on a setting that is not in the files.
 
 use crate::base::prelude::*;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, DoubtedProgram};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram};
 
 /// Does it name a key that is not set, or point at the program for lack of a better place?
 pub(super) fn is_needed(finding: &Finding, program: DoubtedProgram, model: &Model) -> bool {
@@ -20,14 +20,14 @@ pub(super) fn in_doubt(finding: &Finding, cx: &Context<'_>) -> Option<Doubt> {
         .model
         .doubts_of(node)
         .chain(own)
-        .filter(|doubt| doubt.about == DoubtAbout::Aspect(DoubtAspect::Settings))
+        .filter(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Settings))
     {
         let Some(key) = doubt.subject.as_deref().filter(|key| finding.has_key(key)) else { continue };
         let program = DoubtedProgram::Node(node.at);
         if lacks(program, key, cx.model) {
             let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.place?).file));
             let text = format!("kraftlint assumes that {key} stays unset, but {file} may set it.");
-            return Some(Doubt::assumed(DoubtAbout::AllSettings(program), text));
+            return Some(Doubt::assumed(DoubtedClaim::AllSettings(program), text));
         }
     }
     None

@@ -1,7 +1,7 @@
 //! The variants that have a fault, and the others that use its lines.
 
+use super::other_clusters::dependents::{DependentCluster, who_else_uses};
 use super::other_clusters::reach::{ChangeOwners, SharingClusters};
-use super::other_clusters::spared::{DependentCluster, who_else_uses};
 use super::other_clusters::users::VariantsByFile;
 use crate::base::english::join_all;
 use crate::base::prelude::*;

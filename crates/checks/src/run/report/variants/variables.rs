@@ -1,7 +1,7 @@
 //! The values of a chart, or the variables of an inventory, that change a setting.
 
 use super::change::{LinesToPaste, NewSetting, ValueChange, VariantAdvice};
-use super::other_clusters::spared::DependentCluster;
+use super::other_clusters::dependents::DependentCluster;
 use super::other_clusters::users::{is_for_all_hosts, is_for_ansible};
 use super::sharing::SharedVariants;
 use crate::base::advice::yaml_lines::{YamlEntry, YamlFile, YamlScalar, nested, quoted, scalar};

@@ -8,7 +8,7 @@ pub(super) mod transfer;
 use crate::base::context::Context;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
-use crate::run::checklist::judgements::FoundingResults;
+use crate::run::checklist::results::FoundingResults;
 use crate::run::checklist::saved::ShownBySource;
 use crate::run::dispatch;
 use crate::run::dispatch::CheckResults;

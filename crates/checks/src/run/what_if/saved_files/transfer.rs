@@ -6,7 +6,7 @@ use crate::base::finding::Blame;
 use crate::base::prelude::*;
 use crate::base::settings::Settings;
 use crate::base::survey::OutsideFacts;
-use crate::run::report::{merge, odd_ones, print};
+use crate::run::report::{merge, nodes_at_fault, print};
 use kraftlint_model::LoadedModel;
 use kraftlint_reading::source::{self, Sources};
 
@@ -17,7 +17,7 @@ pub(crate) fn findings(
     into: &mut LoadedModel,
     settings: &Settings,
 ) -> Sink {
-    odd_ones::find(&mut found, &from.model, &from.sources);
+    nodes_at_fault::find(&mut found, &from.model, &from.sources);
     let cx = Context::new(from, settings);
     let faults = merge::faults(&cx, found);
     let declared = Vec::from_iter(faults.iter().map(|one| {

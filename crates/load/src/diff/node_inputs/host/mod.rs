@@ -1,7 +1,7 @@
 //! What reaches a node on a machine: from Ansible, or from the files around its own.
 
 pub(super) mod ansible;
-pub(super) mod disk;
+pub(super) mod host_files;
 mod starts;
 
 use crate::shared::files::ansible_delivery::SecretDigest;

@@ -4,7 +4,7 @@
 use super::super::objects::ChartInstaller;
 use super::super::substitution::is_plain;
 use super::dropped::has_new_open_deployer;
-use super::ways::ApplyRoutes;
+use super::routes::ApplyRoutes;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, HelmRelease, ReleaseName};
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::super::objects::{ChartInstaller, GeneratedObjects, KubernetesObject, KubernetesObjects};
 use super::super::operators::kinds;
 use super::super::substitution::is_plain;
-use super::ways::{ApplyRoute, ApplyRoutes};
+use super::routes::{ApplyRoute, ApplyRoutes};
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ApplyTarget, ManifestApplier, Placement};
 

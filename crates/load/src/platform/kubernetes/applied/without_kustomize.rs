@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use super::super::commands::DeployToolCall;
 use super::super::objects::is_kustomization;
 use super::super::substitution::is_plain;
-use super::ways::ApplyRoutes;
+use super::routes::ApplyRoutes;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments;
 

@@ -1,7 +1,7 @@
 //! What holds for each of several versions of the chart.
 
 use super::super::installs::tree::scalar;
-use super::lines;
+use super::layered_properties;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
@@ -12,7 +12,7 @@ pub(super) fn common(one: &YamlValue, other: &YamlValue) -> YamlValue {
         (YamlValue::Missing, _) => common(other, one),
         (YamlValue::Scalar(a, _), YamlValue::Scalar(b, _)) if a.as_str() == b.as_str() => one.clone(),
         (YamlValue::Scalar(a, _), YamlValue::Scalar(b, _)) if a.as_str().contains('\n') => {
-            scalar(lines::common(a, b))
+            scalar(layered_properties::common(a, b))
         }
         (YamlValue::Scalar(a, _), YamlValue::Scalar(b, _)) if a.as_str().contains(':') => {
             // The name of an image stays when its tag differs.

@@ -3,7 +3,7 @@
 //! Source: `scripts-configmap.yaml` of versions 24 to 31, and `_init_containers.tpl` of version 32.
 
 use super::super::workload::WorkloadObject;
-use super::lines::LayeredProperties;
+use super::layered_properties::LayeredProperties;
 use super::listeners::OWN_ADDRESS;
 use super::values::made;
 use crate::shared::prelude::*;

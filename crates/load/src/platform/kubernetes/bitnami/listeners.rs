@@ -1,6 +1,6 @@
 //! The listeners that the chart opens, and the settings for their TLS and SASL.
 
-use super::lines::LayeredProperties;
+use super::layered_properties::LayeredProperties;
 use super::values::{BitnamiValues, ChartRole, joined, made};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::bitnami_chart::ChartVersion;

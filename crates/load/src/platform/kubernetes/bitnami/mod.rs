@@ -8,7 +8,7 @@ mod chart;
 mod common;
 mod find;
 mod init;
-mod lines;
+mod layered_properties;
 mod listeners;
 mod settings;
 mod setup;

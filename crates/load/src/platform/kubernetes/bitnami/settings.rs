@@ -1,7 +1,7 @@
 //! The `server.properties` that the chart makes for the pods of a role, before its init container has filled it in.
 
 use super::super::substitution;
-use super::lines::LayeredProperties;
+use super::layered_properties::LayeredProperties;
 use super::listeners;
 use super::values::{BitnamiValues, ChartRole, joined, made, printed};
 use crate::shared::prelude::*;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::folder::ShellDirectory;
+use super::working_directory::ShellDirectory;
 use kraftlint_knowledge::script::{self, Command, ShellWord};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{Span, path};

@@ -2,15 +2,15 @@
 
 mod bare;
 pub(crate) mod exports;
-mod folder;
 mod functions;
 pub(crate) mod inherited;
 pub(crate) mod make;
 mod shells;
 pub(crate) mod sourced;
 pub(crate) mod variables;
+mod working_directory;
 
 pub(crate) use bare::BareCommand;
-pub(crate) use folder::{ShellDirectory, is_on_host, path_on_host};
 pub(crate) use functions::commands_as_called;
 pub(crate) use shells::{ResolvedCommand, commands_of, stays_in_folder};
+pub(crate) use working_directory::{ShellDirectory, is_on_host, path_on_host};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::bare::BareCommand;
 use super::exports::{ExportedVariables, ShellExports};
-use super::folder::{ShellDirectory, is_on_host};
+use super::working_directory::{ShellDirectory, is_on_host};
 use crate::shared::shell::routines::ShellSession;
 use kraftlint_knowledge::script::{self, Command, Script};
 use kraftlint_reading::source::Span;

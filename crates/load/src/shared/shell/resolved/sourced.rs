@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::exports::{LoadKind, VariableImport};
-use super::folder::{ShellDirectory, is_on_host};
+use super::working_directory::{ShellDirectory, is_on_host};
 use crate::shared::files::full_of_nuls::FullOfNuls;
 use kraftlint_knowledge::script::makefile::{self, MakeAssignment, MakeLine};
 use kraftlint_knowledge::script::{self, Command};

@@ -1,10 +1,10 @@
 //! That the address of a client means the brokers in these files.
 
-use crate::group::grouping;
+use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 
 pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
@@ -17,7 +17,7 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
         "kraftlint assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))
     );
-    doubts.add(Doubt::assumed(DoubtAbout::Together, text), in_other_folders(search, clusters));
+    doubts.add(Doubt::assumed(DoubtedClaim::Together, text), in_other_folders(search, clusters));
 }
 
 /// The addresses of those clients in Kubernetes that are not in a folder with a cluster.
@@ -50,12 +50,12 @@ fn aliases(model: &Model, client: &Client, doubts: &mut Doubts) {
             continue;
         }
 
-        let mut hosts = grouping::servers(servers).into_iter().filter_map(|(host, _)| host);
+        let mut hosts = group_nodes::servers(servers).into_iter().filter_map(|(host, _)| host);
         let Some(host) = hosts.find(|host| may_be_alias(model, host)) else { continue };
 
         let text =
             format!("kraftlint assumes that {host} is not an alias or a load balancer for the brokers.");
-        doubts.add(Doubt::assumed(DoubtAbout::Together, text), [DoubtTarget::Text(servers.place())]);
+        doubts.add(Doubt::assumed(DoubtedClaim::Together, text), [DoubtTarget::Text(servers.place())]);
     }
 }
 

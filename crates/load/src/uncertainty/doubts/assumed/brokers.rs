@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 
 const TEXT: &str = "If the cluster has other brokers, pass their files to kraftlint too.";
 
@@ -20,7 +20,7 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
         // Clusters of such nodes rarely have further brokers.
         let is_likely = nodes.iter().all(|node| node.is_broker() && node.is_controller())
             || nodes.iter().all(|node| model.is_pod(node) && node.is_complete());
-        doubts.add(Doubt::assumed(DoubtAbout::AllNodes { is_likely }, TEXT), [DoubtTarget::Cluster(at)]);
+        doubts.add(Doubt::assumed(DoubtedClaim::AllNodes { is_likely }, TEXT), [DoubtTarget::Cluster(at)]);
     }
 }
 

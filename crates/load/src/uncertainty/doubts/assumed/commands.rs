@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::text::Holes as _;
 
@@ -36,7 +36,7 @@ pub(super) fn find(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts
             let text = format!(
                 "kraftlint assumes that the command runs. The script ends early without {variable}, which no file sets."
             );
-            doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), [DoubtTarget::Text(rest)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), [DoubtTarget::Text(rest)]);
         }
     }
 }
@@ -55,7 +55,7 @@ fn is_set(search: &NameSearch<'_>, name: &str) -> bool {
 fn never_called(function: &str) -> Doubt {
     let text =
         format!("kraftlint assumes that the command runs, but the function {function} is never called.");
-    Doubt::assumed(DoubtAbout::AsWritten, text)
+    Doubt::assumed(DoubtedClaim::AsWritten, text)
 }
 
 /// Every word of every command that could be the name of a function.
@@ -88,7 +88,7 @@ fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts)
     let unused = is_used.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| DoubtTarget::File(file));
     let text =
         "kraftlint assumes that the file is used, but it is only read by a function that is never called.";
-    doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), unused);
+    doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), unused);
 }
 
 /// The variable in `if [ -z "$NAME" ]; then exit 0; fi`, and all that follows.

@@ -10,7 +10,7 @@ mod settings;
 mod start_variables;
 mod values;
 
-use super::notes::DoubtCollector;
+use super::collector::DoubtCollector;
 
 pub(super) fn find(notes: &mut DoubtCollector<'_>) {
     values::find(notes);

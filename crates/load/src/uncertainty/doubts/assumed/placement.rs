@@ -2,7 +2,7 @@
 
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::setting::SettingOrigin;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtCause, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim, Doubts};
 use kraftlint_model::{BuildSource, Clusters, DoubtAspect, Model, Node};
 
 pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
@@ -10,13 +10,13 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     if !assumed.left_empty.is_empty() {
         let text = "If the start script takes this value from a variable, set that variable on the container instead; it is not set in these files.";
         doubts.add(
-            Doubt::assumed(DoubtAbout::Placed, text),
+            Doubt::assumed(DoubtedClaim::Placed, text),
             assumed.left_empty.iter().copied().map(DoubtTarget::Text),
         );
     }
     for node in &search.model.nodes {
         if let Some(text) = node.host.as_ref().and_then(|host| assumed.inventories.get(&host.inventory)) {
-            doubts.add(Doubt::assumed(DoubtAbout::Placed, *text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::Placed, *text), [DoubtTarget::Node(node.at)]);
         }
         if let Some(gap) = &node.incomplete
             && assumed.rewritten.contains(&(node.process, node.anchor))
@@ -33,14 +33,14 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
             let places = written.flat_map(|setting| {
                 setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
             });
-            doubts.add(Doubt::assumed(DoubtAbout::Placed, text), places.map(DoubtTarget::Text));
+            doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), places.map(DoubtTarget::Text));
         }
         if let Some(text) = assumed_dockerfile(search.model, node) {
-            doubts.add(Doubt::assumed(DoubtAbout::BuiltByHand, text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::BuiltByHand, text), [DoubtTarget::Node(node.at)]);
         }
         if let Some(file) = node.process.and_then(|at| assumed.mounts.get(&at)) {
             let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
-            doubts.add(Doubt::assumed(DoubtAbout::Placed, text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), [DoubtTarget::Node(node.at)]);
         }
     }
 }

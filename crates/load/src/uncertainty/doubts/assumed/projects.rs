@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 
 pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
@@ -19,7 +19,7 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
             names.join(", ")
         );
         doubts.add(
-            Doubt::assumed(DoubtAbout::Merged(starts.guessed.clone()), text),
+            Doubt::assumed(DoubtedClaim::Merged(starts.guessed.clone()), text),
             starts.guessed.iter().copied().map(DoubtTarget::File),
         );
     }

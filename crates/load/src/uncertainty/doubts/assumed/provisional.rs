@@ -3,7 +3,7 @@
 use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 use kraftlint_model::{Clusters, DoubtAspect};
 
 /// These decide what a node is, and so what each of its other settings means.
@@ -23,9 +23,9 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
 }
 
 fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubts) {
-    let placed = Doubt::assumed(DoubtAbout::Placed, provisional.assumption.clone());
+    let placed = Doubt::assumed(DoubtedClaim::Placed, provisional.assumption.clone());
     let may_differ = Doubt {
-        about: DoubtAbout::Aspect(DoubtAspect::Settings),
+        about: DoubtedClaim::Aspect(DoubtAspect::Settings),
         place: Some(provisional.place),
         ..placed.clone()
     };
@@ -36,8 +36,10 @@ fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubt
         own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING.contains(key))));
     }
     doubts.add_all(own, [DoubtTarget::Node(node.at)]);
-    doubts
-        .add(Doubt { about: DoubtAbout::Example, ..placed.clone() }, provisional.file.map(DoubtTarget::File));
+    doubts.add(
+        Doubt { about: DoubtedClaim::Example, ..placed.clone() },
+        provisional.file.map(DoubtTarget::File),
+    );
     doubts.add(placed, provisional.file.map(DoubtTarget::File));
 }
 

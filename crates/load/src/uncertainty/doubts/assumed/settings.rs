@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, DoubtedProgram, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram, Doubts};
 use kraftlint_model::{Cluster, Clusters};
 
 /// An image with this prefix passes all such variables on to Kafka.
@@ -44,7 +44,7 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
 
 pub(super) fn no_others(program: DoubtedProgram, name: &str, why: &str) -> Doubt {
     let text = format!("kraftlint assumes that {name} has no other settings, but {why}.");
-    Doubt::assumed(DoubtAbout::AllSettings(program), text)
+    Doubt::assumed(DoubtedClaim::AllSettings(program), text)
 }
 
 /// The places at which findings about a client point.
@@ -86,7 +86,7 @@ fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
         let text = format!(
             "kraftlint assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
         );
-        doubts.add(Doubt::assumed(DoubtAbout::OneCluster, text), [DoubtTarget::Node(node.at)]);
+        doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.at)]);
     }
 }
 
@@ -105,7 +105,7 @@ fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
         {
             let text =
                 format!("kraftlint assumes that {node} is in this cluster. Its address is unknown: {why}.");
-            doubts.add(Doubt::assumed(DoubtAbout::OneCluster, text), [DoubtTarget::Node(node.at)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.at)]);
         }
     }
 }
@@ -121,5 +121,5 @@ fn own_variables(node: &Node, doubts: &mut Doubts) {
     let names = node.settings.iter().filter(is_own).map(|setting| DoubtTarget::Text(setting.name.place()));
     let text = "kraftlint assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
         scripts may read it.";
-    doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), names);
+    doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), names);
 }

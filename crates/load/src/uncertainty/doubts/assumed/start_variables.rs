@@ -9,7 +9,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
 use crate::shared::shell::resolved::variables::CommandVariable;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, Doubts};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::text::HOLE;
 
@@ -59,7 +59,7 @@ pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Dou
         }
         let missing = path::file_name(missing).replace(HOLE, "*");
         let text = format!("kraftlint assumes that {missing}, which is missing, does not set another value.");
-        doubts.add(Doubt::assumed(DoubtAbout::Placed, text), targets);
+        doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), targets);
     }
 }
 
@@ -117,7 +117,7 @@ fn replaced_default_of_make(
         let text = format!(
             "kraftlint assumes that {name} keeps this value, but {file} includes a file that was not read."
         );
-        return Some(Doubt::assumed(DoubtAbout::Placed, text));
+        return Some(Doubt::assumed(DoubtedClaim::Placed, text));
     }
     let callers = starts.calls.iter().map(|call| index.replaces_default(call, &usage.name));
     let caller = *callers.collect::<Option<Vec<_>>>()?.first()?;

@@ -5,8 +5,8 @@ use std::cell::LazyCell;
 use super::settings::no_others;
 use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{DoubtCollector, DoubtReach};
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtAbout, DoubtTarget, DoubtedProgram, Doubts};
+use crate::uncertainty::doubts::collector::{DoubtCollector, DoubtReach};
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram, Doubts};
 use kraftlint_model::{UnreadKind, cluster_of};
 
 /// What scripts and templates change a file with.
@@ -24,7 +24,7 @@ fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
     let text = "kraftlint assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
         --render to check the result.";
     doubts.add(
-        Doubt::assumed(DoubtAbout::AsWritten, text),
+        Doubt::assumed(DoubtedClaim::AsWritten, text),
         model.replaced_values.iter().copied().map(DoubtTarget::Text),
     );
 }
@@ -59,7 +59,7 @@ fn edited_by_unread_files(notes: &mut DoubtCollector<'_>) {
             let changed = node.settings.iter().filter(|setting| says(setting.key()));
             let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
             let values = changed.map(|setting| DoubtTarget::Text(setting.value.place()));
-            doubts.add(Doubt::assumed(DoubtAbout::AsWritten, text), values);
+            doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), values);
             doubts.add(
                 no_others(DoubtedProgram::Node(node.at), &node.name, &why),
                 [DoubtTarget::Node(node.at)],
@@ -68,7 +68,7 @@ fn edited_by_unread_files(notes: &mut DoubtCollector<'_>) {
             if ["node.id", "broker.id", "controller.quorum."].into_iter().any(says) {
                 let text = format!("kraftlint assumes that {node} runs on one machine only, but {why}.");
                 let cluster = cluster_of.get(node.at).copied().flatten().map(DoubtTarget::Cluster);
-                doubts.add(Doubt::assumed(DoubtAbout::AllNodes { is_likely: false }, text), cluster);
+                doubts.add(Doubt::assumed(DoubtedClaim::AllNodes { is_likely: false }, text), cluster);
             }
         }
     }

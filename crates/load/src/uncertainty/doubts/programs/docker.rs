@@ -3,7 +3,7 @@
 use super::edits;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::BareCommand;
-use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use kraftlint_reading::text::HOLE;
 
 pub(super) fn docker(notes: &mut DoubtCollector<'_>, command: &Command) {

@@ -2,8 +2,8 @@
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
+use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::uncertainty::doubts::keys;
-use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use kraftlint_model::uncertainty::doubts::KEYS;
 
 /// They only look at what they are given.

@@ -4,7 +4,7 @@ use super::workloads::{NamedObject, named_objects};
 use super::{docker, edits};
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 
 /// With these, kubectl may change settings without naming them.
 const OPAQUE: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];

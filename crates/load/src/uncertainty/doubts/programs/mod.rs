@@ -7,7 +7,7 @@ mod network;
 mod owners;
 mod workloads;
 
-use super::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::BareCommand;

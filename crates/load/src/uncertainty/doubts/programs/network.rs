@@ -1,7 +1,7 @@
 //! Ports and names that no deployment declares.
 
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 
 const HOSTS: &str = "/etc/hosts";
 

@@ -1,8 +1,8 @@
 //! Commands that change the owner or the mode of files.
 
 use crate::shared::prelude::*;
-use crate::uncertainty::doubts::notes::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
-use kraftlint_model::uncertainty::doubts::DoubtAbout;
+use crate::uncertainty::doubts::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use kraftlint_model::uncertainty::doubts::DoubtedClaim;
 use kraftlint_reading::text::HOLE;
 
 pub(super) fn change(notes: &mut DoubtCollector<'_>, command: &Command) {
@@ -29,7 +29,7 @@ pub(super) fn in_guides_and_images(notes: &mut DoubtCollector<'_>) {
     {
         let modes = built.runs.iter().flat_map(|run| &run.actions().commands).flat_map(doubts);
         let workload = model.process(at).map(|process| process.name.as_str());
-        for doubt in modes.filter(|doubt| doubt.about == DoubtAbout::Aspect(DoubtAspect::Modes)) {
+        for doubt in modes.filter(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Modes)) {
             notes.add(DoubtReach::Deployment(at.deployment), doubt.workload(workload));
         }
     }

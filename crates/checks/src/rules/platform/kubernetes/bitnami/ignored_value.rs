@@ -2,7 +2,7 @@
 
 use super::lost_value::{IneffectiveKey, is_below};
 use super::words::chart;
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
 use crate::rules::platform::kubernetes::charts::{dotted, typo};
@@ -60,7 +60,9 @@ fn with_dots(lost: &IneffectiveKey<'_>) -> Option<Finding> {
         None if start.is_empty() => &whole,
         None => right,
     };
-    Some(dotted(value.key, &whole, written).severity(cost::severity(lost.is_costly_as(right))))
+    Some(
+        dotted(value.key, &whole, written).severity(ignored_setting_cost::severity(lost.is_costly_as(right))),
+    )
 }
 
 fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
@@ -109,7 +111,7 @@ fn of_other_version(lost: &IneffectiveKey<'_>) -> Option<Finding> {
         finding.related(release.place, "the Helm release")
     };
     let is_idle = matches!(unknown.instead, KeyReplacement::Key(other) if lost.is_for_unused_tls(other));
-    Some(finding.severity(cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
+    Some(finding.severity(ignored_setting_cost::severity(is_costly)).idle_if(is_idle, "no listener uses TLS"))
 }
 
 /// Reports a key that the chart version reads, but that has no effect because of other values.
@@ -157,7 +159,7 @@ fn without_effect(lost: &IneffectiveKey<'_>) -> Option<Finding> {
 
     Some(
         Finding::new(Code::KL670, value.key, format!("{own} has no effect, because {reason}"))
-            .severity(cost::severity(lost.is_costly_as(&value.path)))
+            .severity(ignored_setting_cost::severity(lost.is_costly_as(&value.path)))
             .label("not applied to any pod")
             .help(help),
     )
@@ -171,7 +173,7 @@ fn misspelt(lost: &IneffectiveKey<'_>) -> Option<Finding> {
         None => meant.to_owned(),
     };
     let is_read = bitnami_chart::unknown(&right, *version).is_none();
-    let severity = cost::severity(lost.is_costly_as(&right));
+    let severity = ignored_setting_cost::severity(lost.is_costly_as(&right));
     is_read.then(|| typo(value.key, &key(release, &value.path), meant).severity(severity))
 }
 

@@ -1,6 +1,6 @@
 //! What it costs that the chart ignores a key of its values.
 
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::bitnami_chart;
 use kraftlint_model::{BitnamiRelease, ChartValue};
@@ -37,16 +37,16 @@ impl IneffectiveKey<'_> {
 
     pub(super) fn is_costly_setting(&self, key: &str, wanted: Option<&str>) -> bool {
         match (wanted, self.broker) {
-            (None, _) => cost::matters(key),
-            (Some(wanted), Some(broker)) => cost::is_costly_on(broker, key, wanted),
-            (Some(wanted), None) => cost::is_costly(key, wanted, None),
+            (None, _) => ignored_setting_cost::matters(key),
+            (Some(wanted), Some(broker)) => ignored_setting_cost::is_costly_on(broker, key, wanted),
+            (Some(wanted), None) => ignored_setting_cost::is_costly(key, wanted, None),
         }
     }
 
     /// Is the key at the path `right` about TLS, which no listener of the release speaks?
     pub(super) fn is_for_unused_tls(&self, right: &str) -> bool {
         right.split('.').next() == Some("tls")
-            && self.broker.is_some_and(|broker| cost::is_unused(broker, "ssl."))
+            && self.broker.is_some_and(|broker| ignored_setting_cost::is_unused(broker, "ssl."))
     }
 
     fn leaves(&self) -> impl Iterator<Item = &ChartValue> {
@@ -69,17 +69,18 @@ impl IneffectiveKey<'_> {
         // The pods get the limit of a preset instead, which is often too low.
         if let Some(role) = path.strip_suffix("resources.limits.memory") {
             let preset = self.release.value(&format!("{role}resourcesPreset"), version);
-            return bitnami_chart::memory_of_preset(preset)
-                .is_some_and(|limit| wanted.is_none_or(|wanted| cost::may_exceed(wanted, limit)));
+            return bitnami_chart::memory_of_preset(preset).is_some_and(|limit| {
+                wanted.is_none_or(|wanted| ignored_setting_cost::may_exceed(wanted, limit))
+            });
         }
-        if !cost::matters_in_chart(path) {
+        if !ignored_setting_cost::matters_in_chart(path) {
             return false;
         }
 
         let Some(wanted) = wanted else { return true };
         let actual = bitnami_chart::default(path, version);
         if path.ends_with("replicaCount") || path.ends_with("persistence.size") {
-            return cost::may_exceed(wanted, actual);
+            return ignored_setting_cost::may_exceed(wanted, actual);
         }
         let is_off_anyway = wanted == "false" && actual.is_empty();
         !is_off_anyway && !path.ends_with("persistence.enabled") && !wanted.eq_ignore_ascii_case(actual)

@@ -3,7 +3,7 @@
 //! Sources: the StatefulSets in bitnami/charts, `bitnami/kafka/templates`; bitnami/charts#16275 and #16276.
 
 use super::words::chart;
-use crate::base::lookups::{cost, heap_size};
+use crate::base::lookups::{heap_size, ignored_setting_cost};
 use crate::base::platform::bitnami_release::key;
 use crate::base::prelude::*;
 use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
@@ -51,7 +51,7 @@ fn shared_heap(release: &BitnamiRelease, process: &Process) -> Option<Finding> {
         ["heapOpts", own.as_str(), "controller.heapOpts", "broker.heapOpts"].map(|path| key(release, path));
     let message = format!("{shared} has no effect, because the default of {own} overrides it");
     let finding = Finding::new(Code::KL670, value.key, message)
-        .severity(cost::severity(!is_same_size))
+        .severity(ignored_setting_cost::severity(!is_same_size))
         .label(format!("not applied to the {role} pods"))
         .help(format!("Move it to {controller}, and to {broker} if there are separate brokers. The heap must fit into the memory limit of those pods."));
     Some(finding.key(&value.path))

@@ -1,7 +1,7 @@
 //! KL903 for a release whose nodes are not known, or only in part.
 
 use crate::base::prelude::*;
-use crate::base::wording::supply;
+use crate::base::wording::gap_kinds;
 use kraftlint_model::{BitnamiRelease, MissingReleaseInput};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -17,12 +17,12 @@ fn finding(cx: &Context<'_>, release: &BitnamiRelease) -> Option<Finding> {
             release.place,
             "the version of Bitnami's chart is not specified in these files, so settings that depend on it \
              were not checked",
-            supply::chart_version(cx, release),
+            gap_kinds::chart_version(cx, release),
         ),
         MissingReleaseInput::Version => (
             release.place,
             "the version of Bitnami's chart is not specified in these files, so its nodes are not known",
-            supply::chart_version(cx, release),
+            gap_kinds::chart_version(cx, release),
         ),
         MissingReleaseInput::Knowledge => (
             release.place,

@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use kraftlint_model::KubernetesService;
-use kraftlint_model::network::connections::{self, AddressTarget};
+use kraftlint_model::network::client_connections::{self, AddressTarget};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let (had, has) = (services(&cx.before.model, cx.earlier()), services(cx.model, cx.later()));
@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let mut lists = Groups::default();
-    for connection in connections::of(&cx.before.model, cx.old_cluster) {
+    for connection in client_connections::of(&cx.before.model, cx.old_cluster) {
         if connection.tool.is_none()
             && matches!(connection.route, AddressTarget::Broker(_) | AddressTarget::Unknown)
         {

@@ -5,7 +5,7 @@
 use super::resources::clusters;
 use crate::base::platform::kubernetes::service_names::is_defined;
 use crate::base::prelude::*;
-use kraftlint_model::network::connections::CallerLocation;
+use kraftlint_model::network::client_connections::CallerLocation;
 use kraftlint_model::{StrimziClient, StrimziClientResource, StrimziCluster, StrimziListener};
 
 /// The port over which the brokers talk to each other.

@@ -5,7 +5,7 @@
 use super::resources::{all, clusters};
 use crate::base::advice::fewer_replicas::for_brokers;
 use crate::base::faults::temporary_data::ClusterPurpose;
-use crate::base::lookups::cost;
+use crate::base::lookups::ignored_setting_cost;
 use crate::base::prelude::*;
 use kraftlint_knowledge::version_number;
 use kraftlint_model::{NodePool, StrimziCluster, StrimziWorker, TopicOrUser};
@@ -126,7 +126,7 @@ fn copies_of_worker(
 fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
     let mut keys =
         cluster.config.iter().map(|(key, _)| key).filter(|key| cluster.drops(key.as_str(), versions));
-    let is_costly = keys.clone().any(|key| cost::matters(key.as_str()));
+    let is_costly = keys.clone().any(|key| ignored_setting_cost::matters(key.as_str()));
     let first = keys.next()?;
     let name = cluster.name.as_str();
     let mut finding = Finding::at(
@@ -134,7 +134,7 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
         first.slice(),
         format!("Strimzi ignores {first} in the configuration of {name}"),
     )
-    .severity(cost::severity(is_costly))
+    .severity(ignored_setting_cost::severity(is_costly))
     .label("not passed to Kafka")
     .help(
         "Remove the setting: Strimzi manages listeners, authentication, roles, the quorum, ids and data \

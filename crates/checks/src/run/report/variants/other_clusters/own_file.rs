@@ -1,8 +1,8 @@
 //! Where a Compose service can get variables that no other cluster gets, and the lines that set them there.
 
 use super::blocks::{block_around, block_of};
+use super::dependents::DependentCluster;
 use super::reach::{ChangeOwners, SharingClusters};
-use super::spared::DependentCluster;
 use crate::base::advice::notation::EntryNotation;
 use crate::base::advice::yaml_lines::{YamlEntry, YamlFile, nested};
 use crate::base::english::these_lines;

@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
+use super::dependents::{DependentCluster, names_of_spared};
 use super::edited::asks_for_edit;
 use super::needs::{clusters_of_finding, need_of_edit, needs_of_all, slip_of_finding};
-use super::repeated::SurveyOverlap;
-use super::spared::{DependentCluster, names_of_spared};
+use super::survey_overlap::SurveyOverlap;
 use super::users::all_variants;
 use super::view::ModelView;
 use crate::base::advice::yaml_lines::YamlFile;

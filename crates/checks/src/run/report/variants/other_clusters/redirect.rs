@@ -1,9 +1,9 @@
 //! Takes from a finding the fixes that would reach another cluster, and sends its advice to the cluster's own file.
 
+use super::dependents::{DependentCluster, is_only_suspected, who_else_uses};
 use super::needs::{addressed_nodes, client_process, need_of_edit, need_of_mark, needs_of_values};
 use super::own_file::{OwnFiles, OwnLines, ServiceVariables};
 use super::reach::{ChangeOwners, SharingClusters};
-use super::spared::{DependentCluster, is_only_suspected, who_else_uses};
 use crate::base::advice::new_lines::{SampleEntry, written};
 use crate::base::diagnostic::Secrets;
 use crate::base::english::{sentence, these_lines};

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::blocks::merging_blocks;
-use super::spared::{DependentCluster, OtherCluster};
+use super::dependents::{DependentCluster, OtherCluster};
 use super::usage::{LineUsage, LineUsages, files_of_node};
 use super::users::{VariantsByFile, is_for_all_hosts};
 use crate::base::advice::yaml_lines::YamlFile;

@@ -1,0 +1,194 @@
+//! How a command gets from the user's shell to the place where a broker has Kafka's tools.
+
+use super::preamble::{StatePreamble, is_name};
+use crate::base::finding::task::CommandLocation;
+use crate::base::platform::rolling::workload;
+use crate::base::prelude::*;
+use crate::base::shell_word::quoted;
+use crate::base::wording::config_form::ConfigForm;
+use crate::base::wording::start_variables::{NodeStarts, StartVariables};
+use crate::base::wording::target::{compose_options, namespace};
+use crate::base::wording::tools::is_made_up;
+use kraftlint_model::{Operator, ProcessPhase};
+use kraftlint_reading::source::Sources;
+
+/// The broker whose tools are used.
+pub(super) struct ToolBroker<'m> {
+    pub(super) model: &'m Model,
+    pub(super) sources: &'m Sources,
+    pub(super) node: &'m Node,
+    pub(super) tools: KafkaTools,
+}
+
+impl ToolBroker<'_> {
+    /// The words before a tool. `login` is the word for the file with its client settings.
+    pub(super) fn words(&self, login: Option<&str>, preamble: &mut StatePreamble) -> Vec<String> {
+        let mut words = match self.tools.shell {
+            CommandLocation::Host => return self.on_host(preamble),
+            CommandLocation::Beside(_) if self.is_other_pod() => return vec![self.in_other_pod(preamble)],
+            CommandLocation::Beside(_) => return vec![self.beside_container(login, preamble)],
+            CommandLocation::Container(_) => vec![self.in_container(preamble)],
+            CommandLocation::Pod => vec![self.in_pod(preamble)],
+        };
+
+        if !self.tools.cleared.is_empty() {
+            words.push("env".to_owned());
+            words.extend(self.tools.cleared.iter().map(|name| format!("{name}=")));
+        }
+        words
+    }
+
+    /// Where a file must be for the tools to find it.
+    pub(super) fn place_of_files(&self) -> &'static str {
+        match self.tools.shell {
+            _ if self.model.is_pod(self.node) => "in the pod",
+            CommandLocation::Container(_) => "in the container",
+            _ => "on this machine",
+        }
+    }
+
+    /// Do the tools run in another pod, which does not share the broker's `localhost`?
+    pub(super) fn is_other_pod(&self) -> bool {
+        matches!(self.tools.shell, CommandLocation::Beside(_)) && self.model.is_pod(self.node)
+    }
+
+    pub(super) fn form(&self) -> ConfigForm {
+        ConfigForm::in_revision(self.model, self.node)
+    }
+
+    fn on_host(&self, preamble: &mut StatePreamble) -> Vec<String> {
+        self.name_host(preamble);
+        if !self.tools.folder.is_empty() {
+            return Vec::new();
+        }
+        preamble.note("Kafka's tools must be in PATH, in $KAFKA_HOME/bin or in /opt/kafka/bin.");
+        vec![r#"env PATH="$PATH:${KAFKA_HOME:-/opt/kafka}/bin""#.to_owned()]
+    }
+
+    fn name_host(&self, preamble: &mut StatePreamble) {
+        let host = self.node.host.as_ref().map_or(&self.node.name, |host| &host.name);
+        preamble.note(format!(
+            "Run this on the host of {host}. If that is another machine, copy the folder back."
+        ));
+    }
+
+    fn in_container(&self, preamble: &mut StatePreamble) -> String {
+        self.name_host(preamble);
+        match self.with_compose("exec -T", preamble) {
+            Some(command) => command,
+            None => format!("docker exec {}", self.container(preamble)),
+        }
+    }
+
+    fn beside_container(&self, login: Option<&str>, preamble: &mut StatePreamble) -> String {
+        self.name_host(preamble);
+        preamble
+            .note("Its image has no tools, so they run in a temporary container that shares its network.");
+
+        let container = match self.with_compose("ps -q", preamble) {
+            Some(command) => format!("\"$({command} </dev/null)\""),
+            None => self.container(preamble),
+        };
+        let mount = login.map(|file| format!(" -v {file}:{file}:ro")).unwrap_or_default();
+        let tag = match self.node.image.versions.newest() {
+            Some(release) if self.node.image.tagged => release.name(),
+            _ => "latest",
+        };
+        format!("docker run --rm --network container:{container}{mount} apache/kafka:{tag}")
+    }
+
+    /// The command that does `action` with the broker's service, if Compose runs it from these files.
+    fn with_compose(&self, action: &str, preamble: &mut StatePreamble) -> Option<String> {
+        let project = self.model.deployment_of(self.node.process)?;
+        let service = self.model.process_of(self.node)?.name.as_str();
+        if self.form() != ConfigForm::Compose || self.model.is_in_swarm(self.node) || !is_name(service) {
+            return None;
+        }
+
+        let options = compose_options(self.model, self.sources, project, self.node, None);
+        let StartVariables { assignments, profiles, to_export } =
+            NodeStarts::new(self.model, self.sources, &[self.node])
+                .variables(|wanted| options.iter().any(|(option, _)| *option == wanted));
+        if let Some(what) = to_export {
+            preamble.note(format!("For Compose, first export {what}."));
+        }
+        let options =
+            String::from_iter(options.iter().map(|(option, file)| format!(" {option} {}", quoted(file))));
+        Some(format!("{assignments}docker compose{options}{profiles} {action} {}", quoted(service)))
+    }
+
+    fn container(&self, preamble: &mut StatePreamble) -> String {
+        let name = match self.model.process_of(self.node) {
+            // Swarm ignores `container_name`.
+            Some(process) if !self.model.is_in_swarm(self.node) => process.instance.container_name(),
+            _ => None,
+        };
+        let meaning = "the container of that broker, as docker ps lists it";
+        preamble.name_or_ask(name.map(Text::as_str), "KAFKA_CONTAINER", meaning)
+    }
+
+    fn in_pod(&self, preamble: &mut StatePreamble) -> String {
+        let kubectl = self.kubectl(preamble);
+        let name = self.pod().filter(|name| !is_made_up(self.model, self.node, name));
+        let (variable, meaning) = ("KAFKA_POD", "the pod of a broker");
+        let pod = match self.form() {
+            ConfigForm::Chart => preamble.guess_or_ask(name.as_deref(), variable, meaning),
+            _ => preamble.name_or_ask(name.as_deref(), variable, meaning),
+        };
+
+        let container = match self.form() {
+            ConfigForm::Strimzi | ConfigForm::BitnamiValues => "kafka".to_owned(),
+            _ if self.follows_sidecar() => {
+                preamble.ask("KAFKA_CONTAINER", "the container of Kafka in the pod")
+            }
+            _ => return format!("{kubectl} exec {pod} --"),
+        };
+        format!("{kubectl} exec {pod} -c {container} --")
+    }
+
+    fn in_other_pod(&self, preamble: &mut StatePreamble) -> String {
+        let kubectl = self.kubectl(preamble);
+        preamble.note("The image of the brokers has no tools. To start a pod that has them, run:");
+        preamble.note(format!("  {kubectl} run kafka-tools --image=apache/kafka --command -- sleep 3600"));
+        format!("{kubectl} exec {} --", preamble.ask("KAFKA_POD", "a pod with the image apache/kafka"))
+    }
+
+    fn kubectl(&self, preamble: &mut StatePreamble) -> String {
+        let of_resource = self.node.member.as_ref().and_then(|member| member.object.namespace.as_ref());
+        let name = of_resource.map(Text::as_str).or_else(|| namespace(self.model, self.node));
+        if name.is_none() {
+            let variable = preamble.variable("KAFKA_NAMESPACE");
+            preamble
+                .note(format!("kubectl uses its current context. For another namespace, export {variable}."));
+            return format!("kubectl ${{{variable}:+-n \"${variable}\"}}");
+        }
+
+        preamble.note("kubectl uses its current context.");
+        format!(
+            "kubectl -n {}",
+            preamble.name_or_ask(name, "KAFKA_NAMESPACE", "the namespace of the brokers")
+        )
+    }
+
+    /// The broker's pod, or an object for which `kubectl exec` chooses one.
+    fn pod(&self) -> Option<String> {
+        let Some(member) = &self.node.member else {
+            let numbered = self.model.process_of(self.node)?.instance.numbered_name();
+            return numbered.or_else(|| workload(self.model, self.node));
+        };
+        let cluster = member.object.name.as_str();
+        Some(match member.operator {
+            // Its pods are named after their ids, which depend on the history of the cluster.
+            Operator::Strimzi => format!("service/{cluster}-kafka-bootstrap"),
+            Operator::Confluent => format!("{cluster}-{}", member.ordinal),
+        })
+    }
+
+    /// Without a name, `kubectl exec` takes the first container.
+    fn follows_sidecar(&self) -> bool {
+        let Some(own) = self.model.process_of(self.node) else { return false };
+        let Some(deployment) = self.model.deployment_of(self.node.process) else { return false };
+        let first = deployment.processes.iter().find(|other| other.instance.is_sibling_of(&own.instance));
+        first.is_some_and(|first| first.phase == ProcessPhase::Sidecar)
+    }
+}

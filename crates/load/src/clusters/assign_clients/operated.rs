@@ -1,0 +1,68 @@
+//! The cluster of a client that an operator runs. Only the name of a Service counts: MirrorMaker is usually
+//! beside one cluster, and connects to another one.
+
+use crate::clusters::group_nodes;
+use crate::shared::prelude::*;
+use kraftlint_model::{ClusterRef, Table};
+
+/// Does an operator run it, with an address? A metrics reporter is a part of its broker.
+pub(super) fn is_one(model: &Model, client: &Client) -> bool {
+    client.process.and_then(|at| model.process(at)).is_some_and(|process| process.is_operated)
+        && client.bootstrap.iter().any(|(key, _)| !key.as_str().contains("reporter"))
+}
+
+/// The brokers behind each name of a Service or a pod, without its domain.
+pub(super) struct BrokersByName<'m> {
+    model: &'m Model,
+    brokers: HashMap<&'m str, Vec<&'m Node>>,
+}
+
+impl<'m> BrokersByName<'m> {
+    pub(super) fn new(model: &'m Model) -> BrokersByName<'m> {
+        let mut brokers: HashMap<&str, Vec<&Node>> = HashMap::default();
+        for node in model.nodes.iter().filter(|node| model.is_pod(node)) {
+            let names: HashSet<&str> = aliases(model, node).map(first_label).collect();
+            names.into_iter().for_each(|name| brokers.entry(name).or_default().push(node));
+        }
+        BrokersByName { model, brokers }
+    }
+
+    /// The nearest cluster with the first server of the client, unless two are equally near.
+    pub(super) fn cluster(
+        &self,
+        client: &Client,
+        of_node: &Table<NodeRef, Option<ClusterRef>>,
+    ) -> Option<ClusterRef> {
+        let (_, servers) = client.bootstrap.first()?;
+        let host = group_nodes::servers(servers).into_iter().find_map(|(host, _)| host)?;
+        let own = self.model.deployment_of(client.process)?;
+
+        let nearness = |node: &Node| {
+            let deployment = self.model.deployment_of(node.process)?;
+            let shared = path::common(&node.folder, &client.folder).len();
+            (!own.is_apart_from(deployment) && self.may_be_at(node, &host))
+                .then_some((std::ptr::eq(own, deployment), shared))
+        };
+        let nodes = self.brokers.get(first_label(&host))?.iter().copied();
+        let best = nodes.clone().filter_map(nearness).max()?;
+        let mut clusters = nodes.filter(|node| nearness(node) == Some(best)).map(|node| of_node.get(node.at));
+        let first = clusters.next()??;
+        if clusters.all(|other| other == Some(first)) { *first } else { None }
+    }
+
+    /// A resource without a namespace may be applied to any.
+    fn may_be_at(&self, node: &Node, host: &str) -> bool {
+        let is_anywhere = node.member.as_ref().is_some_and(|member| member.object.namespace.is_none());
+        let is_service = matches!(host.split('.').nth(2), None | Some("svc"));
+        (is_anywhere && is_service) || aliases(self.model, node).any(|alias| alias == host)
+    }
+}
+
+fn aliases<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m str> + use<'m> {
+    let process = node.process.and_then(|at| model.process(at));
+    process.into_iter().flat_map(|process| process.instance.aliases()).map(Text::as_str)
+}
+
+fn first_label(host: &str) -> &str {
+    host.split('.').next().unwrap_or(host)
+}

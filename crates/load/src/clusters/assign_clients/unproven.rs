@@ -1,0 +1,88 @@
+//! Matches between a file and a cluster that the files do not prove.
+//!
+//! `localhost:9092` is whichever broker runs at the time. Beside a broker's own files, it is that broker. From another module, test
+//! folder or profile it may be any other, so such a program joins no cluster, and no rule compares the two.
+//!
+//! A profile does count if `spring.profiles.active` turns it on, if it has a name such as `dev` or `local`, or if the broker's
+//! folder or file has its name.
+
+use crate::clusters::group_nodes;
+use crate::shared::prelude::*;
+use kraftlint_model::Cluster;
+
+pub(crate) struct UnprovenMatches<'m> {
+    model: &'m Model,
+    sources: &'m Sources,
+    files: &'m dyn Files,
+    /// Which folders are modules, as far as someone has asked.
+    modules: HashMap<String, bool>,
+}
+
+impl<'m> UnprovenMatches<'m> {
+    pub(crate) fn new(model: &'m Model, sources: &'m Sources, files: &'m dyn Files) -> Self {
+        UnprovenMatches { model, sources, files, modules: HashMap::default() }
+    }
+
+    /// Is it only a guess that a file in `folder` means this cluster with its `servers`?
+    pub(crate) fn is_one<'t>(
+        &mut self,
+        cluster: &Cluster,
+        folder: &str,
+        profile: Option<&str>,
+        servers: impl Iterator<Item = &'t Text>,
+    ) -> bool {
+        let model = self.model;
+        let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
+        // Brokers on machines of their own are not just for developers, so a wrong name is a fault there.
+        let is_named = |host: &str| {
+            !address::is_loopback(host)
+                && (!model.claimed(host).is_empty() || nodes().any(|node| node.process.is_none()))
+        };
+        let mut hosts = servers.flat_map(group_nodes::servers).filter_map(|(host, _)| host);
+        !cluster.declared
+            && !hosts.any(|host| !host.contains('$') && is_named(&host))
+            && nodes().all(|node| has_random_port(node) || self.is_apart(folder, profile, node))
+    }
+
+    /// Only the parts of the two paths below their common folder count.
+    fn is_apart(&mut self, folder: &str, profile: Option<&str>, node: &'m Node) -> bool {
+        let common = path::common(folder, &node.folder);
+        let mut of_node = path::upwards(&node.folder).take_while(|above| above.len() > common.len());
+        if of_node.any(|above| self.is_module(above))
+            && path::upwards(folder).any(|above| self.is_module(above))
+        {
+            return true;
+        }
+        let [own, other] = [folder, &node.folder].map(|whole| whole.get(common.len()..).unwrap_or_default());
+        let file = path::file_name(self.sources.name(node.anchor.file));
+        let profiles = || profile.into_iter().flat_map(|all| all.split([',', '|'])).map(str::trim);
+        // `application-sasl.yml` is for `compose.sasl.yml`.
+        if profiles().any(|name| other.split('/').chain(file.split(['.', '-', '_'])).any(|word| word == name))
+        {
+            return false;
+        }
+        profile.is_some()
+            && !profiles().any(|name| by_name::is_at_home(name) || matches!(name, "default" | "kafka"))
+            || by_name::is_for_tests(own)
+                != (by_name::is_for_tests(other) || !own.is_empty() && by_name::is_test(file))
+            || other.split('/').any(by_name::is_for_examples)
+    }
+
+    fn is_module(&mut self, folder: &str) -> bool {
+        let has =
+            |name: &&str| matches!(self.files.kind(&path::child(folder, name)), Kind::File | Kind::Directory);
+        *self
+            .modules
+            .entry(folder.to_owned())
+            .or_insert_with(|| has(&"src") || by_name::BUILD_FILES.iter().any(has))
+    }
+}
+
+/// A program fills in its port on `localhost`, as a test does for a container.
+fn has_random_port(node: &Node) -> bool {
+    node.process.is_none()
+        && node.advertised().is_some_and(|(setting, _)| {
+            let mut addresses = setting.value.slice().split(b',').filter_map(|entry| entry.rsplit_once(b':'));
+            addresses.any(|(host, port)| host.as_str().ends_with("//localhost") && port.has_hole())
+        })
+}

@@ -1,0 +1,105 @@
+//! Decides which nodes form a cluster (`group_nodes`), and which clients, topics and commands belong to each cluster (`assign_clients`).
+//!
+//! A cluster is complete, or *closes*, in the smallest project, file or folder (`scopes`) that has a node for every voter. The
+//! remaining nodes join nodes with the same voters. Failing that, they may join the nodes next to them, and a doubt records that guess.
+
+pub(crate) mod assign_clients;
+mod beside_containers;
+mod copied_list;
+mod founding_formats;
+pub(crate) mod group_nodes;
+mod members;
+mod migrations;
+mod misspelt;
+mod numbered_nodes;
+mod quorum_view;
+mod scopes;
+mod side_by_side;
+mod strays;
+
+use crate::select::server_files::ServerFileSelection;
+use crate::shared::prelude::*;
+use crate::shared::shell::command_kinds::LocatedScript;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim};
+use kraftlint_model::{Cluster, Clusters};
+
+const SIDE_BY_SIDE: &str = "kraftlint assumes that the nodes are one cluster, because they are defined next to each other. If they are not, \
+    add a [[cluster]] section for each cluster to kraftlint.toml.";
+
+const SAME_VOTER: &str = "kraftlint assumes that the nodes are one cluster, because their voter lists overlap. If they \
+    are not, add a [[cluster]] section for each cluster to kraftlint.toml.";
+
+/// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
+pub(crate) fn clusters(
+    reader: &Reader<'_>,
+    model: &mut Model,
+    scripts: &[LocatedScript],
+    selected: &ServerFileSelection,
+) -> Clusters {
+    let (clusters, guesses) = group_nodes::group(
+        model,
+        &reader.sources,
+        &reader.options,
+        scripts,
+        selected,
+        reader.names.of_root(),
+    );
+    assume_copies_run(&reader.sources, model, selected);
+    let guess = Doubt::assumed(DoubtedClaim::OneCluster, SIDE_BY_SIDE);
+    model.doubts.add(guess, guesses.side_by_side.into_iter().map(DoubtTarget::Node));
+    record_guessed_joins(model, &clusters, guesses.by_voter, selected);
+
+    // Clients and commands could not tell a second cluster from the containers that it repeats.
+    let is_second = |cluster: &Cluster| {
+        let first = cluster.nodes.first().and_then(|at| model.node(*at));
+        first.is_some_and(|node| selected.in_second_cluster.contains(&node.anchor.file))
+            && model.may_all_be_unused(cluster)
+    };
+    let (second, first): (Vec<Cluster>, Vec<Cluster>) = clusters.into_iter().partition(is_second);
+    let mut clusters = Clusters::from(first);
+    assign_clients::assign(reader, model, &mut clusters, scripts);
+    for cluster in second {
+        clusters.push(cluster);
+    }
+    clusters
+}
+
+/// Records the `parts` that have joined a cluster by a guess, and the files that are only assumed to be no variants.
+fn record_guessed_joins(
+    model: &mut Model,
+    clusters: &Clusters,
+    parts: Vec<Vec<NodeRef>>,
+    selected: &ServerFileSelection,
+) {
+    let mut joined = HashMap::default();
+    for part in &parts {
+        for (node, first) in part.iter().zip(part.first().into_iter().cycle()) {
+            joined.entry(*node).or_insert(*first);
+        }
+    }
+    let mut in_doubt = Vec::new();
+    for cluster in clusters.iter().filter(|cluster| !cluster.declared && cluster.nodes.len() > 1) {
+        let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
+        let twins = nodes.filter(|node| selected.for_missing_voters.contains(&node.anchor.file));
+        joined.extend(twins.map(|node| (node.at, node.at)));
+        if cluster.nodes.iter().any(|node| joined.contains_key(node)) {
+            in_doubt.extend(cluster.nodes.iter().copied().map(DoubtTarget::Node));
+        }
+    }
+
+    model.doubts.add(Doubt::assumed(DoubtedClaim::JoinedByVoter, SAME_VOTER), in_doubt);
+    for node in &mut model.nodes {
+        node.joined_by_guess = joined.get(&node.at).copied();
+    }
+}
+
+fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &ServerFileSelection) {
+    for node in model.nodes.iter_mut().filter(|node| selected.assumed.contains(&node.anchor.file)) {
+        let text = format!(
+            "kraftlint assumes that {} configures a separate node. If it is only a backup, skip it with --exclude.",
+            path::file_name(sources.name(node.anchor.file))
+        );
+        model.doubts.add(Doubt::assumed(DoubtedClaim::OneCluster, text), [DoubtTarget::Node(node.at)]);
+        node.is_assumed_copy = true;
+    }
+}

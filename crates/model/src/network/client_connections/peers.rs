@@ -1,0 +1,34 @@
+//! What is at an address that a node names. For its connections to other nodes, see `node_links`.
+
+use super::answer::{AnsweringListener, WantedRole};
+use crate::{Cluster, DoubtAspect, Model, Node, ResolvedHost};
+
+/// The listener that answers a health check of `node`.
+pub fn answer_to_probe<'m>(
+    model: &'m Model,
+    cluster: &Cluster,
+    node: &'m Node,
+    host: &str,
+    port: u16,
+) -> Option<AnsweringListener<'m>> {
+    match model.resolve(node, host) {
+        ResolvedHost::Node(other) => WantedRole::Broker.on_port(other, port).answer(),
+        ResolvedHost::Own => WantedRole::Broker.on_port(node, port).answer(),
+        ResolvedHost::Outside(host) => {
+            let mut there = model.claimed_by(cluster, &host).into_iter();
+            there.find_map(|other| WantedRole::Broker.on_host_port(model, other, port).answer())
+        }
+        ResolvedHost::OtherService | ResolvedHost::Unknown => None,
+    }
+}
+
+impl Model {
+    /// Is `host` a copy of the node's own workload, with a number that none of them has? Then nobody answers.
+    pub fn is_missing_copy(&self, node: &Node, host: &str) -> bool {
+        let Some(set) = self.pod(node).and_then(|pod| pod.set.as_ref()) else { return false };
+        let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
+
+        let exists = ordinal.checked_sub(set.first).is_some_and(|place| place < count);
+        count > 0 && !exists && !self.is_in_doubt(node, DoubtAspect::Count, None)
+    }
+}

@@ -1,0 +1,126 @@
+//! The links between the nodes of a cluster: what happens when one connects to a controller, or to a broker.
+//!
+//! The address determines the route. A container's name on a shared network leads to its own ports. A machine's
+//! address leads through a published port or a firewall, even for another service in the same file.
+//!
+//! The rules, the six checks, the verdict and `kraftlint graph` all read the same links.
+
+mod cluster_links;
+pub mod initial_voters;
+pub mod link_address;
+mod members;
+mod peers;
+mod published;
+mod reachability;
+
+use super::firewall::FirewallBlock;
+use crate::Node;
+use kraftlint_knowledge::kafka::listener::Listener;
+use kraftlint_knowledge::kafka::voter::Voter;
+use kraftlint_reading::container::PortMapping;
+
+pub use cluster_links::ClusterLinks;
+pub use link_address::{AddressSource, LinkAddress};
+pub use peers::PeerIndex;
+
+/// One node connects to one address.
+#[derive(Clone, Copy)]
+pub struct NodeLink<'m> {
+    /// The node that connects. For an advertised address, it stands for all of them.
+    pub from: &'m Node,
+    /// The address.
+    pub asked: LinkAddress<'m>,
+    /// The node that is meant, if it is in the files.
+    pub to: Option<&'m Node>,
+    /// Its id or its address shows that `to` is meant. Otherwise it stands for any of the controllers.
+    pub is_identified: bool,
+    /// What happens.
+    pub way: LinkOutcome<'m>,
+}
+
+impl<'m> NodeLink<'m> {
+    /// What is in the way.
+    pub fn barrier(&self) -> Option<LinkBarrier<'m>> {
+        let LinkOutcome::Blocked(barrier) = self.way else { return None };
+        Some(barrier)
+    }
+}
+
+/// Where a connection ends.
+#[derive(Clone, Copy)]
+pub enum LinkOutcome<'m> {
+    /// At this listener of the node that is meant, and through this published port if it needs one.
+    Reaches(Listener<'m>, Option<&'m PortMapping>),
+    /// Before that.
+    Blocked(LinkBarrier<'m>),
+    /// The files do not say.
+    Unknown(UnknownRoute<'m>),
+}
+
+/// What keeps a connection from its listener, in the order in which it meets them.
+#[derive(Clone, Copy)]
+pub enum LinkBarrier<'m> {
+    /// The address is `localhost`, and the node runs elsewhere.
+    Localhost,
+    /// Nothing in the project has this name.
+    UnknownName,
+    /// The node only has this name on networks that the caller is not on.
+    NoSharedNetwork,
+    /// The name is that of this other node.
+    OtherNode(&'m Node),
+    /// The node is at the address of this other voter, as this listener shows.
+    AtOtherVoter(Voter<'m>, Listener<'m>),
+    /// The node has the address of this listener, and probably not the voter's as well.
+    AtOtherAddress(Listener<'m>),
+    /// The firewall of its machine.
+    Firewall(FirewallBlock<'m>),
+    /// The address is a machine's, and the container does not publish this port there over TCP.
+    Unpublished,
+    /// This entry publishes the port, but on another address of the machine.
+    PublishedElsewhere(&'m PortMapping),
+    /// The port leads into the node, but not to the right listener.
+    WrongPort {
+        /// The entry that publishes it, and the port of the container.
+        through: Option<(&'m PortMapping, u16)>,
+        /// The listener that is there instead.
+        listener: Option<Listener<'m>>,
+    },
+    /// This listener has the port, but only on loopback.
+    BoundToLoopback(Listener<'m>),
+    /// This listener has the port, but on another address.
+    BoundElsewhere(Listener<'m>),
+}
+
+impl LinkBarrier<'_> {
+    /// Is the host wrong, and not the port or the way to it?
+    pub fn is_about_host(&self) -> bool {
+        use LinkBarrier::*;
+        matches!(
+            self,
+            Localhost | UnknownName | NoSharedNetwork | OtherNode(_) | AtOtherVoter(..) | AtOtherAddress(_)
+        )
+    }
+}
+
+/// Why a connection cannot be followed to its end.
+#[derive(Clone, Copy)]
+pub enum UnknownRoute<'m> {
+    /// A part of the address is unknown.
+    Address,
+    /// The node is not in the files.
+    Node,
+    /// The node's listeners are unknown.
+    Listeners,
+    /// The ports that its container publishes are unknown.
+    Ports,
+    /// A proxy, a Service or a name server decides where the address leads.
+    Forwarded,
+    /// The caller is a property file beside the containers, which may be unused, and does not say where it runs.
+    UnusedFile,
+    /// The node has this other address, but may have both.
+    SecondAddress(&'m str),
+    /// This listener is bound to another address, which may stand for the same interface.
+    Interface(Listener<'m>),
+    /// A firewall that was not fully understood.
+    Firewall(FirewallBlock<'m>),
+}
