@@ -107,7 +107,7 @@ fn only(words: &[&str], homes: &[&str], complaints: &mut Complaints) {
 fn bytes_in_checks(complaints: &mut Complaints) {
     let files = ["sources.file(", "sources.text("];
     let homes = "rules/syntax/ base/advice/new_lines.rs base/advice/yaml_lines.rs base/diagnostic/ \
-        run/suppress/ignore_comments.rs run/passes/installer_placeholders.rs run/suppress/ignore_settings.rs logs/terms.rs run/report/ \
+        run/suppress/inline_ignores.rs run/passes/installer_placeholders.rs run/suppress/configured_ignores.rs logs/terms.rs run/report/ \
         run/suppress/unused_ignores.rs run/passes/dotenv_placeholders.rs run/report/variants/";
     // These make an id from the files, or look at how one value is written.
     let rest = "rules/identity/missing_cluster_id.rs rules/files/partly_seen/mod.rs \

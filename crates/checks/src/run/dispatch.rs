@@ -1,8 +1,8 @@
 //! Calls each check with what it sees.
 
 use super::passes::changes::{safeguard, unproven};
-use super::passes::confidence::catching_up;
 use super::passes::consequences;
+use super::passes::severity_by_doubt::catching_up;
 use super::passes::unparsed::ComparableClusters;
 use crate::base::changes::view::OneChange;
 use crate::base::changes::whole::WholeChange;

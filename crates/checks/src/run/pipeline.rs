@@ -5,7 +5,7 @@ use super::checklist::results::FoundingResults;
 use super::dispatch::{self, CheckResults};
 use super::passes::assess::{AssessmentResults, assess};
 use super::passes::consequences::{self, garbled};
-use super::passes::{confidence, deletions, dotenv_placeholders, harmless, skipped_dotenv, worsened};
+use super::passes::{deletions, dotenv_placeholders, harmless, severity_by_doubt, skipped_dotenv, worsened};
 use super::report::passed_secrets::hide_passed_secrets;
 use super::report::variants::other_clusters::needs::needs_of_all;
 use super::report::{clusters, nodes_at_fault};
@@ -146,7 +146,7 @@ impl<'r> Run<'r> {
         harmless::lower(found, &cx, &loaded.clusters);
         dotenv_placeholders::gather(found, &cx);
         dotenv_examples::ask_for_real_files(found, cx.model, cx.sources);
-        confidence::explain_warnings(found);
+        severity_by_doubt::explain_warnings(found);
     }
 
     /// Finds what the step from the earlier revision does.
@@ -155,8 +155,12 @@ impl<'r> Run<'r> {
         let mut of_change = dispatch::search_changes(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut of_change, &loaded.model, &loaded.clusters);
         files_in_doubt::lower_changes_of_unused_files(&mut of_change, &loaded.model);
-        confidence::provisional::lower_provisional_changes(&mut of_change, &loaded.model, &loaded.sources);
-        confidence::plain_starts::lower_changes_of_plain_starts(
+        severity_by_doubt::provisional::lower_provisional_changes(
+            &mut of_change,
+            &loaded.model,
+            &loaded.sources,
+        );
+        severity_by_doubt::plain_starts::lower_changes_of_plain_starts(
             &mut of_change,
             &Context::new(loaded, settings),
         );
@@ -177,7 +181,8 @@ impl<'r> Run<'r> {
     /// Chooses what the user sees, and prints it.
     fn report(mut self, mut health: ProblemCounts) -> Revision {
         let cx = Context::new(&self.loaded, self.settings);
-        health.faults_of_plain_starts = confidence::plain_starts::keep_own_faults(&mut self.found, &cx);
+        health.faults_of_plain_starts =
+            severity_by_doubt::plain_starts::keep_own_faults(&mut self.found, &cx);
         if self.settings.run.is_compared {
             health.problems = worsened::problems(&self.found, &cx);
         }

@@ -1,6 +1,6 @@
 //! Follows each data directory of a node through its mounts to the disk that holds it.
 
-use super::backing::DirectoryBacking;
+use super::container_backing::DirectoryBacking;
 use super::dirs::{partly_known_dirs, with_relative};
 use super::disks::{DataDir, Disk, PathStart};
 use super::mounts::is_at_or_below;

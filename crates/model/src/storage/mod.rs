@@ -2,7 +2,7 @@
 //!
 //! What a restart does to such a disk depends on the platform: see `checks/src/base/platform/data_loss_on_restart.rs`.
 
-pub mod backing;
+pub mod container_backing;
 pub mod dirs;
 pub mod disks;
 pub mod locate;

@@ -7,7 +7,7 @@ use super::rolling::compose_name;
 use crate::base::prelude::*;
 use crate::base::wording::config_form::ConfigForm;
 use kraftlint_knowledge::image::LogDirs;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_reading::container::MountKind;
 

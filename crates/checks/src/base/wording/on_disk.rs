@@ -11,7 +11,7 @@ use super::target::{AS_STARTED, ComposeInvocation, option_words};
 use crate::base::context::revision::Revision;
 use crate::base::english::join_all;
 use crate::base::prelude::*;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::disks::DataDir;
 
 /// A partition folder proves nothing: a node that never served has them too, with empty segments.

@@ -8,7 +8,7 @@ use crate::base::lookups::outliers::saved::id_on_disk;
 use crate::base::platform::data_loss_on_restart::{is_erased_by_restart, leaves_container_data};
 use crate::base::platform::rolling::compose_name;
 use crate::base::prelude::*;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::disks::DataDir;
 use kraftlint_reading::source::Sources;
 

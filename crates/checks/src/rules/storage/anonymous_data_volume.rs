@@ -4,7 +4,7 @@ use crate::base::faults::temporary_data::ClusterPurpose;
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::terms;
 use kraftlint_knowledge::image::LogDirs;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
 
 /// A node whose data goes with its container.

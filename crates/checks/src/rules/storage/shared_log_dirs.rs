@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::prelude::*;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
 use kraftlint_model::storage::mounts::provider;
 

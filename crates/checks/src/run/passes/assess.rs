@@ -9,8 +9,8 @@
 //! | `consequences::prefer` (in `dispatch.rs`) | drop | an operator's check replaces a general one that reports the same rule and line |
 //! | `assumed_images::add_refusals` | add hints | all later passes must see these findings |
 //! | `mixed_versions::allow_upgrades` | replace with hints | it needs the earlier revision, which the rule does not get |
-//! | `files_in_doubt::mark_faults_among_containers` | mark | `confidence` must not lower what also holds without a file that may be unused |
-//! | `guessed_joins::mark_faults_of_parts` | mark, add | `confidence` must not lower what also holds if the nodes are separate clusters |
+//! | `files_in_doubt::mark_faults_among_containers` | mark | `severity_by_doubt` must not lower what also holds without a file that may be unused |
+//! | `guessed_joins::mark_faults_of_parts` | mark, add | `severity_by_doubt` must not lower what also holds if the nodes are separate clusters |
 //!
 //! | the assessment | may | why here |
 //! |---|---|---|
@@ -18,9 +18,9 @@
 //! | the filter on `quiet` | drop | these findings are never shown, so they must hide no others |
 //! | `kept_volumes::forget_owners` | drop | a dropped finding must not be blamed on anything |
 //! | `blame::assign` | blame, reword | later passes add to its advice, and look at the blamed value |
-//! | `confidence::parked::lower` | lower | a hint about a node with 0 replicas must not count against the six checks |
+//! | `severity_by_doubt::parked::lower` | lower | a hint about a node with 0 replicas must not count against the six checks |
 //! | `UnparsedFiles::silence` | drop | the broken checks are recorded just before, so that they are not reported as passing |
-//! | `confidence::findings` | lower | a finding that depends on an assumption is no error; the cluster's health uses the result |
+//! | `severity_by_doubt::findings` | lower | a finding that depends on an assumption is no error; the cluster's health uses the result |
 //! | `dispatch::review` | hide, raise, reword | rules compare their findings with those of others, after weighing |
 //! | `consequences::mark` | hide | a cause only hides what is not more severe than itself, so weighing comes first |
 //! | `garbled::mark_joined_lines` | hide, raise, change the rule | the cause takes over the worst error that is not hidden by then |
@@ -37,7 +37,7 @@
 //! | `harmless::lower` | lower | it also comes after the verdict |
 //! | `dotenv_placeholders::gather` | merge, move, lower | it also comes after the verdict |
 //! | `dotenv_examples::ask_for_real_files` | reword | it needs the gaps that the answers have added |
-//! | `confidence::explain_warnings` | reword | it only explains the findings that are still warnings |
+//! | `severity_by_doubt::explain_warnings` | reword | it only explains the findings that are still warnings |
 //! | `cluster_id_changed::advise_earlier_id` | reword | it needs the findings about a change, which are added here |
 //! | `erases_data::command::hide_repeats` | hide | it also needs the findings about a change |
 //! | `skipped_dotenv::point_to_commands` | add a label | it applies to the findings about a change too |
@@ -59,7 +59,7 @@
 
 use super::consequences::{self, garbled};
 use super::unparsed::UnparsedFiles;
-use super::{blame, confidence, installer_placeholders};
+use super::{blame, installer_placeholders, severity_by_doubt};
 use crate::base::context::Context;
 use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
@@ -93,11 +93,11 @@ pub(crate) fn assess(
     // Blame comes before weighing: doubts add to its advice, and which finding hides another depends on the blamed value.
     blame::assign(found, cx, clusters, before);
 
-    confidence::parked::lower(found, cx);
+    severity_by_doubt::parked::lower(found, cx);
     let suspected = FoundingFaults::among(cx, found.iter());
     let unparsed = UnparsedFiles::among(found, cx.sources);
     unparsed.silence(found, cx, clusters);
-    confidence::findings(found, cx, clusters);
+    severity_by_doubt::findings(found, cx, clusters);
     let health = ProblemCounts::of(found, cx.model, cx.sources);
 
     dispatch::review(&CHECKS, cx, found);

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::ignore_comments::Suppressions;
-use super::{ignore_settings, unused_ignores};
+use super::inline_ignores::Suppressions;
+use super::{configured_ignores, unused_ignores};
 use crate::base::context::Context;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
@@ -177,7 +177,7 @@ fn not_ignored<'m>(
     found: Sink,
 ) -> Vec<PrintedDiagnostic<'m>> {
     let is_ignored = |one: &PrintedDiagnostic<'_>| {
-        ignore_settings::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic))
+        configured_ignores::by_settings(&one.diagnostic, cx, owners.folder(&one.diagnostic))
     };
     let (ignored, mut printed): (Vec<_>, Vec<_>) =
         print::all(cx, outside, merge::faults(cx, found)).into_iter().partition(is_ignored);

@@ -2,7 +2,7 @@
 //!
 //! This runs after all other rules, when it is known which comments were used.
 
-use super::ignore_comments::{Suppression, Suppressions};
+use super::inline_ignores::{Suppression, Suppressions};
 use crate::base::diagnostic::code::Code;
 use crate::base::prelude::*;
 use crate::base::settings::SettingsFile;

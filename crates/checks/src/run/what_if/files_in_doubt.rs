@@ -161,7 +161,7 @@ impl Doubts {
             }
             self.move_to_file(&mut finding, loaded)?;
         }
-        // The file may be unused, which `run/passes/confidence/` has already added to the help text.
+        // The file may be unused, which `run/passes/severity_by_doubt/` has already added to the help text.
         finding.lower(Severity::Warning, "");
         finding.fixes.retain(|fix| fix.edits.iter().all(|edit| self.files.contains(&edit.span.file)));
         Some(finding)

@@ -1,4 +1,4 @@
-//! Marks the findings that also hold if nodes that were joined by a guess are separate clusters, so that `confidence` does not lower them.
+//! Marks the findings that also hold if nodes that were joined by a guess are separate clusters, so that `severity_by_doubt` does not lower them.
 //! A guess must not remove an error either, so those that only the separate clusters have are added.
 
 use crate::base::prelude::*;

@@ -4,7 +4,7 @@ use crate::base::changes::view::NodePair;
 use crate::base::prelude::*;
 use crate::rules::changes::undo::EVEN_AS_UNDO;
 use kraftlint_knowledge::image::dockerfile;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::disks::DataDir;
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {

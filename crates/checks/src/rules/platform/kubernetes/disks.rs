@@ -5,7 +5,7 @@
 use crate::base::faults::folder_in_log_dirs;
 use crate::base::prelude::*;
 use crate::base::wording::command::path_argument;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
 use kraftlint_model::{Pod, PodVolume};
 

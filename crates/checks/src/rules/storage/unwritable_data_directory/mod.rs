@@ -5,7 +5,7 @@ pub(crate) mod mount;
 use crate::base::prelude::*;
 use crate::base::wording::command::{explained, path_argument};
 use kraftlint_knowledge::image::contents::ImageContents;
-use kraftlint_model::storage::backing::DirectoryBacking;
+use kraftlint_model::storage::container_backing::DirectoryBacking;
 use kraftlint_model::storage::dirs::StorageDir;
 use kraftlint_reading::container::MountKind;
 

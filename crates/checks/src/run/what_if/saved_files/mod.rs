@@ -13,7 +13,7 @@ use crate::run::checklist::saved::ShownBySource;
 use crate::run::dispatch;
 use crate::run::dispatch::CheckResults;
 use crate::run::passes::assess::assess;
-use crate::run::passes::confidence;
+use crate::run::passes::severity_by_doubt;
 use crate::run::report::passed_secrets::hide_passed_secrets;
 use crate::run::table::CHECKS;
 use kraftlint_model::snapshots::nodes::SnapshotView;
@@ -86,7 +86,10 @@ fn keep_faults(found: &mut Sink, view: SnapshotView, cx: &Context<'_>, clusters:
         }
         match view {
             SnapshotView::Saved => is_in_saved_files(finding, cx.model),
-            _ => !confidence::assumes_no_more(finding, cx, clusters) && !misses_host(finding, cx, clusters),
+            _ => {
+                !severity_by_doubt::assumes_no_more(finding, cx, clusters)
+                    && !misses_host(finding, cx, clusters)
+            }
         }
     });
 }

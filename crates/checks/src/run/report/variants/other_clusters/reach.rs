@@ -11,7 +11,7 @@ use super::view::ModelView;
 use crate::base::advice::yaml_lines::YamlFile;
 use crate::base::prelude::*;
 use crate::base::survey::{NeededChange, OutsideFacts, SharedMistake};
-use crate::run::passes::confidence::plain_starts::is_plain_start;
+use crate::run::passes::severity_by_doubt::plain_starts::is_plain_start;
 use kraftlint_model::{Variant, VariantKind};
 
 /// The clusters that share the files of a run: its own, and those that a survey has found around them.

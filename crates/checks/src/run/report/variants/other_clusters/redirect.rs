@@ -11,7 +11,7 @@ use crate::base::finding::advice::NewValues;
 use crate::base::prelude::*;
 use crate::base::survey::NeededChange;
 use crate::base::wording::set_key::{KeySpelling, with_moved_port};
-use crate::run::passes::confidence::plain_starts::is_plain_start;
+use crate::run::passes::severity_by_doubt::plain_starts::is_plain_start;
 
 /// Changes the fixes and the advice of `finding` so that they spare other clusters. False if they do that anyway.
 pub(crate) fn spare_other_clusters<'m>(
