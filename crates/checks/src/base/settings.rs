@@ -152,7 +152,8 @@ impl RunState {
 /// What the caller has learnt from another revision before the run.
 #[derive(Debug, Clone, Default)]
 pub struct RevisionHistory {
-    /// The [homes](kraftlint_model::files::config_scope) in the earlier revision for which the release in the files counts, and not `kafka-version`.
+    /// The [homes](kraftlint_model::files::config_scope) in the earlier revision for which the release in the files counts, and not
+    /// `kafka-version`.
     pub earlier_releases: BTreeSet<String>,
     /// The same for the later revision.
     pub later_releases: BTreeSet<String>,

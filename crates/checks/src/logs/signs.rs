@@ -1,4 +1,5 @@
-//! The lines of a log that belong to no single rule. A line on the page of a rule names a [`LogSignKind::Cause`], unless it is listed here too.
+//! The lines of a log that belong to no single rule. A line on the page of a rule names a [`LogSignKind::Cause`], unless it is listed here
+//! too.
 
 use crate::base::diagnostic::code::{Code, META};
 

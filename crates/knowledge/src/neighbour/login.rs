@@ -4,8 +4,8 @@ use crate::kafka::jaas;
 use crate::kafka::setting::{KafkaSettings, Setting};
 use std::borrow::Cow;
 
-/// How a program is configured to log in. All keys are relative to the part of [`ProgramConnection::servers`](super::ProgramConnection::servers)
-/// up to its last `*`.
+/// How a program is configured to log in. All keys are relative to the part of
+/// [`ProgramConnection::servers`](super::ProgramConnection::servers) up to its last `*`.
 #[derive(Debug)]
 pub enum LoginKeys {
     /// With Kafka's own keys below each of these, or at the [`TOP`]; a later one wins.

@@ -1,5 +1,5 @@
-//! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them. `load/src/select/server_files/`
-//! decides which files these are.
+//! Lookups for property files that may be unused: they fit a cluster, but nothing shows that a node runs with them.
+//! `load/src/select/server_files/` decides which files these are.
 
 use crate::uncertainty::doubts::{DoubtTarget, DoubtedClaim, Doubts};
 use crate::{Cluster, Model, Node, NodeRef};

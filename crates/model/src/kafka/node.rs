@@ -212,7 +212,8 @@ pub struct Node {
     pub unpublished_by: Option<Span>,
     /// Whether the node's file is named like a copy and repeats another node, but seems to be meant for a node of its own.
     pub is_assumed_copy: bool,
-    /// If the node is only in its cluster by a guess: the first node of the group that joined with it. See [`crate::uncertainty::guessed_joins`].
+    /// If the node is only in its cluster by a guess: the first node of the group that joined with it. See
+    /// [`crate::uncertainty::guessed_joins`].
     pub joined_by_guess: Option<NodeRef>,
     /// Whether the node runs outside containers, in a setup that contains a JAAS file with a `KafkaServer` section.
     pub is_beside_jaas_file: bool,

@@ -1,7 +1,7 @@
 //! Compose projects: which files one `docker compose` command reads, and the resulting services.
 //!
-//! The reference is compose-go v2.16.2. A [`ComposeProject`] is what could be read, together with its [`ComposeProblem`]s. `kraftlint_knowledge::image` decides
-//! what an image does with a service's environment, and the rules decide what to report.
+//! The reference is compose-go v2.16.2. A [`ComposeProject`] is what could be read, together with its [`ComposeProblem`]s.
+//! `kraftlint_knowledge::image` decides what an image does with a service's environment, and the rules decide what to report.
 
 // What others see, and the user's options.
 mod options;

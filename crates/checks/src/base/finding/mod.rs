@@ -47,7 +47,8 @@ pub(crate) type Sink = Vec<Finding>;
 /// One problem that a check has found, with its locations, advice and fixes.
 ///
 /// A check creates it with [`Finding::new`] or [`Finding::at`] and the builder methods. The plain fields are what the rule says, and the
-/// passes listed in `run/passes/assess.rs` record their conclusions in `assessment`. Fields without a comment mean the same as in `Diagnostic`.
+/// passes listed in `run/passes/assess.rs` record their conclusions in `assessment`. Fields without a comment mean the same as in
+/// `Diagnostic`.
 #[derive(Debug, Clone)]
 #[must_use]
 pub(crate) struct Finding {

@@ -1,5 +1,5 @@
-//! Marks the findings that also hold if nodes that were joined by a guess are separate clusters, so that `severity_by_doubt` does not lower them.
-//! A guess must not remove an error either, so those that only the separate clusters have are added.
+//! Marks the findings that also hold if nodes that were joined by a guess are separate clusters, so that `severity_by_doubt` does not lower
+//! them. A guess must not remove an error either, so those that only the separate clusters have are added.
 
 use crate::base::prelude::*;
 use crate::base::settings::Settings;

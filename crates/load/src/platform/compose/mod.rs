@@ -1,4 +1,5 @@
-//! A deployment for each way in which compose files are started. `kraftlint_reading::compose` lists those ways; here they become stages and hosts.
+//! A deployment for each way in which compose files are started. `kraftlint_reading::compose` lists those ways; here they become stages and
+//! hosts.
 
 pub(crate) mod dotenv_examples;
 mod earlier;
