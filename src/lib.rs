@@ -18,6 +18,7 @@
 //! ```
 #![doc = include_str!("../examples/library.rs")]
 //! ```
+#![warn(missing_docs)]
 #![cfg_attr(
     target_family = "wasm",
     allow(dead_code, unused_imports, reason = "only the command line uses these")
