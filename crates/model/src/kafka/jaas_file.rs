@@ -7,7 +7,6 @@ use kraftlint_reading::text::Text;
 /// The JAAS file that the JVM of a node reads.
 #[derive(Debug)]
 pub struct JaasFile {
-    /// Its text.
     text: Text,
     sections: Vec<JaasSection>,
 }
@@ -19,7 +18,7 @@ impl JaasFile {
         Some(JaasFile { text, sections })
     }
 
-    /// The same for a file that was filled in. Its values may be unknown, but nothing else.
+    /// Like [`JaasFile::parse`], but for a rendered template, in which quoted values may be unknown.
     pub fn rendered(text: Text) -> Option<JaasFile> {
         if text.known().is_none() && jaas::is_open(&comments::blank(".jaas", text.as_str())) {
             return None;
@@ -27,18 +26,19 @@ impl JaasFile {
         Some(JaasFile { sections: jaas::sections(text.as_str())?, text })
     }
 
-    /// Its whole text.
     pub fn text(&self) -> &Text {
         &self.text
     }
 
-    /// The file that JVM options name.
+    /// The path of the JAAS file that the JVM `options` name. If they name several, the last one applies.
     pub fn named_in(options: &str) -> Option<&str> {
         const OPTION: &str = "-Djava.security.auth.login.config=";
-        // Unlike `rsplit_once`, this costs nothing for the many values that are shorter.
-        let may_have = options.contains('=') && options.contains(OPTION);
-        let (_, path) = may_have.then(|| options.rsplit_once(OPTION))??;
-        // A second `=` means that only this file counts.
+        // A fast path: unlike `rsplit_once`, `contains` is nearly free for the many values that are shorter than the option.
+        if !options.contains('=') || !options.contains(OPTION) {
+            return None;
+        }
+        let (_, path) = options.rsplit_once(OPTION)?;
+        // With `config==path`, the JVM reads only this file.
         let path = path.strip_prefix('=').unwrap_or(path);
         path.split_whitespace().next().map(|path| path.trim_matches(['"', '\'']))
     }
@@ -46,7 +46,7 @@ impl JaasFile {
     /// The section for a listener: `internal.KafkaServer`, or else `KafkaServer`.
     pub fn section(&self, listener: &str) -> Option<&JaasSection> {
         let own = format!("{}.KafkaServer", listener.to_lowercase());
-        let named = |name: &str| self.sections.iter().find(|s| s.name == name);
+        let named = |name: &str| self.sections.iter().find(|section| section.name == name);
         named(&own).or_else(|| named("KafkaServer"))
     }
 }

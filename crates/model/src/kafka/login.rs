@@ -13,49 +13,45 @@ use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_reading::text::{Holes as _, Slice, Slices};
 
 const PLAIN_MODULE: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
-const ENABLED: &str = "sasl.enabled.mechanisms";
+const ENABLED_MECHANISMS: &str = "sasl.enabled.mechanisms";
 
-/// What somebody shows to a listener with SASL.
+/// The credentials that a client or node presents to a SASL listener.
 #[derive(Debug, Clone, Copy)]
 pub struct SaslLogin<'l> {
-    /// The mechanism: `PLAIN`.
+    /// The SASL mechanism, such as `PLAIN`.
     pub mechanism: &'l str,
-    /// The user name.
     pub user: &'l str,
     /// The password, if it is known.
     pub password: Option<&'l str>,
 }
 
-/// What a listener does with a login.
+/// Whether a listener accepts a [`SaslLogin`].
 #[derive(Debug, Clone)]
 pub enum LoginResult<'n> {
-    /// It lets the user in.
     Accepted,
-    /// It does not.
     Refused(LoginRefusal<'n>),
-    /// The files do not show it.
+    /// The files do not show whether authentication succeeds.
     Unknown,
 }
 
-/// Why a listener refuses a login.
+/// Why a listener refuses the credentials.
 #[derive(Debug, Clone)]
 pub struct LoginRefusal<'n> {
-    /// What does not fit.
     pub why: RejectedLoginPart,
-    /// Where the listener's side is set.
+    /// Where the listener's mechanisms or users are configured.
     pub place: Slice<'n>,
-    /// The key that sets it; `None` for a JAAS file.
+    /// The key of the setting at `place`; `None` for a JAAS file.
     pub key: Option<&'n str>,
 }
 
-/// The part of a login that a listener does not accept.
+/// The part of the credentials that a listener does not accept.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RejectedLoginPart {
-    /// The mechanism is not among these, the enabled ones.
+    /// The mechanism is not enabled. Holds the mechanisms that are.
     Mechanism(Vec<String>),
     /// There is no such user.
     User,
-    /// The user has another password.
+    /// The password is wrong.
     Password,
 }
 
@@ -64,50 +60,76 @@ pub enum RejectedLoginPart {
 pub struct LoginModule<'n> {
     /// The class and its options.
     pub entry: JaasEntry,
-    /// Where it is set.
+    /// Where the login module is configured.
     pub place: Slice<'n>,
-    /// The key that sets it; `None` for a JAAS file.
+    /// The key of the setting at `place`; `None` for a JAAS file.
     pub key: Option<&'n str>,
 }
 
-/// The login that a node brings to others on a listener.
+/// The credentials that a node presents to other nodes on a listener.
 #[derive(Debug)]
 pub struct OwnLogin<'n> {
-    /// The user name.
     pub user: String,
-    /// The password.
     pub password: Option<String>,
-    /// Where it is set.
+    /// Where the login module is configured.
     pub place: Slice<'n>,
-    /// The key that sets it; `None` for a JAAS file.
+    /// The key of the setting at `place`; `None` for a JAAS file.
     pub key: Option<&'n str>,
 }
 
-/// Whether a part is unknown, or comes from a configuration provider or system property.
-fn is_open(text: &str) -> bool {
+/// Whether `text` is partly unknown, or refers to a configuration provider or system property with `${…}`.
+fn is_unresolved(text: &str) -> bool {
     text.has_hole() || text.contains("${")
+}
+
+/// The security protocol called `name`, in any case.
+fn protocol_named(name: &str) -> Option<&'static str> {
+    PROTOCOLS.into_iter().find(|protocol| protocol.eq_ignore_ascii_case(name))
+}
+
+fn contains_listener(names: Slices<'_>, listener: &str) -> bool {
+    names.iter().any(|name| name.as_str().eq_ignore_ascii_case(listener))
+}
+
+/// Checks `login` against the `user_NAME="password"` options of a PLAIN login module.
+fn check_plain_credentials<'n>(module: &LoginModule<'n>, login: &SaslLogin<'_>) -> LoginResult<'n> {
+    let may_have_any_user =
+        module.entry.options.iter().any(|(key, _)| key.as_deref().is_some_and(is_unresolved));
+    if module.entry.module != PLAIN_MODULE || may_have_any_user || is_unresolved(login.user) {
+        return LoginResult::Unknown;
+    }
+
+    let refused = |why| LoginResult::Refused(LoginRefusal { why, place: module.place, key: module.key });
+    let Some(expected) = module.entry.option(&format!("user_{}", login.user)) else {
+        return refused(RejectedLoginPart::User);
+    };
+    let Some(password) = login.password else { return LoginResult::Unknown };
+    if is_unresolved(expected) || is_unresolved(password) {
+        return LoginResult::Unknown;
+    }
+    if expected == password { LoginResult::Accepted } else { refused(RejectedLoginPart::Password) }
 }
 
 impl Node {
     /// The security protocol of a listener (upper case), if it is known. Kafka maps the controller listeners to PLAINTEXT if nothing
     /// is mapped and no listener is called after a secure protocol (`KafkaConfig.effectiveListenerSecurityProtocolMap`).
     pub fn protocol_of(&self, listener: &str) -> Option<&'static str> {
-        let known = |name: &str| PROTOCOLS.into_iter().find(|p| p.eq_ignore_ascii_case(name));
         if let Some((_, map)) = self.protocols() {
-            return known(map.get(listener)?.protocol.known()?);
+            return protocol_named(map.get(listener)?.protocol.known()?);
         }
         if self.may_have_more() {
             return None;
         }
-        if let Some(protocol) = known(listener) {
+        if let Some(protocol) = protocol_named(listener) {
             return Some(protocol);
         }
-        let names = self.controller_names().map(|(_, names)| names).unwrap_or_default();
+        let controller_names = self.controller_names().map(|(_, names)| names).unwrap_or_default();
         let opened = self.listeners().map(|(_, listeners)| listeners).unwrap_or_default();
-        let is_secure = |name: &str| known(name).is_some_and(|p| p != "PLAINTEXT");
-        let plain = !names.iter().any(|n| is_secure(n.as_str())) && !opened.names().any(is_secure);
-        let is_controllers = names.iter().any(|n| n.as_str().eq_ignore_ascii_case(listener));
-        (plain && is_controllers).then_some("PLAINTEXT")
+        let is_secure = |name: &str| protocol_named(name).is_some_and(|protocol| protocol != "PLAINTEXT");
+        if controller_names.iter().any(|name| is_secure(name.as_str())) || opened.names().any(is_secure) {
+            return None;
+        }
+        contains_listener(controller_names, listener).then_some("PLAINTEXT")
     }
 
     /// The setting that makes a listener require client certificates, if any. The listener must use SSL.
@@ -119,8 +141,8 @@ impl Node {
 
     /// The setting with the SASL mechanisms of a listener: its own, or else that of the node.
     pub fn enabled_mechanisms(&self, listener: &str) -> Option<&Setting> {
-        let own = format!("listener.name.{}.{ENABLED}", listener.to_lowercase());
-        self.settings.get(&own).or_else(|| self.settings.get(ENABLED))
+        let own = format!("listener.name.{}.{ENABLED_MECHANISMS}", listener.to_lowercase());
+        self.settings.get(&own).or_else(|| self.settings.get(ENABLED_MECHANISMS))
     }
 
     /// Whether the listener (upper case) accepts these credentials. The listener must use SASL.
@@ -128,51 +150,41 @@ impl Node {
         if self.may_have_more() {
             return LoginResult::Unknown;
         }
-        let own = |key: &str| self.settings.get(&format!("listener.name.{}.{key}", listener.to_lowercase()));
         if let Some(enabled) = self.enabled_mechanisms(listener) {
-            if enabled.value.known().is_none_or(|v| v.contains("${")) {
+            if enabled.value.known().is_none_or(|value| value.contains("${")) {
                 return LoginResult::Unknown;
             }
-            let all: Vec<&str> = list::filled(enabled.value.slice()).map(Slice::as_str).collect();
-            if !all.contains(&login.mechanism) {
-                let why = RejectedLoginPart::Mechanism(all.into_iter().map(str::to_owned).collect());
+            let mechanisms: Vec<&str> = list::filled(enabled.value.slice()).map(Slice::as_str).collect();
+            if !mechanisms.contains(&login.mechanism) {
                 return LoginResult::Refused(LoginRefusal {
-                    why,
+                    why: RejectedLoginPart::Mechanism(mechanisms.into_iter().map(str::to_owned).collect()),
                     place: enabled.place(),
                     key: Some(enabled.key()),
                 });
             }
         }
-        let handler = format!("{}.sasl.server.callback.handler.class", login.mechanism.to_lowercase());
-        if login.mechanism != "PLAIN" || own(&handler).is_some() {
+        if login.mechanism != "PLAIN" || self.has_plain_callback_handler(listener) {
             return LoginResult::Unknown;
         }
         let Some(module) = self.module(listener, login.mechanism) else { return LoginResult::Unknown };
-        let any_user = module.entry.options.iter().any(|(key, _)| key.as_deref().is_some_and(is_open));
-        if module.entry.module != PLAIN_MODULE || any_user || is_open(login.user) {
-            return LoginResult::Unknown;
-        }
-        let why = match (module.entry.option(&format!("user_{}", login.user)), login.password) {
-            (None, _) => RejectedLoginPart::User,
-            (Some(known), Some(password)) if is_open(known) || is_open(password) => {
-                return LoginResult::Unknown;
-            }
-            (Some(known), Some(password)) if known == password => return LoginResult::Accepted,
-            (Some(_), Some(_)) => RejectedLoginPart::Password,
-            (Some(_), None) => return LoginResult::Unknown,
-        };
-        LoginResult::Refused(LoginRefusal { why, place: module.place, key: module.key })
+        check_plain_credentials(&module, login)
+    }
+
+    /// Whether the listener sets its own callback handler for PLAIN, which may take the users from anywhere.
+    fn has_plain_callback_handler(&self, listener: &str) -> bool {
+        let key =
+            format!("listener.name.{}.plain.sasl.server.callback.handler.class", listener.to_lowercase());
+        self.settings.get(&key).is_some()
     }
 
     /// The PLAIN login module of a listener (upper case), if it defines no users, so that nobody can authenticate.
     pub fn module_without_users(&self, listener: &str) -> Option<LoginModule<'_>> {
-        let handler =
-            format!("listener.name.{}.plain.sasl.server.callback.handler.class", listener.to_lowercase());
-        let may_be_user =
-            |key: &Option<String>| key.as_ref().is_none_or(|key| key.starts_with("user_") || is_open(key));
+        let may_be_user = |key: &Option<String>| {
+            key.as_ref().is_none_or(|key| key.starts_with("user_") || is_unresolved(key))
+        };
         self.module(listener, "PLAIN").filter(|module| {
             !self.may_have_more()
-                && self.settings.get(&handler).is_none()
+                && !self.has_plain_callback_handler(listener)
                 && module.entry.module == PLAIN_MODULE
                 && !module.entry.options.iter().any(|(key, _)| may_be_user(key))
         })
@@ -181,8 +193,10 @@ impl Node {
     /// The user and password that the node presents to other nodes on a listener (upper case), if they are known.
     pub fn own_login(&self, listener: &str, mechanism: &str) -> Option<OwnLogin<'_>> {
         let LoginModule { entry, place, key } = self.module(listener, mechanism)?;
-        let is_kafkas = entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
-        let user = entry.option("username").filter(|user| is_kafkas && !is_open(user))?.to_owned();
+        let is_builtin_module =
+            entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
+        let user =
+            entry.option("username").filter(|user| is_builtin_module && !is_unresolved(user))?.to_owned();
         Some(OwnLogin { user, password: entry.option("password").map(str::to_owned), place, key })
     }
 
@@ -202,7 +216,7 @@ impl Node {
         Some(rest.range(jaas::place_of_option(rest.as_str(), &format!("user_{user}"))?))
     }
 
-    /// Do Bitnami's scripts write the users of this listener, from variables such as `KAFKA_CLIENT_USERS`?
+    /// Whether Bitnami's scripts generate the users of this listener, from variables such as `KAFKA_CLIENT_USERS`.
     pub fn has_bitnami_users(&self, listener: &str) -> bool {
         let key = || format!("listener.name.{}.plain.sasl.jaas.config", listener.to_lowercase());
         self.image.family() == Family::Bitnami
@@ -211,11 +225,9 @@ impl Node {
 
     /// The PLAIN login module that Bitnami's scripts generate for a listener.
     fn bitnami_module<'n>(&'n self, listener: &str, setting: &'n Setting) -> Option<LoginModule<'n>> {
-        let is_controllers =
-            |names: Slices<'_>| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(listener));
-        let (purpose, users) = if self.inter_broker()?.name().eq_ignore_ascii_case(listener) {
+        let (purpose, users_variable) = if self.inter_broker()?.name().eq_ignore_ascii_case(listener) {
             (SaslListenerPurpose::Brokers, "KAFKA_CLIENT_USERS")
-        } else if self.controller_names().is_some_and(|(_, names)| is_controllers(names)) {
+        } else if self.controller_names().is_some_and(|(_, names)| contains_listener(names, listener)) {
             (SaslListenerPurpose::Controllers, "KAFKA_CONTROLLER_USER")
         } else {
             (SaslListenerPurpose::Clients, "KAFKA_CLIENT_USERS")
@@ -223,7 +235,7 @@ impl Node {
         self.entry.as_ref().filter(|entry| entry.complete)?;
         let entry =
             image::login_module(purpose, |name| self.variable(name).map(|(_, value)| value.as_str()))?;
-        let place = self.variable(users).map_or(setting.place(), |(_, value)| value.slice());
+        let place = self.variable(users_variable).map_or(setting.place(), |(_, value)| value.slice());
         Some(LoginModule { entry, place, key: Some(setting.key()) })
     }
 
@@ -236,20 +248,20 @@ impl Node {
             if mechanism == "plain" && self.has_bitnami_users(&listener) {
                 return self.bitnami_module(&listener, setting);
             }
-            // In an unknown part there may be any option, unless it is inside quotes.
+            // An unknown part may hold any option, unless it is inside quotes.
             let entry = jaas::parse(setting.value.as_str()).ok()?;
             return Some(LoginModule { entry, place: setting.place(), key: Some(setting.key()) });
         }
         let file = self.jaas.as_deref()?;
         let section = file.section(&listener)?;
-        // Several modules in a section: one for each mechanism.
-        let module = match mechanism.as_str() {
+        // A section may have several modules, one for each mechanism.
+        let class_suffix = match mechanism.as_str() {
             "plain" => ".PlainLoginModule",
             "gssapi" => ".Krb5LoginModule",
             "oauthbearer" => ".OAuthBearerLoginModule",
             _ => ".ScramLoginModule",
         };
-        let entry = section.entries.iter().find(|e| e.module.ends_with(module))?.clone();
+        let entry = section.entries.iter().find(|entry| entry.module.ends_with(class_suffix))?.clone();
         let place = file.text().slice().range(section.at..section.at + section.name.len());
         Some(LoginModule { entry, place, key: None })
     }

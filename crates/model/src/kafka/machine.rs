@@ -12,35 +12,39 @@ impl Node {
         hosts.find(|host| !host.is_empty() && !address::stays_on_machine(host) && !address::is_wildcard(host))
     }
 
-    /// The host that all of its controllers have, if it advertises that one, too.
+    /// The host that all controllers of the node's quorum share, if the node also advertises that host.
     pub fn host_of_whole_quorum(&self) -> Option<String> {
         let controllers = self.quorum_addresses()?;
         let host = &controllers.first()?.host;
         let (_, advertised) = self.advertised()?;
 
-        let is_there = advertised.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host));
-        let are_all_there = controllers.iter().all(|controller| controller.host == *host);
-        (is_there && are_all_there).then(|| host.to_string())
+        let advertises_host =
+            advertised.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host));
+        let has_single_host = controllers.iter().all(|controller| controller.host == *host);
+        (advertises_host && has_single_host).then(|| host.to_string())
     }
 
-    /// The known ports of its listeners.
+    /// The known ports of the node's listeners.
     pub fn listener_ports(&self) -> Vec<u16> {
         let listeners = self.listeners().into_iter().flat_map(|(_, all)| all.iter());
         listeners.filter_map(|listener| listener.port()).collect()
     }
 
-    /// Do the settings put two nodes on different machines? One machine may have several names, but has each port once.
+    /// Whether the settings show that two nodes run on different machines.
+    ///
+    /// Different host names are not enough, because one machine may have several. A port that both nodes open is evidence, because it can
+    /// only be opened once on a machine.
     pub fn is_on_other_machine_than(&self, other: &Node) -> bool {
         let (ports, other_ports) = (self.listener_ports(), other.listener_ports());
         let share_port = ports.iter().any(|port| other_ports.contains(port));
 
         if let Some((own, theirs)) = self.machine_address().zip(other.machine_address()) {
             return own != theirs
-                && (share_port || ports.is_empty() || address::is_ip(own) && address::is_ip(theirs));
+                && (share_port || ports.is_empty() || (address::is_ip(own) && address::is_ip(theirs)));
         }
         let controllers = self.quorum_addresses().unwrap_or_default();
         share_port
             && self.id() != other.id()
-            && controllers.iter().any(|one| !address::stays_on_machine(&one.host))
+            && controllers.iter().any(|controller| !address::stays_on_machine(&controller.host))
     }
 }

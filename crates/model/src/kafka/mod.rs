@@ -1,4 +1,4 @@
-//! Kafka servers: their settings, quorum, logins and releases.
+//! Kafka servers: their settings, quorum, authentication and releases.
 
 mod dynamic_settings;
 pub(crate) mod jaas_file;

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use super::jaas_file::JaasFile;
 use super::release_evidence::ReleaseEvidence;
 use crate::deployments::entrypoint::ImageEntrypoint;
-use crate::deployments::host::{Host, HostNumbering, OtherFile};
+use crate::deployments::host::{FirstId, Host, HostNumbering, OtherFile};
 use crate::diff::deploy_effects::DeployEffects;
 use crate::diff::node_inputs::InputParts;
 use crate::kubernetes::operator::OperatorMember;
@@ -36,41 +36,33 @@ use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::{Slice, SliceBounds, Slices, Text};
 
-/// What is known about a key of a node. This is the only way to look up a key.
+/// What is known about a key of a node: the result of [`Node::lookup`].
 #[derive(Debug, Clone, Copy)]
 pub enum SettingLookup<'n> {
-    /// It is set.
     Set(&'n Setting),
-    /// It is not set. This is Kafka's default, which is the same in every release that the node may run.
+    /// The key is not set. Holds Kafka's default, which is the same in every release that the node may run.
     Default(&'static str),
-    /// It is not set, and has no default.
+    /// The key is not set, and has no default.
     Unset,
-    /// It may be set somewhere that kraftlint cannot see, or the default depends on the release.
+    /// The key may be set somewhere that kraftlint cannot see, or its default depends on the release.
     Unknown(Option<&'n InputGap>),
 }
 
 impl<'n> SettingLookup<'n> {
-    /// What these releases make of a key that is not set.
+    /// Looks up the default of `key` in `versions`. The result is `Unknown` if those releases disagree.
     pub fn default_of(scope: ConfigScope, key: &str, versions: VersionSet) -> SettingLookup<'n> {
-        let mut found: Option<Option<&'static str>> = None;
-        for def in catalog::defs(scope, key) {
-            if def.releases & versions.bits() == 0 {
-                continue;
-            }
-            let value = def.default.value();
-            match found {
-                None => found = Some(value),
-                Some(before) if before == value => {}
-                Some(_) => return SettingLookup::Unknown(None),
-            }
+        let mut defaults = catalog::defs(scope, key)
+            .iter()
+            .filter(|def| def.releases & versions.bits() != 0)
+            .map(|def| def.default.value());
+        let Some(first) = defaults.next() else { return SettingLookup::Unset };
+        if defaults.any(|default| default != first) {
+            return SettingLookup::Unknown(None);
         }
-        match found.flatten() {
-            Some(value) => SettingLookup::Default(value),
-            None => SettingLookup::Unset,
-        }
+        first.map_or(SettingLookup::Unset, SettingLookup::Default)
     }
 
-    /// The setting, if it is set.
+    /// The setting, if the key is set.
     pub fn set(self) -> Option<&'n Setting> {
         match self {
             SettingLookup::Set(setting) => Some(setting),
@@ -87,16 +79,15 @@ impl<'n> SettingLookup<'n> {
         }
     }
 
-    /// True if it is certainly not set.
+    /// True if the key is certainly not set.
     pub fn is_unset(self) -> bool {
         matches!(self, SettingLookup::Default(_) | SettingLookup::Unset)
     }
 }
 
-/// A formatted log directory.
+/// The `meta.properties` file of a formatted log directory.
 #[derive(Debug, Clone)]
 pub struct MetaProperties {
-    /// The file.
     pub file: FileId,
     /// `cluster.id`.
     pub cluster_id: Option<Text>,
@@ -108,7 +99,7 @@ pub struct MetaProperties {
     pub version: Option<Text>,
     /// `directory.id`.
     pub directory_id: Option<Text>,
-    /// The directory, as far as the file's path shows.
+    /// The log directory, as far as the file's path shows.
     pub folder: String,
 }
 
@@ -246,20 +237,27 @@ pub struct NodeCache {
     advertised: OnceLock<ReadListeners>,
     controller_names: OnceLock<Vec<SliceBounds>>,
     protocols: OnceLock<ReadProtocolMap>,
-    /// For each listener, whether the quorum uses it.
-    of_quorum: OnceLock<Option<Box<[bool]>>>,
+    /// For each entry of `listeners`, whether `controller.listener.names` names it.
+    controller_flags: OnceLock<Option<Box<[bool]>>>,
     is_plaintext: OnceLock<bool>,
     pub(crate) machine: OnceLock<Option<String>>,
+}
+
+/// Whether `controller.listener.names` names a listener.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ListenerKind {
+    Controller,
+    Broker,
 }
 
 /// How the inter-broker listener is chosen.
 #[derive(Debug)]
 pub enum InterBroker<'m> {
-    /// By its name (upper case).
+    /// `inter.broker.listener.name` names the listener. Holds the setting and the name in upper case.
     Named(&'m Setting, String),
-    /// By the protocol between brokers: the listener with the same name.
+    /// `security.inter.broker.protocol` selects the listener that is named after the protocol.
     ByProtocol(&'m Setting, String),
-    /// No setting chooses it.
+    /// Neither key is set, so the listener is `PLAINTEXT`.
     Default,
 }
 
@@ -276,9 +274,8 @@ impl InterBroker<'_> {
 /// A listener of a broker, as it is advertised to others.
 #[derive(Debug)]
 pub struct AdvertisedListener<'m> {
-    /// The setting that advertises it.
+    /// `advertised.listeners`, or `listeners` if that key is not set.
     pub setting: &'m Setting,
-    /// The advertised listener.
     pub listener: Listener<'m>,
     /// The listener with this name that the broker opens.
     pub opened: Listener<'m>,
@@ -365,14 +362,19 @@ impl Node {
 
     /// Records that commands may edit the node's property file before Kafka starts: the settings that they affect become unknown, and
     /// the node may have more settings.
-    pub fn mark_edited_unknown(&mut self, doubt: &PossibleEdits<'_>) {
-        let Some((span, why)) = doubt.reason() else { return };
-        let own = || {
-            self.settings.iter().filter(|s| matches!(s.origin, SettingOrigin::File | SettingOrigin::Image))
+    pub fn mark_edited_unknown(&mut self, edits: &PossibleEdits<'_>) {
+        let Some((span, why)) = edits.reason() else { return };
+        let editable = || {
+            let settings = self.settings.iter();
+            settings.filter(|setting| matches!(setting.origin, SettingOrigin::File | SettingOrigin::Image))
         };
-        let concerned = doubt.concerns(&Vec::from_iter(own().map(|s| (s.key(), s.value.as_str()))));
-        let changed: Vec<Setting> =
-            own().zip(concerned).filter(|(_, is_it)| *is_it).map(|(s, _)| s.clone()).collect();
+        let entries = Vec::from_iter(editable().map(|setting| (setting.key(), setting.value.as_str())));
+        let mut changed = Vec::new();
+        for (setting, is_affected) in editable().zip(edits.concerns(&entries)) {
+            if is_affected {
+                changed.push(setting.clone());
+            }
+        }
         for setting in changed {
             let value = Text::hole(setting.value.span());
             self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
@@ -400,11 +402,11 @@ impl Node {
     /// What is known about a server key of the node.
     #[inline]
     pub fn lookup(&self, key: &str) -> SettingLookup<'_> {
-        self.settings.get(key).map_or_else(|| self.not_set(key), SettingLookup::Set)
+        self.settings.get(key).map_or_else(|| self.lookup_unset(key), SettingLookup::Set)
     }
 
     /// What is known about a key that is not among the node's settings.
-    fn not_set(&self, key: &str) -> SettingLookup<'_> {
+    fn lookup_unset(&self, key: &str) -> SettingLookup<'_> {
         if self.incomplete.is_some() && !self.never_added.contains(&key) {
             return SettingLookup::Unknown(self.incomplete.as_ref());
         }
@@ -431,7 +433,7 @@ impl Node {
         }
         match &self.entry {
             Some(entry) => entry.complete && entry.pristine,
-            // Without the image's entrypoint, a file has all settings.
+            // Without the image's entrypoint, a property file has all settings.
             None => {
                 self.process.is_none()
                     || self.member.is_some()
@@ -448,7 +450,8 @@ impl Node {
             return Some((&setting.name, &setting.value));
         }
         let rest = self.entry.as_ref().map_or(&self.for_scripts, |entry| &entry.rest);
-        rest.iter().find(|v| v.name.as_str() == name).and_then(|v| Some((&v.name, v.value.as_ref()?)))
+        let variable = rest.iter().find(|variable| variable.name.as_str() == name)?;
+        Some((&variable.name, variable.value.as_ref()?))
     }
 
     /// The setting with the node's id: `node.id`, or its synonym `broker.id`.
@@ -472,7 +475,7 @@ impl Node {
 
     /// True if the node may be meant for KRaft mode: it has roles, or nothing names ZooKeeper and it has, or may have, a key of KRaft.
     pub fn is_kraft(&self) -> bool {
-        const OF_KRAFT: [&str; 4] = [
+        const KRAFT_KEYS: [&str; 4] = [
             "node.id",
             "controller.quorum.voters",
             "controller.quorum.bootstrap.servers",
@@ -482,7 +485,7 @@ impl Node {
             SettingLookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
             _ if self.settings.get("zookeeper.connect").is_some() => false,
             SettingLookup::Unknown(Some(_)) => true,
-            _ => OF_KRAFT.iter().any(|key| self.settings.get(key).is_some()),
+            _ => KRAFT_KEYS.iter().any(|key| self.settings.get(key).is_some()),
         }
     }
 
@@ -491,7 +494,7 @@ impl Node {
         *self.known.roles.get_or_init(|| match self.lookup("process.roles") {
             SettingLookup::Set(setting) => Roles::parse(setting.value.slice()),
             SettingLookup::Unknown(Some(_)) => None,
-            // It is not set, so the node has no role, although releases treat that differently.
+            // Without `process.roles`, the node has no role, although releases treat that differently.
             _ => Some(Roles::default()),
         })
     }
@@ -509,11 +512,13 @@ impl Node {
     /// True for a broker in KRaft or ZooKeeper mode. In ZooKeeper mode it must set `advertised.listeners`, because without that key,
     /// old releases take the address from other settings.
     pub fn serves_clients(&self) -> bool {
-        self.is_broker()
-            || !self.is_kraft()
-                && self.settings.get("zookeeper.connect").is_some()
-                && self.advertised().is_some()
-                && !self.versions.within(VersionSet::since((4, 0, 0)))
+        if self.is_broker() {
+            return true;
+        }
+        !self.is_kraft()
+            && self.settings.get("zookeeper.connect").is_some()
+            && self.advertised().is_some()
+            && !self.versions.within(VersionSet::since((4, 0, 0)))
     }
 
     /// The setting and the entries of the static voter list, if it is set.
@@ -525,8 +530,10 @@ impl Node {
 
     /// The ids in the static voter list, sorted, if all of them are known.
     pub fn voter_ids(&self) -> Option<Vec<i32>> {
-        let (_, voters) =
-            self.voters().filter(|(_, voters)| !voters.incomplete && voters.faults().next().is_none())?;
+        let (_, voters) = self.voters()?;
+        if voters.incomplete || voters.faults().next().is_some() {
+            return None;
+        }
         let mut ids: Vec<i32> = voters.iter().map(|voter| voter.id).collect::<Option<_>>()?;
         ids.order();
         ids.dedup();
@@ -554,7 +561,7 @@ impl Node {
         Some((setting, read.over(&setting.value)))
     }
 
-    /// The elements of `controller.listener.names`, if it is set.
+    /// The elements of `controller.listener.names`, if that key is set.
     pub fn controller_names(&self) -> Option<(&Setting, Slices<'_>)> {
         let setting = self.settings.get("controller.listener.names")?;
         let read = || list::filled(setting.value.slice()).map(Slice::extent).collect();
@@ -562,7 +569,7 @@ impl Node {
     }
 
     /// The cluster id that the first run of the node's Ansible playbook produces, if the id is otherwise unknown.
-    pub fn first_id(&self) -> Option<&crate::deployments::host::FirstId> {
+    pub fn first_id(&self) -> Option<&FirstId> {
         let [NodeClusterId { value: IdValue::Unknown, source, .. }] = *self.cluster_ids else { return None };
         let config = self.formats.first().and_then(|format| format.config.as_ref()?.known());
         self.host.as_ref()?.first_id(source, config)
@@ -571,40 +578,41 @@ impl Node {
     /// Whether the node is one definition for the machines of all voters, such as a template in which only the id and some names
     /// differ.
     pub fn is_for_each_voter(&self) -> bool {
-        let mut hosts =
-            self.voters().into_iter().flat_map(|(_, voters)| voters.iter()).filter_map(|voter| voter.host());
-        self.process.is_none()
-            && self.is_controller()
-            && self.id_setting().is_some_and(|id| id.value.known().is_none())
-            && hosts
-                .next()
-                .is_some_and(|first| !address::stays_on_machine(first) && hosts.any(|other| other != first))
+        let Some((_, voters)) = self.voters() else { return false };
+        let has_unknown_id = self.id_setting().is_some_and(|id| id.value.known().is_none());
+        if self.process.is_some() || !self.is_controller() || !has_unknown_id {
+            return false;
+        }
+        let mut hosts = voters.iter().filter_map(|voter| voter.host());
+        let Some(first) = hosts.next() else { return false };
+        !address::stays_on_machine(first) && hosts.any(|other| other != first)
     }
 
     /// The listeners that the quorum uses. `None` if that is unknown.
     pub fn controller_listeners(&self) -> Option<Vec<Listener<'_>>> {
         self.controller_names()?;
-        self.listeners_of_quorum(true)
+        self.listeners_of_kind(ListenerKind::Controller)
     }
 
     /// The listeners that the quorum does not use. `None` if that is unknown.
     pub fn broker_listeners(&self) -> Option<Vec<Listener<'_>>> {
-        self.listeners_of_quorum(false)
+        self.listeners_of_kind(ListenerKind::Broker)
     }
 
-    /// The listeners that the quorum uses if `wanted` is true, or else the other listeners.
-    fn listeners_of_quorum(&self, wanted: bool) -> Option<Vec<Listener<'_>>> {
+    /// The node's listeners of one kind. `None` if `listeners` is not set, or if it or `controller.listener.names` is partly unknown.
+    fn listeners_of_kind(&self, kind: ListenerKind) -> Option<Vec<Listener<'_>>> {
         let (_, listeners) = self.listeners()?;
-        let of_quorum = self.known.of_quorum.get_or_init(|| {
+        let controller_flags = self.known.controller_flags.get_or_init(|| {
             let names = self.controller_names().map(|(_, names)| names).unwrap_or_default();
-            let is_named = |name: &str| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(name));
+            let is_named =
+                |listener: &str| names.iter().any(|name| name.as_str().eq_ignore_ascii_case(listener));
             let is_known = !listeners.incomplete && !names.iter().any(Slice::has_hole);
             is_known.then(|| listeners.names().map(is_named).collect())
         });
-        let of_quorum = of_quorum.as_ref()?;
-        let mut chosen = Vec::with_capacity(of_quorum.len());
-        for (listener, is_of_quorum) in listeners.iter().zip(of_quorum) {
-            if *is_of_quorum == wanted {
+        let controller_flags = controller_flags.as_ref()?;
+        let mut chosen = Vec::with_capacity(controller_flags.len());
+        for (listener, is_controller) in listeners.iter().zip(controller_flags) {
+            if *is_controller == (kind == ListenerKind::Controller) {
                 chosen.push(listener);
             }
         }
@@ -641,26 +649,28 @@ impl Node {
     /// opens. Empty if that is unknown.
     pub fn advertised_listeners(&self) -> Vec<AdvertisedListener<'_>> {
         let Some(opened) = self.broker_listeners() else { return Vec::new() };
-        let (setting, advertised) = match (self.advertised(), self.lookup("advertised.listeners")) {
-            (Some(advertised), _) => advertised,
-            (None, SettingLookup::Unknown(_)) => return Vec::new(),
-            (None, _) => match self.listeners() {
-                Some(listeners) => listeners,
-                None => return Vec::new(),
-            },
-        };
+        let Some((setting, advertised)) = self.advertised_or_default() else { return Vec::new() };
         let pairs = advertised.iter().filter_map(|listener| {
-            let opened = *opened.iter().find(|o| o.name == listener.name)?;
+            let opened = *opened.iter().find(|opened| opened.name == listener.name)?;
             Some(AdvertisedListener { setting, listener, opened })
         });
         pairs.collect()
     }
 
+    /// `advertised.listeners`, or `listeners` if that key is certainly not set.
+    fn advertised_or_default(&self) -> Option<(&Setting, ListenerList<'_>)> {
+        match self.lookup("advertised.listeners") {
+            SettingLookup::Set(_) => self.advertised(),
+            SettingLookup::Default(_) | SettingLookup::Unset => self.listeners(),
+            SettingLookup::Unknown(_) => None,
+        }
+    }
+
     /// Whether the node advertises a known address that other machines can use: neither loopback nor a wildcard.
     pub fn says_where_it_is(&self) -> bool {
-        let leads_here = |host: &str| !address::is_loopback(host) && !address::is_wildcard(host);
+        let is_reachable = |host: &str| !address::is_loopback(host) && !address::is_wildcard(host);
         self.advertised().is_some_and(|(setting, listeners)| {
-            !setting.value.slice().has_hole() && listeners.iter().any(|l| l.host().is_some_and(leads_here))
+            !setting.value.slice().has_hole() && listeners.iter().any(|l| l.host().is_some_and(is_reachable))
         })
     }
 
@@ -677,7 +687,7 @@ impl Node {
         self.known = NodeCache::default();
     }
 
-    /// Whether `listener` is the inter-broker listener of `node`. If the choice is unknown, a node's only broker listener must be it.
+    /// Whether `listener` is the node's inter-broker listener. If the choice is unknown, a node's only broker listener must be the one.
     pub fn is_between_brokers(&self, listener: &str) -> bool {
         match self.inter_broker() {
             Some(chosen) => chosen.name() == listener,

@@ -12,58 +12,60 @@ use kraftlint_reading::source::Sources;
 pub struct NodeNameParts {
     /// The path without the words for nodes and their numbers.
     pub stem: String,
-    /// The numbers, letters and addresses of nodes in it.
-    marks: Vec<String>,
-    /// The last role that it names.
+    /// The numbers, letters and IP addresses in the path that identify a node.
+    identifiers: Vec<String>,
+    /// The last role that the path names: `broker` or `controller`.
     role: Option<&'static str>,
 }
 
 impl NodeNameParts {
-    /// Reads all parts of a path.
+    /// Splits a path, one component at a time.
     pub fn of(path: &str) -> NodeNameParts {
-        let mut naming = NodeNameParts::default();
-        for part in path.split('/') {
-            match part.parse::<Ipv4Addr>() {
-                Ok(_) => naming.marks.push(part.to_owned()),
-                Err(_) => naming.read(&part.to_ascii_lowercase()),
+        let mut parts = NodeNameParts::default();
+        for component in path.split('/') {
+            match component.parse::<Ipv4Addr>() {
+                Ok(_) => parts.identifiers.push(component.to_owned()),
+                Err(_) => parts.add_component(&component.to_ascii_lowercase()),
             }
-            naming.stem.push('/');
+            parts.stem.push('/');
         }
-        naming
+        parts
     }
 
-    /// That of the file that defines the node.
+    /// Splits the path of the file that defines `node`.
     pub fn of_file(node: &Node, sources: &Sources) -> NodeNameParts {
         NodeNameParts::of(sources.name(node.anchor.file))
     }
 
-    fn read(&mut self, name: &str) {
-        let mut follows_node = false;
+    fn add_component(&mut self, name: &str) {
+        let mut follows_node_word = false;
         for word in name.split(['-', '_', '.', ':']) {
             let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
             let number = word.strip_prefix(letters).filter(|number| !number.is_empty());
-            let front = by_name::before_node(letters, number.is_some());
-            if let Some(front) = front {
-                self.stem.push_str(front);
-                self.marks.extend(number.map(str::to_owned));
+            let prefix = by_name::before_node(letters, number.is_some());
+            if let Some(prefix) = prefix {
+                // A word for a node, such as `eastkafka1`: `east` is shared, and `1` identifies the node.
+                self.stem.push_str(prefix);
+                self.identifiers.extend(number.map(str::to_owned));
                 self.role = ["broker", "controller"].into_iter().find(|role| *role == letters).or(self.role);
-            } else if follows_node && (letters.is_empty() || word.len() == 1) {
-                self.marks.push(word.to_owned());
+            } else if follows_node_word && (letters.is_empty() || word.len() == 1) {
+                // The `1` of `kafka-1`, or the `a` of `kafka-a`.
+                self.identifiers.push(word.to_owned());
             } else {
                 self.stem.push_str(word);
             }
-            follows_node = front.is_some() && number.is_none();
+            follows_node_word = prefix.is_some() && number.is_none();
         }
     }
 
-    /// Is it the name of one of several nodes?
+    /// Whether the path has a number, letter or address that identifies one of several nodes.
     pub fn is_numbered(&self) -> bool {
-        !self.marks.is_empty()
+        !self.identifiers.is_empty()
     }
 
-    /// Are these the names of two nodes of one setup?
+    /// Whether the two paths name different nodes of one setup.
     pub fn is_sibling_of(&self, other: &NodeNameParts) -> bool {
-        let by_number = self.is_numbered() && other.is_numbered() && self.marks != other.marks;
+        let by_number = self.is_numbered() && other.is_numbered() && self.identifiers != other.identifiers;
         let by_role = self.role.zip(other.role).is_some_and(|(own, theirs)| own != theirs);
         self.stem == other.stem && (by_number || by_role)
     }

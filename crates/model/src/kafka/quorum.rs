@@ -11,11 +11,10 @@ use kraftlint_reading::text::Text;
 /// A voter, or a bootstrap server of the quorum.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ControllerAddress<'n> {
-    /// In lower case. Each loopback address is `localhost`.
+    /// The host in lower case, with `localhost` for any loopback address.
     pub host: Cow<'n, str>,
-    /// A bootstrap server has none.
+    /// The voter's id; `None` for a bootstrap server.
     pub id: Option<i32>,
-    /// Its port.
     pub port: u16,
 }
 
@@ -33,28 +32,25 @@ impl Node {
         keys.iter().find_map(|key| self.settings.get(key)).map(|setting| &setting.value)
     }
 
-    /// The entries of that list, sorted. `None` if there are none, or if a part is unknown.
+    /// The entries of [`Node::quorum_list`], sorted. `None` if there are none, or if a part is unknown.
     pub fn quorum_addresses(&self) -> Option<Vec<ControllerAddress<'_>>> {
-        let mut all = Vec::new();
+        let mut addresses = Vec::new();
         match self.voters() {
             Some((_, voters)) if voters.incomplete => return None,
             Some((_, voters)) => {
                 for voter in voters.iter() {
-                    all.push(ControllerAddress::new(Some(voter.id?), voter.host()?, voter.port()?));
+                    addresses.push(ControllerAddress::new(Some(voter.id?), voter.host()?, voter.port()?));
                 }
             }
             None => {
                 for server in voter::bootstrap_servers(self.quorum_list()?.slice()) {
-                    all.push(ControllerAddress::new(
-                        None,
-                        server.address?.host.known()?,
-                        server.address?.port()?,
-                    ));
+                    let address = server.address?;
+                    addresses.push(ControllerAddress::new(None, address.host.known()?, address.port()?));
                 }
             }
         }
-        all.order();
-        (!all.is_empty()).then_some(all)
+        addresses.order();
+        (!addresses.is_empty()).then_some(addresses)
     }
 
     /// Whether the node names static voters; `None` if that is unknown.
@@ -66,14 +62,14 @@ impl Node {
         }
     }
 
-    /// Are its controllers on several machines?
+    /// Whether the node's quorum list names several hosts, not counting loopback addresses.
     pub fn quorum_spans_hosts(&self) -> bool {
         let Some(list) = self.quorum_list() else { return false };
         let mut hosts: Vec<&str> = match self.voters() {
             Some((_, voters)) => voters.iter().filter_map(|voter| voter.host()).collect(),
             None => voter::bootstrap_servers(list.slice())
                 .iter()
-                .filter_map(|s| s.address?.host.known())
+                .filter_map(|server| server.address?.host.known())
                 .collect(),
         };
         hosts.retain(|host| !address::is_loopback(host));
@@ -81,7 +77,8 @@ impl Node {
         hosts.len() > 1
     }
 
-    /// Is it a controller? Without valid roles, it is meant as one if it is among its own voters, or opens a controller listener.
+    /// Whether the node is a controller. A KRaft node without valid roles is treated as one if it is among its own voters or, if its
+    /// voters or id are unknown, if it opens a controller listener.
     pub fn is_meant_as_controller(&self) -> bool {
         if self.is_controller() || self.is_broker() || !self.is_kraft() {
             return self.is_controller();
@@ -97,14 +94,14 @@ impl Node {
         self.roles().is_none() || self.is_meant_as_controller()
     }
 
-    /// Does it connect to the controllers? A ZooKeeper-mode broker does while it migrates.
+    /// Whether the node connects to KRaft controllers. A ZooKeeper-mode broker does so during a migration.
     pub fn needs_controllers(&self) -> bool {
         if self.is_kraft() {
             return true;
         }
-        let flag =
-            self.settings.get("zookeeper.metadata.migration.enable").and_then(|flag| flag.value.known());
-        flag.is_some_and(|flag| flag.trim().eq_ignore_ascii_case("true"))
+        let migration = self.settings.get("zookeeper.metadata.migration.enable");
+        let enabled = migration.and_then(|setting| setting.value.known());
+        enabled.is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
             && self.versions.meets(VersionSet::between((3, 4, 0), (4, 0, 0)))
     }
 }

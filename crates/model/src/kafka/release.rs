@@ -7,13 +7,13 @@ use kraftlint_knowledge::kafka::newer::NewerRelease;
 impl Node {
     /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
     pub fn is_release_told(&self) -> bool {
-        self.evidence.first().is_some_and(|e| e.witness <= ReleaseEvidenceKind::Path)
+        self.evidence.first().is_some_and(|evidence| evidence.witness <= ReleaseEvidenceKind::Path)
     }
 
     /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads
     /// settings in the same way, and later features are not checked.
     pub fn is_early(&self) -> bool {
-        self.evidence.last().is_some_and(|e| e.named.early)
+        self.evidence.last().is_some_and(|evidence| evidence.named.early)
     }
 
     /// Adds evidence for the node's release, and sets `versions` to the releases that it names.
@@ -30,7 +30,7 @@ impl Node {
         NewerRelease::named_in(&evidence.words, self.versions)
     }
 
-    /// The releases that a node may run, for people. One that is newer than the catalog keeps its own number.
+    /// Describes the releases that the node may run. A release that is newer than the catalog is shown with its own number.
     pub fn describe_release(&self) -> String {
         self.newer_release().map_or_else(|| self.versions.describe(), |newer| newer.to_string())
     }

@@ -3,7 +3,7 @@
 use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_reading::source::Span;
 
-/// The kind of evidence, in order of its strength.
+/// The kind of evidence, strongest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReleaseEvidenceKind {
     /// `--kafka-version`, or the setting with the same name.
@@ -40,12 +40,11 @@ impl ReleaseEvidenceKind {
 /// A piece of evidence for the release.
 #[derive(Debug, Clone)]
 pub struct ReleaseEvidence {
-    /// Its kind.
     pub witness: ReleaseEvidenceKind,
-    /// Its text: a tag, a path or a key.
+    /// The text that indicates the release: a tag, a path or a key.
     pub words: String,
-    /// Its place; `None` for the command line and for the name of a jar.
+    /// The location of the evidence; `None` for the command line and for the name of a jar.
     pub span: Option<Span>,
-    /// The releases that are consistent with it.
+    /// The releases that are consistent with the evidence.
     pub named: NamedReleases,
 }

@@ -54,31 +54,31 @@ impl Model {
 
     /// Whether both nodes come from the same workload.
     pub fn are_siblings(&self, a: &Node, b: &Node) -> bool {
-        a == b
-            || self
-                .process_of(a)
-                .zip(self.process_of(b))
-                .is_some_and(|(a, b)| a.instance.is_sibling_of(&b.instance))
+        if a == b {
+            return true;
+        }
+        let (Some(a), Some(b)) = (self.process_of(a), self.process_of(b)) else { return false };
+        a.instance.is_sibling_of(&b.instance)
     }
 
     /// All nodes of the node's workload in order, including the node itself.
     pub fn siblings<'m>(&'m self, node: &'m Node) -> Vec<&'m Node> {
         let Some((own, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
         let at = |process: usize| ProcessRef { process, ..own };
-        // The processes of a workload follow each other.
-        let belongs = |index: &usize| {
+        // The processes of a workload are adjacent in their deployment.
+        let is_sibling = |index: &usize| {
             self.process(at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance))
         };
-        let first = (0..own.process).rev().take_while(belongs).last().unwrap_or(own.process);
-        (first..).take_while(belongs).filter_map(|index| self.node_of(at(index))).collect()
+        let first = (0..own.process).rev().take_while(is_sibling).last().unwrap_or(own.process);
+        (first..).take_while(is_sibling).filter_map(|index| self.node_of(at(index))).collect()
     }
 
-    /// Is the node scaled to zero, while no command scales it up?
+    /// Whether the node's workload is scaled to zero, and no command scales it up.
     pub fn is_parked(&self, node: &Node) -> bool {
         if self.replicas(node) != Some(0) || self.is_in_doubt(node, DoubtAspect::Count, None) {
             return false;
         }
-        let mut own = self.doubts.about(DoubtTarget::Node(node.at));
-        !own.any(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Count))
+        let mut node_doubts = self.doubts.about(DoubtTarget::Node(node.at));
+        !node_doubts.any(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Count))
     }
 }
