@@ -1,4 +1,4 @@
-//! What keeps a directory of a container: a volume, the image or the container itself.
+//! The storage behind a directory of a container: a volume, a host folder or the container itself.
 
 use super::dirs::StorageDir;
 use super::mounts::is_at_or_below;
@@ -7,44 +7,41 @@ use crate::kafka::node::Node;
 use kraftlint_knowledge::image::{DataKind, dockerfile};
 use kraftlint_reading::container::{MountKind, MountSource};
 
-/// What keeps a directory of a container.
+/// The storage behind a directory of a container.
 #[derive(Clone, Copy)]
 pub enum DirectoryBacking {
     /// A named volume, or a folder of the host.
     Named,
-    /// An unnamed volume of this service.
+    /// An anonymous volume that the service declares.
     Anonymous,
-    /// An unnamed volume that the image declares.
+    /// An anonymous volume that the image declares with `VOLUME`.
     Image,
-    /// The container itself.
+    /// The container's own file system.
     Container,
-    /// Memory, or something unknown.
+    /// A tmpfs, a config, or a mount whose source is unknown.
     Other,
 }
 
 impl Node {
-    /// What keeps `path`.
+    /// The storage behind `path` in the node's container.
     pub fn keeper(&self, process: &Process, path: &str) -> DirectoryBacking {
-        let found = process.mount_at(path);
+        let mount = process.mount_at(path);
         // A volume that the image declares hides that part of a volume mounted at a parent folder.
-        if let Some(own) = self.image_volume_at(path) {
-            let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
-            if above {
-                return DirectoryBacking::Image;
-            }
+        if let Some(image_volume) = self.image_volume_at(path)
+            && mount.is_none_or(|mount| !is_at_or_below(mount.target.as_str(), image_volume))
+        {
+            return DirectoryBacking::Image;
         }
-        match found {
-            None => DirectoryBacking::Container,
-            Some(mount) => match (&mount.source, mount.kind) {
-                (_, MountKind::Tmpfs | MountKind::Config) => DirectoryBacking::Other,
-                (MountSource::Bind(..) | MountSource::Volume(_), _) => DirectoryBacking::Named,
-                (MountSource::Anonymous, _) => DirectoryBacking::Anonymous,
-                _ => DirectoryBacking::Other,
-            },
+        let Some(mount) = mount else { return DirectoryBacking::Container };
+        match (&mount.source, mount.kind) {
+            (_, MountKind::Tmpfs | MountKind::Config) => DirectoryBacking::Other,
+            (MountSource::Bind(..) | MountSource::Volume(_), _) => DirectoryBacking::Named,
+            (MountSource::Anonymous, _) => DirectoryBacking::Anonymous,
+            _ => DirectoryBacking::Other,
         }
     }
 
-    /// The directories whose data goes with the container, if all of them are known.
+    /// The data directories that are lost with the container. `None` if a directory is unknown.
     pub fn lost_dirs(&self, process: &Process) -> Option<Vec<StorageDir<'_>>> {
         let mut dirs = self.data_dirs()?;
         dirs.retain(|dir| {
@@ -53,7 +50,7 @@ impl Node {
         Some(dirs)
     }
 
-    /// May a volume or a host folder have the node's data?
+    /// Whether a mount of the container may hold the node's data.
     pub fn may_keep_data(&self, process: &Process) -> bool {
         let is_mounted = |dir: &StorageDir| process.mount_at(dir.path).is_some();
         !process.mounts.is_empty() && self.data_dirs().is_none_or(|dirs| dirs.iter().any(is_mounted))
@@ -65,14 +62,14 @@ impl Node {
         (data.kind == DataKind::Volume).then_some(data.folder)
     }
 
-    /// That one, and the volumes of the user's Dockerfile.
+    /// The volumes that the user's Dockerfile declares, followed by [`Node::image_volume`].
     pub fn image_volumes(&self) -> impl Iterator<Item = &str> {
         let declared = self.built.iter().flat_map(|built| dockerfile::volumes(built));
         let folders = declared.filter_map(|folder| Some(folder.known()?.trim_end_matches('/')));
         folders.filter(|folder| folder.starts_with('/')).chain(self.image_volume())
     }
 
-    /// The innermost of these that has `path`.
+    /// The innermost of [`Node::image_volumes`] that contains `path`.
     pub fn image_volume_at(&self, path: &str) -> Option<&str> {
         self.image_volumes().filter(|volume| is_at_or_below(path, volume)).max_by_key(|volume| volume.len())
     }

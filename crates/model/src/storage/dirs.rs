@@ -8,16 +8,23 @@ use kraftlint_reading::text::Slice;
 
 /// A directory that holds data.
 pub struct StorageDir<'n> {
-    /// Its path, without a slash at the end.
+    /// The path, without a trailing slash.
     pub path: &'n str,
-    /// Where it is set, if it is.
+    /// The value that sets the directory; `None` for a default.
     pub set: Option<Span>,
-    /// The key or variable that sets it; `None` if that one lists several directories.
+    /// The key or variable that sets the directory; `None` if its value lists several directories.
     pub setting: Option<&'n str>,
 }
 
+/// A data directory whose path may have unknown parts.
+pub(super) struct PartlyKnownDir<'n> {
+    pub(super) written: Slice<'n>,
+    /// True for an entry of `log.dirs`, and false for `metadata.log.dir`.
+    pub(super) has_partitions: bool,
+}
+
 impl Node {
-    /// The directories of a node, when all of them are known.
+    /// The node's data directories, if all of them are known and absolute. `metadata.log.dir` comes last.
     pub fn data_dirs(&self) -> Option<Vec<StorageDir<'_>>> {
         as_written(self).filter(|all| all.iter().all(|dir| dir.path.starts_with('/')))
     }
@@ -28,58 +35,79 @@ impl Node {
     }
 }
 
-/// The same, also with paths that start in the working directory of a node on a host.
-pub(super) fn with_relative(node: &Node) -> Option<Vec<StorageDir<'_>>> {
+/// Like [`Node::data_dirs`], but also accepts relative paths for a node that runs outside containers.
+pub(super) fn dirs_including_relative(node: &Node) -> Option<Vec<StorageDir<'_>>> {
     let is_on_host = node.process.is_none() && node.run_volumes.is_empty();
+    // A path such as `${DATA}/kafka` is a placeholder, not a relative path.
     let is_plain = |path: &str| !path.is_empty() && !path.contains(['$', '{', '%', '<', '@']);
     let is_known = |dir: &StorageDir<'_>| dir.path.starts_with('/') || (is_on_host && is_plain(dir.path));
     as_written(node).filter(|all| all.iter().all(is_known))
 }
 
-/// The entries of `log.dirs` and `metadata.log.dir`, even if they have unknown parts. Each says whether it holds partitions.
-pub(super) fn partly_known_dirs(node: &Node) -> Vec<(Slice<'_>, bool)> {
-    let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
-    let Some(list) = set("log.dirs").or_else(|| set("log.dir")) else { return Vec::new() };
-    let mut dirs = Vec::from_iter(list.value.slice().split(b',').map(|dir| (dir.trim(), true)));
-    dirs.extend(set("metadata.log.dir").map(|setting| (setting.value.slice().trim(), false)));
+/// The entries of `log.dirs` and `metadata.log.dir`, even if they have unknown parts.
+pub(super) fn partly_known_dirs(node: &Node) -> Vec<PartlyKnownDir<'_>> {
+    let Some(log_dirs) = configured_log_dirs(node) else { return Vec::new() };
+    let mut dirs = Vec::new();
+    for dir in log_dirs.value.slice().split(b',') {
+        dirs.push(PartlyKnownDir { written: dir.trim(), has_partitions: true });
+    }
+    if let Some(setting) = non_blank_setting(node, "metadata.log.dir") {
+        dirs.push(PartlyKnownDir { written: setting.value.slice().trim(), has_partitions: false });
+    }
     dirs
 }
 
+/// The node's setting for `key`, unless its value is blank.
+pub(super) fn non_blank_setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
+    node.settings.get(key).filter(|setting| !setting.value.as_str().trim().is_empty())
+}
+
+fn configured_log_dirs(node: &Node) -> Option<&Setting> {
+    non_blank_setting(node, "log.dirs").or_else(|| non_blank_setting(node, "log.dir"))
+}
+
+/// The node's log directories, followed by `metadata.log.dir` if that is set. `None` if one of them is unknown.
 fn as_written<'n>(node: &'n Node) -> Option<Vec<StorageDir<'n>>> {
-    let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
     let name = |setting: &'n Setting| match setting.origin {
         SettingOrigin::Image => node.log_dirs_setting(),
         _ => setting.name.as_str(),
     };
     let mut dirs = Vec::new();
-    match set("log.dirs").or_else(|| set("log.dir")) {
+    match configured_log_dirs(node) {
         Some(setting) => {
             let span = (setting.origin != SettingOrigin::Image).then(|| setting.value.span());
             let value = setting.value.known()?;
             let name = (!value.contains(',')).then(|| name(setting));
-            dirs.extend(value.split(',').map(|d| StorageDir { path: clean(d), set: span, setting: name }));
+            dirs.extend(value.split(',').map(|dir| StorageDir {
+                path: trim_path(dir),
+                set: span,
+                setting: name,
+            }));
         }
-        None if default_counts(node) => {
+        None if uses_kafka_default(node) => {
             let SettingLookup::Default(dir) = node.lookup("log.dir") else { return None };
             let setting = Some(node.log_dirs_setting());
             dirs.push(StorageDir { path: dir, set: None, setting });
         }
         None => return None,
     }
-    if let Some(setting) = set("metadata.log.dir") {
-        let (path, set) = (clean(setting.value.known()?), Some(setting.value.span()));
+    if let Some(setting) = non_blank_setting(node, "metadata.log.dir") {
+        let (path, set) = (trim_path(setting.value.known()?), Some(setting.value.span()));
         dirs.push(StorageDir { path, set, setting: Some(name(setting)) });
     }
     Some(dirs)
 }
 
-fn clean(path: &str) -> &str {
+fn trim_path(path: &str) -> &str {
     path.trim().trim_end_matches('/')
 }
 
-/// True if Kafka uses its own default for what these files do not set.
-fn default_counts(node: &Node) -> bool {
-    let keeps_default = node.image.facts.log_dirs == LogDirs::KafkasDefault;
-    let script = keeps_default && node.entry.as_ref().is_some_and(|e| e.pristine && e.complete);
-    script || node.entry.is_none() && node.settings.iter().any(|s| s.origin == SettingOrigin::File)
+/// Whether Kafka's own default applies if the node's files set no log directory.
+fn uses_kafka_default(node: &Node) -> bool {
+    match &node.entry {
+        Some(entry) => {
+            node.image.facts.log_dirs == LogDirs::KafkasDefault && entry.pristine && entry.complete
+        }
+        None => node.settings.iter().any(|setting| setting.origin == SettingOrigin::File),
+    }
 }

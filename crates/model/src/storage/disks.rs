@@ -1,4 +1,4 @@
-//! The disks behind the directories of a node. They outlast its settings, so they say which node it is.
+//! The disks behind the directories of a node. A disk outlives changes to the settings, so it identifies the node.
 
 use std::fmt;
 
@@ -7,29 +7,30 @@ use kraftlint_reading::container::{Mount, MountSource};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::HOLE;
 
-/// What keeps files. A name may have holes.
+/// The storage that holds a directory. The name of a volume or claim may have holes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Disk {
     /// A volume of the container engine, by its real name.
     Volume(String),
-    /// A claim of Kubernetes, as `name` or `namespace/name`.
+    /// A PersistentVolumeClaim, as `name` or `namespace/name`.
     Claim(String),
     /// The file system of the machine.
     Machine,
-    /// Nothing: the files go with their container, or are in `/tmp`.
+    /// No persistent storage: the files are lost with their container, or are in `/tmp`.
     Temporary,
-    /// The files do not say.
+    /// The checked files do not show the storage.
     Unknown,
 }
 
 impl Disk {
+    /// The key of a Compose volume whose project name is unknown: the `data` of `PROJECT_data`.
     fn key_in_unknown_project(&self) -> Option<&str> {
         let Disk::Volume(name) = self else { return None };
         name.strip_prefix(HOLE)?.strip_prefix('_').filter(|key| !key.contains(HOLE))
     }
 
-    /// A claim without a namespace is in whichever one it is applied to.
-    fn may_be(&self, other: &Disk) -> bool {
+    /// Whether both may be the same claim. A claim without a namespace may be applied to any, so `data` may be `shop/data`.
+    fn may_be_same_claim(&self, other: &Disk) -> bool {
         let (Disk::Claim(one), Disk::Claim(other)) = (self, other) else { return false };
         path::file_name(one) == other || path::file_name(other) == one
     }
@@ -44,43 +45,42 @@ pub struct PathStart<'m> {
     pub is_working_directory: bool,
 }
 
-/// A directory of a node, and where it really is.
+/// A data directory of a node, and its location on a disk.
 #[derive(Debug, Clone)]
 pub struct DataDir<'m> {
-    /// Its path, as Kafka sees it.
+    /// The path as Kafka sees it.
     pub path: &'m str,
-    /// What keeps it.
     pub disk: Disk,
-    /// Its path on that disk; empty for the top of a volume.
+    /// The path on `disk`; empty for the root of a volume.
     pub inside: String,
     /// What the holes in `disk` and `inside` refer to, such as `${DATA}`.
     pub references: Vec<String>,
-    /// Where the source of its mount starts, if that depends on the folder of a Compose project.
+    /// Where the source of `mount` starts, if that depends on the folder of a Compose project.
     pub start: Option<PathStart<'m>>,
-    /// A command may give its Compose project another name than the one in `disk`.
+    /// Whether a command may give the Compose project another name than the one in `disk`.
     pub may_be_in_other_project: bool,
-    /// The mount that leads there.
+    /// The mount that provides `path`.
     pub mount: Option<&'m Mount>,
-    /// Where the files set its path, if they do.
+    /// The value that sets `path`; `None` for a default.
     pub set: Option<Span>,
-    /// It is one of `log.dirs`.
+    /// Whether the directory is one of `log.dirs`.
     pub has_partitions: bool,
-    /// The metadata log is there: it is `metadata.log.dir`, or else the first of `log.dirs`.
+    /// Whether the directory holds the metadata log: it is `metadata.log.dir`, or else the first of `log.dirs`.
     pub has_metadata: bool,
 }
 
 impl DataDir<'_> {
-    /// Do its files certainly outlast a restart?
+    /// Whether the directory's files certainly survive a restart.
     pub fn lasts(&self) -> bool {
         !matches!(self.disk, Disk::Temporary | Disk::Unknown)
     }
 
-    /// The same, or is it in `/tmp` of a machine? That is only emptied now and then.
+    /// Whether the directory [lasts](DataDir::lasts), or is in a machine's `/tmp`, which is only emptied now and then.
     pub fn may_last(&self) -> bool {
         self.lasts() || (self.disk == Disk::Temporary && !self.inside.is_empty())
     }
 
-    /// Do both lead to the same files, on one machine? `None` if that is unknown.
+    /// Whether both directories hold the same files, if they are on one machine. `None` if that is unknown.
     pub fn is_same(&self, other: &DataDir<'_>) -> Option<bool> {
         if self.may_start_in_other_folder(other) {
             return None;
@@ -92,10 +92,10 @@ impl DataDir<'_> {
         {
             return Some(true);
         }
-        if self.inside == other.inside && self.disk.may_be(&other.disk) {
+        if self.inside == other.inside && self.disk.may_be_same_claim(&other.disk) {
             return None;
         }
-        if self.may_lead_to(other) || other.may_lead_to(self) {
+        if self.may_resolve_to(other) || other.may_resolve_to(self) {
             return None;
         }
         if self.disk == Disk::Unknown || other.disk == Disk::Unknown {
@@ -108,7 +108,7 @@ impl DataDir<'_> {
         differs.then_some(false)
     }
 
-    /// Whether its location depends on a variable that has no value in the files.
+    /// Whether the directory's location depends on a variable that has no value in the files.
     pub fn has_unknown_part(&self) -> bool {
         !self.references.is_empty() || self.start.is_some_and(|start| start.is_working_directory)
     }
@@ -128,7 +128,8 @@ impl DataDir<'_> {
             && own_folder != other_folder
     }
 
-    /// A folder of the host is never a volume, and neither is ever in the container, whatever their variables hold.
+    /// Whether the kinds of storage differ. A host folder, a volume and a container's file system are distinct, whatever the variables
+    /// hold.
     fn is_on_other_kind_of_disk(&self, other: &DataDir<'_>) -> bool {
         if self.may_last() != other.may_last() {
             return true;
@@ -140,15 +141,16 @@ impl DataDir<'_> {
         self.is_on_host() != other.is_on_host() && !may_be_either(self) && !may_be_either(other)
     }
 
-    /// `data` is `/opt/kafka/data` if Kafka starts in `/opt/kafka`.
-    fn may_lead_to(&self, other: &DataDir<'_>) -> bool {
+    /// Whether this relative path may resolve to the absolute path of `other`: `data` is `/opt/kafka/data` if Kafka starts in
+    /// `/opt/kafka`.
+    fn may_resolve_to(&self, other: &DataDir<'_>) -> bool {
         let end = self.inside.trim_start_matches("../");
         let is_end =
             end.is_empty() || other.inside.strip_suffix(end).is_some_and(|start| start.ends_with('/'));
         !self.path.starts_with('/') && other.path.starts_with('/') && is_end
     }
 
-    /// `data-$n` is not `data`, whatever `n` is.
+    /// Whether the volume names differ for any value of their variables: `data-$n` is never `data`.
     fn has_other_volume_name(&self, other: &DataDir<'_>) -> bool {
         let (Disk::Volume(own), Disk::Volume(theirs)) = (&self.disk, &other.disk) else { return false };
         // The name may only have moved, as from `-p shop-$STAGE` to `name: shop-${STAGE}`.
@@ -162,7 +164,7 @@ impl DataDir<'_> {
         }
     }
 
-    /// Are these other volumes, or other folders of one, whatever the unknown name of their project is?
+    /// Whether the volumes, or the folders in one volume, differ for any value of the unknown project name.
     fn is_elsewhere_in_any_project(&self, other: &DataDir<'_>) -> bool {
         let (Some(own), Some(theirs)) =
             (self.disk.key_in_unknown_project(), other.disk.key_in_unknown_project())
@@ -181,14 +183,14 @@ impl DataDir<'_> {
         }
     }
 
-    /// Its path below its mount.
+    /// The part of `path` below the target of `mount`.
     pub fn below_mount(&self) -> &str {
         let target = self.mount.map_or("", Mount::path);
         self.path.strip_prefix(target).unwrap_or(self.path).trim_start_matches('/')
     }
 }
 
-/// `the folder logs of the volume shop_data`
+/// Describes the location for a message, such as `the folder logs of the volume shop_data`.
 impl fmt::Display for DataDir<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.disk {

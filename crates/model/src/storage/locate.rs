@@ -1,7 +1,7 @@
 //! Follows each data directory of a node through its mounts to the disk that holds it.
 
 use super::container_backing::DirectoryBacking;
-use super::dirs::{partly_known_dirs, with_relative};
+use super::dirs::{PartlyKnownDir, dirs_including_relative, non_blank_setting, partly_known_dirs};
 use super::disks::{DataDir, Disk, PathStart};
 use super::mounts::is_at_or_below;
 use super::partly_known::{PartlyKnown, WORKING_DIRECTORY, normalise, with_variable_names};
@@ -41,11 +41,14 @@ impl<'m> Location<'m> {
         Location { inside: normalise(&folder.text), ..Location::root_of(disk, folder.references) }
     }
 
-    /// The location of `folder` below this one. Places in a container and unknown places have no folders.
+    /// Whether the location is unknown or inside a container, so that no path on a disk is recorded for it.
+    fn has_no_path(&self) -> bool {
+        self.disk == Disk::Unknown || (self.disk == Disk::Temporary && self.inside.is_empty())
+    }
+
+    /// The location of `folder` below this one. A location without a path is returned unchanged.
     fn join(mut self, folder: PartlyKnown) -> Location<'m> {
-        let is_nowhere =
-            self.disk == Disk::Unknown || (self.disk == Disk::Temporary && self.inside.is_empty());
-        if is_nowhere || folder.text.is_empty() {
+        if self.has_no_path() || folder.text.is_empty() {
             return self;
         }
         self.inside = normalise(&path::child(&self.inside, &folder.text));
@@ -62,20 +65,22 @@ fn known(text: impl Into<String>) -> PartlyKnown {
 }
 
 impl Model {
-    /// The data directories of a node, without duplicates. Empty if one of their paths is unknown.
+    /// The data directories of a node, with `metadata.log.dir` left out if it is one of `log.dirs`. Empty if one of their paths is
+    /// unknown.
     pub fn data_dirs<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
-        let mut all = with_relative(node).unwrap_or_default();
-        let has_own =
-            node.settings.get("metadata.log.dir").is_some_and(|s| !s.value.as_str().trim().is_empty());
-        let own = if has_own { all.pop() } else { None };
-        let metadata = if node.is_kraft() { own.as_ref().or(all.first()).map(|dir| dir.path) } else { None };
+        let mut dirs = dirs_including_relative(node).unwrap_or_default();
+        let sets_metadata_dir = non_blank_setting(node, "metadata.log.dir").is_some();
+        let metadata_dir = if sets_metadata_dir { dirs.pop() } else { None };
+        // Without `metadata.log.dir`, the metadata log is in the first of `log.dirs`.
+        let metadata_path =
+            if node.is_kraft() { metadata_dir.as_ref().or(dirs.first()).map(|dir| dir.path) } else { None };
 
-        let partitions = all.len();
-        all.extend(own.filter(|own| all.iter().all(|dir| dir.path != own.path)));
-        let located = all.into_iter().enumerate().map(|(at, dir)| DataDir {
+        let log_dir_count = dirs.len();
+        dirs.extend(metadata_dir.filter(|metadata| dirs.iter().all(|dir| dir.path != metadata.path)));
+        let located = dirs.into_iter().enumerate().map(|(index, dir)| DataDir {
             set: dir.set,
-            has_partitions: at < partitions,
-            has_metadata: metadata == Some(dir.path),
+            has_partitions: index < log_dir_count,
+            has_metadata: metadata_path == Some(dir.path),
             ..self.dir_at(node, dir.path)
         });
         located.collect()
@@ -99,13 +104,13 @@ impl Model {
     /// revision, but no command can name them, so [`Model::data_dirs`] leaves them out.
     pub fn dirs_with_variables<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
         let mut dirs = Vec::new();
-        for (written, has_partitions) in partly_known_dirs(node) {
+        for PartlyKnownDir { written, has_partitions } in partly_known_dirs(node) {
             let path = match written.known() {
                 // A property file has `${DATA}/kafka`, which a script fills in.
                 Some(template) => PartlyKnown::parse(template),
                 None => PartlyKnown::new(written, &self.hole_sources),
             };
-            let dir = located(self, node, written.as_str().trim_end_matches('/'), path);
+            let dir = locate_dir(self, node, written.as_str().trim_end_matches('/'), path);
             dirs.push(DataDir { set: Some(written.span()), has_partitions, ..dir });
         }
         dirs
@@ -113,19 +118,20 @@ impl Model {
 
     /// The directory that a node would have at `path`.
     pub fn dir_at<'m>(&'m self, node: &Node, path: &'m str) -> DataDir<'m> {
-        located(self, node, path, known(path))
+        locate_dir(self, node, path, known(path))
     }
 
-    /// Where a relative mount leads on the host, if a script shows that. Among the checked files, it leads to `found`.
+    /// The host path of the relative mount source `written`, if a script shows where the project runs. `found` is the path that the
+    /// source resolves to among the checked files.
     pub fn path_on_host(&self, node: &Node, written: &str, found: Option<&str>) -> Option<String> {
         let site = self.project_name(node)?.site.as_ref()?;
-        // An included file has its own folder.
+        // In an included Compose file, relative paths start in the folder of that file.
         let starts_in_project = found? == path::join(&self.deployment_of(node.process)?.folder, written);
         (written.starts_with('.') && starts_in_project && !site.folder.contains(HOLE))
             .then(|| path::join(&site.folder, written))
     }
 
-    /// Is `dir` in a volume that is named after a project whose name is a guess?
+    /// Whether `dir` is in a volume whose name depends on a project name that kraftlint has guessed.
     pub fn has_guessed_name(&self, node: &Node, dir: &DataDir<'_>) -> bool {
         let (Disk::Volume(name), Some(MountSource::Volume(key)), Some(project)) =
             (&dir.disk, dir.mount.map(|mount| &mount.source), self.project_name(node))
@@ -148,10 +154,11 @@ impl Model {
     }
 }
 
-fn located<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnown) -> DataDir<'m> {
+/// Locates one directory of `node`. `written` is its path in the settings, and `path` is that path with its variables split out.
+fn locate_dir<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnown) -> DataDir<'m> {
     let mount = model.process_of(node).and_then(|process| process.mount_at(written));
     let mut location = Locator { model, node }.locate(written, &path, mount);
-    if location.disk == Disk::Unknown || (location.disk == Disk::Temporary && location.inside.is_empty()) {
+    if location.has_no_path() {
         location.references = path.references;
     }
     let Location { disk, inside, references, start } = location;
@@ -169,6 +176,7 @@ fn located<'m>(model: &'m Model, node: &Node, written: &'m str, path: PartlyKnow
     }
 }
 
+/// Finds the disks behind the directories of one node.
 struct Locator<'m, 'n> {
     model: &'m Model,
     node: &'n Node,
@@ -186,7 +194,7 @@ impl<'m> Locator<'m, '_> {
             if node.run_volumes.is_empty() {
                 return Location::on_machine(path.clone());
             }
-            return self.in_toolbox(path).unwrap_or_else(Location::unknown);
+            return self.in_run_volumes(path).unwrap_or_else(Location::unknown);
         };
         if deployment.is_workflow() {
             return Location::in_container();
@@ -205,7 +213,17 @@ impl<'m> Locator<'m, '_> {
                 .map_or_else(Location::unknown, |pod| self.in_pod(pod, written))
                 .join(below_mount);
         }
-        let source = match (node.keeper(process, written), mount.map(|mount| (&mount.source, mount.kind))) {
+        self.in_mount(deployment, node.keeper(process, written), mount).join(below_mount)
+    }
+
+    /// Locates the source of a container's `mount`, outside Kubernetes.
+    fn in_mount(
+        &self,
+        deployment: &'m Deployment,
+        backing: DirectoryBacking,
+        mount: Option<&Mount>,
+    ) -> Location<'m> {
+        match (backing, mount.map(|mount| (&mount.source, mount.kind))) {
             (_, Some((MountSource::Named(_), _) | (MountSource::Other, MountKind::Volume(None)))) => {
                 Location::unknown()
             }
@@ -217,8 +235,7 @@ impl<'m> Locator<'m, '_> {
                 self.in_bind(deployment, source, found.as_deref())
             }
             _ => Location::in_container(),
-        };
-        source.join(below_mount)
+        }
     }
 
     /// The part of `path` below the target of its mount. `None` if the two start with different variables.
@@ -229,10 +246,10 @@ impl<'m> Locator<'m, '_> {
         Some(PartlyKnown { text, references })
     }
 
-    /// The host folder that a container mounts. Among the checked files, `source` leads to `found`.
+    /// Locates the host folder that a container mounts. `found` is the path that `source` resolves to among the checked files.
     fn in_bind(&self, deployment: &'m Deployment, source: &Text, found: Option<&str>) -> Location<'m> {
         let written = source.as_str();
-        // Outside Windows, this is another folder than the same path with slashes.
+        // Outside Windows, `.\data` is not the same folder as `./data`.
         if let Some(found) = found.filter(|_| written.contains('\\') && !written.starts_with('/')) {
             return Location::on_machine(known(format!(".\\{}", found.replace('/', "\\"))));
         }
@@ -249,7 +266,8 @@ impl<'m> Locator<'m, '_> {
         let may_run_elsewhere = self
             .model
             .project_name(self.node)
-            .is_some_and(|own| own.working_directory == WorkingDirectory::Unknown);
+            .is_some_and(|project| project.working_directory == WorkingDirectory::Unknown);
+        // `${PWD}/data` is `./data` if Compose runs in the project's folder.
         if is_compose && starts_in_working_directory && !may_run_elsewhere {
             folder.text = folder.text.replacen(HOLE, ".", 1);
             folder.references.remove(0);
@@ -259,21 +277,26 @@ impl<'m> Locator<'m, '_> {
             .filter(|_| folder.text.starts_with('.'))
             .map(|_| path::join(&deployment.folder, &folder.text));
         let found = found.filter(|_| !starts_in_working_directory).or(in_project.as_deref());
-        let location = match self.model.path_on_host(self.node, &folder.text, found) {
-            Some(text) => Location::on_machine(PartlyKnown { text, ..folder }),
-            // A checkout in /tmp says nothing about the folder in which the project runs.
-            None if folder.text.starts_with('.') => Location {
-                inside: normalise(found.unwrap_or(&folder.text)),
-                ..Location::root_of(Disk::Machine, folder.references)
-            },
-            None => {
-                Location::on_machine(PartlyKnown { text: found.unwrap_or(&folder.text).to_owned(), ..folder })
-            }
-        };
-        Location { start, ..location }
+        Location { start, ..self.on_host(folder, found) }
     }
 
-    /// The engine knows a volume by the name that the files fix, or else by its key behind the name of the project.
+    /// Locates a `folder` of the host, which resolves to `found` among the checked files.
+    fn on_host(&self, folder: PartlyKnown, found: Option<&str>) -> Location<'m> {
+        if let Some(text) = self.model.path_on_host(self.node, &folder.text, found) {
+            return Location::on_machine(PartlyKnown { text, ..folder });
+        }
+        let resolved = found.unwrap_or(&folder.text);
+        // Avoid `on_machine`, which treats /tmp as temporary: a checkout in /tmp says nothing about where the project runs.
+        if folder.text.starts_with('.') {
+            return Location {
+                inside: normalise(resolved),
+                ..Location::root_of(Disk::Machine, folder.references)
+            };
+        }
+        Location::on_machine(PartlyKnown { text: resolved.to_owned(), ..folder })
+    }
+
+    /// Locates the named volume `key`. The container engine calls it `PROJECT_KEY`, unless the files give it a fixed name.
     fn in_volume(&self, deployment: &'m Deployment, key: &Text) -> Location<'m> {
         let declared = deployment.volume(key);
         if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
@@ -304,8 +327,8 @@ impl<'m> Locator<'m, '_> {
         PartlyKnown { text: name.text.to_lowercase(), ..name }
     }
 
-    /// For a node that `docker exec` starts: where the `-v` of its container put a directory.
-    fn in_toolbox(&self, dir: &PartlyKnown) -> Option<Location<'m>> {
+    /// Locates `dir` through the `--volume` options of the container in which `docker exec` starts the node.
+    fn in_run_volumes(&self, dir: &PartlyKnown) -> Option<Location<'m>> {
         let mut mounts = Vec::new();
         for option in &self.node.run_volumes {
             let mut parts = option.slice().split(b':');
@@ -352,6 +375,7 @@ impl<'m> Locator<'m, '_> {
     }
 }
 
+/// Gives each hole in `text` an empty reference, because it is unknown what the hole stands for.
 fn with_unnamed_holes(text: &str) -> PartlyKnown {
     PartlyKnown { text: text.to_owned(), references: vec![String::new(); text.matches(HOLE).count()] }
 }
@@ -368,7 +392,7 @@ fn may_be_below_other_mount(process: &Process, own: Option<&Mount>, path: &Partl
 }
 
 impl Deployment {
-    /// The volume or host folder that a container mounts, in the words of a message. `None` if it is unknown.
+    /// Describes the volume or host folder that a container mounts, such as `the volume shop_data`. `None` if it is unknown.
     pub fn behind_mount(&self, mount: &Mount) -> Option<String> {
         let on_machine = |folder: &str| Some(format!("{} on the host", path::normalise(folder)));
         let key = match &mount.source {

@@ -16,7 +16,7 @@ impl Process {
         self.mount_at(path)?.on_host(path)
     }
 
-    /// Does a named volume, a claim or a folder of the host provide `path`?
+    /// Whether a named volume, a claim or a host folder provides `path`.
     pub fn has_named_mount(&self, path: &str) -> bool {
         let source = self.mount_at(path).map(|mount| &mount.source);
         matches!(source, Some(MountSource::Volume(_) | MountSource::Bind(..)))
@@ -24,6 +24,8 @@ impl Process {
 
     /// True when a mount's target or source is not known.
     pub fn has_unknown_mount(&self) -> bool {
-        self.mounts.iter().any(|m| m.target.slice().has_hole() || m.kind == MountKind::Volume(None))
+        self.mounts
+            .iter()
+            .any(|mount| mount.target.slice().has_hole() || mount.kind == MountKind::Volume(None))
     }
 }

@@ -1,9 +1,9 @@
-//! Mounts inside of each other.
+//! Finds the mount that provides a path when mounts are nested.
 
 use kraftlint_reading::text::Text;
 
-/// Which of `mounts` provides `path`. Docker and Kubernetes mount outer folders first, whatever the order in
-/// the files, so the deepest one hides the others. Of several with one target, the last counts.
+/// The mount that provides `path`. Docker and Kubernetes mount outer folders first, whatever the order in the files, so the deepest mount
+/// hides the others. Of several mounts with the same target, the last one applies.
 pub fn provider<'m, T>(
     mounts: impl IntoIterator<Item = &'m T>,
     path: &str,
@@ -13,7 +13,7 @@ pub fn provider<'m, T>(
     above.max_by_key(|mount| target(mount).as_str().trim_end_matches('/').len())
 }
 
-/// Is `path` this folder, or in it?
+/// Whether `path` is `folder` or is inside it.
 pub fn is_at_or_below(path: &str, folder: &str) -> bool {
     let folder = folder.trim_end_matches('/');
     path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

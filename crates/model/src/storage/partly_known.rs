@@ -19,7 +19,7 @@ static REFERENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         .ok()
 });
 
-/// What the files have in place of each hole in a data location, by the span of the hole.
+/// The source text that each hole in a data location stands for, by the span of the hole.
 pub type HoleSources = HashMap<Span, String>;
 
 /// A path or name, split into its known text and the references to what is unknown.
@@ -55,7 +55,7 @@ impl PartlyKnown {
             return PartlyKnown { text: written.to_owned(), references };
         };
         let text = pattern.replace_all(written, |found: &Captures<'_>| {
-            references.push(normal_form(found));
+            references.push(normalise_reference(found));
             HOLE.to_string()
         });
         PartlyKnown { text: text.into_owned(), references }
@@ -72,7 +72,7 @@ impl PartlyKnown {
     }
 }
 
-fn normal_form(reference: &Captures<'_>) -> String {
+fn normalise_reference(reference: &Captures<'_>) -> String {
     if let Some(name) = reference.get(1).or(reference.get(2)) {
         return format!("${{{}}}", name.as_str());
     }

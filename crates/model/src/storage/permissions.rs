@@ -7,23 +7,23 @@ use kraftlint_reading::container::{Mount, MountKind};
 use kraftlint_reading::source::path;
 
 /// The programs that set owners or modes, or copy them from elsewhere.
-const SETTERS: [&str; 8] = ["chgrp", "chmod", "chown", "install", "mount", "rsync", "tar", "umask"];
+const PERMISSION_TOOLS: [&str; 8] = ["chgrp", "chmod", "chown", "install", "mount", "rsync", "tar", "umask"];
 
 impl Process {
     /// Whether an init container of this process may change who can write to a disk. Only root can, as a new disk belongs to root.
     pub fn init_may_change_rights(&self) -> bool {
         // The init containers of a patched pod are not read.
         let are_unknown = self.is_prepared && self.preparations.is_empty();
-        are_unknown || self.preparations.iter().any(may_change_rights)
+        are_unknown || self.preparations.iter().any(may_change_permissions)
     }
 }
 
-fn may_change_rights(init: &Process) -> bool {
+fn may_change_permissions(init: &Process) -> bool {
     if !init.mounts.iter().any(may_be_disk) || !may_be_root(init) {
         return false;
     }
     // Without `command`, the entrypoint of its image runs, and that is unknown.
-    init.entrypoint.is_none() || init.actions().commands.iter().any(may_set_rights)
+    init.entrypoint.is_none() || init.actions().commands.iter().any(may_set_permissions)
 }
 
 fn may_be_disk(mount: &Mount) -> bool {
@@ -41,12 +41,13 @@ fn may_be_root(init: &Process) -> bool {
         || facts.contents(reference.as_str(), image.versions).is_none_or(|contents| contents.user == 0)
 }
 
-fn may_set_rights(command: &Command) -> bool {
+fn may_set_permissions(command: &Command) -> bool {
     if command.delegates || command.words.is_empty() {
         return false;
     }
     let program = command.program();
     let is_known = script::is_utility(program) || script::is_kafka_tool(program);
+    // `mkdir -m 777` sets a mode, and `cp -a` and `cp -p` copy owners and modes.
     let has_mode =
         program == "mkdir" && command.texts().any(|word| word.starts_with('-') && word.contains('m'));
     let keeps_owners =
@@ -54,5 +55,5 @@ fn may_set_rights(command: &Command) -> bool {
     !is_known
         || has_mode
         || keeps_owners
-        || command.texts().any(|word| SETTERS.contains(&path::file_name(word)))
+        || command.texts().any(|word| PERMISSION_TOOLS.contains(&path::file_name(word)))
 }

@@ -8,24 +8,22 @@ use crate::model::Model;
 use kraftlint_reading::container::{Mount, MountSource};
 use kraftlint_reading::text::{Holes as _, Text};
 
-/// Something that is mounted in the container of a node.
+/// A volume, claim or host folder that is mounted in the container of a node.
 #[derive(Debug, Clone, Copy)]
 pub struct NodeVolume<'m> {
-    /// Where it is mounted.
+    /// The path in the container.
     pub target: &'m Text,
-    /// Its volume, claim or host folder, if that is known. In one deployment, the same name means the same
-    /// files.
+    /// The name of the volume or claim, or the host folder, if known. Within one deployment, the same name means the same files.
     pub source: Option<&'m str>,
-    /// The type of its file system, if the files name one.
+    /// The type of the volume's file system, if the files name one.
     pub file_system: Option<&'m Text>,
-    /// The container cannot write to it.
     pub is_read_only: bool,
-    /// A new one gets the files that the image has at its path. Otherwise it hides them.
+    /// Whether a new volume is filled with the files that the image has at `target`. Other mounts hide those files.
     pub starts_as_image: bool,
 }
 
 impl<'m> NodeVolume<'m> {
-    /// Where it is mounted, without a slash at the end.
+    /// The path in the container, without a trailing slash.
     pub fn path(&self) -> &'m str {
         self.target.as_str().trim_end_matches('/')
     }
@@ -78,7 +76,7 @@ impl Model {
         provider(&volumes(self, node), path, |volume| volume.target).copied()
     }
 
-    /// Does another node of the deployment mount the volume that provides `path`?
+    /// Whether another node of the deployment mounts the volume that provides `path`.
     pub fn is_volume_shared(&self, node: &Node, path: &str) -> bool {
         let source = self.volume_at(node, path).and_then(|volume| volume.source);
         let (Some(source), Some(own)) = (source, node.process) else { return false };
