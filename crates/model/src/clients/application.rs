@@ -5,44 +5,42 @@ use kraftlint_knowledge::script::ConnectRequest;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// What the code and the build files of a client say.
+/// What the source code and build files of a client show.
 #[derive(Debug, Default)]
 pub struct ApplicationCode {
-    /// Its libraries for Kafka. Outside containers, only Spring Boot counts.
+    /// The application's Kafka libraries. Unless `is_built` is true, only Spring Boot is listed.
     pub libraries: Vec<UsedLibrary>,
-    /// A container is built from its files.
+    /// Whether a container image is built from the application's files.
     pub is_built: bool,
-    /// It reads the brokers' address from another variable than the one that it gets.
+    /// Set if the application reads the brokers' address from another variable than the one that its container sets.
     pub misnamed: Option<Box<MisnamedVariable>>,
-    /// The code that makes it speak as Kafka before 0.11 did.
+    /// The code that makes the client use the protocol of Kafka before 0.11.
     pub old_protocol: Option<Span>,
-    /// What the code that names the brokers asks for, and where.
+    /// The features that are used by the code that names the brokers, each with its location.
     pub features: Vec<(ClientFeature, Span)>,
 }
 
-/// What needs more of a cluster than plain producers and consumers do.
+/// A client feature that needs more from a cluster than plain producers and consumers do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClientFeature {
     /// Transactions, or exactly-once processing.
     Transactions,
-    /// A sink of Flink that writes each record exactly once.
+    /// A Flink sink with exactly-once delivery.
     FlinkSink,
-    /// Share groups.
     ShareGroups,
 }
 
 /// A library of an application.
 #[derive(Debug)]
 pub struct UsedLibrary {
-    /// The facts about the library.
     pub facts: &'static ClientLibrary,
-    /// Its release, or its name if the release is open.
+    /// The library's version, or its name if the version is unknown.
     pub text: Text,
-    /// Whether the release is known.
+    /// Whether the library's version is known.
     pub is_exact: bool,
-    /// The program seems to try again if Kafka does not answer yet.
+    /// Whether the application seems to retry if Kafka is not up yet.
     pub is_patient: bool,
-    /// A scheme before the brokers' address that it does not accept, with the key of that address.
+    /// If the brokers' address starts with a scheme that the library does not accept: the key of the address, and the scheme.
     pub refused_scheme: Option<(Text, Text)>,
 }
 
@@ -55,23 +53,21 @@ pub struct MisnamedVariable {
     pub set: Text,
 }
 
-/// A setting in the code that this client does not know.
+/// A setting in source code or a command that belongs to another client library than the one that gets it.
 #[derive(Debug)]
 pub struct ForeignSetting {
-    /// The setting.
     pub key: Text,
-    /// The facts.
     pub facts: &'static MisplacedClientSetting,
 }
 
-/// Whom a process asks over HTTP or JMX, apart from the URLs in its variables.
+/// The HTTP and JMX requests of a process, apart from the URLs in its variables.
 #[derive(Debug, Default)]
 pub struct OutgoingRequests {
-    /// Its requests that create connectors.
+    /// The requests that create connectors.
     pub requests: Vec<ConnectRequest>,
-    /// The addresses from which it collects metrics.
+    /// The addresses from which the process collects metrics.
     pub scrapes: Vec<ScrapeTarget>,
-    /// The addresses of Schema Registry in its image, each with its key.
+    /// The Schema Registry URLs in the process's image, each as a key and its value.
     pub registries: Vec<(Text, Text)>,
 }
 
@@ -80,29 +76,29 @@ pub struct OutgoingRequests {
 pub struct ScrapeTarget {
     /// Host and port.
     pub address: Text,
-    /// It asks over HTTP, not over JMX.
+    /// Whether the metrics are collected over HTTP rather than JMX.
     pub is_http: bool,
 }
 
-/// What the code that a neighbour runs says: that of a Spring application, or the statements for ksqlDB.
+/// What a neighbour's own code shows: the source of a Spring application, or the statements for ksqlDB.
 #[derive(Debug, Default)]
 pub struct OwnCode {
-    /// The listeners that may lack a setting. Only the first file of an application has them.
+    /// The listeners that may lack a setting. Only recorded for the first configuration file of an application.
     pub listeners: Vec<SpringListener>,
     /// The class of a serializer that needs a schema registry and is given none.
     pub without_registry: Option<Text>,
-    /// If it defines topics: their numbers of replicas, in classes without profiles and conditions.
+    /// If the code defines topics: their replication factors, from the classes that have no profile or condition.
     pub replicas: Option<Vec<Text>>,
-    /// A statement creates or lists connectors.
+    /// Whether a ksqlDB statement creates or lists connectors.
     pub manages_connectors: bool,
 }
 
-/// A method of a Spring application that gets messages.
+/// A method of a Spring application that consumes messages.
 #[derive(Debug)]
 pub struct SpringListener {
     /// `@KafkaListener`.
     pub annotation: Text,
-    /// Neither the code nor the settings name a consumer group.
+    /// True if neither the code nor the settings name a consumer group.
     pub lacks_group: bool,
     /// The class of the messages and its package, if it is one of the application's own.
     pub class: Option<(Text, String)>,

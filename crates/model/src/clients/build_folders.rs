@@ -2,10 +2,10 @@
 
 use kraftlint_reading::hash::HashSet;
 
-/// What the services that are no nodes say about the origin of their images.
+/// Where the images of the services that are not Kafka nodes come from.
 #[derive(Debug, Default)]
 pub(crate) struct BuiltFrom {
-    /// The folders that Compose builds.
+    /// The build contexts of the images that Compose builds.
     pub(crate) contexts: HashSet<String>,
     /// The last parts of the other images' names, in lower case and without separators.
     pub(crate) images: HashSet<String>,

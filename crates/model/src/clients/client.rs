@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::application::ApplicationCode;
 use crate::deployments::deployment::{Deployment, Process};
-use crate::table::ProcessRef;
+use crate::table::{NodeRef, ProcessRef};
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_knowledge::kafka::setting::KafkaSettings;
@@ -17,11 +17,8 @@ use kraftlint_reading::text::Text;
 /// The kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClientKind {
-    /// It produces records.
     Producer,
-    /// It consumes records.
     Consumer,
-    /// It administers the cluster.
     Admin,
     /// A service that is configured with the brokers' addresses; what it does with them is unknown.
     Service,
@@ -38,7 +35,7 @@ impl ClientKind {
         }
     }
 
-    /// The keys that such a client has; `None` for a program, which has its own.
+    /// The catalog scope with the keys of this kind of client; `None` for a service, which has its own keys.
     pub fn scope(self) -> Option<ConfigScope> {
         match self {
             ClientKind::Producer => Some(ConfigScope::Producer),
@@ -49,53 +46,52 @@ impl ClientKind {
     }
 }
 
-/// Something that connects to brokers.
+/// A program that connects to brokers.
 #[derive(Debug)]
 pub struct Client {
-    /// Unique in the run.
+    /// The long name, which is unique in the run.
     pub name: String,
-    /// Its kind.
     pub kind: ClientKind,
-    /// The files that configure it.
+    /// The files that configure the client.
     pub files: Vec<FileId>,
-    /// The folder of the first of them.
+    /// The folder of the first file that configures the client.
     pub folder: String,
     /// The place that represents the whole client.
     pub anchor: Span,
-    /// The values with bootstrap servers, and the key or variable of each.
+    /// The settings with bootstrap servers, each as the name of the key or variable and its value.
     pub bootstrap: Vec<(Text, Text)>,
-    /// Nothing names the brokers: `bootstrap` has the default of its library, at the place of something else.
+    /// Whether nothing names the brokers, so that `bootstrap` holds the library's default, with the span of something else.
     pub asks_default: bool,
-    /// Its settings; empty for a service.
+    /// The client's settings; empty for a service.
     pub settings: KafkaSettings,
     /// The settings of the clients inside a service, by kind.
     pub parts: Vec<(ClientKind, KafkaSettings)>,
-    /// The settings for the login of an application that has its own names for them.
+    /// The authentication settings of an application that has its own names for them.
     pub login: KafkaSettings,
-    /// Nothing else in its files speaks of a login or encryption.
+    /// Whether nothing else in the client's files mentions authentication or encryption.
     pub is_whole: bool,
-    /// Why it may have more settings than those that are known.
+    /// Why the client may have more settings than the files show.
     pub incomplete: Option<InputGap>,
-    /// Project and service, if it is a service.
+    /// The client's container, if it runs in one.
     pub process: Option<ProcessRef>,
-    /// The releases that its client library may have; none if it is a service, which does not say.
+    /// The releases that the client library may have; empty for a service, whose library is unknown.
     pub versions: VersionSet,
-    /// The profile that somebody has to choose for these settings to count.
+    /// The profile that must be active for these settings to apply.
     pub profile: Option<String>,
-    /// What its code and its build files say.
+    /// What the client's source code and build files show.
     pub application: ApplicationCode,
-    /// What its settings say about the records that it writes.
+    /// What the client's settings say about the records that it writes.
     pub output: ProducerOutput,
 }
 
 /// What the settings of a client say about the records that it writes.
 #[derive(Debug, Default)]
 pub struct ProducerOutput {
-    /// The topics that they name. Its code may name others.
+    /// The topics that the settings name. The client's code may name others.
     pub topics: Vec<Text>,
-    /// It writes with Kafka's Java producer.
+    /// Whether the client writes with Kafka's Java producer.
     pub has_java_producer: bool,
-    /// One of them may limit the size of its messages, under any name.
+    /// Whether a setting may limit the size of the client's messages, under any name.
     pub names_limit: bool,
 }
 
@@ -128,25 +124,25 @@ impl Client {
         }
     }
 
-    /// The releases by which its settings are judged. The clients inside a service may have any.
+    /// The releases against which the client's settings are checked. The clients inside a service may have any release.
     pub fn releases(&self) -> VersionSet {
         if self.versions.is_empty() && !self.parts.is_empty() { VersionSet::all() } else { self.versions }
     }
 
-    /// The settings of the producers (consumers, admin clients) in it.
+    /// The settings for one `kind` of client: the client's own if it is of that kind, and those of its matching `parts`.
     pub fn settings_as(&self, kind: ClientKind) -> impl Iterator<Item = &KafkaSettings> {
         let own = (self.kind == kind).then_some(&self.settings);
-        own.into_iter()
-            .chain(self.parts.iter().filter(move |(k, _)| *k == kind).map(|(_, settings)| settings))
+        let parts = self.parts.iter().filter(move |(part_kind, _)| *part_kind == kind);
+        own.into_iter().chain(parts.map(|(_, settings)| settings))
     }
 
-    /// Its settings, and those of the clients inside it.
+    /// The settings of the client's `parts`, followed by its own.
     pub fn all_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
         self.parts.iter().map(|(_, settings)| settings).chain([&self.settings])
     }
 
-    /// Does the value of `key` still have to be filled in, by a person or another program? In an incomplete
-    /// file without an address, this is true for every empty value.
+    /// Whether a person or another program still has to fill in the value of `key`. If `bootstrap.servers` is empty, this is true for
+    /// every empty value.
     pub fn is_to_fill(&self, key: &str) -> bool {
         self.all_settings().any(|settings| {
             let is_empty = |key: &str| settings.get(key).is_some_and(|s| s.value.as_str().trim().is_empty());
@@ -154,7 +150,7 @@ impl Client {
             // KL509 reports values that a configuration provider should fill in, but does not.
             placeholder::is_in(value)
                 || value.contains("${")
-                || is_empty("bootstrap.servers") && is_empty(key)
+                || (is_empty("bootstrap.servers") && is_empty(key))
         })
     }
 
@@ -168,41 +164,37 @@ impl Client {
 /// A tool that a container or a script runs against a broker.
 #[derive(Debug)]
 pub struct ToolInvocation {
-    /// Who runs it.
     pub runner: ToolRunner,
-    /// What to call it, if the name of its runner would be misread.
+    /// The name for messages, if the name of the runner would be misleading.
     pub name: Option<String>,
-    /// The command.
     pub call: BrokerToolCall,
-    /// The settings in its file, if that is here, or on its command line.
+    /// The settings in the tool's configuration file, if that is available, or on its command line.
     pub settings: Option<Arc<KafkaSettings>>,
-    /// It asks the node in whose container it runs, as a health check does. Whether its address is right is asked elsewhere.
+    /// Whether the tool connects to the node in whose container it runs, as a health check does. Such an address is checked separately.
     pub asks_own_node: bool,
 }
 
-/// Who runs a tool.
+/// The container or script that runs a tool.
 #[derive(Debug)]
 pub enum ToolRunner {
-    /// The container of this service.
     Container(ProcessRef),
-    /// A script that no container has.
+    /// A script that is not part of any container.
     Script {
-        /// Its name, for display.
+        /// The script's name, for display.
         name: String,
-        /// Its folder.
         folder: String,
-        /// It runs on the host of the containers. Otherwise, the files do not say where.
+        /// Whether the script runs on the host of the containers. If false, the files do not show where it runs.
         is_on_host: bool,
     },
 }
 
 impl ToolInvocation {
-    /// Its container, if it runs in one.
+    /// The container that runs the tool, if any.
     pub fn process(&self) -> Option<ProcessRef> {
         if let ToolRunner::Container(at) = self.runner { Some(at) } else { None }
     }
 
-    /// The settings in its file. Those on its command line may be for librdkafka, which has other names.
+    /// The settings in the tool's configuration file. Command-line settings are left out, because they may use librdkafka's names.
     pub fn file(&self) -> Option<&KafkaSettings> {
         if self.call.file.is_some() { self.settings.as_deref() } else { None }
     }
@@ -211,7 +203,6 @@ impl ToolInvocation {
 /// A topic that a command or an operator creates.
 #[derive(Debug)]
 pub struct Topic {
-    /// Its name.
     pub name: Text,
     /// `--partitions`.
     pub partitions: Option<Text>,
@@ -221,20 +212,20 @@ pub struct Topic {
     pub configs: Vec<(Text, Text)>,
     /// `--bootstrap-server`.
     pub bootstrap: Option<Text>,
-    /// It runs on another machine, or in Kubernetes.
+    /// Whether the command runs on another machine, or in Kubernetes.
     pub is_remote: bool,
     /// The folder of the file with the command.
     pub folder: String,
-    /// The project and service that run the command.
+    /// The container that runs the command, if any.
     pub process: Option<ProcessRef>,
-    /// The first node of its cluster, if it is a resource for an operator.
-    pub owner: Option<crate::table::NodeRef>,
+    /// The first node of the topic's cluster, if the topic is a resource for an operator.
+    pub owner: Option<NodeRef>,
     /// The whole command.
     pub span: Span,
 }
 
 impl Topic {
-    /// The topic of a command in `folder`, if it names one.
+    /// The topic that a `command` in `folder` creates. `None` if the command names no topic.
     pub fn of(command: &CreateTopic, folder: &str, process: Option<ProcessRef>) -> Option<Topic> {
         let CreateTopic {
             name,
@@ -270,9 +261,8 @@ impl Topic {
 /// A property file with the settings of a topic, which no command is known to apply.
 #[derive(Debug)]
 pub struct TopicFile {
-    /// The file.
     pub file: FileId,
-    /// The topic that its keys or its name suggest.
+    /// The topic that the file's keys or name suggest.
     pub name: Option<String>,
     /// `max.message.bytes`.
     pub limit: Option<Text>,

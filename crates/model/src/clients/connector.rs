@@ -13,62 +13,66 @@ use kraftlint_reading::text::Text;
 pub struct Connector {
     /// `connector.class`.
     pub class: Text,
-    /// All of them.
+    /// All settings, including `connector.class`.
     pub settings: JsonObject,
-    /// The container of the worker that runs it, if that is known.
+    /// The container of the worker that runs the connector, if that is known.
     pub worker: Option<ProcessRef>,
-    /// The configuration providers that its values refer to, each with the key of the value.
+    /// The configuration providers that the settings refer to, each with the key of the setting.
     pub providers: Vec<(Text, String)>,
-    /// How its file is arranged, if that is a JSON file with nothing else.
+    /// The shape of the connector's file, if that is a JSON file with nothing else in it.
     pub envelope: Option<ConnectorJsonShape>,
 }
 
 impl Connector {
-    /// The connector of a property file, as a standalone worker takes it.
+    /// Reads a connector from a property file, as a standalone worker does. `None` if the file has no `connector.class`.
     pub fn of_properties(parsed: &Properties) -> Option<Connector> {
-        // A provider or a script may replace it.
-        let value = |text: &Text| match text.as_str().contains(['$', '{', '<']) {
-            true => Text::hole(text.span()),
-            false => text.slice().trim().to_text(),
+        // A configuration provider or a script may replace a value such as `${TOPIC}`.
+        let value = |text: &Text| {
+            if text.as_str().contains(['$', '{', '<']) {
+                Text::hole(text.span())
+            } else {
+                text.slice().trim().to_text()
+            }
         };
-        let members = parsed.properties.iter().map(|p| (p.key.clone(), value(&p.value))).collect();
+        let members =
+            parsed.properties.iter().map(|property| (property.key.clone(), value(&property.value))).collect();
         let settings = JsonObject { members, is_complete: true };
         let class = settings.get("connector.class")?.clone();
         Some(Connector { class, settings, worker: None, providers: Vec::new(), envelope: None })
     }
 
-    /// Does it read from Kafka? Nearly all such classes say so in their name.
+    /// Whether the connector reads from Kafka. Nearly all such classes say so in their name.
     pub fn is_sink(&self) -> bool {
         ["SinkConnector", "Sink"].iter().any(|end| self.class.as_str().ends_with(end))
     }
 
-    /// Does it write to topics in its worker's cluster, with the worker's producer? MirrorMaker has clients of its own.
+    /// Whether the connector writes to its worker's cluster with the worker's producer. MirrorMaker does not: it has its own clients.
     pub fn is_source(&self) -> bool {
         let class = self.class.as_str();
         let is_debezium = class.starts_with("io.debezium.connector.") && !self.is_sink();
         (is_debezium || class.ends_with("SourceConnector")) && !has_own_clients(class)
     }
 
-    /// Does it read this key? Debezium's connectors for PostgreSQL and MongoDB keep no history of schemas.
+    /// Whether the connector uses `key`. Debezium's connectors for PostgreSQL and MongoDB keep no schema history.
     pub fn reads(&self, key: &str) -> bool {
-        let kind = self
+        let database = self
             .class
             .as_str()
             .strip_prefix("io.debezium.connector.")
             .and_then(|rest| rest.split('.').next());
-        !key.contains(".history.") || !matches!(kind, Some("postgresql" | "mongodb"))
+        !key.contains(".history.") || !matches!(database, Some("postgresql" | "mongodb"))
     }
 
-    /// Its settings that only have the name of Debezium 1, each with its name from release 2 on.
+    /// The keys that are only set under their Debezium 1 name, each with its name since Debezium 2.
     pub fn old_settings(&self) -> impl Iterator<Item = (&Text, &'static str)> {
         let is_debezium = self.class.as_str().contains("io.debezium.");
-        let lacking = RENAMED_IN_DEBEZIUM_2
+        let without_new_name = RENAMED_IN_DEBEZIUM_2
             .iter()
-            .filter(move |(old, now)| is_debezium && self.reads(old) && self.settings.get(now).is_none());
-        lacking.filter_map(|(old, now)| Some((&self.settings.member(old)?.0, *now)))
+            .filter(move |(old, new)| is_debezium && self.reads(old) && self.settings.get(new).is_none());
+        without_new_name.filter_map(|(old, new)| Some((&self.settings.member(old)?.0, *new)))
     }
 
-    /// The classes that its worker must have, each with its key.
+    /// The classes that the connector needs on its worker, each with the key that names it.
     pub fn classes(&self) -> impl Iterator<Item = (&'static str, &Text)> {
         const KEYS: [&str; 3] = ["connector.class", "key.converter", "value.converter"];
         let found = KEYS.into_iter().filter_map(|key| Some((key, self.settings.get(key)?)));

@@ -6,9 +6,10 @@ use kraftlint_reading::container::Variable;
 use kraftlint_reading::words::starts_with_any;
 
 impl Model {
-    /// The variable of a Connect worker or an application, in a container that only runs a broker.
+    /// A producer's `…MAX_REQUEST_SIZE` variable, meant for a Connect worker or an application, in a container that only runs a broker.
     pub fn misplaced_producer_variable(&self, node: &Node) -> Option<&Variable> {
-        let process = self.process(node.process?).filter(|own| node.image_known && own.build.is_none())?;
+        let process =
+            self.process(node.process?).filter(|process| node.image_known && process.build.is_none())?;
         process.environment.iter().find(|variable| {
             let name = variable.name.as_str();
             name.ends_with("MAX_REQUEST_SIZE")

@@ -12,47 +12,45 @@ use kraftlint_knowledge::neighbour::{self, KnownProgram, ProgramConnection, Prop
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// A program beside the brokers.
+/// A known program that runs next to the brokers and connects to them.
 #[derive(Debug)]
 pub struct Neighbour {
-    /// The facts about it.
     pub program: &'static KnownProgram,
-    /// Its service or file, for display.
+    /// The name of the program's service or file, for display.
     pub name: String,
-    /// Project and service, if it is a service.
+    /// The program's container, if it runs in one.
     pub process: Option<ProcessRef>,
-    /// The folder of the file that configures it.
+    /// The folder of the file that configures the program.
     pub folder: String,
-    /// The place that represents all of it, for findings about missing settings.
+    /// The span that represents the whole program. Findings about missing settings point here.
     pub anchor: Span,
-    /// The leading numbers of its image's tag, or of its folder: `[7, 6, 1]`. Empty if they are unknown, and `[u32::MAX]` for the newest release.
+    /// The leading numbers of the program's image tag or folder: `[7, 6, 1]`. Empty if they are unknown, and `[u32::MAX]` for the newest
+    /// release.
     pub release: Vec<u32>,
-    /// Its settings; see [`neighbour`].
+    /// The program's settings; see [`neighbour`].
     pub settings: KafkaSettings,
-    /// There cannot be any other settings.
+    /// Whether the program certainly has no other settings.
     pub is_complete: bool,
-    /// The start script of the vendor's image runs with these variables, unless a Dockerfile changes it.
+    /// Whether the start script of the vendor's image runs with these variables, unless a Dockerfile changes the script.
     pub is_started_by_image: bool,
-    /// A file with settings is not available, or in another format.
+    /// Whether one of the program's settings files is not available, or is in another format.
     pub has_other_files: bool,
-    /// Something other than these settings may decide how it logs in.
+    /// Whether something other than `settings` may decide how the program authenticates.
     pub has_other_login: bool,
-    /// The place at which its file is not YAML, and why.
+    /// The location and message of a YAML syntax error in the program's file.
     pub syntax_error: Option<(Span, String)>,
-    /// The JAAS file that it is told to read, if it is here.
+    /// The JAAS file that the program is told to read, if that is available.
     pub login_file: Option<Text>,
-    /// The commands of each `RUN` in its Dockerfile.
+    /// The commands of each `RUN` in the program's Dockerfile.
     pub build_steps: Vec<Text>,
-    /// The profile that somebody has to choose for these settings to count.
+    /// The profile that must be active for these settings to apply.
     pub profile: Option<String>,
-    /// What the code that it runs says.
     pub code: OwnCode,
 }
 
-/// One of its connections to Kafka.
+/// One connection of a [`Neighbour`] to Kafka.
 #[derive(Debug)]
 pub struct NeighbourConnection<'n> {
-    /// The facts about it.
     pub connection: &'static ProgramConnection,
     /// The setting with the brokers' addresses.
     pub servers: &'n Setting,
@@ -60,7 +58,7 @@ pub struct NeighbourConnection<'n> {
     pub base: &'n str,
 }
 
-/// Its name.
+/// Prints the neighbour's name as a [`Mention`].
 impl fmt::Display for Neighbour {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Mention { name: &self.name, id: "" }.fmt(f)
@@ -84,15 +82,13 @@ impl Neighbour {
         if is_variable { self.program.variable(key) } else { key.to_owned() }
     }
 
-    /// Its connections whose addresses are set.
+    /// The program's connections for which the brokers' addresses are set.
     pub fn links(&self) -> impl Iterator<Item = NeighbourConnection<'_>> {
         self.program.connections.iter().flat_map(move |connection| {
             let found = self.settings.iter().filter(|s| !s.value.as_str().trim().is_empty());
             found.filter_map(move |servers| {
                 let base = neighbour::base(connection.servers, servers.key())?;
-                // One of several parts may be for another system: `type: redis`.
-                let is_other = |s: &Setting| s.value.known().is_some_and(|kind| !kind.contains("kafka"));
-                if !base.is_empty() && self.settings.get(&format!("{base}type")).is_some_and(is_other) {
+                if self.is_for_other_system(base) {
                     return None;
                 }
                 Some(NeighbourConnection { connection, servers, base })
@@ -100,12 +96,22 @@ impl Neighbour {
         })
     }
 
-    /// The settings with the brokers' addresses of its connections, by name.
+    /// Whether the section with the key prefix `base` connects to another system than Kafka, as a Filebeat input with `type: redis` does.
+    fn is_for_other_system(&self, base: &str) -> bool {
+        if base.is_empty() {
+            return false;
+        }
+        let Some(setting) = self.settings.get(&format!("{base}type")) else { return false };
+        setting.value.known().is_some_and(|kind| !kind.contains("kafka"))
+    }
+
+    /// The name and value of the setting with the brokers' addresses, for each connection.
     pub fn servers(&self) -> impl Iterator<Item = (Text, Text)> {
         self.links().map(|link| (link.servers.name.clone(), link.servers.value.clone()))
     }
 
-    /// Is `address` in a setting that it does not use: of a part that is turned off, or one that an argument overrides (`-E key=value`)?
+    /// Whether the program ignores the `address` in its file, because that section is disabled or an argument (`-E key=value`) overrides
+    /// it.
     pub fn ignores(&self, address: &Text, process: &Process) -> bool {
         self.links().filter(|link| link.servers.value.span().contains(address.span())).any(|link| {
             let key = link.servers.key();
@@ -116,7 +122,7 @@ impl Neighbour {
         })
     }
 
-    /// What it uses to connect to the brokers in the setting called `name` (a variable, an option or a key, as written). `None` if
+    /// The protocol and credentials for the brokers in the setting called `name` (a variable, an option or a key, as written). `None` if
     /// that setting has no brokers' addresses.
     pub fn credentials(&self, name: &str) -> Option<ConnectionCredentials<'_>> {
         let link =
@@ -124,19 +130,21 @@ impl Neighbour {
         Some(self.credentials_of(&link))
     }
 
-    /// Does it have settings for a login at these brokers, but not the one that turns it on? KL815 reports that.
+    /// Whether the connection in the setting called `name` has credentials, but lacks the setting that enables them. KL815 reports that.
     pub fn has_unused_login(&self, name: &str) -> bool {
         let Some(link) = self.links().find(|link| link.servers.name.as_str() == name) else { return false };
-        // The producers and consumers of a Connect worker have logins of their own.
-        let is_of_others = |key: &str| {
+        // The producers and consumers of a Connect worker have their own credentials.
+        let is_for_worker_client = |key: &str| {
             neighbour::connect::is_worker(self.program)
                 && ["producer.", "consumer."].iter().any(|start| key.starts_with(start))
         };
         let is_for_login = |s: &Setting| {
-            s.key().strip_prefix(link.base).is_some_and(|key| key.contains("sasl") && !is_of_others(key))
+            s.key()
+                .strip_prefix(link.base)
+                .is_some_and(|key| key.contains("sasl") && !is_for_worker_client(key))
         };
         let has_login = match &link.connection.login {
-            // Burrow has its logins at the top of its file.
+            // Burrow defines its credentials at the top level of its file.
             LoginKeys::Own(own) => {
                 !own.set_for_login(link.base, &self.settings).is_empty()
                     || self.all("sasl.*.username").next().is_some()
@@ -146,32 +154,31 @@ impl Neighbour {
         has_login && matches!(self.credentials_of(&link).protocol, LoginPart::Default(_))
     }
 
-    /// What it uses for one of its connections.
+    /// The protocol and credentials that the program uses for one connection.
     pub fn credentials_of<'n>(&'n self, link: &NeighbourConnection<'n>) -> ConnectionCredentials<'n> {
         let common = link.connection.login.credentials(link.base, &self.settings, self.is_complete);
-        // An application may have one address for all of its clients, and give each of them a login of its own.
+        // An application may have one address for all of its clients, but separate credentials for each.
         let is_shared =
-            self.program.parser == PropertiesParser::Framework && !is_of_one_client(link.servers.key());
+            self.program.parser == PropertiesParser::Framework && !is_for_one_client_kind(link.servers.key());
         let is_overridden = |part: &str| {
-            is_shared && self.settings.iter().any(|s| s.key().contains(part) && is_of_one_client(s.key()))
+            is_shared
+                && self.settings.iter().any(|s| s.key().contains(part) && is_for_one_client_kind(s.key()))
         };
-        match () {
-            () if self.has_other_login || is_overridden("security.protocol") => {
-                ConnectionCredentials::UNKNOWN
-            }
-            () if is_overridden(".sasl.") => {
-                ConnectionCredentials { protocol: common.protocol, ..ConnectionCredentials::UNKNOWN }
-            }
-            () => common,
+        if self.has_other_login || is_overridden("security.protocol") {
+            return ConnectionCredentials::UNKNOWN;
         }
+        if is_overridden(".sasl.") {
+            return ConnectionCredentials { protocol: common.protocol, ..ConnectionCredentials::UNKNOWN };
+        }
+        common
     }
 
-    /// Does any of its settings choose a protocol, for whichever connection?
+    /// Whether anything may set the security protocol of any of the program's connections.
     pub fn names_protocol(&self) -> bool {
         self.has_other_login || self.settings.iter().any(|s| s.key().ends_with("security.protocol"))
     }
 
-    /// Its name, and which program it is: `console (Redpanda Console)`.
+    /// The neighbour's name together with its program: `console (Redpanda Console)`.
     pub fn title(&self) -> String {
         match self.program.name.trim_start_matches("a ") {
             program if self.name.rsplit(['/', ':']).next() == Some(program) => self.to_string(),
@@ -180,7 +187,7 @@ impl Neighbour {
     }
 }
 
-/// Is this a key of a framework for its consumers, its producers or its streams only?
-fn is_of_one_client(key: &str) -> bool {
+/// Whether a framework's `key` only applies to its consumers, its producers or its streams.
+fn is_for_one_client_kind(key: &str) -> bool {
     [".consumer", ".producer", ".streams.", ".incoming.", ".outgoing."].iter().any(|part| key.contains(part))
 }

@@ -6,7 +6,7 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
-/// All of them.
+/// The message size limits that were found by their names.
 #[derive(Debug, Default)]
 pub struct NamedSizeLimits {
     /// The producers that may write to each cluster.
@@ -17,146 +17,144 @@ pub struct NamedSizeLimits {
     pub topics: HashMap<ClusterRef, Vec<LikelyTopic>>,
     /// For each file with a limit, the topics to which its code or its module sends.
     pub sent_to: HashMap<FileId, Vec<Text>>,
-    /// The limits of each cluster's producers that are under a name which their library does not have.
+    /// The limits of each cluster's producers that are set under a key which their library does not have.
     pub foreign_keys: HashMap<ClusterRef, Vec<ForeignKey>>,
     /// The other limits near each cluster.
     pub nearby: HashMap<ClusterRef, NearbyLimits>,
-    /// The values of clients that are not plain numbers, but whose number is among these limits.
+    /// The client settings that are expressions rather than plain numbers, and whose results are among these limits.
     pub worked_out: HashSet<Span>,
-    /// What the Spring applications that write to a cluster make of the limit in a line.
+    /// How the applications that write to a cluster use the limit on a line, by cluster, file and line.
     uses: HashMap<(ClusterRef, (FileId, usize)), LimitUse>,
 }
 
 impl NamedSizeLimits {
-    /// Records what one running application makes of the limit at this place.
+    /// Records how one running application uses the limit at `place`.
     pub fn add_use(&mut self, sources: &Sources, cluster: ClusterRef, place: Span, new: LimitUse) {
         let known = self.uses.entry((cluster, sources.line(sources.origin(place)))).or_insert(new);
         *known = new.max(*known);
     }
 
-    /// What the applications that write to this cluster make of the limit at this place.
+    /// How the applications that write to `cluster` use the limit at `place`.
     pub fn use_of(&self, sources: &Sources, cluster: ClusterRef, place: Span) -> LimitUse {
         let known = self.uses.get(&(cluster, sources.line(sources.origin(place))));
         known.copied().unwrap_or(LimitUse::AsWritten)
     }
 }
 
-/// What a running application makes of a limit in its files. Of several applications, the last variant counts.
+/// How a running application uses a limit in its files. If applications differ, the variant that is declared last applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LimitUse {
-    /// Its profile is off, or a later profile or a variable overrides it.
+    /// The limit's profile is not active, or a later profile or a variable overrides the limit.
     Replaced,
-    /// It counts, and the producer compresses.
+    /// The limit applies, and the producer compresses its records.
     Compressed,
-    /// It may count, and only the settings beside it say whether the producer compresses.
+    /// The limit may apply, and only the settings next to it say whether the producer compresses.
     AsWritten,
-    /// It counts, and compression is turned off.
+    /// The limit applies, and compression is turned off.
     Uncompressed,
 }
 
 /// A program with a limit for the messages that it sends.
 #[derive(Debug)]
 pub struct LikelyProducer {
-    /// Its service or its file.
+    /// The name of the producer's service or file.
     pub name: String,
-    /// What it calls the limit.
+    /// The producer's name for the limit.
     pub key: String,
     /// The limit as it is written, such as `10 << 20`.
     pub value: Text,
-    /// The same in bytes.
+    /// The limit in bytes.
     pub bytes: i64,
-    /// It compresses its records.
+    /// Whether the producer compresses its records.
     pub compresses: bool,
-    /// The topics that it names.
+    /// The topics that the producer names.
     pub topics: Vec<Text>,
-    /// How likely it writes to this cluster.
     pub reach: ProducerReach,
 }
 
-/// How likely a producer writes to a cluster.
+/// How likely it is that a producer writes to a cluster.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ProducerReach {
-    /// Its address leads there, or nothing else is near.
+    /// The producer's address leads to the cluster, or no other cluster is near.
     Likely,
-    /// It is the client of another cluster, which has the same address.
+    /// The producer is a client of another cluster, which has the same address.
     SameAddress,
-    /// It writes to this cluster, or to one of those. For them, it is [`ProducerDoubt::SeveralClusters`].
+    /// The producer writes to this cluster or to one of the listed ones, for which it is [`ProducerDoubt::SeveralClusters`].
     OrOneOf(Vec<ClusterRef>),
-    /// A higher limit is not a finding.
+    /// The producer may never write to the cluster, so a higher limit is not a finding.
     Unsure(ProducerDoubt),
 }
 
 /// Why a producer may never write to a cluster.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum ProducerDoubt {
-    /// It may as well write to another one.
+    /// The producer is as likely to write to another cluster.
     SeveralClusters,
-    /// It names an address that no broker has.
+    /// The producer names an address that no broker has.
     OtherAddress,
-    /// It is for another stage or profile.
+    /// The producer's limit is for another stage or profile.
     OtherStage,
-    /// One of the two is in another module, a test or an example.
+    /// The producer or the cluster is in another module, a test or an example.
     OtherPart,
-    /// Kustomize deploys it, and Compose the cluster.
+    /// Kustomize deploys the producer, but Compose deploys the cluster.
     OtherPlatform,
     /// The limit is in a sample, or something overrides it.
     NotInUse,
-    /// The path of its code suggests a test or an example.
+    /// The path of the producer's code suggests a test or an example.
     TestCode,
 }
 
 /// A producer in code that sets no limit.
 #[derive(Debug, Clone)]
 pub struct DefaultProducer {
-    /// Its file.
+    /// The name of the producer's file.
     pub name: String,
-    /// Where it is created.
+    /// The call that creates the producer.
     pub place: Span,
-    /// What its library calls the limit.
+    /// The library's name for the limit.
     pub key: &'static str,
-    /// It takes no settings from elsewhere.
+    /// Whether the code names the brokers and takes no settings from elsewhere.
     pub is_whole: bool,
 }
 
-/// A topic that gets a limit of its own, if that code or tool runs.
+/// A topic that gets its own limit if the code or tool that sets the limit runs.
 #[derive(Debug, Clone)]
 pub struct LikelyTopic {
-    /// `None` if it may be any topic.
+    /// The topic's name; `None` if it may be any topic.
     pub name: Option<String>,
-    /// Its limit.
     pub limit: LooseLimit,
 }
 
-/// The extremes of the limits that may or may not apply to a cluster. An unknown one may be any extreme.
+/// The highest and lowest of the limits that may or may not apply to a cluster. A limit with an unknown value is treated as the extreme.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct NearbyLimits {
-    /// The highest that may be a producer's.
+    /// The highest limit that may be a producer's.
     pub most_sent: Option<LooseLimit>,
-    /// At least one of those is a producer's.
+    /// Whether at least one of the limits is a producer's.
     pub has_producer: bool,
-    /// The lowest that may be a topic's or a broker's.
+    /// The lowest limit that may be a topic's or a broker's.
     pub least_accepted: Option<LooseLimit>,
-    /// The first that a producer's library does not have.
+    /// The first limit under a key that the producer's library does not have.
     pub foreign: Option<ForeignKey>,
 }
 
 /// A limit under a name that the producer's library does not have.
 #[derive(Debug, Clone, Copy)]
 pub struct ForeignKey {
-    /// The name.
+    /// The location of the key.
     pub place: Span,
     /// The library, for messages.
     pub library: &'static str,
-    /// What follows from that, as a clause.
+    /// The consequence of using the key, as a clause for a message.
     pub effect: &'static str,
-    /// The limit in bytes, if the library is known to ignore it.
+    /// The limit in bytes, if the library is known to ignore the key.
     pub ignored_bytes: Option<i64>,
     /// What to write instead, as a sentence.
     pub advice: &'static str,
 }
 
 impl NearbyLimits {
-    /// Keeps the extremes of both.
+    /// Merges `other` into these limits, keeping the highest sent and the lowest accepted limit.
     pub fn merge(&mut self, other: NearbyLimits) {
         let both = [other.most_sent, self.most_sent];
         self.most_sent = both.into_iter().flatten().max_by_key(|limit| limit.bytes.unwrap_or(i64::MAX));
