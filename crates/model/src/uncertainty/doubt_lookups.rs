@@ -9,9 +9,9 @@ use crate::table::{DeploymentRef, ProcessRef};
 use kraftlint_knowledge::script;
 use kraftlint_reading::source::path;
 
-/// What belongs to a deployment.
+/// An item that belongs to a deployment, such as a node, a process or a path.
 pub trait InDeployment: Copy {
-    /// That deployment, and the name of its own workload there.
+    /// The item's deployment, and the name of the item's workload if it has one.
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)>;
 }
 
@@ -27,7 +27,7 @@ impl InDeployment for ProcessRef {
     }
 }
 
-/// A file or folder outside containers.
+/// A path outside containers belongs to the deployment of the nearest folder that has one.
 impl InDeployment for &str {
     fn place(self, model: &Model) -> Option<(DeploymentRef, Option<&str>)> {
         path::upwards(self).chain([""]).find_map(|setup| model.hosts.deployments.get(setup))?.place(model)
@@ -76,19 +76,20 @@ impl Model {
     ) -> bool {
         let subject = subject.into();
         self.doubts_of(of).any(|doubt| {
-            doubt.about == DoubtedClaim::Aspect(about) && may_be(doubt.subject.as_deref(), subject)
+            doubt.about == DoubtedClaim::Aspect(about) && may_match(doubt.subject.as_deref(), subject)
         })
     }
 
-    /// The doubts about a deployment that may concern `of`, which belongs to it.
+    /// The doubts about the deployment of `of`, except those that are limited to another workload.
     pub fn doubts_of<D: InDeployment>(&self, of: D) -> impl Iterator<Item = &Doubt> + use<'_, D> {
         of.place(self).into_iter().flat_map(|(at, workload)| {
             let all = self.doubts.about(DoubtTarget::Deployment(at));
-            all.filter(move |doubt| may_be(doubt.workload.as_deref(), workload))
+            all.filter(move |doubt| may_match(doubt.workload.as_deref(), workload))
         })
     }
 }
 
-fn may_be(one: Option<&str>, other: Option<&str>) -> bool {
+/// Whether two names are equal, where `None` matches any name.
+fn may_match(one: Option<&str>, other: Option<&str>) -> bool {
     one.zip(other).is_none_or(|(one, other)| one == other)
 }

@@ -24,20 +24,20 @@ pub const KEYS: [&str; 11] = [
     "security.inter.broker.protocol",
 ];
 
-/// One reason.
+/// One reason why what runs may differ from the files.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Doubt {
     /// What is in doubt.
     pub about: DoubtedClaim,
-    /// Which key, name, port or path; `None` if it may be any. It is shown, so it is never the value of a setting.
+    /// The key, name, port or path in doubt; `None` if it may be any. Output shows the subject, so it is never the value of a setting.
     pub subject: Option<String>,
-    /// The name of the workload that it concerns, or of the file of a node; `None` if it may be any.
+    /// The name of the workload in doubt, or of the file of a node; `None` if it may be any.
     pub workload: Option<String>,
-    /// What raises it, and thus how sure it is.
+    /// What raises the doubt, which also decides how likely a difference is.
     pub cause: DoubtCause,
-    /// The evidence. An assumption has none.
+    /// The location of the evidence; `None` for an assumption.
     pub place: Option<Span>,
-    /// The project that it is limited to. Stages share their lines, but not their commands.
+    /// The project that the doubt is limited to. Stages share their lines, but not their commands.
     pub project: Option<DeploymentRef>,
 }
 
@@ -68,38 +68,39 @@ pub enum DoubtCause {
     Firewall,
     /// A policy of a network plugin or a service mesh.
     Policy,
-    /// Loading has chosen one reading. The text says which, and how to settle it: `kraftlint assumes that …`.
+    /// Loading has chosen one interpretation. The text says which, and how to settle the question: `kraftlint assumes that …`.
     Assumption(String),
 }
 
-/// What may not be true.
+/// A claim that findings may depend on, and that may be false.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DoubtedClaim {
-    /// The files show this aspect.
+    /// The files show this aspect as it is at run time.
     Aspect(DoubtAspect),
     /// The node is in one cluster with the other nodes.
     OneCluster,
     /// The parts of a cluster belong together. See [`super::guessed_joins`].
     JoinedByVoter,
-    /// The client or topic is for the cluster that it is compared with. A subject is the host that a script has as its default.
+    /// The client or topic belongs to the cluster that it is compared with. A subject is the default host of a script.
     Together,
-    /// Its target is deployed with these files, in the order in which they were read.
+    /// The doubt's target is deployed with these files, in the order in which they were read.
     Merged(Vec<FileId>),
-    /// Its target takes effect as it is written: the command runs, or the value is final.
+    /// The doubt's target takes effect as it is written: the command runs, or the value is final.
     AsWritten,
     /// Someone uses this value, although each known command replaces it.
     Replaced,
-    /// A value in an example of an env file is meant as it is, and does not only show what to write.
+    /// A value in an example env file is meant literally, and is not a placeholder.
     Example,
-    /// The node gets the files that it was read with. They are certainly for some node.
+    /// The node gets the files that it was loaded with. The files are certainly meant for some node.
     Placed,
-    /// A few lines beside containers are all that a node has. It is no doubt about how two such notes differ.
+    /// An excerpt of a property file next to containers has all settings of a node. Findings that span several files do not depend on
+    /// this claim.
     Note,
     /// A node runs with this property file. See [`crate::files::possibly_unused`].
     InUse,
     /// The program has no other settings.
     AllSettings(DoubtedProgram),
-    /// All of the file of the node is given, which is likely.
+    /// The input has the node's whole file, which is likely.
     WholeFile(NodeRef),
     /// The cluster has no other brokers.
     AllNodes {
@@ -110,7 +111,7 @@ pub enum DoubtedClaim {
     BuiltByHand,
 }
 
-/// What may differ, and what the subject of such a doubt is.
+/// The aspect of a deployment that may differ from the files. The aspect decides what the subject of a doubt is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DoubtAspect {
     /// How many instances run.
@@ -150,18 +151,17 @@ impl DoubtAspect {
     }
 }
 
-/// Something with settings. Clients and neighbours are indexes into the model.
+/// A program that has settings. Clients and neighbours are indexes into the model.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DoubtedProgram {
     /// A broker or controller.
     Node(NodeRef),
-    /// A client.
     Client(usize),
     /// A known program beside the brokers.
     Neighbour(usize),
 }
 
-/// Whom or what a doubt concerns.
+/// What a doubt concerns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum DoubtTarget {
     /// A whole cluster.
@@ -179,19 +179,20 @@ pub enum DoubtTarget {
 /// All doubts of a run, by their targets.
 #[derive(Debug, Default)]
 pub struct Doubts {
-    /// The doubts of a group have the same targets.
+    /// The doubts, grouped by the call that added them. All doubts of a group have the same targets.
     groups: Vec<Vec<Doubt>>,
+    /// For each target, the indexes into `groups`.
     by_target: HashMap<DoubtTarget, Vec<usize>>,
     may_replace_text: bool,
-    /// Empty until someone asks.
+    /// An index of the [`DoubtTarget::Text`] targets, sorted by span. Built on first use, and cleared when doubts are added.
     texts: OnceLock<Vec<SortedText>>,
 }
 
 #[derive(Debug)]
 struct SortedText {
     span: Span,
-    /// The largest end of this text and of those before it in its file.
-    reach: u32,
+    /// The largest end offset of this span and of the spans before it in the same file.
+    max_end: u32,
 }
 
 impl DoubtCause {
@@ -212,14 +213,14 @@ impl DoubtCause {
         self.may_change(DoubtAspect::Settings, place).subject(Some(key))
     }
 
-    /// Is a change so likely that rules drop the findings which it would make false? Such doubts are about deployments.
+    /// Whether a change is so likely that rules drop the findings which it would make false. Such doubts are about deployments.
     pub fn is_likely(&self) -> bool {
         matches!(self, DoubtCause::Command | DoubtCause::Overlay | DoubtCause::Code)
     }
 }
 
 impl Doubt {
-    /// One about what loading has assumed.
+    /// Creates a doubt about an assumption of loading. `text` explains the assumption to the user.
     pub fn assumed(about: DoubtedClaim, text: impl Into<String>) -> Doubt {
         Doubt {
             about,
@@ -237,22 +238,22 @@ impl Doubt {
         Some((aspect, self.place?))
     }
 
-    /// Whether another text may take the place of its target.
+    /// Whether another text may take the place of the doubt's target.
     pub fn may_replace_text(&self) -> bool {
         matches!(self.about, DoubtedClaim::AsWritten | DoubtedClaim::Replaced)
     }
 
-    /// Whether it may concern this node.
+    /// Whether the doubt may concern `node`, given the project that the doubt is limited to.
     pub fn is_for(&self, node: &Node) -> bool {
         self.project.is_none_or(|project| node.process.is_none_or(|at| at.deployment == project))
     }
 
-    /// Limits it to one subject, if that is known.
+    /// Limits the doubt to one subject, if that is known.
     pub fn subject(self, subject: Option<&str>) -> Doubt {
         Doubt { subject: subject.map(str::to_owned), ..self }
     }
 
-    /// Limits it to one workload, if that is known.
+    /// Limits the doubt to one workload, if that is known.
     pub fn workload(self, name: Option<&str>) -> Doubt {
         Doubt { workload: name.map(str::to_owned), ..self }
     }
@@ -264,7 +265,7 @@ impl Doubts {
         self.add_all(vec![doubt], targets);
     }
 
-    /// The same for several.
+    /// Records several doubts that have the same targets.
     pub fn add_all(&mut self, doubts: Vec<Doubt>, targets: impl IntoIterator<Item = DoubtTarget>) {
         let may_replace_text = doubts.iter().any(Doubt::may_replace_text);
         for target in targets {
@@ -275,23 +276,24 @@ impl Doubts {
         self.texts.take();
     }
 
-    /// Those about exactly this target.
+    /// The doubts about exactly this target.
     pub fn about(&self, target: DoubtTarget) -> impl Iterator<Item = &Doubt> {
         self.by_target.get(&target).into_iter().flatten().filter_map(|at| self.groups.get(*at)).flatten()
     }
 
-    /// Is any of them that a text is used as it is written?
+    /// Whether [`Doubt::may_replace_text`] is true for any doubt that has a target.
     pub fn may_replace_text(&self) -> bool {
         self.may_replace_text
     }
 
-    /// Those about the file of a place, or about a text around it.
+    /// The doubts about any text that contains `place`, followed by the doubts about its file.
     pub fn at(&self, place: Span) -> impl Iterator<Item = &Doubt> {
         let texts = self.texts.get_or_init(|| self.sorted_texts());
         let end =
             texts.partition_point(|text| (text.span.file, text.span.start) <= (place.file, place.start));
         let before = texts.iter().take(end).rev();
-        let near = before.take_while(move |text| text.span.file == place.file && text.reach >= place.end);
+        // Once `max_end` is before the end of `place`, no earlier span can contain it.
+        let near = before.take_while(move |text| text.span.file == place.file && text.max_end >= place.end);
         let around =
             near.filter(move |text| text.span.contains(place)).map(|text| DoubtTarget::Text(text.span));
         around.chain([DoubtTarget::File(place.file)]).flat_map(|target| self.about(target))
@@ -301,17 +303,17 @@ impl Doubts {
         let mut texts = Vec::new();
         for target in self.by_target.keys() {
             if let DoubtTarget::Text(span) = *target {
-                texts.push(SortedText { span, reach: span.end });
+                texts.push(SortedText { span, max_end: span.end });
             }
         }
         texts.order_by_key(|text| text.span);
 
-        let mut last: Option<(FileId, u32)> = None;
-        for text in &mut texts {
-            if let Some((_, reach)) = last.filter(|(file, _)| *file == text.span.file) {
-                text.reach = text.reach.max(reach);
+        for texts_of_file in texts.chunk_by_mut(|a, b| a.span.file == b.span.file) {
+            let mut max_end = 0;
+            for text in texts_of_file {
+                max_end = text.span.end.max(max_end);
+                text.max_end = max_end;
             }
-            last = Some((text.span.file, text.reach));
         }
         texts
     }

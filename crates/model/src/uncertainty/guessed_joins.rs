@@ -4,7 +4,8 @@ use crate::{Cluster, Model, NodeRef};
 use kraftlint_reading::sort::Groups;
 
 impl Model {
-    /// The groups of nodes that would each be a cluster without the assumption that a shared voter joins them. Most clusters have a single one.
+    /// The groups of nodes that would each be a cluster without the assumption that a shared voter joins them. Most clusters have a
+    /// single group.
     pub fn parts_joined_by_guess(&self, cluster: &Cluster) -> Vec<Vec<NodeRef>> {
         let mut parts = Groups::default();
         for node in &cluster.nodes {

@@ -4,35 +4,33 @@ use super::doubts::Doubt;
 use crate::kafka::release_evidence::ReleaseEvidence;
 use kraftlint_reading::hash::HashMap;
 
-/// Those of a run. Files on a disk have none.
+/// What the caller knows about the input of a run. Empty for files on a disk.
 #[derive(Debug, Clone, Default)]
 pub struct PartialInput {
-    /// By the name of the file.
+    /// What is known about each file, by its name.
     pub files: HashMap<String, PartialFile>,
-    /// The folders of which only some files are given, so no file is missing there.
+    /// The folders of which only some files are given, so that an absent file is not reported as missing.
     pub partial_folders: Vec<String>,
 }
 
-/// Those of one file.
+/// What the caller knows about one file.
 #[derive(Debug, Clone, Default)]
 pub struct PartialFile {
-    /// How much of it is given.
     pub extent: FileCoverage,
-    /// Its nodes only form clusters with those of the same setup.
+    /// The name of the file's setup. Only nodes of the same setup form clusters.
     pub setup: String,
-    /// What the caller has assumed about it. A guess may be limited to one key, or to one service.
+    /// What the caller has assumed about the file. A guess may be limited to one key, or to one service.
     pub guesses: Vec<Doubt>,
-    /// The release that the text around it names.
+    /// The Kafka release that the text around the file names.
     pub release: Option<ReleaseEvidence>,
 }
 
 /// How much of a file is given.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum FileCoverage {
-    /// All of it.
     #[default]
     Whole,
-    /// Probably all of it.
+    /// Probably the whole file.
     Unsure,
     /// Some whole services of a compose file.
     Services,
