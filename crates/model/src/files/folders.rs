@@ -16,6 +16,7 @@ impl Model {
         setup(file, |folder| self.setups().contains_key(folder))
     }
 
+    /// The nodes in or below each folder.
     fn setups(&self) -> &HashMap<String, Vec<NodeRef>> {
         self.setups.get_or_init(|| {
             let mut all: HashMap<String, Vec<NodeRef>> = HashMap::default();
@@ -34,21 +35,22 @@ impl Model {
     /// The nodes in the setup of this file.
     pub fn nodes_near(&self, file: &str) -> impl Iterator<Item = &Node> + Clone + use<'_> {
         let setup = self.setup(file);
-        let (all, own) = match setup {
+        // The empty setup has all nodes. Only one of the two is set; chaining them gives both cases the same iterator type.
+        let (all, in_folder) = match setup {
             "" => (Some(&self.nodes), None),
             _ => (None, self.setups().get(setup)),
         };
-        all.into_iter().flatten().chain(own.into_iter().flatten().filter_map(|at| self.node(*at)))
+        all.into_iter().flatten().chain(in_folder.into_iter().flatten().filter_map(|at| self.node(*at)))
     }
 
-    /// Is the node in the setup of this file?
+    /// Whether `node` is in the setup of `file`.
     pub fn concerns(&self, file: &str, node: &Node) -> bool {
         let setup = self.setup(file);
         setup.is_empty() || path::is_below(&node.folder, setup)
     }
 }
 
-/// [`Model::setup`] for those who do not have all nodes yet.
+/// Like [`Model::setup`], for callers that run before the model has all nodes.
 pub fn setup(file: &str, has_nodes: impl Fn(&str) -> bool) -> &str {
     let is_setup = |folder: &&str| has_nodes(folder) && !by_name::is_for_scripts(folder);
     path::folders_above(file).find(is_setup).unwrap_or("")

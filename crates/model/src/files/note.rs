@@ -3,10 +3,10 @@
 /// How a file was used.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileNote {
-    /// Its path for display.
+    /// The file's path, for display.
     pub path: String,
-    /// True if its contents were used.
+    /// True if the file's contents were used.
     pub used: bool,
-    /// What it was read as (`compose project`, `server properties`), or why it was not used.
+    /// What the file was read as (`compose project`, `server properties`), or why it was not used.
     pub what: String,
 }

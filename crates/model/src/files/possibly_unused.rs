@@ -10,9 +10,9 @@ impl Model {
         has_doubt_about_use(&self.doubts, node)
     }
 
-    /// The property files in a cluster of containers that may be unused, and that the containers can do without.
+    /// The nodes in a cluster of containers that only have a possibly unused property file, and that the containers can do without.
     ///
-    /// While loading adds to the `doubts`, the model does not have them.
+    /// `doubts` is a parameter because the model does not hold the doubts while loading adds to them.
     pub fn files_in_doubt(&self, doubts: &Doubts, cluster: &Cluster) -> Vec<NodeRef> {
         let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
         if !nodes.clone().any(|node| has_doubt_about_use(doubts, node)) {
@@ -55,7 +55,8 @@ fn has_doubt_about_use(doubts: &Doubts, node: &Node) -> bool {
 }
 
 impl Node {
-    /// Whether the `containers` cannot do without the node of a `file`: it is a voter that has no container, or has a role that none has.
+    /// Whether the `containers` need this node, which a property file defines: it is a voter that has no container, a controller that
+    /// their quorum lacks, or a broker where no container is one.
     pub fn is_needed_by(&self, containers: &[&Node]) -> bool {
         let has_container = containers.iter().any(|container| container.id() == self.id());
         let is_listed = |container: &&Node| {
@@ -68,8 +69,9 @@ impl Node {
         let is_missing_voter = !has_container && containers.iter().any(is_listed);
         let is_missing_controller =
             self.is_meant_as_controller() && (controllers == 0 || containers.iter().any(lacks_controllers));
-        is_missing_voter
-            || is_missing_controller
-            || self.is_broker() && !containers.iter().any(|container| container.is_broker())
+        if is_missing_voter || is_missing_controller {
+            return true;
+        }
+        self.is_broker() && !containers.iter().any(|container| container.is_broker())
     }
 }

@@ -29,7 +29,6 @@ pub struct ContradictingCopy {
     pub of_copy: Text,
     /// The value in the container.
     pub of_container: Text,
-    /// The container.
     pub container: ProcessRef,
 }
 
