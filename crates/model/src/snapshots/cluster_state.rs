@@ -8,44 +8,44 @@ use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::kafka::spelling::normalise;
 use kraftlint_reading::state::ClusterState;
 
-/// What one `--state` says.
+/// The saved output that one `--state` option names.
 #[derive(Debug)]
 pub struct SavedState {
     /// The folder, as the user has named it.
     pub folder: String,
-    /// What is in it.
+    /// The parsed contents of the folder.
     pub state: Arc<ClusterState>,
-    /// Whose it is.
     pub owner: StateOwner,
 }
 
 /// The cluster that a state belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StateOwner {
-    /// This one.
+    /// The state belongs to this cluster.
     Cluster(ClusterRef),
-    /// One that only the earlier revision has.
+    /// The state belongs to a cluster that only the earlier revision has.
     Removed,
-    /// It fits several equally well.
+    /// The state matches several clusters equally well.
     Unclear,
-    /// It fits none, or none has the name that the user gave.
+    /// The state matches no cluster, or no cluster has the name that the user gave.
     Nobody,
-    /// Its cluster has another state already.
+    /// The matching cluster already has another state.
     Taken,
 }
 
 impl Node {
-    /// The listeners under which others know a node, in the spelling of [`address_of`].
+    /// The node's advertised listeners, or else its listeners, normalised by [`address_of`].
     pub fn address_in_files(&self) -> Option<String> {
         let (setting, _) = self.advertised().or(self.listeners())?;
         address_of(setting.value.known()?)
     }
 }
 
-/// One spelling for a list of listeners. `None` if it names no host, and so would fit any node.
+/// Normalises a list of listeners for comparison. `None` if the list names no host, and so would match any node.
 pub fn address_of(listeners: &str) -> Option<String> {
-    let mut hosts =
-        listeners.split(',').filter_map(|one| Some(address::split_scheme(one)?.1.rsplit_once(':')?.0));
+    let mut hosts = listeners
+        .split(',')
+        .filter_map(|listener| Some(address::split_scheme(listener)?.1.rsplit_once(':')?.0));
     let names_host = hosts.any(|host| !host.is_empty() && !address::is_wildcard(host));
     names_host.then(|| normalise("listeners", listeners).to_lowercase())
 }

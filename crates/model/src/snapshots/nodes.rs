@@ -7,7 +7,7 @@ use crate::table::NodeRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
-/// The name of the folder that has them, with one folder for each node.
+/// The name of the folder with the saved files, which has one subfolder for each node.
 pub const FOLDER: &str = "kraftlint-nodes";
 
 /// The settings that the six founding checks compare.
@@ -27,26 +27,26 @@ pub const FOUNDING_KEYS: [&str; 8] = [
 pub struct NodeSnapshots {
     /// All saved files. They are copies, so editing them changes no node.
     pub files: HashSet<FileId>,
-    /// Where they contradict the other files.
+    /// The settings in which the saved files contradict the other files.
     pub differences: Vec<SnapshotDifference>,
-    /// The places of the charts that they stand in for.
+    /// The locations of the Bitnami releases that saved files stand in for.
     pub charts: HashSet<Span>,
     /// For each folder with a deployment that was not read, or only in part: a saved node that takes its place.
     pub successors: HashMap<String, NodeRef>,
-    /// By the folder that they speak for. Only if two revisions are compared.
+    /// The hashes of saved files and their sources, by the path of each [`FOLDER`]. Only collected when two revisions are compared.
     pub digests: HashMap<String, FileDigests>,
-    /// The saved files that are as in the earlier revision, each with the name of a source that is not.
+    /// The saved files that have not changed since the earlier revision, each with the name of a source file that has.
     pub outdated: HashMap<FileId, String>,
 }
 
-/// Whose values the nodes get.
+/// Which files the nodes get their values from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SnapshotView {
-    /// The saved files fill in what the others leave open. The report is about this view.
+    /// The saved files fill in what the source files leave unknown. The report is about this view.
     Both,
     /// The saved files are left out.
     Source,
-    /// The saved files win.
+    /// The saved files override the source files.
     Saved,
 }
 
@@ -55,19 +55,17 @@ pub enum SnapshotView {
 pub struct FileDigests {
     /// The saved files.
     pub saved: BTreeMap<String, u64>,
-    /// The files from which their nodes may be made.
+    /// The files from which the saved nodes may have been deployed.
     pub sources: BTreeMap<String, u64>,
 }
 
 /// One of the [`FOUNDING_KEYS`] has another value in the saved file of a node.
 #[derive(Debug)]
 pub struct SnapshotDifference {
-    /// That node.
     pub node: NodeRef,
-    /// That key.
     pub key: &'static str,
-    /// The value in the other files, or the node if they do not set it.
+    /// The value in the source files, or the node's anchor if they do not set the key.
     pub written: Span,
-    /// The value in the saved file, or its first setting if it does not set it.
+    /// The value in the saved file, or the file's first setting if it does not set the key.
     pub saved: Span,
 }
