@@ -9,10 +9,11 @@ use std::fmt;
 use std::hash::{BuildHasher, RandomState};
 use std::sync::LazyLock;
 
-/// It sorts before all text, so marked names keep their order.
+/// The first character of [`MARK`]. This character sorts before all text, so marked names keep their order.
 const START: char = '\u{1}';
 
-/// A file can hold any character, so the mark has 64 random bits, in characters for private use. It is never printed.
+/// The marker around a mention, which never reaches the output. A file can hold any character, so the marker has 64 random bits, encoded
+/// as private-use characters.
 static MARK: LazyLock<String> = LazyLock::new(|| {
     let bytes = RandomState::new().hash_one(START).to_le_bytes();
     let random = bytes.into_iter().filter_map(|byte| char::from_u32(0xe100 + u32::from(byte)));
@@ -21,7 +22,7 @@ static MARK: LazyLock<String> = LazyLock::new(|| {
 
 thread_local!(static IS_MARKING: Cell<bool> = const { Cell::new(false) });
 
-/// This thread marks its mentions until the result is dropped.
+/// Makes the current thread mark its mentions until the returned guard is dropped.
 #[must_use]
 pub fn marking() -> impl Sized {
     struct Restore(bool);
@@ -33,12 +34,12 @@ pub fn marking() -> impl Sized {
     Restore(IS_MARKING.replace(true))
 }
 
-/// A node, a workload or a client in a text.
+/// A reference to a node, a workload or a client in a message.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Mention<'t> {
-    /// Its name in the report.
+    /// The name in the report.
     pub name: &'t str,
-    /// ` (id 1)`, or nothing.
+    /// A suffix such as ` (id 1)`, or an empty string.
     pub id: &'t str,
 }
 
@@ -49,12 +50,12 @@ impl fmt::Display for Mention<'_> {
     }
 }
 
-/// Refers to the client or workload of this name. A node does that by itself.
+/// Formats a mention of the client or workload called `name`. A node's `Display` already writes a mention.
 pub fn mention(name: &str) -> String {
     Mention { name: &unmarked(name), id: "" }.to_string()
 }
 
-/// `text` with the result of `rename` for each mention.
+/// Replaces each mention in `text` with the result of `rename`.
 pub fn renamed<'t>(text: &'t str, mut rename: impl FnMut(Mention<'t>) -> Mention<'t>) -> String {
     let mut out = String::with_capacity(text.len());
     let mut pieces = text.split(MARK.as_str());
@@ -69,10 +70,11 @@ pub fn renamed<'t>(text: &'t str, mut rename: impl FnMut(Mention<'t>) -> Mention
 
 /// The names that `text` mentions.
 pub fn names_in(text: &str) -> impl Iterator<Item = &str> {
+    // The pieces between markers repeat: plain text, name, id.
     text.split(MARK.as_str()).skip(1).step_by(3)
 }
 
-/// `text` with plain names.
+/// Removes the markers from `text`, which leaves the plain names.
 pub fn unmarked(text: &str) -> Cow<'_, str> {
     if text.contains(START) { text.replace(MARK.as_str(), "").into() } else { text.into() }
 }

@@ -16,17 +16,22 @@ use crate::compose::stage::Stage;
 use crate::deployments::deployment::Deployment;
 use crate::deployments::host::Hosts;
 use crate::deployments::referenced_paths::ReferencedPaths;
+use crate::deployments::template_mistakes::TemplateMistakes;
+use crate::deployments::variant::Variants;
 use crate::diff::accepted_deletions::AcceptedDeletions;
+use crate::diff::node_inputs::InputFile;
 use crate::files::note::FileNote;
 use crate::files::selection::FileSelection;
 use crate::kafka::node::Node;
 use crate::kubernetes::applied::AppliedManifests;
 use crate::kubernetes::bitnami::BitnamiRelease;
+use crate::kubernetes::charts::ChartNotes;
 use crate::kubernetes::resources::ResourceIndex;
 use crate::kubernetes::topic::TopicResource;
 use crate::network::places::index::HostNameIndex;
 use crate::scripts::command_origin::CommandOrigin;
 use crate::scripts::files::Scripts;
+use crate::snapshots::cluster_state::SavedState;
 use crate::snapshots::nodes::{NodeSnapshots, SnapshotView};
 use crate::storage::partly_known::HoleSources;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
@@ -39,6 +44,7 @@ use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::properties::Properties;
 use kraftlint_reading::source::{FileId, Sources, Span};
+use kraftlint_reading::state::ClusterState;
 use kraftlint_reading::text::Text;
 
 /// The result of loading: the files, the model built from them, and its clusters.
@@ -54,10 +60,10 @@ pub struct LoadedModel {
     pub model: Model,
     /// Which nodes, clients and topics belong together.
     pub clusters: Clusters,
-    /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks take them out.
+    /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks move these models out.
     pub other_views: Vec<(SnapshotView, LoadedModel)>,
-    /// If a missing `.env` has an example: the same files without its values if this model has them, and the other way round. The
-    /// checks take it out.
+    /// If a missing `.env` has an example file: the same files, loaded without the example's values if this model uses them, and with
+    /// them otherwise. The checks move this model out.
     pub counterpart: Option<Box<LoadedModel>>,
 }
 
@@ -86,20 +92,21 @@ pub struct Model {
     pub finished: NodeSnapshots,
     /// An index of the Kubernetes resources by name. Built on first use.
     pub(crate) kubernetes: OnceLock<ResourceIndex>,
-    /// For a file that was not read, all files that count with it: the templates and values of a chart. Only collected for a plan.
-    pub unread_inputs: HashMap<FileId, Vec<crate::diff::node_inputs::InputFile>>,
+    /// For each file that was not read, the files that belong with it, such as the templates and values of a chart. Only collected for a
+    /// plan.
+    pub unread_inputs: HashMap<FileId, Vec<InputFile>>,
     /// The commands and controllers that apply manifests and charts to Kubernetes.
     pub applied: AppliedManifests,
     /// The Helm releases of Bitnami's Kafka chart.
     pub bitnami_releases: Vec<BitnamiRelease>,
     /// Further facts about the Helm charts that were rendered.
-    pub chart_notes: crate::kubernetes::charts::ChartNotes,
+    pub chart_notes: ChartNotes,
     /// The manifests with a syntax error that show no sign of a node.
     pub broken_beside_nodes: HashSet<FileId>,
     /// The values in manifests that every overlay replaces.
     pub replaced_values: BTreeSet<Span>,
     /// The overlays, values files and inventories.
-    pub variants: crate::deployments::variant::Variants,
+    pub variants: Variants,
     /// Every client.
     pub clients: Vec<Client>,
     /// Every known program that runs next to the brokers.
@@ -132,14 +139,14 @@ pub struct Model {
     /// Problems in files that do not belong to any project.
     pub problems: Vec<ComposeProblem>,
     /// Mistakes in the files of Ansible, Helm and Kustomize.
-    pub slips: Vec<crate::deployments::template_mistakes::TemplateMistakes>,
+    pub slips: Vec<TemplateMistakes>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<UnreadDeployment>,
     /// The settings that templates and scripts contain as literal text, file by file.
     pub excerpts: Vec<Excerpt>,
     /// `kraftlint:` comments in files that were only searched. One that seems unused may be needed by another run.
     pub other_comments: Vec<Span>,
-    /// What readers skipped to stay within a limit.
+    /// The input that readers skipped to stay within a limit.
     pub left_out: Vec<InputGap>,
     /// What exists at the paths that deployments mount or include.
     pub paths: ReferencedPaths,
@@ -148,7 +155,7 @@ pub struct Model {
     /// The parsed commands of scripts and pipelines, each with its origin. Read them through [`Model::all_scripts`].
     pub commands: Vec<(CommandOrigin, Arc<Script>)>,
     /// The saved output of Kafka's tools, one for each `--state`.
-    pub states: Vec<crate::snapshots::cluster_state::SavedState>,
+    pub states: Vec<SavedState>,
 }
 
 impl Model {
@@ -217,38 +224,34 @@ pub type Clusters = Table<ClusterRef, Cluster>;
 
 /// The cluster of each node.
 pub fn cluster_of(clusters: &Clusters, model: &Model) -> Table<NodeRef, Option<ClusterRef>> {
-    let mut of: Table<_, _> = vec![None; model.nodes.len()].into();
+    let mut by_node: Table<_, _> = vec![None; model.nodes.len()].into();
     for (at, cluster) in clusters.entries() {
         for node in &cluster.nodes {
-            if let Some(slot) = of.get_mut(*node) {
+            if let Some(slot) = by_node.get_mut(*node) {
                 *slot = Some(at);
             }
         }
     }
-    of
+    by_node
 }
 
-/// One `[[cluster]]`: the nodes of these files or folders are one complete cluster.
+/// A `[[cluster]]` table of `kraftlint.toml`, which declares that the nodes in `paths` are one complete cluster.
 #[derive(Debug, Clone, Default)]
 pub struct ClusterGroup {
-    /// `name`.
     pub name: Option<String>,
-    /// `paths`: files or folders, relative to the working directory.
+    /// Files or folders, relative to the working directory.
     pub paths: Vec<String>,
 }
 
 /// A parsed property file.
 #[derive(Debug)]
 pub struct PropertyFile {
-    /// The file.
     pub file: FileId,
-    /// Its properties.
     pub properties: Arc<Properties>,
-    /// What it configures.
     pub kind: PropertyFileKind,
-    /// The node that it configures, if any.
+    /// The node that the file configures, if any.
     pub node: Option<NodeRef>,
-    /// The client that it configures, if any.
+    /// The index of the client that the file configures, if any.
     pub client: Option<usize>,
 }
 
@@ -264,48 +267,45 @@ impl PropertyFile {
 pub enum PropertyFileKind {
     /// A broker or controller.
     Server,
-    /// A client.
     Client(ClientKind),
-    /// A formatted log directory.
+    /// A formatted log directory: the file is its `meta.properties`.
     Meta,
 }
 
-/// Nodes that belong together, and what belongs to them. Clients and topics are indexes into the [`Model`].
+/// The nodes that belong together, with their clients, topics and tools. Each `usize` is an index into the matching list of the
+/// [`Model`].
 #[derive(Debug, Default, Clone)]
 pub struct Cluster {
-    /// Unique in the run.
+    /// The long name, which is unique in the run.
     pub name: String,
-    /// Does every voter have a node here?
+    /// Whether the cluster has a node for every voter or bootstrap server that its nodes list.
     pub complete: bool,
-    /// True if the user says that these are all of its nodes.
+    /// Whether the user has declared that the cluster has no other nodes.
     pub declared: bool,
     /// Why these nodes are one cluster, for display.
     pub evidence: Vec<String>,
-    /// Its nodes.
     pub nodes: Vec<NodeRef>,
-    /// Its clients.
     pub clients: Vec<usize>,
-    /// The settings for this cluster in the clients of other clusters.
+    /// The bootstrap settings that point to this cluster, in clients that belong to other clusters.
     pub guests: Vec<BootstrapRef>,
-    /// The settings of its own clients that are for another cluster, sorted.
+    /// The bootstrap settings of this cluster's clients that point to another cluster, each with that cluster. Sorted.
     pub elsewhere: Vec<(BootstrapRef, ClusterRef)>,
-    /// The programs beside its brokers.
+    /// The known programs that run next to the brokers.
     pub neighbours: Vec<usize>,
-    /// Its topics.
     pub topics: Vec<usize>,
-    /// The tools that containers run against it.
+    /// The Kafka tools that are run against the cluster.
     pub tools: Vec<usize>,
     /// Cluster ids in commands and files for this cluster that do not name a node.
     pub ids: Vec<NodeClusterId>,
     /// Format commands for this cluster that do not name a node.
     pub formats: Vec<FormatCall>,
-    /// The users for SCRAM that commands may create in it.
+    /// The SCRAM users that commands may create in the cluster.
     pub scram_users: Vec<ScramUser>,
-    /// What Kafka's tools have said about it.
-    pub state: Option<Arc<kraftlint_reading::state::ClusterState>>,
+    /// The saved output of Kafka's tools for the cluster (`--state`).
+    pub state: Option<Arc<ClusterState>>,
 }
 
-/// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.
+/// Creates a value that is not in any file, such as a setting that an image or Kafka adds. Findings show it at `anchor`.
 pub fn given(value: &str, anchor: Span) -> Text {
     Text::decoded(value, anchor)
 }

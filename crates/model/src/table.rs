@@ -1,4 +1,4 @@
-//! The tables of the model, and references to their rows: a [`NodeRef`] only fits the nodes.
+//! The tables of the model, and typed references to their rows: a [`NodeRef`] can only look up a node.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -8,7 +8,7 @@ use std::ops::{Deref, DerefMut, Index};
 pub trait RowRef: Copy {
     /// The reference to the row at this position.
     fn of(position: usize) -> Self;
-    /// The position of its row.
+    /// The position of the row in its table.
     fn position(self) -> usize;
 }
 
@@ -37,11 +37,11 @@ macro_rules! references {
 }
 
 references! {
-    /// A node of the model. Its `node.id` is something else.
+    /// A reference to a node of the model. This is not the node's `node.id`.
     NodeRef
-    /// A cluster. Its `cluster.id` is something else.
+    /// A reference to a cluster. This is not the cluster's `cluster.id`.
     ClusterRef
-    /// A Compose project of the model.
+    /// A reference to a deployment of the model, such as a Compose project or a folder of manifests.
     DeploymentRef
 }
 
@@ -52,12 +52,11 @@ impl From<usize> for ClusterRef {
     }
 }
 
-/// A service of a project.
+/// A reference to a process of a deployment, such as the container of a Compose service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ProcessRef {
-    /// The project.
     pub deployment: DeploymentRef,
-    /// Index of the service in it.
+    /// The index of the process in its deployment.
     pub process: usize,
 }
 
@@ -69,17 +68,16 @@ pub struct Table<R, T> {
 }
 
 impl<R: RowRef, T> Table<R, T> {
-    /// The row of `at`.
+    /// The row that `at` refers to.
     pub fn get(&self, at: impl Into<R>) -> Option<&T> {
         self.rows.get(at.into().position())
     }
 
-    /// The same, to change it.
     pub fn get_mut(&mut self, at: R) -> Option<&mut T> {
         self.rows.get_mut(at.position())
     }
 
-    /// Adds a row.
+    /// Appends a row, and returns its reference.
     pub fn push(&mut self, row: T) -> R {
         self.rows.push(row);
         R::of(self.rows.len() - 1)
@@ -143,7 +141,7 @@ impl<R, T> DerefMut for Table<R, T> {
     }
 }
 
-/// `report.clusters[at]`
+/// Lets a [`ClusterRef`] index a plain slice, as in `report.clusters[at]`.
 impl<T> Index<ClusterRef> for [T] {
     type Output = T;
 
@@ -179,11 +177,11 @@ impl<'t, R, T> IntoIterator for &'t mut Table<R, T> {
     }
 }
 
-/// One of the settings in which a client names brokers.
+/// A reference to one of the settings in which a client names brokers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BootstrapRef {
-    /// The client.
+    /// The index of the client in the model.
     pub client: usize,
-    /// The position in its `bootstrap`.
+    /// The index of the setting in the client's `bootstrap`.
     pub setting: usize,
 }
