@@ -1,4 +1,4 @@
-//! Who can reach whom. `node_links` follows the connections between nodes, and `client_connections` those from clients to brokers.
+//! Network reachability. `node_links` traces the connections between nodes, and `client_connections` those from clients to brokers.
 
 pub mod client_connections;
 pub mod firewall;

@@ -7,13 +7,14 @@ use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::text::HOLE;
 
 impl Model {
-    /// Whether the files show that all nodes of the cluster run on one machine. Each pod, and each task of a swarm, counts as a machine of its own.
+    /// Whether the files show that all nodes of the cluster run on one machine. Each pod and each Swarm task is treated as a separate
+    /// machine.
     pub fn is_on_one_machine(&self, cluster: &Cluster) -> bool {
         let nodes = Vec::from_iter(self.placed_nodes(cluster));
         let Some(first) = nodes.first() else { return false };
-        let is_whole = cluster.complete || cluster.declared;
+        let has_all_nodes = cluster.complete || cluster.declared;
 
-        if nodes.len() == 1 && is_whole && first.id().is_some() && !first.quorum_spans_hosts() {
+        if nodes.len() == 1 && has_all_nodes && first.id().is_some() && !first.quorum_spans_hosts() {
             return self.copies(first) == Some(1);
         }
         if nodes.iter().any(|node| is_scheduled(self, node) || named_machine(node) != named_machine(first)) {
@@ -23,13 +24,13 @@ impl Model {
         let deployment = |node: &Node| node.process.map(|at| at.deployment);
         let is_one_project =
             first.process.is_some() && nodes.iter().all(|node| deployment(node) == deployment(first));
-        if is_whole && (is_one_project || first.host.is_some()) {
+        if has_all_nodes && (is_one_project || first.host.is_some()) {
             return true;
         }
-        share_address(first, &nodes) || nodes.iter().all(|node| has_controllers_beside(self, node))
+        share_address(first, &nodes) || nodes.iter().all(|node| has_only_local_controllers(self, node))
     }
 
-    /// Whether all nodes are in one Compose project, and only a missing value keeps their voter list from showing that there are no others.
+    /// Whether all nodes are in one Compose project, but their list of controllers is unknown, so there may be more nodes elsewhere.
     pub fn may_be_on_one_machine(&self, cluster: &Cluster) -> bool {
         let nodes = Vec::from_iter(self.placed_nodes(cluster));
         let Some((first, at)) = nodes.first().and_then(|first| Some((first, first.process?))) else {
@@ -48,7 +49,7 @@ impl Model {
     }
 
     /// Whether the files show that the cluster runs on several hosts or in several pods. If they show neither this nor
-    /// [one machine](is_on_one_machine), the answer is `false`.
+    /// [one machine](Model::is_on_one_machine), the answer is `false`.
     pub fn spans_machines(&self, cluster: &Cluster) -> bool {
         let nodes = Vec::from_iter(self.placed_nodes(cluster));
         let Some((first, others)) = nodes.split_first() else { return false };
@@ -74,30 +75,30 @@ impl Model {
             || others.iter().any(|other| first.is_on_other_machine_than(other))
     }
 
-    /// Does the node stand for those on all hosts of a play, which no inventory lists?
+    /// Whether the node represents the nodes on all hosts of an Ansible play, because no inventory lists these hosts.
     pub fn is_on_unlisted_hosts(&self, node: &Node) -> bool {
         node.host.as_ref().is_some_and(|host| self.hosts.unlisted.contains(&host.folder))
     }
 }
 
-/// Kubernetes or Swarm chooses its machine.
+/// Whether Kubernetes chooses the node's machine, or Swarm may do so.
 fn is_scheduled(model: &Model, node: &Node) -> bool {
     model.is_pod(node) || model.may_be_in_swarm(node)
 }
 
-/// The machine that an inventory or an env file gives it.
+/// The machine that an inventory or an env file assigns to the node.
 fn named_machine(node: &Node) -> Option<&str> {
     Some(&node.host.as_ref()?.machine)
 }
 
-/// Do all of them advertise the one host that all controllers have?
+/// Whether all controllers have the same host, and all `nodes` advertise that host.
 fn share_address(first: &Node, nodes: &[&Node]) -> bool {
     let host = first.host_of_whole_quorum();
     host.is_some() && nodes.iter().all(|node| node.host_of_whole_quorum() == host)
 }
 
-/// Does it reach each controller on loopback, or by the name of its container?
-fn has_controllers_beside(model: &Model, node: &Node) -> bool {
+/// Whether the node addresses each controller on loopback, or by a container name.
+fn has_only_local_controllers(model: &Model, node: &Node) -> bool {
     let Some(controllers) = node.quorum_addresses() else { return false };
     controllers.iter().all(|controller| match node.process {
         Some(_) => matches!(model.resolve(node, &controller.host), ResolvedHost::Own | ResolvedHost::Node(_)),

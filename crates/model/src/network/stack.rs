@@ -7,14 +7,13 @@ use crate::table::{DeploymentRef, ProcessRef};
 pub enum NetworkStack {
     /// A container with its own addresses and ports.
     Container,
-    /// The host's, shared by all services of the project that use it.
+    /// The host's network stack, which all services of the project with host networking share.
     HostOfProject(DeploymentRef),
-    /// The host's, but it is unknown which host that is.
+    /// The network stack of an unknown host.
     SomeHost,
     /// The host with this name, as proved by a command in a script or by a placement constraint of Swarm.
     Host(String),
-    /// Another service's.
+    /// The network stack of another service, as with `network_mode: service:NAME`.
     Of(ProcessRef),
-    /// Unknown.
     Unknown,
 }

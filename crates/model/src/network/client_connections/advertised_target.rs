@@ -1,4 +1,4 @@
-//! Where a program ends up that goes on to an advertised address.
+//! Follows the address that a broker advertises to a client after the bootstrap connection.
 
 use super::CallerLocation;
 use crate::{HostPortTarget, Model, NetworkStack, Node, ProcessRef, ResolvedHost};
@@ -10,18 +10,19 @@ use kraftlint_knowledge::kafka::listener::Listener;
 pub enum AdvertisedTarget {
     /// To the broker, or the files do not say.
     There,
-    /// To the program itself.
+    /// To the client's own container or machine.
     Itself,
     /// To another node.
     Other,
-    /// The program's machine or container does not know the name.
+    /// The client's machine or container cannot resolve the name.
     UnknownName,
-    /// The broker has the name on networks that the program's container is not on.
+    /// The broker only has the name on networks that the client's container is not on.
     OutOfReach,
     /// To the broker, but not to the port of a listener.
     NoListener,
 }
 
+/// Where the address that `node` advertises leads for a client at `from`.
 pub(super) fn follow(
     model: &Model,
     from: CallerLocation,
@@ -72,7 +73,9 @@ fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: 
     }
 }
 
-/// A name with a dot may also be that of the machine, and another file may put both on one network.
+/// Whether the container `at` cannot resolve the node's name `host`, because they share no network.
+///
+/// A name with a dot may also belong to the machine. If the services are in different files, another file may put both on one network.
 fn is_out_of_reach(model: &Model, at: ProcessRef, node: &Node, host: &str) -> bool {
     !host.contains('.')
         && model.out_of_reach(at, host) == Some(node)
@@ -81,7 +84,7 @@ fn is_out_of_reach(model: &Model, at: ProcessRef, node: &Node, host: &str) -> bo
         })
 }
 
-/// Is it the host of a voter, in a list with others that are not in the project either? Then these are the names of machines.
+/// Whether `name` is one of several voter hosts, none of which is in the caller's project. Such names belong to machines.
 fn is_one_of_several_machines(model: &Model, at: ProcessRef, node: &Node, name: &str) -> bool {
     let Some((_, voters)) = node.voters() else { return false };
     let hosts = || voters.iter().filter_map(|voter| voter.host());
@@ -90,14 +93,14 @@ fn is_one_of_several_machines(model: &Model, at: ProcessRef, node: &Node, name: 
         && hosts().all(|host| model.process_at(at.deployment, host).is_none())
 }
 
-/// Does the node open this port?
+/// Returns `NoListener` if the node certainly does not listen on `port`.
 fn on_port(node: &Node, port: u16) -> AdvertisedTarget {
     let Some((_, listeners)) = node.listeners() else { return AdvertisedTarget::There };
-    let is_open = listeners.iter().any(|l| l.port().is_none_or(|p| p == 0 || p == port));
+    let is_open = listeners.iter().any(|listener| listener.port().is_none_or(|own| own == 0 || own == port));
     if is_open || listeners.incomplete { AdvertisedTarget::There } else { AdvertisedTarget::NoListener }
 }
 
-/// Is this a name that only the networks of containers know? A machine may have it too, if the user enters it there.
+/// Whether `host` is a name of the node that only resolves on container networks, unless the user adds it to a machine's hosts file.
 pub(super) fn is_name_of_container(model: &Model, node: &Node, host: &str) -> bool {
     let Some(process) = node.process.and_then(|at| model.process(at)) else { return false };
 

@@ -1,4 +1,4 @@
-//! Which listener answers at a port of a node. Clients, voters, tools and probes all end here.
+//! Finds the listener that answers on a port of a node, for connections from clients, voters, tools and probes.
 
 use crate::{HostPortTarget, Model, Node};
 use kraftlint_knowledge::kafka::address::{is_loopback, is_wildcard};
@@ -8,9 +8,8 @@ use kraftlint_reading::text::Slice;
 /// A listener of a node that answers.
 #[derive(Debug, Clone, Copy)]
 pub struct AnsweringListener<'m> {
-    /// The node.
     pub node: &'m Node,
-    /// The listener that it opens.
+    /// The entry in the node's `listeners`.
     pub listener: Listener<'m>,
 }
 
@@ -21,9 +20,9 @@ pub enum AddressTarget<'m> {
     Broker(AnsweringListener<'m>),
     /// A listener that only the quorum uses.
     Controller(AnsweringListener<'m>),
-    /// This node, but none of its listeners.
+    /// The address leads to this node, but to none of its listeners.
     NoListener(&'m Node),
-    /// This node, but the two share no network.
+    /// The address is a name of this node, but the caller cannot resolve it, for example because they share no network.
     OutOfReach(&'m Node),
     /// No node of this cluster.
     Nobody,
@@ -32,8 +31,9 @@ pub enum AddressTarget<'m> {
 }
 
 impl AnsweringListener<'_> {
-    /// Does the listener accept connections to `host`, a name of its node? Any name but `localhost` means
-    /// the address on the network. An unknown address may be either.
+    /// Whether the listener accepts connections to `host`, a name of its node.
+    ///
+    /// Any host other than loopback means the node's network address. A listener with an unknown bind address is assumed to accept both.
     pub fn accepts(&self, host: &str) -> bool {
         let Some(bound) = self.listener.host.known() else { return true };
         is_wildcard(bound) || is_loopback(bound) == is_loopback(host)
@@ -50,7 +50,7 @@ impl<'m> AddressTarget<'m> {
     }
 }
 
-/// Whom a caller looks for. If several may answer, it gets the benefit of the doubt.
+/// The kind of listener that a caller needs. If several listeners may answer, one of this kind is assumed to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WantedRole {
     /// A listener for clients and brokers.
@@ -98,13 +98,13 @@ impl WantedRole {
         match through {
             HostPortTarget::Direct => self.on_port(node, port),
             HostPortTarget::To(_, target) => self.on_port(node, target),
-            // Not published by this service, but a proxy in front of it may publish it.
+            // This service does not publish the port, although a proxy in front of it may.
             HostPortTarget::No => AddressTarget::NoListener(node),
             HostPortTarget::Unknown => AddressTarget::Unknown,
         }
     }
 
-    /// The first of the routes that get furthest.
+    /// Returns the most favourable of the `routes` for a caller that needs this role, and the first one in case of a tie.
     pub(super) fn best<'m>(self, routes: impl IntoIterator<Item = AddressTarget<'m>>) -> AddressTarget<'m> {
         let rank = |route: &AddressTarget<'_>| match (route, self) {
             (AddressTarget::Broker(_), WantedRole::Broker)

@@ -5,23 +5,23 @@ use crate::{AdvertisedListener, Cluster, Model, Networking, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::HashMap;
 
-/// The users of a listener that are farthest away.
+/// The most distant users of a listener. The variants are ordered from nearest to farthest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ListenerAudience {
-    /// Nobody but the broker's own container, as with a listener for its health check.
+    /// Only the broker's own container, as with a listener for its health check.
     Itself,
-    /// Brokers and clients on the networks of its project.
+    /// Brokers and clients on the networks of the broker's project.
     Containers,
     /// Brokers or clients elsewhere, or the files do not say.
     Outside,
 }
 
-/// The audience of each listener of the cluster, by its name. A client that reaches one broker is sent to all.
+/// The audience of each listener name in the cluster. A client that reaches one broker uses the same listener on all brokers.
 pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m str, ListenerAudience> {
-    let mut known: HashMap<&str, ListenerAudience> = HashMap::default();
+    let mut from_callers: HashMap<&str, ListenerAudience> = HashMap::default();
     for connection in super::of(model, cluster) {
         if let Some(answer) = connection.answer() {
-            widen(&mut known, answer.listener.name, of_caller(model, &connection, answer.node));
+            widen(&mut from_callers, answer.listener.name, of_caller(model, &connection, answer.node));
         }
     }
 
@@ -29,11 +29,11 @@ pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m st
     brokers.retain(|node| node.serves_clients());
     let peers = of_peers(&brokers, cluster);
 
-    let mut all = known.clone();
+    let mut all = from_callers.clone();
     for broker in brokers {
         for advertised in broker.advertised_listeners() {
             let name = advertised.listener.name;
-            let has_callers = known.get(name) == Some(&ListenerAudience::Containers);
+            let has_callers = from_callers.get(name) == Some(&ListenerAudience::Containers);
             widen(&mut all, name, of_address(model, broker, &advertised, has_callers));
             if broker.is_between_brokers(name) {
                 widen(&mut all, name, peers);
@@ -43,6 +43,7 @@ pub fn by_listener<'m>(model: &'m Model, cluster: &'m Cluster) -> HashMap<&'m st
     all
 }
 
+/// Records `audience` for the listener, unless it already has a wider one.
 fn widen<'m>(all: &mut HashMap<&'m str, ListenerAudience>, listener: &'m str, audience: ListenerAudience) {
     let widest = all.entry(listener).or_insert(audience);
     *widest = audience.max(*widest);
@@ -61,6 +62,7 @@ fn of_caller(model: &Model, connection: &ClientConnection<'_>, broker: &Node) ->
     }
 }
 
+/// The audience of the inter-broker listener.
 fn of_peers(brokers: &[&Node], cluster: &Cluster) -> ListenerAudience {
     let deployment = |node: &Node| node.process.map(|at| at.deployment);
     match brokers {
@@ -73,7 +75,9 @@ fn of_peers(brokers: &[&Node], cluster: &Cluster) -> ListenerAudience {
     }
 }
 
-/// What the address and the ports say. `has_callers`: other containers are known to use this listener.
+/// The audience that the advertised address and the published ports imply.
+///
+/// `has_callers` is `true` if other containers are known to use this listener.
 fn of_address(
     model: &Model,
     broker: &Node,
@@ -88,23 +92,23 @@ fn of_address(
         return ListenerAudience::Itself;
     }
 
-    // People publish a port out of habit. That only says whom a listener is for if nothing else does.
+    // Ports are often published out of habit, so a published port only implies outside clients if the listener has no other use.
     let serves_outside = |other: &AdvertisedListener<'_>| {
         other.listener.host().is_some_and(|host| !is_for_containers(model, broker, host))
             && may_be_published(model, broker, other)
     };
-    let is_spare = broker.is_between_brokers(advertised.listener.name)
+    let is_only_for_brokers = broker.is_between_brokers(advertised.listener.name)
         && broker.advertised_listeners().iter().any(serves_outside);
-    if has_callers || is_spare { ListenerAudience::Containers } else { ListenerAudience::Outside }
+    if has_callers || is_only_for_brokers { ListenerAudience::Containers } else { ListenerAudience::Outside }
 }
 
-/// Without a host, a broker advertises the id of its container.
+/// Whether `host` is a container name. With an empty host, a broker advertises the id of its container.
 fn is_for_containers(model: &Model, broker: &Node, host: &str) -> bool {
     let is_name = || matches!(model.resolve(broker, host), ResolvedHost::Own | ResolvedHost::Node(_));
     host.is_empty() || (!address::is_loopback(host) && is_name())
 }
 
-/// A pod or a node on the network of its host has all of its ports open.
+/// Whether the listener's port may be open to the outside. All ports of a pod, or of a node with host networking, are treated as open.
 fn may_be_published(model: &Model, broker: &Node, advertised: &AdvertisedListener<'_>) -> bool {
     let (Some(process), Some(port)) = (model.process_of(broker), advertised.opened.port()) else {
         return true;

@@ -29,7 +29,7 @@ pub use answer::{AddressTarget, AnsweringListener, WantedRole, on_port};
 pub use peers::answer_to_probe;
 pub use ways_in::WayIn;
 
-/// Where a program runs, which decides what names and ports mean to it.
+/// Where a client runs, which determines how its host names and ports resolve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CallerLocation {
     /// In the container of this service.
@@ -42,32 +42,32 @@ pub enum CallerLocation {
     Unknown,
 }
 
-/// A program that asks for a broker.
+/// A connection from a client or tool to one bootstrap server.
 #[derive(Debug, Clone)]
 pub struct ClientConnection<'m> {
-    /// The program, for display.
+    /// The name of the client or tool, for display.
     pub caller: &'m str,
     /// The client; `None` for a command.
     pub client: Option<&'m Client>,
     /// The tool, if a container or a script runs one.
     pub tool: Option<&'m ToolInvocation>,
-    /// Where it runs.
+    /// Where the caller runs.
     pub place: CallerLocation,
     /// The setting, variable or option that has the address.
     pub key: &'m str,
-    /// The address that it asks.
+    /// The address of the bootstrap server, as written.
     pub asked: Slice<'m>,
-    /// What answers there.
+    /// What answers at the `asked` address.
     pub route: AddressTarget<'m>,
 }
 
 impl<'m> ClientConnection<'m> {
-    /// The command of its tool.
+    /// The command line of the tool, if a tool makes this connection.
     pub fn call(&self) -> Option<&'m BrokerToolCall> {
         self.tool.map(|tool| &tool.call)
     }
 
-    /// With which protocol, mechanism and user it connects.
+    /// The security protocol, SASL mechanism and user that the connection uses.
     pub fn credentials(&self, model: &'m Model, cluster: &'m Cluster) -> ConnectionCredentials<'m> {
         if self.call().is_some_and(|call| call.is_plain) {
             return ConnectionCredentials { is_guessed: true, ..ConnectionCredentials::NONE };
@@ -82,24 +82,28 @@ impl<'m> ClientConnection<'m> {
         if client.kind.scope().is_some() {
             return LoginKeys::Kafka(&[""]).credentials("", &client.settings, client.incomplete.is_none());
         }
-        let is_it = |n: &&Neighbour| {
-            if client.process.is_some() { n.process == client.process } else { n.name == client.name }
-        };
-        let program = programs(model, cluster).find(is_it);
-        let known = match program {
-            Some(found) if found.has_unused_login(self.key) || self.is_dropped_by(found) => {
-                Some(ConnectionCredentials::UNKNOWN)
-            }
-            found => found.and_then(|n| n.credentials(self.key)),
-        };
-        known.or_else(|| self.credentials_in_file(model, cluster)).unwrap_or_else(|| {
-            let is_whole = client.is_whole && !program.is_some_and(Neighbour::names_protocol);
-            let found = LoginKeys::Kafka(&[""]).credentials("", &client.login, is_whole);
-            ConnectionCredentials { is_guessed: true, ..found }
-        })
+
+        let program = candidate_programs(model, cluster).find(|program| is_same_program(client, program));
+        if let Some(credentials) = program.and_then(|program| self.credentials_of_program(program)) {
+            return credentials;
+        }
+        if let Some(credentials) = self.credentials_in_file(model, cluster) {
+            return credentials;
+        }
+        let is_whole = client.is_whole && !program.is_some_and(Neighbour::names_protocol);
+        let guessed = LoginKeys::Kafka(&[""]).credentials("", &client.login, is_whole);
+        ConnectionCredentials { is_guessed: true, ..guessed }
     }
 
-    /// Does the program leave this address out, because its scheme is not the program's protocol? KL817 reports that.
+    /// The credentials that a known program uses for this connection. They are unknown if KL815 or KL817 reports a problem with them.
+    fn credentials_of_program(&self, program: &'m Neighbour) -> Option<ConnectionCredentials<'m>> {
+        if program.has_unused_login(self.key) || self.is_dropped_by(program) {
+            return Some(ConnectionCredentials::UNKNOWN);
+        }
+        program.credentials(self.key)
+    }
+
+    /// Whether the program ignores this address, because its scheme is not the program's protocol. KL817 reports that.
     fn is_dropped_by(&self, program: &Neighbour) -> bool {
         if program.program.scheme != SchemeHandling::MustMatch {
             return false;
@@ -110,35 +114,40 @@ impl<'m> ClientConnection<'m> {
         own.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
     }
 
-    /// The known program in the container, and its clients that use this address.
+    /// The connections of the known program in the caller's container that use this bootstrap setting.
     pub fn links(
         &self,
         model: &'m Model,
     ) -> impl Iterator<Item = (&'m Neighbour, NeighbourConnection<'m>)> + use<'m> {
         let (neighbour, key) = (self.client.and_then(|client| model.neighbour_of(client.process?)), self.key);
-        neighbour.into_iter().flat_map(move |n| {
-            n.links().filter(move |link| link.servers.name.as_str() == key).map(move |link| (n, link))
+        neighbour.into_iter().flat_map(move |program| {
+            program
+                .links()
+                .filter(move |link| link.servers.name.as_str() == key)
+                .map(move |link| (program, link))
         })
     }
 
-    /// The same, if the address is in a file that a program in the container reads, such as MirrorMaker's.
+    /// The credentials for an address in a configuration file that a known program reads, such as MirrorMaker's.
     fn credentials_in_file(
         &self,
         model: &'m Model,
         cluster: &'m Cluster,
     ) -> Option<ConnectionCredentials<'m>> {
         let asked = self.asked.span();
-        let is_there = |link: &NeighbourConnection<'_>| {
+        let has_address = |link: &NeighbourConnection<'_>| {
             let servers = link.servers.value.span();
             let is_inside = servers.start <= asked.start && asked.end <= servers.end;
             servers.file == asked.file && is_inside && link.connection.who.is_none()
         };
-        let mut found = programs(model, cluster).filter_map(|n| Some((n, n.links().find(is_there)?)));
-        let (n, link) = found.next()?;
-        Some(match n.has_unused_login(link.servers.name.as_str()) {
-            true => ConnectionCredentials::UNKNOWN,
-            false => n.credentials_of(&link),
-        })
+        for program in candidate_programs(model, cluster) {
+            let Some(link) = program.links().find(has_address) else { continue };
+            if program.has_unused_login(link.servers.name.as_str()) {
+                return Some(ConnectionCredentials::UNKNOWN);
+            }
+            return Some(program.credentials_of(&link));
+        }
+        None
     }
 
     /// The broker and its listener that answer, if a broker does.
@@ -149,9 +158,9 @@ impl<'m> ClientConnection<'m> {
         }
     }
 
-    /// Where the caller ends up if it goes on to what `broker` advertises.
+    /// Where the caller ends up when it connects to the address that `broker` advertises.
     pub fn onward(&self, model: &Model, broker: &Node, advertised: &Listener<'_>) -> AdvertisedTarget {
-        // A container on the network of the host has its own names.
+        // A container with host networking still resolves the names in its `extra_hosts`.
         if self.place == CallerLocation::Host
             && let Some(process) = self.client.and_then(|client| model.process(client.process?))
             && process.instance.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host())
@@ -162,31 +171,13 @@ impl<'m> ClientConnection<'m> {
     }
 }
 
-/// Every connection to a cluster: of its clients, and of the tools that containers and scripts run.
+/// Returns every connection to a cluster, both from its clients and from the tools that containers and scripts run.
 pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<ClientConnection<'m>> {
-    let mut out = Vec::new();
-    let own = cluster.clients.iter().flat_map(|i| {
-        (0..model.clients.get(*i).map_or(0, |client| client.bootstrap.len()))
-            .map(|setting| BootstrapRef { client: *i, setting })
-    });
-    // Both lists are sorted.
-    let own =
-        own.filter(|setting| cluster.elsewhere.binary_search_by_key(setting, |(away, _)| *away).is_err());
-    for setting in own.chain(cluster.guests.iter().copied()) {
-        out.extend(of_setting(model, cluster, setting));
-    }
-    add_tools(model, cluster, &mut out);
-    let topics = cluster.topics.iter().filter_map(|i| model.topics.get(*i));
-    let of_tools: HashSet<Span> = out.iter().filter_map(|c| Some(c.call()?.span)).collect();
-    let others = topics.filter(|topic| topic.process.is_none() && !of_tools.contains(&topic.span));
-    for value in others.filter_map(|topic| topic.bootstrap.as_ref()) {
-        let from = From { name: "the command", client: None, process: None, key: "--bootstrap-server" };
-        // Where somebody runs a script is unknown, but a controller is wrong from anywhere.
-        out.extend(
-            from.ask(model, cluster, value).filter(|c| matches!(c.route, AddressTarget::Controller(_))),
-        );
-    }
-    out
+    let mut connections = Vec::new();
+    add_clients(model, cluster, &mut connections);
+    add_tools(model, cluster, &mut connections);
+    add_topic_commands(model, cluster, &mut connections);
+    connections
 }
 
 /// The connections of one setting of a client.
@@ -198,34 +189,82 @@ pub fn of_setting<'m>(
     let BootstrapRef { client, setting } = at.into();
     let found = model.clients.get(client).and_then(|client| Some((client, client.bootstrap.get(setting)?)));
     found.into_iter().flat_map(move |(client, (key, value))| {
-        let from =
-            From { name: &client.name, client: Some(client), process: client.process, key: key.as_str() };
-        from.ask(model, cluster, value)
+        let caller =
+            Caller { name: &client.name, client: Some(client), process: client.process, key: key.as_str() };
+        caller.connect_to(model, cluster, value)
     })
 }
 
-/// The programs that the clients of a cluster may be: its own, or any, if it has guests or no nodes.
-fn programs<'m>(model: &'m Model, cluster: &'m Cluster) -> impl Iterator<Item = &'m Neighbour> {
-    let own = cluster.neighbours.iter().filter_map(|n| model.neighbours.get(*n));
+/// The known programs that a cluster's clients may be: its own, followed by all if it has no nodes or other clusters' clients use it.
+fn candidate_programs<'m>(model: &'m Model, cluster: &'m Cluster) -> impl Iterator<Item = &'m Neighbour> {
+    let own = cluster.neighbours.iter().filter_map(|at| model.neighbours.get(*at));
     own.chain(model.neighbours.iter().take_while(|_| !cluster.guests.is_empty() || cluster.nodes.is_empty()))
 }
 
-/// Adds the connections of tools. An address in a command may have made its container a client already.
-fn add_tools<'m>(model: &'m Model, cluster: &'m Cluster, out: &mut Vec<ClientConnection<'m>>) {
+fn is_same_program(client: &Client, program: &Neighbour) -> bool {
+    if client.process.is_some() { program.process == client.process } else { program.name == client.name }
+}
+
+/// Adds the connections of each bootstrap setting that refers to this cluster, including those in the clients of other clusters.
+fn add_clients<'m>(model: &'m Model, cluster: &'m Cluster, connections: &mut Vec<ClientConnection<'m>>) {
+    for &client in &cluster.clients {
+        let setting_count = model.clients.get(client).map_or(0, |client| client.bootstrap.len());
+        for setting in 0..setting_count {
+            let at = BootstrapRef { client, setting };
+            let is_for_other_cluster =
+                cluster.elsewhere.binary_search_by_key(&at, |(other, _)| *other).is_ok();
+            if !is_for_other_cluster {
+                connections.extend(of_setting(model, cluster, at));
+            }
+        }
+    }
+    for &at in &cluster.guests {
+        connections.extend(of_setting(model, cluster, at));
+    }
+}
+
+/// Adds the connections of tools. If an address in a command has already made its container a client, the tool joins that connection.
+fn add_tools<'m>(model: &'m Model, cluster: &'m Cluster, connections: &mut Vec<ClientConnection<'m>>) {
     if cluster.tools.is_empty() {
         return;
     }
-    let of_clients =
-        out.iter().enumerate().filter_map(|(i, c)| Some(((c.client?.process, c.asked.span()), i)));
-    let mut known: HashMap<(Option<ProcessRef>, Span), usize> = of_clients.collect();
-    for tool in cluster.tools.iter().filter_map(|i| model.tools.get(*i)) {
+    let mut positions: HashMap<(Option<ProcessRef>, Span), usize> = connections
+        .iter()
+        .enumerate()
+        .filter_map(|(position, connection)| {
+            Some(((connection.client?.process, connection.asked.span()), position))
+        })
+        .collect();
+    for tool in cluster.tools.iter().filter_map(|at| model.tools.get(*at)) {
         for connection in of_tool(model, cluster, tool) {
-            let i = *known.entry((tool.process(), connection.asked.span())).or_insert(out.len());
-            match out.get_mut(i) {
-                Some(first) => first.tool = first.tool.or(Some(tool)),
-                None => out.push(ClientConnection { tool: Some(tool), ..connection }),
+            let position =
+                *positions.entry((tool.process(), connection.asked.span())).or_insert(connections.len());
+            match connections.get_mut(position) {
+                Some(existing) => existing.tool = existing.tool.or(Some(tool)),
+                None => connections.push(ClientConnection { tool: Some(tool), ..connection }),
             }
         }
+    }
+}
+
+/// Adds the connections of the remaining topic commands outside containers, but only if they reach a controller.
+///
+/// It is unknown where such a command runs, but a controller is the wrong target from anywhere.
+fn add_topic_commands<'m>(
+    model: &'m Model,
+    cluster: &'m Cluster,
+    connections: &mut Vec<ClientConnection<'m>>,
+) {
+    let tool_calls: HashSet<Span> =
+        connections.iter().filter_map(|connection| Some(connection.call()?.span)).collect();
+    for topic in cluster.topics.iter().filter_map(|at| model.topics.get(*at)) {
+        if topic.process.is_some() || tool_calls.contains(&topic.span) {
+            continue;
+        }
+        let Some(servers) = &topic.bootstrap else { continue };
+        let caller = Caller { name: "the command", client: None, process: None, key: "--bootstrap-server" };
+        let all = caller.connect_to(model, cluster, servers);
+        connections.extend(all.filter(|connection| matches!(connection.route, AddressTarget::Controller(_))));
     }
 }
 
@@ -234,9 +273,9 @@ fn of_tool<'m>(
     cluster: &'m Cluster,
     tool: &'m ToolInvocation,
 ) -> impl Iterator<Item = ClientConnection<'m>> {
-    let from =
-        From { name: model.runner(tool), client: None, process: tool.process(), key: tool.call.option };
-    from.ask(model, cluster, &tool.call.servers).filter_map(move |connection| match tool.runner {
+    let caller =
+        Caller { name: model.runner(tool), client: None, process: tool.process(), key: tool.call.option };
+    caller.connect_to(model, cluster, &tool.call.servers).filter_map(move |connection| match tool.runner {
         ToolRunner::Container(_) => {
             (!tool.asks_own_node || connection.answer().is_some()).then_some(connection)
         }
@@ -247,17 +286,17 @@ fn of_tool<'m>(
     })
 }
 
-/// A program and one of its settings.
-struct From<'m> {
+/// A client or tool, and the setting or option that has its bootstrap servers.
+struct Caller<'m> {
     name: &'m str,
     client: Option<&'m Client>,
     process: Option<ProcessRef>,
     key: &'m str,
 }
 
-impl<'m> From<'m> {
+impl<'m> Caller<'m> {
     /// A connection for each server in `value`.
-    fn ask(
+    fn connect_to(
         self,
         model: &'m Model,
         cluster: &'m Cluster,

@@ -1,4 +1,4 @@
-//! What is at an address that a node names. For its connections to other nodes, see `node_links`.
+//! Resolves the addresses in a node's own definition, such as in its health check. See `node_links` for connections between nodes.
 
 use super::answer::{AnsweringListener, WantedRole};
 use crate::{Cluster, DoubtAspect, Model, Node, ResolvedHost};
@@ -15,20 +15,20 @@ pub fn answer_to_probe<'m>(
         ResolvedHost::Node(other) => WantedRole::Broker.on_port(other, port).answer(),
         ResolvedHost::Own => WantedRole::Broker.on_port(node, port).answer(),
         ResolvedHost::Outside(host) => {
-            let mut there = model.claimed_by(cluster, &host).into_iter();
-            there.find_map(|other| WantedRole::Broker.on_host_port(model, other, port).answer())
+            let mut claimants = model.claimed_by(cluster, &host).into_iter();
+            claimants.find_map(|other| WantedRole::Broker.on_host_port(model, other, port).answer())
         }
         ResolvedHost::OtherService | ResolvedHost::Unknown => None,
     }
 }
 
 impl Model {
-    /// Is `host` a copy of the node's own workload, with a number that none of them has? Then nobody answers.
+    /// Whether `host` names a pod of the node's own StatefulSet with an ordinal that does not exist.
     pub fn is_missing_copy(&self, node: &Node, host: &str) -> bool {
         let Some(set) = self.pod(node).and_then(|pod| pod.set.as_ref()) else { return false };
         let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
 
-        let exists = ordinal.checked_sub(set.first).is_some_and(|place| place < count);
+        let exists = ordinal.checked_sub(set.first).is_some_and(|index| index < count);
         count > 0 && !exists && !self.is_in_doubt(node, DoubtAspect::Count, None)
     }
 }

@@ -1,4 +1,4 @@
-//! What answers at an address that a program asks.
+//! Finds out what answers at a bootstrap address, depending on where the client runs.
 
 use super::CallerLocation;
 use super::advertised_target::is_name_of_container;
@@ -11,7 +11,7 @@ use kraftlint_knowledge::kafka::{address, hosted, placeholder};
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::Slice;
 
-/// What answers at `server`, and where the caller runs.
+/// Returns what answers at `server`, and where the caller runs.
 pub(super) fn find<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
@@ -20,17 +20,22 @@ pub(super) fn find<'m>(
     server: &BootstrapServer<'_>,
 ) -> (AddressTarget<'m>, CallerLocation) {
     let from = from.map(|at| model.stack_owner(at));
-    let own = from.filter(|at| model.has_own_container(*at)).map(CallerLocation::Container);
-    let place = own.unwrap_or(if from.is_some() { CallerLocation::Host } else { CallerLocation::Unknown });
-    let address = server.address.and_then(|a| Some((a.host.known()?, a.port()?)));
-    // Some libraries add the port themselves.
-    let is_alone = |at: ProcessRef| model.node_of(at).is_none() && !model.is_joined(at);
-    if server.entry.as_str() == "localhost" && own.is_some() && from.is_some_and(is_alone) {
+    let container = from.filter(|at| model.has_own_container(*at));
+    let place = match container {
+        Some(at) => CallerLocation::Container(at),
+        None if from.is_some() => CallerLocation::Host,
+        None => CallerLocation::Unknown,
+    };
+
+    // Some libraries add a default port to a bare `localhost`, but no port leads to a broker in a container without one.
+    let entry = server.entry.as_str();
+    if entry == "localhost" && container.is_some_and(|at| model.node_of(at).is_none() && !model.is_joined(at))
+    {
         return (AddressTarget::Nobody, place);
     }
 
+    let address = server.address.and_then(|address| Some((address.host.known()?, address.port()?)));
     let Some((host, port)) = address else { return (AddressTarget::Unknown, place) };
-    let entry = server.entry.as_str();
     if placeholder::is_in(entry) || hosted::service(entry).is_some() {
         return (AddressTarget::Unknown, place);
     }
@@ -44,30 +49,23 @@ pub(super) fn find<'m>(
         }
         ResolvedHost::Node(node) => (on_port(node, port), place),
         ResolvedHost::Outside(host) => search.outside(client, from, &host, place),
-        ResolvedHost::Own if from.is_none() => search.localhost(client),
-        // In its own container, localhost is the client itself.
-        ResolvedHost::Own if own.is_some() => {
-            let route = match from.and_then(|at| model.node_of(at)) {
-                Some(node) => on_port(node, port),
-                None if from.is_some_and(|at| model.is_joined(at)) => AddressTarget::Unknown,
-                None => AddressTarget::Nobody,
-            };
-            (route, place)
-        }
-        ResolvedHost::Own if from.is_some_and(|at| model.is_on_host(at)) => {
-            (search.machine_of(from), CallerLocation::Host)
-        }
-        ResolvedHost::Unknown if own.is_some() && address::is_docker_host(host) => {
+        ResolvedHost::Own => match from {
+            None => search.localhost_on_unknown_host(client),
+            Some(at) if container.is_some() => (search.localhost_in_container(at), place),
+            Some(at) if model.is_on_host(at) => (search.localhost_on_host_network(at), CallerLocation::Host),
+            Some(_) => (AddressTarget::Unknown, place),
+        },
+        ResolvedHost::Unknown if container.is_some() && address::is_docker_host(host) => {
             (search.published_by_any(), place)
         }
-        // A proxy, another product, or the client's own stack.
-        ResolvedHost::Own | ResolvedHost::OtherService | ResolvedHost::Unknown => {
-            (AddressTarget::Unknown, place)
-        }
+        // Another service may be a proxy, or a different product.
+        ResolvedHost::OtherService | ResolvedHost::Unknown => (AddressTarget::Unknown, place),
     }
 }
 
-/// What becomes of the `route` to the address that a script has `asked`. A script may be for any cluster, so it only counts if a node answers.
+/// Adjusts the `route` to the `asked` address for a tool that a script runs.
+///
+/// Returns `None` unless a node answers, because a script may be meant for any cluster.
 pub(super) fn of_script<'m>(
     model: &Model,
     route: AddressTarget<'m>,
@@ -85,6 +83,7 @@ pub(super) fn of_script<'m>(
     })
 }
 
+/// A search for the node of a cluster that answers on one port.
 struct Search<'m> {
     model: &'m Model,
     cluster: &'m Cluster,
@@ -94,10 +93,10 @@ struct Search<'m> {
 impl<'m> Search<'m> {
     fn nodes(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
         let model = self.model;
-        self.cluster.nodes.iter().filter_map(|n| model.node(*n))
+        self.cluster.nodes.iter().filter_map(|node| model.node(*node))
     }
 
-    /// An address that is not a name in the client's project.
+    /// Follows a `host` that is not a name on the caller's container networks.
     fn outside(
         &self,
         client: Option<&Client>,
@@ -105,166 +104,204 @@ impl<'m> Search<'m> {
         host: &str,
         place: CallerLocation,
     ) -> (AddressTarget<'m>, CallerLocation) {
+        if let Some(route) = from.and_then(|at| self.outside_from_container(client, at, host)) {
+            return (route, place);
+        }
+
+        let claimants = self.nearest_claimants(client, host);
+        if !claimants.is_empty() {
+            let is_elsewhere = from.is_none() && is_on_another_machine(client, &claimants, host);
+            let place = if is_elsewhere { CallerLocation::Elsewhere } else { place };
+            return (self.best_of_claimants(from, &claimants), place);
+        }
+
+        if self.leads_to_no_broker(client, from, host) {
+            return (AddressTarget::Nobody, place);
+        }
+        match self.only_broker_at_ip(from, host) {
+            Some(route) => (route, CallerLocation::Elsewhere),
+            None => (AddressTarget::Unknown, place),
+        }
+    }
+
+    /// Handles the cases in which the networking of the caller's container decides where an outside `host` leads.
+    fn outside_from_container(
+        &self,
+        client: Option<&Client>,
+        from: ProcessRef,
+        host: &str,
+    ) -> Option<AddressTarget<'m>> {
         let model = self.model;
-        if from
-            .and_then(|at| model.process(at))
-            .is_some_and(|from| matches!(from.networking(), Networking::Unknown))
-        {
-            return (AddressTarget::Unknown, place);
+        let process = model.process(from);
+        if process.is_some_and(|process| matches!(process.networking(), Networking::Unknown)) {
+            return Some(AddressTarget::Unknown);
         }
 
-        // Another file may put both on one network.
-        let in_one_file =
-            |node: &&Node| from.and_then(|at| model.process(at)).is_some_and(|s| s.file == node.anchor.file);
-        if let Some(node) = from.and_then(|at| model.out_of_reach(at, host)).filter(in_one_file) {
-            return (AddressTarget::OutOfReach(node), place);
-        }
-        if let Some(node) = from.and_then(|at| self.next_door(at, host).or_else(|| self.off_host(at, host))) {
-            return (AddressTarget::OutOfReach(node), place);
-        }
-
-        // A program with more addresses may well use a cluster on other machines.
-        let is_only = client
-            .is_some_and(|c| matches!(c.bootstrap.as_slice(), [(_, value)] if !value.as_str().contains(',')));
-        if is_only
-            && let Some(at) = from
-            && let Some(node) = model.behind_own_host(at, host, self.port)
-        {
-            return (self.published(node), place);
+        // If the two services are in different files, another file may put both on one network.
+        let is_in_same_file = |node: &&Node| process.is_some_and(|process| process.file == node.anchor.file);
+        let unreachable = model
+            .out_of_reach(from, host)
+            .filter(is_in_same_file)
+            .or_else(|| self.unreachable_in_other_project(from, host))
+            .or_else(|| self.unreachable_from_host_network(from, host));
+        if let Some(node) = unreachable {
+            return Some(AddressTarget::OutOfReach(node));
         }
 
-        let mut claimed = model.claimed_by(self.cluster, host);
-        // Of several variants of a broker, a client means the nearest one.
-        if claimed.len() > 1
+        // A client with several addresses may well use a cluster on other machines.
+        if !client.is_some_and(has_single_bootstrap_server) {
+            return None;
+        }
+        let node = model.behind_own_host(from, host, self.port)?;
+        Some(self.published(node))
+    }
+
+    /// The nodes that claim `host`. Of several variants of a broker, a client means the nearest one in the folder tree.
+    fn nearest_claimants(&self, client: Option<&Client>, host: &str) -> Vec<&'m Node> {
+        let mut claimants = self.model.claimed_by(self.cluster, host);
+        if claimants.len() > 1
             && let Some(client) = client
         {
             let nearness = |node: &&Node| path::common(&client.folder, &node.folder).len();
-            let nearest = claimed.iter().map(nearness).max();
-            claimed.retain(|node| Some(nearness(node)) == nearest);
+            let nearest = claimants.iter().map(nearness).max();
+            claimants.retain(|node| Some(nearness(node)) == nearest);
         }
-        if claimed.is_empty() {
-            if client.map_or_else(
-                || from.is_some_and(|at| model.is_unknown_to(at, host)),
-                |client| self.may_judge(client) && !self.nodes().any(|node| self.may_be_called(node, host)),
-            ) {
-                return (AddressTarget::Nobody, place);
-            }
-            return self
-                .machine(from, host)
-                .map_or((AddressTarget::Unknown, place), |route| (route, CallerLocation::Elsewhere));
-        }
-
-        let place = if from.is_none() && is_on_another_machine(client, &claimed, host) {
-            CallerLocation::Elsewhere
-        } else {
-            place
-        };
-        let mut found: Vec<AddressTarget<'m>> = claimed.iter().map(|node| self.published(node)).collect();
-        if from.is_none_or(|at| model.joins_other_deployments(at)) {
-            // The client may also be inside the network, where the container's own ports apply.
-            found.extend(claimed.iter().map(|node| on_port(node, self.port)));
-            if claimed.iter().any(|node| node.process.is_some()) {
-                return (certain(WantedRole::Broker.best(found)), place);
-            }
-        }
-        (WantedRole::Broker.best(found), place)
+        claimants
     }
 
-    /// The broker in a container of another project that has this name and opens this port, if the two share no network.
-    fn next_door(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
+    /// The most favourable answer on the port among the nodes that claim the host.
+    fn best_of_claimants(&self, from: Option<ProcessRef>, claimants: &[&'m Node]) -> AddressTarget<'m> {
+        let published = claimants.iter().map(|node| self.published(node));
+        if from.is_some_and(|at| !self.model.joins_other_deployments(at)) {
+            return WantedRole::Broker.best(published);
+        }
+
+        // The client may also be inside the network, where the container's own ports apply.
+        let direct = claimants.iter().map(|node| on_port(node, self.port));
+        let best = WantedRole::Broker.best(published.chain(direct));
+        if claimants.iter().any(|node| node.process.is_some()) { dead_end_as_unknown(best) } else { best }
+    }
+
+    /// Whether a `host` that no node claims certainly leads to no broker of the cluster.
+    fn leads_to_no_broker(&self, client: Option<&Client>, from: Option<ProcessRef>, host: &str) -> bool {
+        match client {
+            Some(client) => {
+                self.may_report_unclaimed(client) && !self.nodes().any(|node| self.may_be_called(node, host))
+            }
+            None => from.is_some_and(|at| self.model.is_unknown_to(at, host)),
+        }
+    }
+
+    /// The broker in a container of another project that has this name and listens on the port, if the caller shares no network with it.
+    fn unreachable_in_other_project(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
         let model = self.model;
-        // A name with dots may also be that of a machine, which then has to publish the port.
-        let is_inner = |node: &Node, at: ProcessRef| {
+        if host.contains(':') || !model.has_own_container(from) || model.joins_other_deployments(from) {
+            return None;
+        }
+
+        // A name with dots may also belong to a machine, which then has to publish the port.
+        let is_internal_address = |node: &Node, at: ProcessRef| {
             !host.contains('.') && !model.on_shared_network(node)
                 || model.process_at(at.deployment, host) == Some(at)
                     && matches!(model.through_to_broker(node, self.port), HostPortTarget::No)
         };
-        let is_it = |node: &&Node| {
-            node.process.is_some_and(|at| {
-                at.deployment != from.deployment && model.has_own_container(at) && is_inner(node, at)
-            }) && matches!(on_port(node, self.port), AddressTarget::Broker(_))
-        };
-        let is_cut_off =
-            !host.contains(':') && model.has_own_container(from) && !model.joins_other_deployments(from);
-        is_cut_off.then(|| model.claimed_by(self.cluster, host))?.into_iter().find(is_it)
+        model.claimed_by(self.cluster, host).into_iter().find(|node| {
+            let Some(at) = node.process else { return false };
+            at.deployment != from.deployment
+                && model.has_own_container(at)
+                && is_internal_address(node, at)
+                && matches!(on_port(node, self.port), AddressTarget::Broker(_))
+        })
     }
 
-    /// The broker that a container on the host's network calls by the name of its service. The host may know that name, too, but only a
-    /// published port is of any use then.
-    fn off_host(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
+    /// The broker that a container with host networking addresses by its service name, if the broker does not publish the port.
+    ///
+    /// The host may also resolve that name, but only a published port is reachable then.
+    fn unreachable_from_host_network(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
         let model = self.model;
-        let node = model.node_of(
-            (model.is_on_host(from) && model.process(from)?.instance.extra_hosts.is_empty())
-                .then(|| model.process_at(from.deployment, host))??,
-        )?;
+        if !model.is_on_host(from) || !model.process(from)?.instance.extra_hosts.is_empty() {
+            return None;
+        }
+        let node = model.node_of(model.process_at(from.deployment, host)?)?;
         matches!(model.through_to_broker(node, self.port), HostPortTarget::No).then_some(node)
     }
 
-    /// An IP address in a file of its own that no node names: probably the host of the only broker that publishes the port.
-    fn machine(&self, from: Option<ProcessRef>, host: &str) -> Option<AddressTarget<'m>> {
-        let mut brokers = self.nodes().filter(|n| n.is_broker());
+    /// For a caller outside containers, assumes that an unclaimed IP address is the host of the only broker, if that answers on the port.
+    fn only_broker_at_ip(&self, from: Option<ProcessRef>, host: &str) -> Option<AddressTarget<'m>> {
+        let mut brokers = self.nodes().filter(|node| node.is_broker());
         let (only, None) = (brokers.next()?, brokers.next()) else { return None };
         let is_apart = matches!(only.stack, NetworkStack::Container | NetworkStack::SomeHost);
         let is_machine = from.is_none() && address::is_ip(host) && is_apart;
         Some(self.published(only)).filter(|route| is_machine && matches!(route, AddressTarget::Broker(_)))
     }
 
-    /// `localhost` for a program on the network of the host: the ports that its project publishes there.
-    fn machine_of(&self, from: Option<ProcessRef>) -> AddressTarget<'m> {
-        let is_beside = |node: &&Node| {
-            node.process.zip(from).is_some_and(|(node, program)| node.deployment == program.deployment)
-        };
-        certain(WantedRole::Broker.best(self.nodes().filter(is_beside).map(|n| self.published(n))))
+    /// Follows `localhost` in a container, where it refers to the container itself.
+    fn localhost_in_container(&self, container: ProcessRef) -> AddressTarget<'m> {
+        match self.model.node_of(container) {
+            Some(node) => on_port(node, self.port),
+            None if self.model.is_joined(container) => AddressTarget::Unknown,
+            None => AddressTarget::Nobody,
+        }
     }
 
-    /// The port of a machine on which any of the nodes may run.
+    /// Follows `localhost` in a container with host networking, where it leads to the ports that the container's project publishes.
+    fn localhost_on_host_network(&self, from: ProcessRef) -> AddressTarget<'m> {
+        let in_project = self.nodes().filter(|node| node.project() == Some(from.deployment));
+        dead_end_as_unknown(WantedRole::Broker.best(in_project.map(|node| self.published(node))))
+    }
+
+    /// What answers on the port of a machine on which any of the nodes may run.
     fn published_by_any(&self) -> AddressTarget<'m> {
-        let nodes = self.nodes().filter(|n| n.stack != NetworkStack::Unknown);
-        certain(WantedRole::Broker.best(nodes.map(|n| self.published(n))))
+        let nodes = self.nodes().filter(|node| node.stack != NetworkStack::Unknown);
+        dead_end_as_unknown(WantedRole::Broker.best(nodes.map(|node| self.published(node))))
     }
 
-    /// `localhost` in a file on an unknown host: any node may run there.
-    fn localhost(&self, client: Option<&Client>) -> (AddressTarget<'m>, CallerLocation) {
+    /// Follows `localhost` in a file that is used on an unknown host, on which any of the nodes may run.
+    fn localhost_on_unknown_host(&self, client: Option<&Client>) -> (AddressTarget<'m>, CallerLocation) {
         let route = self.published_by_any();
         let AddressTarget::Broker(answer) = route else { return (route, CallerLocation::Unknown) };
         // A file of Kafka's own tools may also be used in the broker's container.
         let is_inside = answer.listener.port() == Some(self.port)
-            && client.is_none_or(|c| self.may_be_in_broker(c, answer.node));
-        let is_built = client.is_some_and(|c| self.model.is_built(&c.folder) && !self.model.is_script(c));
+            && client.is_none_or(|client| self.may_be_in_broker(client, answer.node));
+        let is_built =
+            client.is_some_and(|client| self.model.is_built(&client.folder) && !self.model.is_script(client));
         (route, if is_inside || is_built { CallerLocation::Unknown } else { CallerLocation::Host })
     }
 
-    /// May a client's file be for the tools in the container of this broker? Not if it also asks other containers on `localhost`.
+    /// Whether a client's file may be used inside the broker's container.
+    ///
+    /// A mounted file may be. So may a file for Kafka's own clients, unless it also addresses other containers on `localhost`.
     fn may_be_in_broker(&self, client: &Client, broker: &Node) -> bool {
-        let urls =
-            client.settings.iter().filter_map(|s| s.value.as_str().trim().strip_prefix("http://localhost:"));
-        let is_of_another = |port: u16| {
-            let others =
-                broker.process.and_then(|at| Some((self.model.deployments.get(at.deployment)?, at.process)));
-            others.is_some_and(|(deployment, own)| {
-                deployment
-                    .processes
-                    .iter()
-                    .enumerate()
-                    .any(|(i, s)| i != own && s.instance.ports.iter().any(|p| p.publishes(port)))
-            })
-        };
-        let mut mounts =
-            broker.process.and_then(|at| self.model.process(at)).into_iter().flat_map(|s| &s.mounts);
-        let is_mounted = mounts.any(|mount| mount.beside().is_some_and(|file| is_file_of(client, file)));
-        is_mounted
-            || client.kind.scope().is_some()
-                && !urls.filter_map(|port| port.trim_end_matches('/').parse().ok()).any(is_of_another)
+        let process = broker.process.and_then(|at| self.model.process(at));
+        let mut mounts = process.into_iter().flat_map(|process| &process.mounts);
+        if mounts.any(|mount| mount.beside().is_some_and(|file| is_file_of(client, file))) {
+            return true;
+        }
+        client.kind.scope().is_some()
+            && !localhost_url_ports(client).any(|port| self.is_published_by_other_service(broker, port))
     }
 
-    /// May an unclaimed address be reported? Not for a client's file next to containers, which may be meant for any cluster, nor for a
-    /// program with several bootstrap settings, which may use clusters outside these files.
-    fn may_judge(&self, client: &Client) -> bool {
-        let containers = self.nodes().any(|n| n.process.is_some());
-        self.all_known() && client.bootstrap.len() == 1 && !(client.process.is_none() && containers)
+    /// Whether another service in the broker's project publishes the host port `port`.
+    fn is_published_by_other_service(&self, broker: &Node, port: u16) -> bool {
+        let Some(at) = broker.process else { return false };
+        let Some(deployment) = self.model.deployments.get(at.deployment) else { return false };
+        deployment.processes.iter().enumerate().any(|(index, process)| {
+            index != at.process && process.instance.ports.iter().any(|mapping| mapping.publishes(port))
+        })
     }
 
-    /// A machine with a name also has an IP address, and a short name. The files show neither.
+    /// Whether an address of this client that no node claims may be reported.
+    ///
+    /// A client's file next to containers may be meant for any cluster. A client with several bootstrap settings may use clusters
+    /// outside these files.
+    fn may_report_unclaimed(&self, client: &Client) -> bool {
+        let has_containers = self.nodes().any(|node| node.process.is_some());
+        self.are_all_brokers_located()
+            && client.bootstrap.len() == 1
+            && !(client.process.is_none() && has_containers)
+    }
+
+    /// Whether `host` may be the IP address or the short name of a broker's machine, of which the files only show the full name.
     fn may_be_called(&self, node: &'m Node, host: &str) -> bool {
         let AddressTarget::Broker(answer) = self.published(node) else { return false };
         if node.process.is_some() || answer.listener.host().is_some_and(address::is_loopback) {
@@ -279,45 +316,58 @@ impl<'m> Search<'m> {
         names.any(|name| name.split_once('.').is_some_and(|(short, _)| short.eq_ignore_ascii_case(host)))
     }
 
-    /// Are the addresses of all brokers known, so that an unclaimed address certainly leads to none of them?
-    fn all_known(&self) -> bool {
-        let mut brokers = self.nodes().filter(|n| n.is_broker()).peekable();
+    /// Whether the cluster has brokers, and each of them advertises a known address that other machines can use.
+    fn are_all_brokers_located(&self) -> bool {
+        let mut brokers = self.nodes().filter(|node| node.is_broker()).peekable();
         brokers.peek().is_some() && brokers.all(Node::says_where_it_is)
     }
 
-    /// The port of the node's host, seen from outside.
+    /// What answers on the port of the node's host, seen from outside.
     fn published(&self, node: &'m Node) -> AddressTarget<'m> {
         WantedRole::Broker.on_host_port(self.model, node, self.port)
     }
 }
 
-/// Are the files collected by machine, those of the node in a folder with the name `host`, and those of the client in another one?
-/// Or does a client in another folder ask a broker outside of containers by its IP address?
+/// Whether the folder layout shows that the client runs on a different machine than the `nodes` at `host`.
 fn is_on_another_machine(client: Option<&Client>, nodes: &[&Node], host: &str) -> bool {
     let Some(client) = client else { return false };
 
     let short = if address::is_ip(host) { host } else { host.split('.').next().unwrap_or(host) };
     let is_named = |part: &str| part.eq_ignore_ascii_case(host) || part.eq_ignore_ascii_case(short);
-    let is_there = |name: &str| path::parent(name).split('/').any(is_named);
-    let is_in_other_folder = client.name.contains('/') && !is_there(&client.name);
-    if host.contains('.') && is_in_other_folder && nodes.iter().all(|node| is_there(&node.name)) {
+    let is_in_folder_of_host = |name: &str| path::parent(name).split('/').any(is_named);
+    let is_in_other_folder = client.name.contains('/') && !is_in_folder_of_host(&client.name);
+    // The files were collected by machine: the nodes are in a folder that is named after `host`, and the client is not.
+    if host.contains('.') && is_in_other_folder && nodes.iter().all(|node| is_in_folder_of_host(&node.name)) {
         return true;
     }
 
+    // A client in another folder addresses brokers outside containers by IP address.
     address::is_ip(host)
         && !address::stays_on_machine(host)
-        && nodes.iter().all(|n| n.process.is_none() && n.folder != client.folder)
+        && nodes.iter().all(|node| node.process.is_none() && node.folder != client.folder)
 }
 
-/// A dead end is unknown if the client's file may be meant for another place.
-fn certain(route: AddressTarget<'_>) -> AddressTarget<'_> {
+fn has_single_bootstrap_server(client: &Client) -> bool {
+    matches!(client.bootstrap.as_slice(), [(_, value)] if !value.as_str().contains(','))
+}
+
+/// The ports in the client's settings of the form `http://localhost:PORT`.
+fn localhost_url_ports(client: &Client) -> impl Iterator<Item = u16> {
+    client.settings.iter().filter_map(|setting| {
+        let port = setting.value.as_str().trim().strip_prefix("http://localhost:")?;
+        port.trim_end_matches('/').parse().ok()
+    })
+}
+
+/// Turns a dead end into `Unknown`, for a client whose file may be meant for another location.
+fn dead_end_as_unknown(route: AddressTarget<'_>) -> AddressTarget<'_> {
     match route {
         AddressTarget::NoListener(_) | AddressTarget::Nobody => AddressTarget::Unknown,
         route => route,
     }
 }
 
-/// Is this the file after which the client is named?
+/// Whether the client is named after `file`.
 fn is_file_of(client: &Client, file: &str) -> bool {
     let name = path::file_name(file);
     path::parent(file) == client.folder

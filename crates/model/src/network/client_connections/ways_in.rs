@@ -1,4 +1,4 @@
-//! How others get to a node: by the name of its workload, or through a port that is open to the outside.
+//! How clients can reach a node: by the name of its workload, or through a port that is open to the outside.
 
 use crate::{Model, Node};
 use kraftlint_reading::text::Text;
@@ -7,14 +7,14 @@ use kraftlint_reading::text::Text;
 pub struct WayIn<'m> {
     /// The published port, or the port of a public Service.
     pub place: &'m Text,
-    /// A host that leads there, if the files show one.
+    /// The host at which the port is open, if the files show one.
     pub host: Option<&'static str>,
     /// The port on the outside.
     pub port: String,
 }
 
 impl Model {
-    /// The first way from outside to `port` of the node's container.
+    /// The first published port or public Service that leads to `port` of the node's container.
     pub fn way_in(&self, node: &Node, port: u16) -> Option<WayIn<'_>> {
         let published = &self.process_of(node)?.instance.ports;
         if let Some(entry) =

@@ -7,12 +7,12 @@ use crate::Model;
 use crate::kafka::node::Node;
 use crate::network::stack::NetworkStack;
 
-/// A rule that keeps one node from a port of another, or may do so.
+/// A firewall rule that blocks a connection between two nodes, or may block it.
 #[derive(Debug, Clone, Copy)]
 pub struct FirewallBlock<'m> {
-    /// The rule that decides.
+    /// The blocking rule, or an earlier rule that may allow the connection.
     pub rule: &'m FirewallRule,
-    /// The firewall that has it.
+    /// The firewall that contains `rule`.
     pub firewall: &'m Firewall,
     /// The address of the node that connects, if it is known.
     pub caller: Option<Ipv4Addr>,
@@ -20,37 +20,42 @@ pub struct FirewallBlock<'m> {
 }
 
 impl FirewallBlock<'_> {
-    /// Do the files show that the connection fails?
+    /// Whether the files prove that the connection fails.
     pub fn is_certain(&self) -> bool {
         self.is_certain
     }
 }
 
 impl Model {
-    /// What stands in the way when `from` connects to `port` on the machine of `to`.
+    /// Returns the rule that blocks, or may block, a connection from `from` to `port` on the machine of `to`.
     pub fn firewall_between<'m>(
         &'m self,
         from: &'m Node,
         to: &'m Node,
         port: u16,
     ) -> Option<FirewallBlock<'m>> {
-        let (at_start, at_end) = (self.firewalls_of(from), self.firewalls_of(to));
-        if at_start.is_empty() && at_end.is_empty() || !is_remote(to, from) && !self.is_on_unlisted_hosts(to)
+        let (caller_firewalls, target_firewalls) = (self.firewalls_of(from), self.firewalls_of(to));
+        if caller_firewalls.is_empty() && target_firewalls.is_empty()
+            || !is_remote(to, from) && !self.is_on_unlisted_hosts(to)
         {
             return None;
         }
 
-        let target = address(to, None);
-        let connection = Connection { caller: address(from, target.known()), target, port };
-        let incoming = at_end.iter().filter_map(|firewall| connection.wall(firewall, &firewall.incoming));
-        let outgoing = at_start.iter().filter_map(|firewall| connection.wall(firewall, &firewall.outgoing));
+        let target = node_address(to, None);
+        let connection = Connection { caller: node_address(from, target.known()), target, port };
+        let incoming = target_firewalls
+            .iter()
+            .filter_map(|firewall| connection.blocked_by(firewall, &firewall.incoming));
+        let outgoing = caller_firewalls
+            .iter()
+            .filter_map(|firewall| connection.blocked_by(firewall, &firewall.outgoing));
 
-        // KL240 is about the machine of the controller, so that of the caller only raises a doubt.
-        let doubts = outgoing.map(|wall| FirewallBlock { is_certain: false, ..wall });
-        let mut wall = incoming.chain(doubts).min_by_key(|wall| !wall.is_certain)?;
+        // KL240 is about the controller's machine, so a block by the caller's firewall is never reported as certain.
+        let possible_blocks = outgoing.map(|block| FirewallBlock { is_certain: false, ..block });
+        let mut block = incoming.chain(possible_blocks).min_by_key(|block| !block.is_certain)?;
         // If nothing here opens a port for Kafka, the missing inventory probably does.
-        wall.is_certain &= !self.is_on_unlisted_hosts(to) || opens_a_port(wall.firewall, to);
-        Some(wall)
+        block.is_certain &= !self.is_on_unlisted_hosts(to) || opens_kafka_port(block.firewall, to);
+        Some(block)
     }
 
     /// The firewalls that connections between this node and other machines must pass.
@@ -68,12 +73,13 @@ impl Model {
     }
 }
 
-/// Does it open Kafka's usual port, or one of the node's?
-fn opens_a_port(firewall: &Firewall, node: &Node) -> bool {
+/// Whether the firewall has a rule that allows incoming connections to 9092 or to one of the node's listener ports.
+fn opens_kafka_port(firewall: &Firewall, node: &Node) -> bool {
     let mut ports = node.listener_ports().into_iter().chain([9092]);
     ports.any(|port| firewall.incoming.iter().any(|rule| rule.allows() && rule.ports.contains(&port)))
 }
 
+/// Whether the files show that connections from `peer` to `node` cross from one machine to another.
 fn is_remote(node: &Node, peer: &Node) -> bool {
     match (&node.host, &peer.host) {
         (Some(own), Some(other)) => own.machine != other.machine,
@@ -89,35 +95,38 @@ struct Connection {
 }
 
 impl Connection {
-    fn wall<'m>(&self, firewall: &'m Firewall, rules: &'m [FirewallRule]) -> Option<FirewallBlock<'m>> {
-        let wall =
+    /// Evaluates `rules` in order, and returns the block that they cause or may cause.
+    fn blocked_by<'m>(&self, firewall: &'m Firewall, rules: &'m [FirewallRule]) -> Option<FirewallBlock<'m>> {
+        let block =
             |rule, is_certain| FirewallBlock { rule, firewall, caller: self.caller.known(), is_certain };
 
         let (mut may_allow, mut may_block) = (None, None);
         for rule in rules {
-            match (self.fit(rule), rule.allows()) {
-                (Fit::No, _) => {}
-                (Fit::Perhaps, true) => may_allow = may_allow.or(Some(rule)),
-                (Fit::Perhaps, false) => may_block = may_block.or(Some(rule)),
-                (Fit::Yes, true) => break,
-                (Fit::Yes, false) => return Some(wall(may_allow.unwrap_or(rule), may_allow.is_none())),
+            match (self.matches(rule), rule.allows()) {
+                (RuleMatch::No, _) => {}
+                (RuleMatch::Perhaps, true) => may_allow = may_allow.or(Some(rule)),
+                (RuleMatch::Perhaps, false) => may_block = may_block.or(Some(rule)),
+                (RuleMatch::Yes, true) => break,
+                (RuleMatch::Yes, false) => {
+                    return Some(block(may_allow.unwrap_or(rule), may_allow.is_none()));
+                }
             }
         }
-        may_block.map(|rule| wall(rule, false))
+        may_block.map(|rule| block(rule, false))
     }
 
-    fn fit(&self, rule: &FirewallRule) -> Fit {
+    fn matches(&self, rule: &FirewallRule) -> RuleMatch {
         if !rule.ports.contains(&self.port) {
-            return Fit::No;
+            return RuleMatch::No;
         }
-        let at_best = if rule.is_certain { Fit::Yes } else { Fit::Perhaps };
-        at_best.min(self.caller.fit(&rule.callers, rule)).min(self.target.fit(&rule.targets, rule))
+        let at_best = if rule.is_certain { RuleMatch::Yes } else { RuleMatch::Perhaps };
+        at_best.min(self.caller.matches(&rule.callers, rule)).min(self.target.matches(&rule.targets, rule))
     }
 }
 
-/// Does a rule apply to a connection?
+/// Whether a rule applies to a connection. The variants are ordered, so that `min` combines several conditions.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Fit {
+enum RuleMatch {
     No,
     Perhaps,
     Yes,
@@ -127,7 +136,7 @@ enum Fit {
 #[derive(Clone, Copy)]
 enum Address {
     Known(Ipv4Addr),
-    /// Its machine has this one, but may have another for Kafka. It is enough to pass a firewall, but proves no fault.
+    /// The node's machine has this address, but may use another one for Kafka. This can match an allow rule, but never proves a block.
     Likely(Ipv4Addr),
     Unknown,
 }
@@ -140,38 +149,39 @@ impl Address {
         }
     }
 
-    fn fit(self, network: &AddressRange, rule: &FirewallRule) -> Fit {
-        let Some(network) = network else { return Fit::Yes };
+    fn matches(self, network: &AddressRange, rule: &FirewallRule) -> RuleMatch {
+        let Some(network) = network else { return RuleMatch::Yes };
         match self {
-            Address::Known(address) if network.contains(&address) => Fit::Yes,
-            Address::Known(_) => Fit::No,
-            Address::Likely(address) if rule.allows() && network.contains(&address) => Fit::Yes,
-            Address::Likely(address) if !rule.allows() && !network.contains(&address) => Fit::No,
-            Address::Likely(_) | Address::Unknown => Fit::Perhaps,
+            Address::Known(address) if network.contains(&address) => RuleMatch::Yes,
+            Address::Known(_) => RuleMatch::No,
+            Address::Likely(address) if rule.allows() && network.contains(&address) => RuleMatch::Yes,
+            Address::Likely(address) if !rule.allows() && !network.contains(&address) => RuleMatch::No,
+            Address::Likely(_) | Address::Unknown => RuleMatch::Perhaps,
         }
     }
 }
 
-/// A node that is not a voter calls from the address that is nearest to its `peer`.
-fn address(node: &Node, peer: Option<Ipv4Addr>) -> Address {
+/// Returns the node's IP address in the voter list, or else its address with the longest common prefix with `peer`.
+fn node_address(node: &Node, peer: Option<Ipv4Addr>) -> Address {
     let as_voter = node.voters().and_then(|(_, voters)| voters.get(node.id()?)?.host());
-    if let Some(address) = as_voter.and_then(of_machine) {
+    if let Some(address) = as_voter.and_then(machine_address) {
         return Address::Known(address);
     }
 
     let distance = |own: &Ipv4Addr| peer.map_or(u32::MAX, |peer| own.to_bits() ^ peer.to_bits());
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
-    let managed_at = node.host.as_ref().and_then(|host| host.address.as_deref());
-    let hosts = listeners.filter_map(|listener| listener.host()).chain(managed_at);
+    let inventory_address = node.host.as_ref().and_then(|host| host.address.as_deref());
+    let hosts = listeners.filter_map(|listener| listener.host()).chain(inventory_address);
 
     // An address outside the peer's /16 network may be a public one, or only be for clients.
-    match hosts.filter_map(of_machine).min_by_key(distance) {
+    match hosts.filter_map(machine_address).min_by_key(distance) {
         Some(address) if distance(&address).leading_zeros() >= 16 => Address::Known(address),
         Some(address) => Address::Likely(address),
         None => Address::Unknown,
     }
 }
 
-fn of_machine(host: &str) -> Option<Ipv4Addr> {
+/// Parses `host` as an IPv4 address, unless it is a loopback address or `0.0.0.0`.
+fn machine_address(host: &str) -> Option<Ipv4Addr> {
     host.parse().ok().filter(|address: &Ipv4Addr| !address.is_loopback() && !address.is_unspecified())
 }

@@ -8,66 +8,63 @@ use kraftlint_reading::source::Span;
 /// The program that manages a firewall.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FirewallManager {
-    /// That of Ubuntu and Debian.
+    /// ufw, as used on Ubuntu and Debian.
     Ufw,
-    /// That of Red Hat and SUSE.
+    /// firewalld, as used on Red Hat and SUSE.
     Firewalld,
 }
 
-/// A firewall that is turned on. In each list, the first rule that fits decides.
+/// An enabled firewall. In each list, the first matching rule applies.
 #[derive(Debug, Clone)]
 pub struct Firewall {
-    /// Its program.
     pub manager: FirewallManager,
-    /// The rules for connections to its machine. The default policy comes last.
+    /// The rules for incoming connections. The default policy comes last.
     pub incoming: Vec<FirewallRule>,
-    /// The rules for connections from its machine. Those that fit none get through.
+    /// The rules for outgoing connections. A connection that matches no rule is allowed.
     pub outgoing: Vec<FirewallRule>,
 }
 
-/// A network. `None` means all addresses.
+/// A range of IPv4 addresses. `None` means all addresses.
 pub type AddressRange = Option<RangeInclusive<Ipv4Addr>>;
 
-/// One rule.
+/// A firewall rule, which applies to the connections that match its ports and addresses.
 #[derive(Debug, Clone)]
 pub struct FirewallRule {
-    /// The ports that it is for.
+    /// The destination ports.
     pub ports: RangeInclusive<u16>,
-    /// Where a connection must come from.
+    /// The source addresses.
     pub callers: AddressRange,
-    /// Where a connection must go to.
+    /// The destination addresses.
     pub targets: AddressRange,
-    /// What it does.
     pub action: FirewallAction,
-    /// False if it also depends on something that is not in the files, such as a variable or a network interface.
+    /// `false` if the rule also depends on something that is not in the files, such as a variable or a network interface.
     pub is_certain: bool,
-    /// Its task or command.
+    /// The task or command that defines the rule.
     pub place: Span,
 }
 
 /// What a rule does to a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FirewallAction {
-    /// Lets it through.
     Allow,
-    /// Blocks it.
+    /// Blocks the connection with an explicit rule.
     Deny,
-    /// Blocks it as the default policy.
+    /// Blocks the connection by the default policy.
     DenyRest,
-    /// Was meant to let it through. Such a rule comes just before `DenyRest`, and explains it.
+    /// Was meant to allow the connection, but has no effect. Such a rule comes just before `DenyRest`, and explains the block.
     Lost(IneffectiveRuleReason),
 }
 
 /// Why a rule does not open its port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IneffectiveRuleReason {
-    /// The program refuses the command.
+    /// ufw or firewalld rejects the command.
     Refused,
-    /// The rule names the port of the caller.
+    /// The rule matches the source port instead of the destination port.
     SourcePort,
-    /// A later command removes it. The rule has the place of that command.
+    /// A later command removes the rule. [`FirewallRule::place`] is the location of that command.
     Removed,
-    /// firewalld has not loaded it, or has dropped it.
+    /// firewalld has not loaded the rule, or has dropped it.
     Inactive,
 }
 
@@ -77,12 +74,11 @@ impl FirewallRule {
         FirewallRule { ports: 0..=u16::MAX, callers: None, targets: None, action, is_certain: true, place }
     }
 
-    /// The same rule, if it may not apply.
+    /// Returns a copy of the rule that is marked as possibly not applying.
     pub fn uncertain(&self) -> FirewallRule {
         FirewallRule { is_certain: false, ..self.clone() }
     }
 
-    /// Does it let connections through?
     pub fn allows(&self) -> bool {
         self.action == FirewallAction::Allow
     }

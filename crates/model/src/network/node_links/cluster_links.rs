@@ -1,4 +1,4 @@
-//! Finds the links of a cluster, and the node that each address means.
+//! Finds the links of a cluster, and the node that each address refers to.
 
 use super::members::LinkMembers;
 use super::reachability::LinkTracer;
@@ -41,33 +41,34 @@ impl<'m> ClusterLinks<'m> {
         self.listed.iter().chain(&self.to_controllers)
     }
 
-    /// The entries in the list of one node.
+    /// The links for the voters or bootstrap servers that `node` lists.
     pub fn listed_on(&self, node: &Node) -> &[NodeLink<'m>] {
         let start = self.listed.partition_point(|link| link.from.at < node.at);
         let end = self.listed.partition_point(|link| link.from.at <= node.at);
         self.listed.get(start..end).unwrap_or_default()
     }
 
-    /// How the other brokers reach this one.
+    /// The link by which the other brokers reach `node`.
     pub fn to_broker(&self, node: &Node) -> Option<&NodeLink<'m>> {
         let at = self.to_brokers.binary_search_by_key(&Some(node.at), |link| link.to.map(|to| to.at));
         self.to_brokers.get(at.ok()?)
     }
 }
 
+/// Returns a link for each of the `entries` of each node that connects to controllers.
 fn listed<'m>(
     members: &LinkMembers<'m>,
     entries: impl Fn(&'m Node) -> Vec<LinkAddress<'m>>,
 ) -> Vec<NodeLink<'m>> {
     let mut links = Vec::new();
-    let mut searches = Searches::default();
+    let mut cache = SearchCache::default();
 
     for &from in members.nodes.iter().filter(|node| node.needs_controllers()) {
         let list = entries(from);
         for asked in &list {
             let entry = Entry { members, from, asked, list: &list };
-            let IntendedNode { to, is_identified } = entry.meant(&mut searches);
-            let way = to.map_or(LinkOutcome::Unknown(UnknownRoute::Node), |to| entry.way(to));
+            let IntendedNode { to, is_identified } = entry.intended_node(&mut cache);
+            let way = to.map_or(LinkOutcome::Unknown(UnknownRoute::Node), |to| entry.trace(to));
             links.push(NodeLink { from, asked: *asked, to, is_identified, way });
         }
     }
@@ -89,7 +90,7 @@ fn to_controllers<'m>(members: &LinkMembers<'m>) -> Vec<NodeLink<'m>> {
         .collect()
 }
 
-/// A list with nothing but `localhost` does not say how other projects reach a container.
+/// Whether the node's voter list shows how other nodes reach it. For a container, `localhost` does not tell other projects that.
 fn is_listed(members: &LinkMembers<'_>, node: &Node) -> bool {
     let Some((_, voters)) = node.voters() else { return false };
     if members.is_one_deployment || node.stack != NetworkStack::Container {
@@ -98,6 +99,7 @@ fn is_listed(members: &LinkMembers<'_>, node: &Node) -> bool {
     voters.iter().any(|voter| !voter.host().is_some_and(address::is_loopback))
 }
 
+/// The advertised address of the node's first controller listener, or else the address that it binds to.
 fn controller_address(node: &Node) -> Option<LinkAddress<'_>> {
     let opened = *node.controller_listeners()?.first()?;
     if let Some((setting, advertised)) = node.advertised()
@@ -120,7 +122,7 @@ fn broker_address(node: &Node) -> Option<LinkAddress<'_>> {
     Some(LinkAddress::advertised(AddressSource::Broker, advertised.setting, advertised.listener))
 }
 
-/// All nodes are sent to the same address, so one that runs elsewhere stands for them.
+/// Traces an address that `to` advertises. All nodes use the same address, so one node in another network stack represents them.
 fn from_peer<'m>(
     members: &LinkMembers<'m>,
     peers: &PeerIndex<'m>,
@@ -141,17 +143,17 @@ fn from_peer<'m>(
     }
 }
 
-/// The node that an entry means; see [`NodeLink`].
+/// The node that an entry refers to. The fields are those of [`NodeLink`].
 #[derive(Clone, Copy)]
 struct IntendedNode<'m> {
     to: Option<&'m Node>,
     is_identified: bool,
 }
 
-/// A search among many nodes gives the same for all that list an entry, so it is kept by the entry's text.
-type Searches<'m> = HashMap<&'m str, IntendedNode<'m>>;
+/// Search results, by the text of the entry. A search among many nodes gives the same result for each node that lists the entry.
+type SearchCache<'m> = HashMap<&'m str, IntendedNode<'m>>;
 
-/// An entry in the list of one node.
+/// An entry in the list of controllers of the node `from`.
 struct Entry<'e, 'm> {
     members: &'e LinkMembers<'m>,
     from: &'m Node,
@@ -160,38 +162,39 @@ struct Entry<'e, 'm> {
 }
 
 impl<'m> Entry<'_, 'm> {
-    fn way(&self, to: &'m Node) -> LinkOutcome<'m> {
+    fn trace(&self, to: &'m Node) -> LinkOutcome<'m> {
         LinkTracer::follow(self.members, self.from, self.asked, to)
     }
 
-    fn meant(&self, searches: &mut Searches<'m>) -> IntendedNode<'m> {
+    fn intended_node(&self, cache: &mut SearchCache<'m>) -> IntendedNode<'m> {
         let with_id = self.asked.id.map_or(&[][..], |id| self.members.with_id(Some(id)));
-        let near = match with_id {
+        let direct_match = match with_id {
             [] => self.by_name(),
             [only] => Some(*only),
-            // They are alternatives, or one of them has a wrong id.
+            // Several nodes with this id are alternatives, or one of them has a wrong id.
             _ => self.by_name().filter(|node| node.id() == self.asked.id),
         };
-        if near.is_some() {
-            return IntendedNode { to: near, is_identified: true };
+        if direct_match.is_some() {
+            return IntendedNode { to: direct_match, is_identified: true };
         }
 
-        let known = *searches.entry(self.asked.entry.as_str()).or_insert_with(|| self.search(with_id));
-        match known.to {
+        let cached = *cache.entry(self.asked.entry.as_str()).or_insert_with(|| self.search(with_id));
+        match cached.to {
             Some(to) if !self.members.model.together(self.from, to) => self.search(with_id),
-            _ => known,
+            _ => cached,
         }
     }
 
+    /// Searches the cluster by machine, then among the controllers `with_id` of the entry, and finally by port.
     fn search(&self, with_id: &[&'m Node]) -> IntendedNode<'m> {
-        let there = self.by_machine().filter(|node| with_id.is_empty() || node.id() == self.asked.id);
-        match there.or_else(|| self.best(with_id.iter().copied())) {
+        let on_machine = self.by_machine().filter(|node| with_id.is_empty() || node.id() == self.asked.id);
+        match on_machine.or_else(|| self.best(with_id.iter().copied())) {
             Some(node) => IntendedNode { to: Some(node), is_identified: true },
             None => IntendedNode { to: self.by_port(), is_identified: false },
         }
     }
 
-    /// For a host that depends on who asks: the name of a container, or `localhost`.
+    /// Finds the node by a host whose meaning depends on the caller: a container name, or `localhost`.
     fn by_name(&self) -> Option<&'m Node> {
         let Entry { members, from, asked, .. } = *self;
         let host = asked.host()?;
@@ -207,6 +210,7 @@ impl<'m> Entry<'_, 'm> {
         }
     }
 
+    /// Finds the node among the members of the cluster that claim the entry's host.
     fn by_machine(&self) -> Option<&'m Node> {
         let members = self.members;
         let ResolvedHost::Outside(host) = members.model.resolve(self.from, self.asked.host()?) else {
@@ -217,38 +221,38 @@ impl<'m> Entry<'_, 'm> {
         )
     }
 
-    /// Which of the nodes on one machine is meant. Perhaps none, because a node need not name its machine.
+    /// Picks the intended node among the `nodes` on one machine. There may be none, because a node need not name its machine.
     fn on_machine(&self, nodes: impl Iterator<Item = &'m Node>) -> Option<&'m Node> {
         let found = self.best(nodes)?;
-        let is_meant = match self.way(found) {
+        let is_intended = match self.trace(found) {
             LinkOutcome::Reaches(..)
             | LinkOutcome::Blocked(LinkBarrier::WrongPort { listener: Some(_), .. }) => true,
             _ => found.may_be_controller() && (!self.is_on_shared_machine() || !self.has_other_entry(found)),
         };
-        is_meant.then_some(found)
+        is_intended.then_some(found)
     }
 
-    /// Neither id nor host shows which controller is meant.
+    /// Picks a controller by its port, when neither the id nor the host identifies one.
     fn by_port(&self) -> Option<&'m Node> {
         let members = self.members;
         let candidates = if self.asked.id.is_some() { members.with_id(None) } else { &members.controllers };
         let best = self.best(candidates.iter().copied())?;
 
-        // With one port for all, each of them needs it.
+        // If all entries have the same port, each controller must accept it, so pick the one with the worst outcome.
         let has_one_port = self.list.iter().all(|other| other.port() == self.asked.port());
         if has_one_port && self.list.len() >= members.controllers.len() {
-            return candidates.iter().copied().min_by_key(|node| std::cmp::Reverse(rank(&self.way(node))));
+            return candidates.iter().copied().min_by_key(|node| std::cmp::Reverse(rank(&self.trace(node))));
         }
 
-        let are_all_here = members.controllers.len() >= self.list.len() || best.is_for_each_voter();
-        (are_all_here || !matches!(self.way(best), LinkOutcome::Blocked(_))).then_some(best)
+        let are_all_in_files = members.controllers.len() >= self.list.len() || best.is_for_each_voter();
+        (are_all_in_files || !matches!(self.trace(best), LinkOutcome::Blocked(_))).then_some(best)
     }
 
-    /// The node to which the connection gets furthest. Of those that it misses, one that no other entry leads to.
+    /// The candidate to which the connection gets furthest. Ties go to a controller, and then to a node that no other entry refers to.
     fn best(&self, candidates: impl Iterator<Item = &'m Node>) -> Option<&'m Node> {
         let mut missed = Vec::new();
         for node in candidates.filter(|node| self.members.model.together(self.from, node)) {
-            match self.way(node) {
+            match self.trace(node) {
                 LinkOutcome::Reaches(..) => return Some(node),
                 way => missed.push((node, rank(&way))),
             }
@@ -259,10 +263,12 @@ impl<'m> Entry<'_, 'm> {
         best.map(|(node, _)| node)
     }
 
+    /// Whether another entry in the list has the same host.
     fn is_on_shared_machine(&self) -> bool {
         self.list.iter().filter(|other| other.host() == self.asked.host()).count() > 1
     }
 
+    /// Whether the node's id, or else its controller port, suggests that it belongs to another entry.
     fn has_other_entry(&self, node: &Node) -> bool {
         if self.asked.id.is_some() && node.id().is_some() {
             return node.id() != self.asked.id;
@@ -278,7 +284,7 @@ impl<'m> Entry<'_, 'm> {
     }
 }
 
-/// The lower it is, the further a connection gets.
+/// Ranks an outcome by how far the connection gets. A lower rank means that it gets further.
 fn rank(way: &LinkOutcome<'_>) -> u8 {
     match way {
         LinkOutcome::Reaches(..) => 0,

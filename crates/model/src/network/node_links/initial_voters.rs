@@ -1,4 +1,4 @@
-//! The links along which the first voters of a dynamic quorum ask each other for their votes.
+//! The addresses in `--initial-controllers`, at which the first voters of a dynamic quorum reach each other.
 
 use super::{AddressSource, LinkAddress};
 use crate::Node;
@@ -13,19 +13,19 @@ impl Node {
     }
 }
 
-/// The `--initial-controllers` of a controller. With several lists, the files do not say which one counts.
+/// The `--initial-controllers` of a controller in a dynamic quorum. Returns `None` if the commands have different lists.
 fn list<'m>(node: &Node, formats: impl IntoIterator<Item = &'m FormatCall>) -> Option<&'m Text> {
     let mut lists = formats.into_iter().filter_map(|format| format.initial_controllers.as_ref());
     let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
     (node.is_controller() && node.has_static_voters() == Some(false)).then_some(list)
 }
 
-/// Its entries, as voters. `None` if an id or an address is unknown; the ids of directories often are.
+/// The node's `--initial-controllers`, as voters. Returns `None` if a node id or an address is unknown. Directory ids may be unknown.
 pub fn entries(node: &Node) -> Option<Vec<LinkAddress<'_>>> {
     entries_in(node, node.likely_formats())
 }
 
-/// The same if these commands format the node.
+/// Like [`entries`], but assumes that the commands `formats` format the node.
 pub fn entries_in<'m>(
     node: &'m Node,
     formats: impl IntoIterator<Item = &'m FormatCall>,
@@ -33,18 +33,18 @@ pub fn entries_in<'m>(
     let list = list(node, formats)?;
     let (setting, _) = node.controller_names()?;
 
-    let mut all = Vec::new();
-    for one in storage_tool::initial_controllers(list.slice()).ok()? {
-        one.address?;
-        let (_, rest) = one.entry.split_once(b'@')?;
+    let mut entries = Vec::new();
+    for controller in storage_tool::initial_controllers(list.slice()).ok()? {
+        controller.address?;
+        let (_, rest) = controller.entry.split_once(b'@')?;
         let address = address::host_port(rest.rsplit_once(b':')?.0)?;
-        all.push(LinkAddress {
+        entries.push(LinkAddress {
             source: AddressSource::Voter,
             setting,
-            entry: one.entry,
-            id: Some(one.id?),
+            entry: controller.entry,
+            id: Some(controller.id?),
             address,
         });
     }
-    Some(all)
+    Some(entries)
 }

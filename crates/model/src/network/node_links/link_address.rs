@@ -8,31 +8,29 @@ use kraftlint_knowledge::kafka::setting::Setting;
 use kraftlint_knowledge::kafka::voter::{self, BootstrapServer};
 use kraftlint_reading::text::Slice;
 
-/// Where a node has an address from.
+/// Where a node gets an address from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum AddressSource {
-    /// Its `controller.quorum.voters`.
+    /// An entry in `controller.quorum.voters` or `--initial-controllers`.
     Voter,
-    /// Its `controller.quorum.bootstrap.servers`.
+    /// An entry in `controller.quorum.bootstrap.servers`.
     BootstrapServer,
-    /// A controller of a dynamic quorum advertises it.
+    /// The controller listener of a controller that is in no readable voter list, as in a dynamic quorum.
     Controller,
-    /// A broker advertises it for the listener between brokers.
+    /// The advertised address of a broker's inter-broker listener.
     Broker,
 }
 
 /// An address that a node connects to.
 #[derive(Clone, Copy)]
 pub struct LinkAddress<'m> {
-    /// What kind of address it is.
     pub source: AddressSource,
-    /// The setting that has it.
+    /// The setting that contains the address. For `--initial-controllers`, this is `controller.listener.names`.
     pub setting: &'m Setting,
-    /// Its entry there.
+    /// The list entry that contains the address.
     pub entry: Slice<'m>,
     /// The id of a voter.
     pub id: Option<i32>,
-    /// Host and port.
     pub address: HostPort<'m>,
 }
 
@@ -64,7 +62,7 @@ pub fn all(node: &Node) -> Option<Vec<LinkAddress<'_>>> {
     (found.len() == written).then_some(found)
 }
 
-/// The entries of that list that can be read.
+/// The readable entries in the node's static voters, or else in its `controller.quorum.bootstrap.servers`.
 pub fn readable(node: &Node) -> Vec<LinkAddress<'_>> {
     let mut found = Vec::new();
     if let Some((setting, voters)) = node.voters()

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
-use std::net::Ipv4Addr;
 
+use super::host_comparison::{are_neighbours, are_same, differ, first_label};
 use super::{LinkBarrier, LinkOutcome, UnknownRoute, link_address};
 use crate::{Cluster, Model, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
@@ -11,19 +11,22 @@ use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_knowledge::kafka::voter::Voter;
 use kraftlint_reading::hash::HashMap;
 
+/// The nodes of a cluster, indexed for tracing the links between them.
 pub(super) struct LinkMembers<'m> {
     pub(super) model: &'m Model,
     pub(super) cluster: &'m Cluster,
     pub(super) nodes: Vec<&'m Node>,
-    /// Those that may be controllers.
+    /// The KRaft nodes that may be controllers.
     pub(super) controllers: Vec<&'m Node>,
+    /// The controllers, by node id.
     by_id: HashMap<Option<i32>, Vec<&'m Node>>,
     pub(super) is_one_deployment: bool,
-    /// They list controllers on other machines, whose files are not here.
+    /// Whether the cluster has controllers on other machines, whose files were not read.
     pub(super) has_unseen_machines: bool,
     by_port: OnceCell<HashMap<u16, Vec<&'m Node>>>,
-    /// By host in lower case.
+    /// The first voter with each host (lower case).
     voters_by_host: OnceCell<HashMap<Cow<'m, str>, Voter<'m>>>,
+    /// The number of controllers whose voter entry has one of their own addresses.
     voters_at_own_address: OnceCell<usize>,
 }
 
@@ -84,14 +87,16 @@ impl<'m> LinkMembers<'m> {
         self.cluster.nodes.binary_search(&node.at).is_ok()
     }
 
+    /// Whether the first controller lists more controllers on other machines than the nodes in the files can account for.
     fn lists_unseen_machines(&self) -> bool {
         let Some(node) = self.controllers.first() else { return false };
         let mut unseen = link_address::readable(node);
-        unseen.retain(|one| one.id.is_none() || self.with_id(one.id).is_empty());
-        unseen.retain(|one| one.host().is_some_and(|host| self.is_other_machine(node, host)));
+        unseen.retain(|entry| entry.id.is_none() || self.with_id(entry.id).is_empty());
+        unseen.retain(|entry| entry.host().is_some_and(|host| self.is_other_machine(node, host)));
         unseen.len() > self.with_id(None).len()
     }
 
+    /// Whether `host`, as used by `node`, is the address of another machine.
     fn is_other_machine(&self, node: &Node, host: &str) -> bool {
         let ResolvedHost::Outside(host) = self.model.resolve(node, host) else { return false };
         if !address::is_plain(&host) {
@@ -107,15 +112,15 @@ impl<'m> LinkMembers<'m> {
         owners.any(|owner| owner.project() != node.project()) && !self.model.is_of_other_setup(node, &host)
     }
 
-    /// What shows that the voter `node` is not at `host`, the address of a machine.
-    pub(super) fn is_elsewhere(&self, node: &'m Node, host: &str) -> Option<LinkOutcome<'m>> {
+    /// Returns an outcome if the addresses of the voter `node` suggest that it is not on the machine `host`.
+    pub(super) fn evidence_of_other_host(&self, node: &'m Node, host: &str) -> Option<LinkOutcome<'m>> {
         let mut bound = node.controller_listeners().unwrap_or_default();
         bound.retain(names_host);
         if bound.is_empty() && self.model.claims(node, host) {
             // A node that advertises nothing claims whatever its own voter says.
             return match node.advertised() {
                 Some(_) => None,
-                None => self.has_address_of_peer(node, host, &named_listeners(node)),
+                None => self.check_address_of_peer(node, host, &named_listeners(node)),
             };
         }
         let mut own = if bound.is_empty() { named_listeners(node) } else { bound };
@@ -123,8 +128,8 @@ impl<'m> LinkMembers<'m> {
             return None;
         }
 
-        // An address that it has copied does not show where it is.
-        own.retain(|listener| !self.is_shared(node, listener.host.as_str()));
+        // An address that another broker also advertises was probably copied, so it does not show where the node is.
+        own.retain(|listener| !self.is_advertised_by_other(node, listener.host.as_str()));
         for listener in &own {
             if let Some(voter) = self.voter_at(listener.host.as_str())
                 && voter.id != node.id()
@@ -136,24 +141,25 @@ impl<'m> LinkMembers<'m> {
         if let Some(process) = self.model.process_of(node) {
             own.retain(|listener| !process.is_called(listener.host.as_str()));
         }
-        self.has_address_of_peer(node, host, &own).or_else(|| self.has_other_address(node, host, &own))
+        self.check_address_of_peer(node, host, &own).or_else(|| self.check_other_address(node, host, &own))
     }
 
-    /// Is `host` the address of another node of the cluster?
-    fn has_address_of_peer(
+    /// Returns a blocked outcome if `host` belongs to another node of the cluster, and one of the `own` listeners has a similar address.
+    fn check_address_of_peer(
         &self,
         node: &'m Node,
         host: &str,
         own: &[Listener<'m>],
     ) -> Option<LinkOutcome<'m>> {
         let listener = own.iter().find(|listener| are_neighbours(listener.host.as_str(), host))?;
-        let mut there = self.model.claimed_by(self.cluster, host).into_iter();
-        let peer = there.find(|other| self.has(other) && other.id() != node.id() && is_at(other, host))?;
+        let mut claimants = self.model.claimed_by(self.cluster, host).into_iter();
+        let peer =
+            claimants.find(|other| self.has(other) && other.id() != node.id() && is_at(other, host))?;
         if is_at(node, host) {
             return None;
         }
 
-        // One machine may have two names, but has each port once.
+        // One machine may have two names, but two nodes on it cannot listen on the same port.
         let ports = node.listener_ports();
         let is_apart =
             node.process.is_none() && peer.listener_ports().iter().any(|port| ports.contains(port));
@@ -164,21 +170,28 @@ impl<'m> LinkMembers<'m> {
         }))
     }
 
-    /// The quorum may have a network of its own, so another address is only suspect if other voters do fit.
-    fn has_other_address(&self, node: &'m Node, host: &str, own: &[Listener<'m>]) -> Option<LinkOutcome<'m>> {
-        let fitting = *self.voters_at_own_address.get_or_init(|| {
+    /// Returns an outcome if the node has a different address than `host`, the address in its voter entry.
+    ///
+    /// The quorum may have its own network, so the difference is only suspicious if other voters match the addresses of their nodes.
+    fn check_other_address(
+        &self,
+        node: &'m Node,
+        host: &str,
+        own: &[Listener<'m>],
+    ) -> Option<LinkOutcome<'m>> {
+        let matching_voters = *self.voters_at_own_address.get_or_init(|| {
             self.controllers
                 .iter()
-                .filter(|one| host_as_voter(one).is_some_and(|host| is_at(one, host)))
+                .filter(|controller| host_as_voter(controller).is_some_and(|host| is_at(controller, host)))
                 .count()
         });
-        if fitting == 0 || is_at(node, host) || self.with_id(node.id()).len() > 1 {
+        if matching_voters == 0 || is_at(node, host) || self.with_id(node.id()).len() > 1 {
             return None;
         }
 
-        let is_odd_one = fitting > 1 && fitting + 1 >= self.controllers.len();
+        let is_only_mismatch = matching_voters > 1 && matching_voters + 1 >= self.controllers.len();
         match own.iter().find(|listener| are_neighbours(listener.host.as_str(), host)) {
-            Some(listener) if is_odd_one => {
+            Some(listener) if is_only_mismatch => {
                 Some(LinkOutcome::Blocked(LinkBarrier::AtOtherAddress(*listener)))
             }
             _ => Some(LinkOutcome::Unknown(UnknownRoute::SecondAddress(
@@ -200,11 +213,11 @@ impl<'m> LinkMembers<'m> {
         by_host.get(&*address::lower(host)).copied()
     }
 
-    /// Does another broker advertise the same address at `host`?
-    fn is_shared(&self, node: &Node, host: &str) -> bool {
+    /// Whether another broker advertises `host` with one of the ports that `node` advertises it with.
+    fn is_advertised_by_other(&self, node: &Node, host: &str) -> bool {
         let own = advertised_ports(node, host);
-        let mut there = self.model.claimed_by(self.cluster, &address::lower(host)).into_iter();
-        there
+        let mut claimants = self.model.claimed_by(self.cluster, &address::lower(host)).into_iter();
+        claimants
             .any(|other| other != node && advertised_ports(other, host).iter().any(|port| own.contains(port)))
     }
 }
@@ -212,9 +225,12 @@ impl<'m> LinkMembers<'m> {
 /// The ports that a broker advertises with this host.
 pub(super) fn advertised_ports(node: &Node, host: &str) -> Vec<u16> {
     let all = node.advertised_listeners().into_iter().map(|advertised| advertised.listener);
-    all.filter(|one| one.host.as_str().eq_ignore_ascii_case(host)).filter_map(|one| one.port()).collect()
+    all.filter(|listener| listener.host.as_str().eq_ignore_ascii_case(host))
+        .filter_map(|listener| listener.port())
+        .collect()
 }
 
+/// The host in the node's own entry in its voter list.
 fn host_as_voter(node: &Node) -> Option<&str> {
     node.voters()?.1.get(node.id()?)?.host()
 }
@@ -223,7 +239,7 @@ fn is_at(node: &Node, host: &str) -> bool {
     addresses(node).any(|own| are_same(own, host))
 }
 
-/// Those of its listeners, then those in its inventory.
+/// The hosts of the node's listeners, followed by its address and name in the inventory.
 fn addresses(node: &Node) -> impl Iterator<Item = &str> {
     let of_host = node.host.iter().flat_map(|host| host.address.iter().chain([&host.name]));
     named_listeners(node)
@@ -232,7 +248,7 @@ fn addresses(node: &Node) -> impl Iterator<Item = &str> {
         .chain(of_host.map(String::as_str))
 }
 
-/// The advertised ones first.
+/// The listeners whose host is known and is neither loopback nor a wildcard. Advertised listeners come first.
 fn named_listeners(node: &Node) -> Vec<Listener<'_>> {
     let all = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
     all.filter(names_host).collect()
@@ -240,39 +256,4 @@ fn named_listeners(node: &Node) -> Vec<Listener<'_>> {
 
 fn names_host(listener: &Listener<'_>) -> bool {
     listener.host().is_some_and(|host| !address::is_wildcard(host) && !address::is_loopback(host))
-}
-
-/// Are these two addresses of the same kind, but not the same? A name may stand for any IP address.
-pub(super) fn differ(one: &str, other: &str) -> bool {
-    let is_specific = |host| !address::is_wildcard(host) && !address::stays_on_machine(host);
-    is_specific(one)
-        && is_specific(other)
-        && !are_same(one, other)
-        && address::is_ip(one) == address::is_ip(other)
-}
-
-/// Are these two IP addresses of which neither can stand for the other? A cloud maps public addresses to private ones.
-pub(super) fn exclude_each_other(one: &str, other: &str) -> bool {
-    let (Ok(one), Ok(other)) = (one.parse::<Ipv4Addr>(), other.parse::<Ipv4Addr>()) else { return false };
-    one != other && one.is_private() == other.is_private()
-}
-
-/// Are these two addresses in one network, or two names in one domain? A machine seldom has both.
-fn are_neighbours(one: &str, other: &str) -> bool {
-    if !differ(one, other) {
-        return false;
-    }
-    match address::is_ip(one) {
-        true => one.split('.').take(2).eq(other.split('.').take(2)),
-        false => one.split('.').skip(1).eq(other.split('.').skip(1)),
-    }
-}
-
-/// A name may lack its domain.
-fn are_same(one: &str, other: &str) -> bool {
-    one == other || !address::is_ip(one) && first_label(one).eq_ignore_ascii_case(first_label(other))
-}
-
-pub(super) fn first_label(host: &str) -> &str {
-    host.split('.').next().unwrap_or(host)
 }

@@ -6,6 +6,7 @@
 //! The rules, the six checks, the verdict and `kraftlint graph` all read the same links.
 
 mod cluster_links;
+mod host_comparison;
 pub mod initial_voters;
 pub mod link_address;
 mod members;
@@ -23,23 +24,23 @@ pub use cluster_links::ClusterLinks;
 pub use link_address::{AddressSource, LinkAddress};
 pub use peers::PeerIndex;
 
-/// One node connects to one address.
+/// A connection from one node to one address.
 #[derive(Clone, Copy)]
 pub struct NodeLink<'m> {
-    /// The node that connects. For an advertised address, it stands for all of them.
+    /// The node that connects. For an advertised address, this node represents all nodes that connect to it.
     pub from: &'m Node,
-    /// The address.
+    /// The address that `from` connects to.
     pub asked: LinkAddress<'m>,
-    /// The node that is meant, if it is in the files.
+    /// The intended target, if it is in the files.
     pub to: Option<&'m Node>,
-    /// Its id or its address shows that `to` is meant. Otherwise it stands for any of the controllers.
+    /// Whether the id or the address identifies `to`. Otherwise `to` represents any of the controllers.
     pub is_identified: bool,
-    /// What happens.
+    /// Where the connection ends.
     pub way: LinkOutcome<'m>,
 }
 
 impl<'m> NodeLink<'m> {
-    /// What is in the way.
+    /// What blocks the connection, if it is blocked.
     pub fn barrier(&self) -> Option<LinkBarrier<'m>> {
         let LinkOutcome::Blocked(barrier) = self.way else { return None };
         Some(barrier)
@@ -49,15 +50,15 @@ impl<'m> NodeLink<'m> {
 /// Where a connection ends.
 #[derive(Clone, Copy)]
 pub enum LinkOutcome<'m> {
-    /// At this listener of the node that is meant, and through this published port if it needs one.
+    /// The connection reaches this listener of the intended node, through this port mapping if it needs one.
     Reaches(Listener<'m>, Option<&'m PortMapping>),
-    /// Before that.
+    /// The connection does not reach the intended listener.
     Blocked(LinkBarrier<'m>),
     /// The files do not say.
     Unknown(UnknownRoute<'m>),
 }
 
-/// What keeps a connection from its listener, in the order in which it meets them.
+/// What keeps a connection from reaching its listener. The variants are in the order in which a connection meets them.
 #[derive(Clone, Copy)]
 pub enum LinkBarrier<'m> {
     /// The address is `localhost`, and the node runs elsewhere.
@@ -66,13 +67,13 @@ pub enum LinkBarrier<'m> {
     UnknownName,
     /// The node only has this name on networks that the caller is not on.
     NoSharedNetwork,
-    /// The name is that of this other node.
+    /// The name belongs to this other node.
     OtherNode(&'m Node),
     /// The node is at the address of this other voter, as this listener shows.
     AtOtherVoter(Voter<'m>, Listener<'m>),
     /// The node has the address of this listener, and probably not the voter's as well.
     AtOtherAddress(Listener<'m>),
-    /// The firewall of its machine.
+    /// A firewall on the target's machine blocks the port.
     Firewall(FirewallBlock<'m>),
     /// The address is a machine's, and the container does not publish this port there over TCP.
     Unpublished,
@@ -80,9 +81,9 @@ pub enum LinkBarrier<'m> {
     PublishedElsewhere(&'m PortMapping),
     /// The port leads into the node, but not to the right listener.
     WrongPort {
-        /// The entry that publishes it, and the port of the container.
+        /// The mapping that publishes the port, and the container port that it leads to.
         through: Option<(&'m PortMapping, u16)>,
-        /// The listener that is there instead.
+        /// The listener that has the port instead, if any.
         listener: Option<Listener<'m>>,
     },
     /// This listener has the port, but only on loopback.
@@ -92,7 +93,7 @@ pub enum LinkBarrier<'m> {
 }
 
 impl LinkBarrier<'_> {
-    /// Is the host wrong, and not the port or the way to it?
+    /// Whether the host is wrong, as opposed to the port or the route to it.
     pub fn is_about_host(&self) -> bool {
         use LinkBarrier::*;
         matches!(
@@ -111,16 +112,16 @@ pub enum UnknownRoute<'m> {
     Node,
     /// The node's listeners are unknown.
     Listeners,
-    /// The ports that its container publishes are unknown.
+    /// The ports that the node's container publishes are unknown.
     Ports,
     /// A proxy, a Service or a name server decides where the address leads.
     Forwarded,
-    /// The caller is a property file beside the containers, which may be unused, and does not say where it runs.
+    /// The caller is a property file next to the containers, which may be unused and does not show where it runs.
     UnusedFile,
     /// The node has this other address, but may have both.
     SecondAddress(&'m str),
     /// This listener is bound to another address, which may stand for the same interface.
     Interface(Listener<'m>),
-    /// A firewall that was not fully understood.
+    /// A firewall may block the connection, but the files do not prove it.
     Firewall(FirewallBlock<'m>),
 }

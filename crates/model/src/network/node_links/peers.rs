@@ -3,23 +3,23 @@
 use crate::{Cluster, Model, Node};
 use kraftlint_reading::hash::HashMap;
 
-/// So many nodes are compared with each one, and as many for each of its ports.
-const MOST_COMPARED: usize = 32;
+/// The maximum number of nodes that a node is compared with, and the maximum number of further nodes for each of its ports.
+const MAX_COMPARED: usize = 32;
 
-/// The nodes of one kind in a cluster. Finds one in another network stack without comparing all pairs.
+/// An index of some nodes of a cluster, which finds a node in another network stack without comparing all pairs.
 ///
-/// No node stands for another. A broker may share a host with each of three controllers, although those are on three hosts.
+/// Sharing a host is not transitive: a broker may share a host with any of three controllers, although those are on three hosts.
 pub struct PeerIndex<'m> {
     first: Vec<&'m Node>,
-    /// The others, by the ports that they open. Outside of containers, only a common port shows that two nodes are apart.
+    /// The nodes after `first`, by listener port. Outside containers, only a common port shows that two nodes are on different hosts.
     by_port: HashMap<u16, Vec<&'m Node>>,
 }
 
 impl<'m> PeerIndex<'m> {
-    /// From the nodes that `wanted` accepts.
+    /// Indexes the running nodes of the cluster that `wanted` accepts.
     pub fn new(model: &'m Model, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> PeerIndex<'m> {
         let mut nodes = model.placed_nodes(cluster).filter(|node| wanted(node) && model.runs(node));
-        let first = nodes.by_ref().take(MOST_COMPARED).collect();
+        let first = nodes.by_ref().take(MAX_COMPARED).collect();
 
         let mut by_port: HashMap<u16, Vec<&Node>> = HashMap::default();
         for node in nodes {
@@ -31,29 +31,29 @@ impl<'m> PeerIndex<'m> {
     }
 
     fn candidates(&self, node: &Node) -> impl Iterator<Item = &'m Node> {
-        let rivals = node.listener_ports().into_iter().filter_map(|port| self.by_port.get(&port));
-        self.first.iter().chain(rivals.flat_map(|all| all.iter().take(MOST_COMPARED))).copied()
+        let with_same_port = node.listener_ports().into_iter().filter_map(|port| self.by_port.get(&port));
+        self.first.iter().chain(with_same_port.flat_map(|all| all.iter().take(MAX_COMPARED))).copied()
     }
 
     /// A node that is certainly in another stack than `node`.
     pub fn apart_from(&self, model: &Model, node: &Node) -> Option<&'m Node> {
-        self.candidates(node).find(|p| *p != node && !model.may_share_host(node, p))
+        self.candidates(node).find(|peer| *peer != node && !model.may_share_host(node, peer))
     }
 
     /// A node that is certainly in another stack than `node`, and runs at the same time.
     pub fn elsewhere(&self, model: &Model, node: &Node) -> Option<&'m Node> {
-        self.candidates(node).find(|p| {
+        self.candidates(node).find(|peer| {
             // Two files with the same id are two versions of one node, or KL101 reports them.
-            let another = p.id().is_none() || p.id() != node.id();
-            *p != node && another && !model.may_share_host(node, p) && model.together(node, p)
+            let is_distinct = peer.id().is_none() || peer.id() != node.id();
+            *peer != node && is_distinct && !model.may_share_host(node, peer) && model.together(node, peer)
         })
     }
 }
 
 impl Model {
-    /// False for a service that is scaled to zero.
+    /// Returns `false` for a node whose service is scaled to zero.
     pub fn runs(&self, node: &Node) -> bool {
-        let replicas = self.process_of(node).and_then(|s| s.workload().count.as_ref());
-        replicas.is_none_or(|r| r.known().is_none_or(|r| r.trim() != "0"))
+        let replicas = self.process_of(node).and_then(|process| process.workload().count.as_ref());
+        replicas.is_none_or(|count| count.known().is_none_or(|count| count.trim() != "0"))
     }
 }

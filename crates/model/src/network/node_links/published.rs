@@ -1,26 +1,30 @@
-//! The way into a container: which addresses are those of its machine, and which ports lead on from there.
+//! Follows a connection into a container: which addresses belong to its machine, and where the published ports lead.
 
 use std::net::Ipv4Addr;
 
-use super::members::{LinkMembers, advertised_ports, exclude_each_other, first_label};
+use super::host_comparison::{exclude_each_other, first_label};
+use super::members::{LinkMembers, advertised_ports};
 use super::{AddressSource, LinkBarrier, LinkOutcome, UnknownRoute};
 use crate::{Deployment, DoubtAspect, EndpointKind, HostPortTarget, Model, Node, ResolvedHost, is_local};
 use kraftlint_knowledge::kafka::address;
 use kraftlint_knowledge::neighbour::proxy::may_be_proxy;
 use kraftlint_reading::container::PortMapping;
 
-/// What a container calls its machine.
+/// The name by which a container addresses its machine.
 pub(super) const OWN_MACHINE: &str = "host.docker.internal";
 
-/// Where a host leads that no container has as its name, for a caller on the same network.
+/// Where a host that is not a container name leads, for a caller on the same network as the target.
 pub(super) enum PublishedTarget {
+    /// To the machine of the target, so the port must be published.
     Machine,
     /// Files that were not read may give the container this name.
     Container,
+    /// The name does not resolve.
     Nowhere,
     Unknown,
 }
 
+/// Decides where `host` leads when it is used to reach the container of `to`. `through` is where the port leads on its machine.
 pub(super) fn arrival(
     members: &LinkMembers<'_>,
     to: &Node,
@@ -39,9 +43,9 @@ pub(super) fn arrival(
 
     if let Ok(ip) = host.parse() {
         let has_fixed_address = process.instance.names(EndpointKind::Address).next().is_some();
-        let is_inner =
-            is_of_docker(ip, deployment) || has_fixed_address && !is_machine_for_clients(model, to, host);
-        return if is_inner && members.is_one_deployment {
+        let is_container_address = may_be_container_address(ip, deployment)
+            || has_fixed_address && !is_machine_for_clients(model, to, host);
+        return if is_container_address && members.is_one_deployment {
             PublishedTarget::Unknown
         } else {
             PublishedTarget::Machine
@@ -67,7 +71,7 @@ pub(super) fn arrival(
     if is_shared { PublishedTarget::Container } else { PublishedTarget::Unknown }
 }
 
-/// Where a port of its machine leads, for a caller who needs the listener of this `source`.
+/// Where `port` on the machine of `to` leads, for a caller that needs the kind of listener that `source` refers to.
 pub(super) fn through<'m>(
     model: &'m Model,
     to: &Node,
@@ -82,19 +86,19 @@ pub(super) fn through<'m>(
     model.through_to_listeners(to, port, &wanted)
 }
 
-/// Does the node advertise this host with a port that it publishes?
+/// Whether the node advertises `host` with a port that it publishes.
 fn is_machine_for_clients(model: &Model, node: &Node, host: &str) -> bool {
     advertised_ports(node, host).into_iter().any(|port| model.is_machine_port(node, port))
 }
 
-/// May Docker give this address to a container?
-fn is_of_docker(ip: Ipv4Addr, deployment: &Deployment) -> bool {
+/// Whether Docker may assign this address to a container.
+fn may_be_container_address(ip: Ipv4Addr, deployment: &Deployment) -> bool {
     let mut subnets = deployment.networks.iter().flat_map(|network| &network.subnets);
     address::is_given_by_docker(ip)
         || subnets.any(|subnet| address::is_in_subnet(ip, subnet.as_str()) != Some(false))
 }
 
-/// Follows `port` at `host` into the container. `inside` goes on from there, with the entry and the port of the container.
+/// Follows `port` at `host` into the container. `inside` continues from there, given the port mapping and the container port.
 pub(super) fn enter<'m>(
     model: &'m Model,
     to: &Node,
@@ -126,6 +130,7 @@ pub(super) fn enter<'m>(
     LinkOutcome::Blocked(barrier)
 }
 
+/// Whether the mapping may accept connections to `host`, which is `None` if it is unknown.
 fn is_open_at(entry: &PortMapping, host: Option<&str>) -> bool {
     match (entry.host_ip.as_deref(), host) {
         // Docker Desktop reaches the machine's loopback under this name.
@@ -137,7 +142,7 @@ fn is_open_at(entry: &PortMapping, host: Option<&str>) -> bool {
 }
 
 impl Model {
-    /// Does a proxy in its project, or a tunnel on its machine, have the port?
+    /// Whether a proxy in the node's project, or a tunnel on its machine, may forward `port`.
     pub fn is_forwarded(&self, node: &Node, port: u16) -> bool {
         let Some((at, deployment)) = node.process.zip(self.deployment_of(node.process)) else { return false };
         if self.is_in_doubt(node, DoubtAspect::Ports, port.to_string().as_str()) {
@@ -156,7 +161,7 @@ fn tcp_ports<'m>(model: &'m Model, node: &Node) -> impl Iterator<Item = &'m Port
     ports.filter(|entry| entry.protocol == "tcp")
 }
 
-/// Does `host` stand for the machine on which the container of `node` runs?
+/// Whether `host` refers to the machine on which the container of `node` runs.
 pub(super) fn is_own_machine(model: &Model, node: &Node, host: &str) -> bool {
     address::is_docker_host(host) || extra_host(model, node, host) == Some("host-gateway")
 }
@@ -168,17 +173,19 @@ pub(super) fn extra_host<'m>(model: &'m Model, node: &Node, host: &str) -> Optio
     Some(address.as_str().trim())
 }
 
-/// Compose files in one folder share a project and its networks, unless they cannot run on one machine.
+/// Whether two nodes from different Compose files are in one project, and so share its networks.
+///
+/// Files in one folder form one project, unless they publish the same host port and so cannot run on one machine.
 pub(super) fn are_one_project(model: &Model, from: &Node, to: &Node) -> bool {
     let (Some(own), Some(other)) = (model.deployment_of(from.process), model.deployment_of(to.process))
     else {
         return false;
     };
-    let sees_it = model
+    let resolves_target = model
         .process_of(to)
         .is_some_and(|process| model.resolve(from, process.name.as_str()) == ResolvedHost::Node(to));
     let is_taken = |entry: &PortMapping| {
         entry.published.is_some_and(|range| range.start != 0 && model.is_machine_port(to, range.start))
     };
-    own.folder == other.folder && sees_it && !tcp_ports(model, from).any(is_taken)
+    own.folder == other.folder && resolves_target && !tcp_ports(model, from).any(is_taken)
 }

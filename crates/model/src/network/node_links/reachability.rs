@@ -1,6 +1,7 @@
 //! Follows one connection from its address to a listener.
 
-use super::members::{LinkMembers, differ, exclude_each_other};
+use super::host_comparison::{differ, exclude_each_other};
+use super::members::LinkMembers;
 use super::published::{self, PublishedTarget};
 use super::{AddressSource, LinkAddress, LinkBarrier, LinkOutcome, UnknownRoute};
 use crate::network::client_connections::{AddressTarget, WantedRole};
@@ -10,6 +11,7 @@ use kraftlint_knowledge::kafka::listener::Listener;
 use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::hash::HashSet;
 
+/// Traces the connection that `from` makes to the `asked` address in order to reach `to`.
 pub(super) struct LinkTracer<'t, 'm> {
     members: &'t LinkMembers<'m>,
     model: &'m Model,
@@ -27,17 +29,18 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         to: &'m Node,
     ) -> LinkOutcome<'m> {
         let Some(port) = asked.port() else { return LinkOutcome::Unknown(UnknownRoute::Address) };
-        let trip = LinkTracer { members, model: members.model, from, asked, port, to };
+        let tracer = LinkTracer { members, model: members.model, from, asked, port, to };
 
-        let way = match asked.host() {
-            None => trip.with_unknown_host(),
-            // Kafka advertises the name of the machine or container.
-            Some(host) if address::is_wildcard(host) => trip.by_name_of(to),
-            Some(host) if address::is_loopback(host) => trip.on_localhost(),
-            Some(host) => trip.with_host(host),
+        let outcome = match asked.host() {
+            None => tracer.with_unknown_host(),
+            // For an empty host, Kafka advertises the name of the machine or container.
+            Some(host) if address::is_wildcard(host) => tracer.by_name_of(to),
+            Some(host) if address::is_loopback(host) => tracer.on_localhost(),
+            Some(host) => tracer.with_host(host),
         };
-        match way {
-            // No machine could publish such ports, so a node with this file must have its own way into the containers' network.
+        match outcome {
+            // One machine cannot publish the same port for two voters, so a node with this file would need direct access to the
+            // containers' network.
             LinkOutcome::Blocked(_)
                 if to.process.is_some()
                     && members.model.may_be_unused(from)
@@ -45,7 +48,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             {
                 LinkOutcome::Unknown(UnknownRoute::UnusedFile)
             }
-            way => way,
+            outcome => outcome,
         }
     }
 
@@ -65,7 +68,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         }
     }
 
-    /// It may be the name of the container, or that of its machine.
+    /// Follows an address with an unknown host, which may be the name of either the container or its machine.
     fn with_unknown_host(&self) -> LinkOutcome<'m> {
         match self.through_machine(None) {
             LinkOutcome::Blocked(LinkBarrier::Unpublished | LinkBarrier::PublishedElsewhere(_))
@@ -73,10 +76,10 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             {
                 match self.inside(None) {
                     LinkOutcome::Reaches(..) => LinkOutcome::Unknown(UnknownRoute::Address),
-                    way => way,
+                    outcome => outcome,
                 }
             }
-            way => way,
+            outcome => outcome,
         }
     }
 
@@ -92,7 +95,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         }
     }
 
-    /// The host is a name that Docker or Kubernetes has for `node`.
+    /// Follows a name that Docker or Kubernetes resolves to `node`.
     fn by_name_of(&self, node: &'m Node) -> LinkOutcome<'m> {
         if node != self.to && !self.model.may_share_host(node, self.to) {
             return LinkOutcome::Blocked(LinkBarrier::OtherNode(node));
@@ -103,7 +106,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         self.through_machine(None)
     }
 
-    /// No container that the caller can see has this name or address.
+    /// Follows a `host` that belongs to no container that the caller can see.
     fn outside(&self, host: &str) -> LinkOutcome<'m> {
         let LinkTracer { members, model, from, to, .. } = *self;
         if from.process.is_some_and(|at| model.out_of_reach(at, host) == Some(to)) {
@@ -114,7 +117,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             true => published::arrival(members, to, host, self.through()),
             false => PublishedTarget::Machine,
         };
-        let way = match arrival {
+        let outcome = match arrival {
             PublishedTarget::Machine => self.through_machine(Some(host)),
             PublishedTarget::Container => self.perhaps_forwarded(),
             PublishedTarget::Nowhere if from.stack == NetworkStack::Container => {
@@ -126,19 +129,19 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         };
 
         if self.asked.id.is_none() || self.asked.id != to.id() {
-            return way;
+            return outcome;
         }
-        match (members.is_elsewhere(to, host), way) {
+        match (members.evidence_of_other_host(to, host), outcome) {
             (Some(certain @ LinkOutcome::Blocked(LinkBarrier::AtOtherVoter(..))), _) => certain,
             (
                 Some(suspected),
                 LinkOutcome::Reaches(..) | LinkOutcome::Unknown(UnknownRoute::Interface(_)),
             ) => suspected,
-            _ => way,
+            _ => outcome,
         }
     }
 
-    /// The connection arrives at the machine of the node, at `host` if that is known.
+    /// Follows a connection that arrives at the target's machine, at `host` if that is known.
     fn through_machine(&self, host: Option<&str>) -> LinkOutcome<'m> {
         if matches!(self.to.stack, NetworkStack::Of(_) | NetworkStack::Unknown) {
             return LinkOutcome::Unknown(UnknownRoute::Forwarded);
@@ -152,23 +155,23 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         }
 
         match (self.inside(None), self.model.firewall_between(self.from, self.to, self.port)) {
-            (way @ LinkOutcome::Blocked(_), _) | (way, None) => way,
-            (_, Some(wall)) if wall.is_certain() => LinkOutcome::Blocked(LinkBarrier::Firewall(wall)),
-            (_, Some(wall)) => LinkOutcome::Unknown(UnknownRoute::Firewall(wall)),
+            (outcome @ LinkOutcome::Blocked(_), _) | (outcome, None) => outcome,
+            (_, Some(block)) if block.is_certain() => LinkOutcome::Blocked(LinkBarrier::Firewall(block)),
+            (_, Some(block)) => LinkOutcome::Unknown(UnknownRoute::Firewall(block)),
         }
     }
 
-    /// The host probably leads straight to the node. If the port does not fit, something in between may change it.
+    /// Follows a host that probably leads straight to the target. A wrong port is not certain, because a proxy may change it.
     fn perhaps_forwarded(&self) -> LinkOutcome<'m> {
         match self.inside(None) {
             LinkOutcome::Blocked(LinkBarrier::WrongPort { .. }) => {
                 LinkOutcome::Unknown(UnknownRoute::Forwarded)
             }
-            way => way,
+            outcome => outcome,
         }
     }
 
-    /// The connection is in the network stack of the node, perhaps `through` a published port.
+    /// Follows a connection inside the target's network stack. `through` has the mapping and container port by which it entered, if any.
     fn inside(&self, through: Option<(&'m PortMapping, u16)>) -> LinkOutcome<'m> {
         let port = through.map_or(self.port, |(_, target)| target);
         let wanted = if self.asked.source == AddressSource::Broker {
@@ -187,19 +190,18 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             }
             (AddressTarget::Broker(answer) | AddressTarget::Controller(answer), _) => Some(answer.listener),
             (AddressTarget::NoListener(_), _) => None,
-            // Only the port of a broker's listener is unknown, and that would not help.
+            // Only the port of a broker listener is unknown, and the caller needs a controller listener.
             (_, WantedRole::Controller) if has_fixed_controller_ports(self.to) => None,
             _ => return LinkOutcome::Unknown(UnknownRoute::Listeners),
         };
         LinkOutcome::Blocked(LinkBarrier::WrongPort { through, listener })
     }
 
-    /// A listener with an address of its own only answers there.
+    /// Checks that the listener is bound to an address at which the connection arrives. `entry` is the port mapping that it used.
     fn at_listener(&self, listener: Listener<'m>, entry: Option<&'m PortMapping>) -> LinkOutcome<'m> {
         let is_published = entry.is_some();
-        let Some(bound) = listener.host().filter(|host| !address::is_wildcard(host)) else {
-            return LinkOutcome::Reaches(listener, entry);
-        };
+        let reaches = LinkOutcome::Reaches(listener, entry);
+        let Some(bound) = listener.host().filter(|host| !address::is_wildcard(host)) else { return reaches };
         let asked = self.asked.host();
 
         if address::is_loopback(bound) {
@@ -208,35 +210,36 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
                 None => self.model.may_share_host(self.from, self.to),
             };
             return if is_local {
-                LinkOutcome::Reaches(listener, entry)
+                reaches
             } else {
                 LinkOutcome::Blocked(LinkBarrier::BoundToLoopback(listener))
             };
         }
 
-        let Some(asked) = asked else { return LinkOutcome::Reaches(listener, entry) };
+        let Some(asked) = asked else { return reaches };
         if is_published || asked == bound || address::is_wildcard(asked) {
-            return LinkOutcome::Reaches(listener, entry);
+            return reaches;
         }
         let is_container = self.to.stack == NetworkStack::Container;
-        let is_other = match address::is_loopback(asked) {
-            // The name of a machine often stands for its loopback address.
+        let is_bound_elsewhere = match address::is_loopback(asked) {
+            // The name of a machine often resolves to its loopback address.
             true => (is_container || address::is_ip(bound)) && !self.means_loopback(bound),
             false => !is_container && exclude_each_other(bound, asked),
         };
-        if is_other {
+        if is_bound_elsewhere {
             return LinkOutcome::Blocked(LinkBarrier::BoundElsewhere(listener));
         }
         if !is_container && (differ(bound, asked) || address::is_loopback(asked)) {
             return LinkOutcome::Unknown(UnknownRoute::Interface(listener));
         }
-        LinkOutcome::Reaches(listener, entry)
+        reaches
     }
 
     fn through(&self) -> HostPortTarget<'m> {
         published::through(self.model, self.to, self.port, self.asked.source)
     }
 
+    /// Whether `host` is a loopback address for the caller, either directly or through its `extra_hosts`.
     fn means_loopback(&self, host: &str) -> bool {
         address::is_loopback(published::extra_host(self.model, self.from, host).unwrap_or(host))
     }
@@ -246,13 +249,13 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
             && self.to.process.is_some_and(|at| self.model.maps_ports(at) != Some(false))
     }
 
-    /// May the caller reach the container without going through its machine?
+    /// Whether the caller may reach the target's container without going through its machine.
     fn is_on_same_network(&self) -> bool {
         let LinkTracer { members, model, from, to, .. } = *self;
         if model.on_shared_network(to) {
             return true;
         }
-        // A node's own entry also stands for the peers whose files are not here.
+        // A node's own entry also represents the peers whose files were not read.
         if from == to {
             return !members.has_unseen_machines;
         }

@@ -1,5 +1,5 @@
-//! Who claims an address outside the projects: a node does by what it advertises, by what it binds to, or by the
-//! folder in which its files were collected.
+//! Which nodes own an address outside the container networks. A node *claims* the addresses that it advertises or binds to, its names
+//! in an inventory, and the names of the folders in which its files were collected.
 
 use std::net::Ipv4Addr;
 
@@ -15,9 +15,9 @@ impl Model {
         self.places.claims.get(host).map_or(&[], Vec::as_slice)
     }
 
-    /// The broker that a container reaches with a private IP address and a port that its own project publishes.
+    /// The broker that a container reaches at an unclaimed private IP address, on a port that the container's own project publishes.
     ///
-    /// This only applies if that listener advertises localhost: any other address would show where the broker really is.
+    /// This only applies if the listener on that port advertises `localhost`: any other address would show where the broker really is.
     pub fn behind_own_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
         host.parse::<Ipv4Addr>().ok().filter(|ip| ip.is_private() && self.claimed(host).is_empty())?;
         self.nodes_of(from.deployment).find(|node| {
@@ -30,23 +30,24 @@ impl Model {
         })
     }
 
-    /// Does the node claim the outside address `host` (lower case)?
+    /// Whether the node claims the outside address `host` (lower case).
     pub fn claims(&self, node: &Node, host: &str) -> bool {
         self.claimed(host).binary_search(&node.at).is_ok()
     }
 
-    /// The nodes of `cluster` that claim the outside address `host` (lower case); if there are none, a few of other clusters.
+    /// The nodes of `cluster` that claim the outside address `host` (lower case); if there are none, a few nodes of other clusters.
     pub fn claimed_by(&self, cluster: &Cluster, host: &str) -> Vec<&Node> {
-        const FEW: usize = 16;
-        let all = self.claimed(host);
-        // Many clusters may use one private address, so go through the shorter list. Both are sorted.
-        let here: Vec<&Node> = if all.len() <= cluster.nodes.len() {
-            let is_here = |n: &&NodeRef| cluster.nodes.binary_search(n).is_ok();
-            all.iter().filter(is_here).filter_map(|n| self.node(*n)).collect()
-        } else {
-            let is_claimed = |n: &&NodeRef| all.binary_search(n).is_ok();
-            cluster.nodes.iter().filter(is_claimed).filter_map(|n| self.node(*n)).collect()
-        };
-        if here.is_empty() { all.iter().take(FEW).filter_map(|n| self.node(*n)).collect() } else { here }
+        const MAX_FROM_OTHER_CLUSTERS: usize = 16;
+        let claimants = self.claimed(host);
+        // Many clusters may use one private address, so iterate over the shorter list. Both lists are sorted.
+        let members = cluster.nodes.as_slice();
+        let (shorter, longer) =
+            if claimants.len() <= members.len() { (claimants, members) } else { (members, claimants) };
+        let in_both = shorter.iter().filter(|at| longer.binary_search(at).is_ok());
+        let in_cluster: Vec<&Node> = in_both.filter_map(|at| self.node(*at)).collect();
+        if !in_cluster.is_empty() {
+            return in_cluster;
+        }
+        claimants.iter().take(MAX_FROM_OTHER_CLUSTERS).filter_map(|at| self.node(*at)).collect()
     }
 }

@@ -24,108 +24,110 @@ impl Model {
         }
     }
 
-    /// Is the node on a network that may have containers of other projects?
+    /// Whether the node is on a network that may have containers of other projects.
     pub fn on_shared_network(&self, node: &Node) -> bool {
         node.process.is_some_and(|at| self.joins_other_deployments(at))
     }
 
-    /// Is the service on a network that may have containers of other projects?
+    /// Whether the service is on a network that may have containers of other projects.
     pub fn joins_other_deployments(&self, at: ProcessRef) -> bool {
         let (Some(deployment), Some(process)) = (self.deployments.get(at.deployment), self.process(at))
         else {
             return false;
         };
-        let shared = |name: &str| match deployment.networks.iter().find(|m| m.name.as_str() == name) {
-            Some(network) => network.shared,
-            // The file that includes this one declares it.
-            None => deployment.fragment && name != "default",
-        };
+        let shared =
+            |name: &str| match deployment.networks.iter().find(|network| network.name.as_str() == name) {
+                Some(network) => network.shared,
+                // A fragment may use a network that the including file declares.
+                None => deployment.fragment && name != "default",
+            };
         process.instance.is_on_flat_network() || process.instance.networks.iter().any(|name| shared(name))
     }
 
-    /// Does this container have its own network stack, without any other service in it?
+    /// Whether the node is in a container whose network stack no other service uses.
     pub fn alone_in_stack(&self, node: &Node) -> bool {
         node.process.is_some_and(|at| !self.is_joined(at))
     }
 
-    /// Does the service have a container with its own addresses?
+    /// Whether the service has a container with its own addresses.
     pub fn has_own_container(&self, at: ProcessRef) -> bool {
-        self.process(at).is_some_and(|s| s.has_own_addresses())
+        self.process(at).is_some_and(Process::has_own_addresses)
     }
 
-    /// May another container, such as a tunnel to a broker, be behind the service's `localhost`?
+    /// Whether another container, such as a tunnel to a broker, may listen on the service's `localhost`.
     pub fn is_joined(&self, at: ProcessRef) -> bool {
         let Some((names, process)) = self.places.deployments.get(at.deployment).zip(self.process(at)) else {
             return true;
         };
-        let container = process.instance.container_name().map_or("", |n| n.as_str());
+        let container = process.instance.container_name().map_or("", |name| name.as_str());
         names.joined_unknown
             || names.joined.contains(process.name.as_str())
             || names.joined.contains(container)
     }
 
-    /// The service whose addresses this one has: itself, unless it has `network_mode: service:NAME`.
+    /// The service whose network stack `at` uses: `at` itself, unless it is a sidecar or has `network_mode: service:NAME`.
     pub fn stack_owner(&self, at: ProcessRef) -> ProcessRef {
         let name = self.process(at).and_then(Process::joined);
         name.and_then(|name| self.process_named(at.deployment, name)).unwrap_or(at)
     }
 
-    /// Does the service use the network of its host?
+    /// Whether the service uses the network stack of its host.
     pub fn is_on_host(&self, at: ProcessRef) -> bool {
         self.process(at).is_some_and(|process| matches!(process.networking(), Networking::Host(_)))
     }
 
-    /// Can two nodes run on one host and share its ports? Containers cannot; nodes that use the ports of some
-    /// host can, unless both open the same port.
+    /// Whether two nodes may share a network stack, so that they reach each other on `localhost`.
+    ///
+    /// Separate containers never do. Nodes on unknown hosts may, unless they listen on the same port.
     pub fn may_share_host(&self, a: &Node, b: &Node) -> bool {
         if let Some(known) = self.same_stack(a, b) {
             return known;
         }
-        let on_host = |n: &Node| {
-            matches!(n.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
-        };
-        if !(on_host(a) && on_host(b)) {
+        if !(uses_host_stack(a) && uses_host_stack(b)) {
             return true;
         }
-        if let (Some(x), Some(y)) = (a.machine(), b.machine())
-            && x == y
+        if let (Some(machine_a), Some(machine_b)) = (a.machine(), b.machine())
+            && machine_a == machine_b
         {
             return true;
         }
+        // Files next to each other are often examples, of which only one runs at a time.
         if a.folder == b.folder && !are_for_two_hosts(a, b) {
             return true;
         }
-        let ports = |n: &Node| -> Vec<u16> {
-            let listeners = n.listeners().map(|(_, l)| l).unwrap_or_default();
-            listeners.iter().filter_map(|l| l.port()).filter(|p| *p != 0).collect()
-        };
-        let (x, y) = (ports(a), ports(b));
-        !x.iter().any(|p| y.contains(p))
+        let (ports_a, ports_b) = (fixed_ports(a), fixed_ports(b));
+        !ports_a.iter().any(|port| ports_b.contains(port))
     }
 
-    /// Do two nodes run at the same time? Services with different profiles are alternatives unless both are on, and a service
-    /// without containers never runs.
+    /// Whether two nodes run at the same time.
+    ///
+    /// Services with different profiles are alternatives, unless both profiles are enabled. A service without containers never runs.
     pub fn together(&self, a: &Node, b: &Node) -> bool {
         // A cluster that is scaled to zero as a whole also comes back as a whole.
         if self.is_parked(a) != self.is_parked(b) {
             return false;
         }
 
-        let (Some(x), Some(y)) = (a.process, b.process) else { return true };
-        let (project, is_one_deployment) = (x.deployment, x.deployment == y.deployment);
-        let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
-        if is_one_deployment {
-            let (x, y) = (x.workload(), y.workload());
-            return x.runs_with(y) || self.compose.stages.are_switched_on_together(project, x, y);
+        let (Some(at_a), Some(at_b)) = (a.process, b.process) else { return true };
+        let (Some(process_a), Some(process_b)) = (self.process(at_a), self.process(at_b)) else {
+            return true;
+        };
+        if at_a.deployment == at_b.deployment {
+            let (workload_a, workload_b) = (process_a.workload(), process_b.workload());
+            return workload_a.runs_with(workload_b)
+                || self.compose.stages.are_switched_on_together(at_a.deployment, workload_a, workload_b);
         }
 
-        // Two files in one folder with the same service and the same settings. In KRaft mode, the voters show how many of them run.
-        let id = |node: &Node| node.id_setting().map(|setting| setting.value.span());
-        let is_same_service = a.folder == b.folder && x.name.as_str() == y.name.as_str() && id(a) == id(b);
+        // Two projects in one folder that take the same service and id from the same line are alternatives. In KRaft mode, the
+        // voters show how many of them run.
+        let id_span = |node: &Node| node.id_setting().map(|setting| setting.value.span());
+        let is_same_service = a.folder == b.folder
+            && process_a.name.as_str() == process_b.name.as_str()
+            && id_span(a) == id_span(b);
         !is_same_service || a.is_kraft() || a.host.is_some()
     }
 
-    /// Do two nodes share a network stack? `Some` if that is known.
+    /// Whether two nodes share a network stack; `None` if that is unknown.
     pub fn same_stack(&self, a: &Node, b: &Node) -> Option<bool> {
         if a == b {
             return Some(true);
@@ -152,14 +154,26 @@ impl Model {
 }
 
 impl Node {
-    /// The host of a node without a container, if its files show which one it is: because of a command that
-    /// starts it there, or because all voters are on loopback, with a different port each. With only one voter, a script must start it.
+    /// A key that identifies the host of a node without a container, if the files show which host that is.
+    ///
+    /// They do if a command starts the node on a named host, or if all controllers are on loopback with different ports. If there is
+    /// only one controller, or all of them share the node's advertised host, a script must start the node.
     pub fn machine(&self) -> Option<&str> {
         self.known.machine.get_or_init(|| machine(self)).as_deref()
     }
 }
 
-/// Otherwise, files next to each other are examples of which only one runs at a time.
+fn uses_host_stack(node: &Node) -> bool {
+    matches!(node.stack, NetworkStack::SomeHost | NetworkStack::Host(_) | NetworkStack::HostOfProject(_))
+}
+
+/// The known ports of the node's listeners, except 0, for which the system chooses a free port.
+fn fixed_ports(node: &Node) -> Vec<u16> {
+    let listeners = node.listeners().map(|(_, listeners)| listeners).unwrap_or_default();
+    listeners.iter().filter_map(|listener| listener.port()).filter(|port| *port != 0).collect()
+}
+
+/// Whether the voters or the file names show that two nodes are meant for different hosts.
 fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
     if a.id() != b.id() && a.quorum_spans_hosts() && b.quorum_spans_hosts() {
         return true;
@@ -167,24 +181,27 @@ fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
     by_name::for_two_hosts(&a.name, &b.name) && !(says_loopback_only(a) && says_loopback_only(b))
 }
 
-/// Does the node only say that it is on its own host, but not which one?
+/// Whether all listeners and voters of the node have loopback or wildcard addresses, which do not identify a host.
 fn says_loopback_only(node: &Node) -> bool {
-    let lists = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, l)| l.iter());
-    let voters = node.voters().map(|(_, v)| v.iter().map(|v| v.address.host)).into_iter().flatten();
-    let mut hosts = lists.map(|l| l.host).chain(voters);
-    hosts.all(|h| h.known().is_some_and(|h| address::is_loopback(h) || address::is_wildcard(h)))
+    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
+    let voters = node.voters().into_iter().flat_map(|(_, all)| all.iter());
+    let mut hosts = listeners.map(|listener| listener.host).chain(voters.map(|voter| voter.address.host));
+    hosts
+        .all(|host| host.known().is_some_and(|host| address::is_loopback(host) || address::is_wildcard(host)))
 }
 
-/// [`Node::machine`], for which the whole voter list is read.
+/// Computes [`Node::machine`], which is cached because this reads the whole voter list.
 fn machine(node: &Node) -> Option<String> {
     match &node.stack {
         NetworkStack::Host(name) => Some(name.clone()),
-        NetworkStack::SomeHost => on_loopback(node).or_else(|| at_one_address(node)),
+        NetworkStack::SomeHost => {
+            machine_by_loopback_quorum(node).or_else(|| machine_by_shared_address(node))
+        }
         _ => None,
     }
 }
 
-/// The script that certainly starts the node, on the machine on which it runs itself.
+/// The script that unconditionally starts the node on the machine that runs the script.
 fn start_script(node: &Node) -> Option<FileId> {
     node.starts
         .iter()
@@ -192,12 +209,14 @@ fn start_script(node: &Node) -> Option<FileId> {
         .map(|start| start.span.file)
 }
 
-fn at_one_address(node: &Node) -> Option<String> {
+/// The machine key of a node that a script starts, and that advertises the host that all of its controllers have.
+fn machine_by_shared_address(node: &Node) -> Option<String> {
     let script = start_script(node)?;
     Some(format!("{} in script {}", node.host_of_whole_quorum()?, script.0))
 }
 
-fn on_loopback(node: &Node) -> Option<String> {
+/// The machine key of a node whose controllers all have different loopback addresses or ports.
+fn machine_by_loopback_quorum(node: &Node) -> Option<String> {
     if node.voters().is_some_and(|(_, voters)| voters.faults().len() > 0) {
         return None;
     }
@@ -206,7 +225,7 @@ fn on_loopback(node: &Node) -> Option<String> {
     let mut sockets = HashSet::default();
     let mut all = Vec::new();
     for quorum::ControllerAddress { host, port, .. } in &controllers {
-        // 127.0.0.2 and others have ports of their own.
+        // Each loopback address, such as 127.0.0.2, has its own ports.
         if !address::stays_on_machine(host) || !sockets.insert((host, port)) {
             return None;
         }

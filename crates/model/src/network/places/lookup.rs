@@ -1,4 +1,4 @@
-//! From a name or a reference to its process, and from there to what it runs.
+//! Looks up processes by name or reference, and the nodes and neighbours that they run.
 
 use crate::clients::client::{ToolInvocation, ToolRunner};
 use crate::clients::neighbour::Neighbour;
@@ -37,7 +37,7 @@ impl Model {
         (name_of(process) == Some(name)).then_some(ProcessRef { deployment, process })
     }
 
-    /// The only process of a deployment that other containers know by this name. Of the pods of one workload, it is the first.
+    /// The only process of a deployment that has the host name `host`. If the pods of one workload share it, returns the first pod.
     pub fn process_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
         let (first, others) =
             self.places.deployments.get(deployment)?.called(&address::lower(host)).split_first()?;
@@ -65,7 +65,7 @@ impl Model {
         nodes.iter().filter_map(|node| self.node((*node)?))
     }
 
-    /// The program beside the brokers that runs as process `at`.
+    /// The known program other than Kafka that runs as process `at`.
     pub fn neighbour_of(&self, at: ProcessRef) -> Option<&Neighbour> {
         self.neighbours.get(self.places.deployments.get(at.deployment)?.neighbours.get(at.process).copied()??)
     }

@@ -6,8 +6,8 @@
 
 use std::borrow::Cow;
 
-use super::index::NamedService;
-use super::variants::MOST_VARIANTS;
+use super::service_names::NamedService;
+use super::variants::MAX_VARIANTS;
 use crate::deployments::deployment::Process;
 use crate::kafka::node::Node;
 use crate::model::Model;
@@ -21,13 +21,13 @@ use kraftlint_reading::text::Holes as _;
 pub enum ResolvedHost<'m, 'h> {
     /// The node's own network stack.
     Own,
-    /// This node.
+    /// A node, addressed by a name of its container or pod.
     Node(&'m Node),
     /// A service that is not a node.
     OtherService,
     /// An address outside the project, in lower case.
     Outside(Cow<'h, str>),
-    /// Part of it is unknown.
+    /// The name contains an unknown value, or the files do not show where it leads.
     Unknown,
 }
 
@@ -42,7 +42,7 @@ impl Model {
 
     /// What `host` refers to from service `from`, or from a program on some host.
     pub fn resolve_from<'h>(&self, from: Option<ProcessRef>, host: &'h str) -> ResolvedHost<'_, 'h> {
-        // Behind Docker's host, the port decides which node answers.
+        // With a name such as `host.docker.internal`, the port decides which node answers.
         if host.has_hole() || host.is_empty() || address::is_docker_host(host) {
             return ResolvedHost::Unknown;
         }
@@ -52,66 +52,83 @@ impl Model {
         let host = address::lower(host);
         let Some(at) = from else { return ResolvedHost::Outside(host) };
         let Some(process) = self.process(at) else { return ResolvedHost::Outside(host) };
-        let extra =
-            process.instance.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(&host));
-        if let Some((_, to)) = extra {
-            let to = to.as_str().trim().to_lowercase();
-            if to.has_hole() || to == "host-gateway" {
-                return ResolvedHost::Unknown;
-            }
-            if address::is_loopback(&to) {
-                return ResolvedHost::Own;
-            }
-            if let Some(other) = self.process_at(at.deployment, &to) {
-                return self.node_of(other).map_or(ResolvedHost::OtherService, ResolvedHost::Node);
-            }
-            // The name of a peer with a fixed address: any node that claims either of them.
-            if !self.places.claims.contains_key(&to) && self.places.claims.contains_key(&*host) {
-                return ResolvedHost::Outside(host);
-            }
-            return ResolvedHost::Outside(to.into());
+
+        if let Some(target) = extra_host_target(process, &host) {
+            return self.resolve_extra_host(at.deployment, host, target);
         }
-        let link = process.instance.links.iter().find(|(target, alias)| {
-            let seen = alias.as_ref().unwrap_or(target);
-            seen.as_str().eq_ignore_ascii_case(&host)
-        });
-        let linked = link.map(|(target, _)| target.as_str().to_lowercase());
-        let own_host = process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host))
-            || !host.contains('.') && process.instance.numbered_name().is_some_and(|own| own == host);
-        if own_host {
+        if is_own_hostname(process, &host) {
             return self.node_of(at).map_or(ResolvedHost::Own, ResolvedHost::Node);
         }
-        if process.has_own_addresses() {
-            // A full name may end with a dot.
-            let wanted = linked.as_deref().unwrap_or(host.strip_suffix('.').unwrap_or(&host));
-            let names = self.places.deployments.get(at.deployment);
-            let found = names.map(|names| names.called(wanted)).unwrap_or_default();
-            let mut reachable = found.iter().filter(|c| {
-                c.process.is_none_or(|other| {
-                    let is_met = |other| meets(process, other, c.on.as_deref());
-                    other == at.process
-                        || self.process(ProcessRef { process: other, ..at }).is_some_and(is_met)
-                })
-            });
-            // The name of a Service leads to each of its pods, so also to the one that asks.
-            let is_own = |called: &&NamedService| {
-                called.process == Some(at.process) && process.instance.ordinal.is_some()
-            };
-            if let Some(called) = found.iter().find(is_own).or_else(|| reachable.next()) {
-                return self.behind(at.deployment, called.process);
-            }
-            if let Some(found) = self.in_other_deployment(at, wanted) {
-                return found;
-            }
-            if self.may_be_generated(at.deployment, &host) {
-                return ResolvedHost::Unknown;
-            }
+        if process.has_own_addresses()
+            && let Some(resolved) = self.resolve_on_networks(at, process, &host)
+        {
+            return resolved;
         }
         ResolvedHost::Outside(host)
     }
 
+    /// Resolves a `host` that `extra_hosts` maps to `target`.
+    fn resolve_extra_host<'h>(
+        &self,
+        deployment: DeploymentRef,
+        host: Cow<'h, str>,
+        target: &str,
+    ) -> ResolvedHost<'_, 'h> {
+        let target = target.trim().to_lowercase();
+        if target.has_hole() || target == "host-gateway" {
+            return ResolvedHost::Unknown;
+        }
+        if address::is_loopback(&target) {
+            return ResolvedHost::Own;
+        }
+        if let Some(other) = self.process_at(deployment, &target) {
+            return self.node_of(other).map_or(ResolvedHost::OtherService, ResolvedHost::Node);
+        }
+        // A peer on another machine may claim either the name or the address.
+        if !self.places.claims.contains_key(&target) && self.places.claims.contains_key(&*host) {
+            return ResolvedHost::Outside(host);
+        }
+        ResolvedHost::Outside(target.into())
+    }
+
+    /// Resolves `host` with the DNS of the networks of `process`, which `at` refers to. Returns `None` if no service has that name.
+    fn resolve_on_networks(
+        &self,
+        at: ProcessRef,
+        process: &Process,
+        host: &str,
+    ) -> Option<ResolvedHost<'_, 'static>> {
+        let linked = linked_service(process, host);
+        // A fully qualified name may end with a dot.
+        let name = linked.as_deref().unwrap_or(host.strip_suffix('.').unwrap_or(host));
+
+        if let Some(service) = self.reachable_service(at, process, name) {
+            return Some(self.node_or_service(at.deployment, service.process));
+        }
+        if let Some(resolved) = self.resolve_on_shared_networks(at, name) {
+            return Some(resolved);
+        }
+        self.may_be_generated(at.deployment, host).then_some(ResolvedHost::Unknown)
+    }
+
+    /// The service of the same deployment that `process`, which `at` refers to, reaches by `name`.
+    fn reachable_service(&self, at: ProcessRef, process: &Process, name: &str) -> Option<&NamedService> {
+        let services = self.places.deployments.get(at.deployment)?.called(name);
+        // The name of a Kubernetes Service resolves to each of its pods, including the caller.
+        if process.instance.ordinal.is_some()
+            && let Some(own) = services.iter().find(|service| service.process == Some(at.process))
+        {
+            return Some(own);
+        }
+        services.iter().find(|service| {
+            let Some(index) = service.process else { return true };
+            let is_connected = |other| share_network(process, other, service.network.as_deref());
+            index == at.process || self.process(ProcessRef { process: index, ..at }).is_some_and(is_connected)
+        })
+    }
+
     /// The node or service that runs as this process of the deployment.
-    pub(super) fn behind(
+    pub(super) fn node_or_service(
         &self,
         deployment: DeploymentRef,
         process: Option<usize>,
@@ -120,8 +137,9 @@ impl Model {
         node.map_or(ResolvedHost::OtherService, ResolvedHost::Node)
     }
 
-    /// Whether the voter `host` only names containers of other setups. If a voter list names several containers of the node's own
-    /// project, it cannot refer to another project that also has one of these names.
+    /// Whether the voter `host` only names containers of unrelated projects.
+    ///
+    /// A voter list that names several containers of the node's own project cannot refer to another project with one of these names.
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
         if host.contains('.') {
             return false;
@@ -134,18 +152,17 @@ impl Model {
             return false;
         }
 
-        let mut here = Vec::from_iter(voters.iter().filter_map(|voter| voter.host()));
-        here.retain(|name| self.process_at(own.deployment, name).is_some());
+        let mut own_voters = Vec::from_iter(voters.iter().filter_map(|voter| voter.host()));
+        own_voters.retain(|name| self.process_at(own.deployment, name).is_some());
         let has_same_name =
-            |at: ProcessRef| here.iter().any(|name| self.process_at(at.deployment, name).is_some());
-        here.len() > 1
+            |at: ProcessRef| own_voters.iter().any(|name| self.process_at(at.deployment, name).is_some());
+        own_voters.len() > 1
             && claimed
                 .iter()
                 .all(|other| self.node(*other).and_then(|other| other.process).is_some_and(has_same_name))
     }
 
-    /// The node of the same project that is called `host`, if it is only on networks that `from` does not use. `from` then cannot
-    /// resolve the name.
+    /// The node of the same project that is called `host`, if `from` cannot resolve that name because they share no network.
     pub fn out_of_reach(&self, from: ProcessRef, host: &str) -> Option<&Node> {
         let own = self.process(from)?;
         let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
@@ -155,23 +172,26 @@ impl Model {
         {
             return None;
         }
-        let mut others = called.iter().filter_map(|c| Some(ProcessRef { process: c.process?, ..from }));
+        let mut others =
+            called.iter().filter_map(|service| Some(ProcessRef { process: service.process?, ..from }));
         others.find_map(|at| {
             self.node_of(at)
                 .filter(|node| self.has_own_container(at) || node.stack == NetworkStack::Container)
         })
     }
 
-    /// Can this container certainly not resolve `host`? A name with a dot may be that of any machine.
+    /// Whether the container `from` certainly cannot resolve `host`. A name with a dot may belong to any machine.
     pub fn is_unknown_to(&self, from: ProcessRef, host: &str) -> bool {
-        !host.contains(['.', ':'])
+        let are_all_names_known = !host.contains(['.', ':'])
             && self.deployments.get(from.deployment).is_some_and(|deployment| !deployment.fragment)
             && self.has_own_container(from)
             && !self.joins_other_deployments(from)
-            && self.process(from).is_some_and(|s| {
-                !s.instance.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))
-            })
-            && matches!(self.resolve_from(Some(from), host), ResolvedHost::Outside(name) if self.is_nobodys(from.deployment, &name))
+            && self.process(from).is_some_and(|process| extra_host_target(process, host).is_none());
+        if !are_all_names_known {
+            return false;
+        }
+        let ResolvedHost::Outside(name) = self.resolve_from(Some(from), host) else { return false };
+        self.is_nobodys(from.deployment, &name)
     }
 
     /// The namespace of a pod, if it is known.
@@ -196,61 +216,41 @@ impl Model {
             }
             None => true,
         };
-        let mut owners = self.claimed(host).iter().take(MOST_VARIANTS).filter_map(|n| self.node(*n));
+        let mut owners = self.claimed(host).iter().take(MAX_VARIANTS).filter_map(|at| self.node(*at));
         names.called(host).is_empty()
             && !owners.any(is_elsewhere)
             && !self.may_be_generated(deployment, host)
-            && !names.hosts.iter().any(|h| h == host || h.has_hole())
-    }
-
-    /// Does `host` have the form of a name that Docker makes up for a service of the project? Compose has `PROJECT-SERVICE-1` and
-    /// `SERVICE.NETWORK`, Swarm has `STACK_SERVICE` and `tasks.SERVICE`.
-    fn may_be_generated(&self, deployment: DeploymentRef, host: &str) -> bool {
-        // Rules out IP addresses and most names of machines, much faster than the lookups below.
-        let dots = host.bytes().filter(|b| *b == b'.').count();
-        if dots > 1 && !host.contains('_') {
-            return false;
-        }
-        let project = deployment;
-        let Some((names, deployment)) =
-            self.places.deployments.get(project).zip(self.deployments.get(project))
-        else {
-            return false;
-        };
-        let is_in_swarm =
-            |process| self.swarm_evidence(ProcessRef { deployment: project, process }).is_some();
-        let is_service = |name: &str| !names.called(name).is_empty();
-        let ends_with_service = |name: &str, marks: &[char]| {
-            name.match_indices(marks).any(|(i, _)| name.get(i + 1..).is_some_and(is_service))
-        };
-        // A command whose files are unknown may also deploy this project.
-        let is_of_stack = |name: &str| {
-            ends_with_service(name, &['_'])
-                && (self.scripts.iter().any(|script| script.deploys_stack)
-                    || (0..deployment.processes.len()).any(is_in_swarm))
-        };
-        let is_network = |name: &str| {
-            let is_it = |key: &str| match deployment.network_name(key) {
-                Some(own) if own.eq_ignore_ascii_case(name) => true,
-                _ => name.strip_suffix(key).is_some_and(|start| start.ends_with('_')),
-            };
-            is_it("default") || deployment.networks.iter().any(|network| is_it(network.name.as_str()))
-        };
-        let is_numbered = || {
-            host.rsplit_once(['-', '_']).is_some_and(|(front, number)| {
-                number.parse::<u32>().is_ok() && ends_with_service(front, &['-', '_'])
-            })
-        };
-        match host.split_once('.') {
-            Some(("tasks", process)) => is_service(process) || is_of_stack(process),
-            Some((process, network)) => is_service(process) && is_network(network) || is_numbered(),
-            None => is_numbered() || is_of_stack(host),
-        }
+            && !names.extra_hosts.iter().any(|name| name == host || name.has_hole())
     }
 }
 
-/// Do two services share a network? If `on` is given, it must be that one.
-fn meets(a: &Process, b: &Process, on: Option<&str>) -> bool {
-    let mut shared = a.instance.networks.iter().filter(|n| b.instance.networks.contains(n));
-    b.instance.is_on_flat_network() || shared.any(|n| on.is_none_or(|on| n == on))
+/// The address that the `extra_hosts` of a service map `host` to.
+fn extra_host_target<'p>(process: &'p Process, host: &str) -> Option<&'p str> {
+    let (_, target) =
+        process.instance.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host))?;
+    Some(target.as_str())
+}
+
+/// The name (lower case) of the service that an entry in `links` makes available as `host`.
+fn linked_service(process: &Process, host: &str) -> Option<String> {
+    for (service, alias) in &process.instance.links {
+        if alias.as_ref().unwrap_or(service).as_str().eq_ignore_ascii_case(host) {
+            return Some(service.as_str().to_lowercase());
+        }
+    }
+    None
+}
+
+/// Whether `host` (lower case) is the `hostname` of a container, or the name of a StatefulSet's pod, such as `kafka-0`.
+fn is_own_hostname(process: &Process, host: &str) -> bool {
+    process.instance.hostname().is_some_and(|own| own.as_str().eq_ignore_ascii_case(host))
+        || !host.contains('.') && process.instance.numbered_name().is_some_and(|own| own == host)
+}
+
+/// Whether two services share a network, which must be `required` if that is given.
+fn share_network(caller: &Process, target: &Process, required: Option<&str>) -> bool {
+    let mut shared =
+        caller.instance.networks.iter().filter(|network| target.instance.networks.contains(network));
+    target.instance.is_on_flat_network()
+        || shared.any(|network| required.is_none_or(|required| network == required))
 }

@@ -1,45 +1,62 @@
-//! Networks that several deployments use.
+//! Name resolution on the networks that several deployments use.
 
 use super::ResolvedHost;
-use super::index::folder_of;
-use super::variants::MOST_VARIANTS;
+use super::network_index::{NameOwner, folder_of};
+use super::variants::MAX_VARIANTS;
 use crate::model::Model;
-use crate::table::{DeploymentRef, ProcessRef};
+use crate::table::ProcessRef;
 use kraftlint_reading::source::path;
 
 impl Model {
-    /// What `name` refers to on networks that the service shares with other projects: the nearest service with that name.
-    pub(super) fn in_other_deployment(
+    /// Resolves `name` on the networks that the service `from` shares with other projects.
+    pub(super) fn resolve_on_shared_networks(
         &self,
-        at: ProcessRef,
+        from: ProcessRef,
         name: &str,
     ) -> Option<ResolvedHost<'_, 'static>> {
         if self.places.networks.is_empty() {
             return None;
         }
-        let names = self.places.deployments.get(at.deployment)?;
-        let folder = |(deployment, _): &(DeploymentRef, _)| folder_of(&self.deployments, *deployment);
-        let (own, instance) = (self.deployment_of(at)?, &self.process(at)?.instance);
-        let shared = instance.networks.iter().filter_map(|key| names.shared(key)).map(Some);
-        shared.chain(instance.is_on_flat_network().then_some(None)).find_map(|network| {
-            let called = self.places.networks.get(&network)?.get(name)?;
-            path::upwards(folder_of(&self.deployments, at.deployment)).find_map(|above| {
-                let first = called.partition_point(|other| path::by_folder(folder(other), above).is_lt());
-                let mut below = called
-                    .iter()
-                    .skip(first)
-                    .take_while(|other| path::upwards(folder(other)).any(|f| f == above))
-                    .filter(|(other, _)| {
-                        self.deployments.get(*other).is_some_and(|other| !other.is_apart_from(own))
-                            && self.compose.stages.meet(at.deployment, *other)
-                    })
-                    .take(MOST_VARIANTS)
-                    .filter(|(other, _)| !self.is_variant(at.deployment, *other, name));
-                Some(match (below.next()?, below.next()) {
-                    ((deployment, process), None) => self.behind(*deployment, *process),
-                    _ => ResolvedHost::Unknown,
-                })
-            })
+        let names = self.places.deployments.get(from.deployment)?;
+        let instance = &self.process(from)?.instance;
+        let shared = instance.networks.iter().filter_map(|key| names.shared_network_id(key)).map(Some);
+        let flat = instance.is_on_flat_network().then_some(None);
+        shared.chain(flat).find_map(|network| {
+            let owners = self.places.networks.get(&network)?.get(name)?;
+            self.nearest_owner(from, name, owners)
         })
+    }
+
+    /// Picks the owner of `name` that is nearest to `from` in the folder tree. The result is unknown if several are equally near.
+    fn nearest_owner(
+        &self,
+        from: ProcessRef,
+        name: &str,
+        owners: &[NameOwner],
+    ) -> Option<ResolvedHost<'_, 'static>> {
+        let own = self.deployment_of(from)?;
+        let folder = |owner: &NameOwner| folder_of(&self.deployments, owner.deployment);
+        let is_visible = |owner: &&NameOwner| {
+            self.deployments.get(owner.deployment).is_some_and(|other| !other.is_apart_from(own))
+                && self.compose.stages.meet(from.deployment, owner.deployment)
+        };
+
+        for ancestor in path::upwards(&own.folder) {
+            // The owners are sorted by folder, so those in or below `ancestor` are adjacent.
+            let first = owners.partition_point(|owner| path::by_folder(folder(owner), ancestor).is_lt());
+            let mut candidates = owners
+                .iter()
+                .skip(first)
+                .take_while(|owner| path::upwards(folder(owner)).any(|above| above == ancestor))
+                .filter(is_visible)
+                .take(MAX_VARIANTS)
+                .filter(|owner| !self.is_variant(from.deployment, owner.deployment, name));
+            let Some(owner) = candidates.next() else { continue };
+            if candidates.next().is_some() {
+                return Some(ResolvedHost::Unknown);
+            }
+            return Some(self.node_or_service(owner.deployment, owner.process));
+        }
+        None
     }
 }

@@ -1,5 +1,4 @@
-//! What is still known about a mapping with a variable. `${PORT}:9092` may have any port of the host, but it
-//! only leads to the listener on 9092.
+//! Port mappings that contain an unknown variable. `${PORT}:9092` may publish any host port, but only leads to the listener on 9092.
 
 use super::ports::HostPortTarget;
 use crate::deployments::deployment::{Deployment, Process};
@@ -14,7 +13,7 @@ use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::text::Slice;
 
 impl Model {
-    /// [`Model::through`] for a caller who needs one of these listeners. An empty list stands for any.
+    /// Like [`Model::through`], but ignores unknown mappings that cannot lead to a `wanted` listener. An empty list means any listener.
     pub fn through_to_listeners(
         &self,
         node: &Node,
@@ -26,12 +25,12 @@ impl Model {
         })
     }
 
-    /// The same for a client.
+    /// Like [`Model::through`], but ignores unknown mappings that cannot lead to a broker listener.
     pub fn through_to_broker(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_to_listeners(node, port, &node.broker_listeners().unwrap_or_default())
     }
 
-    /// The same for a node that looks for its controller.
+    /// Like [`Model::through`], but ignores unknown mappings that cannot lead to a controller listener.
     pub fn through_to_controller(&self, node: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_unless(node, port, &|process| {
             process.instance.ports_incomplete && self.client_port_variable(node).is_none()
@@ -39,49 +38,49 @@ impl Model {
         })
     }
 
-    /// May a service of the project take `port` of the host, and pass it on to a node?
+    /// Whether a service of the project may publish the host port `port` and forward it to a node.
     pub fn may_forward(&self, project: DeploymentRef, port: u16) -> bool {
         let may_take = |process: &Process| {
             let is_proxy = || match &process.image {
                 Some(image) => may_be_proxy(image.as_str()),
                 None => !process.variable_names().any(names_server),
             };
-            let has_it = |entry: &PortMapping| {
+            let may_use_port = |entry: &PortMapping| {
                 entry.publishes(port) || entry.published_unknown && (entry.target.covers(port) || is_proxy())
             };
-            process.instance.ports_incomplete || process.instance.ports.iter().any(has_it)
+            process.instance.ports_incomplete || process.instance.ports.iter().any(may_use_port)
         };
 
         self.may_publish(project, port)
             && self.deployments.get(project).is_none_or(|project| project.processes.iter().any(may_take))
     }
 
-    /// The variable in `${PORT}:${PORT}`, if each unknown port of the container is one that it gives to clients.
+    /// The variable in a mapping such as `${PORT}:${PORT}`, if each unknown container port is the port of an advertised listener.
     pub fn client_port_variable(&self, node: &Node) -> Option<&str> {
         let (project, process) = (self.deployment_of(node.process)?, self.process_of(node)?);
-        // The service that it extends may have more ports.
+        // An unread file, such as that of an extended service, may add more ports.
         if process.environment_incomplete.as_ref().is_some_and(|gap| !gap.only_hides_variables()) {
             return None;
         }
 
         let listeners = node.advertised_listeners();
         let ports = listeners.iter().flat_map(|one| [one.listener.port_text, one.opened.port_text]);
-        let for_clients = Vec::from_iter(ports.filter_map(|port| variable_in(project, port)));
+        let for_clients = Vec::from_iter(ports.filter_map(|port| unset_variable(project, port)));
 
         let mut found = None;
         for target in unknown_targets(process) {
-            found = Some(variable_in(project, target).filter(|name| for_clients.contains(name))?);
+            found = Some(unset_variable(project, target).filter(|name| for_clients.contains(name))?);
         }
         found
     }
 }
 
-/// Empty if one of them is unknown.
+/// The ports of the listeners, or an empty list if any of them is unknown.
 fn ports_of(listeners: &[Listener<'_>]) -> Vec<u16> {
     listeners.iter().map(|listener| listener.port()).collect::<Option<_>>().unwrap_or_default()
 }
 
-/// A node that lacks the keys for its controller listener is meant to have it at the port that is `asked`.
+/// The ports of the node's controller listeners. If the settings for these are missing, the `asked` port is assumed to be intended.
 fn controller_ports(node: &Node, asked: u16) -> Vec<u16> {
     if ["listeners", "controller.listener.names"].iter().any(|key| node.lookup(key).is_unset()) {
         return vec![asked];
@@ -89,13 +88,14 @@ fn controller_ports(node: &Node, asked: u16) -> Vec<u16> {
     ports_of(&node.controller_listeners().unwrap_or_default())
 }
 
+/// Whether a mapping with an unknown host port leads to one of the container ports `targets`. An empty list means any port.
 fn has_unknown_host_port(process: &Process, targets: &[u16]) -> bool {
     let may_lead_there =
         |entry: &PortMapping| targets.is_empty() || targets.iter().any(|port| entry.target.covers(*port));
     process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_there(entry))
 }
 
-/// The container's side of each mapping that could not be parsed.
+/// The container ports of the unparsed mappings, if they contain an unknown value.
 fn unknown_targets(process: &Process) -> Vec<Slice<'_>> {
     let mut targets = Vec::new();
     for option in &process.other_options {
@@ -108,8 +108,8 @@ fn unknown_targets(process: &Process) -> Vec<Slice<'_>> {
     targets
 }
 
-/// The variable without a value that stands for a whole port.
-fn variable_in<'m>(project: &'m Deployment, port: Slice<'_>) -> Option<&'m str> {
+/// The name of the unset variable that makes up the whole port number, as in `${PORT}` or `${PORT}/tcp`.
+fn unset_variable<'m>(project: &'m Deployment, port: Slice<'_>) -> Option<&'m str> {
     let place = port.split(b'/').next().filter(|number| number.is_all_hole())?.span();
     project.problems.iter().find_map(|problem| match problem {
         ComposeProblem::Unset { span, name, .. } | ComposeProblem::Required { span, name }

@@ -1,4 +1,4 @@
-//! Where the ports lead that a container publishes on its host.
+//! Follows a port of a host to the container that publishes it.
 
 use crate::deployments::deployment::Process;
 use crate::kafka::node::Node;
@@ -13,16 +13,16 @@ use kraftlint_reading::container::PortMapping;
 pub enum HostPortTarget<'m> {
     /// The node uses the host's own ports.
     Direct,
-    /// To this port of its container, because of this entry.
+    /// The mapping leads to this port of the node's container.
     To(&'m PortMapping, u16),
-    /// The node's service does not publish it.
+    /// The node's service does not publish the port.
     No,
-    /// Part of it is unknown.
+    /// The files do not show where the port leads.
     Unknown,
 }
 
 impl Model {
-    /// Does `port` of the host of node `to` lead into the node, as far as the files show?
+    /// Whether the files show that `port` on the host of node `to` leads into that node.
     pub fn is_machine_port(&self, to: &Node, port: u16) -> bool {
         matches!(self.through(to, port), HostPortTarget::Direct | HostPortTarget::To(..))
     }
@@ -30,16 +30,17 @@ impl Model {
     /// Where `port` on the host of node `to` leads. If several entries publish the port, one that is open to other hosts is preferred.
     pub fn through(&self, to: &Node, port: u16) -> HostPortTarget<'_> {
         self.through_unless(to, port, &|process| {
-            process.instance.ports_incomplete || process.instance.ports.iter().any(|p| p.published_unknown)
+            process.instance.ports_incomplete
+                || process.instance.ports.iter().any(|mapping| mapping.published_unknown)
         })
     }
 
-    /// Like [`Model::through`]. If no known entry has the port, `is_unclear` says whether an unknown entry may have it.
+    /// Like [`Model::through`]. If no known mapping publishes the port, `has_unknown_mapping` decides between `Unknown` and `No`.
     pub(super) fn through_unless(
         &self,
         to: &Node,
         port: u16,
-        is_unclear: &dyn Fn(&Process) -> bool,
+        has_unknown_mapping: &dyn Fn(&Process) -> bool,
     ) -> HostPortTarget<'_> {
         match to.stack {
             NetworkStack::Container => {}
@@ -54,54 +55,55 @@ impl Model {
         if self.maps_ports(at) == Some(false) {
             return HostPortTarget::Unknown;
         }
-        let tcp = || process.instance.ports.iter().filter(|p| p.protocol == "tcp");
-        let entry =
-            tcp().find(|p| p.publishes(port) && !is_local(p)).or_else(|| tcp().find(|p| p.publishes(port)));
-        match entry {
-            // A range for a single port means any one of its ports.
-            Some(p) if p.published.is_some_and(|r| r.start != r.end) && p.target.start == p.target.end => {
-                HostPortTarget::Unknown
-            }
-            Some(p) => {
-                p.target_of(port).map_or(HostPortTarget::Unknown, |target| HostPortTarget::To(p, target))
-            }
-            None if is_unclear(process) => HostPortTarget::Unknown,
-            None => HostPortTarget::No,
+        let tcp = || process.instance.ports.iter().filter(|mapping| mapping.protocol == "tcp");
+        let mapping = tcp()
+            .find(|mapping| mapping.publishes(port) && !is_local(mapping))
+            .or_else(|| tcp().find(|mapping| mapping.publishes(port)));
+        let Some(mapping) = mapping else {
+            return if has_unknown_mapping(process) { HostPortTarget::Unknown } else { HostPortTarget::No };
+        };
+
+        // If a range of host ports is mapped to a single container port, Docker picks one port of the range.
+        let is_range = mapping.published.is_some_and(|range| range.start != range.end);
+        if is_range && mapping.target.start == mapping.target.end {
+            return HostPortTarget::Unknown;
         }
+        mapping.target_of(port).map_or(HostPortTarget::Unknown, |target| HostPortTarget::To(mapping, target))
     }
 
-    /// Can any service of the project publish `port` of the host?
+    /// Whether any service of the project may publish the host port `port`.
     pub fn may_publish(&self, deployment: DeploymentRef, port: u16) -> bool {
-        self.places.deployments.get(deployment).is_none_or(|p| {
-            p.published_incomplete
-                || p.published.binary_search(&port).is_ok()
-                || p.published_ranges.iter().any(|range| range.contains(&port))
+        self.places.deployments.get(deployment).is_none_or(|names| {
+            names.published_incomplete
+                || names.published.binary_search(&port).is_ok()
+                || names.published_ranges.iter().any(|range| range.contains(&port))
         })
     }
 
-    /// Do the ports that a service publishes lead to its container? Not if its networks give it an address that
-    /// others reach directly (macvlan), or no address at all; `None` if that is unknown.
+    /// Whether the ports that a service publishes lead to its container; `None` if that is unknown.
+    ///
+    /// They do not if its networks give it an address that others reach directly (macvlan), or no address at all.
     pub fn maps_ports(&self, at: ProcessRef) -> Option<bool> {
         let (deployment, process) = (self.deployments.get(at.deployment)?, self.process(at)?);
         if process.instance.networks.is_empty() {
             return (!process.instance.is_on_flat_network()).then_some(true);
         }
-        let mut out = Some(false);
+        let mut maps_ports = Some(false);
         for key in &process.instance.networks {
-            let network = deployment.networks.iter().find(|n| n.name.as_str() == key);
-            match network.map_or(Some(true), |n| n.maps_ports) {
+            let network = deployment.networks.iter().find(|network| network.name.as_str() == key);
+            match network.map_or(Some(true), |network| network.maps_ports) {
                 Some(true) => return Some(true),
                 Some(false) => {}
-                None if self.may_be_asked_directly(at, process, key) => {}
-                None => out = None,
+                None if self.may_be_reached_directly(at, process, key) => {}
+                None => maps_ports = None,
             }
         }
-        out
+        maps_ports
     }
 
     /// Whether others may connect to the container's fixed address on an external network, which may be the hosts' own network. That
     /// only matters if the node uses this address.
-    fn may_be_asked_directly(&self, at: ProcessRef, process: &Process, network: &str) -> bool {
+    fn may_be_reached_directly(&self, at: ProcessRef, process: &Process, network: &str) -> bool {
         let Some(fixed) = process.instance.address_on(network) else { return false };
         let Some((node, fixed)) = self.node_of(at).zip(fixed.known()) else { return true };
 
@@ -118,7 +120,7 @@ impl Model {
     }
 }
 
-/// Is the port only open to the host itself?
+/// Whether the port is only published on a loopback address of the host.
 pub fn is_local(port: &PortMapping) -> bool {
     port.host_ip.as_deref().is_some_and(address::stays_on_machine)
 }

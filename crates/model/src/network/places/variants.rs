@@ -7,8 +7,8 @@ use crate::table::DeploymentRef;
 use kraftlint_knowledge::kafka::address;
 use kraftlint_reading::hash::{HashMap, HashSet};
 
-/// How many projects with one name are compared. Any further ones count as variants too.
-pub(super) const MOST_VARIANTS: usize = 64;
+/// The maximum number of projects that are compared for one host name. Any further projects are treated as variants.
+pub(super) const MAX_VARIANTS: usize = 64;
 
 impl Model {
     /// Whether `other`, which has a service called `host`, is a variant of `project`.
@@ -41,7 +41,7 @@ impl Model {
         false
     }
 
-    /// Whether two whole clusters in one folder cannot run together, because their nodes need the same host port or container name.
+    /// Whether two complete clusters in one folder cannot run together, because their nodes need the same host port or container name.
     fn competes_for_host(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
         let named = self.process_at(other, host).and_then(|at| self.node_of(at));
         let Some((ours, theirs)) = self.nodes_of(project).next().zip(named) else { return false };
@@ -54,12 +54,12 @@ impl Model {
         }
 
         // A node with a profile need not run when the rest of its project does.
-        let claims_of = |deployment| {
+        let resources_of = |deployment| {
             let processes = self.nodes_of(deployment).filter_map(|node| self.process_of(node));
-            processes.filter(|process| process.workload().profiles.is_empty()).flat_map(exclusive_claims)
+            processes.filter(|process| process.workload().profiles.is_empty()).flat_map(exclusive_resources)
         };
-        let taken: HashSet<Claim<'_>> = claims_of(project).collect();
-        claims_of(other).any(|claim| taken.contains(&claim))
+        let taken: HashSet<ExclusiveResource<'_>> = resources_of(project).collect();
+        resources_of(other).any(|resource| taken.contains(&resource))
     }
 
     /// Whether the node may run on a machine of its own that is called `host`: it advertises that name with a published port, and
@@ -75,6 +75,7 @@ impl Model {
         self.process_of(node).map(|process| process.name.as_str())
     }
 
+    /// Whether the project has at least as many controllers as the node lists.
     fn has_all_voters(&self, project: DeploymentRef, node: &Node) -> bool {
         let controllers = self.nodes_of(project).filter(|node| node.is_meant_as_controller()).count();
         node.quorum_addresses().is_some_and(|voters| voters.len() <= controllers)
@@ -83,14 +84,14 @@ impl Model {
 
 /// Something that only one container of a host can have.
 #[derive(PartialEq, Eq, Hash)]
-enum Claim<'m> {
+enum ExclusiveResource<'m> {
     ContainerName(&'m str),
     Port { address: &'m str, number: u16, protocol: &'m str },
 }
 
-fn exclusive_claims(process: &Process) -> Vec<Claim<'_>> {
+fn exclusive_resources(process: &Process) -> Vec<ExclusiveResource<'_>> {
     let name = process.instance.container_name().and_then(|name| name.known());
-    let mut claims = Vec::from_iter(name.map(Claim::ContainerName));
+    let mut resources = Vec::from_iter(name.map(ExclusiveResource::ContainerName));
     for port in process.instance.ports.iter().filter(|port| !port.host_ip_unknown) {
         // Docker chooses a free port for 0 or a range.
         let Some(fixed) = port.published.filter(|range| range.start == range.end && range.start != 0) else {
@@ -99,7 +100,7 @@ fn exclusive_claims(process: &Process) -> Vec<Claim<'_>> {
         // A port on all addresses is also taken on 127.0.0.1.
         let own_address = port.host_ip.as_deref().filter(|ip| !address::is_wildcard(ip));
         let address = own_address.unwrap_or("127.0.0.1");
-        claims.push(Claim::Port { address, number: fixed.start, protocol: &port.protocol });
+        resources.push(ExclusiveResource::Port { address, number: fixed.start, protocol: &port.protocol });
     }
-    claims
+    resources
 }
