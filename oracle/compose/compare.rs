@@ -1,6 +1,6 @@
 //! Reads answers of `go run . project`, one per line, and writes a JSON list of kraftlint's differences for each. Used by `fuzz`.
 
-#![allow(clippy::expect_used, clippy::indexing_slicing, clippy::print_stdout, missing_docs)]
+#![allow(clippy::expect_used, clippy::indexing_slicing, clippy::print_stdout)]
 
 #[path = "../../testcases/harness/oracles/compose_projects.rs"]
 mod projects;

@@ -1,6 +1,6 @@
 //! Reads cases of `fuzz-format`, one per line, and writes a JSON list for each: for every release, the rules that reject it.
 
-#![allow(clippy::expect_used, clippy::indexing_slicing, clippy::print_stdout, missing_docs)]
+#![allow(clippy::expect_used, clippy::indexing_slicing, clippy::print_stdout)]
 
 #[path = "../../testcases/harness/oracles/storage_tool.rs"]
 mod storage_tool;

@@ -93,7 +93,6 @@ impl ConfigScope {
 }
 
 /// `ConfigDef.Type`.
-#[allow(missing_docs, reason = "Kafka's own names")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConfigType {
     Boolean,
@@ -125,7 +124,6 @@ impl ConfigType {
 }
 
 /// `ConfigDef.Importance`.
-#[allow(missing_docs, reason = "Kafka's own names")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ConfigImportance {
     High,

@@ -1,6 +1,6 @@
 //! A disk in memory, without links.
 
-#![expect(missing_docs, clippy::len_without_is_empty, reason = "the items are those of `std::fs`")]
+#![expect(clippy::len_without_is_empty, reason = "the items are those of `std::fs`")]
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
