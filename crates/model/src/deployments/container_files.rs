@@ -15,7 +15,7 @@ impl Model {
         stock_image_of(self.process_of(node)?, node.built.as_deref())
     }
 
-    /// The same for any container, which may also be a tool.
+    /// Like [`Model::stock_image`], but for any container, such as a tool.
     pub fn stock_image_at(&self, at: ProcessRef) -> Option<&Text> {
         let process = self.process(at)?;
         let built = self.node_of(at).map_or(&process.built, |node| &node.built);
@@ -32,17 +32,17 @@ fn stock_image_of<'m>(process: &'m Process, built: Option<&'m BuiltImage>) -> Op
 }
 
 impl Node {
-    /// What the node's Dockerfile copies.
+    /// The files that the node's Dockerfile copies.
     pub fn copied_files(&self) -> &[Mount] {
         self.built.as_ref().map_or(&[], |built| &built.files)
     }
 
-    /// Do the settings in the files stay as they are? Unseen variables may add others.
+    /// Returns `true` if nothing unknown changes the settings that the files show. Unknown variables may still add other settings.
     pub fn keeps_settings(&self) -> bool {
         self.is_complete() || self.shows_all_files && self.incomplete.is_some()
     }
 
-    /// May a `RUN` have added programs and files to the vendor's image?
+    /// Returns `true` if a `RUN` may have added programs and files to the vendor's image.
     pub fn has_extended_image(&self) -> bool {
         self.built.as_ref().is_some_and(|built| built.is_changed)
     }

@@ -19,15 +19,15 @@ use kraftlint_reading::compose::{
 use kraftlint_reading::container::{CommandWords, ContainerSwitches, Mount, OtherOption, Variable};
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::hash::{HashMap, HashSet};
+use kraftlint_reading::size::SizeNotation;
 use kraftlint_reading::source::FileId;
 use kraftlint_reading::text::Text;
 
-/// Who starts the processes of a deployment.
+/// The tool or system that starts the processes of a deployment.
 #[derive(Debug, Default)]
 pub enum Platform {
     /// `docker compose`, or Swarm.
     Compose,
-    /// Kubernetes.
     Kubernetes(Box<KubernetesResources>),
     /// A script or a unit with `docker run`.
     DockerRun,
@@ -37,7 +37,7 @@ pub enum Platform {
     GitLabJob,
     /// A task of Ansible.
     Ansible,
-    /// Anyone: only the Dockerfile is known.
+    /// Only the Dockerfile is known, not what starts the container.
     Dockerfile,
     /// Scripts, units or people start programs on a machine, without containers.
     #[default]
@@ -45,21 +45,21 @@ pub enum Platform {
 }
 
 impl Platform {
-    /// Does a command start each container on its own, with all of its options and in no order?
+    /// Returns `true` if each container is started by a separate command that has all of its options, in no defined order.
     pub fn starts_one_by_one(&self) -> bool {
         matches!(self, Platform::DockerRun | Platform::Ansible | Platform::Dockerfile)
     }
 
-    /// Are all instances on one network, where a name or a port of the platform may lead to several of them?
+    /// Returns `true` if all instances are on one network, where a name or a port of the platform may lead to several of them.
     pub fn has_flat_network(&self) -> bool {
         matches!(self, Platform::Kubernetes(_))
     }
 
-    /// How it reads a size of memory.
-    pub fn units(&self) -> kraftlint_reading::size::SizeNotation {
+    /// The notation in which the platform reads memory sizes.
+    pub fn units(&self) -> SizeNotation {
         match self {
-            Platform::Kubernetes(_) => kraftlint_reading::size::SizeNotation::Kubernetes,
-            _ => kraftlint_reading::size::SizeNotation::Docker,
+            Platform::Kubernetes(_) => SizeNotation::Kubernetes,
+            _ => SizeNotation::Docker,
         }
     }
 }
@@ -67,37 +67,37 @@ impl Platform {
 /// What one command applies: a Compose project, a folder of manifests, the containers of a script or of a job.
 #[derive(Debug, Default)]
 pub struct Deployment {
-    /// Who starts it.
     pub platform: Platform,
-    /// Its name on the platform, if that is known.
+    /// The name of the deployment on its platform, if known.
     pub name: Option<String>,
     /// The name of a Compose project, if it contains an unknown variable.
     pub unknown_name: Option<Text>,
-    /// Relative paths start here.
+    /// The folder from which relative paths are resolved.
     pub folder: String,
-    /// The folder where it is started, if that is a different one. Several folders may start the same files.
+    /// The folder in which the deployment is started, if that is not `folder`. Several folders may start the same files.
     pub home: Option<String>,
-    /// A chart or an overlay made it. Then its folder may not exist, and only names it: `chart/values-dev`.
+    /// Whether a chart or an overlay generated the deployment. If so, `folder` is only a name and may not exist: `chart/values-dev`.
     pub is_made: bool,
-    /// The machine for which its files were filled in.
+    /// The machine for which the templates of the deployment were rendered.
     pub host: Option<Arc<Host>>,
-    /// The files that define it, in the order in which they are read.
+    /// The files that define the deployment, in the order in which they are read.
     pub files: Vec<FileId>,
-    /// The files with the variables that were filled into them.
+    /// The env files whose variables were interpolated into `files`.
     pub env_files: Vec<FileId>,
-    /// The variables in these env files.
+    /// The variables in `env_files`.
     pub env_entries: Vec<EnvEntry>,
-    /// What runs. Each process leads to its instance, and that to its workload.
+    /// The processes of the deployment. Each refers to its instance, which refers to its workload.
     pub processes: Vec<Process>,
-    /// The names behind which it is unknown what answers. All others are with their instances.
+    /// The endpoints with an unknown target, such as a Service for pods that are not in the files. All other endpoints are stored with
+    /// their instances.
     pub other_endpoints: Vec<Endpoint>,
-    /// The networks that it declares.
+    /// The networks that the deployment declares.
     pub networks: Vec<ComposeNetwork>,
-    /// The volumes that it declares.
+    /// The volumes that the deployment declares.
     pub volumes: Vec<ComposeVolume>,
-    /// It may refer to things that other deployments define.
+    /// Whether the deployment may refer to things that other deployments define.
     pub fragment: bool,
-    /// Its namespace, if that is certain and decides which names it knows.
+    /// The Kubernetes namespace, if it is certain and decides which host names resolve.
     pub namespace: Option<String>,
     /// Problems in the files themselves.
     pub problems: Vec<ComposeProblem>,
@@ -105,35 +105,30 @@ pub struct Deployment {
     pub stack_deploy: Option<Box<StackDeploy>>,
     /// The variables and profiles that each `docker compose up` passes to a project with nodes.
     pub start_environments: Vec<StartEnvironment>,
-    /// How the API server treats its objects, if Kubernetes runs it.
+    /// The facts that decide whether the Kubernetes API server accepts the objects of the deployment.
     pub admission: Option<Box<AdmissionFacts>>,
 }
 
 /// A variable in an env file of a deployment.
 #[derive(Debug)]
 pub struct EnvEntry {
-    /// Its name.
     pub name: Text,
-    /// It is a variable for Kafka with a value, and neither a file of the deployment nor a script uses it.
+    /// Whether this is a Kafka variable with a value that neither a file of the deployment nor a script uses.
     pub is_unused: bool,
 }
 
 /// What runs in one container. Unknown parts are holes.
 #[derive(Debug)]
 pub struct Process {
-    /// Its name, where it is first defined.
+    /// The name of the service or container, where it is first defined.
     pub name: Text,
-    /// Where it runs.
+    /// The container or pod in which the process runs.
     pub instance: Arc<Instance>,
-    /// When it runs there.
     pub phase: ProcessPhase,
-    /// The file of that key.
+    /// The file in which `name` is defined.
     pub file: FileId,
-    /// `image`.
     pub image: Option<Text>,
-    /// `build`.
     pub build: Option<Box<ServiceBuild>>,
-    /// Where `build` comes from.
     pub build_source: BuildSource,
     /// The container's environment: `env_file`s, then `environment`; each name once, in order of first appearance.
     pub environment: Vec<Variable>,
@@ -142,61 +137,58 @@ pub struct Process {
     pub environment_incomplete: Option<InputGap>,
     /// `volumes` and `configs`, in order.
     pub mounts: Vec<Mount>,
-    /// `command`, as words; `None` if the image's own command is used.
+    /// The words of `command`; `None` if the image's own command is used.
     pub command: Option<CommandWords>,
-    /// `entrypoint`, likewise.
+    /// The words of `entrypoint`; `None` if the image's own entrypoint is used.
     pub entrypoint: Option<CommandWords>,
     /// `depends_on`, in order.
     pub depends_on: Vec<ServiceDependency>,
     /// `healthcheck.test`, with its `CMD` or `CMD-SHELL` if it is a list; `None` if there is none or it is
     /// disabled.
     pub health_test: Option<CommandWords>,
-    /// The rest of `healthcheck`.
+    /// The fields of `healthcheck` other than `test`.
     pub health_limits: Option<Box<HealthLimits>>,
-    /// Its health check is disabled, even one of the image.
+    /// Whether the health check is disabled, including one that the image defines.
     pub health_is_off: bool,
     /// `restart`, otherwise `deploy.restart_policy.condition`.
     pub restart: Option<Text>,
-    /// `user`.
     pub user: Option<Text>,
     /// `read_only`: the container can only write to its mounts.
     pub read_only: Option<Text>,
     /// `deploy.resources.limits.memory`, otherwise `mem_limit`.
     pub memory: Option<Text>,
-    /// It has `pre_start` steps, which may prepare its volumes.
+    /// Whether the service has `pre_start` steps, which may prepare its volumes.
     pub is_prepared: bool,
-    /// Where it mounts volumes that start empty, and that no other container writes to.
+    /// The mount points of volumes that start empty, and that no other container writes to.
     pub empty_folders: Vec<Text>,
-    /// An operator makes it of a resource, so it has no image, command or variables here.
+    /// Whether an operator creates the container from a resource, so that the files have no image, command or variables for it.
     pub is_operated: bool,
-    /// The containers that run before it, in order, if they can leave files for it.
+    /// The containers that run before this one, in order, if they can leave files for it.
     pub preparations: Vec<Process>,
-    /// The volumes that it may share with these: where each is mounted, and its name with the folder in it.
+    /// The volumes that may be shared with `preparations`: each mount point, and the volume's name joined with the mounted subfolder.
     pub shared_volumes: Vec<(String, String)>,
-    /// Its Dockerfile, if it is a tool or a known program. A node has its own.
+    /// The image that the Dockerfile builds, for a tool or a known program. A node stores its image in `Node::built`.
     pub built: Option<Box<BuiltImage>>,
-    /// It creates topics, and then it ends.
+    /// Whether the process creates topics and then exits.
     pub is_job: bool,
-    /// It only holds what several nodes have in common, but it is started like any other.
+    /// Whether the service only holds what several nodes have in common, but is started like any other service.
     pub is_stray_template: bool,
-    /// The users for SCRAM that its command creates.
+    /// The SCRAM users that the command creates.
     pub scram_users: Vec<ScramUser>,
-    /// Other options.
+    /// The container options for which it only matters whether they are set, such as `--rm`.
     pub switches: ContainerSwitches,
-    /// The options of Docker that only a plan reads.
+    /// The Docker options that no other field holds, such as `deploy.placement.constraints`.
     pub other_options: Vec<OtherOption>,
-    /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
-    /// similar.
+    /// The services that this one needs through `volumes_from`, `ipc` and similar keys, but not through `links` or `network_mode`.
     pub needs: Vec<Text>,
-    /// Whom it asks over HTTP or JMX.
+    /// The HTTP and JMX requests that the process sends.
     pub outgoing: OutgoingRequests,
-    /// The commands that it runs at its start, if there are any. Read them through [`Process::started`].
+    /// The commands that run at startup, if there are any. Read them through [`Process::started`].
     pub started: Option<Box<StartCommands>>,
-    /// Its commands, once someone has asked for them.
     pub parsed: ParsedCommands,
 }
 
-/// The commands of a [`Process`]. Most are never asked for, so each is parsed on its first use.
+/// A cache of the parsed commands of a [`Process`]. Most are never needed, so each is parsed on its first use.
 #[derive(Debug, Default)]
 pub struct ParsedCommands {
     own: OnceLock<Box<Script>>,
@@ -205,7 +197,7 @@ pub struct ParsedCommands {
     health_words: OnceLock<Box<CommandWords>>,
 }
 
-/// What says how the image of a container is built.
+/// Where the build instructions for the image of a container come from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BuildSource {
     /// The container's own definition, if the image is built at all.
@@ -219,58 +211,59 @@ pub enum BuildSource {
 /// When a process runs in its instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProcessPhase {
-    /// It ends before the others start, so it shares no `localhost` with them.
+    /// The process exits before the others start, so it shares no `localhost` with them.
     Init,
-    /// It is the one that the endpoints of the instance lead to.
+    /// The process to which the endpoints of the instance lead.
     Main,
-    /// It runs beside that one.
+    /// The process runs alongside the main process.
     Sidecar,
 }
 
 impl Deployment {
-    /// Does Kubernetes run it?
     pub fn is_kubernetes(&self) -> bool {
         matches!(self.platform, Platform::Kubernetes(_))
     }
 
-    /// The name of the chart's release or of the overlay that made it.
+    /// The name of the Helm release or Kustomize overlay that generated the deployment.
     pub fn maker(&self) -> Option<&str> {
         self.is_made.then_some(&self.folder)
     }
 
-    /// Did different releases or overlays make these two? Then neither sees the other.
+    /// Returns `true` if different releases or overlays generated the two deployments, so that neither can refer to the other.
     pub fn is_apart_from(&self, other: &Deployment) -> bool {
         self.maker().zip(other.maker()).is_some_and(|(own, theirs)| own != theirs)
     }
 
-    /// Does a job of a CI workflow run it?
+    /// Returns `true` if a job of a CI workflow runs the deployment.
     pub fn is_workflow(&self) -> bool {
         matches!(self.platform, Platform::GitHubJob | Platform::GitLabJob)
     }
 
-    /// Is the variable from an env file that several services get? Each of them may need only a part of it.
+    /// Returns `true` if the variable comes from an env file that several services load. Each service may need only a part of such a file.
     pub fn shares(&self, variable: &Variable) -> bool {
         let file = variable.name.span().file;
-        let gets = |s: &&Process| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
-        variable.from_file && self.processes.iter().filter(gets).nth(1).is_some()
+        let loads_file = |process: &&Process| {
+            process.environment.iter().any(|v| v.from_file && v.name.span().file == file)
+        };
+        variable.from_file && self.processes.iter().filter(loads_file).nth(1).is_some()
     }
 
-    /// The volume that it declares with this key.
+    /// The volume that the deployment declares with this key.
     pub fn volume(&self, key: &Text) -> Option<&ComposeVolume> {
         self.volumes.iter().find(|volume| volume.name.as_str() == key.as_str())
     }
 
-    /// The services of `names` and all that they cannot start without.
+    /// The services in `names`, and all services that they need directly or indirectly.
     pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
         let services: HashMap<&str, &Process> = self.processes.iter().map(|s| (s.name.as_str(), s)).collect();
-        let mut all: HashSet<&str> = names.collect();
-        let mut open: Vec<&str> = all.iter().copied().collect();
-        while let Some(name) = open.pop() {
+        let mut needed: HashSet<&str> = names.collect();
+        let mut pending: Vec<&str> = needed.iter().copied().collect();
+        while let Some(name) = pending.pop() {
             if let Some(service) = services.get(name) {
-                open.extend(service.needed_services().filter(|other| all.insert(other)));
+                pending.extend(service.needed_services().filter(|other| needed.insert(other)));
             }
         }
-        all
+        needed
     }
 
     /// The name of this project's network `key` on the Docker host, which other projects can use; `None` if it
@@ -284,7 +277,6 @@ impl Deployment {
     }
 }
 
-/// Its name.
 impl fmt::Display for Process {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.name.fmt(f)
@@ -292,7 +284,7 @@ impl fmt::Display for Process {
 }
 
 impl Process {
-    /// Does it set a command or an entrypoint?
+    /// Returns `true` if the container sets a command or an entrypoint.
     pub fn has_command(&self) -> bool {
         self.command.is_some() || self.entrypoint.is_some()
     }
@@ -338,13 +330,13 @@ impl Process {
         }
     }
 
-    /// The commands that it runs at its start. Empty if only the image's own entrypoint runs.
+    /// The commands that run at startup. Empty if only the image's own entrypoint runs.
     pub fn started(&self) -> &StartCommands {
         static NOTHING: LazyLock<StartCommands> = LazyLock::new(StartCommands::default);
         self.started.as_deref().unwrap_or_else(|| &NOTHING)
     }
 
-    /// Stores the commands that it runs at its start.
+    /// Stores the commands that run at startup.
     pub fn set_started(&mut self, started: StartCommands) {
         let is_empty = started.script.commands.is_empty()
             && started.called.is_empty()
@@ -353,17 +345,17 @@ impl Process {
         self.started = (!is_empty).then(|| Box::new(started));
     }
 
-    /// The words of its entrypoint and its command.
+    /// The words of the container's entrypoint and command.
     pub fn words(&self) -> impl Iterator<Item = &Text> {
         [&self.entrypoint, &self.command].into_iter().flatten().flat_map(|words| &words.words)
     }
 
-    /// Is a part of these words unknown, outside of comments and messages?
+    /// Returns `true` if a part of [`Process::words`] is unknown, outside of comments and messages.
     pub fn has_unknown_word(&self) -> bool {
         self.words().any(|word| word.known().is_none() && script::without_prose(word).known().is_none())
     }
 
-    /// The entrypoint and the command with which it starts, those of its image included.
+    /// The entrypoint and the command with which the container starts, including those that it inherits from the `built` image.
     pub fn start_words<'p>(
         &'p self,
         built: Option<&'p BuiltImage>,
@@ -382,7 +374,7 @@ impl Process {
         })
     }
 
-    /// The same for [`Process::start_words`]. `built` must be its own image.
+    /// Like [`Process::actions`], but for [`Process::start_words`]. The result is cached, so `built` must be the image of this process.
     pub fn start_actions(&self, built: &BuiltImage) -> &Script {
         let words = self.start_words(Some(built)).flat_map(|words| &words.words);
         self.parsed
@@ -390,29 +382,29 @@ impl Process {
             .get_or_init(|| script::parse_argv(&Vec::from_iter(words.cloned())).without_messages().into())
     }
 
-    /// Its health check, without comments and without the messages before the first command.
+    /// The words of the health check, without comments and without the messages before the first command.
     pub fn health_words(&self) -> Option<&CommandWords> {
         let test = self.health_test.as_ref()?;
         Some(self.parsed.health_words.get_or_init(|| script::without_preamble(test.clone()).into()))
     }
 
-    /// The commands of its health check.
+    /// The commands of the health check.
     pub fn health_script(&self) -> Option<&Script> {
         let test = self.health_words()?;
         Some(self.parsed.health.get_or_init(|| script::parse_health_test(&test.words).into()))
     }
 
-    /// The commands of each `RUN` in its Dockerfile, if it is a tool or a known program.
+    /// The commands of each `RUN` in the Dockerfile of a tool or a known program.
     pub fn build_scripts(&self) -> impl Iterator<Item = &Script> + Clone {
         self.built.iter().flat_map(|built| &built.runs).map(|run| run.actions())
     }
 
-    /// Do other containers know it by this name, on any of its networks?
+    /// Returns `true` if other containers know the process as `host`, on any of its networks.
     pub fn is_called(&self, host: &str) -> bool {
         self.names().any(|name| name.eq_ignore_ascii_case(host))
     }
 
-    /// The names by which other containers find it.
+    /// The host names by which other containers find the process.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.endpoints()
             .iter()
@@ -420,17 +412,17 @@ impl Process {
             .map(|endpoint| endpoint.host.as_str())
     }
 
-    /// The endpoints that lead to it.
+    /// The endpoints that lead to the process. Only the main process of an instance has any.
     pub fn endpoints(&self) -> &[Endpoint] {
         if self.phase == ProcessPhase::Main { &self.instance.endpoints } else { &[] }
     }
 
-    /// What the user wrote once for all of its copies.
+    /// The workload that defines this process and its replicas.
     pub fn workload(&self) -> &Workload {
         &self.instance.workload
     }
 
-    /// Whose addresses and ports it has.
+    /// The network mode of the process. A sidecar shares the addresses and ports of the main process.
     pub fn networking(&self) -> &Networking {
         match &self.instance.networking {
             Networking::Own | Networking::Flat if self.phase == ProcessPhase::Sidecar => &Networking::Sidecar,
@@ -438,12 +430,12 @@ impl Process {
         }
     }
 
-    /// Does it have addresses of its own, on the networks of its instance?
+    /// Returns `true` if the process has addresses of its own on the networks of its instance.
     pub fn has_own_addresses(&self) -> bool {
         matches!(self.networking(), Networking::Own | Networking::Flat)
     }
 
-    /// The name of the process in its deployment whose addresses it has, if that is another one.
+    /// The name of the other process in the deployment whose addresses and ports this one shares, if any.
     pub fn joined(&self) -> Option<&str> {
         match self.networking() {
             Networking::Of(name) => Some(name),
@@ -452,31 +444,31 @@ impl Process {
         }
     }
 
-    /// Is this number in the value of one of its variables?
+    /// Returns `true` if `number` occurs in the value of an environment variable, and not just as a part of a longer number.
     pub fn names_number(&self, number: u16) -> bool {
         let mut numbers = self.values().flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit()));
         numbers.any(|n| n.parse() == Ok(number))
     }
 
-    /// Its variable with this name.
+    /// The environment variable with this name.
     pub fn variable(&self, name: &str) -> Option<&Variable> {
         self.environment.iter().find(|variable| variable.name.as_str() == name)
     }
 
-    /// The names of its variables.
+    /// The names of the environment variables.
     pub fn variable_names(&self) -> impl Iterator<Item = &str> + Clone {
         self.environment.iter().map(|variable| variable.name.as_str())
     }
 
-    /// The values of its variables.
+    /// The values of the environment variables.
     pub fn values(&self) -> impl Iterator<Item = &Text> + Clone {
         self.environment.iter().filter_map(|variable| variable.value.as_ref())
     }
 
     /// The services that Compose starts before this one, without those that they need in turn.
     pub fn needed_services(&self) -> impl Iterator<Item = &str> {
-        let depends_on = self.depends_on.iter().map(|d| &d.service);
-        let links = self.instance.links.iter().map(|l| &l.0);
+        let depends_on = self.depends_on.iter().map(|dependency| &dependency.service);
+        let links = self.instance.links.iter().map(|(service, _)| service);
         depends_on.chain(links).chain(&self.needs).map(Text::as_str).chain(self.joined())
     }
 }

@@ -11,20 +11,18 @@ use kraftlint_reading::text::Text;
 /// A health check or a probe.
 #[derive(Debug, Clone, Copy)]
 pub struct HealthCheck<'m> {
-    /// Where it is defined.
     pub kind: CheckKind,
-    /// What it does.
     pub test: HealthTest<'m>,
-    /// Its time limit, if it sets one.
+    /// The timeout, if the check sets one.
     pub timeout: Option<&'m Text>,
-    /// The seconds that it has otherwise.
+    /// The platform's default timeout, in seconds.
     pub default_timeout: u32,
 }
 
 /// Where a check is defined, which decides how it is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum CheckKind {
-    /// With the options of the container.
+    /// In the options of the container, such as `healthcheck` in Compose.
     Container,
     /// `HEALTHCHECK` in its Dockerfile.
     Dockerfile,
@@ -37,11 +35,11 @@ pub enum CheckKind {
 /// What a check does.
 #[derive(Debug, Clone, Copy)]
 pub enum HealthTest<'m> {
-    /// It runs these words in the container. Those of Docker may begin with `CMD` or `CMD-SHELL`.
+    /// Runs these words in the container. Docker's health checks may begin with `CMD` or `CMD-SHELL`.
     Run(&'m CommandWords, &'m Script),
-    /// It connects to this port from outside.
+    /// Opens a TCP connection to this port from outside the container.
     Connect(&'m Text),
-    /// It sends an HTTP request to this port from outside.
+    /// Sends an HTTP request to this port from outside the container.
     Get(&'m Text),
 }
 
@@ -56,7 +54,7 @@ impl<'m> HealthCheck<'m> {
         }
     }
 
-    /// The commands that it runs.
+    /// The commands that the check runs.
     pub fn commands(&self) -> &'m [Command] {
         match self.test {
             HealthTest::Run(_, script) => &script.commands,
@@ -66,12 +64,12 @@ impl<'m> HealthCheck<'m> {
 }
 
 impl Model {
-    /// The checks of a process.
+    /// The probes of a pod's main container, or the health check of any other container.
     pub fn health_checks(&self, at: impl Into<Option<ProcessRef>>) -> Vec<HealthCheck<'_>> {
         let Some(at) = at.into() else { return Vec::new() };
         match self.pod_of(at) {
-            Some(pod) => pod.probes.iter().map(|probe| of_pod(pod, probe)).collect(),
-            None => Vec::from_iter(of_container(self, at)),
+            Some(pod) => pod.probes.iter().map(|probe| check_of_probe(pod, probe)).collect(),
+            None => Vec::from_iter(check_of_container(self, at)),
         }
     }
 }
@@ -87,7 +85,8 @@ fn of_pod<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
     HealthCheck { kind, test, timeout: probe.timeout.as_ref(), default_timeout: 1 }
 }
 
-fn of_container(model: &Model, at: ProcessRef) -> Option<HealthCheck<'_>> {
+/// The health check in the options of a container, or else the `HEALTHCHECK` in the Dockerfile of its node.
+fn check_of_container(model: &Model, at: ProcessRef) -> Option<HealthCheck<'_>> {
     let process = model.process(at)?;
     let (kind, test) = match process.health_words() {
         Some(words) => (CheckKind::Container, HealthTest::Run(words, process.health_script()?)),

@@ -12,21 +12,20 @@ use kraftlint_reading::text::Text;
 /// A machine that gets its files from a template. Its folders do not exist: they are where the finished files would be.
 #[derive(Debug, Clone)]
 pub struct Host {
-    /// Its name.
     pub name: String,
-    /// The folder of its inventory or stage. Hosts with different ones are alternatives, and never form one cluster.
+    /// The folder of the host's inventory or stage. Hosts with different inventories are alternatives, and never form one cluster.
     pub inventory: String,
-    /// Its own folder.
+    /// The virtual folder that holds the rendered files of the host.
     pub folder: String,
-    /// The IP address at which it is managed.
+    /// The IP address at which the host is managed.
     pub address: Option<String>,
     /// The folder of the first host that is the same machine.
     pub machine: String,
-    /// The groups that it is in.
+    /// The inventory groups that the host is in.
     pub groups: Vec<String>,
-    /// Where an inventory lists it.
+    /// Where an inventory lists the host.
     pub place: Option<Span>,
-    /// The cluster ids that it gets, if the files do not simply state them.
+    /// The cluster ids that the host gets, if the files do not simply state them.
     pub first_ids: Vec<FirstId>,
 }
 
@@ -49,11 +48,10 @@ pub struct Hosts {
 /// A cluster id that the first run of a playbook gives to a machine without data.
 #[derive(Debug, Clone)]
 pub struct FirstId {
-    /// The id.
     pub id: NodeClusterId,
-    /// By which it can be compared, if its value is unknown.
+    /// A token by which the id can be compared if its value is unknown.
     pub stand_in: Option<StandIn>,
-    /// The property file that its format command names.
+    /// The property file that the format command names.
     pub config: Option<Text>,
 }
 
@@ -64,7 +62,7 @@ impl FirstId {
 }
 
 impl Host {
-    /// A machine of its own, without an address or groups.
+    /// Creates a host that is a separate machine, without an address or groups.
     pub fn new(name: &str, inventory: &str) -> Host {
         let folder = path::child(inventory, name);
         Host {
@@ -79,7 +77,7 @@ impl Host {
         }
     }
 
-    /// The id for the node with this property file, unless several are possible.
+    /// The cluster id from `source` for the node with the property file `config`. Returns `None` if the candidates disagree.
     pub(crate) fn first_id(&self, source: IdSource, config: Option<&str>) -> Option<&FirstId> {
         let mut ids = Vec::from_iter(self.first_ids.iter().filter(|first| first.id.source == source));
         if config.is_some() {
@@ -92,7 +90,7 @@ impl Host {
     }
 }
 
-/// The settings of a server are at one path, and its unit names another.
+/// A mismatch between the path at which a server's settings are written and the path with which its unit starts Kafka.
 #[derive(Debug)]
 pub struct OtherFile {
     /// The path in the task or the format command.

@@ -21,35 +21,39 @@ impl Model {
 
         let mut files = process.mounts.iter().chain(node.copied_files());
         files.find(|mount| {
-            is_config(mount) && !is_named(process, mount) && !is_for_format(node, process, mount)
+            is_server_config(mount)
+                && !is_mentioned(process, mount)
+                && !is_used_to_format(node, process, mount)
         })
     }
 }
 
-/// A single file with a name that only the configuration of a server has.
-fn is_config(mount: &Mount) -> bool {
+/// Returns `true` if the mount is a single file in one of Kafka's folders, with a name that only a server's configuration has.
+fn is_server_config(mount: &Mount) -> bool {
     const VARIANTS: [&str; 6] = ["", "custom", "kafka", "kraft", "sasl", "ssl"];
     const FOLDERS: [&str; 4] = ["/etc/kafka", "/opt/kafka", "/etc/confluent", "/mnt/shared"];
     let target = mount.target.as_str();
     let name = path::file_name(target);
-    FOLDERS.iter().any(|folder| path::is_below(target, folder))
-        && matches!(mount.source, MountSource::Bind(..) | MountSource::Content(_))
-        && (name
-            .strip_suffix("server.properties")
-            .is_some_and(|start| VARIANTS.contains(&start.trim_end_matches(['-', '_', '.'])))
-            || by_name::NODE_FILES.contains(&name))
+    let is_in_kafka_folder = FOLDERS.iter().any(|folder| path::is_below(target, folder));
+    if !is_in_kafka_folder || !matches!(mount.source, MountSource::Bind(..) | MountSource::Content(_)) {
+        return false;
+    }
+    // `server.properties` may have a prefix, as in `kraft-server.properties`.
+    let prefix = name.strip_suffix("server.properties");
+    prefix.is_some_and(|prefix| VARIANTS.contains(&prefix.trim_end_matches(['-', '_', '.'])))
+        || by_name::NODE_FILES.contains(&name)
 }
 
-/// Does a command or variable of the service name the file?
-fn is_named(process: &Process, mount: &Mount) -> bool {
+/// Returns `true` if the command, the health check or a variable of the service mentions the mounted file.
+fn is_mentioned(process: &Process, mount: &Mount) -> bool {
     let target = mount.target.as_str();
     process.actions().mentions(target)
         || process.health_script().is_some_and(|script| script.mentions(target))
         || process.values().any(|value| value.as_str().contains(target))
 }
 
-/// Does a script that the container starts format the storage with it?
-fn is_for_format(node: &Node, process: &Process, mount: &Mount) -> bool {
+/// Returns `true` if the container's command formats the storage with the mounted file.
+fn is_used_to_format(node: &Node, process: &Process, mount: &Mount) -> bool {
     let mut files = node.formats.iter().flat_map(|format| &format.config);
     process.has_command() && files.any(|file| file.as_str() == mount.path())
 }

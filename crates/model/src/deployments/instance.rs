@@ -6,18 +6,17 @@ use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// What the user wrote once: a service of Compose, a StatefulSet, a `docker run`.
+/// The definition of one or more instances: a Compose service, a StatefulSet or a `docker run` command.
 #[derive(Debug)]
 pub struct Workload {
-    /// Its name.
     pub name: Text,
-    /// How many instances it has, if it says so.
+    /// The number of replicas, if the workload sets it.
     pub count: Option<Text>,
-    /// It only runs if somebody chooses one of these.
+    /// The Compose profiles of the workload. If there are any, it only runs when one of them is enabled.
     pub profiles: Vec<Text>,
     /// The place of a setting that only Swarm uses.
     pub swarm: Option<Span>,
-    /// Others extend it, and it is never started itself.
+    /// Whether other workloads extend this one, and it is never started itself.
     pub is_template: bool,
 }
 
@@ -26,70 +25,66 @@ pub struct Workload {
 /// An instance without an `ordinal` stands for all copies, and what tells them apart is a hole.
 #[derive(Debug)]
 pub struct Instance {
-    /// What it is a copy of.
     pub workload: Arc<Workload>,
-    /// The name of its workload, which is also that of its main process.
+    /// The name of the workload, which is also the name of the main process.
     pub name: Text,
-    /// Its number, if each copy has an instance of its own, as the pods of a StatefulSet do.
+    /// The number of this replica, if each replica has its own instance, as the pods of a StatefulSet do.
     pub ordinal: Option<u32>,
-    /// Whose addresses and ports it has.
     pub networking: Networking,
-    /// The keys of the networks that it is on.
+    /// The keys of the networks that the instance is attached to.
     pub networks: Vec<String>,
-    /// The names and addresses that lead to it.
+    /// The names and addresses that lead to the instance.
     pub endpoints: Vec<Endpoint>,
-    /// The ports that it publishes on its host, in order.
+    /// The ports that the instance publishes on its host, in order.
     pub ports: Vec<PortMapping>,
-    /// There may be more of them.
+    /// Whether the instance may publish more ports than `ports` lists.
     pub ports_incomplete: bool,
-    /// The place of the key that lists them.
+    /// The location of the key that lists the ports.
     pub ports_key: Option<Span>,
-    /// Names that only it knows, each with its address.
+    /// The host names that only this instance resolves, each with its address.
     pub extra_hosts: Vec<(Text, Text)>,
-    /// Other instances, each with a name under which only this one knows it.
+    /// The linked instances, each with an optional alias that only this instance resolves.
     pub links: Vec<(Text, Option<Text>)>,
 }
 
-/// Whose addresses and ports an instance or a process has. A text is the setting that says so.
+/// The network mode of an instance or a process. The `Text` in a variant is the setting that selects the mode.
 #[derive(Debug)]
 pub enum Networking {
-    /// Its own, on its networks.
+    /// Has its own addresses, on the networks that it is attached to.
     Own,
-    /// Its own, on one network with all other instances of its platform, as in Kubernetes.
+    /// Has its own address, on one network with all other instances of the platform, as in Kubernetes.
     Flat,
-    /// Its own, on Docker's default bridge, which knows no names.
+    /// Has its own address on Docker's default bridge, which resolves no container names.
     Bridge(Text),
-    /// It only has `localhost`.
+    /// Only has `localhost`.
     Isolated(Text),
-    /// Those of its host.
+    /// Shares the addresses and ports of the host.
     Host(Text),
-    /// Those of the process with this name in its deployment.
+    /// Shares the addresses and ports of the process with this name in the same deployment.
     Of(String),
-    /// Those of the main process of its instance.
+    /// Shares the addresses and ports of the main process of the instance.
     Sidecar,
-    /// Those of the container with this name, which anybody may have started.
+    /// Shares the addresses and ports of the container with this name, which may have been started elsewhere.
     Container(String),
-    /// Some other kind.
+    /// Any other network mode.
     Other,
-    /// The files do not say.
+    /// The files do not determine the mode.
     Unknown,
 }
 
 /// A name or address by which others reach an instance.
 #[derive(Debug, Clone)]
 pub struct Endpoint {
-    /// The name or address.
     pub host: Text,
-    /// Where it comes from.
     pub kind: EndpointKind,
-    /// The only network on which it counts; `None` for all that the instance is on.
+    /// The only network on which the endpoint is valid; `None` for all networks of the instance.
     pub network: Option<String>,
 }
 
 /// Where the name of an endpoint comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EndpointKind {
-    /// One more name that the files give the instance, on a network or with a Service.
+    /// An additional name for the instance, from a network alias or a Kubernetes Service.
     Alias,
     /// A fixed IP address.
     Address,
@@ -97,17 +92,17 @@ pub enum EndpointKind {
     Workload,
     /// The name of the container.
     Container,
-    /// The name that the instance has for itself.
+    /// The host name of the instance.
     Hostname,
 }
 
 impl Workload {
-    /// One that always runs.
+    /// Creates a workload without profiles, which always runs.
     pub fn new(name: Text, count: Option<Text>) -> Workload {
         Workload { name, count, profiles: Vec::new(), swarm: None, is_template: false }
     }
 
-    /// May it run at the same time as `other`? Workloads with different profiles are alternatives.
+    /// Returns `true` if the two workloads may run at the same time. Workloads whose profiles have nothing in common are alternatives.
     pub fn runs_with(&self, other: &Workload) -> bool {
         let (own, others) = (&self.profiles, &other.profiles);
         own.is_empty()
@@ -117,12 +112,12 @@ impl Workload {
 }
 
 impl Instance {
-    /// An instance with the name of its workload, which nobody reaches yet.
+    /// Creates an instance that is named after its workload, and has no endpoints yet.
     pub fn of(workload: Workload) -> Instance {
         Instance::copy_of(Arc::new(workload), None)
     }
 
-    /// The same for one of several copies.
+    /// Like [`Instance::of`], but for one of several replicas that share a workload.
     pub fn copy_of(workload: Arc<Workload>, ordinal: Option<u32>) -> Instance {
         Instance {
             name: workload.name.clone(),
@@ -139,41 +134,41 @@ impl Instance {
         }
     }
 
-    /// `kafka-0`, if it has a number. This is also its host name.
+    /// The name with the ordinal, such as `kafka-0`, if the instance has one. This is also its host name.
     pub fn numbered_name(&self) -> Option<String> {
         Some(format!("{}-{}", self.name, self.ordinal?))
     }
 
-    /// Are both copies of one workload?
+    /// Returns `true` if both instances belong to the same workload.
     pub fn is_sibling_of(&self, other: &Instance) -> bool {
         Arc::ptr_eq(&self.workload, &other.workload)
     }
 
-    /// Is it on one network with all other instances of its platform?
+    /// Returns `true` if the instance is on one network with all other instances of its platform.
     pub fn is_on_flat_network(&self) -> bool {
         matches!(self.networking, Networking::Flat)
     }
 
-    /// Its names of one kind.
+    /// The names or addresses of the endpoints of one kind.
     pub fn names(&self, kind: EndpointKind) -> impl Iterator<Item = &Text> {
         self.endpoints.iter().filter(move |endpoint| endpoint.kind == kind).map(|endpoint| &endpoint.host)
     }
 
-    /// The name that it has for itself, if the files choose one.
+    /// The host name, if the files set one.
     pub fn hostname(&self) -> Option<&Text> {
         self.names(EndpointKind::Hostname).next()
     }
 
-    /// The name of its container, if the files choose one.
+    /// The container name, if the files set one.
     pub fn container_name(&self) -> Option<&Text> {
         self.names(EndpointKind::Container).next()
     }
 
-    /// Its fixed address on the network with this key.
+    /// The fixed IP address on the network with this key.
     pub fn address_on(&self, network: &str) -> Option<&Text> {
-        let is_it =
+        let is_address_on_network =
             |to: &&Endpoint| to.kind == EndpointKind::Address && to.network.as_deref() == Some(network);
-        self.endpoints.iter().find(is_it).map(|endpoint| &endpoint.host)
+        self.endpoints.iter().find(is_address_on_network).map(|endpoint| &endpoint.host)
     }
 
     /// The names that networks and Services add.

@@ -1,4 +1,4 @@
-//! What runs where, in the same form for every platform: deployments, their processes, and the hosts and containers of those.
+//! What runs where, in the same form for every platform: deployments, processes, containers and hosts.
 
 mod container_files;
 mod container_texts;

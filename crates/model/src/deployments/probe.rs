@@ -7,9 +7,8 @@ use kraftlint_reading::text::Text;
 /// A startup, readiness or liveness probe.
 #[derive(Debug)]
 pub struct Probe {
-    /// What it does.
     pub action: ProbeAction,
-    /// The commands that it runs, if any.
+    /// The commands that the probe runs, if any.
     pub script: Script,
     /// `timeoutSeconds`.
     pub timeout: Option<Text>,
@@ -18,10 +17,10 @@ pub struct Probe {
 /// What a probe does.
 #[derive(Debug)]
 pub enum ProbeAction {
-    /// It runs this command.
+    /// Runs this command.
     Run(CommandWords),
-    /// It only connects to this port.
+    /// Only opens a TCP connection to this port.
     Connect(Text),
-    /// It sends an HTTP request to this port.
+    /// Sends an HTTP request to this port.
     Get(Text),
 }

@@ -35,7 +35,7 @@ impl Model {
         self.process(node.process?)
     }
 
-    /// Every process.
+    /// The processes of all deployments.
     pub fn processes(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
         self.deployments.entries().flat_map(|(deployment, own)| {
             own.processes
@@ -57,21 +57,24 @@ impl Model {
             })
     }
 
-    /// Is this client a tool or an application that a script runs? Such a script is only a client if it runs on the host.
+    /// Returns `true` if the client is a tool or an application that a script runs. Such a script is only a client if it runs on the host.
     pub fn is_script(&self, client: &Client) -> bool {
         client.process.is_none() && self.scripts.get(client.anchor.file).is_some()
     }
 
-    /// Does Compose build an image from this folder, or run one with its name? Jib and Spring Boot build `shop/auth-service:1` from
-    /// `auth_service/src/main` without Compose. The program then runs in a container, where variables override its file.
+    /// Returns `true` if Compose builds an image from a folder above `folder`, or runs an image that is named after its module. The program
+    /// then runs in a container, where variables override its file.
+    ///
+    /// The name matters because Jib and Spring Boot build `shop/auth-service:1` from `auth_service/src/main` without Compose.
     pub fn is_built(&self, folder: &str) -> bool {
-        let BuiltFrom { contexts, images } = self.built_from.get_or_init(|| self.find_built());
+        let BuiltFrom { contexts, images } = self.built_from.get_or_init(|| self.collect_built_from());
         let module = folder.split_once("/src/main").map(|(top, _)| bare(path::file_name(top)));
         path::upwards(folder).any(|above| contexts.contains(above) && path::is_below(folder, above))
             || module.is_some_and(|module| images.contains(&module))
     }
 
-    fn find_built(&self) -> BuiltFrom {
+    /// Collects the build contexts and image names of the containers that are not nodes.
+    fn collect_built_from(&self) -> BuiltFrom {
         let mut found = BuiltFrom::default();
         for (at, process) in self.processes().filter(|(at, _)| self.node_of(*at).is_none()) {
             if let Some(context) = process.build.as_ref().and_then(|build| build.folder.clone()) {

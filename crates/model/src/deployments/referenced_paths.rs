@@ -15,7 +15,7 @@ pub struct ReferencedPaths {
 }
 
 impl ReferencedPaths {
-    /// Is this one of the files in mounted folders?
+    /// Returns `true` if `file` is one of the files in the mounted folders.
     pub fn has(&self, file: &str) -> bool {
         self.below(file).next().is_some_and(|first| first == file)
     }
@@ -29,20 +29,20 @@ impl ReferencedPaths {
 /// What is known about a missing file.
 #[derive(Debug, Clone, Default)]
 pub struct MissingFileFacts {
-    /// A `.gitignore` keeps it out of the repository.
+    /// Whether a `.gitignore` keeps the file out of the repository.
     pub ignored: bool,
-    /// A file next to it that is meant to be copied: `.env.example`.
+    /// A template next to the missing file that is meant to be copied, such as `.env.example`.
     pub sample: Option<String>,
-    /// The files belong to a repository: there is a `.gitignore` or `.git` above it.
+    /// Whether the file would be in a repository: there is a `.gitignore` or `.git` above it.
     pub repository: bool,
-    /// A script of the repository creates it.
+    /// Whether a script of the repository creates the file.
     pub written: bool,
     /// The only file with the same name, in another folder.
     pub elsewhere: Option<String>,
-    /// The folder above the project from which the same relative path leads to a file, and the right way to that file.
+    /// The folder above the project from which the same relative path leads to a file, and the correct path to that file.
     pub seen_from: Option<(String, String)>,
-    /// A command starts Compose with `--project-directory`, so paths may start in that folder.
+    /// Whether a command starts Compose with the folder in `seen_from` as `--project-directory`, so that paths may be resolved from there.
     pub is_started_there: bool,
-    /// The path leaves the repository, so it depends on where that is checked out.
+    /// Whether the path leaves the repository, so that it depends on where the repository is checked out.
     pub is_outside: bool,
 }

@@ -7,38 +7,38 @@ use kraftlint_reading::text::Text;
 /// The commands that a container runs when it starts.
 #[derive(Debug, Default)]
 pub struct StartCommands {
-    /// The commands of its start, without those that only show a message.
+    /// The commands, without those that only print a message.
     pub script: Script,
-    /// The scripts, in the order of their first calls.
+    /// The user's scripts that the commands call, in the order of their first calls.
     pub called: Vec<StartScriptCall>,
-    /// Only collected to compare two revisions.
+    /// The unfiltered commands. Only collected to compare two revisions.
     pub whole: WholeStart,
-    /// The same for each of its init containers.
+    /// The unfiltered commands of each init container.
     pub preparations: Vec<WholeStart>,
 }
 
-/// A start with its messages, and with those of the user's scripts that checks take for an entrypoint or a known helper.
+/// The unfiltered start commands of a container. Unlike [`StartCommands::script`], they include messages, and the user's scripts that the
+/// checks treat as an entrypoint or a known helper.
 #[derive(Debug, Default)]
 pub struct WholeStart {
-    /// Its commands.
     pub script: Script,
-    /// The words of its command, and the text of each script that was followed.
+    /// The words of the container's command, and the text of each script that was followed.
     pub code: Vec<Text>,
 }
 
 /// A call of a script that is mounted or copied.
 #[derive(Debug)]
 pub struct StartScriptCall {
-    /// The script, where the user has it.
+    /// The script among the user's files.
     pub file: FileId,
-    /// Its name in the command.
+    /// The word of the command that names the script.
     pub word: Text,
-    /// Its path in the container.
+    /// The path of the script in the container.
     pub path: String,
-    /// How it is run.
+    /// How the script is run.
     pub launch: ScriptLaunch,
-    /// The Dockerfile copies it.
+    /// Whether the Dockerfile copies the script.
     pub is_copied: bool,
-    /// A `RUN` calls it.
+    /// Whether a `RUN` calls the script.
     pub is_in_build: bool,
 }

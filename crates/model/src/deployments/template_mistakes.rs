@@ -5,63 +5,57 @@ use kraftlint_reading::source::{FileEncoding, Span};
 /// One mistake in a file that feeds a node.
 #[derive(Debug, Clone)]
 pub struct TemplateMistake {
-    /// Where to correct it.
+    /// Where to correct the mistake.
     pub span: Span,
-    /// What is wrong.
     pub mistake: TemplateMistakeKind,
 }
 
-/// The slips in what one program reads.
+/// The mistakes in the files that one program reads.
 #[derive(Debug)]
 pub struct TemplateMistakes {
     /// `Ansible`, `Helm` or `Kustomize`.
     pub program: &'static str,
-    /// The folder of the inventory that they were found with.
+    /// The folder of the inventory with which the mistakes were found.
     pub inventory: Option<String>,
-    /// Each place once.
+    /// The mistakes, at most one for each location.
     pub all: Vec<TemplateMistake>,
 }
 
-/// What is wrong.
 #[derive(Debug, Clone)]
 pub enum TemplateMistakeKind {
     /// The program cannot decode the file.
     Encoding(FileEncoding),
     /// The YAML does not parse, for this reason.
     Yaml(String),
-    /// The same for an inventory in the form of INI.
+    /// An inventory in INI format does not parse, for this reason.
     Ini(&'static str),
-    /// The same for a template.
+    /// A Jinja template does not parse, for this reason.
     Jinja(&'static str),
     /// A key replaces an earlier one.
     Repeated {
-        /// Its name.
         key: String,
-        /// The earlier one.
+        /// The location of the earlier key.
         first: Span,
-        /// Both have the same value.
+        /// Whether both keys have the same value.
         is_same: bool,
     },
-    /// A name is nearly a known one.
+    /// A name is very similar to a known name.
     Misspelt {
-        /// What it names.
         kind: NameKind,
-        /// As it is written.
+        /// The name as it is written.
         name: String,
-        /// The known one.
+        /// The known name that was probably meant.
         meant: String,
     },
     /// A host lacks a variable that another host has.
     Lacks {
-        /// The name of the host.
         host: String,
-        /// That of the variable.
         variable: String,
-        /// An expression that needs it.
+        /// An expression that needs the variable.
         used: Span,
-        /// Where the other host gets it.
+        /// Where the other host gets the variable.
         elsewhere: Span,
-        /// The slip is at a variable of this host with nearly that name.
+        /// Whether this host has a variable with a very similar name. If so, the mistake is reported there.
         is_misspelt: bool,
     },
 }
@@ -73,7 +67,7 @@ pub enum NameKind {
     Keyword,
     /// A group in an inventory.
     Group,
-    /// A key of such a group.
+    /// A key of a group in an inventory.
     KeyOfGroup,
     /// A variable that nothing uses.
     Variable,
@@ -82,7 +76,7 @@ pub enum NameKind {
 }
 
 impl TemplateMistake {
-    /// `name` at `span` should be `meant`.
+    /// Creates the mistake that `name` at `span` is a misspelling of `meant`.
     pub fn misspelt(kind: NameKind, span: Span, name: &str, meant: &str) -> TemplateMistake {
         TemplateMistake {
             span,
@@ -90,7 +84,7 @@ impl TemplateMistake {
         }
     }
 
-    /// Does the program certainly stop at it?
+    /// Returns `true` if Ansible, Helm or Kustomize certainly fails because of the mistake.
     pub fn is_refused(&self) -> bool {
         match self.mistake {
             TemplateMistakeKind::Encoding(_)

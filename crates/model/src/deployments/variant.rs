@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use kraftlint_reading::source::FileId;
 
-/// What a variant is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VariantKind {
     /// An overlay of Kustomize.
@@ -22,22 +21,21 @@ pub enum VariantKind {
 /// One way to deploy a base, a chart or a playbook.
 #[derive(Debug, Clone)]
 pub struct Variant {
-    /// What it is.
     pub kind: VariantKind,
-    /// The folder that stands for it: `overlays/prod`, `chart/values-dev`.
+    /// The folder that represents the variant, such as `overlays/prod` or `chart/values-dev`.
     pub name: String,
-    /// Its kustomization, its last values file or its inventory.
+    /// The kustomization, the last values file or the inventory.
     pub file: FileId,
-    /// All files that it is made of.
+    /// All files that the variant is made of.
     pub inputs: Vec<FileId>,
-    /// The manifests that a tool has printed for it.
+    /// The manifests that a tool has rendered for the variant.
     pub outputs: Vec<FileId>,
-    /// Its last values are inside a resource or a command, so new keys cannot go at the top of `file`.
+    /// Whether the last values are inside a resource or a command, so that new keys cannot be added at the top level of `file`.
     pub has_inline_values: bool,
 }
 
 impl Variant {
-    /// One without outputs.
+    /// Creates a variant without outputs.
     pub fn new(kind: VariantKind, name: &str, file: FileId, inputs: Vec<FileId>) -> Variant {
         Variant { kind, name: name.to_owned(), file, inputs, outputs: Vec::new(), has_inline_values: false }
     }
@@ -48,6 +46,5 @@ impl Variant {
 pub struct Variants {
     /// Overlays and releases of charts.
     pub made: BTreeMap<String, Variant>,
-    /// Inventories.
     pub inventories: BTreeMap<String, Variant>,
 }

@@ -1,22 +1,25 @@
 //! Nodes in the jobs of CI workflows.
 
+use super::deployment::Deployment;
 use crate::kafka::node::Node;
 use crate::model::Model;
 
 impl Model {
-    /// Does a CI workflow start this node for its tests?
+    /// Returns `true` if a CI workflow starts the node for its tests.
     pub fn is_in_workflow(&self, node: &Node) -> bool {
-        node.process.and_then(|at| self.deployments.get(at.deployment)).is_some_and(|p| p.is_workflow())
+        self.workflow_of(node).is_some()
     }
 
     /// Whether the node is a service of a CI job whose steps also run in a container. In that case, no client connects from the host.
     pub fn is_beside_job(&self, node: &Node) -> bool {
-        let deployment =
-            node.process.and_then(|at| self.deployments.get(at.deployment)).filter(|p| p.is_workflow());
-        deployment
-            .is_some_and(|p| p.processes.iter().any(|s| s.name.as_str() == STEPS && s.has_own_addresses()))
+        let Some(workflow) = self.workflow_of(node) else { return false };
+        workflow.processes.iter().any(|process| process.name.as_str() == STEPS && process.has_own_addresses())
+    }
+
+    fn workflow_of(&self, node: &Node) -> Option<&Deployment> {
+        self.deployments.get(node.process?.deployment).filter(|deployment| deployment.is_workflow())
     }
 }
 
-/// The service that stands for the steps of a job.
+/// The name of the service that represents the steps of a CI job.
 pub const STEPS: &str = "steps";
