@@ -5,10 +5,10 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// That of one deployment.
+/// The facts that decide whether Kubernetes accepts the objects of one deployment.
 #[derive(Debug, Default)]
 pub struct AdmissionFacts {
-    /// By the name of the workload.
+    /// The update limits of each workload, by its name.
     pub workloads: HashMap<String, UpdateLimits>,
     /// The values that Kubernetes refuses in any object, new or not.
     pub bad_values: Vec<BadValue>,
@@ -26,24 +26,20 @@ pub struct UpdateLimits {
 /// An object with fields that cannot change freely.
 #[derive(Debug)]
 pub struct FixedObject {
-    /// Its kind.
     pub kind: String,
-    /// Its name.
     pub object: ObjectName,
-    /// Always the same ones for a kind. One that is not set is empty.
+    /// The restricted fields. Each kind always has the same keys, and a field that is not set has an empty value.
     pub fields: Vec<ObjectField>,
 }
 
 /// A value of the right type that Kubernetes refuses.
 #[derive(Debug)]
 pub struct BadValue {
-    /// The kind and name of its object.
+    /// The kind and name of the object that has the value.
     pub title: String,
-    /// All of that object.
+    /// The span of the whole object.
     pub object: Span,
-    /// The value.
     pub value: Text,
-    /// What is wrong with it.
     pub fault: BadValueReason,
 }
 
@@ -52,7 +48,7 @@ pub struct BadValue {
 pub enum BadValueReason {
     /// The name of a port has more characters than this.
     LongPortName(usize),
-    /// It has a character that is not allowed there.
+    /// The name of a port has a character that is not allowed.
     InvalidPortName,
     /// Another port has the same name.
     RepeatedPortName,
@@ -64,12 +60,12 @@ pub enum BadValueReason {
     MissingVolume,
     /// The size of a claim has an unknown unit.
     InvalidSize,
-    /// A variable cannot have this field of its pod.
+    /// A variable refers to a field of its pod that the downward API does not offer.
     UnknownFieldPath,
 }
 
 impl FixedObject {
-    /// The value of one of its fields.
+    /// The value of the field `key`.
     pub fn field(&self, key: &str) -> Option<&Text> {
         self.fields.iter().find(|(own, _)| *own == key).map(|(_, value)| value)
     }

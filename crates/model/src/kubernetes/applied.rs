@@ -9,7 +9,7 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// A controller that applies what is merged.
+/// A GitOps controller, which applies manifests once they are merged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Deployer {
     /// A HelmRelease, or a Kustomization of Flux.
@@ -18,16 +18,16 @@ pub enum Deployer {
     Argo,
 }
 
-/// All of it. Files are known by their names, which mean the same in another revision.
+/// How the manifests and charts of a run are applied. Files are identified by their names, which stay valid in another revision.
 #[derive(Debug, Default)]
 pub struct AppliedManifests {
-    /// Every YAML file, and who applies it.
+    /// The appliers of each YAML file.
     pub files: BTreeMap<String, Vec<Arc<ManifestApplier>>>,
-    /// For the title of each applier, what it names that could not be followed.
+    /// The references of each applier that could not be followed, by the title of the applier.
     pub unfollowed: HashMap<String, BTreeSet<String>>,
     /// The files of the deployers whose paths are not known.
     pub open_deployers: HashSet<String>,
-    /// The workloads and the resources of operators, by their folder and the place of their name.
+    /// The workloads and the operator resources, by their folder and the span of their name.
     pub objects: HashMap<(String, Span), Placement>,
     /// The files of the charts and overlays that could not be rendered.
     pub not_rendered: HashSet<String>,
@@ -35,94 +35,89 @@ pub struct AppliedManifests {
     pub releases: HashMap<Vec<String>, Vec<HelmRelease>>,
     /// The installations of each `Chart.yaml` that was not given to Helm.
     pub unread_releases: HashMap<String, Vec<ReleaseName>>,
-    /// For each of these charts, the files outside it that give it values.
+    /// For each chart in `unread_releases`, the files outside the chart that give it values.
     pub unread_values: HashMap<String, Vec<String>>,
-    /// The names of the resources `Kafka` that are patched, but not in their version.
+    /// The spans of the names of `Kafka` resources that are patched, but whose Kafka version no patch changes.
     pub settled_versions: HashSet<Span>,
-    /// The objects that make a Secret, by its name.
+    /// The objects that create a Secret, by the name of the Secret.
     pub secrets: HashMap<String, Vec<SecretSource>>,
     /// The references of programs to Secrets.
     pub secret_uses: Vec<SecretUse>,
-    /// Whatever deploys Kafka, as far as no rule judges it. Only collected for a plan.
+    /// The commands and resources that deploy Kafka, as far as no rule checks them. Only collected for a plan.
     pub deployers: InputParts,
-    /// The lines in other files that concern a node. Only collected for a plan, too.
+    /// The lines in other files that concern a node. Only collected for a plan.
     pub searched: UnfollowedFiles,
-    /// What had to be assumed to compare these files with the earlier ones.
+    /// The assumptions that were needed to compare these files with the earlier revision.
     pub doubts: BTreeSet<String>,
 }
 
-/// A resource of a deployer, a command, or a kustomization that no other one includes.
+/// Something that applies manifests: a Flux or Argo CD resource, a command, or a kustomization that no other one includes.
 #[derive(Debug, Clone, Default)]
 pub struct ManifestApplier {
-    /// `the Application kafka in argo/kafka.yaml`
+    /// The name in messages, such as `the Application kafka in argo/kafka.yaml`.
     pub title: String,
-    /// The file that has it.
+    /// The file that defines the applier.
     pub file: String,
-    /// The `kind` of its object, if it is one.
+    /// The location of `kind`, if the applier is a Kubernetes object.
     pub object: Option<Span>,
-    /// The folder or file that it applies.
+    /// The folder or file that is applied.
     pub path: String,
-    /// The controller that it is for.
+    /// The controller that reads the applier.
     pub deployer: Option<Deployer>,
-    /// The name of the release, if it installs a chart.
+    /// The name of the release, if the applier installs a chart.
     pub release: Option<String>,
-    /// Its objects are deleted with it.
+    /// Whether deleting the applier also deletes the objects that it applied.
     pub prunes: bool,
 }
 
-/// Where an object goes.
+/// Where an object is defined, and where it is applied.
 #[derive(Debug)]
 pub struct Placement {
-    /// Its manifest or template.
+    /// The manifest or template that defines the object.
     pub file: String,
-    /// One for each way in which it is applied.
     pub targets: Vec<ApplyTarget>,
 }
 
-/// One of these ways.
+/// One way in which an object is applied.
 #[derive(Debug)]
 pub struct ApplyTarget {
-    /// Who applies it.
     pub by: Arc<ManifestApplier>,
-    /// Its namespace, if the files decide it.
+    /// The namespace that the object is applied to, if the files determine it.
     pub namespace: Option<Text>,
 }
 
 /// A release of a chart.
 #[derive(Debug, Clone)]
 pub struct HelmRelease {
-    /// What the files call it.
+    /// The name and namespace that the files give to the release.
     pub stated: ReleaseName,
-    /// What its objects were made with.
+    /// The name and namespace with which the chart was rendered.
     pub used: ReleaseName,
-    /// The controller that installs it.
+    /// The controller that installs the release.
     pub deployer: Option<Deployer>,
 }
 
-/// What Helm knows a release by. A placeholder stands in for a part that is `None`.
+/// The identity of a Helm release. A placeholder is used for a part that is `None`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReleaseName {
-    /// Its name.
     pub name: Option<String>,
-    /// Its namespace.
     pub namespace: Option<String>,
 }
 
-/// Where an object is written.
+/// The folder and namespace in which an object is defined.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct ObjectLocation {
-    /// The folder of its manifest, or of the overlay or release that makes it.
+    /// The folder of the manifest, or of the overlay or release that generates the object.
     pub folder: String,
-    /// Empty if it names none.
+    /// Empty if the object has no namespace.
     pub namespace: String,
-    /// A chart or an overlay has made it.
+    /// Whether a chart or an overlay generated the object.
     pub is_made: bool,
 }
 
-/// A KafkaUser, a Secret, or another object that becomes one.
+/// A KafkaUser, a Secret, or another object that results in a Secret.
 #[derive(Debug)]
 pub struct SecretSource {
-    /// Where it is.
     pub location: ObjectLocation,
     /// `authentication.type` of a KafkaUser.
     pub login: Option<Text>,
@@ -133,9 +128,8 @@ pub struct SecretSource {
 /// A program that needs a Secret.
 #[derive(Debug)]
 pub struct SecretUse {
-    /// Where it is.
     pub location: ObjectLocation,
-    /// Its name.
+    /// The name of the program.
     pub program: Text,
     /// The name of the Secret.
     pub secret: String,
@@ -144,5 +138,5 @@ pub struct SecretUse {
 /// The title of the words of a script, a makefile or a pipeline among the [deployers](AppliedManifests::deployers).
 pub const DEPLOYING_COMMANDS: &str = "the commands that deploy Kafka";
 
-/// The name of the part with the variables that those commands load from an env file.
+/// The name of the part with the variables that the [`DEPLOYING_COMMANDS`] load from an env file.
 pub const DEPLOYING_VARIABLES: &str = "the variables of the commands that deploy Kafka";

@@ -7,52 +7,52 @@ use kraftlint_reading::text::Text;
 /// One installation of the chart.
 #[derive(Debug)]
 pub struct BitnamiRelease {
-    /// The folder of the deployment that its values give, if they give one.
+    /// The folder of the deployment that was derived from the values, if there is one.
     pub folder: Option<String>,
-    /// The files that install it, and those with its values.
+    /// The files that install the release, and the files with its values.
     pub files: Vec<FileId>,
-    /// Where it is installed, or else where its values begin.
+    /// Where the release is installed, or else where its values begin.
     pub place: Span,
-    /// The files do not say under which name or in which namespace, so its Services may have other names.
+    /// Whether the name or the namespace of the release is unknown, so that its Services may have other names.
     pub is_unnamed: bool,
-    /// No file installs it; its values were recognised by their keys.
+    /// Whether no file installs the release, so that its values were only recognised by their keys.
     pub is_by_hand: bool,
-    /// The versions of the chart that it may get, the oldest first.
+    /// The chart versions that the release may use, the oldest first.
     pub versions: Vec<ChartVersion>,
-    /// The key of the values of an umbrella chart below which its own are.
+    /// The key under which the values are nested, if they are part of the values of an umbrella chart.
     pub parent_key: Option<String>,
-    /// The keys of its values that are not empty, each before those below it.
+    /// The keys with non-empty values, each before the keys nested in it.
     pub values: Vec<ChartValue>,
-    /// Why its nodes are not known, or only in part.
+    /// Why the nodes of the release are unknown, or only partly known.
     pub lack: Option<MissingReleaseInput>,
 }
 
-/// A key of the values.
+/// A key in the values of a chart.
 #[derive(Debug)]
 pub struct ChartValue {
     /// `controller.replicaCount`. If such a path was written as one key, its dots have backslashes, as for `--set`.
     pub path: String,
-    /// The last part of that.
+    /// The location of the last segment of `path`.
     pub key: Span,
-    /// Its value, if that is a scalar.
+    /// The value, if it is a scalar.
     pub value: Option<Text>,
-    /// Its scalars, if it is a list.
+    /// The scalar items, if the value is a list.
     pub items: Vec<Text>,
 }
 
 /// What is missing to know the nodes of a release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingReleaseInput {
-    /// Its version is not fixed.
+    /// The chart version is not pinned.
     Version,
-    /// Its version is older or newer than those that are known.
+    /// The chart version is older or newer than the versions that kraftlint knows.
     Knowledge,
-    /// Values come from here, and cannot be read.
+    /// The values that are referenced at this location cannot be read.
     Values(Span),
 }
 
 impl BitnamiRelease {
-    /// Are these all of its values, for versions that are known?
+    /// Returns `true` if all values were read, and the chart version is not outside the known range.
     pub fn has_all_values(&self) -> bool {
         matches!(self.lack, None | Some(MissingReleaseInput::Version))
     }

@@ -3,12 +3,12 @@
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Text;
 
-/// For all charts of a run.
+/// The notes about all charts of a run.
 #[derive(Debug, Default)]
 pub struct ChartNotes {
-    /// The names of the dependencies that are not here, and that the templates for Kafka do not need.
+    /// The names of the chart dependencies that are missing, but that the templates for Kafka do not need.
     pub left_out: Vec<Text>,
-    /// The typos in their values.
+    /// The misspelt keys in the values of the charts.
     pub misspelt: Vec<MisspeltValue>,
     /// The Helm release name with which a chart was rendered if the files give none, by the folder of its deployment.
     pub guessed_releases: HashMap<String, String>,
@@ -17,10 +17,10 @@ pub struct ChartNotes {
 /// A key that no template reads, although one reads a key very like it.
 #[derive(Debug)]
 pub struct MisspeltValue {
-    /// `storage.sise`
+    /// The full path of the key, such as `storage.sise`.
     pub path: String,
-    /// The last part of that.
+    /// The last segment of `path`.
     pub key: Text,
-    /// `size`. It equals the key if that is a path with dots, which should be nested.
+    /// The key that was probably meant, such as `size`. Equal to `key` if that is a dotted path which should be nested.
     pub meant: String,
 }

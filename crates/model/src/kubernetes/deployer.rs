@@ -13,44 +13,44 @@ impl Model {
         self.placement_of(node)?.targets.iter().find_map(|target| target.by.deployer)
     }
 
-    /// Where the workload of a node goes, or the resource of its operator.
+    /// Where the workload of a node, or the resource of its operator, is defined and applied.
     pub fn placement_of(&self, node: &Node) -> Option<&Placement> {
         let folder = self.deployment_of(node.process)?.folder.clone();
         self.applied.objects.get(&(folder, self.process_of(node)?.workload().name.span()))
     }
 }
 
-/// An object is no longer applied to a namespace.
+/// A change of the namespace to which an object is applied.
 #[derive(Debug, Clone, Copy)]
 pub struct NamespaceMove<'m> {
-    /// The title of its later applier.
+    /// The title of the applier in the later revision.
     pub by: &'m str,
-    /// That namespace, in the earlier revision.
+    /// The namespace in the earlier revision.
     pub from: &'m Text,
-    /// One that it goes to.
+    /// A namespace that the object is applied to in the later revision.
     pub to: &'m Text,
 }
 
-/// The first namespace that an object leaves.
+/// Returns the first move of an object out of a namespace that it was applied to.
 pub fn moved<'m>(old: &'m Placement, new: &'m Placement) -> Option<NamespaceMove<'m>> {
     let is_new = |target: &&ApplyTarget| old.targets.iter().all(|was| was.by.title != target.by.title);
     let added = Vec::from_iter(new.targets.iter().filter(is_new));
 
     for was in &old.targets {
         let Some(from) = &was.namespace else { continue };
-        let mut heirs = Vec::from_iter(new.targets.iter().filter(|is| is.by.title == was.by.title));
-        // A base may still be applied by hand when it gets its first overlay.
-        if heirs.is_empty() && was.by.deployer.is_some() {
-            heirs.extend(added.iter().copied().filter(|is| is.by.deployer.is_some()));
+        let mut successors = Vec::from_iter(new.targets.iter().filter(|is| is.by.title == was.by.title));
+        // Only a controller is replaced by a new one. A base may still be applied by hand when it gets its first overlay.
+        if successors.is_empty() && was.by.deployer.is_some() {
+            successors.extend(added.iter().copied().filter(|is| is.by.deployer.is_some()));
         }
 
         let may_stay =
             |is: &&ApplyTarget| is.namespace.as_ref().is_none_or(|to| to.as_str() == from.as_str());
-        if heirs.iter().chain(&added).any(may_stay) {
+        if successors.iter().chain(&added).any(may_stay) {
             continue;
         }
-        if let Some(heir) = heirs.last() {
-            return Some(NamespaceMove { by: &heir.by.title, from, to: heir.namespace.as_ref()? });
+        if let Some(successor) = successors.last() {
+            return Some(NamespaceMove { by: &successor.by.title, from, to: successor.namespace.as_ref()? });
         }
     }
     None

@@ -1,21 +1,20 @@
-//! What cannot change once an object exists.
+//! The fields of Kubernetes objects that cannot change once the object exists.
 //!
-//! Each value is in one form, with defaults filled in and mappings sorted. It is empty if it is not set, and a hole if a template or a
-//! patch may decide it.
+//! Each value is normalized: defaults are filled in and mappings are sorted. A value is empty if it is not set, and a hole if a template or
+//! a patch may decide it.
 
 use kraftlint_reading::text::Text;
 
-/// What an object is known by. With another name or namespace, it is another object.
+/// The identity of a Kubernetes object. With another name or namespace, it is another object.
 #[derive(Debug, Clone)]
 pub struct ObjectName {
-    /// Its name.
     pub name: Text,
-    /// Its namespace, if the files decide it.
+    /// The namespace, if the files determine it.
     pub namespace: Option<Text>,
 }
 
 impl ObjectName {
-    /// Do the files put the two into different namespaces? Without one, an object is wherever it is applied.
+    /// Returns `true` if the files put the two objects into different namespaces. An object without a namespace may be in any.
     pub fn is_apart_from(&self, other: &ObjectName) -> bool {
         self.namespace.as_ref().zip(other.namespace.as_ref()).is_some_and(|(a, b)| a.as_str() != b.as_str())
     }
@@ -29,55 +28,53 @@ pub type ObjectField = (&'static str, Text);
 pub struct FixedSpec {
     /// The StatefulSet.
     pub object: ObjectName,
-    /// The name of its first pod.
+    /// The name of the first pod.
     pub first_pod: String,
     /// `selector`, `serviceName` and `podManagementPolicy`.
     /// If a patch or a template may set `whenScaled`, it comes last, with an unknown value.
     pub fields: Vec<ObjectField>,
     /// `volumeClaimTemplates`, if their names are known.
     pub templates: Option<Vec<ClaimTemplate>>,
-    /// `whenDeleted: Delete`: the claims of these templates go with the StatefulSet.
+    /// `whenDeleted: Delete`: the claims are deleted with the StatefulSet.
     pub deletes_claims_with_set: bool,
-    /// `whenScaled: Delete`: they go with the pods that it no longer has.
+    /// `whenScaled: Delete`: the claims of the removed pods are deleted when the StatefulSet is scaled down.
     pub deletes_claims_with_pods: bool,
 }
 
 /// An entry of `volumeClaimTemplates`.
 #[derive(Debug)]
 pub struct ClaimTemplate {
-    /// Its name, with which those of its claims begin.
+    /// The name of the template, which is the prefix of the names of its claims.
     pub name: Text,
-    /// The size that it requests.
+    /// The requested size.
     pub size: Text,
-    /// Its other keys, always the same ones.
+    /// The remaining fields. Every template has the same keys here.
     pub fields: Vec<ObjectField>,
 }
 
 /// `storage` of a node pool of Strimzi.
 #[derive(Debug)]
 pub struct PoolStorage {
-    /// `jbod`, or the type of its only volume.
+    /// `jbod`, or the type of the only volume.
     pub kind: Text,
-    /// Its volumes.
     pub volumes: Vec<PoolVolume>,
 }
 
 /// A volume that each node of a pool has.
 #[derive(Debug)]
 pub struct PoolVolume {
-    /// Its `id`, if the storage has the type `jbod`.
+    /// `id`, if the storage has the type `jbod`.
     pub id: Option<u32>,
-    /// Its `size`.
     pub size: Text,
     /// `type`, `class` and `selector`.
     pub fields: Vec<ObjectField>,
-    /// It has the type `persistent-claim`.
+    /// Whether the volume has the type `persistent-claim`.
     pub is_persistent: bool,
-    /// `deleteClaim`: its claims are deleted with it.
+    /// `deleteClaim`: the claims are deleted with the volume.
     pub deletes_claim: bool,
     /// The value of `kraftMetadata`.
     pub metadata: Option<Text>,
-    /// Where it is defined: its `id`, or else its `type`.
+    /// The value that findings point at: the `id`, or else the `type`.
     pub anchor: Text,
 }
 

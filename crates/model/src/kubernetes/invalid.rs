@@ -7,53 +7,44 @@ use kraftlint_reading::text::Text;
 /// An object with fields that do not fit its kind.
 #[derive(Debug)]
 pub struct InvalidObject {
-    /// Its kind.
     pub kind: Text,
-    /// Its name.
     pub name: Text,
-    /// All of its manifest.
+    /// The span of the whole object.
     pub span: Span,
-    /// Kustomize reads it, and not only kubectl.
+    /// Whether Kustomize reads the object, and not only kubectl.
     pub is_kustomized: bool,
-    /// These fields.
     pub fields: Vec<InvalidField>,
-    /// The keys that are no fields, each with the field that it is very like.
+    /// The unknown keys, each with the name of a very similar field.
     pub misspelt: Vec<(Text, &'static str)>,
-    /// Where another object of its kind has the same name.
+    /// The location of an earlier object with the same kind and name.
     pub namesake: Option<Span>,
-    /// It makes nodes, one of them uses it, or it is for their operator.
+    /// Whether the object defines nodes, is used by a node, or is meant for the operator of the nodes.
     pub is_for_nodes: bool,
 }
 
-/// A field of such an object.
+/// A field that Kubernetes refuses.
 #[derive(Debug)]
 pub struct InvalidField {
-    /// The way to it, with the names of items: `env[KAFKA_NODE_ID].value`.
+    /// The path of the field, with list items by name: `env[KAFKA_NODE_ID].value`.
     pub path: String,
-    /// Where to correct it.
+    /// Where to correct the field.
     pub place: Span,
-    /// What is wrong.
     pub flaw: FieldFlaw,
 }
 
 /// What is wrong with a field.
 #[derive(Debug, PartialEq, Eq)]
 pub enum FieldFlaw {
-    /// It has another type.
-    Type {
-        /// The one that it has.
-        found: KubernetesType,
-        /// The one that it needs.
-        wanted: KubernetesType,
-    },
-    /// It lacks these fields.
+    /// The value has the wrong type.
+    Type { found: KubernetesType, wanted: KubernetesType },
+    /// These required fields are missing.
     Lacks(Vec<&'static str>),
-    /// Its value is not one of these words.
+    /// The value is not one of the allowed words.
     NotOneOf(String, &'static [&'static str]),
-    /// This version of the API no longer has it. With what to do instead.
+    /// This API version no longer has the field. The text says what to do instead.
     Removed(&'static str),
-    /// It is a selector, and the pods of its own workload do not have this label.
+    /// The selector of a workload requires this label, which the workload's own pods do not have.
     SelectsOthers(String),
-    /// The same mapping has this key before, at this place.
+    /// The key already occurs in the same mapping, at this location.
     Repeated(Span),
 }

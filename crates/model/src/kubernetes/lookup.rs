@@ -13,8 +13,25 @@ use crate::model::Model;
 use crate::table::ProcessRef;
 use kraftlint_reading::source::path;
 
+impl Deployment {
+    /// The Kubernetes resources of the deployment, if Kubernetes runs it.
+    pub fn resources(&self) -> Option<&KubernetesResources> {
+        if let Platform::Kubernetes(resources) = &self.platform { Some(resources) } else { None }
+    }
+
+    /// The pod whose main container is the process `at`, which must belong to this deployment.
+    pub fn pod_of(&self, at: ProcessRef) -> Option<&Pod> {
+        let pods = &self.resources()?.pods;
+        pods.get(pods.binary_search_by_key(&at.process, |pod| pod.process).ok()?)
+    }
+}
+
 impl Model {
-    fn make_index(&self) -> ResourceIndex {
+    pub(super) fn index(&self) -> &ResourceIndex {
+        self.kubernetes.get_or_init(|| self.build_index())
+    }
+
+    fn build_index(&self) -> ResourceIndex {
         let mut index = ResourceIndex::default();
         for (at, deployment) in self.deployments.entries() {
             let Some(resources) = deployment.resources() else { continue };
@@ -31,25 +48,6 @@ impl Model {
             index.brokers.extend(path::upwards(&node.folder).map(|folder| (folder.to_owned(), node.at)));
         }
         index
-    }
-}
-
-impl Deployment {
-    /// What it has in Kubernetes, if it runs there.
-    pub fn resources(&self) -> Option<&KubernetesResources> {
-        if let Platform::Kubernetes(resources) = &self.platform { Some(resources) } else { None }
-    }
-
-    /// The pod whose main container is this one of its processes.
-    pub fn pod_of(&self, at: ProcessRef) -> Option<&Pod> {
-        let pods = &self.resources()?.pods;
-        pods.get(pods.binary_search_by_key(&at.process, |pod| pod.process).ok()?)
-    }
-}
-
-impl Model {
-    pub(super) fn index(&self) -> &ResourceIndex {
-        self.kubernetes.get_or_init(|| self.make_index())
     }
 
     /// The resources of all deployments in Kubernetes.
@@ -88,7 +86,6 @@ impl Model {
         maker.is_some() && self.bitnami_releases.iter().any(|release| release.folder.as_deref() == maker)
     }
 
-    /// Is this node a pod?
     pub fn is_pod(&self, node: &Node) -> bool {
         self.resources_of(node).is_some()
     }
@@ -108,12 +105,12 @@ impl Model {
         self.index().services.get(name).map_or(&[], Vec::as_slice)
     }
 
-    /// Does any manifest have a Service with this name?
+    /// Returns `true` if any manifest has a Service with this name.
     pub fn has_service(&self, name: &str) -> bool {
         !self.services_named(name).is_empty()
     }
 
-    /// Does any manifest open this port on the machines?
+    /// Returns `true` if any manifest opens this port on the machines, with `nodePort` or `hostPort`.
     pub fn has_machine_port(&self, port: u16) -> bool {
         self.index().machine_ports.contains(&port)
     }

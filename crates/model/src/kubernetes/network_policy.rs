@@ -8,25 +8,23 @@ use kraftlint_reading::text::Text;
 /// writes it, `in (a,b)` or `notin (a)`, with `*` for any value. No real value has a space.
 pub type Labels = [(String, String)];
 
-/// A policy with its rules for one direction. Whatever none of their policies allows is dropped.
+/// A NetworkPolicy with its rules for one direction. Traffic of the selected pods is dropped unless one of their policies allows it.
 #[derive(Debug)]
 pub struct NetworkPolicy {
-    /// Its name.
     pub name: Text,
-    /// Empty if it names none.
+    /// Empty if the policy has no namespace.
     pub namespace: String,
-    /// The labels of its pods; `None` if they are unknown.
+    /// The labels that `podSelector` requires; `None` if they are unknown.
     pub pods: Option<Vec<(String, String)>>,
-    /// What it allows.
     pub rules: Vec<NetworkPolicyRule>,
 }
 
 /// An entry of `ingress` or `egress`.
 #[derive(Debug)]
 pub struct NetworkPolicyRule {
-    /// `None` if it may allow any.
+    /// The allowed ports; `None` if the rule may allow any port.
     pub ports: Option<Vec<RangeInclusive<u16>>>,
-    /// Who may be at the other end; `None` if anybody may.
+    /// The allowed peers; `None` if the rule may allow any peer.
     pub from: Option<Vec<NetworkPolicyPeer>>,
 }
 
@@ -35,40 +33,60 @@ pub struct NetworkPolicyRule {
 pub struct NetworkPolicyPeer {
     /// The labels of the pods.
     pub labels: Vec<(String, String)>,
-    /// It has no `namespaceSelector`, so it means the namespace of the policy.
+    /// Whether the entry has no `namespaceSelector`, so that it only matches pods in the namespace of the policy.
     pub is_local: bool,
 }
 
 impl NetworkPolicy {
-    /// Is it for all pods of its namespace?
+    /// Returns `true` if the policy selects all pods of its namespace.
     pub fn is_for_all(&self) -> bool {
         self.pods.as_ref().is_some_and(Vec::is_empty)
     }
 
-    /// Is it for pods with these labels? `None` if that is unknown.
+    /// Returns whether the policy selects pods with these labels, or `None` if that is unknown.
     pub fn selects(&self, labels: &Labels) -> Option<bool> {
-        self.pods.as_deref().map(|wanted| fits(wanted, labels))
+        self.pods.as_deref().map(|wanted| matches_selector(wanted, labels))
     }
 
-    /// May it allow a connection to `port`, with a pod of these labels at the other end? `None` is any pod.
+    /// Returns `true` if the policy may allow a connection on `port` with a peer that has the labels `from`. `None` stands for any pod.
     pub fn allows(&self, from: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
-        let is_it = |peer: &NetworkPolicyPeer| {
-            from.is_none_or(|labels| fits(&peer.labels, labels)) && !(peer.is_local && is_in_other_namespace)
+        let matches_peer = |peer: &NetworkPolicyPeer| {
+            from.is_none_or(|labels| matches_selector(&peer.labels, labels))
+                && !(peer.is_local && is_in_other_namespace)
         };
         self.rules.iter().any(|rule| {
             rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))
-                && rule.from.as_ref().is_none_or(|peers| peers.iter().any(is_it))
+                && rule.from.as_ref().is_none_or(|peers| peers.iter().any(matches_peer))
         })
     }
 }
 
-fn fits(wanted: &Labels, labels: &Labels) -> bool {
-    wanted.iter().all(|(key, wanted)| {
-        let own = labels.iter().find(|(own, _)| own == key).map(|(_, value)| value);
-        let Some((operator, values)) = wanted.split_once(' ') else { return own == Some(wanted) };
-
-        let mut values = values.trim_matches(['(', ')']).split(',');
-        let is_among = own.is_some_and(|own| values.any(|value| value == own || value == "*"));
-        is_among == (operator == "in")
+fn matches_selector(selector: &Labels, labels: &Labels) -> bool {
+    selector.iter().all(|(key, requirement)| {
+        let actual = labels.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str());
+        meets_requirement(actual, requirement)
     })
+}
+
+/// Returns `true` if the value of a label, or its absence, meets a requirement in the notation of [`Labels`].
+fn meets_requirement(actual: Option<&str>, requirement: &str) -> bool {
+    let Some((operator, values)) = requirement.split_once(' ') else { return actual == Some(requirement) };
+
+    let mut values = values.trim_matches(['(', ')']).split(',');
+    let is_among = actual.is_some_and(|actual| values.any(|value| value == actual || value == "*"));
+    is_among == (operator == "in")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::meets_requirement;
+
+    #[test]
+    fn label_requirements() {
+        assert!(meets_requirement(Some("kafka"), "kafka"));
+        assert!(meets_requirement(Some("b"), "in (a,b)"));
+        assert!(!meets_requirement(Some("a"), "notin (a)"));
+        assert!(!meets_requirement(None, "in (*)"));
+        assert!(meets_requirement(None, "notin (a)"));
+    }
 }

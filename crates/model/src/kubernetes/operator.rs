@@ -1,4 +1,4 @@
-//! The nodes that an operator makes of its resources.
+//! The nodes that an operator creates from its custom resources.
 
 use super::immutable_fields::ObjectName;
 use crate::table::NodeRef;
@@ -6,7 +6,6 @@ use crate::table::NodeRef;
 /// An operator that runs Kafka.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Operator {
-    /// Strimzi.
     Strimzi,
     /// Confluent for Kubernetes.
     Confluent,
@@ -15,20 +14,19 @@ pub enum Operator {
 /// The place of a node in the cluster that an operator runs.
 #[derive(Debug)]
 pub struct OperatorMember {
-    /// That operator.
     pub operator: Operator,
     /// The first node of the cluster.
     pub first: NodeRef,
     /// The name of the cluster, with its folder.
     pub cluster: String,
-    /// What Kubernetes knows the cluster by.
+    /// The name and namespace of the cluster's resource.
     pub object: ObjectName,
-    /// The name of the pods that are like this one.
+    /// The name of the node pool, or of the group of identical pods, that the node belongs to.
     pub pool: String,
-    /// Which of them it is. Unlike its id, this is always known.
+    /// The position of the node in its pool. Unlike the node id, this is always known.
     pub ordinal: u32,
-    /// The files have all nodes of the cluster.
+    /// Whether the files define all nodes of the cluster.
     pub is_whole: bool,
-    /// A claim certainly keeps its data.
+    /// Whether a persistent volume claim certainly keeps the node's data.
     pub keeps_data: bool,
 }

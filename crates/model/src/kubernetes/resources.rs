@@ -11,30 +11,28 @@ use crate::table::{DeploymentRef, NodeRef};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
 
-/// What a deployment has in Kubernetes, beyond its processes.
+/// The Kubernetes resources of a deployment, apart from its processes.
 #[derive(Debug)]
 pub struct KubernetesResources {
-    /// One for each instance, in the order of their processes.
+    /// One pod for each instance, in the order of their processes.
     pub pods: Vec<Pod>,
-    /// Its Services.
     pub services: Vec<Arc<KubernetesService>>,
-    /// Its NetworkPolicies for incoming connections.
+    /// The NetworkPolicies for incoming connections.
     pub network_policies: Vec<NetworkPolicy>,
-    /// Those for outgoing connections.
+    /// The NetworkPolicies for outgoing connections.
     pub egress_policies: Vec<NetworkPolicy>,
-    /// Its objects that Kubernetes refuses.
+    /// The objects that Kubernetes refuses.
     pub invalid: Vec<InvalidObject>,
-    /// Its resources for Strimzi.
     pub strimzi: StrimziResources,
-    /// The ports that it opens on the machines, with `nodePort` or `hostPort`.
+    /// The ports that are opened on the machines, with `nodePort` or `hostPort`.
     pub machine_ports: Vec<u16>,
-    /// The places of the values that a chart draws at random each time that it is applied.
+    /// The locations of the values that a chart generates at random each time that it is applied.
     pub redrawn: Vec<Span>,
-    /// It is for a cluster on a developer's machine, such as minikube or kind.
+    /// Whether the manifests are for a cluster on a developer's machine, such as minikube or kind.
     pub is_local: bool,
 }
 
-/// The resources of all deployments. Made when someone asks, when all nodes are there.
+/// An index of the resources of all deployments. It is built on first use, which must be after all nodes are loaded.
 #[derive(Debug, Default)]
 pub(crate) struct ResourceIndex {
     pub(super) services: HashMap<String, Vec<Arc<KubernetesService>>>,

@@ -4,35 +4,33 @@ use kraftlint_knowledge::kubernetes::POD_LABELS;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// A Service.
+/// A Kubernetes Service.
 #[derive(Debug)]
 pub struct KubernetesService {
-    /// Its name.
     pub name: Text,
-    /// It has no address of its own, so its name leads straight to the pods and its ports do not count.
+    /// Whether the Service has no cluster IP. If so, its name resolves straight to the pods, and its ports have no effect.
     pub is_headless: bool,
-    /// It has the type `LoadBalancer` or `NodePort`.
+    /// Whether the type is `LoadBalancer` or `NodePort`.
     pub is_public: bool,
-    /// It has the type `ExternalName`, so it may lead anywhere.
+    /// Whether the type is `ExternalName`, so that the Service may lead anywhere.
     pub is_external: bool,
-    /// It only leads to pods that are ready.
+    /// Whether the Service only leads to pods that are ready.
     pub is_ready_only: bool,
-    /// No template, patch or command changes it.
+    /// Whether no template, patch or command changes the Service.
     pub is_final: bool,
-    /// Its ports, as far as their numbers are known.
+    /// The ports whose numbers are known.
     pub ports: Vec<ServicePort>,
-    /// There are no others.
+    /// Whether `ports` is complete.
     pub has_all_ports: bool,
-    /// The labels of the pods that it leads to.
+    /// The labels that select the pods.
     pub selector: Vec<(String, String)>,
-    /// The place of its selector.
     pub selector_place: Span,
-    /// Those of these labels that no pod in any manifest has, or gets from an overlay.
+    /// The labels in `selector` that no pod in any manifest has, or gets from an overlay.
     pub stray_labels: Vec<(String, String)>,
 }
 
 impl KubernetesService {
-    /// Does it select one pod of a StatefulSet, by its name or number?
+    /// Returns `true` if the Service selects one pod of a StatefulSet, by its name or ordinal.
     pub fn is_for_one_pod(&self) -> bool {
         self.selector.iter().any(|(key, _)| POD_LABELS.contains(&key.as_str()))
     }
@@ -41,30 +39,30 @@ impl KubernetesService {
 /// A port of a Service.
 #[derive(Debug)]
 pub struct ServicePort {
-    /// The one that others ask.
+    /// The port that clients of the Service connect to.
     pub port: u16,
     /// The number or name of the container's port.
     pub target: Text,
-    /// Its port on the machines of Kubernetes, for programs outside.
+    /// The port on the machines of the Kubernetes cluster, for clients outside it.
     pub node_port: Option<Text>,
 }
 
 impl ServicePort {
-    /// The container's port, unless it has a name.
+    /// The number of the container's port; `None` if `target` is a name.
     pub fn number(&self) -> Option<u16> {
         self.target.as_str().parse().ok()
     }
 }
 
-/// A container that does not start because of the name of a Service.
+/// A container that does not start because Kubernetes injects a variable that is named after a Service.
 #[derive(Debug)]
 pub struct ServiceLink {
-    /// The variable that its image refuses.
+    /// The injected variable.
     pub variable: String,
     /// The name of the Service.
     pub service: Text,
     /// The container's image.
     pub image: Text,
-    /// The program takes it for its own port, rather than refusing it.
+    /// Whether the program reads the variable as its own port, rather than refusing it.
     pub is_port: bool,
 }

@@ -1,4 +1,4 @@
-//! The resources of the operator Strimzi.
+//! The custom resources of the Strimzi operator.
 
 use std::sync::Arc;
 
@@ -12,40 +12,34 @@ use kraftlint_reading::text::Text;
 /// The resources for Strimzi in one deployment.
 #[derive(Debug, Default)]
 pub struct StrimziResources {
-    /// Its clusters.
     pub clusters: Vec<StrimziCluster>,
-    /// Their node pools.
     pub pools: Vec<Arc<NodePool>>,
-    /// The topics and users that it creates.
     pub topics_and_users: Vec<TopicOrUser>,
-    /// Its Connect workers.
     pub workers: Vec<StrimziWorker>,
-    /// Their connectors.
     pub connectors: Vec<StrimziConnector>,
-    /// Its MirrorMakers.
     pub mirrors: Vec<StrimziMirror>,
 }
 
-/// A cluster that Strimzi makes of a resource `Kafka`.
+/// A cluster that Strimzi creates from a `Kafka` resource.
 #[derive(Debug)]
 pub struct StrimziCluster {
-    /// Its first node.
+    /// The first node of the cluster.
     pub node: NodeRef,
-    /// Its name, which its pools have as label.
+    /// The name of the resource, which its pools have in their `strimzi.io/cluster` label.
     pub name: Text,
-    /// The folder of its manifest.
+    /// The folder of the manifest.
     pub folder: String,
-    /// Its namespace, if the manifest names one.
+    /// The namespace, if the manifest sets one.
     pub namespace: Option<String>,
-    /// What Kubernetes knows it by, after Kustomize.
+    /// The name and namespace after Kustomize has been applied.
     pub object: ObjectName,
-    /// Its pools. Without node pools, Strimzi makes one called `kafka` of `spec.kafka`.
+    /// The node pools. If there are none, Strimzi creates one called `kafka` from `spec.kafka`.
     pub pools: Vec<Arc<NodePool>>,
-    /// They belong to no other cluster, and no other pool has one of their names.
+    /// Whether the pools belong to no other cluster, and no other pool has one of their names.
     pub owns_pools: bool,
     /// The settings for individual brokers and volumes.
     pub details: StrimziDetails,
-    /// The version of Strimzi's API that it is written for.
+    /// The version of Strimzi's API that the resource is written for.
     pub api: Option<Text>,
     /// `spec.kafka.version`.
     pub version: Option<Text>,
@@ -57,11 +51,11 @@ pub struct StrimziCluster {
     pub skips_scale_down_check: bool,
     /// `spec.kafka.config`.
     pub config: Vec<(Text, Text)>,
-    /// Has it the annotations with which releases up to 0.45 use KRaft and node pools?
+    /// Whether the resource has the annotations `strimzi.io/kraft` and `strimzi.io/node-pools`, which releases up to 0.45 need for KRaft.
     pub is_annotated: bool,
-    /// A template, an overlay or a command may add them.
+    /// Whether a template, an overlay or a command may add the annotations for KRaft and node pools.
     pub may_get_annotations: bool,
-    /// It still has a part for ZooKeeper.
+    /// Whether the resource still has a section for ZooKeeper.
     pub has_zookeeper: bool,
     /// `spec.kafka.listeners`, if all of them are known.
     pub listeners: Option<Vec<StrimziListener>>,
@@ -71,120 +65,123 @@ pub struct StrimziCluster {
     pub authorization: Option<Text>,
     /// `spec.kafka.authorization.superUsers`.
     pub super_users: Vec<Text>,
-    /// The release of Strimzi that the files install for it, if they name only one.
+    /// The release of Strimzi that the files install for the cluster, if they name only one.
     pub operator: Option<Text>,
-    /// The addresses with its name in the settings of programs. The only cluster also has those with other names.
+    /// The addresses in the settings of programs that contain the cluster's name. If this is the only cluster, addresses with other names
+    /// are included.
     pub clients: Arc<[StrimziClient]>,
-    /// A patch may change it.
+    /// Whether a patch may change the resource.
     pub is_patched: bool,
-    /// No template or patch changes it.
+    /// Whether no template or patch changes the resource.
     pub is_final: bool,
 }
 
 impl StrimziCluster {
-    /// Its pools; `None` if the files have none, or leave open which they are.
+    /// The node pools; `None` if the files have none, or leave open which pools belong to the cluster.
     pub fn known_pools(&self) -> Option<Vec<&NodePool>> {
         (self.owns_pools && !self.pools.is_empty()).then(|| self.pools.iter().map(Arc::as_ref).collect())
     }
 
-    /// Does it keep its metadata in ZooKeeper, or only begin to leave it?
+    /// Returns `true` if the cluster keeps its metadata in ZooKeeper, or has not finished migrating to KRaft.
     pub fn needs_zookeeper(&self) -> bool {
         self.has_zookeeper
             && self.mode.as_ref().is_none_or(|mode| !mode.as_str().eq_ignore_ascii_case("enabled"))
     }
 
-    /// Does Strimzi leave this key of `spec.kafka.config` out? It calls a listener by its name and port.
+    /// Returns `true` if Strimzi ignores this key of `spec.kafka.config`.
+    ///
+    /// A key for a listener is only kept if it has the listener's name and port, as in `listener.name.tls-9093.`.
     pub fn drops(&self, key: &str, versions: VersionSet) -> bool {
-        let is_for = |one: &StrimziListener| {
-            key.starts_with(&format!(
-                "listener.name.{}-{}.",
-                one.name.as_ref().map_or("", Text::as_str),
-                one.number
-            ))
-        };
-        is_dropped(key, versions)
-            || key.starts_with("listener.")
-                && self.listeners.as_ref().is_some_and(|all| !all.iter().any(is_for))
+        if is_dropped(key, versions) {
+            return true;
+        }
+        let Some(listeners) = &self.listeners else { return false };
+        key.starts_with("listener.")
+            && !listeners.iter().any(|listener| key.starts_with(&listener.key_prefix()))
     }
 
-    /// May this address, which has its name, be that of its Service? It may also be in another namespace, or outside.
+    /// Returns `true` if `address`, which contains the cluster's name, may be its Service. Returns `false` for an address in another
+    /// namespace or outside Kubernetes.
     pub fn may_be_at(&self, address: &str) -> bool {
         let mut labels = address.rsplit_once(':').map_or(address, |(host, _)| host).split('.').skip(1);
         labels.next().zip(self.namespace.as_ref()).is_none_or(|(named, own)| named == own)
             && labels.next().is_none_or(|label| label == "svc")
     }
 
-    /// Is this the address of its Service for clients? Without a namespace of its own, it may be in `kafka`, as in Strimzi's guides.
+    /// Returns `true` if `address` is the cluster's bootstrap Service.
+    ///
+    /// A cluster without a namespace is assumed to be in `kafka`, as in Strimzi's guides.
     pub fn is_at(&self, address: &str) -> bool {
         let rest =
             address.strip_prefix(self.name.as_str()).and_then(|rest| rest.strip_prefix("-kafka-bootstrap"));
-        let space = self.namespace.as_deref().unwrap_or("kafka");
-        rest.is_some_and(|rest| rest.starts_with(':') || rest.split(['.', ':']).nth(1) == Some(space))
+        let namespace = self.namespace.as_deref().unwrap_or("kafka");
+        rest.is_some_and(|rest| rest.starts_with(':') || rest.split(['.', ':']).nth(1) == Some(namespace))
     }
 }
 
-/// A listener of such a cluster.
+/// A listener of a Strimzi cluster.
 #[derive(Debug)]
 pub struct StrimziListener {
-    /// Its port, as written.
+    /// The port as it is written.
     pub port: Text,
-    /// Its port.
+    /// The port as a number.
     pub number: u16,
-    /// Its name.
     pub name: Option<Text>,
-    /// Its type.
+    /// The value of `type`.
     pub kind: Text,
     /// The keys below `configuration`, and below `bootstrap` and `brokers` there.
     pub options: Vec<Text>,
-    /// It encrypts.
     pub has_tls: bool,
     /// `authentication.type`.
     pub authentication: Option<Text>,
 }
 
 impl StrimziListener {
-    /// Does it have the type `internal`?
     pub fn is_internal(&self) -> bool {
         self.kind.as_str() == "internal"
     }
+
+    /// The prefix of the Kafka settings for this listener.
+    fn key_prefix(&self) -> String {
+        format!("listener.name.{}-{}.", self.name.as_ref().map_or("", Text::as_str), self.number)
+    }
 }
 
-/// Some of the nodes of such a cluster.
+/// A group of identically configured nodes of a Strimzi cluster.
 #[derive(Debug)]
 pub struct NodePool {
-    /// Its name.
     pub name: Text,
-    /// The label with the name of its cluster.
+    /// The value of the label that names the pool's cluster.
     pub cluster: Text,
-    /// The folder of its manifest.
+    /// The folder of the manifest.
     pub folder: String,
-    /// What Kubernetes knows it by, after Kustomize.
+    /// The name and namespace after Kustomize has been applied.
     pub object: ObjectName,
     /// `spec.storage`, if its type and the ids of its volumes are known.
     pub storage: Option<PoolStorage>,
-    /// Its manifest has a volume of the type `persistent-claim`.
+    /// Whether the manifest has a volume of the type `persistent-claim`.
     pub has_claims: bool,
-    /// A template, a patch or a command may decide its replicas or its roles.
+    /// Whether a template, a patch or a command may decide the replicas or the roles.
     pub has_open_size: bool,
     /// `spec.replicas`.
     pub replicas: Option<Text>,
     /// `spec.roles`.
     pub roles: Vec<Text>,
-    /// `ephemeral`, if its data is lost with its pods.
+    /// The storage type `ephemeral`, if the data is lost with the pods.
     pub ephemeral: Option<Text>,
-    /// The id of its second volume, if it has several.
+    /// The id of the second volume, if the pool has several.
     pub second_disk: Option<Text>,
-    /// A patch may change it.
+    /// Whether a patch may change the pool.
     pub is_patched: bool,
 }
 
 impl NodePool {
-    /// Its entry of `roles` with this name.
+    /// The entry of `roles` with this name.
     pub fn role(&self, name: &str) -> Option<&Text> {
         self.roles.iter().find(|role| role.as_str() == name)
     }
 
-    /// How many of its nodes have this role, if that is certain.
+    /// The number of nodes in the pool that have this role, if it is certain.
     pub fn nodes_with(&self, role: &str) -> Option<u32> {
         if self.has_open_size {
             return None;
@@ -194,99 +191,95 @@ impl NodePool {
         Some(if self.role(role).is_some() { replicas } else { 0 })
     }
 
-    /// Does a volume have `deleteClaim`?
+    /// Returns `true` if a persistent volume has `deleteClaim`.
     pub fn deletes_claims(&self) -> bool {
         self.storage.iter().flat_map(PoolStorage::claims).any(|volume| volume.deletes_claim)
     }
 
-    /// Do claims certainly keep the data of its nodes?
+    /// Returns `true` if the pool has persistent volumes, and is not known to be empty.
     pub fn keeps_data(&self) -> bool {
         self.has_claims && self.nodes_with("broker").zip(self.nodes_with("controller")) != Some((0, 0))
     }
 }
 
-/// A resource `KafkaTopic` or `KafkaUser`.
+/// A `KafkaTopic` or `KafkaUser` resource.
 #[derive(Debug)]
 pub struct TopicOrUser {
-    /// Its name in Kafka.
+    /// The name of the topic or user in Kafka.
     pub name: Text,
-    /// The label with the name of its cluster.
+    /// The value of the label that names the cluster.
     pub cluster: Text,
-    /// The folder of its manifest.
+    /// The folder of the manifest.
     pub folder: String,
-    /// Its namespace, if the manifest names one.
+    /// The namespace, if the manifest sets one.
     pub namespace: Option<String>,
     /// `spec.replicas` of a topic.
     pub replicas: Option<Text>,
     /// `spec.authorization.type` of a user who has ACLs.
     pub acls: Option<Text>,
-    /// A patch may change it.
+    /// Whether a patch may change the resource.
     pub is_patched: bool,
 }
 
 /// An address of a cluster that Strimzi runs, in the settings of a program.
 #[derive(Debug)]
 pub struct StrimziClient {
-    /// The address.
     pub address: Text,
-    /// The name of the cluster in it.
+    /// The name of the cluster in `address`.
     pub cluster: String,
-    /// The port in it.
+    /// The port in `address`.
     pub port: u16,
-    /// Its key says that it is for a Kafka client, and not for a check of the port or for metrics.
+    /// Whether the key of the setting shows that the address is for a Kafka client, and not for a port check or for metrics.
     pub is_bootstrap: bool,
-    /// How the program connects; `None` unless Strimzi runs it, too.
+    /// How the program connects; `None` unless Strimzi also runs the program.
     pub resource: Option<StrimziClientResource>,
 }
 
-/// A resource `KafkaConnect` or `KafkaBridge`, or one side of a `KafkaMirrorMaker2`.
+/// A `KafkaConnect` or `KafkaBridge` resource, or one side of a `KafkaMirrorMaker2`.
 #[derive(Debug)]
 pub struct StrimziClientResource {
-    /// Its name.
     pub name: String,
-    /// It has `spec.tls`.
+    /// Whether the resource has `spec.tls`.
     pub has_tls: bool,
     /// `spec.authentication.type`.
     pub authentication: Option<Text>,
 }
 
-/// A resource `KafkaConnect`.
+/// A `KafkaConnect` resource.
 #[derive(Debug)]
 pub struct StrimziWorker {
-    /// Its name.
     pub name: Text,
-    /// Its namespace, if the manifest names one.
+    /// The namespace, if the manifest sets one.
     pub namespace: Option<String>,
     /// `spec.bootstrapServers`.
     pub servers: Option<Text>,
-    /// It has or may get the annotation with which Strimzi gives it the resources `KafkaConnector`.
+    /// Whether the resource has, or may get, the annotation that makes Strimzi manage its connectors through `KafkaConnector` resources.
     pub takes_resources: bool,
-    /// The keys for the replicas of its three topics, each with its value, if it is set.
+    /// The keys for the replication factors of the three internal topics, each with its value if it is set.
     pub factors: Vec<(String, Option<Text>)>,
-    /// Its `group.id`, if it sets one.
+    /// `group.id`, if it is set.
     pub group: Option<Text>,
-    /// No template or patch changes it.
+    /// Whether no template or patch changes the resource.
     pub is_final: bool,
 }
 
-/// A resource `KafkaConnector`.
+/// A `KafkaConnector` resource.
 #[derive(Debug)]
 pub struct StrimziConnector {
-    /// Its name.
     pub name: Text,
-    /// The label with the name of its `KafkaConnect`.
+    /// The value of the label that names the connector's `KafkaConnect`.
     pub worker: Text,
-    /// No template or patch changes it.
+    /// Whether no template or patch changes the resource.
     pub is_final: bool,
 }
 
-/// A resource `KafkaMirrorMaker2`.
+/// A `KafkaMirrorMaker2` resource.
 #[derive(Debug)]
 pub struct StrimziMirror {
     /// The aliases in `spec.clusters`.
     pub aliases: Vec<Text>,
-    /// `connectCluster`, and the sources and targets of its mirrors.
+    /// The aliases that are referred to: `connectCluster`, and the source and target of each mirror.
     pub used: Vec<Text>,
-    /// No template or patch changes it.
+    /// Whether no template or patch changes the resource.
     pub is_final: bool,
 }

@@ -3,16 +3,15 @@
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// Those of one cluster. What a template or a patch may change is left out.
+/// The settings for individual brokers and volumes of one cluster. What a template or a patch may change is left out.
 #[derive(Debug, Default)]
 pub struct StrimziDetails {
-    /// One for each listener.
     pub listeners: Vec<ListenerHosts>,
-    /// The first of each pool.
+    /// The first missing storage field of each pool.
     pub storage_gaps: Vec<StorageGap>,
-    /// It has the annotation without which a cluster with ZooKeeper ignores its pools.
+    /// Whether the cluster has the annotation without which a cluster with ZooKeeper ignores its pools.
     pub enables_pools: bool,
-    /// The pools without which the cluster has no controllers or no brokers, and that it does not get.
+    /// The pools that do not become part of the cluster, although it has no controllers or no brokers without them.
     pub lost_pools: Vec<LostPool>,
 }
 
@@ -44,22 +43,22 @@ pub enum OmittedPoolReason {
 pub struct ListenerHosts {
     /// The port of the listener.
     pub port: u16,
-    /// It has `bootstrap.host`.
+    /// Whether `bootstrap.host` is set.
     pub has_bootstrap: bool,
-    /// It has `hostTemplate`.
+    /// Whether `hostTemplate` is set.
     pub has_template: bool,
     /// The items of `brokers`.
     pub brokers: Vec<BrokerEntry>,
 }
 
-/// What a listener has for one broker.
+/// An item of `configuration.brokers` in a listener.
 #[derive(Debug)]
 pub struct BrokerEntry {
     /// The node id.
     pub id: i32,
-    /// The same, as written.
+    /// The node id as it is written.
     pub written: Text,
-    /// It has `host`.
+    /// Whether `host` is set.
     pub has_host: bool,
 }
 
@@ -70,7 +69,6 @@ pub struct StorageGap {
     pub pool: Text,
     /// The `type` of the storage or the volume.
     pub place: Span,
-    /// What it lacks.
     pub field: StorageField,
 }
 
@@ -79,7 +77,7 @@ pub struct StorageGap {
 pub enum StorageField {
     /// `volumes`, for the type `jbod`.
     Volumes,
-    /// The `id` of one of these.
+    /// The `id` of a volume in `jbod` storage.
     Id,
     /// The `size` of a claim.
     Size,

@@ -1,39 +1,37 @@
-//! The topics that an operator keeps as their resources say.
+//! The topics that an operator manages through `KafkaTopic` resources.
 
 use super::immutable_fields::ObjectName;
 use super::operator::Operator;
 use crate::table::NodeRef;
 use kraftlint_reading::text::Text;
 
-/// A resource `KafkaTopic`, whether its cluster is in the files or not.
+/// A `KafkaTopic` resource, whether or not its cluster is in the files.
 #[derive(Debug)]
 pub struct TopicResource {
-    /// The operator that it is for.
     pub operator: Operator,
-    /// What Kubernetes knows it by. The name is a hole if a template fills it in.
+    /// The name and namespace of the resource. The name is a hole if a template fills it in.
     pub object: ObjectName,
-    /// That name, with as much of its folder as that of a node has.
+    /// The name of the resource, prefixed with as much of its folder as the name of a node would be.
     pub title: String,
-    /// The folder of its manifest, or of the overlay or release that makes it.
+    /// The folder of the manifest, or of the overlay or release that generates the resource.
     pub folder: String,
     /// The name of the topic in Kafka.
     pub name: Text,
-    /// The name of its cluster, if it has that.
+    /// The name of the cluster, if the resource gives one.
     pub cluster: Option<Text>,
-    /// The first node of that cluster.
+    /// The first node of the topic's cluster.
     pub owner: Option<NodeRef>,
-    /// The number of its partitions.
     pub partitions: Option<Text>,
-    /// Its own settings.
+    /// The topic-level settings.
     pub configs: Vec<(Text, Text)>,
-    /// No annotation makes the operator leave the topic alone.
+    /// Whether the operator manages the topic. Strimzi ignores a resource without a cluster label, or with `strimzi.io/managed: "false"`.
     pub is_managed: bool,
-    /// No template or patch changes it.
+    /// Whether no template or patch changes the resource.
     pub is_final: bool,
 }
 
 impl TopicResource {
-    /// Its own value for a key.
+    /// The last value that the resource sets for `key`.
     pub fn config(&self, key: &str) -> Option<&Text> {
         self.configs.iter().rfind(|(own, _)| own.as_str() == key).map(|(_, value)| value)
     }

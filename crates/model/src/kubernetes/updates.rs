@@ -11,7 +11,7 @@ impl Model {
         self.deployment_of(node.process)?.admission.as_ref()?.workloads.get(name)
     }
 
-    /// Does `rollingUpdate.partition` keep the pod of this node out of each rollout, also of `rollout restart`?
+    /// Returns `true` if `rollingUpdate.partition` excludes the node's pod from every rollout, including `rollout restart`.
     pub fn is_held_back(&self, node: &Node) -> bool {
         let ordinal = self.process_of(node).and_then(|process| process.instance.ordinal);
         ordinal.zip(self.updates_of(node)).is_some_and(|(ordinal, updates)| ordinal < updates.first_updated)

@@ -5,36 +5,35 @@ use kraftlint_reading::text::Text;
 /// A volume that is mounted in a pod's container.
 #[derive(Debug)]
 pub struct PodVolume {
-    /// Its name in the pod.
+    /// The name of the volume in the pod.
     pub name: Text,
-    /// Where it is mounted.
+    /// The mount path.
     pub target: Text,
-    /// What keeps its files.
     pub backing: VolumeSource,
-    /// Its `claimName` or `hostPath.path` as one hole, if a template fills that in.
+    /// The `claimName` or `hostPath.path` as a single hole, if a template fills it in.
     pub unknown_source: Option<Text>,
-    /// The folder of the volume that is mounted; empty for all of it.
+    /// The subfolder of the volume that is mounted; empty for the whole volume.
     pub folder: String,
-    /// Its `subPath` as one hole, if a template fills that in.
+    /// The `subPath` as a single hole, if a template fills it in.
     pub unknown_folder: Option<Text>,
     /// `subPath`: only a folder of the volume is mounted.
     pub is_part: bool,
-    /// The claim for a disk behind it, which survives the pod.
+    /// The claim for the disk behind the volume, which outlives the pod.
     pub claim: Option<VolumeClaim>,
-    /// The name of its `PersistentVolumeClaim`, if that is an object in the files.
+    /// The name of the `PersistentVolumeClaim`, if that is an object in the files.
     pub claim_object: Option<Text>,
-    /// The folder of the machine behind it, if Kubernetes creates that when it is missing.
+    /// The host folder behind the volume, if Kubernetes creates it when it is missing.
     pub new_folder: Option<Text>,
-    /// It is a ConfigMap or a Secret, which is always read-only.
+    /// Whether the volume is a ConfigMap or a Secret, which is always read-only.
     pub is_config: bool,
-    /// It is mounted with `readOnly`.
+    /// Whether the volume is mounted with `readOnly`.
     pub is_read_only: bool,
 }
 
-/// What keeps the files of a volume. A name may have holes.
+/// Where the files of a volume are stored. A name may have holes.
 #[derive(Debug, PartialEq, Eq)]
 pub enum VolumeSource {
-    /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, it is that of the first.
+    /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, this is the claim of the first pod.
     Claim(String),
     /// `hostPath`: this folder of the machine.
     Machine(String),
@@ -45,12 +44,12 @@ pub enum VolumeSource {
 }
 
 impl PodVolume {
-    /// Where it is mounted, without a slash at the end.
+    /// The mount path, without a trailing slash.
     pub fn path(&self) -> &str {
         self.target.as_str().trim_end_matches('/')
     }
 
-    /// Its storage class, if the files name one.
+    /// The storage class, if the files name one.
     pub fn class(&self) -> Option<&str> {
         Some(self.claim.as_ref()?.class.as_ref()?.as_str())
     }
@@ -61,6 +60,6 @@ impl PodVolume {
 pub struct VolumeClaim {
     /// `storageClassName`, if it is in the manifests.
     pub class: Option<Text>,
-    /// That class has no provisioner, so somebody prepares its volumes by hand.
+    /// Whether the storage class has no provisioner, so that its volumes are prepared by hand.
     pub is_by_hand: bool,
 }
