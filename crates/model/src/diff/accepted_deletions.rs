@@ -2,13 +2,13 @@
 
 use kraftlint_reading::source::path;
 
-/// The name of such a file. Its lines read `KL971 prod/orders: reason`.
+/// The name of the file that lists accepted deletions. Its lines read `KL971 prod/orders: reason`.
 pub const LIST: &str = ".kraftlint-deletions";
 
-/// The lists of a run.
+/// The accepted deletions of a run.
 #[derive(Debug, Default)]
 pub struct AcceptedDeletions {
-    /// The lines of all of them.
+    /// The entries of all lists.
     pub accepted: Vec<AcceptedDeletion>,
     /// The folders that are checked, whose lists get the new lines.
     pub folders: Vec<String>,
@@ -21,12 +21,12 @@ pub struct AcceptedDeletion {
     pub code: String,
     /// The folder of what is deleted, with its name.
     pub subject: String,
-    /// Why that is safe.
+    /// Why the deletion is safe.
     pub reason: String,
 }
 
 impl AcceptedDeletion {
-    /// Reads a line of the list in `folder`. `None` without a reason.
+    /// Parses a line of the list in `folder`. Returns `None` if the line lacks a code, a name or a reason.
     pub fn parse(line: &str, folder: &str) -> Option<AcceptedDeletion> {
         let (entry, reason) = line.trim().split_once(": ")?;
         let (code, name) = entry.split_once(' ')?;

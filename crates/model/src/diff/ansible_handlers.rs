@@ -4,29 +4,28 @@
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// What one round of a task leaves on a host.
+/// What one iteration of a task leaves on a host.
 #[derive(Debug)]
 pub struct TaskOutcome {
     /// Where the task is.
     pub task: Span,
-    /// The path of the file that it writes.
+    /// The path of the file that the task writes.
     pub path: Option<String>,
-    /// The text of that file, if it is filled in. It is never shown.
+    /// The text of the written file, if it was rendered. It is never shown.
     pub text: Option<Text>,
-    /// Stands for the options of the task, and for each byte of its file.
+    /// A digest of the task's options and of every byte of its file.
     pub digest: u64,
-    /// What runs if it differs from what the host has.
+    /// The restart that is triggered if the outcome differs from what the host has.
     pub restart: Option<RestartHandler>,
 }
 
 /// A handler that restarts Kafka, or a task that does so if another one has changed something.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RestartHandler {
-    /// Otherwise it restarts or runs something that may be Kafka.
+    /// False if the handler only restarts or runs something that may be Kafka.
     pub is_certain: bool,
-    /// It is known to run on several hosts at the same time.
+    /// Whether the handler is known to run on several hosts at the same time.
     pub is_parallel: bool,
-    /// Where it is.
     pub place: Span,
 }
 

@@ -14,9 +14,7 @@ pub use super::pairing::pair;
 /// What one revision defines.
 #[derive(Debug, Clone, Copy)]
 pub struct RevisionModel<'m> {
-    /// Its nodes, and all around them.
     pub model: &'m Model,
-    /// Its clusters.
     pub clusters: &'m Clusters,
 }
 
@@ -32,68 +30,113 @@ pub struct NodeChange<'m> {
 /// One cluster in both revisions.
 #[derive(Debug, Default)]
 pub struct ClusterChange<'m> {
-    /// The earlier cluster from which most of its nodes come; `None` if all of them are new.
+    /// The earlier cluster from which most of the nodes come; `None` if all nodes are new.
     pub before: Option<ClusterRef>,
     /// The later cluster; `None` if all nodes are gone.
     pub after: Option<ClusterRef>,
-    /// Its nodes, also those that stay as they are. The removed ones come last.
+    /// The nodes, including the unchanged ones. The removed nodes come last.
     pub nodes: Vec<NodeChange<'m>>,
 }
 
-/// Every cluster that has nodes in one of the revisions. The removed ones come last.
+/// Matches the clusters of two revisions. Returns every cluster that has nodes in one of them, with the removed clusters last.
 pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<ClusterChange<'m>> {
-    let earlier = pair(before.model, after.model);
-    let old_cluster = cluster_of(before.clusters, before.model);
+    let earlier_nodes = pair(before.model, after.model);
+    let earlier_clusters = cluster_of(before.clusters, before.model);
     let mut is_kept: Table<NodeRef, bool> = vec![false; before.model.nodes.len()].into();
-    // For each earlier cluster, the most nodes that went to one later cluster, and its place in the result.
-    let mut heirs: HashMap<ClusterRef, (usize, usize)> = HashMap::default();
-    let mut all = Vec::new();
+    let mut successors: HashMap<ClusterRef, Successor> = HashMap::default();
+    let mut changes = Vec::new();
+
     for (at, cluster) in after.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
-        let change = |node: &NodeRef| NodeChange {
-            before: earlier.get(node).copied(),
-            after: after.model.node(*node),
-        };
-        let nodes: Vec<NodeChange<'m>> = cluster.nodes.iter().map(change).collect();
-        let mut origins: BTreeMap<ClusterRef, usize> = BTreeMap::new();
+        let nodes = node_changes(after.model, cluster, &earlier_nodes);
         for old in nodes.iter().filter_map(|node| node.before) {
-            is_kept.get_mut(old.at).into_iter().for_each(|is_kept| *is_kept = true);
-            if let Some(Some(origin)) = old_cluster.get(old.at) {
-                *origins.entry(*origin).or_default() += 1;
+            if let Some(is_kept) = is_kept.get_mut(old.at) {
+                *is_kept = true;
             }
         }
-        for (origin, count) in &origins {
-            let heir = heirs.entry(*origin).or_default();
-            *heir = (*heir).max((*count, all.len()));
+        let origins = count_origins(&nodes, &earlier_clusters);
+        for (&origin, &inherited_nodes) in &origins {
+            let successor = successors.entry(origin).or_default();
+            *successor = (*successor).max(Successor { inherited_nodes, index: changes.len() });
         }
-        let before = origins.into_iter().max_by_key(|(_, count)| *count).map(|(origin, _)| origin);
-        all.push(ClusterChange { before, after: Some(at), nodes });
+        let main_origin = origins.into_iter().max_by_key(|(_, count)| *count).map(|(origin, _)| origin);
+        changes.push(ClusterChange { before: main_origin, after: Some(at), nodes });
     }
+
     for (at, cluster) in before.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
-        let gone = cluster.nodes.iter().filter(|node| is_kept.get(**node) == Some(&false));
-        let gone = gone.filter_map(|node| before.model.node(*node));
-        let gone = gone.filter(|node| !is_leftover(before.model, cluster, node));
-        let gone = gone.filter(|node| !is_superseded(node, after.model));
-        let gone = gone.map(|node| NodeChange { before: Some(node), after: None });
-        match heirs.get(&at).and_then(|(_, place)| all.get_mut(*place)) {
-            Some(heir) => heir.nodes.extend(gone),
+        let removed = removed_nodes(before.model, after.model, cluster, &is_kept);
+        match successors.get(&at).and_then(|successor| changes.get_mut(successor.index)) {
+            Some(change) => change.nodes.extend(removed),
             // Deleting the files that repeat a cluster of containers removes no node.
             None if before.model.may_all_be_unused(cluster) => {}
-            None => all.push(ClusterChange { before: Some(at), after: None, nodes: gone.collect() }),
+            None => changes.push(ClusterChange { before: Some(at), after: None, nodes: removed.collect() }),
         }
     }
-    all.iter_mut().for_each(|change| forget_files_left_behind(after.model, change));
-    forget_files_of_replaced_hosts(&mut all);
-    all.retain(|change| !change.nodes.is_empty() && !is_half_rendered(before.model, after.model, change));
-    all
+
+    for change in &mut changes {
+        forget_files_left_behind(after.model, change);
+    }
+    forget_files_of_replaced_hosts(&mut changes);
+    changes.retain(|change| !change.nodes.is_empty() && !is_half_rendered(before.model, after.model, change));
+    changes
 }
 
-/// A file that may be unused is no node of its own if a container has its id. Steps to remove that id would hit the container.
+/// The later cluster that got the most nodes of an earlier cluster. The order of the fields makes the last cluster win a tie.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Successor {
+    inherited_nodes: usize,
+    /// The index of the later cluster in the result of [`compare`].
+    index: usize,
+}
+
+/// Each node of a later `cluster`, with the same node in the earlier revision.
+fn node_changes<'m>(
+    after: &'m Model,
+    cluster: &Cluster,
+    earlier_nodes: &HashMap<NodeRef, &'m Node>,
+) -> Vec<NodeChange<'m>> {
+    let change = |at: &NodeRef| NodeChange { before: earlier_nodes.get(at).copied(), after: after.node(*at) };
+    cluster.nodes.iter().map(change).collect()
+}
+
+/// Counts how many of `nodes` come from each earlier cluster.
+fn count_origins(
+    nodes: &[NodeChange<'_>],
+    earlier_clusters: &Table<NodeRef, Option<ClusterRef>>,
+) -> BTreeMap<ClusterRef, usize> {
+    let mut origins = BTreeMap::new();
+    for old in nodes.iter().filter_map(|node| node.before) {
+        if let Some(Some(origin)) = earlier_clusters.get(old.at) {
+            *origins.entry(*origin).or_default() += 1;
+        }
+    }
+    origins
+}
+
+/// The nodes of an earlier `cluster` that the later revision removes.
+fn removed_nodes<'m>(
+    before: &'m Model,
+    after: &Model,
+    cluster: &Cluster,
+    is_kept: &Table<NodeRef, bool>,
+) -> impl Iterator<Item = NodeChange<'m>> {
+    cluster
+        .nodes
+        .iter()
+        .filter(move |at| is_kept.get(**at) == Some(&false))
+        .filter_map(move |at| before.node(*at))
+        .filter(move |node| !is_leftover(before, cluster, node) && !is_superseded(node, after))
+        .map(|node| NodeChange { before: Some(node), after: None })
+}
+
+/// Returns `true` if the node is a possibly unused file that has the id of a running node, such as a container. Deleting the file removes
+/// no node, and steps to remove its id would hit the container.
 fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
     let has_its_id = |other: &Node| other != node && other.id() == node.id();
     model.may_be_unused(node) && model.placed_nodes(cluster).any(has_its_id)
 }
 
-/// The unused copy of a removed container now has an address of its own, but that makes it no new node.
+/// Drops the new nodes that are only a possibly unused file with the id of a removed node. Such a file is the copy of a removed container's
+/// settings, and stays behind with an address of its own.
 fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
     let removed = change.nodes.iter().filter(|node| node.after.is_none());
     let removed = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
@@ -103,32 +146,36 @@ fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
     });
 }
 
-/// The property file of a host that a container has replaced is no new node.
-fn forget_files_of_replaced_hosts(all: &mut Vec<ClusterChange<'_>>) {
-    let pairs = all.iter().flat_map(|change| &change.nodes).filter_map(|node| node.before.zip(node.after));
+/// Drops the new nodes that are only the property file of a host that a container has replaced.
+fn forget_files_of_replaced_hosts(changes: &mut Vec<ClusterChange<'_>>) {
+    let pairs =
+        changes.iter().flat_map(|change| &change.nodes).filter_map(|node| node.before.zip(node.after));
     let replaced = pairs.filter(|(old, new)| old.process.is_none() && new.process.is_some());
     let replaced: HashSet<_> = replaced.map(|(old, _)| (old.folder.as_str(), old.id())).collect();
     if replaced.is_empty() {
         return;
     }
-    let is_left = |node: &NodeChange<'_>| match (node.before, node.after) {
+    let is_left_behind = |node: &NodeChange<'_>| match (node.before, node.after) {
         (None, Some(new)) => new.process.is_none() && replaced.contains(&(new.folder.as_str(), new.id())),
         _ => false,
     };
-    all.iter_mut().for_each(|change| change.nodes.retain(|node| !is_left(node)));
-    all.retain(|change| !change.nodes.is_empty());
+    for change in changes.iter_mut() {
+        change.nodes.retain(|node| !is_left_behind(node));
+    }
+    changes.retain(|change| !change.nodes.is_empty());
 }
 
-/// Does the file with this `name` come, go or differ?
+/// Returns `true` if the file `name` was added, removed or edited.
 pub fn has_changed(before: &Sources, after: &Sources, name: &str) -> bool {
     let [was, is] = [before, after].map(|sources| Some(sources.file(sources.find(name)?).bytes()));
     was != is
 }
 
-/// Could its chart or overlay only be rendered in one revision? What is left in the other is not what runs.
+/// Returns `true` if the cluster's chart or overlay could only be rendered in one revision. The nodes that are left in the other revision
+/// are not what runs, so the two cannot be compared.
 fn is_half_rendered(before: &Model, after: &Model, change: &ClusterChange<'_>) -> bool {
     let (then, now) = (&before.applied.not_rendered, &after.applied.not_rendered);
-    let is_half = |model: &Model, node: Option<&Node>| {
+    let is_rendered_once = |model: &Model, node: Option<&Node>| {
         let placed = node.and_then(|node| model.placement_of(node));
         placed.is_some_and(|placed| then.contains(&placed.file) != now.contains(&placed.file))
     };
@@ -138,6 +185,9 @@ fn is_half_rendered(before: &Model, after: &Model, change: &ClusterChange<'_>) -
     };
 
     let mut pairs = change.nodes.iter().filter_map(|node| node.before.zip(node.after));
-    change.nodes.iter().any(|node| is_half(before, node.before) || is_half(after, node.after))
+    change
+        .nodes
+        .iter()
+        .any(|node| is_rendered_once(before, node.before) || is_rendered_once(after, node.after))
         && !pairs.any(|(old, new)| is_alike(old, new))
 }

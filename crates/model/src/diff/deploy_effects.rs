@@ -9,29 +9,29 @@ use kraftlint_reading::text::Text;
 /// How a node is deployed and started. Apart from `erasure_at_start`, it is only collected when two revisions are compared.
 #[derive(Debug, Default)]
 pub struct DeployEffects {
-    /// Its operator is paused, or its playbook is told to restart nothing.
+    /// Whether the node's operator is paused, or its playbook is told to restart nothing.
     pub is_on_hold: bool,
     /// The tag of the init image of Confluent's operator, which is the release of the operator.
     pub operator_release: Option<String>,
-    /// A command or a task that deletes one of its data directories each time that it runs.
+    /// A command or a task that deletes one of the node's data directories each time that it runs.
     pub erasure: Option<DataErasure>,
-    /// The same among the commands of its container and its init containers, before Kafka starts.
+    /// A command of the node's container or init containers that deletes one of its data directories before Kafka starts.
     pub erasure_at_start: Option<DataErasure>,
     /// The scripts, units, targets and jobs that deploy the node, with the data that each of them deletes.
     pub deploys: Vec<DeployRoutine>,
     /// The places of the scripts and units whose commands were followed.
     pub scripts: Vec<Span>,
-    /// A digest of their code, without comments and messages.
+    /// A digest of the code in `scripts`, without comments and messages.
     pub code: u64,
-    /// A digest of the commands that this code runs, with the values of its variables.
+    /// A digest of the commands that `scripts` run, with the values of their variables.
     pub commands: u64,
-    /// The values of the variables that this code reads, by the names of their container and themselves.
+    /// The values of the variables that `scripts` read, by container name and variable name.
     pub read_variables: BTreeMap<(String, String), Text>,
-    /// The variables of its container that only end up in a message.
+    /// The variables of the node's container that only end up in a message.
     pub logged_variables: BTreeSet<String>,
-    /// A digest of each command at its start whose effect is unknown.
+    /// A digest of each start command whose effect is unknown.
     pub unknown_commands: BTreeSet<u64>,
-    /// The same for each other service that has such commands and can write to its data.
+    /// Like `unknown_commands`, for each other service that has such commands and can write to the node's data.
     pub other_services: BTreeMap<String, BTreeSet<u64>>,
 }
 

@@ -10,14 +10,15 @@ use super::subject::InputSubject;
 use kraftlint_reading::source::{self, FileId, Sources, Span};
 use kraftlint_reading::text::Text;
 
-/// The name of the part for all that is encrypted. If it differs, nobody can say what has changed.
+/// The name of the part that holds all encrypted variables. If it differs, there is no way to tell what has changed.
 pub const ENCRYPTED: &str = "encrypted variables";
 
-/// The name of the part for what the platform itself compares to decide on a new container. It is never shown.
-/// While it stays the same, the values beside it that take a restart are at most written in another way.
+/// The name of the part that holds what the platform itself compares to decide whether to recreate a container. It is never shown.
+///
+/// While this part stays the same, the sibling values that need a restart can only differ in how they are written.
 pub const DEFINITION: &str = "definition of the container";
 
-/// Parts by the names that a plan gives them.
+/// The inputs of a node, by their names in a plan.
 pub type InputParts = BTreeMap<String, InputPart>;
 
 /// One thing that reaches a node.
@@ -25,15 +26,14 @@ pub type InputParts = BTreeMap<String, InputPart>;
 pub struct InputPart {
     /// What is compared.
     pub content: InputContent,
-    /// What it takes to change it.
+    /// What is needed for a change to take effect.
     pub takes: TakesEffect,
-    /// What it is.
     pub subject: InputSubject,
     /// For a ConfigMap, a Secret or a file: the paths of the fields that name it.
     pub referrers: Vec<String>,
 }
 
-/// What it takes until a changed part is in effect, the least first.
+/// What is needed for a changed part to take effect, from least to most disruptive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TakesEffect {
     /// Applying the files. The node keeps running.
@@ -53,28 +53,27 @@ pub enum InputContent {
     Text(Text),
     /// A file. It is never shown.
     File(InputFile),
-    /// An object or a folder, and its place. Its name comes before those of its parts, and stands for all of
-    /// them if it comes or goes.
+    /// An object or a folder, and its location. Its name prefixes the names of its parts, and stands for all of them if it is added or
+    /// removed.
     Object(Arc<InputParts>, Span),
-    /// Parts that several nodes have, so that they are compared once. Its name is not shown.
+    /// Parts that several nodes share, so that they are compared once. The name of the group is not shown.
     Shared(Arc<InputParts>),
-    /// Why it was not read.
+    /// Content that was not read, with the reason.
     BeyondLimit(&'static str),
 }
 
-/// A file. Rules see all `Sources`, so one that only a plan reads is not among them.
+/// A file that reaches a node. Rules see all `Sources`, so a file that only a plan reads is not added to them.
 #[derive(Debug, Clone)]
 pub struct InputFile {
-    /// Its path.
+    /// The path of the file.
     pub name: String,
-    /// Its id, if it is among the sources.
+    /// The id of the file, if it is among the sources.
     pub id: Option<FileId>,
-    /// Its text and encoding.
     pub content: source::FileContent,
 }
 
 impl InputFile {
-    /// One that is among the `sources`.
+    /// Creates the input for a file that is among the `sources`.
     pub fn of(sources: &Sources, id: FileId) -> InputFile {
         InputFile {
             name: sources.name(id).to_owned(),
@@ -85,7 +84,7 @@ impl InputFile {
 }
 
 impl InputPart {
-    /// A part without a subject. Until it gets one, no plan understands a change to it.
+    /// Creates a part without a subject. Until it gets one, a plan cannot interpret a change to it.
     pub fn new(content: InputContent, takes: TakesEffect) -> InputPart {
         InputPart { content, takes, subject: InputSubject::Other(""), referrers: Vec::new() }
     }
@@ -97,24 +96,24 @@ impl InputPart {
 
     /// See [`InputContent::Object`].
     pub fn object(parts: InputParts, place: Span) -> InputPart {
-        let takes = most_of(&parts);
+        let takes = most_disruptive(&parts);
         InputPart::new(InputContent::Object(Arc::new(parts), place), takes)
     }
 
     /// See [`InputContent::Shared`].
     pub fn shared(parts: InputParts) -> InputPart {
-        let takes = most_of(&parts);
+        let takes = most_disruptive(&parts);
         InputPart::new(InputContent::Shared(Arc::new(parts)), takes)
     }
 }
 
 impl InputSubject {
-    /// Makes it the subject of `part`.
+    /// Returns `part` with this subject.
     pub fn attach(self, part: InputPart) -> InputPart {
         InputPart { subject: self, ..part }
     }
 
-    /// Adds its `part` under its title, if there is one.
+    /// Adds `part`, if there is one, to `parts`, with this subject and under the subject's title.
     pub fn add_to(self, parts: &mut InputParts, part: impl Into<Option<InputPart>>) {
         if let Some(part) = part.into() {
             parts.insert(self.to_string(), self.attach(part));
@@ -122,6 +121,6 @@ impl InputSubject {
     }
 }
 
-fn most_of(parts: &InputParts) -> TakesEffect {
+fn most_disruptive(parts: &InputParts) -> TakesEffect {
     parts.values().map(|part| part.takes).max().unwrap_or(TakesEffect::NoRestart)
 }

@@ -1,7 +1,7 @@
 //! Finds each node of a revision in an earlier one.
 //!
-//! A node is recognised by its disks, then by its name, then by its machine. It is never recognised by its
-//! id, which may be what has changed.
+//! A node is recognised by its disks, then by its name, then by its machine. It is never recognised by its id alone, which may be what
+//! has changed.
 
 use std::collections::BTreeMap;
 
@@ -17,85 +17,61 @@ use kraftlint_reading::sort::distinct;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::Text;
 
-/// What a node may have in common with itself in another revision.
-type Sign = fn(&Model, &Node) -> Vec<String>;
+/// Returns keys that a node may have in common with itself in another revision.
+type IdentityKeys = fn(&Model, &Node) -> Vec<String>;
 
-/// The most telling first. A sign only counts if exactly one node has it on each side.
-const SIGNS: [Sign; 14] = [
+/// The ways to recognise a node, the most reliable first. A key only matches if exactly one node has it in each revision.
+const IDENTITY_KEYS: [IdentityKeys; 14] = [
     // An operator numbers the pods of a pool, and may name them after ids that are not known.
-    |_, node| in_pool(node, |member| &member.cluster),
-    |_, node| in_pool(node, |member| path::file_name(&member.cluster)),
-    |_, node| in_pool(node, |_| &node.folder),
-    // Each host may have a volume of the same name.
-    |model, node| model.disks_of(node).into_iter().map(|disk| format!("{disk} {}", node.name)).collect(),
+    |_, node| position_in_pool(node, |member| &member.cluster),
+    |_, node| position_in_pool(node, |member| path::file_name(&member.cluster)),
+    |_, node| position_in_pool(node, |_| &node.folder),
+    disks_with_node_name,
     Model::disks_of,
     |_, node| vec![node.name.clone()],
-    // The stages have moved to another folder.
-    |model, node| {
-        Vec::from_iter(
-            model.stage_of(node.process).map(|stage| format!("{} {}", stage.name, own_name(model, node))),
-        )
-    },
-    // A name only has as much of its path as it needs, so another file may change it.
-    |model, node| vec![format!("{} {}", node.folder, own_name(model, node))],
+    name_in_stage,
+    name_in_folder,
     |_, node| addresses(node).collect(),
-    |model, node| in_last_folders(model, node, 2),
-    |model, node| in_last_folders(model, node, 1),
-    // Another tool has other names for what runs on the same machine.
-    |_, node| node.machine_names().iter().map(|name| format!("{name} {:?}", node.roles())).collect(),
-    // The file has another name, and the node another address.
-    |model, node| {
-        model
-            .data_dirs(node)
-            .iter()
-            .filter(|dir| dir.lasts())
-            .map(|dir| format!("{} {dir}", node.folder))
-            .collect()
-    },
-    // In Kubernetes, claims and addresses are named after the object, so all of them change with its name.
-    |model, node| {
-        let kind = match &node.member {
-            Some(member) => (member.first == node.at).then(|| format!("{:?}", member.operator)),
-            None => model.is_pod(node).then(|| {
-                format!("{:?}", (node.is_broker(), node.is_controller(), model.ordinal(node).unwrap_or(0)))
-            }),
-        };
-        Vec::from_iter(kind.map(|kind| format!("{} {kind}", node.folder)))
-    },
+    |model, node| name_in_last_folders(model, node, 2),
+    |model, node| name_in_last_folders(model, node, 1),
+    machine_with_roles,
+    data_dirs_in_folder,
+    kind_of_pod_in_folder,
 ];
 
-/// The earlier node for each later one that has one.
+/// Maps each node of `after` to the same node in `before`, if there is one.
 pub fn pair<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &'m Node> {
-    // Stages have the same disks and addresses, so each is only compared with its earlier self.
-    let (then, now) = (&before.compose.stages, &after.compose.stages);
+    let (old_stages, new_stages) = (&before.compose.stages, &after.compose.stages);
     let mut pairs = taken_over_by_containers(before, after);
-    for (is, was) in
-        now.earlier.iter().filter(|(is, was)| now.all.contains_key(is) || then.all.contains_key(was))
-    {
-        pairs.extend(by_signs(before, before.nodes_of(*was).collect(), after, after.nodes_of(*is).collect()));
+    // Stages have the same disks and addresses, so each is only compared with its own earlier revision.
+    for (new_project, old_project) in &new_stages.earlier {
+        if new_stages.all.contains_key(new_project) || old_stages.all.contains_key(old_project) {
+            let old_nodes = before.nodes_of(*old_project).collect();
+            let new_nodes = after.nodes_of(*new_project).collect();
+            pairs.extend(pair_by_keys(before, old_nodes, after, new_nodes));
+        }
     }
 
     let taken: HashSet<NodeRef> = pairs.values().map(|node| node.at).collect();
-    let old =
+    let old_nodes =
         before.nodes.iter().filter(|node| !taken.contains(&node.at) && !is_superseded(node, after)).collect();
-    let new = after.nodes.iter().filter(|node| !pairs.contains_key(&node.at)).collect();
-    let continued: HashSet<&DeploymentRef> = now.earlier.values().collect();
-    for (is, was) in by_signs(before, old, after, new) {
-        let is_in_stage = after.node(is).is_some_and(|node| after.stage_of(node.process).is_some());
-        let is_of_other_stage = before
-            .stage_of(was.process)
-            .and(was.process)
-            .is_some_and(|at| continued.contains(&at.deployment));
-        let is_other_kind =
-            after.node(is).is_some_and(|node| are_in_other_kinds_of_stage(before, was, after, node));
-        if !(is_in_stage && is_of_other_stage || is_other_kind) {
-            pairs.insert(is, was);
+    let new_nodes = after.nodes.iter().filter(|node| !pairs.contains_key(&node.at)).collect();
+    let continued: HashSet<&DeploymentRef> = new_stages.earlier.values().collect();
+    for (at, old) in pair_by_keys(before, old_nodes, after, new_nodes) {
+        let new = after.node(at);
+        let is_in_stage = new.is_some_and(|new| after.stage_of(new.process).is_some());
+        let was_in_continued_stage = before.stage_of(old.process).is_some()
+            && old.process.is_some_and(|process| continued.contains(&process.deployment));
+        let crosses_stages = is_in_stage && was_in_continued_stage;
+        let changes_stage_kind = new.is_some_and(|new| are_in_other_kinds_of_stage(before, old, after, new));
+        if !crosses_stages && !changes_stage_kind {
+            pairs.insert(at, old);
         }
     }
     pairs
 }
 
-/// Whether an earlier node is in a [superseded](Stages::superseded) project.
+/// Whether an earlier node is in a [superseded](crate::compose::stage::Stages::superseded) project.
 pub(crate) fn is_superseded(old: &Node, after: &Model) -> bool {
     old.process.is_some_and(|at| after.compose.stages.superseded.contains(&at.deployment))
 }
@@ -107,7 +83,8 @@ fn are_in_other_kinds_of_stage(before: &Model, old: &Node, after: &Model, new: &
     old.folder == new.folder && stages.is_some_and(|(was, is)| was.kind != is.kind)
 }
 
-/// New containers with the ids and addresses of hosts. They replace these, although the old property files may stay behind.
+/// Pairs new containers with the nodes on hosts whose ids and addresses they have. The containers replace those nodes, although the old
+/// property files may stay behind.
 fn taken_over_by_containers<'m>(before: &'m Model, after: &Model) -> HashMap<NodeRef, &'m Node> {
     let has_files = |model: &Model| model.nodes.iter().any(|node| node.process.is_none());
     if !has_files(before) || !has_files(after) {
@@ -134,7 +111,8 @@ fn taken_over_by_containers<'m>(before: &'m Model, after: &Model) -> HashMap<Nod
     pairs
 }
 
-/// Whether a container stands for a machine. The name of a service only counts inside its project, which may be for development.
+/// Returns `true` if the node is a container that represents a machine. The name of a service is not enough: it only resolves inside its
+/// project, which may be for development.
 fn has_address_of_machine(model: &Model, node: &Node) -> bool {
     let Some((at, process)) = node.process.zip(model.process_of(node)).filter(|_| !model.is_pod(node)) else {
         return false;
@@ -146,7 +124,8 @@ fn has_address_of_machine(model: &Model, node: &Node) -> bool {
     is_one_of_several || addresses(node).all(|own| !is_service(address::host_of(&own)))
 }
 
-fn by_signs<'m>(
+/// Pairs the `old` and `new` nodes by each of the [`IDENTITY_KEYS`] in turn.
+fn pair_by_keys<'m>(
     before: &Model,
     mut old: Vec<&'m Node>,
     after: &Model,
@@ -154,10 +133,10 @@ fn by_signs<'m>(
 ) -> HashMap<NodeRef, &'m Node> {
     let mut pairs: HashMap<NodeRef, &Node> = HashMap::default();
     let mut taken = HashSet::default();
-    for sign in SIGNS {
-        let (of_old, of_new) = (owners(before, &old, sign), owners(after, &new, sign));
-        for (text, later) in of_new {
-            if let (Some(later), Some(Some(earlier))) = (later, of_old.get(&text))
+    for keys_of in IDENTITY_KEYS {
+        let old_by_key = nodes_by_key(before, &old, keys_of);
+        for (key, later) in nodes_by_key(after, &new, keys_of) {
+            if let (Some(later), Some(Some(earlier))) = (later, old_by_key.get(&key))
                 && !pairs.contains_key(&later.at)
                 && may_be_same(before, earlier, after, later)
                 && taken.insert(earlier.at)
@@ -189,38 +168,82 @@ fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
         _ => return false,
     };
     match after.strimzi_cluster(new) {
-        // Without pools, its node only stands for the settings.
+        // A cluster without pools has a node that only represents its settings, and has no disks.
         Some(cluster) => !was.keeps_data || !cluster.pools.is_empty(),
         None => own_name(before, old) == own_name(after, new) && !was.object.is_apart_from(&is.object),
     }
 }
 
-/// The node that has each sign; `None` if several have it.
-fn owners<'m>(model: &Model, nodes: &[&'m Node], sign: Sign) -> BTreeMap<String, Option<&'m Node>> {
+/// The node that has each key; `None` if several nodes have it.
+fn nodes_by_key<'m>(
+    model: &Model,
+    nodes: &[&'m Node],
+    keys_of: IdentityKeys,
+) -> BTreeMap<String, Option<&'m Node>> {
     let mut owners = BTreeMap::new();
     for node in nodes {
-        for text in sign(model, node) {
-            let owner = owners.entry(text).or_insert(Some(*node));
+        for key in keys_of(model, node) {
+            let owner = owners.entry(key).or_insert(Some(*node));
             *owner = owner.filter(|owner| owner == node);
         }
     }
     owners
 }
 
-/// Its place in its pool, after what `around` says about the cluster.
-fn in_pool<'n>(node: &'n Node, around: impl Fn(&'n OperatorMember) -> &'n str) -> Vec<String> {
-    Vec::from_iter(node.member.iter().map(|own| format!("{} {} {}", around(own), own.pool, own.ordinal)))
+/// The pool and ordinal of a node that an operator runs, prefixed with what `cluster_key` returns for its cluster.
+fn position_in_pool<'n>(node: &'n Node, cluster_key: impl Fn(&'n OperatorMember) -> &'n str) -> Vec<String> {
+    let Some(member) = &node.member else { return Vec::new() };
+    vec![format!("{} {} {}", cluster_key(member), member.pool, member.ordinal)]
 }
 
-/// Its name, after the last `count` parts of its folder.
-fn in_last_folders(model: &Model, node: &Node, count: usize) -> Vec<String> {
+/// Each disk together with the name of the node, because each host may have a volume of the same name.
+fn disks_with_node_name(model: &Model, node: &Node) -> Vec<String> {
+    model.disks_of(node).into_iter().map(|disk| format!("{disk} {}", node.name)).collect()
+}
+
+/// Recognises a node whose stage has moved to another folder.
+fn name_in_stage(model: &Model, node: &Node) -> Vec<String> {
+    let Some(stage) = model.stage_of(node.process) else { return Vec::new() };
+    vec![format!("{} {}", stage.name, own_name(model, node))]
+}
+
+/// Recognises a node that another file has renamed: `Node::name` only has as much of the path as it needs to be unique.
+fn name_in_folder(model: &Model, node: &Node) -> Vec<String> {
+    vec![format!("{} {}", node.folder, own_name(model, node))]
+}
+
+/// Recognises a node that stays on its machine, but is deployed by another tool that gives it another name.
+fn machine_with_roles(_: &Model, node: &Node) -> Vec<String> {
+    node.machine_names().iter().map(|name| format!("{name} {:?}", node.roles())).collect()
+}
+
+/// Recognises a node whose file name and address have both changed.
+fn data_dirs_in_folder(model: &Model, node: &Node) -> Vec<String> {
+    let dirs = model.data_dirs(node);
+    dirs.iter().filter(|dir| dir.lasts()).map(|dir| format!("{} {dir}", node.folder)).collect()
+}
+
+/// Recognises a pod whose Kubernetes object was renamed. Claims and addresses are named after the object, so they all change with it.
+fn kind_of_pod_in_folder(model: &Model, node: &Node) -> Vec<String> {
+    let kind = match &node.member {
+        Some(member) if member.first == node.at => format!("{:?}", member.operator),
+        None if model.is_pod(node) => {
+            format!("{:?}", (node.is_broker(), node.is_controller(), model.ordinal(node).unwrap_or(0)))
+        }
+        _ => return Vec::new(),
+    };
+    vec![format!("{} {kind}", node.folder)]
+}
+
+/// The name of the node, prefixed with the last `count` components of its folder.
+fn name_in_last_folders(model: &Model, node: &Node, count: usize) -> Vec<String> {
     let folders = Vec::from_iter(node.folder.rsplit('/').take(count));
     let ordinal = node.member.as_ref().map(|member| member.ordinal);
     vec![format!("{folders:?} {} {ordinal:?}", own_name(model, node))]
 }
 
 impl Model {
-    /// A name for each lasting directory of a node. A path only says something together with the machine.
+    /// A name for each persistent data directory of a node. A path on a host only identifies a disk together with the machine.
     pub fn disks_of(&self, node: &Node) -> Vec<String> {
         if let Some(member) = node.member.as_ref().filter(|member| member.keeps_data) {
             let namespace = member.object.namespace.as_ref().map_or("", Text::as_str);
@@ -239,7 +262,7 @@ impl Model {
     }
 }
 
-/// The addresses by which it says that other machines reach it.
+/// The `host:port` addresses at which the node's listeners say that other machines reach it.
 fn addresses(node: &Node) -> impl Iterator<Item = String> {
     let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
     listeners.filter_map(|listener| {
@@ -249,7 +272,7 @@ fn addresses(node: &Node) -> impl Iterator<Item = String> {
 }
 
 impl Node {
-    /// What its listeners, its own entry among the voters and its inventory call its machine.
+    /// The names of the node's machine, according to its listeners, its own entry among the voters and its inventory.
     pub fn machine_names(&self) -> Vec<String> {
         let own_voter = || self.voters()?.1.get(self.id()?)?.host();
         let mut others = Vec::from_iter(self.is_controller().then(own_voter).flatten());
@@ -266,7 +289,7 @@ fn names_machine(host: &str) -> bool {
     !host.is_empty() && !address::is_wildcard(host) && !address::is_loopback(host)
 }
 
-/// Its name without any folder.
+/// The name of the node without any folder.
 fn own_name(model: &Model, node: &Node) -> String {
     match model.process_of(node) {
         Some(process) => process.instance.numbered_name().unwrap_or_else(|| process.name.to_string()),

@@ -6,9 +6,9 @@ use std::fmt;
 /// Something that reaches a node. The names in it are the user's own, and say nothing about what it does.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InputSubject {
-    /// A key of Kafka.
+    /// A Kafka setting.
     Setting(String),
-    /// A variable of the environment.
+    /// An environment variable.
     Variable(String),
     /// An option of the platform, by its path: `containers[kafka].resources.limits.cpu`.
     Field(String),
@@ -30,25 +30,25 @@ pub enum InputSubject {
     Service(String),
     /// A field of a volume, network, secret or config of Compose.
     Resource {
-        /// `volume`
+        /// The kind of resource, such as `volume`.
         kind: String,
-        /// Its key in the project.
+        /// The key of the resource in the project.
         name: String,
-        /// `driver`
+        /// The name of the field, such as `driver`.
         field: String,
     },
     /// An object of Kubernetes.
     Object {
-        /// `ConfigMap`
+        /// The kind of object, such as `ConfigMap`.
         kind: String,
-        /// Empty if a node only has one of its kind.
+        /// Empty if a node only has one object of this kind.
         name: String,
     },
     /// A task of Ansible, by its module.
     Task(String, TaskEffect),
     /// The owner, the mode and the conditions with which a task writes this file.
     TaskForFile(String),
-    /// The variables of Ansible in it whose values are not known.
+    /// The Ansible variables with unknown values that another subject uses.
     ValueIn(Box<InputSubject>),
     /// What the platform compares to decide on a new container, by the platform's name for it.
     Definition(&'static str),
@@ -59,30 +59,30 @@ pub enum InputSubject {
 /// How a file gets to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FileRoute {
-    /// It is mounted at its path.
+    /// The file is mounted at its path.
     Mount,
-    /// A Dockerfile copies it from its path.
+    /// A Dockerfile copies the file from its path.
     Copy,
-    /// As a secret of Compose.
+    /// The file is a Compose secret.
     Secret,
-    /// As a config of Compose.
+    /// The file is a Compose config.
     Config,
-    /// It is on the node's machine.
+    /// The file is on the node's machine.
     Host,
-    /// With the folder or the object that it is in.
+    /// The file is part of a folder or an object that reaches the node.
     Inside,
 }
 
 /// What a task does to its host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TaskEffect {
-    /// Nothing.
+    /// The task changes nothing.
     Reads,
-    /// It deletes, stops or unmounts something.
+    /// The task deletes, stops or unmounts something.
     Removes,
-    /// It edits the settings of a server.
+    /// The task edits the settings of a server.
     EditsSettings,
-    /// Whatever its module usually does.
+    /// The task does whatever its module usually does.
     Usual,
 }
 
@@ -97,13 +97,13 @@ impl InputSubject {
         InputSubject::Object { kind: kind.to_owned(), name: name.to_owned() }
     }
 
-    /// The path of the field, if it is one.
+    /// The path of the field, if the subject is a field.
     pub fn field_path(&self) -> Option<&str> {
         if let InputSubject::Field(path) = self { Some(path) } else { None }
     }
 }
 
-/// Its title in a plan.
+/// Writes the title that the subject has in a plan.
 impl fmt::Display for InputSubject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

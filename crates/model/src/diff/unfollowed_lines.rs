@@ -13,51 +13,50 @@ pub type UnfollowedFiles = BTreeMap<String, SearchedFile>;
 /// What the search found in one file.
 #[derive(Debug)]
 pub struct SearchedFile {
-    /// Stands for its bytes.
+    /// A digest of the file's bytes.
     pub digest: u64,
     /// The lines that concern a node, in their order.
     pub lines: Vec<UnfollowedLine>,
-    /// Its bytes, if it has such lines.
+    /// The content of the file, if `lines` is not empty.
     pub content: Option<FileContent>,
-    /// Its comments that accept an edit.
+    /// The comments that accept an edit.
     pub reviews: Vec<ReviewComment>,
 }
 
 /// A comment `kraftlint: ignore[KL903] REASON`, which says that somebody has reviewed the edit of a command.
 #[derive(Debug)]
 pub struct ReviewComment {
-    /// Stands for its text.
+    /// A digest of the comment's text.
     pub digest: u64,
-    /// The lines of that command, from 1.
+    /// The 1-based line numbers of the reviewed command.
     pub lines: RangeInclusive<usize>,
 }
 
 /// A line that concerns a node.
 #[derive(Debug)]
 pub struct UnfollowedLine {
-    /// From 1.
+    /// The 1-based line number.
     pub number: usize,
-    /// Stands for its words, which may have a secret.
+    /// A digest of the line's words, which may contain a secret.
     pub digest: u64,
-    /// Stands for each option such as `--wait`, which `digest` leaves out. It is harmless to add one, but not to remove it.
+    /// A digest of each option such as `--wait`, which `digest` leaves out. Adding such an option is harmless, but removing one is not.
     pub harmless_options: Vec<u64>,
-    /// Why it counts.
     pub reason: LineRelevance,
-    /// The nodes that it may be for.
+    /// The nodes that the line may affect.
     pub nodes: Arc<Vec<NodeRef>>,
 }
 
 /// What a line has to do with a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LineRelevance {
-    /// It runs Compose, or gives it options.
+    /// The line runs Compose, or gives it options.
     RunsCompose,
-    /// It names a data directory, or its volume.
+    /// The line names a data directory, or its volume.
     NamesData,
-    /// It calls a task or a script that removes one of these.
+    /// The line calls a task or a script that removes a data directory or its volume.
     CallsRemoval,
-    /// It sets a variable that a node uses, but no known start gets it from there.
+    /// The line sets a variable that a node uses, but no known start gets the variable from there.
     SetsVariable,
-    /// It uses a variable whose value is too long to fill in, so it may do any of that.
+    /// The line uses a variable whose value is too long to substitute, so it may do anything.
     LongValue,
 }

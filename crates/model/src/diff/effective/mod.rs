@@ -13,16 +13,16 @@ use kraftlint_reading::source::{FileId, Sources, Span};
 
 pub use programs::programs;
 
-/// What a program has for one key.
+/// The value that a program has for one key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EffectiveValue {
     /// The files set this text, at this place. It may be a secret, and may have holes.
     Set(String, Span),
     /// Kafka's default.
     Default(&'static str),
-    /// It is not set, and has no default.
+    /// The key is not set, and has no default.
     Unset,
-    /// The files do not say.
+    /// The files do not determine the value.
     Unknown,
 }
 
@@ -46,7 +46,7 @@ pub struct EffectiveChange {
     pub key: String,
     /// The value in the first model.
     pub before: EffectiveValue,
-    /// The value in the second one.
+    /// The value in the second model.
     pub after: EffectiveValue,
 }
 
@@ -54,12 +54,20 @@ pub struct EffectiveChange {
 pub fn changes(before: (&Model, &Sources), after: (&Model, &Sources)) -> Vec<EffectiveChange> {
     let (before, after) = (programs(before.0, before.1), programs(after.0, after.1));
     let mut seen = HashSet::default();
-    let all = pairs(&before, &after).filter_map(|(old, new)| Some(old.changes(new?))).flatten();
-    // A program beside the brokers is a client, too.
-    all.filter(|change| seen.insert((change.program.clone(), change.key.clone()))).collect()
+    let mut changes = Vec::new();
+    for (old, new) in pairs(&before, &after) {
+        let Some(new) = new else { continue };
+        for change in old.changes(new) {
+            // A program that runs next to the brokers is also listed as a client, so a change may come up twice.
+            if seen.insert((change.program.clone(), change.key.clone())) {
+                changes.push(change);
+            }
+        }
+    }
+    changes
 }
 
-/// Each program of `before`, and the same one in `after`. Those with the same name are matched in order.
+/// Pairs each program of `before` with the same program in `after`. Programs with the same file and name are matched in order.
 pub fn pairs<'p, 'a, 'b>(
     before: &'p [ConfiguredProgram<'a>],
     after: &'p [ConfiguredProgram<'b>],
@@ -73,18 +81,17 @@ pub fn pairs<'p, 'a, 'b>(
 
 /// Anything with settings: a node, a client, a topic, a container.
 pub struct ConfiguredProgram<'m> {
-    /// What it is called.
     pub name: Cow<'m, str>,
     /// The name of the file that defines it.
     home: &'m str,
-    /// The files that its values come from.
+    /// The files that the values come from.
     pub files: BTreeSet<FileId>,
-    /// What they set. Of two entries with the same key, the last one counts.
+    /// The values that the files set. Of two entries with the same key, the last one takes effect.
     pub entries: Vec<EffectiveEntry<'m>>,
-    /// Whose keys it reads, if it is one of Kafka's own programs.
+    /// The scope of the keys that the program reads, if it is one of Kafka's own programs.
     scope: Option<ConfigScope>,
     versions: VersionSet,
-    /// Nothing else sets a key.
+    /// Whether nothing but `entries` sets a key.
     is_complete: bool,
 }
 
@@ -99,52 +106,65 @@ pub struct EffectiveEntry<'m> {
     read: Read<'m>,
 }
 
-/// What the program makes of an entry.
+/// How the program reads an entry.
 enum Read<'m> {
     As(Cow<'m, str>),
-    /// Its key has an invisible character.
+    /// The key has an invisible character, so the program does not recognise it.
     Ignored,
     Unknown,
 }
 
 /// The entries of two programs for one key.
-type Both<'p> = (Option<&'p EffectiveEntry<'p>>, Option<&'p EffectiveEntry<'p>>);
+#[derive(Default)]
+struct EntryPair<'p> {
+    old: Option<&'p EffectiveEntry<'p>>,
+    new: Option<&'p EffectiveEntry<'p>>,
+}
 
 impl ConfiguredProgram<'_> {
-    /// Each key that one of the two sets, with its value in both.
+    /// Each key that one of the two programs sets, with its value in both.
     pub fn beside<'p>(
         &'p self,
         after: &'p ConfiguredProgram<'_>,
     ) -> BTreeMap<&'p str, (EffectiveValue, EffectiveValue)> {
         let both = self.entries_beside(after).into_iter();
-        both.map(|(key, (old, new))| (key, (self.value(key, old), after.value(key, new)))).collect()
+        both.map(|(key, EntryPair { old, new })| (key, (self.value(key, old), after.value(key, new))))
+            .collect()
     }
 
-    fn entries_beside<'p>(&'p self, after: &'p ConfiguredProgram<'_>) -> BTreeMap<&'p str, Both<'p>> {
-        let mut both: BTreeMap<&str, Both<'_>> = BTreeMap::new();
-        self.entries.iter().for_each(|entry| both.entry(entry.key).or_default().0 = Some(entry));
-        after.entries.iter().for_each(|entry| both.entry(entry.key).or_default().1 = Some(entry));
-        both
+    fn entries_beside<'p>(&'p self, after: &'p ConfiguredProgram<'_>) -> BTreeMap<&'p str, EntryPair<'p>> {
+        let mut by_key: BTreeMap<&str, EntryPair<'_>> = BTreeMap::new();
+        for entry in &self.entries {
+            by_key.entry(entry.key).or_default().old = Some(entry);
+        }
+        for entry in &after.entries {
+            by_key.entry(entry.key).or_default().new = Some(entry);
+        }
+        by_key
     }
 
-    /// The values that `after` has differently, by key.
+    /// The values that differ in `after`, sorted by key.
     pub fn changes(&self, after: &ConfiguredProgram<'_>) -> Vec<EffectiveChange> {
-        let both = self.entries_beside(after);
-        // Nothing is lost with a key that Kafka does not know. A plugin may read one that stays or comes.
-        let read =
-            both.into_iter().filter(|(key, (_, new))| new.is_some() || self.defs(key).next().is_some());
-        read.filter_map(|(key, (old, new))| {
+        let mut changes = Vec::new();
+        for (key, EntryPair { old, new }) in self.entries_beside(after) {
+            // Removing a key that Kafka does not know changes nothing. An unknown key that stays or is added may be for a plugin.
+            if new.is_none() && self.defs(key).next().is_none() {
+                continue;
+            }
             let (before, after) = (self.value(key, old), after.value(key, new));
-            (before.text() != after.text()).then(|| EffectiveChange {
-                program: self.name.to_string(),
-                key: key.to_owned(),
-                before,
-                after,
-            })
-        })
-        .collect()
+            if before.text() != after.text() {
+                changes.push(EffectiveChange {
+                    program: self.name.to_string(),
+                    key: key.to_owned(),
+                    before,
+                    after,
+                });
+            }
+        }
+        changes
     }
 
+    /// The definitions of `key` in the Kafka releases that the program may run.
     fn defs(&self, key: &str) -> impl Iterator<Item = &'static catalog::ConfigDef> {
         let all = self.scope.map(|scope| catalog::defs(scope, key)).unwrap_or_default();
         all.iter().filter(|def| def.releases & self.versions.bits() != 0)

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use super::{ConfiguredProgram, EffectiveEntry, Read};
 use crate::deployments::deployment::{Deployment, Process};
-use crate::{Model, Node, ProcessRef, PropertyFile, PropertyFileKind};
+use crate::{Client, ClientKind, Model, Node, NodeRef, ProcessRef, PropertyFile, PropertyFileKind};
 use kraftlint_knowledge::kafka::catalog::ConfigScope;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue};
-use kraftlint_knowledge::kafka::setting::Setting;
+use kraftlint_knowledge::kafka::setting::{KafkaSettings, Setting};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_reading::container::PortMapping;
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -16,123 +16,220 @@ use kraftlint_reading::properties::PropertiesProblem;
 use kraftlint_reading::source::{FileId, Sources, Span};
 use kraftlint_reading::text::{PropertyPart, Text};
 
-/// The model has settings as they were meant, without invisible characters. These are the ones that Kafka sees, by the name of the setting.
-type Invisible<'m, Owner> = HashMap<(Owner, &'m str), Vec<(PropertyPart, char)>>;
+/// The invisible characters in one setting, each with the part that it is in.
+type InvisibleCharacters = Vec<(PropertyPart, char)>;
+
+/// The invisible characters that Kafka sees, by file or node and by the name of the setting. The model stores settings without them.
+type InvisibleIndex<'m, Owner> = HashMap<(Owner, &'m str), InvisibleCharacters>;
 
 /// Every program of `model`. The nodes come first, in their order.
 pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<ConfiguredProgram<'m>> {
-    let mut in_files: Invisible<'_, FileId> = HashMap::default();
-    for problem in model.documents.iter().flat_map(|document| &document.properties.problems) {
-        if let PropertiesProblem::Invisible { span, character, key, part } = problem {
-            in_files.entry((span.file, key)).or_default().push((*part, *character));
-        }
-    }
-    let mut in_variables: Invisible<'_, _> = HashMap::default();
-    for node in &model.nodes {
-        for one in &node.invisible {
-            in_variables.entry((node.at, &one.variable)).or_default().push((one.part, one.character));
-        }
-    }
-    let in_file = |name: &'m Text| in_files.get(&(name.file(), name.as_str()));
-    let read = |s: &'m Setting| setting(s, in_file(&s.name));
-    let new = |name: Cow<'m, str>, home: FileId, entries| ConfiguredProgram {
-        name,
-        home: sources.name(home),
-        files: [home].into(),
-        entries,
-        scope: None,
-        versions: VersionSet::all(),
-        is_complete: false,
+    let mut collector = Collector {
+        model,
+        sources,
+        invisible_in_files: invisible_in_files(model),
+        invisible_in_variables: invisible_in_variables(model),
+        programs: Vec::new(),
+        by_process: HashMap::default(),
     };
-    let mut all = Vec::new();
-    let mut containers: HashMap<ProcessRef, usize> = HashMap::default();
-    for node in &model.nodes {
-        let read =
-            |s: &'m Setting| setting(s, in_variables.get(&(node.at, s.name.as_str())).or(in_file(&s.name)));
-        let entries = node.settings.iter().chain(&node.provided).map(read).chain(cluster_id(node));
-        let mut program = new(node.name.as_str().into(), node.anchor.file, entries.collect());
-        if node.settings.get("node.id").is_none() {
-            program
-                .entries
-                .iter_mut()
-                .filter(|entry| entry.key == "broker.id")
-                .for_each(|entry| entry.key = "node.id");
-        }
-        program.files.extend(&node.files);
-        program.files.extend(node.evidence.iter().filter_map(|evidence| Some(evidence.span?.file)));
-        containers.extend(node.process.map(|at| (at, all.len())));
-        let is_complete = node.incomplete.is_none() && node.image_known;
-        all.push(ConfiguredProgram {
-            scope: Some(ConfigScope::Server),
-            versions: node.versions,
-            is_complete,
-            ..program
-        });
+    collector.add_nodes();
+    collector.add_clients();
+    collector.add_neighbours();
+    collector.add_topics();
+    collector.add_standalone_files();
+    collector.add_containers();
+
+    let mut programs = collector.programs;
+    for program in &mut programs {
+        program.files.extend(program.entries.iter().flat_map(|entry| [entry.name.1.file, entry.span.file]));
     }
-    for client in &model.clients {
-        let parts = client.parts.iter().map(|(kind, settings)| (*kind, settings, false));
-        for (kind, settings, is_own) in [(client.kind, &client.settings, true)].into_iter().chain(parts) {
+    programs
+}
+
+struct Collector<'m> {
+    model: &'m Model,
+    sources: &'m Sources,
+    invisible_in_files: InvisibleIndex<'m, FileId>,
+    invisible_in_variables: InvisibleIndex<'m, NodeRef>,
+    programs: Vec<ConfiguredProgram<'m>>,
+    /// The index in `programs` of each node or neighbour that runs in a container.
+    by_process: HashMap<ProcessRef, usize>,
+}
+
+impl<'m> Collector<'m> {
+    fn add_nodes(&mut self) {
+        for node in &self.model.nodes {
             let mut program =
-                new(client.name.as_str().into(), client.anchor.file, settings.iter().map(read).collect());
-            program.files.extend(&client.files);
-            // A program may give the clients inside it other defaults.
-            let is_complete = is_own && client.incomplete.is_none();
-            all.push(ConfiguredProgram {
-                scope: kind.scope(),
-                versions: client.releases(),
-                is_complete,
-                ..program
-            });
+                self.program(node.name.as_str().into(), node.anchor.file, self.node_entries(node));
+            program.files.extend(&node.files);
+            program.files.extend(node.evidence.iter().filter_map(|evidence| Some(evidence.span?.file)));
+            program.scope = Some(ConfigScope::Server);
+            program.versions = node.versions;
+            program.is_complete = node.incomplete.is_none() && node.image_known;
+            self.push_with_process(program, node.process);
         }
     }
-    for neighbour in &model.neighbours {
-        containers.extend(neighbour.process.map(|at| (at, all.len())));
-        all.push(new(
-            neighbour.name.as_str().into(),
-            neighbour.anchor.file,
-            neighbour.settings.iter().map(read).collect(),
-        ));
+
+    fn node_entries(&self, node: &'m Node) -> Vec<EffectiveEntry<'m>> {
+        let read = |setting: &'m Setting| {
+            let in_variable = self.invisible_in_variables.get(&(node.at, setting.name.as_str()));
+            setting_entry(setting, in_variable.or(self.invisible_in_file(&setting.name)))
+        };
+        let settings = node.settings.iter().chain(&node.provided);
+        let mut entries: Vec<_> = settings.map(read).chain(cluster_id_entry(node)).collect();
+        // Without `node.id`, `broker.id` gives the id of the node.
+        if node.settings.get("node.id").is_none() {
+            for entry in entries.iter_mut().filter(|entry| entry.key == "broker.id") {
+                entry.key = "node.id";
+            }
+        }
+        entries
     }
-    for topic in &model.topics {
-        let entries = topic.configs.iter().map(|(key, value)| entry(key, value, None));
-        all.push(new(format!("topic {}", topic.name).into(), topic.span.file, entries.collect()));
-    }
-    let is_alone =
-        |d: &&PropertyFile| d.kind == PropertyFileKind::Meta || d.node.is_none() && d.client.is_none();
-    for document in model.documents.iter().filter(is_alone) {
-        let entries = document.properties.properties.iter().map(|p| entry(&p.key, &p.value, in_file(&p.key)));
-        all.push(new(sources.name(document.file).into(), document.file, entries.collect()));
-    }
-    for (at, deployment) in model.deployments.entries() {
-        for (index, process) in deployment.processes.iter().enumerate() {
-            let at = ProcessRef { deployment: at, process: index };
-            let known = containers.get(&at).copied();
-            let place = known.unwrap_or(all.len());
-            all.extend(known.is_none().then(|| new(process.name.as_str().into(), process.file, Vec::new())));
-            if let Some(program) = all.get_mut(place) {
-                add_container(program, deployment, process, model.node_of(at));
+
+    fn add_clients(&mut self) {
+        for client in &self.model.clients {
+            let mut program = self.client_program(client, client.kind, &client.settings);
+            program.is_complete = client.incomplete.is_none();
+            self.programs.push(program);
+            // The clients inside a program are never complete, because the program may give them other defaults.
+            for (kind, settings) in &client.parts {
+                self.programs.push(self.client_program(client, *kind, settings));
             }
         }
     }
-    for program in &mut all {
-        program.files.extend(program.entries.iter().flat_map(|entry| [entry.name.1.file, entry.span.file]));
+
+    fn client_program(
+        &self,
+        client: &'m Client,
+        kind: ClientKind,
+        settings: &'m KafkaSettings,
+    ) -> ConfiguredProgram<'m> {
+        let entries = settings.iter().map(|setting| self.read(setting)).collect();
+        let mut program = self.program(client.name.as_str().into(), client.anchor.file, entries);
+        program.files.extend(&client.files);
+        program.scope = kind.scope();
+        program.versions = client.releases();
+        program
     }
-    all
+
+    fn add_neighbours(&mut self) {
+        for neighbour in &self.model.neighbours {
+            let entries = neighbour.settings.iter().map(|setting| self.read(setting)).collect();
+            let program = self.program(neighbour.name.as_str().into(), neighbour.anchor.file, entries);
+            self.push_with_process(program, neighbour.process);
+        }
+    }
+
+    fn add_topics(&mut self) {
+        for topic in &self.model.topics {
+            let entries = topic.configs.iter().map(|(key, value)| entry(key, value, None)).collect();
+            self.programs.push(self.program(
+                format!("topic {}", topic.name).into(),
+                topic.span.file,
+                entries,
+            ));
+        }
+    }
+
+    /// Adds each `meta.properties`, and the property files that belong to neither a node nor a client.
+    fn add_standalone_files(&mut self) {
+        for document in self.model.documents.iter().filter(|document| is_standalone(document)) {
+            let properties = document.properties.properties.iter();
+            let entries = properties
+                .map(|property| entry(&property.key, &property.value, self.invisible_in_file(&property.key)))
+                .collect();
+            self.programs.push(self.program(self.sources.name(document.file).into(), document.file, entries));
+        }
+    }
+
+    /// Adds the values of each container to its node or neighbour. Any other container becomes a program of its own.
+    fn add_containers(&mut self) {
+        for (deployment_ref, deployment) in self.model.deployments.entries() {
+            for (index, process) in deployment.processes.iter().enumerate() {
+                let at = ProcessRef { deployment: deployment_ref, process: index };
+                let node = self.model.node_of(at);
+                if let Some(program) =
+                    self.by_process.get(&at).and_then(|known| self.programs.get_mut(*known))
+                {
+                    add_container(program, deployment, process, node);
+                } else {
+                    let mut program = self.program(process.name.as_str().into(), process.file, Vec::new());
+                    add_container(&mut program, deployment, process, node);
+                    self.programs.push(program);
+                }
+            }
+        }
+    }
+
+    fn push_with_process(&mut self, program: ConfiguredProgram<'m>, process: Option<ProcessRef>) {
+        if let Some(at) = process {
+            self.by_process.insert(at, self.programs.len());
+        }
+        self.programs.push(program);
+    }
+
+    /// Creates a program that is defined in the file `home`, and whose defaults are unknown.
+    fn program(
+        &self,
+        name: Cow<'m, str>,
+        home: FileId,
+        entries: Vec<EffectiveEntry<'m>>,
+    ) -> ConfiguredProgram<'m> {
+        ConfiguredProgram {
+            name,
+            home: self.sources.name(home),
+            files: [home].into(),
+            entries,
+            scope: None,
+            versions: VersionSet::all(),
+            is_complete: false,
+        }
+    }
+
+    fn read(&self, setting: &'m Setting) -> EffectiveEntry<'m> {
+        setting_entry(setting, self.invisible_in_file(&setting.name))
+    }
+
+    fn invisible_in_file(&self, name: &'m Text) -> Option<&InvisibleCharacters> {
+        self.invisible_in_files.get(&(name.file(), name.as_str()))
+    }
 }
 
-fn setting<'m>(setting: &'m Setting, invisible: Option<&Vec<(PropertyPart, char)>>) -> EffectiveEntry<'m> {
+fn invisible_in_files(model: &Model) -> InvisibleIndex<'_, FileId> {
+    let mut index: InvisibleIndex<'_, FileId> = HashMap::default();
+    for problem in model.documents.iter().flat_map(|document| &document.properties.problems) {
+        if let PropertiesProblem::Invisible { span, character, key, part } = problem {
+            index.entry((span.file, key)).or_default().push((*part, *character));
+        }
+    }
+    index
+}
+
+fn invisible_in_variables(model: &Model) -> InvisibleIndex<'_, NodeRef> {
+    let mut index: InvisibleIndex<'_, NodeRef> = HashMap::default();
+    for node in &model.nodes {
+        for found in &node.invisible {
+            index.entry((node.at, &found.variable)).or_default().push((found.part, found.character));
+        }
+    }
+    index
+}
+
+fn is_standalone(document: &PropertyFile) -> bool {
+    document.kind == PropertyFileKind::Meta || (document.node.is_none() && document.client.is_none())
+}
+
+fn setting_entry<'m>(setting: &'m Setting, invisible: Option<&InvisibleCharacters>) -> EffectiveEntry<'m> {
     let mut entry = EffectiveEntry { key: setting.key(), ..entry(&setting.name, &setting.value, invisible) };
+    // If the key is ignored, a value that it would have overridden may take effect instead.
     if matches!(entry.read, Read::Ignored) && !setting.overrides.is_empty() {
         entry.read = Read::Unknown;
     }
     entry
 }
 
-fn entry<'m>(
-    name: &'m Text,
-    value: &'m Text,
-    invisible: Option<&Vec<(PropertyPart, char)>>,
-) -> EffectiveEntry<'m> {
+/// Creates the entry for a key and its value. Invisible characters in the value are appended, so that it differs from a value without them.
+fn entry<'m>(name: &'m Text, value: &'m Text, invisible: Option<&InvisibleCharacters>) -> EffectiveEntry<'m> {
     let text = value.as_str().trim_ascii();
     let read = match invisible {
         None => Read::As(text.into()),
@@ -142,18 +239,18 @@ fn entry<'m>(
     EffectiveEntry { key: name.as_str(), name: (name.as_str(), name.span()), span: value.span(), read }
 }
 
-/// A value that is not a setting.
-fn fact<'m>(key: &'static str, span: Span, read: Read<'m>) -> EffectiveEntry<'m> {
+/// Creates an entry for a value that is not a setting, such as the published ports.
+fn synthetic_entry<'m>(key: &'static str, span: Span, read: Read<'m>) -> EffectiveEntry<'m> {
     EffectiveEntry { key, name: (key, span), span, read }
 }
 
-/// The id with which the node is formatted.
-fn cluster_id(node: &Node) -> Option<EffectiveEntry<'_>> {
-    let of = |source| node.cluster_ids.iter().find(|id| id.source == source);
-    let id = [IdSource::Format, IdSource::Variable, IdSource::Image].into_iter().find_map(of)?;
+/// The entry for the cluster id with which the node is formatted.
+fn cluster_id_entry(node: &Node) -> Option<EffectiveEntry<'_>> {
+    let from_source = |source| node.cluster_ids.iter().find(|id| id.source == source);
+    let id = [IdSource::Format, IdSource::Variable, IdSource::Image].into_iter().find_map(from_source)?;
     Some(match &id.value {
-        IdValue::Known(text) => fact("cluster.id", text.span(), Read::As(text.as_str().into())),
-        IdValue::Random | IdValue::Unknown => fact("cluster.id", id.span, Read::Unknown),
+        IdValue::Known(text) => synthetic_entry("cluster.id", text.span(), Read::As(text.as_str().into())),
+        IdValue::Random | IdValue::Unknown => synthetic_entry("cluster.id", id.span, Read::Unknown),
     })
 }
 
@@ -167,22 +264,22 @@ fn add_container<'m>(
     program.files.extend(&deployment.files);
     let mut names: HashSet<&str> = program.entries.iter().map(|entry| entry.name.0).collect();
     names.extend(node.into_iter().flat_map(unset_variables));
-    let id = program.entries.iter().rfind(|entry| entry.key == "cluster.id").map(|entry| entry.span);
+    let id_span = program.entries.iter().rfind(|entry| entry.key == "cluster.id").map(|entry| entry.span);
     for variable in &process.environment {
         let (name, Some(value)) = (variable.name.as_str(), &variable.value) else { continue };
         let meant = invisible::meant(name).map(|(meant, _)| meant);
+        let visible_name = meant.as_deref().unwrap_or(name);
         let span = value.span();
-        if id.is_some_and(|id| span.contains(id)) && meant.as_deref().unwrap_or(name).ends_with("CLUSTER_ID")
-        {
+        if id_span.is_some_and(|id| span.contains(id)) && visible_name.ends_with("CLUSTER_ID") {
             let read = if meant.is_some() { Read::Unknown } else { Read::As(value.as_str().into()) };
-            program.entries.push(fact("cluster.id", span, read));
-        } else if !names.contains(meant.as_deref().unwrap_or(name)) {
+            program.entries.push(synthetic_entry("cluster.id", span, read));
+        } else if !names.contains(visible_name) {
             program.entries.push(entry(&variable.name, value, None));
         }
     }
-    let ports: Vec<String> = process.instance.ports.iter().filter_map(published).collect();
+    let ports: Vec<String> = process.instance.ports.iter().filter_map(format_published).collect();
     if !ports.is_empty() {
-        program.entries.push(fact("ports", process.name.span(), Read::As(ports.join(",").into())));
+        program.entries.push(synthetic_entry("ports", process.name.span(), Read::As(ports.join(",").into())));
     }
 }
 
@@ -192,6 +289,6 @@ fn unset_variables(node: &Node) -> impl Iterator<Item = &str> {
     rest.filter(|variable| variable.value.is_none()).map(|variable| variable.name.as_str())
 }
 
-fn published(port: &PortMapping) -> Option<String> {
+fn format_published(port: &PortMapping) -> Option<String> {
     Some(format!("{}:{}", port.published?.start, port.target.start))
 }
