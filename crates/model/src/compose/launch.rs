@@ -10,13 +10,13 @@ use kraftlint_reading::text::Text;
 /// What is known about the start of one project.
 #[derive(Debug, Default)]
 pub struct ProjectLaunch {
-    /// Its first file and its host, by which another revision finds it.
+    /// The project's first file and its host, which identify the project in another revision.
     pub key: String,
     /// The options with which the project was read.
     pub options: StartOptions,
-    /// The word `up` in each command that leaves this very project running.
+    /// The word `up` in each command that leaves exactly this project running.
     pub own_commands: Vec<Span>,
-    /// Each `docker compose up` of its files. Only collected when two revisions are compared.
+    /// Each `docker compose up` of the project's files. Only collected when two revisions are compared.
     pub starts: Vec<LaunchCommand>,
 }
 
@@ -35,19 +35,18 @@ pub type MountedDisks = HashMap<(String, String), String>;
 /// One `docker compose up`.
 #[derive(Debug)]
 pub struct LaunchCommand {
-    /// The script, unit, job or target of make that has it.
+    /// The script, unit, job or make target that contains the command.
     pub routine: String,
     /// The word `up`.
     pub place: Span,
-    /// Its options.
     pub options: StartOptions,
-    /// The same, as the command has them: `-p prod`.
+    /// The options as they are written in the command, such as `-p prod`.
     pub written: String,
-    /// False if it starts the same files for another host or stage.
+    /// False if the command starts the same files for another host or stage.
     pub is_own: bool,
-    /// Its env files that are not in the repository. `disks` does not show what they change.
+    /// The env files of the command that are not in the repository. `disks` does not show what they change.
     pub unread: Vec<String>,
-    /// What it mounts.
+    /// The disks that the services mount when this command starts them.
     pub disks: Arc<MountedDisks>,
 }
 
@@ -60,16 +59,16 @@ pub struct StackDeploy {
     pub verb: Span,
     /// The name of the stack, if all commands for the project agree on it. It may have holes.
     pub name: Option<String>,
-    /// The command cannot be repeated by itself: it gets the output of another program, such as `docker compose config`,
-    /// or its file is not parsed.
+    /// Whether the command cannot be repeated on its own: it gets the output of another program, such as `docker compose config`, or its
+    /// file is not parsed.
     pub needs_script: bool,
-    /// The command gets the files of this project, or Compose's output for them. Otherwise its script only mentions them.
+    /// Whether the command gets the files of this project, or Compose's output for them. Otherwise its script only mentions them.
     pub is_certain: bool,
-    /// Another command starts the same project with Compose, and not only for a test.
+    /// Whether another command starts the same project with Compose, and not only for a test.
     pub is_also_for_compose: bool,
     /// Each use of a variable that the `.env` beside the project sets, if the command does not get that file's values.
     pub skipped_variables: Vec<(String, Span)>,
-    /// The parts of its files that the command rejects or misreads.
+    /// The parts of the project's files that the command rejects or misreads.
     pub compose_only: Vec<ComposeOnly>,
     /// The `docker compose config` whose output the command gets without any edit.
     pub unedited_config: Option<Span>,
@@ -82,9 +81,7 @@ pub struct StackDeploy {
 pub struct IgnoredOption {
     /// The position of the service in its project.
     pub process: usize,
-    /// Which option it is.
     pub key: IgnoredKey,
-    /// Its value.
     pub value: Text,
 }
 

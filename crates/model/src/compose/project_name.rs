@@ -2,31 +2,30 @@
 
 use kraftlint_reading::source::Span;
 
-/// Only worked out when two revisions are compared, for the projects that have nodes.
+/// The name under which a Compose project runs. Only determined when two revisions are compared, for projects that have nodes.
 #[derive(Debug, Clone)]
 pub struct ProjectName {
     /// The likeliest name; `None` if there is not even a guess.
     pub name: Option<String>,
-    /// Where that is from.
     pub source: NameSource,
-    /// An env file that was not read, or a `-p` that was not followed, may give it another one.
+    /// Whether an env file that was not read, or a `-p` that was not followed, may give the project another name.
     pub may_be_replaced: bool,
-    /// Its files put `${COMPOSE_PROJECT_NAME}` into other names.
+    /// Whether the project's files use `${COMPOSE_PROJECT_NAME}` in other names.
     pub is_interpolated: bool,
-    /// What `${PWD}` stands for in its files.
+    /// What `${PWD}` stands for in the project's files.
     pub working_directory: WorkingDirectory,
-    /// Where it runs, if a script shows that.
+    /// Where the project runs, if a script shows that.
     pub site: Option<HostLaunch>,
 }
 
-/// What names a project.
+/// Where the name of a project comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NameSource {
     /// `-p`, `COMPOSE_PROJECT_NAME` or `name:`.
     Stated,
-    /// Its folder on the host.
+    /// The project's folder on the host.
     HostFolder,
-    /// Its folder among the checked files. The one on the host may have any name.
+    /// The project's folder among the checked files. The folder on the host may have any name.
     LocalFolder,
 }
 
@@ -46,21 +45,21 @@ pub enum WorkingDirectory {
 pub struct HostLaunch {
     /// The project directory.
     pub folder: String,
-    /// Where a script names that directory: in a `cd`, or else in the command itself.
+    /// Where a script names the project directory: in a `cd`, or else in the command itself.
     pub place: Span,
     /// Where the command runs.
     pub working_directory: String,
-    /// Its `-p`, `-f`, `--project-directory` and `--env-file`.
+    /// The options `-p`, `-f`, `--project-directory` and `--env-file`, with their values.
     pub options: Vec<(&'static str, String)>,
 }
 
 impl ProjectName {
-    /// May the project have another name?
+    /// Returns `true` if the project may run under another name.
     pub fn is_guess(&self) -> bool {
         self.name.is_none() || self.source == NameSource::LocalFolder || self.may_be_replaced
     }
 
-    /// Does this name, which the files give to a volume or a container, rest on that guess?
+    /// Returns `true` if `fixed_name`, which the files give to a volume or a container, depends on a guessed project name.
     pub fn is_guessed_in(&self, fixed_name: &str) -> bool {
         self.is_guess()
             && self.is_interpolated

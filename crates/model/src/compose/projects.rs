@@ -22,9 +22,9 @@ pub struct ComposeFacts {
     pub project_names: HashMap<DeploymentRef, ProjectName>,
     /// The examples that were read in place of a missing `.env`.
     pub dotenv_examples: HashSet<FileId>,
-    /// Whether some values in those examples count as unknown, because each host is to fill in its own.
+    /// Whether some values in `dotenv_examples` are treated as unknown, because each host is meant to fill in its own.
     pub has_unknown_example_values: bool,
-    /// If there are such examples: the lines of compose files that have a variable.
+    /// The lines of compose files that use a variable. Only collected if there are `dotenv_examples`.
     pub lines_with_variables: HashSet<(FileId, usize)>,
     /// The variables without a known value, by the spans that use them in a node id, a cluster id or a list of controllers.
     pub unknown_variables: HashMap<Span, UnknownVariable>,

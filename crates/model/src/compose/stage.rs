@@ -7,79 +7,77 @@ use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span, path};
 
-/// What a base is called if only a guess starts it alone, and its one overlay keeps the plain names.
+/// The name of the stage that starts a base file alone, when that start is only a guess. The base's only overlay keeps the plain names.
 pub const BASE_ALONE: &str = "base";
 
 /// One of several ways to start the same nodes.
 #[derive(Debug, Clone)]
 pub struct Stage {
-    /// `prod`, which its nodes have in their names. It is empty for the plain start, and for those of the user.
+    /// The name that prefixes the names of the nodes, such as `prod`. Empty for the plain start, and for starts that the user specifies.
     pub name: String,
-    /// What it is made of: `compose.yml + compose.prod.yml`.
+    /// What the stage consists of, such as `compose.yml + compose.prod.yml`.
     pub title: String,
-    /// The last file that not all the others have.
+    /// The last file that not all other stages have.
     pub own_file: Option<FileId>,
-    /// The first of these stages.
+    /// The project of the first of the stages that start these nodes.
     pub first: DeploymentRef,
-    /// How it is known.
+    /// The evidence that the project is started this way.
     pub basis: StartEvidence,
-    /// Its part among stages of which one is assumed.
     pub kind: StageKind,
 }
 
-/// The part of a stage, if only overlays for development, tests or staging show how its base is started.
+/// The role of a stage when only *trial overlays* (for development, tests or staging) show how its base file is started.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum StageKind {
-    /// Neither of the others.
+    /// Neither assumed nor a trial.
     #[default]
     Ordinary,
-    /// The files without those overlays. No command shows that they are started this way.
+    /// The files without the trial overlays. No command shows that they are started this way.
     Assumed,
-    /// It has such an overlay, and another stage is assumed.
+    /// The stage has a trial overlay, and another stage is assumed.
     Trial,
 }
 
-/// A start, in a form that another revision can read.
+/// One way to start a project, in a form that another revision can read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordedStart {
-    /// How it is known.
+    /// The evidence that the project is started this way.
     pub basis: StartEvidence,
-    /// The file with its command, and the target or job in there.
+    /// The file that contains the command, and the target or job in that file.
     pub routine: Option<(String, String)>,
-    /// Its project directory.
+    /// The project directory.
     pub folder: String,
-    /// Its compose files.
+    /// The compose files.
     pub files: Vec<String>,
-    /// Its env files.
     pub env_files: Vec<String>,
-    /// Each as `NAME=value`.
+    /// The variables, each as `NAME=value`.
     pub variables: Vec<String>,
-    /// One of its overlays is for development, tests or staging.
+    /// Whether one of the overlays is for development, tests or staging.
     pub has_trial_overlay: bool,
-    /// Its command may be for another machine than the one of a developer.
+    /// Whether the command may be meant for a machine other than a developer's.
     pub is_remote: bool,
-    /// Its project has read a `.env`, or another file with variables.
+    /// Whether the project has read a `.env`, or another file with variables.
     pub reads_env_file: bool,
-    /// Its project is only [assumed](StageKind::Assumed) to run.
+    /// Whether the project is only [assumed](StageKind::Assumed) to run.
     pub is_assumed: bool,
 }
 
-/// What is switched on at the same time, beside the services without a profile.
+/// The profiles and services that are enabled together, in addition to the services without a profile.
 #[derive(Debug, Default)]
 pub struct ProfileSelection {
-    /// `*` stands for all.
+    /// The enabled profiles. `*` stands for all.
     pub profiles: HashSet<String>,
     /// The services that a command names.
     pub services: HashSet<String>,
 }
 
 impl ProfileSelection {
-    /// The services of these profiles.
+    /// Selects the services of these profiles.
     pub fn of_profiles(profiles: Vec<String>) -> ProfileSelection {
         ProfileSelection { profiles: profiles.into_iter().collect(), ..ProfileSelection::default() }
     }
 
-    fn has(&self, service: &Workload) -> bool {
+    fn enables(&self, service: &Workload) -> bool {
         self.services.contains(service.name.as_str())
             || self.profiles.contains("*")
             || service.profiles.iter().any(|own| self.profiles.contains(own.as_str()))
@@ -89,7 +87,7 @@ impl ProfileSelection {
 /// Which values in `.env`, and which defaults, each known start of a project replaces.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReplacedValues {
-    /// There are none.
+    /// No values are replaced.
     #[default]
     None,
     /// Defaults that a deployment replaces. They only matter once they are edited.
@@ -101,37 +99,38 @@ pub enum ReplacedValues {
 /// How the Compose projects of a run are started.
 #[derive(Debug, Default)]
 pub struct Stages {
-    /// A project that has only one way to start is not here.
+    /// The stage of each project. A project that has only one way to start is not listed.
     pub all: HashMap<DeploymentRef, Stage>,
     /// The starts that each project stands for.
     pub starts: HashMap<DeploymentRef, ComposeStarts>,
-    /// What a run misses unless it assumes plain starts.
+    /// The values that go unchecked unless the run also assumes plain starts, which do not replace them.
     pub replaced_values: ReplacedValues,
-    /// For a project with profiles, each way to switch some of them on.
+    /// For each project with profiles, the combinations of profiles that may be enabled.
     pub selections: HashMap<DeploymentRef, Vec<ProfileSelection>>,
     /// The starts of the projects with nodes. Only collected when two revisions are compared.
     pub recorded: Vec<(DeploymentRef, RecordedStart)>,
-    /// What each of those was in the earlier revision. Several may come from one.
+    /// The project in the earlier revision that each project continues. Several projects may continue the same one.
     pub earlier: HashMap<DeploymentRef, DeploymentRef>,
     /// The earlier projects that only existed because a command had a trial overlay, which it has lost. They are neither compared
     /// nor reported as removed.
     pub superseded: HashSet<DeploymentRef>,
-    /// For the folder in the names of each stage, that without the stage: `mq` for `mq/prod`.
+    /// Maps the folder in the node names of each stage to that folder without the stage: `mq` for `mq/prod`.
     pub plain_folders: HashMap<String, String>,
     /// For each cluster of a stage, the project of its first node.
     pub of_clusters: HashMap<ClusterRef, DeploymentRef>,
-    /// For each of these, the cluster of the first stage.
+    /// For each cluster of a stage, the corresponding cluster of the first stage.
     pub first_clusters: HashMap<ClusterRef, ClusterRef>,
 }
 
 impl Stages {
-    /// `mq/kafka1` for `mq/prod/kafka1`. Settings know a node or a client of any stage by that.
+    /// Returns `name` without its stage: `mq/kafka1` for `mq/prod/kafka1`. kraftlint's settings refer to a node or client of any stage by
+    /// this name.
     pub fn plain_name(&self, name: &str) -> Option<String> {
         let plain = path::child(self.plain_folders.get(path::parent(name))?, path::file_name(name));
         (plain != name).then_some(plain)
     }
 
-    /// Is it the name of a container in a project with stages?
+    /// Returns `true` if `name` is the name of a container in a project with stages.
     pub fn has_name(&self, name: &str) -> bool {
         self.plain_folders.contains_key(path::parent(name))
     }
@@ -142,13 +141,13 @@ impl Stages {
         starts.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect()
     }
 
-    /// Does one start of `project` switch on both of these services?
+    /// Returns `true` if one start of `project` enables both services.
     pub fn are_switched_on_together(&self, project: DeploymentRef, a: &Workload, b: &Workload) -> bool {
         self.selections
             .get(&project)
             .into_iter()
             .flatten()
-            .any(|selection| selection.has(a) && selection.has(b))
+            .any(|selection| selection.enables(a) && selection.enables(b))
     }
 
     /// The cluster that stands for all stages of this one.
@@ -156,7 +155,7 @@ impl Stages {
         self.first_clusters.get(&cluster).copied().unwrap_or(cluster)
     }
 
-    /// May containers of `own` find those of `other`? A project outside the stages meets the first.
+    /// Returns `true` if the containers of `own` may reach those of `other`. A project without stages only reaches the first stage.
     pub fn meet(&self, own: DeploymentRef, other: DeploymentRef) -> bool {
         match (self.all.get(&own), self.all.get(&other)) {
             (_, None) => true,
@@ -167,12 +166,12 @@ impl Stages {
 }
 
 impl Stage {
-    /// What a sentence calls it.
+    /// The name of the stage in messages.
     pub fn label(&self) -> &str {
         if self.name.is_empty() { &self.title } else { &self.name }
     }
 
-    /// Is it named like production? Saved files that fit several stages are probably from there.
+    /// Returns `true` if the stage is named like production. Saved files that fit several stages are probably from there.
     pub fn is_live(&self) -> bool {
         kraftlint_reading::compose::stage_in(&self.name)
             .is_some_and(|word| kraftlint_reading::by_name::is_live(&word))

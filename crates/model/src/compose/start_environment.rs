@@ -9,7 +9,7 @@ use kraftlint_reading::text::Text;
 /// The variables and profiles of one `docker compose up`.
 #[derive(Debug, Default)]
 pub struct StartEnvironment {
-    /// The variables that Compose uses for the project. If branches set one, it is here once for each.
+    /// The variables that Compose uses for the project. A variable that several branches set is listed once for each branch.
     pub variables: Vec<StartVariable>,
     /// The files and programs from which the shell may get further variables.
     pub sources: Vec<VariableSource>,
@@ -22,29 +22,28 @@ pub struct StartEnvironment {
 /// A variable that a start gives to Compose.
 #[derive(Debug)]
 pub struct StartVariable {
-    /// Its name.
     pub name: String,
     /// `None` unless the shell sets it to a known text. The values of make and of pipelines are not read.
     pub value: Option<Text>,
-    /// Where it is set.
+    /// Where the variable is set.
     pub place: Span,
-    /// False if the start may also run without it.
+    /// False if the start may also run without the variable.
     pub is_certain: bool,
-    /// Where the files of the project use it.
+    /// Where the files of the project use the variable.
     pub uses: Arc<[VariableUse]>,
 }
 
 /// A place where Compose fills in a variable.
 #[derive(Debug)]
 pub struct VariableUse {
-    /// Its line. If that has no key, the line above is included.
+    /// The line that uses the variable. If that line has no key, the line above is included.
     pub context: Arc<str>,
-    /// The place of `$NAME` or `${NAME:-default}` in there.
+    /// The range of `$NAME` or `${NAME:-default}` in `context`.
     pub reference: Range<usize>,
 }
 
 impl VariableUse {
-    /// Its context as it reads with this value.
+    /// Returns `context` with the reference replaced by `value`.
     pub fn filled_in(&self, value: &str) -> String {
         let before = self.context.get(..self.reference.start).unwrap_or_default();
         let after = self.context.get(self.reference.end..).unwrap_or_default();
@@ -55,10 +54,10 @@ impl VariableUse {
 /// A command such as `source prod.env`, which may set any variable.
 #[derive(Debug)]
 pub struct VariableSource {
-    /// The file that it reads, if that is known.
+    /// The file that the command reads, if known.
     pub file: Option<String>,
     /// The command.
     pub place: Span,
-    /// False if the start may also run without it.
+    /// False if the start may also run without the command.
     pub is_certain: bool,
 }
