@@ -2,7 +2,7 @@
 
 use kraftlint_reading::source::is_makefile;
 
-/// The kinds of place.
+/// The kind of file or definition that contains a command.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum CommandOrigin {
     /// A shell script.
@@ -23,7 +23,7 @@ pub enum CommandOrigin {
 }
 
 impl CommandOrigin {
-    /// That of a file which is not YAML.
+    /// The origin of the commands in a file that is not YAML, by the name of the file.
     pub fn of_file(name: &str) -> CommandOrigin {
         if is_makefile(name) {
             return CommandOrigin::Target;

@@ -13,12 +13,12 @@ impl Model {
         written.chain(self.processes().map(|(_, process)| (CommandOrigin::Container, process.actions())))
     }
 
-    /// Their commands.
+    /// The commands of [`Model::all_scripts`].
     pub fn all_commands(&self) -> impl Iterator<Item = &Command> {
         self.all_scripts().flat_map(|(_, script)| &script.commands)
     }
 
-    /// Those that start a known Compose project.
+    /// The commands in scripts and pipelines that start a known Compose project.
     pub fn compose_starts(&self) -> impl Iterator<Item = &ComposeUpCall> {
         self.scripts.iter().flat_map(|script| &script.starts).chain(&self.compose.starts_in_jobs)
     }

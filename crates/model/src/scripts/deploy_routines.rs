@@ -5,9 +5,9 @@ use kraftlint_reading::source::Span;
 /// A routine that leaves a node running, with the routines that it calls. Tests and resets are not deploys.
 #[derive(Debug)]
 pub struct DeployRoutine {
-    /// Its file, and its name in there.
+    /// The file of the routine, and its name in that file.
     pub routine: String,
-    /// Its name or its commands suggest that nobody relies on the data, as for a demo or a CI build.
+    /// Whether the name or the commands of the routine suggest that nobody relies on the data, as for a demo or a CI build.
     pub is_trial: bool,
     /// The commands that start the node, in their order.
     pub starts: Vec<NodeStartCommand>,
@@ -20,7 +20,7 @@ pub struct DeployRoutine {
 pub struct NodeStartCommand {
     /// The command, or the word `up`.
     pub place: Span,
-    /// The Compose project that it starts. `None` if the command does not show that.
+    /// The Compose project that the command starts; `None` if the command does not show that.
     pub project: Option<ProjectArgument>,
 }
 
@@ -43,13 +43,12 @@ pub enum ProjectArgument {
 pub struct DataRemoval {
     /// The word to point at.
     pub place: Span,
-    /// The routine in which the command is written. The deploy may only call that one.
+    /// The routine in which the command is written. This may be one that the deploy only calls.
     pub routine: String,
     /// Where the deploy calls a routine with a name such as `reset`, if that leads to the command.
     pub reset_call: Option<Span>,
-    /// It may be meant for other containers, and nothing but its commands shows that the routine is a deploy.
+    /// Whether the command may be meant for other containers, while only the routine's commands show that it is a deploy.
     pub is_guess: bool,
-    /// What it deletes.
     pub data: RemovedData,
     /// The position in [`DeployRoutine::starts`] of the start that shares a branch with the command. `None` if it is in no branch.
     pub branch: Option<usize>,

@@ -14,48 +14,47 @@ use kraftlint_reading::text::Text;
 /// A shell script, a systemd unit or a makefile. It dereferences to its commands.
 #[derive(Debug)]
 pub struct ScriptFile {
-    /// The file.
     pub file: FileId,
-    /// Its commands. Those of a unit include its drop-in files.
+    /// The commands. For a unit, they include the commands of its drop-in files.
     pub parsed: Arc<Script>,
-    /// The same without those that only show a message. Checks ask these.
+    /// Like `parsed`, but without the commands that only print a message. The checks use these.
     pub actions: Arc<Script>,
     /// Each `key=value` of a unit, then those of its drop-in files.
     pub settings: Vec<(String, Text)>,
-    /// It has commands for Kafka.
+    /// Whether the script has commands for Kafka.
     pub is_for_kafka: bool,
-    /// Its mode allows it to be executed.
+    /// Whether the file mode allows the script to be executed.
     pub is_executable: bool,
-    /// The Windows line ends or encoding that it was saved with.
+    /// The Windows line endings or encoding that the script was saved with.
     pub saved: Option<ScriptEncodingProblem>,
-    /// Its requests that create connectors. If a container runs it, they are those of that process instead.
+    /// The requests that create connectors. If a container runs the script, they are stored with that process instead.
     pub requests: Vec<ConnectRequest>,
-    /// The certificates that it makes.
+    /// The certificates that the script creates.
     pub certificates: Vec<KeytoolCertificate>,
-    /// It deploys to Docker Swarm.
+    /// Whether the script deploys to Docker Swarm.
     pub deploys_stack: bool,
-    /// Its commands that start a known Compose project.
+    /// The commands that start a known Compose project.
     pub starts: Vec<ComposeUpCall>,
-    /// The releases of Kafka that it names.
+    /// The Kafka releases that the script names.
     pub releases: Vec<(Span, NamedReleases)>,
-    /// The releases of Java that it names, unless it removes them.
+    /// The Java releases that the script names, unless it removes them.
     pub javas: Vec<(Span, u32)>,
 }
 
 /// A call of `docker compose up` or `docker stack deploy`.
 #[derive(Debug)]
 pub struct ComposeUpCall {
-    /// What it starts.
+    /// The project that the command starts.
     pub deployment: DeploymentRef,
     /// The whole command.
     pub span: Span,
     /// `up` or `deploy`.
     pub verb: Text,
-    /// It deploys to Docker Swarm.
+    /// Whether the command deploys to Docker Swarm.
     pub is_stack: bool,
     /// The value of each `--scale`.
     pub scaled: Vec<Text>,
-    /// Profiles may be switched on: by an option, by a variable, or by naming a service.
+    /// Whether the command may enable profiles: by an option, by a variable, or by naming a service.
     pub may_have_profiles: bool,
 }
 
@@ -74,7 +73,7 @@ impl ScriptFile {
         self.settings.iter().filter(move |(own, _)| own == key).map(|(_, value)| value)
     }
 
-    /// Does it name releases of Kafka, and only these?
+    /// Returns `true` if the script names at least one Kafka release, and all that it names are within `versions`.
     pub fn only_names(&self, versions: VersionSet) -> bool {
         !self.releases.is_empty()
             && self.releases.iter().all(|(_, named)| !named.early && named.versions.within(versions))
@@ -94,16 +93,15 @@ impl Deref for ScriptFile {
 pub struct Scripts {
     rows: Vec<ScriptFile>,
     by_file: HashMap<FileId, usize>,
-    /// The numbers of those that give rights to users.
+    /// The indexes in `rows` of the scripts that grant ACLs.
     granting: Vec<usize>,
-    /// The files that they create.
+    /// The files that the scripts create.
     pub created: CreatedFiles,
-    /// Where they and the Dockerfiles download Kafka.
+    /// Where the scripts and the Dockerfiles download Kafka.
     pub downloads: Vec<KafkaDownload>,
 }
 
 impl Scripts {
-    /// Adds a script.
     pub fn push(&mut self, script: ScriptFile) {
         self.by_file.insert(script.file, self.rows.len());
         if script.actions.commands.iter().any(|command| command.value("--allow-principal").is_some()) {
@@ -117,22 +115,20 @@ impl Scripts {
         self.rows.get(*self.by_file.get(&file)?)
     }
 
-    /// All of them.
     pub fn iter(&self) -> impl Iterator<Item = &ScriptFile> + Clone {
         self.rows.iter()
     }
 
-    /// The files of all of them.
     pub fn files(&self) -> impl Iterator<Item = FileId> {
         self.iter().map(|script| script.file)
     }
 
-    /// Those with a command that gives rights to users.
+    /// The scripts that grant ACLs with `--allow-principal`.
     pub fn granting(&self) -> impl Iterator<Item = &ScriptFile> {
         self.granting.iter().filter_map(|at| self.rows.get(*at))
     }
 
-    /// Those with commands for Kafka.
+    /// The scripts that have commands for Kafka.
     pub fn for_kafka(&self) -> impl Iterator<Item = &ScriptFile> {
         self.iter().filter(|script| script.is_for_kafka)
     }

@@ -9,36 +9,37 @@ use kraftlint_reading::source::Span;
 /// What scripts probably do for a node. The files rarely say where a script runs, so no error may rest on it.
 #[derive(Debug, Default)]
 pub struct MachineSetup {
-    /// If no format command names the node: the only one that may be for it.
+    /// The only format command that may be meant for the node, if none names the node.
     pub format: Option<FormatCall>,
-    /// Its cluster id, if a script draws another one for the next node.
+    /// The node's cluster id, if a script generates a different one for each node.
     pub drawn_id: Option<DrawnId>,
-    /// The same for the directory ids of its initial controllers. They are no guess if the format command names the node.
+    /// The directory ids of the initial controllers, if a script generates different ones for each node. This is not a guess if the format
+    /// command names the node.
     pub drawn_directories: Option<DrawnDirectories>,
-    /// The firewalls of its machine. Machines that run the same commands share them.
+    /// The firewalls of the node's machine. Machines that run the same commands share them.
     pub firewalls: Option<Arc<[Firewall]>>,
 }
 
 /// A list of initial controllers that has a new id for each directory.
 #[derive(Debug)]
 pub struct DrawnDirectories {
-    /// Where the first id is drawn.
+    /// Where the first id is generated.
     pub place: Span,
     /// The whole list.
     pub list: Span,
     /// The format command.
     pub command: Span,
-    /// That command runs on the node itself: at its start, or in the script for each host.
+    /// Whether the format command runs on the node itself: at its start, or in the script for each host.
     pub runs_on_node: bool,
 }
 
 /// A cluster id that is new for each node.
 #[derive(Debug, Clone)]
 pub struct DrawnId {
-    /// Where it is drawn.
+    /// Where the id is generated.
     pub place: Span,
     /// A word in the script's path which suggests that not every host runs it.
     pub narrowed_by: Option<String>,
-    /// The command has `--standalone`, which is meant for one node.
+    /// Whether the format command has `--standalone`, which is meant for one node.
     pub is_standalone: bool,
 }
