@@ -13,7 +13,7 @@ use kraftlint_model::{Cluster, ResolvedHost};
 /// The position of the cluster that has a container with this name and controller port, below a folder. `None` if there are several.
 type ByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
 
-/// Adds each of the `files`, which are in no cluster yet, to that of the container which was selected for it. Returns the others.
+/// Adds each of the `files`, which are in no cluster yet, to the cluster of the container that was selected for it. Returns the others.
 pub(super) fn add_to_containers(
     clusters: &mut [Cluster],
     model: &Model,
@@ -54,7 +54,7 @@ pub(super) fn join_brokers(clusters: &mut Vec<Cluster>, model: &Model) -> Vec<No
         let Some(home) = home_of_brokers(clusters, position, &by_voter, model) else { continue };
         let Ok([brokers, home]) = clusters.get_disjoint_mut([position, home]) else { continue };
         home.evidence.push("the brokers in property files list the names of these containers".to_owned());
-        // Controllers without a broker are of no use, so they leave no doubt.
+        // Controllers are of no use without a broker, so the join is only a guess if the containers already have one.
         if members(model, home).any(Node::is_broker) {
             assumed.extend(&brokers.nodes);
         }
@@ -90,7 +90,7 @@ fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> 
     by_voter
 }
 
-/// The entry in the list of a container that has its own name.
+/// Returns the entry in the container's quorum list that names the container itself.
 fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::ControllerAddress<'m>> {
     let is_own =
         |host: &str| !address::is_loopback(host) && model.resolve(container, host) == ResolvedHost::Own;
@@ -107,7 +107,7 @@ fn home_of_brokers(
     let brokers = clusters.get(position).filter(|cluster| has_only_broker_files(model, cluster))?;
     let home = members(model, brokers).find_map(|broker| listed_cluster(broker, by_voter))?;
 
-    // Otherwise the files describe its brokers a second time.
+    // Unless the files have hosts of their own, they describe the containers' brokers a second time.
     let mut containers = members(model, clusters.get(home)?).filter(|node| node.is_broker());
     let is_repeated =
         |container: &Node| members(model, brokers).any(|file| !same_node::have_own_hosts(file, container));

@@ -1,4 +1,4 @@
-//! Separates two clusters that only hang together because a controller of one has the list of the other.
+//! Separates two clusters that are only connected because a controller of one has the voter list of the other.
 
 use std::collections::BTreeMap;
 
@@ -6,8 +6,8 @@ use crate::shared::prelude::*;
 use kraftlint_model::kafka::quorum::ControllerAddress;
 use kraftlint_model::{Cluster, ResolvedHost};
 
-/// Each list is compared with each controller, and one slip joins only two.
-const MOST_LISTS: usize = 4;
+/// Limits the work, because each list is compared with each controller. One wrong list only joins two clusters.
+const MAX_LISTS: usize = 4;
 
 pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
     for cluster in std::mem::take(clusters) {
@@ -23,7 +23,8 @@ pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
     }
 }
 
-/// The nodes of each quorum. `None` unless there are several lists, and each has controllers of its own for all of its entries.
+/// Returns the nodes of each quorum, if there are several lists, each has controllers of its own for all of its entries, and some
+/// controller has the list of another quorum.
 fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
     fn text(node: &Node) -> Option<&str> {
@@ -39,24 +40,25 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
         let part: &mut Vec<NodeRef> = parts.entry(node.quorum_addresses()?).or_default();
         part.extend((!node.is_controller()).then_some(node.at));
     }
-    if !(2..=MOST_LISTS).contains(&parts.len()) {
+    if !(2..=MAX_LISTS).contains(&parts.len()) {
         return None;
     }
 
-    let mut unseated = Vec::from_iter(nodes().filter(|node| node.is_controller()));
+    let mut unmatched = Vec::from_iter(nodes().filter(|node| node.is_controller()));
     let mut has_copy = false;
     for (list, part) in &mut parts {
         for entry in list {
-            let position = unseated.iter().position(|node| is_at(model, node, entry))?;
-            let controller = unseated.swap_remove(position);
+            let position = unmatched.iter().position(|node| is_at(model, node, entry))?;
+            let controller = unmatched.swap_remove(position);
             has_copy |= controller.quorum_addresses().as_ref() != Some(list);
             part.push(controller.at);
         }
         part.order();
     }
-    (unseated.is_empty() && has_copy).then(|| parts.into_values().collect())
+    (unmatched.is_empty() && has_copy).then(|| parts.into_values().collect())
 }
 
+/// Returns `true` if `node` has the host of `entry`, and its id if the entry has one.
 fn is_at(model: &Model, node: &Node, entry: &ControllerAddress<'_>) -> bool {
     let has_host = match model.resolve(node, &entry.host) {
         ResolvedHost::Own => !address::is_loopback(&entry.host),

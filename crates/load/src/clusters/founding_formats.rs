@@ -1,18 +1,19 @@
-//! The format commands with `--initial-controllers` in scripts. They only get their nodes once the clusters are known, but their
-//! lists help to find those.
+//! Finds the format commands with `--initial-controllers` in scripts. Format commands are only assigned to nodes once the clusters are
+//! known, but these lists help to find the clusters.
 
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::LocatedScript;
 use kraftlint_knowledge::script::FormatCall;
 
-pub(super) type ByNode<'s> = HashMap<NodeRef, Vec<&'s FormatCall>>;
+pub(super) type FormatsByNode<'s> = HashMap<NodeRef, Vec<&'s FormatCall>>;
 
-/// Those that name the file of a node, or that stand beside a file with the same name.
-pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedScript]) -> ByNode<'s> {
+/// Returns the commands for each node outside a container. A command is for the node whose file it names, or else for a file with
+/// the same name next to the script.
+pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedScript]) -> FormatsByNode<'s> {
     let on_hosts = model.nodes.iter().filter(|node| node.process.is_none());
     let by_file = HashMap::from_iter(on_hosts.map(|node| (sources.name(node.anchor.file), node.at)));
 
-    let mut found = ByNode::default();
+    let mut found = FormatsByNode::default();
     for LocatedScript { folder, script } in scripts {
         for format in &script.formats {
             let (Some(config), Some(_), None) = (&format.config, &format.initial_controllers, &format.host)

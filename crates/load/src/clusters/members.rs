@@ -18,16 +18,26 @@ pub(crate) struct QuorumViews<'m> {
 }
 
 impl<'m> QuorumViews<'m> {
-    pub(crate) fn entries(self, n: NodeRef) -> &'m [QuorumEntry] {
-        self.views.get(n).map_or(&[], |c| &c.entries)
+    pub(crate) fn entries(self, at: NodeRef) -> &'m [QuorumEntry] {
+        self.views.get(at).map_or(&[], |view| &view.entries)
     }
 
-    pub(crate) fn gives(self, n: NodeRef) -> &'m [MatchToken] {
-        self.views.get(n).map_or(&[], |c| &c.gives)
+    pub(crate) fn gives(self, at: NodeRef) -> &'m [MatchToken] {
+        self.views.get(at).map_or(&[], |view| &view.gives)
     }
 
-    pub(crate) fn id(self, n: NodeRef) -> Option<i32> {
-        self.nodes.get(n).and_then(Node::id)
+    pub(crate) fn id(self, at: NodeRef) -> Option<i32> {
+        self.nodes.get(at).and_then(Node::id)
+    }
+
+    /// Returns `true` if the `members` list voters or bootstrap servers, no list has unknown parts, and each entry matches a member.
+    pub(crate) fn have_all_voters(self, members: &BTreeSet<NodeRef>) -> bool {
+        let views = || members.iter().filter_map(|at| self.views.get(*at));
+        if views().any(|view| view.incomplete) || views().all(|view| view.entries.is_empty()) {
+            return false;
+        }
+        let given = GivenTokens::by(self, members);
+        views().flat_map(|view| &view.entries).all(|entry| given.answers(entry))
     }
 }
 
@@ -40,14 +50,16 @@ impl GivenTokens {
         members: impl IntoIterator<Item = &'n NodeRef>,
     ) -> GivenTokens {
         let mut tokens = Vec::new();
-        members.into_iter().for_each(|n| tokens.extend_from_slice(all.gives(*n)));
+        for at in members {
+            tokens.extend_from_slice(all.gives(*at));
+        }
         tokens.order();
         GivenTokens(tokens)
     }
 
-    /// Does an entry of one of them match a node among them?
+    /// Returns `true` if `entry` refers to its own node, or to a node that gives one of these tokens.
     pub(crate) fn answers(&self, entry: &QuorumEntry) -> bool {
-        entry.own || entry.accepts.iter().any(|t| self.0.binary_search(t).is_ok())
+        entry.own || entry.accepts.iter().any(|token| self.0.binary_search(token).is_ok())
     }
 }
 
@@ -56,6 +68,7 @@ impl GivenTokens {
 pub(crate) struct PartialCluster {
     given: HashSet<MatchToken>,
     answered: HashSet<QuorumEntryText>,
+    /// The entries without a node, by each token that would match them.
     waiting: HashMap<MatchToken, HashSet<QuorumEntryText>>,
     ids: HashSet<i32>,
 }
@@ -65,44 +78,43 @@ impl PartialCluster {
         all: QuorumViews<'_>,
         members: impl IntoIterator<Item = &'n NodeRef>,
     ) -> PartialCluster {
-        let mut crowd = PartialCluster::default();
-        crowd.add(all, members);
-        crowd
+        let mut cluster = PartialCluster::default();
+        cluster.add(all, members);
+        cluster
     }
 
     pub(crate) fn add<'n>(&mut self, all: QuorumViews<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
-        for n in members {
-            self.ids.extend(all.id(*n));
-            for token in all.gives(*n) {
+        for at in members {
+            self.ids.extend(all.id(*at));
+            for token in all.gives(*at) {
                 if self.given.insert(*token) {
                     self.answered.extend(self.waiting.remove(token).into_iter().flatten());
                 }
             }
-            for entry in all.entries(*n) {
-                if entry.own || entry.accepts.iter().any(|t| self.given.contains(t)) {
-                    self.answered.insert(entry.words);
+            for entry in all.entries(*at) {
+                if entry.own || entry.accepts.iter().any(|token| self.given.contains(token)) {
+                    self.answered.insert(entry.text);
                 } else {
                     for token in &entry.accepts {
-                        self.waiting.entry(*token).or_default().insert(entry.words);
+                        self.waiting.entry(*token).or_default().insert(entry.text);
                     }
                 }
             }
         }
     }
 
-    /// Does one of them have this id?
     pub(crate) fn has_id(&self, id: i32) -> bool {
         self.ids.contains(&id)
     }
 
-    /// Do the two together match more entries than each on its own?
+    /// Returns `true` if the two sets together match more entries than each does on its own.
     pub(crate) fn gains(&mut self, other: &PartialCluster) -> bool {
         let answered = &self.answered;
-        let is_new = |words: &QuorumEntryText| !answered.contains(words) && !other.answered.contains(words);
+        let is_new = |text: &QuorumEntryText| !answered.contains(text) && !other.answered.contains(text);
         for token in &other.given {
             if let Some(waiting) = self.waiting.get_mut(token) {
                 // Entries that another token has matched in the meantime can be skipped.
-                waiting.retain(|words| !answered.contains(words));
+                waiting.retain(|text| !answered.contains(text));
                 if waiting.iter().any(is_new) {
                     return true;
                 }
@@ -112,7 +124,7 @@ impl PartialCluster {
         if found.any(|(_, waiting)| waiting.iter().any(is_new)) {
             return true;
         }
-        let more = other.answered.iter().filter(|words| !answered.contains(*words)).count();
+        let more = other.answered.iter().filter(|text| !answered.contains(*text)).count();
         more > 0 && answered.len() + more > other.answered.len()
     }
 }
@@ -121,72 +133,78 @@ impl PartialCluster {
 /// the same id and roles, and nothing shows that they have different addresses.
 #[derive(Default)]
 pub(crate) struct DuplicateIndex {
-    /// Also by a host of the node; `None` for a node without a known host, and [`ALL`] for all nodes.
-    by: HashMap<(Person, Option<u32>), Vec<NodeRef>>,
+    /// By identity and host number. The host is `None` for a node without a known host. Every node is also under [`ANY_HOST`].
+    nodes: HashMap<(Identity, Option<u32>), Vec<NodeRef>>,
 }
 
-/// The id and, if it is known, whether the node is a broker and a controller.
-type Person = (i32, Option<(bool, bool)>);
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Identity {
+    id: i32,
+    /// Whether the node is a broker and whether it is a controller, if that is known.
+    roles: Option<(bool, bool)>,
+}
 
-const ALL: u32 = u32::MAX;
+const ANY_HOST: u32 = u32::MAX;
 
 impl DuplicateIndex {
     pub(crate) fn add<'n>(&mut self, all: QuorumViews<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
         // If there are many duplicates, a few are enough.
         const MAX_DUPLICATES: usize = 4;
-        for n in members {
-            let Some((person, hosts)) = person(all, *n) else { continue };
+        for at in members {
+            let Some((identity, hosts)) = identity(all, *at) else { continue };
             let none = hosts.is_empty().then_some(None);
-            for host in hosts.iter().copied().map(Some).chain(none).chain([Some(ALL)]) {
-                let found = self.by.entry((person, host)).or_default();
+            for host in hosts.iter().copied().map(Some).chain(none).chain([Some(ANY_HOST)]) {
+                let found = self.nodes.entry((identity, host)).or_default();
                 if found.len() < MAX_DUPLICATES {
-                    found.push(*n);
+                    found.push(*at);
                 }
             }
         }
     }
 
-    /// Nodes that may be the same as `n`; if there are many, only some of them.
-    pub(crate) fn of(&self, all: QuorumViews<'_>, n: NodeRef) -> impl Iterator<Item = NodeRef> {
-        let found = person(all, n);
+    /// Returns the nodes that may be the same as the node `at`. If there are many, only some are returned.
+    pub(crate) fn of(&self, all: QuorumViews<'_>, at: NodeRef) -> impl Iterator<Item = NodeRef> {
+        let found = identity(all, at);
         let hosts = found.map_or(&[][..], |(_, hosts)| hosts).iter().copied().map(Some);
-        let rest = if hosts.len() == 0 { Some(ALL) } else { None };
-        hosts.chain([rest]).filter_map(move |host| self.by.get(&(found?.0, host))).flatten().copied()
+        let rest = if hosts.len() == 0 { Some(ANY_HOST) } else { None };
+        hosts.chain([rest]).filter_map(move |host| self.nodes.get(&(found?.0, host))).flatten().copied()
     }
 }
 
 /// The identity of a node, and the hosts that it claims.
-fn person(all: QuorumViews<'_>, n: NodeRef) -> Option<(Person, &[u32])> {
-    let roles = all.nodes.get(n)?.roles().map(|r| (r.broker, r.controller));
-    Some(((all.id(n)?, roles), &all.views.get(n)?.hosts))
+fn identity(all: QuorumViews<'_>, at: NodeRef) -> Option<(Identity, &[u32])> {
+    let roles = all.nodes.get(at)?.roles().map(|roles| (roles.broker, roles.controller));
+    Some((Identity { id: all.id(at)?, roles }, &all.views.get(at)?.hosts))
 }
 
-/// Which of some nodes use copies of another node's files, made for a voter that has no other.
+/// Recognises nodes with the same id whose files were copied from each other, to set up a voter that has no other node.
 pub(crate) struct CopiedNodes {
-    /// The ids of neighbouring nodes: if they differ, each node has its own host.
-    near: HashMap<String, HashSet<i32>>,
+    /// The ids of the nodes whose paths fit each [pattern](by_name::patterns). If they differ, each node has its own host.
+    ids_by_pattern: HashMap<String, HashSet<i32>>,
     ids: HashSet<i32>,
     controllers: usize,
 }
 
 impl CopiedNodes {
     pub(crate) fn among(all: QuorumViews<'_>, members: &BTreeSet<NodeRef>) -> CopiedNodes {
-        let mut found = CopiedNodes { near: HashMap::default(), ids: HashSet::default(), controllers: 0 };
-        for node in members.iter().filter_map(|n| all.nodes.get(*n)) {
+        let mut found =
+            CopiedNodes { ids_by_pattern: HashMap::default(), ids: HashSet::default(), controllers: 0 };
+        for node in members.iter().filter_map(|at| all.nodes.get(*at)) {
             let Some(id) = node.id() else { continue };
             found.ids.insert(id);
             found.controllers += usize::from(node.is_meant_as_controller());
 
             if node.quorum_spans_hosts() {
                 for pattern in by_name::patterns(&node.name) {
-                    found.near.entry(pattern).or_default().insert(id);
+                    found.ids_by_pattern.entry(pattern).or_default().insert(id);
                 }
             }
         }
         found
     }
 
-    pub(crate) fn has(&self, all: QuorumViews<'_>, a: NodeRef, b: NodeRef) -> bool {
+    /// Returns `true` if `a` and `b`, which have the same id, are meant to be two nodes.
+    pub(crate) fn are_copies(&self, all: QuorumViews<'_>, a: NodeRef, b: NodeRef) -> bool {
         let voters = all.entries(a).len();
         let (Some(a), Some(b)) = (all.nodes.get(a), all.nodes.get(b)) else { return false };
 
@@ -204,7 +222,7 @@ impl CopiedNodes {
             return true;
         }
 
-        let has_host = |p: String| self.near.get(&p).is_some_and(|ids| ids.len() > 1);
+        let has_host = |pattern: String| self.ids_by_pattern.get(&pattern).is_some_and(|ids| ids.len() > 1);
         a.quorum_spans_hosts()
             && (by_name::for_two_hosts(&a.name, &b.name) || by_name::patterns(&a.name).any(has_host))
     }
@@ -214,25 +232,32 @@ impl CopiedNodes {
 pub(crate) struct CompleteClusterIndex {
     /// The first node that refers to an address or has it.
     addresses: HashMap<MatchToken, NodeRef>,
-    /// Controllers by host. Those before the number have a broker in their cluster.
-    controllers: HashMap<MatchToken, (Vec<NodeRef>, usize)>,
+    /// Controllers by the port that they open on a host.
+    controllers: HashMap<MatchToken, LocalControllers>,
+}
+
+#[derive(Default)]
+struct LocalControllers {
+    nodes: Vec<NodeRef>,
+    /// How many of the first `nodes` are known to have a broker in their cluster.
+    with_broker: usize,
 }
 
 impl CompleteClusterIndex {
-    /// `nodes` in ascending order.
+    /// Indexes `nodes`, which must be in ascending order.
     pub(crate) fn new(all: QuorumViews<'_>, nodes: &[NodeRef]) -> CompleteClusterIndex {
         let mut closed =
             CompleteClusterIndex { addresses: HashMap::default(), controllers: HashMap::default() };
-        for n in nodes {
-            let asked = all.entries(*n).iter().filter_map(|e| e.outside).map(MatchToken::Address);
-            let is_controller = all.nodes.get(*n).is_some_and(Node::is_controller);
-            for token in asked.chain(all.gives(*n).iter().copied()) {
+        for at in nodes {
+            let asked = all.entries(*at).iter().filter_map(|entry| entry.outside).map(MatchToken::Address);
+            let is_controller = all.nodes.get(*at).is_some_and(Node::is_controller);
+            for token in asked.chain(all.gives(*at).iter().copied()) {
                 match token {
                     MatchToken::Address(_) | MatchToken::Node(_) => {
-                        closed.addresses.entry(token).or_insert(*n);
+                        closed.addresses.entry(token).or_insert(*at);
                     }
                     MatchToken::Local(..) if is_controller => {
-                        closed.controllers.entry(token).or_default().0.push(*n);
+                        closed.controllers.entry(token).or_default().nodes.push(*at);
                     }
                     MatchToken::Local(..) | MatchToken::Id(_) => {}
                 }
@@ -241,32 +266,36 @@ impl CompleteClusterIndex {
         closed
     }
 
-    /// The node that the entry's name leads to, that claims its outside address, or that also refers to that.
+    /// Returns the first node that the entry's name leads to, or that claims or lists the entry's outside address.
     pub(crate) fn at_address(&self, entry: &QuorumEntry) -> Option<NodeRef> {
         let is_exact = |token: &&MatchToken| entry.outside.is_some() || matches!(token, MatchToken::Node(_));
-        entry.accepts.iter().filter(is_exact).filter_map(|t| self.addresses.get(t)).min().copied()
+        entry.accepts.iter().filter(is_exact).filter_map(|token| self.addresses.get(token)).min().copied()
     }
 
-    /// A controller on the host of the entry's node; preferably one whose cluster has no broker yet.
+    /// Returns a controller on the host of the entry's node, preferably one whose cluster has no broker yet.
     pub(crate) fn on_machine(
         &mut self,
         entry: &QuorumEntry,
         has_broker: impl Fn(NodeRef) -> bool,
     ) -> Option<NodeRef> {
-        let (mut first, mut free) = (None::<NodeRef>, None::<NodeRef>);
+        let (mut first, mut without_broker) = (None::<NodeRef>, None::<NodeRef>);
         let least = |a: Option<NodeRef>, b: Option<NodeRef>| a.into_iter().chain(b).min();
         // Here, the id must be known to match.
-        for token in
-            entry.accepts.iter().filter(|t| !matches!(t, MatchToken::Local(_, _, HostNodeId::Unknown)))
+        for token in entry
+            .accepts
+            .iter()
+            .filter(|token| !matches!(token, MatchToken::Local(_, _, HostNodeId::Unknown)))
         {
-            let Some((nodes, next)) = self.controllers.get_mut(token) else { continue };
+            let Some(LocalControllers { nodes, with_broker }) = self.controllers.get_mut(token) else {
+                continue;
+            };
             first = least(first, nodes.first().copied());
             // Clusters gain brokers but never lose them.
-            while nodes.get(*next).is_some_and(|n| has_broker(*n)) {
-                *next += 1;
+            while nodes.get(*with_broker).is_some_and(|at| has_broker(*at)) {
+                *with_broker += 1;
             }
-            free = least(free, nodes.get(*next).copied());
+            without_broker = least(without_broker, nodes.get(*with_broker).copied());
         }
-        free.or(first)
+        without_broker.or(first)
     }
 }

@@ -1,10 +1,13 @@
+//! Corrects misspelt hosts in `controller.quorum.bootstrap.servers`.
+//!
 //! A bootstrap server has no id, so with a misspelt host it would stand for a controller that is not in the files.
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::spelling::is_near;
 use kraftlint_model::ResolvedHost;
 
-/// The service that `host` is meant for: a controller with nearly that name, which a list of containers leaves out.
+/// Returns the service that `host` is meant to be: a controller with nearly that name, which the node's list leaves out.
+/// The list must have other entries, and all of them must resolve to nodes.
 pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
     let at = node.process.filter(|at| model.is_unknown_to(*at, host))?;
 

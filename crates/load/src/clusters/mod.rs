@@ -8,12 +8,14 @@ mod beside_containers;
 mod copied_list;
 mod founding_formats;
 pub(crate) mod group_nodes;
+mod grouper;
 mod members;
 mod migrations;
 mod misspelt;
 mod numbered_nodes;
 mod quorum_view;
 mod scopes;
+mod separate_sets;
 mod side_by_side;
 mod strays;
 
@@ -49,7 +51,7 @@ pub(crate) fn clusters(
     model.doubts.add(guess, guesses.side_by_side.into_iter().map(DoubtTarget::Node));
     record_guessed_joins(model, &clusters, guesses.by_voter, selected);
 
-    // Clients and commands could not tell a second cluster from the containers that it repeats.
+    // A cluster of property files that repeats a cluster of containers gets no clients or commands, which could not tell the two apart.
     let is_second = |cluster: &Cluster| {
         let first = cluster.nodes.first().and_then(|at| model.node(*at));
         first.is_some_and(|node| selected.in_second_cluster.contains(&node.anchor.file))
@@ -73,8 +75,9 @@ fn record_guessed_joins(
 ) {
     let mut joined = HashMap::default();
     for part in &parts {
-        for (node, first) in part.iter().zip(part.first().into_iter().cycle()) {
-            joined.entry(*node).or_insert(*first);
+        let Some(&first) = part.first() else { continue };
+        for node in part {
+            joined.entry(*node).or_insert(first);
         }
     }
     let mut in_doubt = Vec::new();
@@ -93,6 +96,7 @@ fn record_guessed_joins(
     }
 }
 
+/// Adds a doubt to each node whose file is a copy that may only be a backup.
 fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &ServerFileSelection) {
     for node in model.nodes.iter_mut().filter(|node| selected.assumed.contains(&node.anchor.file)) {
         let text = format!(

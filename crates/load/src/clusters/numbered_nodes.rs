@@ -39,6 +39,7 @@ pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<Nu
         .collect()
 }
 
+/// Returns `true` if there are several controllers, all with different ids, and one of them lists exactly that many voters.
 fn fill_one_quorum(all: QuorumViews<'_>, nodes: &[&Node]) -> bool {
     let controllers = Vec::from_iter(nodes.iter().filter(|node| node.is_meant_as_controller()));
     let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();

@@ -5,7 +5,7 @@ use std::fmt;
 use std::ops::Range;
 
 use super::members::QuorumViews;
-use super::numbered_nodes::{self, NumberedNodes};
+use super::numbered_nodes;
 use super::quorum_view::MatchToken;
 use crate::shared::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::shared::prelude::*;
 pub(crate) struct GroupingScope<'m> {
     /// A folder, or a single project or file.
     folder: Option<&'m str>,
-    /// In ascending order.
+    /// The nodes, in ascending order.
     pub(crate) members: Vec<NodeRef>,
 }
 
@@ -27,70 +27,39 @@ impl fmt::Display for GroupingScope<'_> {
     }
 }
 
-/// All scopes.
+/// All scopes of a set of nodes.
 pub(crate) struct GroupingScopes<'m> {
     /// Projects, files and series, each with its folder.
     units: Vec<(&'m str, GroupingScope<'m>)>,
     /// The nodes, folder by folder, so that what is below a folder is one range.
     nodes: Vec<NodeRef>,
-    /// The deepest first.
+    /// Each folder with its range of `nodes`, the deepest first.
     folders: Vec<(&'m str, Range<usize>)>,
-    /// The folders in which nodes meet that have something in common, but no folder further down.
+    /// The deepest common folders of nodes that have something in common.
     meeting: HashSet<&'m str>,
 }
 
 impl<'m> GroupingScopes<'m> {
     pub(crate) fn of(all: QuorumViews<'m>, free: &[NodeRef]) -> GroupingScopes<'m> {
-        let folder = |n: NodeRef| all.nodes.get(n).map_or("", |n| n.folder.as_str());
-        let mut units = Groups::default();
-        for n in free {
-            let Some(node) = all.nodes.get(*n) else { continue };
-            let is_open = || node.quorum_list().is_some_and(|list| list.known().is_none());
-            let unit = match (node.process, &node.host) {
-                // Without addresses, only the inventory shows that brokers belong to a single controller.
-                (_, Some(host)) if is_open() => (None, host.inventory.as_str()),
-                // Hosts that all have the id of each voter would each seem to be a whole cluster.
-                (_, Some(host)) if has_id_of_each_voter(node) => (None, host.inventory.as_str()),
-                (Some(at), _) => (Some(at.deployment), ""),
-                (None, _) => (None, node.name.as_str()),
-            };
-            units.add(unit, *n);
+        let mut units = projects_and_files(all, free);
+        for series in numbered_nodes::side_by_side(all, free) {
+            let members = series.nodes.iter().map(|node| node.at).collect();
+            units.push((series.folder, GroupingScope { folder: Some(series.folder), members }));
         }
-        let units = units.into_values().filter_map(|members| {
-            let folder = folder(*members.first()?);
-            Some((folder, GroupingScope { folder: None, members }))
-        });
-        let series =
-            numbered_nodes::side_by_side(all, free).into_iter().map(|NumberedNodes { folder, nodes }| {
-                (
-                    folder,
-                    GroupingScope {
-                        folder: Some(folder),
-                        members: nodes.iter().map(|node| node.at).collect(),
-                    },
-                )
-            });
 
         let mut nodes = free.to_vec();
-        nodes.order_by(|a, b| path::by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
-        let mut ranges: HashMap<&str, Range<usize>> = HashMap::default();
-        let mut start = 0;
-        for same in nodes.chunk_by(|a, b| folder(*a) == folder(*b)) {
-            let end = start + same.len();
-            for above in same.first().into_iter().flat_map(|n| path::upwards(folder(*n))) {
-                ranges.entry(above).or_insert(start..end).end = end;
-            }
-            start = end;
+        nodes.order_by(|a, b| path::by_folder(folder_of(all, *a), folder_of(all, *b)).then(a.cmp(b)));
+        GroupingScopes {
+            units,
+            folders: folder_ranges(all, &nodes),
+            meeting: meeting_folders(all, &nodes),
+            nodes,
         }
-        let mut folders: Vec<_> = ranges.into_iter().collect();
-        let depth = |folder: &str| folder.split('/').filter(|p| !p.is_empty()).count();
-        folders.sort_by_cached_key(|(folder, _)| (Reverse(depth(folder)), *folder));
-        let meeting = meeting(all, &nodes);
-        GroupingScopes { units: units.chain(series).collect(), nodes, folders, meeting }
     }
 
-    /// Shows `visit` each scope in which there may be something to do: it says whether it changed anything. A folder whose nodes have
-    /// nothing more in common than those of each folder in it was dealt with there, unless something has changed since.
+    /// Calls `visit` for each scope in which there may be something to do. `visit` returns whether it changed anything.
+    ///
+    /// A folder is skipped if its nodes have no more in common than the nodes of each subfolder, and nothing has changed there.
     pub(crate) fn walk(&self, mut visit: impl FnMut(&GroupingScope<'m>) -> bool) {
         let mut changed: HashSet<&str> = HashSet::default();
         for (folder, scope) in &self.units {
@@ -111,34 +80,85 @@ impl<'m> GroupingScopes<'m> {
     }
 }
 
+fn folder_of(all: QuorumViews<'_>, at: NodeRef) -> &str {
+    all.nodes.get(at).map_or("", |node| node.folder.as_str())
+}
+
+/// Returns a scope for each project, inventory and file, with the folder of its first node.
+fn projects_and_files<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, GroupingScope<'m>)> {
+    let mut units = Groups::default();
+    for node in nodes.iter().filter_map(|at| all.nodes.get(*at)) {
+        let has_unknown_list = || node.quorum_list().is_some_and(|list| list.known().is_none());
+        let unit = match (node.process, &node.host) {
+            // Without addresses, only the inventory shows that brokers belong to a single controller.
+            (_, Some(host)) if has_unknown_list() => (None, host.inventory.as_str()),
+            // Hosts that all have the id of each voter would each seem to be a whole cluster.
+            (_, Some(host)) if has_id_of_each_voter(node) => (None, host.inventory.as_str()),
+            (Some(at), _) => (Some(at.deployment), ""),
+            (None, _) => (None, node.name.as_str()),
+        };
+        units.add(unit, node.at);
+    }
+
+    let mut scopes = Vec::new();
+    for members in units.into_values() {
+        let Some(&first) = members.first() else { continue };
+        scopes.push((folder_of(all, first), GroupingScope { folder: None, members }));
+    }
+    scopes
+}
+
+/// Returns each folder with the range of `nodes` below it, the deepest folder first. `nodes` must be ordered by folder.
+fn folder_ranges<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, Range<usize>)> {
+    let mut ranges: HashMap<&str, Range<usize>> = HashMap::default();
+    let mut start = 0;
+    for in_folder in nodes.chunk_by(|a, b| folder_of(all, *a) == folder_of(all, *b)) {
+        let Some(&first) = in_folder.first() else { continue };
+        let end = start + in_folder.len();
+        for above in path::upwards(folder_of(all, first)) {
+            ranges.entry(above).or_insert(start..end).end = end;
+        }
+        start = end;
+    }
+    let mut folders = Vec::from_iter(ranges);
+    let depth = |folder: &str| folder.split('/').filter(|name| !name.is_empty()).count();
+    folders.sort_by_cached_key(|(folder, _)| (Reverse(depth(folder)), *folder));
+    folders
+}
+
 fn has_id_of_each_voter(node: &Node) -> bool {
     node.voters().is_some_and(|(_, voters)| voters.iter().all(|voter| voter.id == node.id()))
 }
 
-/// The folders in which nodes meet that share a text, or of which one may ask for the other. `nodes` are ordered by folder.
-fn meeting<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
-    /// An id fits nodes anywhere, so it brings none together.
-    fn links(tokens: &[MatchToken]) -> impl Iterator<Item = MatchToken> {
-        tokens.iter().copied().filter(|t| !matches!(t, MatchToken::Id(_)))
-    }
-    let asked = nodes.iter().flat_map(|n| all.entries(*n)).flat_map(|e| links(&e.accepts));
-    let asked: HashSet<MatchToken> = asked.collect();
-    let (mut texts, mut tokens) = (HashMap::default(), HashMap::default());
-    let mut found = HashSet::default();
-    for n in nodes {
-        let Some((node, view)) = all.nodes.get(*n).zip(all.views.get(*n)) else { continue };
-        let here = (*n, node.folder.as_str());
-        let mut meet = |last: Option<(NodeRef, &'m str)>| {
-            found
-                .extend(last.filter(|(other, _)| other != n).map(|(_, folder)| path::common(folder, here.1)));
+/// Returns the deepest common folders of nodes that share a key, or of which one may refer to the other. `nodes` must be ordered by folder.
+fn meeting_folders<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
+    let entries = nodes.iter().flat_map(|at| all.entries(*at));
+    let referenced: HashSet<MatchToken> = entries.flat_map(|entry| without_ids(&entry.accepts)).collect();
+
+    let (mut last_with_key, mut last_with_token) = (HashMap::default(), HashMap::default());
+    let mut folders = HashSet::default();
+    for at in nodes {
+        let Some((node, view)) = all.nodes.get(*at).zip(all.views.get(*at)) else { continue };
+        let mut meet = |previous: Option<&'m Node>| {
+            if let Some(other) = previous
+                && other.at != node.at
+            {
+                folders.insert(path::common(&other.folder, &node.folder));
+            }
         };
-        for text in view.keys.iter().chain(&view.weak) {
-            meet(texts.insert(*text, here));
+        for key in view.keys.iter().chain(&view.weak) {
+            meet(last_with_key.insert(*key, node));
         }
-        let given = links(&view.gives).filter(|t| asked.contains(t));
-        for token in given.chain(view.entries.iter().flat_map(|e| links(&e.accepts))) {
-            meet(tokens.insert(token, here));
+        let given = without_ids(&view.gives).filter(|token| referenced.contains(token));
+        let accepted = view.entries.iter().flat_map(|entry| without_ids(&entry.accepts));
+        for token in given.chain(accepted) {
+            meet(last_with_token.insert(token, node));
         }
     }
-    found
+    folders
+}
+
+/// Leaves out the ids, which match nodes anywhere and so bring none together.
+fn without_ids(tokens: &[MatchToken]) -> impl Iterator<Item = MatchToken> {
+    tokens.iter().copied().filter(|token| !matches!(token, MatchToken::Id(_)))
 }

@@ -1,6 +1,7 @@
-//! Nodes that name no quorum, as in the few lines that somebody has copied from each host.
+//! Groups nodes that name no quorum, as in the few lines that somebody has copied from each host.
 //!
-//! Nothing says which cluster they are for. Like files side by side are taken for one cluster, unless something speaks against it.
+//! Nothing says which cluster such a *loose* node is for. Similar files next to each other are assumed to be one cluster, unless
+//! something speaks against it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use kraftlint_model::{Cluster, NodeNameParts};
 /// Nodes with the same place are side by side.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Place {
-    /// The nearest come first.
+    /// The first field, so that nearer places sort first.
     distance: Distance,
     path: String,
     /// Stages and variants stay apart.
@@ -23,7 +24,7 @@ struct Place {
 enum Distance {
     OneFile,
     OneFolder,
-    /// Their folders differ in one name, this many levels up.
+    /// The nodes' folders differ in one name, this many levels up.
     Folders(usize),
 }
 
@@ -46,28 +47,31 @@ fn places(node: &Node, sources: &Sources) -> Vec<Place> {
     places
 }
 
-/// Are their files side by side, and the same apart from some values?
+/// Returns `true` if the files of two nodes are side by side, and the same apart from some values.
 pub(super) fn are_copies(a: &Node, b: &Node, sources: &Sources) -> bool {
     let ours = places(a, sources);
     same_node::have_same_keys(a, b) && places(b, sources).iter().any(|place| ours.contains(place))
 }
 
-/// Joins the nodes without a quorum to those beside them, and returns them.
+/// Joins the loose nodes to the nodes next to them. Returns the loose nodes of the clusters that have grown.
 pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<NodeRef> {
-    if clusters.len() < 2 || !clusters.iter().flat_map(|cluster| nodes(model, cluster)).any(is_loose) {
+    if clusters.len() < 2 || !clusters.iter().flat_map(|cluster| written_nodes(model, cluster)).any(is_loose)
+    {
         return Vec::new();
     }
 
     let mut by_place: BTreeMap<Place, BTreeSet<usize>> = BTreeMap::new();
     for (at, cluster) in clusters.iter().enumerate() {
-        for place in nodes(model, cluster).flat_map(|node| places(node, sources)) {
+        for place in written_nodes(model, cluster).flat_map(|node| places(node, sources)) {
             by_place.entry(place).or_default().insert(at);
         }
     }
 
     let mut joined = Vec::new();
     for (place, near) in by_place.iter().filter(|(_, near)| near.len() > 1) {
-        let Some((home, loose)) = to_join(clusters, near, place.distance, model, sources) else { continue };
+        let Some(Merge { home, loose }) = plan_merge(clusters, near, place.distance, model, sources) else {
+            continue;
+        };
         for at in loose {
             let Ok([from, to]) = clusters.get_disjoint_mut([at, home]) else { continue };
             to.nodes.append(&mut from.nodes);
@@ -75,46 +79,56 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
 
         let Some(cluster) = clusters.get_mut(home) else { continue };
         cluster.nodes.order();
-        if nodes(model, cluster).all(is_loose) {
+        if written_nodes(model, cluster).all(is_loose) {
             cluster.evidence.clear();
         }
         cluster.evidence.push(
             "nodes that list no controllers are assumed to belong with the nodes next to them".to_owned(),
         );
-        joined.extend(nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.at));
+        joined.extend(written_nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.at));
     }
 
     clusters.retain(|cluster| !cluster.nodes.is_empty());
     joined
 }
 
-/// Those that somebody has written down one by one. Pods and the hosts of inventories have other things in common.
-fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
+/// Returns the nodes of `cluster` that somebody has written down one by one: no pods, hosts of inventories or nodes in CI workflows.
+fn written_nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
     let all = cluster.nodes.iter().filter_map(|at| model.node(*at));
     all.filter(|node| node.host.is_none() && !model.is_pod(node) && !model.is_in_workflow(node))
 }
 
+/// Returns `true` if the node names neither controllers nor ZooKeeper, but has a known id, or a `cluster.id` and no id setting.
 fn is_loose(node: &Node) -> bool {
     same_node::coordinator(node).is_none()
-        && (node.id().is_some() || node.id_setting().is_none() && node.settings.get("cluster.id").is_some())
+        && (node.id().is_some() || (node.id_setting().is_none() && node.settings.get("cluster.id").is_some()))
 }
 
-/// The cluster among those `near` that takes in the loose ones, and these.
-fn to_join(
+/// The positions of clusters that become one.
+struct Merge {
+    /// The cluster that takes in the others.
+    home: usize,
+    /// The clusters of loose nodes, which may include `home`.
+    loose: Vec<usize>,
+}
+
+/// Decides which of the clusters at the positions `near` become one. Loose nodes join the only cluster with a quorum if they fit it,
+/// and otherwise each other.
+fn plan_merge(
     clusters: &[Cluster],
     near: &BTreeSet<usize>,
     distance: Distance,
     model: &Model,
     sources: &Sources,
-) -> Option<(usize, Vec<usize>)> {
+) -> Option<Merge> {
     let (mut loose, mut with_quorum) = (Vec::new(), Vec::new());
     for at in near {
         let cluster = clusters.get(*at)?;
-        let Some(first) = nodes(model, cluster).next() else { continue };
+        let Some(first) = written_nodes(model, cluster).next() else { continue };
 
-        if let Some(node) = nodes(model, cluster).find(|node| !is_loose(node)) {
+        if let Some(node) = written_nodes(model, cluster).find(|node| !is_loose(node)) {
             with_quorum.push((*at, node));
-        } else if cluster.nodes.len() == 1 || is_one_host(first, distance) {
+        } else if cluster.nodes.len() == 1 || is_in_host_folder(first, distance) {
             loose.push((*at, first));
         }
     }
@@ -122,15 +136,9 @@ fn to_join(
     if let [(home, member)] = *with_quorum
         && member.quorum_addresses().is_some()
     {
-        let cluster = clusters.get(home)?;
-        // A broker is like another broker, even if a controller comes first.
-        let broker = nodes(model, cluster).find(|node| !is_loose(node) && node.is_broker());
-        let controller = nodes(model, cluster).find(|node| !is_loose(node) && node.is_controller());
-        let members = [Some(member), broker, controller].into_iter().flatten();
-        let fits_one = |node: &Node| members.clone().any(|member| fits(model, cluster, member, node));
-        let fitting = Vec::from_iter(loose.iter().filter(|(_, node)| fits_one(node)).map(|(at, _)| *at));
+        let fitting = fitting_clusters(model, clusters.get(home)?, member, &loose);
         if !fitting.is_empty() {
-            return Some((home, fitting));
+            return Some(Merge { home, loose: fitting });
         }
     }
 
@@ -139,10 +147,29 @@ fn to_join(
     let is_near = distance <= Distance::OneFolder || loose.len() > 2;
     let are_several =
         distance == Distance::OneFile || others.any(|node| are_two(first, node, is_near, sources));
-    are_several.then(|| (home, loose.into_iter().map(|(at, _)| at).collect()))
+    are_several.then(|| Merge { home, loose: loose.into_iter().map(|(at, _)| at).collect() })
 }
 
-/// A cluster that lacks a voter has room for a node. Otherwise, the node must be a whole one, in a place of its own.
+/// Returns the positions of the `loose` clusters whose first node fits `cluster`, in which `member` is the first node with a quorum.
+fn fitting_clusters(model: &Model, cluster: &Cluster, member: &Node, loose: &[(usize, &Node)]) -> Vec<usize> {
+    // A broker resembles another broker, even if a controller comes first in the cluster.
+    let broker = written_nodes(model, cluster).find(|node| !is_loose(node) && node.is_broker());
+    let controller = written_nodes(model, cluster).find(|node| !is_loose(node) && node.is_controller());
+    let members = [Some(member), broker, controller];
+
+    let mut fitting = Vec::new();
+    for (position, node) in loose {
+        if members.iter().flatten().any(|member| fits(model, cluster, member, node)) {
+            fitting.push(*position);
+        }
+    }
+    fitting
+}
+
+/// Returns `true` if the loose `node` may belong to `cluster`, compared with one `member`.
+///
+/// The same project and cluster id are enough. Otherwise, a cluster that lacks a voter has room for any similar node, while a complete
+/// one only takes a broker that can run next to the member.
 fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
     if has_same_project_and_cluster_id(member, node) && member.id() != node.id() {
         return model.together(member, node);
@@ -161,7 +188,7 @@ fn has_same_project_and_cluster_id(a: &Node, b: &Node) -> bool {
         && a.written_cluster_id().is_some_and(|id| b.written_cluster_id() == Some(id))
 }
 
-/// With the same id, they may also be one node in two setups.
+/// Returns `true` if `a` and `b` are two nodes. With the same id, they may also be one node in two setups.
 fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
     if a.id() != b.id() || are_numbered(a, b, sources) {
         return true;
@@ -172,8 +199,9 @@ fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
     is_near && !may_have_quorum && (same_node::have_same_keys(a, b) || same_node::have_own_places(a, b))
 }
 
-/// Several nodes in a file or folder are a cluster already, unless the folder is that of a machine.
-fn is_one_host(node: &Node, distance: Distance) -> bool {
+/// Returns `true` if the folder in which nodes at this `distance` differ is named after a host. Otherwise, several nodes in one
+/// file or folder are a cluster already.
+fn is_in_host_folder(node: &Node, distance: Distance) -> bool {
     let Distance::Folders(level) = distance else { return false };
     path::upwards(&node.folder).nth(level).is_some_and(|folder| by_name::names_host(path::file_name(folder)))
 }

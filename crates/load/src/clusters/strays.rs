@@ -15,7 +15,7 @@ use kraftlint_model::{Cluster, NetworkStack, NodeNameParts};
 /// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
 const MAX_COMPARED: usize = 16;
 
-/// For each place, the clusters there, each with its first node there.
+/// For each place, the positions of the clusters that have nodes there, each with the first of these nodes.
 type Places<'m, K> = BTreeMap<K, BTreeMap<usize, &'m Node>>;
 
 /// Moves strays to the cluster that they were meant for. Returns the nodes of each stray for which that is a guess.
@@ -37,11 +37,12 @@ pub(crate) fn join_strays(
     move_to_same_voter(clusters, model, sources)
 }
 
+/// Moves each stray to the cluster in the same `place` that names the same or nearly the same quorum.
 fn move_to_like_quorum(clusters: &mut Vec<Cluster>, model: &Model, place: &dyn Fn(&Node) -> Option<String>) {
     let places = places(clusters, model, place);
     for near in places.values().filter(|near| (2..=MAX_COMPARED).contains(&near.len())) {
         for stray in near.keys() {
-            if let Some(home) = home(clusters, *stray, near, model) {
+            if let Some(home) = best_home(clusters, *stray, near, model) {
                 move_nodes(
                     clusters,
                     [*stray, home],
@@ -189,7 +190,7 @@ fn have_own_numbers(a: &Node, b: &Node) -> bool {
         && !same_node::have_same_host(a, b)
 }
 
-/// What `stream1/server` and `stream2/server` have in common, if their folders are named after their hosts.
+/// Returns what `stream1/server` and `stream2/server` have in common, if their folders are named after their hosts.
 fn series(node: &Node) -> Option<String> {
     let name = path::file_name(&node.folder);
     let is_advertised =
@@ -198,7 +199,8 @@ fn series(node: &Node) -> Option<String> {
     (is_advertised || is_listed).then(|| path::child(path::parent(&node.folder), &by_name::series(name)))
 }
 
-/// A copy of the only controller is complete by itself, and may have taken some of the brokers in its folder.
+/// Whether the cluster is incomplete, or only looks complete. A copy of the only controller is complete by itself, and may have taken
+/// some of the brokers in its folder.
 fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
     let mut controllers = nodes(model, cluster).filter(|node| node.is_controller());
     let may_be_copy =
@@ -206,7 +208,8 @@ fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
     !cluster.nodes.is_empty() && (!stands_alone(model, cluster) || may_be_copy)
 }
 
-/// A voter with the address of a broker makes that broker look complete.
+/// Whether the cluster is complete and has a node that may be a voter. A voter entry with the address of a broker makes that
+/// broker look complete.
 fn stands_alone(model: &Model, cluster: &Cluster) -> bool {
     let is_voter = |node: &Node| {
         node.may_be_controller()
@@ -216,47 +219,96 @@ fn stands_alone(model: &Model, cluster: &Cluster) -> bool {
 }
 
 fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
-    cluster.nodes.iter().filter_map(|n| model.node(*n))
+    cluster.nodes.iter().filter_map(|at| model.node(*at))
 }
 
-/// The cluster among those `near` that fits the one `at` best. `None` if two complete ones fit equally well.
-fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &Model) -> Option<usize> {
-    let stray = clusters.get(at).filter(|c| may_be_stray(model, c))?;
-    let node = *near.get(&at)?;
-    let ids: HashMap<i32, &Node> = nodes(model, stray).filter_map(|n| Some((n.id()?, n))).collect();
-    let is_variant =
-        |other: &Node| other.id().and_then(|id| ids.get(&id)).is_some_and(|own| !are_two(own, other));
-    let rank = |(other, peer): (&usize, &&Node)| {
-        let cluster = clusters.get(*other).filter(|c| *other != at && !c.nodes.is_empty())?;
-        let completes_it = !cluster.complete && are_all_voters(model, stray, cluster)
-            || was_left_unedited(model, stray, cluster)
-            || was_left_unedited(model, cluster, stray);
-        let likeness = likeness(node, peer).or(completes_it.then_some(Likeness::Near))?;
-        let has_other_id =
-            node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(a, b)| a != b);
-        let is_copy = || {
-            let is_beside = node.process.is_none() && node.folder == peer.folder;
-            likeness == Likeness::Same
-                && cluster.nodes.len() > 1
-                && (stray.nodes.len() == 1 || is_beside)
-                && are_siblings(node, peer)
-        };
-        // Without the controllers, nothing shows that another quorum is a wrong one.
-        let fits = (cluster.complete || completes_it || likeness == Likeness::Same)
-            && (!stands_alone(model, stray) || is_copy())
-            && !has_other_id
-            && model.together(node, peer)
-            && !nodes(model, cluster).any(is_variant);
-        let needs_brokers = nodes(model, cluster).any(|n| n.is_controller() && !n.is_broker());
-        fits.then_some(((cluster.complete, likeness, needs_brokers), *other))
+/// Returns the cluster among those `near` that best fits the stray at position `at`, or `None` if two complete ones fit equally well.
+fn best_home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &Model) -> Option<usize> {
+    let cluster = clusters.get(at).filter(|cluster| may_be_stray(model, cluster))?;
+    let stray = Stray {
+        model,
+        cluster,
+        node: near.get(&at)?,
+        by_id: nodes(model, cluster).filter_map(|node| Some((node.id()?, node))).collect(),
     };
-    let mut ranked: Vec<_> = near.iter().filter_map(rank).collect();
+
+    let mut ranked = Vec::new();
+    for (&position, peer) in near {
+        if position != at
+            && let Some(home) = clusters.get(position)
+            && !home.nodes.is_empty()
+            && let Some(rank) = stray.rank(home, peer)
+        {
+            ranked.push((rank, position));
+        }
+    }
     ranked.order();
-    let (best @ (is_complete, ..), home) = ranked.pop()?;
-    (!is_complete || ranked.last().is_none_or(|(second, _)| *second != best)).then_some(home)
+    let (best, home) = ranked.pop()?;
+    let is_tie = ranked.last().is_some_and(|(second, _)| *second == best);
+    if best.is_complete && is_tie { None } else { Some(home) }
 }
 
-/// Do both list the same ids, and have exactly one controller for each between them?
+/// How well a cluster fits a stray. The fields are in the order of their importance, and greater is better.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_complete: bool,
+    likeness: Likeness,
+    /// Whether the cluster has a controller that is not a broker.
+    needs_brokers: bool,
+}
+
+/// A cluster that may have been cut off from another one.
+struct Stray<'a> {
+    model: &'a Model,
+    cluster: &'a Cluster,
+    /// The first node of the cluster in the place that is being searched.
+    node: &'a Node,
+    by_id: HashMap<i32, &'a Node>,
+}
+
+impl Stray<'_> {
+    /// Returns how well the stray fits `home`, or `None` if it does not. `peer` is the first node of `home` in the same place.
+    fn rank(&self, home: &Cluster, peer: &Node) -> Option<Rank> {
+        let Stray { model, cluster, node, .. } = *self;
+        let completes_home = (!home.complete && are_all_voters(model, cluster, home))
+            || was_left_unedited(model, cluster, home)
+            || was_left_unedited(model, home, cluster);
+        let likeness = likeness(node, peer).or(completes_home.then_some(Likeness::Near))?;
+
+        // Without the controllers, nothing shows that another quorum is a wrong one.
+        if !home.complete && !completes_home && likeness != Likeness::Same {
+            return None;
+        }
+        if stands_alone(model, cluster) && !(likeness == Likeness::Same && self.may_be_copy_of(peer, home)) {
+            return None;
+        }
+        let has_other_cluster_id =
+            node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(own, other)| own != other);
+        if has_other_cluster_id
+            || !model.together(node, peer)
+            || nodes(model, home).any(|other| self.has_variant_of(other))
+        {
+            return None;
+        }
+        let needs_brokers = nodes(model, home).any(|other| other.is_controller() && !other.is_broker());
+        Some(Rank { is_complete: home.complete, likeness, needs_brokers })
+    }
+
+    /// Whether the stray's node may be a copy of `peer`, which is one of several nodes in `home`.
+    fn may_be_copy_of(&self, peer: &Node, home: &Cluster) -> bool {
+        let is_in_same_folder = self.node.process.is_none() && self.node.folder == peer.folder;
+        home.nodes.len() > 1
+            && (self.cluster.nodes.len() == 1 || is_in_same_folder)
+            && are_siblings(self.node, peer)
+    }
+
+    /// Whether one of the stray's nodes is `other` in a different configuration.
+    fn has_variant_of(&self, other: &Node) -> bool {
+        other.id().and_then(|id| self.by_id.get(&id)).is_some_and(|own| !are_two(own, other))
+    }
+}
+
+/// Whether the controllers of both clusters list the same voter ids, and there is exactly one controller for each id.
 fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
     let controllers =
         || nodes(model, stray).chain(nodes(model, home)).filter(|node| node.is_meant_as_controller());
@@ -265,7 +317,7 @@ fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
     ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
 }
 
-/// Is `single` one node that still has the list of Kafka's sample file, or none, but is meant for the cluster beside it?
+/// Whether `single` is one node that is meant for `home`, but still has the voter list of Kafka's sample file, or none.
 fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
     let ([only], [first, _, ..]) = (single.nodes.as_slice(), home.nodes.as_slice()) else { return false };
     let Some((node, peer)) = model.node(*only).zip(model.node(*first)) else { return false };
@@ -294,7 +346,7 @@ fn are_siblings(a: &Node, b: &Node) -> bool {
     NodeNameParts::of(&a.name).is_sibling_of(&NodeNameParts::of(&b.name))
 }
 
-/// Are two nodes with one id meant to run side by side? Otherwise they are one node in two configurations.
+/// Whether two nodes with one id are meant to run side by side. Otherwise they are one node in two configurations.
 fn are_two(a: &Node, b: &Node) -> bool {
     let is_one_project = a.process.zip(b.process).is_some_and(|(a, b)| a.deployment == b.deployment);
     // Files that are variants by their names were set apart before.
@@ -312,9 +364,9 @@ fn are_two(a: &Node, b: &Node) -> bool {
 /// How much the quorums that two nodes name have in common.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likeness {
-    /// They differ only in ids, only in ports, or in the host of their only entry.
+    /// The lists differ only in ids, only in ports, or in the host of their only entry.
     Near,
-    /// They have an entry in common.
+    /// The lists have an entry in common.
     Overlapping,
     Same,
 }

@@ -1,6 +1,6 @@
-//! Files of clients and topics that name no cluster. They are taken to be for the only one beside them.
+//! Files of clients and topics that name no cluster. They are assumed to be for the only cluster next to them.
 
-use super::by_folder::{ClustersByFolder, one};
+use super::by_folder::{ClustersByFolder, single_cluster};
 use super::declared::DeclaredClusters;
 use super::unproven::UnprovenMatches;
 use crate::clusters::group_nodes;
@@ -11,7 +11,7 @@ use kraftlint_model::{ClientKind, ClusterRef, Clusters, TopicFile};
 pub(super) struct AdjacentClusters<'m> {
     pub(super) sources: &'m Sources,
     pub(super) clusters: &'m Clusters,
-    pub(super) near: &'m ClustersByFolder<'m>,
+    pub(super) by_folder: &'m ClustersByFolder<'m>,
     pub(super) declared: &'m DeclaredClusters<'m>,
     pub(super) unproven: UnprovenMatches<'m>,
     /// The files whose cluster is only assumed.
@@ -19,33 +19,34 @@ pub(super) struct AdjacentClusters<'m> {
 }
 
 impl AdjacentClusters<'_> {
-    /// Completes the `homes` of the clients. `tools` has those of the tools.
-    pub(super) fn place_clients(&mut self, homes: &mut [Option<ClusterRef>], tools: &[Option<ClusterRef>]) {
-        let model = self.near.model;
+    /// Fills in the clusters of client files that name none. `clients` and `tools` have the cluster of each client and tool so far.
+    pub(super) fn place_clients(&mut self, clients: &mut [Option<ClusterRef>], tools: &[Option<ClusterRef>]) {
+        let model = self.by_folder.model;
 
-        // A tool may have the address that its file lacks.
-        let mut of_tools = HashSet::default();
-        for (tool, home) in model.tools.iter().zip(tools) {
-            of_tools.extend(tool.call.file.as_ref().map(|file| (path::file_name(file.as_str()), *home)));
+        // The command line of a tool may have the address that its configuration file lacks.
+        let mut tool_files = HashSet::default();
+        for (tool, cluster) in model.tools.iter().zip(tools) {
+            tool_files.extend(tool.call.file.as_ref().map(|file| (path::file_name(file.as_str()), *cluster)));
         }
 
-        for (client, home) in model.clients.iter().zip(homes) {
+        for (client, cluster) in model.clients.iter().zip(clients) {
             let file = client.anchor.file;
-            let is_open = client.bootstrap.is_empty() || home.is_none() && self.is_local_producer(client);
-            if !is_open || !self.has_own_file(client) || self.declared.covers(file) {
+            let lacks_address =
+                client.bootstrap.is_empty() || (cluster.is_none() && self.is_local_producer(client));
+            if !lacks_address || !self.has_own_file(client) || self.declared.covers(file) {
                 continue;
             }
 
             let name = path::file_name(self.sources.name(file));
-            if home.is_none() && !of_tools.contains(&(name, None)) {
-                *home = self.only_cluster(&client.folder, client.profile.as_deref());
+            if cluster.is_none() && !tool_files.contains(&(name, None)) {
+                *cluster = self.only_cluster(&client.folder, client.profile.as_deref());
             }
-            if home.is_some() && !of_tools.contains(&(name, *home)) {
+            if cluster.is_some() && !tool_files.contains(&(name, *cluster)) {
                 self.assumed.insert(file);
             }
         }
 
-        // A container that runs with the file ties it to its own cluster.
+        // If a container runs with the file, the cluster is no longer an assumption.
         for client in model.clients.iter().filter(|client| client.process.is_some()) {
             for file in client.bootstrap.iter().map(|(key, _)| key.file()).chain(client.files.clone()) {
                 self.assumed.remove(&file);
@@ -53,50 +54,53 @@ impl AdjacentClusters<'_> {
         }
     }
 
+    /// Groups the topic files by cluster. A file that is declared for a cluster without nodes is dropped.
     pub(super) fn place_topics(
         &mut self,
         all: Vec<TopicFile>,
     ) -> HashMap<Option<ClusterRef>, Vec<TopicFile>> {
         let mut placed: HashMap<_, Vec<_>> = HashMap::default();
         for topic in all {
-            let mut home = self.declared.cluster(topic.file);
+            let mut cluster = self.declared.cluster(topic.file);
             if !self.declared.covers(topic.file) {
-                home = self.only_cluster(path::parent(self.sources.name(topic.file)), None);
+                cluster = self.only_cluster(path::parent(self.sources.name(topic.file)), None);
                 self.assumed.insert(topic.file);
-            } else if home.is_none() {
+            } else if cluster.is_none() {
                 continue;
             }
-            placed.entry(home).or_default().push(topic);
+            placed.entry(cluster).or_default().push(topic);
         }
         placed
     }
 
     fn has_own_file(&self, client: &Client) -> bool {
         client.process.is_none()
-            && !self.near.model.is_script(client)
+            && !self.by_folder.model.is_script(client)
             && client.folder == path::parent(self.sources.name(client.anchor.file))
     }
 
-    /// Kafka's sample file says `localhost:9092`, which works on the machine of any broker with that port.
+    /// Returns `true` for a file that sets `max.request.size`, and connects to a port of the only nearby cluster on `localhost`.
+    /// Kafka's sample file has `localhost:9092`, which works on the machine of any broker with that port.
     fn is_local_producer(&self, client: &Client) -> bool {
         if client.kind == ClientKind::Service || client.settings.get("max.request.size").is_none() {
             return false;
         }
-        let Some(around) = self.near.around(&client.folder).filter(|all| all.clusters.len() == 1) else {
+        let Some(around) = self.by_folder.around(&client.folder).filter(|all| all.clusters.len() == 1) else {
             return false;
         };
 
-        let is_open = |port| around.brokers.iter().any(|node| self.near.model.is_machine_port(node, port));
+        let is_broker_port =
+            |port| around.brokers.iter().any(|node| self.by_folder.model.is_machine_port(node, port));
         let mut servers = client.bootstrap.iter().flat_map(|(_, servers)| group_nodes::servers(servers));
         servers.any(|(host, port)| {
-            host.is_some_and(|host| address::is_loopback(&host)) && port.is_some_and(is_open)
+            host.is_some_and(|host| address::is_loopback(&host)) && port.is_some_and(is_broker_port)
         })
     }
 
     fn only_cluster(&mut self, folder: &str, profile: Option<&str>) -> Option<ClusterRef> {
-        let only = one(&self.near.around(folder)?.clusters)?;
+        let only = single_cluster(&self.by_folder.around(folder)?.clusters)?;
         let cluster = self.clusters.get(only)?;
-        let node = self.near.model.node(*cluster.nodes.first()?)?;
+        let node = self.by_folder.model.node(*cluster.nodes.first()?)?;
 
         let is_apart = is_far(folder, &node.folder)
             || self.unproven.is_one(cluster, folder, profile, std::iter::empty());
@@ -113,14 +117,14 @@ pub(crate) fn doubt(file: &str, clusters: &Clusters) -> Doubt {
     Doubt::assumed(DoubtedClaim::Together, text)
 }
 
-/// Is the file deep in another part of the repository, or in another stage than the node?
-fn is_far(folder: &str, of_node: &str) -> bool {
-    const MOST_LEVELS: usize = 2;
+/// Returns `true` if `folder` is deep in another part of the repository than `node_folder`, or in another stage.
+fn is_far(folder: &str, node_folder: &str) -> bool {
+    const MAX_LEVELS: usize = 2;
 
-    let common = path::common(folder, of_node).len();
+    let common = path::common(folder, node_folder).len();
     let below = |whole: &str| whole.get(common..).unwrap_or_default().trim_start_matches('/').to_owned();
     let is_other_stage =
-        |name: &str| by_name::is_stage(name) && !below(of_node).split('/').any(|own| own == name);
-    below(by_name::home(folder)).split('/').count() > MOST_LEVELS
+        |name: &str| by_name::is_stage(name) && !below(node_folder).split('/').any(|own| own == name);
+    below(by_name::home(folder)).split('/').count() > MAX_LEVELS
         || below(folder).split('/').any(is_other_stage)
 }

@@ -1,161 +1,224 @@
 //! Finds the cluster that has the bootstrap servers of a client, a topic or a tool.
 
+use std::cmp::Ordering;
+
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, DeploymentRef, ResolvedHost, Table};
-use kraftlint_reading::by_name::home;
 
-/// Finds the cluster that the servers of a client refer to.
-pub(super) struct ClustersByAddress<'m, 'p> {
+/// Finds the cluster that the servers of a client refer to. Of a cluster with several stages, only the first stage is found.
+pub(super) struct ClustersByAddress<'m> {
     model: &'m Model,
-    cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
-    for_tests: &'p HashSet<FileId>,
-    /// Nodes by address, with a port of the host if the address alone is not enough.
-    addresses: HashMap<(String, Option<u16>), OnlyClusterByFolder<'m>>,
-    /// Nodes by a port that they open.
-    ports: HashMap<u16, OnlyClusterByFolder<'m>>,
-    /// The clusters of the nodes behind the ports of a project's host, as far as someone has asked.
-    published: HashMap<(DeploymentRef, u16), Option<ClusterRef>>,
+    /// For each node, the first stage of its cluster.
+    cluster_of: Table<NodeRef, Option<ClusterRef>>,
+    /// The CI pipelines whose nodes only exist for their own tests.
+    test_pipelines: &'m HashSet<FileId>,
+    /// A cache of the clusters by address. The key has a port of the host if the address alone is not enough.
+    by_host: HashMap<(String, Option<u16>), CandidatesByFolder<'m>>,
+    /// The clusters by the ports that their nodes listen on.
+    by_listener_port: HashMap<u16, CandidatesByFolder<'m>>,
+    /// A cache of the clusters by the ports that a project publishes.
+    by_published_port: HashMap<(DeploymentRef, u16), Option<ClusterRef>>,
 }
 
-impl<'m, 'p> ClustersByAddress<'m, 'p> {
+impl<'m> ClustersByAddress<'m> {
     pub(super) fn new(
         model: &'m Model,
-        cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
-        for_tests: &'p HashSet<FileId>,
-    ) -> ClustersByAddress<'m, 'p> {
-        let mut ports: HashMap<u16, OnlyClusterByFolder<'_>> = HashMap::default();
-        // Only clients in files look for nodes on their own host.
-        let asks = model.clients.iter().any(|c| c.process.is_none())
-            || model.topics.iter().any(|t| t.process.is_none())
-            || model.tools.iter().any(|t| t.process().is_none());
-        if asks {
-            for (node, cluster) in model.nodes.iter().zip(cluster_of) {
-                if for_tests.contains(&node.anchor.file) {
-                    continue;
-                }
-                let Some(cluster) = *cluster else { continue };
-                let Some((_, listeners)) = node.listeners() else { continue };
-                for port in listeners.iter().filter_map(|l| l.port()) {
-                    ports.entry(port).or_default().add(node, cluster);
-                }
-            }
-        }
-
-        ClustersByAddress {
+        cluster_of: &Table<NodeRef, Option<ClusterRef>>,
+        test_pipelines: &'m HashSet<FileId>,
+    ) -> Self {
+        let stages = &model.compose.stages;
+        let mut index = ClustersByAddress {
             model,
-            cluster_of,
-            for_tests,
-            addresses: HashMap::default(),
-            ports,
-            published: HashMap::default(),
+            cluster_of: cluster_of.iter().map(|cluster| Some(stages.first_cluster((*cluster)?))).collect(),
+            test_pipelines,
+            by_host: HashMap::default(),
+            by_listener_port: HashMap::default(),
+            by_published_port: HashMap::default(),
+        };
+        // Only clients outside containers look for nodes on their own host.
+        if has_clients_outside_containers(model) {
+            index.add_listener_ports();
+        }
+        index
+    }
+
+    fn add_listener_ports(&mut self) {
+        for (node, cluster) in self.model.nodes.iter().zip(&self.cluster_of) {
+            if self.test_pipelines.contains(&node.anchor.file) {
+                continue;
+            }
+            let Some(cluster) = *cluster else { continue };
+            let Some((_, listeners)) = node.listeners() else { continue };
+            for port in listeners.iter().filter_map(|listener| listener.port()) {
+                self.by_listener_port.entry(port).or_default().add(node, cluster);
+            }
         }
     }
 
-    /// The cluster that the nearest matches are in, if it is the same for all of them.
-    pub(super) fn named<'t>(
+    /// Returns the cluster with the nearest nodes that the `server_lists` name, or `None` if several clusters are equally near.
+    /// `from` is the client's container, if any.
+    pub(super) fn find<'t>(
         &mut self,
-        values: impl Iterator<Item = &'t Text>,
+        server_lists: impl Iterator<Item = &'t Text>,
         from: Option<ProcessRef>,
         folder: &str,
     ) -> Option<ClusterRef> {
-        // The number of folders to go up, and the cluster.
-        let mut best: Option<(usize, Option<ClusterRef>)> = None;
-        let mut mistaken = None;
-        for (host, port) in values.flat_map(group_nodes::servers) {
+        let mut nearest: Option<AddressMatch> = None;
+        let mut fallback = None;
+        for (host, port) in server_lists.flat_map(group_nodes::servers) {
             let Some(host) = host else { continue };
             let found = match self.model.resolve_from(from, &host) {
                 ResolvedHost::Node(node) => return self.cluster_of.get(node.at).copied().flatten(),
-                ResolvedHost::Outside(host) => self.outside(host.into_owned(), port, from, folder),
-                ResolvedHost::Own if from.is_none() => {
-                    let sight = port.and_then(|p| self.ports.get(&p));
-                    let inside = sight.and_then(|s| s.inside.get(folder)).map(|c| (0, *c));
-                    inside.or_else(|| Some((1, *sight?.below.get(folder)?)))
-                }
-                // A container that looks for a broker on itself means the one that has this port on the host.
+                ResolvedHost::Outside(host) => self.match_outside_host(host.into_owned(), port, from, folder),
+                ResolvedHost::Own if from.is_none() => self.match_listener_port(port, folder),
+                // A container that looks for a broker on `localhost` means the one that publishes this port.
                 ResolvedHost::Own => {
-                    mistaken = mistaken.or_else(|| self.published(from?.deployment, port?));
+                    fallback = fallback.or_else(|| self.cluster_publishing(from?.deployment, port?));
                     None
                 }
-                _ => None,
+                ResolvedHost::OtherService | ResolvedHost::Unknown => None,
             };
-            best = match (best, found) {
-                // Two different clusters are equally near.
-                (Some((up, c)), Some((other, d))) if up == other && c != d => Some((up, None)),
-                (Some(a), Some(b)) => Some(if b.0 < a.0 { b } else { a }),
-                (a, b) => a.or(b),
-            };
+            if let Some(found) = found {
+                nearest = Some(nearest.map_or(found, |nearest| nearest.nearer(found)));
+            }
         }
-        best.map_or(mistaken, |(_, c)| c)
+        nearest.map_or(fallback, |nearest| nearest.candidates.only())
     }
 
-    /// The cluster of the first node of a project that has this port on the host.
-    fn published(&mut self, deployment: DeploymentRef, port: u16) -> Option<ClusterRef> {
-        let (model, cluster_of) = (self.model, self.cluster_of);
-        *self.published.entry((deployment, port)).or_insert_with(|| {
-            let mut nodes = model.nodes_of(deployment);
-            cluster_of.get(nodes.find(|node| model.is_machine_port(node, port))?.at).copied().flatten()
+    /// Matches the nodes in or below `folder` that listen on `port`.
+    fn match_listener_port(&self, port: Option<u16>, folder: &str) -> Option<AddressMatch> {
+        let by_folder = self.by_listener_port.get(&port?)?;
+        if let Some(&candidates) = by_folder.inside.get(folder) {
+            return Some(AddressMatch { distance: 0, candidates });
+        }
+        Some(AddressMatch { distance: 1, candidates: *by_folder.below.get(folder)? })
+    }
+
+    /// Returns the cluster of the first node of a project that has this port on the host.
+    fn cluster_publishing(&mut self, deployment: DeploymentRef, port: u16) -> Option<ClusterRef> {
+        let (model, cluster_of) = (self.model, &self.cluster_of);
+        *self.by_published_port.entry((deployment, port)).or_insert_with(|| {
+            let node = model.nodes_of(deployment).find(|node| model.is_machine_port(node, port))?;
+            *cluster_of.get(node.at)?
         })
     }
 
-    fn outside(
+    /// Matches the nearest nodes that claim `host`, an address outside the client's project.
+    fn match_outside_host(
         &mut self,
         host: String,
         port: Option<u16>,
         from: Option<ProcessRef>,
         folder: &str,
-    ) -> Option<(usize, Option<ClusterRef>)> {
-        let anywhere = host.contains(['.', ':']);
-        // Only the name of a host leads out of the project, and only to a port of that host.
-        let port = match from {
-            Some(_) if !anywhere => Some(port?),
-            _ => None,
-        };
-        let (model, cluster_of) = (self.model, self.cluster_of);
-        let sight = self.addresses.entry((host, port)).or_insert_with_key(|(host, port)| {
-            let mut sight = OnlyClusterByFolder::default();
-            for n in model.claimed(host) {
-                let cluster = cluster_of.get(*n).copied().flatten();
-                if let Some((node, cluster)) = model.node(*n).zip(cluster)
+    ) -> Option<AddressMatch> {
+        // A name with a domain, or an IP address, means the same everywhere.
+        let is_global = host.contains(['.', ':']);
+        // From a container, a plain name only leads out of the project if it names a host, and then only to a port of that host.
+        let port = if from.is_some() && !is_global { Some(port?) } else { None };
+
+        let (model, cluster_of, test_pipelines) = (self.model, &self.cluster_of, self.test_pipelines);
+        let by_folder = self.by_host.entry((host, port)).or_insert_with_key(|(host, port)| {
+            let mut by_folder = CandidatesByFolder::default();
+            for at in model.claimed(host) {
+                if let Some(node) = model.node(*at)
+                    && let Some(&Some(cluster)) = cluster_of.get(*at)
                     && !model.is_in_workflow(node)
-                    && (anywhere || !self.for_tests.contains(&node.anchor.file))
-                    && port.is_none_or(|p| model.is_machine_port(node, p))
+                    && (is_global || !test_pipelines.contains(&node.anchor.file))
+                    && port.is_none_or(|port| model.is_machine_port(node, port))
                 {
-                    sight.add(node, cluster);
+                    by_folder.add(node, cluster);
                 }
             }
-            sight
+            by_folder
         });
-        if let Some(cluster) = sight.inside.get(folder) {
-            return Some((0, *cluster));
-        }
-        // A common name such as `kafka` only refers to a node if both belong to the same application.
-        let own = home(folder);
-        path::upwards(folder).enumerate().find_map(|(up, f)| {
-            let near = anywhere || path::is_below(f, own);
-            let found = if near { sight.below.get(f) } else { sight.at_home.get(f) };
-            found.map(|c| (up + 1, *c))
-        })
+        by_folder.nearest(folder, is_global)
     }
 }
 
-/// For each folder, the only cluster with nodes in it; `None` if there are several.
-#[derive(Default)]
-struct OnlyClusterByFolder<'m> {
-    inside: HashMap<&'m str, Option<ClusterRef>>,
-    below: HashMap<&'m str, Option<ClusterRef>>,
-    /// By the folder that the nodes' files belong to; see [`home`].
-    at_home: HashMap<&'m str, Option<ClusterRef>>,
+fn has_clients_outside_containers(model: &Model) -> bool {
+    model.clients.iter().any(|client| client.process.is_none())
+        || model.topics.iter().any(|topic| topic.process.is_none())
+        || model.tools.iter().any(|tool| tool.process().is_none())
 }
 
-impl<'m> OnlyClusterByFolder<'m> {
+/// The clusters that an address may refer to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Candidates {
+    One(ClusterRef),
+    Several,
+}
+
+impl Candidates {
+    fn merge(self, other: Self) -> Self {
+        if self == other { self } else { Candidates::Several }
+    }
+
+    fn only(self) -> Option<ClusterRef> {
+        match self {
+            Candidates::One(cluster) => Some(cluster),
+            Candidates::Several => None,
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+struct AddressMatch {
+    /// 0 for nodes in the client's folder, 1 for nodes below it, and one more for each parent folder searched.
+    distance: usize,
+    candidates: Candidates,
+}
+
+impl AddressMatch {
+    /// Returns the nearer of two matches, or merges them if they are equally near.
+    fn nearer(self, other: Self) -> Self {
+        match self.distance.cmp(&other.distance) {
+            Ordering::Less => self,
+            Ordering::Greater => other,
+            Ordering::Equal => Self { candidates: self.candidates.merge(other.candidates), ..self },
+        }
+    }
+}
+
+/// The clusters of the nodes that have one address or port, by folder.
+#[derive(Default)]
+struct CandidatesByFolder<'m> {
+    /// By the folder of each node.
+    inside: HashMap<&'m str, Candidates>,
+    /// By the folder of each node, and by all folders above it.
+    below: HashMap<&'m str, Candidates>,
+    /// By the folder of each node's application; see [`by_name::home`].
+    by_application: HashMap<&'m str, Candidates>,
+}
+
+impl<'m> CandidatesByFolder<'m> {
     fn add(&mut self, node: &'m Node, cluster: ClusterRef) {
-        let note = |map: &mut HashMap<&'m str, Option<ClusterRef>>, folder: &'m str| {
-            let known = map.entry(folder).or_insert(Some(cluster));
-            *known = known.filter(|c| *c == cluster);
+        let new = Candidates::One(cluster);
+        let add_to = |map: &mut HashMap<&'m str, Candidates>, folder: &'m str| {
+            let known = map.entry(folder).or_insert(new);
+            *known = known.merge(new);
         };
-        note(&mut self.inside, &node.folder);
-        path::upwards(&node.folder).for_each(|folder| note(&mut self.below, folder));
-        note(&mut self.at_home, home(&node.folder));
+        add_to(&mut self.inside, &node.folder);
+        for folder in path::upwards(&node.folder) {
+            add_to(&mut self.below, folder);
+        }
+        add_to(&mut self.by_application, by_name::home(&node.folder));
+    }
+
+    /// Returns the match nearest to a client in `folder`. `is_global` says that the address means the same everywhere.
+    fn nearest(&self, folder: &str, is_global: bool) -> Option<AddressMatch> {
+        if let Some(&candidates) = self.inside.get(folder) {
+            return Some(AddressMatch { distance: 0, candidates });
+        }
+        let application = by_name::home(folder);
+        for (levels_up, above) in path::upwards(folder).enumerate() {
+            // A common name such as `kafka` only refers to a node if both belong to the same application.
+            let searches_subfolders = is_global || path::is_below(above, application);
+            let index = if searches_subfolders { &self.below } else { &self.by_application };
+            if let Some(&candidates) = index.get(above) {
+                return Some(AddressMatch { distance: levels_up + 1, candidates });
+            }
+        }
+        None
     }
 }

@@ -13,7 +13,7 @@ pub(super) struct ClustersByFolder<'m> {
     by_project: HashMap<DeploymentRef, Vec<ClusterRef>>,
 }
 
-/// The contents of a folder and those below it.
+/// The nodes in a folder and its subfolders, and their clusters.
 #[derive(Default)]
 pub(super) struct NodesBelowFolder<'m> {
     pub(super) brokers: Vec<&'m Node>,
@@ -26,66 +26,62 @@ impl<'m> ClustersByFolder<'m> {
         model: &'m Model,
         clusters: &Clusters,
         cluster_of: &'m Table<NodeRef, Option<ClusterRef>>,
-        for_tests: &HashSet<FileId>,
+        test_pipelines: &HashSet<FileId>,
     ) -> ClustersByFolder<'m> {
-        let mut near = ClustersByFolder {
+        let mut index = ClustersByFolder {
             model,
             cluster_of,
             by_folder: HashMap::default(),
             by_project: HashMap::default(),
         };
-        // Clusters are added one after the other, so only the last one can already be there.
-        let add = |list: &mut Vec<ClusterRef>, c: ClusterRef| {
-            if list.last() != Some(&c) {
-                list.push(c);
-            }
-        };
-        for (c, cluster) in clusters.entries() {
-            for node in cluster.nodes.iter().filter_map(|n| model.node(*n)) {
-                if let Some(at) = node.process {
-                    add(near.by_project.entry(at.deployment).or_default(), c);
+        for (at, cluster) in clusters.entries() {
+            let is_first_stage = model.compose.stages.first_cluster(at) == at;
+            for node in cluster.nodes.iter().filter_map(|member| model.node(*member)) {
+                if let Some(process) = node.process {
+                    push_unless_last(index.by_project.entry(process.deployment).or_default(), at);
                 }
-                // The tests of a repository say nothing about the application.
-                if model.is_in_workflow(node) || for_tests.contains(&node.anchor.file) {
-                    continue;
-                }
-
-                for folder in
-                    path::upwards(&node.folder).filter(|_| model.compose.stages.first_cluster(c) == c)
-                {
-                    let around = near.by_folder.entry(folder).or_default();
-                    add(&mut around.clusters, c);
-                    around.nodes.push(node.at);
-                    if node.is_broker() {
-                        around.brokers.push(node);
-                    }
+                // A broker that CI starts for tests says nothing about the application.
+                let is_for_tests = model.is_in_workflow(node) || test_pipelines.contains(&node.anchor.file);
+                if is_first_stage && !is_for_tests {
+                    index.add_to_folders(node, at);
                 }
             }
         }
-        near
+        index
     }
 
-    /// The contents of the nearest folder with clusters, going up.
+    fn add_to_folders(&mut self, node: &'m Node, cluster: ClusterRef) {
+        for folder in path::upwards(&node.folder) {
+            let below = self.by_folder.entry(folder).or_default();
+            push_unless_last(&mut below.clusters, cluster);
+            below.nodes.push(node.at);
+            if node.is_broker() {
+                below.brokers.push(node);
+            }
+        }
+    }
+
+    /// Returns the nodes below the nearest folder that has any, going up from `folder`.
     pub(super) fn around(&self, folder: &str) -> Option<&NodesBelowFolder<'m>> {
-        path::upwards(folder).find_map(|f| self.by_folder.get(f))
+        path::upwards(folder).find_map(|above| self.by_folder.get(above))
     }
 
-    /// A client's file or a script in another folder may be for the only cluster of its setup, if its servers lead there.
-    pub(super) fn meant<'t>(
+    /// Returns the cluster around `folder` that the `servers` lead to. This finds the cluster of a file or script in another folder.
+    pub(super) fn reached_by<'t>(
         &self,
         folder: &str,
         from: Option<ProcessRef>,
         servers: impl Iterator<Item = &'t Text>,
     ) -> Option<ClusterRef> {
         let around = self.around(folder)?;
-        match one(&around.clusters) {
-            Some(only) => means(self.model, &around.brokers, from, servers).then_some(only),
+        match single_cluster(&around.clusters) {
+            Some(only) => any_leads_to_brokers(self.model, &around.brokers, from, servers).then_some(only),
             None if from.is_none() => self.on_this_machine(&around.nodes, servers),
             None => None,
         }
     }
 
-    /// A program on the host means the only cluster that has its port on `localhost`. Pods have no ports there.
+    /// Returns the cluster of the only node that has the port of the first server on `localhost`. Pods have no ports there.
     fn on_this_machine<'t>(
         &self,
         nodes: &[NodeRef],
@@ -101,7 +97,7 @@ impl<'m> ClustersByFolder<'m> {
             !self.model.is_pod(node) && !matches!(self.model.through(node, port), HostPortTarget::No)
         };
         let mut found = Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
-        // Servers elsewhere have the same port.
+        // Nodes on other machines may have the same port, so they are dropped if a node advertises `localhost`.
         if found.iter().any(|node| advertises_localhost(node, port)) {
             found.retain(|node| advertises_localhost(node, port) || !has_own_machine(node));
         }
@@ -113,21 +109,30 @@ impl<'m> ClustersByFolder<'m> {
         self.cluster_of.get(only.at).copied().flatten()
     }
 
-    /// The only cluster in the client's project, otherwise in its folder. For a client in a file, and for a container that a script
-    /// starts, the whole application counts.
-    pub(super) fn only(&self, folder: &str, at: Option<ProcessRef>) -> Option<ClusterRef> {
-        if let Some(around) = at.and_then(|at| self.by_project.get(&at.deployment)) {
-            return one(around);
+    /// Returns the only cluster in the project of the container `from`, otherwise in `folder`. For a client in a file, a pod, and a
+    /// container that a script starts, the search extends to the whole application.
+    pub(super) fn only_cluster(&self, folder: &str, from: Option<ProcessRef>) -> Option<ClusterRef> {
+        if let Some(in_project) = from.and_then(|at| self.by_project.get(&at.deployment)) {
+            return single_cluster(in_project);
         }
-        let deployment = at.and_then(|at| self.model.deployment_of(at));
-        let home = if deployment.is_some_and(|p| !p.platform.starts_one_by_one() && !p.is_kubernetes()) {
-            folder
-        } else {
-            home(folder)
-        };
-        let mut up = path::upwards(folder).take_while(|f| f.len() >= home.len());
-        one(&up.find_map(|f| self.by_folder.get(f))?.clusters)
+        let top = if is_in_closed_project(self.model, from) { folder } else { home(folder) };
+        let mut folders = path::upwards(folder).take_while(|above| above.len() >= top.len());
+        single_cluster(&folders.find_map(|above| self.by_folder.get(above))?.clusters)
     }
+}
+
+/// Adds `item` to a list whose items arrive in order, so that only the last one can be a duplicate.
+pub(super) fn push_unless_last<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if list.last() != Some(&item) {
+        list.push(item);
+    }
+}
+
+/// Returns `true` for a container that is started together with its project, as in Compose, and is not a pod.
+fn is_in_closed_project(model: &Model, process: Option<ProcessRef>) -> bool {
+    let deployment = process.and_then(|at| model.deployment_of(at));
+    deployment
+        .is_some_and(|deployment| !deployment.platform.starts_one_by_one() && !deployment.is_kubernetes())
 }
 
 pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
@@ -135,7 +140,7 @@ pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
     advertised.any(|one| one.port() == Some(port) && one.host().is_some_and(address::is_loopback))
 }
 
-/// Do its files put it on some host, and not just in a container with a name?
+/// Returns `true` if the node's files place it on a particular host, and not just in a container with a name.
 pub(crate) fn has_own_machine(node: &Node) -> bool {
     let is_of_machine = |host: &str| node.process.is_none() || !address::is_plain(host);
     let has_remote_voters = node
@@ -146,52 +151,63 @@ pub(crate) fn has_own_machine(node: &Node) -> bool {
     node.host.is_some() || has_remote_voters || node.machine_address().is_some_and(is_of_machine)
 }
 
-pub(super) fn one(clusters: &[ClusterRef]) -> Option<ClusterRef> {
+pub(super) fn single_cluster(clusters: &[ClusterRef]) -> Option<ClusterRef> {
     match clusters {
         [only] => Some(*only),
         _ => None,
     }
 }
 
-/// Do a client's servers lead to one of these brokers: by a name that it claims, or by `localhost` or an IP address that no node has, with
-/// a port that the only broker publishes? For `localhost` outside containers, any broker may publish it.
-/// A container that a script starts may also look for a broker on itself. Many clusters have a
-/// container called `kafka`, so from another project the port has to fit, too.
-fn means<'t>(
+/// Returns `true` if one of the `servers` of a client leads to one of the `brokers`. `from` is the client's container, if any.
+fn any_leads_to_brokers<'t>(
     model: &Model,
     brokers: &[&Node],
-    process: Option<ProcessRef>,
+    from: Option<ProcessRef>,
     servers: impl Iterator<Item = &'t Text>,
 ) -> bool {
-    let opens = |node: &Node, port: u16| {
-        process.is_none()
-            || node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
-    };
-    let deployment = process.and_then(|at| model.deployment_of(at));
-    let is_free = deployment
-        .is_none_or(|deployment| deployment.platform.starts_one_by_one() || deployment.is_kubernetes());
-    let mut servers = servers.flat_map(group_nodes::servers);
-    servers.any(|(host, port)| {
+    servers.flat_map(group_nodes::servers).any(|(host, port)| {
         let (Some(host), Some(port)) = (host, port) else { return false };
-        let claimed = model.claimed(&host);
-        let is_machine = address::is_loopback(&host) || claimed.is_empty() && address::is_ip(&host);
-        match brokers {
-            [only] if model.is_pod(only) && address::is_loopback(&host) => {
-                process.is_some() && opens(only, port)
-            }
-            [only] if is_machine => is_free && model.is_machine_port(only, port),
-            _ if process.is_none() && address::is_loopback(&host) => {
-                brokers.iter().any(|node| matches!(model.through(node, port), HostPortTarget::To(..)))
-            }
-            _ if process.is_none() && brokers.iter().any(|node| is_behind_service(model, node, &host)) => {
-                true
-            }
-            _ => brokers.iter().any(|n| claimed.binary_search(&n.at).is_ok() && opens(n, port)),
-        }
+        leads_to_brokers(model, brokers, from, &host, port)
     })
 }
 
-/// Is this the name of a Service that leads to the node's pod?
+fn leads_to_brokers(
+    model: &Model,
+    brokers: &[&Node],
+    from: Option<ProcessRef>,
+    host: &str,
+    port: u16,
+) -> bool {
+    let claimed = model.claimed(host);
+    let is_loopback = address::is_loopback(host);
+    if let [only] = brokers {
+        if is_loopback && model.is_pod(only) {
+            return from.is_some() && has_broker_listener(only, port);
+        }
+        // `localhost`, or an IP address that no node has, may be the machine on which the only broker publishes its port.
+        if is_loopback || (claimed.is_empty() && address::is_ip(host)) {
+            return !is_in_closed_project(model, from) && model.is_machine_port(only, port);
+        }
+    }
+    if from.is_none() {
+        if is_loopback {
+            return brokers.iter().any(|node| matches!(model.through(node, port), HostPortTarget::To(..)));
+        }
+        if brokers.iter().any(|node| is_behind_service(model, node, host)) {
+            return true;
+        }
+    }
+    // Many clusters have a container called `kafka`, so from another project the port has to fit, too.
+    brokers.iter().any(|node| {
+        claimed.binary_search(&node.at).is_ok() && (from.is_none() || has_broker_listener(node, port))
+    })
+}
+
+fn has_broker_listener(node: &Node, port: u16) -> bool {
+    node.broker_listeners().unwrap_or_default().iter().any(|listener| listener.port() == Some(port))
+}
+
+/// Returns `true` if `host` is the name of a Service that leads to the node's pod.
 pub(crate) fn is_behind_service(model: &Model, node: &Node, host: &str) -> bool {
     if host.contains('.') && !host.contains(".svc") {
         return false;

@@ -1,7 +1,7 @@
 //! The cluster that `--one-cluster` or `[[cluster]]` gives to the file of a client or a topic.
 //!
-//! `--one-cluster` takes all but the clients of a hosted service. A `[[cluster]]` takes those in its `paths`, unless their address
-//! names another cluster.
+//! `--one-cluster` applies to all clients except those of a hosted service. A `[[cluster]]` applies to the clients in its `paths`,
+//! unless their address names another cluster.
 
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters};
@@ -10,7 +10,7 @@ pub(crate) struct DeclaredClusters<'r> {
     sources: &'r Sources,
     /// The cluster of `--one-cluster`.
     only: Option<ClusterRef>,
-    /// Each path of a `[[cluster]]`. One without nodes stands for a cluster that is not in these files.
+    /// Each path of a `[[cluster]]`, with its cluster. The cluster is `None` if none of its nodes are in the files.
     paths: Vec<(&'r str, Option<ClusterRef>)>,
 }
 
@@ -38,6 +38,7 @@ impl<'r> DeclaredClusters<'r> {
         DeclaredClusters { sources, only: None, paths }
     }
 
+    /// Returns `true` if the user has declared a cluster for `file`, even one without nodes in the files.
     pub(crate) fn covers(&self, file: FileId) -> bool {
         self.only.is_some() || self.longest_path(file).is_some()
     }

@@ -1,8 +1,8 @@
 //! Which node or cluster a `kafka-storage format` in a script is for.
 
-use super::by_folder::{ClustersByFolder, NodesBelowFolder};
+use super::by_folder::{ClustersByFolder, NodesBelowFolder, push_unless_last};
 use crate::shared::prelude::*;
-use crate::shared::shell::command_kinds::LocatedScript;
+use crate::shared::shell::command_kinds::{self, LocatedScript};
 use kraftlint_knowledge::script::FormatCall;
 use kraftlint_model::{ClusterRef, Clusters, Table};
 
@@ -11,7 +11,33 @@ pub(super) enum FormatTarget {
     Node(NodeRef),
     Cluster(ClusterRef),
     /// This cluster or another one, so only mistakes in the command itself are reported.
-    Some(ClusterRef),
+    AmbiguousCluster(ClusterRef),
+}
+
+impl FormatTarget {
+    /// Adds the command to this node or cluster, with its cluster id unless the target is ambiguous.
+    pub(super) fn record(self, format: &FormatCall, model: &mut Model, clusters: &mut Clusters) {
+        let id = command_kinds::cluster_id(format);
+        match self {
+            FormatTarget::Node(at) => {
+                let Some(node) = model.nodes.get_mut(at) else { return };
+                // A node that mounts the script has the command already.
+                if node.formats.iter().all(|own| own.span != format.span) {
+                    node.cluster_ids.extend(id);
+                    node.formats.push(format.clone());
+                }
+            }
+            FormatTarget::Cluster(at) => {
+                let Some(cluster) = clusters.get_mut(at) else { return };
+                cluster.ids.extend(id);
+                cluster.formats.push(format.clone());
+            }
+            FormatTarget::AmbiguousCluster(at) => {
+                let Some(cluster) = clusters.get_mut(at) else { return };
+                cluster.formats.push(format.clone());
+            }
+        }
+    }
 }
 
 /// Finds the targets of format commands.
@@ -24,7 +50,7 @@ pub(super) struct FormatTargetFinder<'m, 'p> {
     files: HashMap<&'m str, Vec<NodeRef>>,
     /// Nodes by the end of their files' paths that distinguishes one host from another.
     tails: HashMap<&'m str, Vec<NodeRef>>,
-    /// Nodes by the folders that contain them, in lower case.
+    /// Nodes by the name of each folder in their path, in lower case.
     folders: HashMap<String, Vec<NodeRef>>,
     /// The mounts of `docker run`, by container name.
     volumes: HashMap<&'p str, Vec<&'p Text>>,
@@ -39,7 +65,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
         cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
         near: &'p ClustersByFolder<'m>,
     ) -> FormatTargetFinder<'m, 'p> {
-        let mut formats = FormatTargetFinder {
+        let mut finder = FormatTargetFinder {
             model,
             clusters,
             cluster_of,
@@ -49,128 +75,144 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
             folders: HashMap::default(),
             volumes: HashMap::default(),
         };
-        if scripts.iter().all(|s| s.script.formats.is_empty()) {
-            return formats;
+        if scripts.iter().all(|file| file.script.formats.is_empty()) {
+            return finder;
         }
-        for run in scripts.iter().flat_map(|f| &f.script.docker_runs) {
+        for run in scripts.iter().flat_map(|file| &file.script.docker_runs) {
             if let Some(name) = &run.name {
-                formats.volumes.entry(name.as_str()).or_default().extend(&run.volumes);
+                finder.volumes.entry(name.as_str()).or_default().extend(&run.volumes);
             }
         }
-        let add = |list: &mut Vec<NodeRef>, n: NodeRef| {
-            if list.last() != Some(&n) {
-                list.push(n);
-            }
-        };
         for node in &model.nodes {
-            for file in node.files.iter().map(|f| sources.name(*f)) {
-                if node.process.is_none() {
-                    add(formats.files.entry(file).or_default(), node.at);
-                }
-                if let Some(tail) = telling_tail(file) {
-                    add(formats.tails.entry(tail).or_default(), node.at);
-                }
-            }
-            for part in node.folder.to_lowercase().split('/') {
-                add(formats.folders.entry(part.to_owned()).or_default(), node.at);
-            }
+            finder.add_node(node, sources);
         }
-        formats
+        finder
     }
 
-    pub(super) fn all<'s>(&self, scripts: &'s [LocatedScript]) -> Vec<(FormatTarget, &'s FormatCall)> {
-        let mut out = Vec::new();
+    fn add_node(&mut self, node: &Node, sources: &'m Sources) {
+        for file in node.files.iter().map(|file| sources.name(*file)) {
+            if node.process.is_none() {
+                push_unless_last(self.files.entry(file).or_default(), node.at);
+            }
+            if let Some(tail) = distinctive_tail(file) {
+                push_unless_last(self.tails.entry(tail).or_default(), node.at);
+            }
+        }
+        for name in node.folder.to_lowercase().split('/') {
+            push_unless_last(self.folders.entry(name.to_owned()).or_default(), node.at);
+        }
+    }
+
+    /// Returns each format command of the `scripts`, once for each of its targets.
+    pub(super) fn find_all<'s>(&self, scripts: &'s [LocatedScript]) -> Vec<(FormatTarget, &'s FormatCall)> {
+        let mut found = Vec::new();
         for file in scripts {
             for format in &file.script.formats {
                 let Some(around) = self.near.around(&file.folder) else { continue };
-                out.extend(self.one(&file.folder, format, around).into_iter().map(|t| (t, format)));
+                found.extend(
+                    self.find(&file.folder, format, around).into_iter().map(|target| (target, format)),
+                );
             }
         }
-        out
+        found
     }
 
-    /// Those of `nodes` that are in the surrounding folders.
-    fn within(&self, nodes: Option<&Vec<NodeRef>>, around: &NodesBelowFolder) -> Vec<NodeRef> {
-        let Some(nodes) = nodes else { return Vec::new() };
-        let cluster = |n: &NodeRef| self.cluster_of.get(*n).copied().flatten();
-        let is_around = |n: &NodeRef| cluster(n).is_some_and(|c| around.clusters.binary_search(&c).is_ok());
-        // Members of the surrounding clusters may be anywhere, but most of them are in `around.nodes`.
-        if nodes.len() > around.nodes.len() * 8 {
-            let members = around.clusters.iter().filter_map(|c| self.clusters.get(*c));
-            let members = members.flat_map(|c| c.nodes.iter().copied());
-            return members.filter(|n| nodes.binary_search(n).is_ok()).collect();
+    /// Returns the node that a command in `folder` is for or, failing that, its clusters.
+    fn find(&self, folder: &str, format: &FormatCall, around: &NodesBelowFolder) -> Vec<FormatTarget> {
+        let is_local = format.host.is_none();
+        if is_local && let Some(node) = self.node_at_relative_path(folder, format, around) {
+            return vec![FormatTarget::Node(node)];
         }
-        nodes.iter().copied().filter(is_around).collect()
-    }
-
-    /// The node that the command names, otherwise every cluster around the script.
-    fn one(&self, folder: &str, format: &FormatCall, around: &NodesBelowFolder) -> Vec<FormatTarget> {
-        let container = format.host.as_ref().map(|h| h.as_str());
-        let volumes = container.and_then(|c| self.volumes.get(c)).map_or(&[][..], Vec::as_slice);
-        // The path of the file, relative to the script.
-        if container.is_none()
-            && let Some(config) = &format.config
-        {
-            let written = path::join(folder, config.as_str());
-            if let Some(only) = self.within(self.files.get(written.as_str()), around).first() {
-                return vec![FormatTarget::Node(*only)];
-            }
-        }
-
-        let named = match container {
-            Some(host) if volumes.is_empty() => {
-                let host = host.rsplit('@').next().unwrap_or(host).to_lowercase();
-                self.within(self.folders.get(&host), around)
-            }
-            _ => {
-                let config = format.config.as_ref().map(|c| outside(c.as_str(), volumes));
-                let tail = config.as_deref().and_then(telling_tail);
-                self.within(tail.and_then(|t| self.tails.get(t)), around)
-            }
-        };
+        let named = self.named_nodes(format, around);
         if let [only] = named.as_slice() {
             return vec![FormatTarget::Node(*only)];
         }
-
-        // A script next to the files of one host is for that host; at the top level, only if there are no other
-        // nodes.
-        let beside = self.near.by_folder.get(folder).map_or(&[][..], |a| &a.nodes);
-        let is_alone = |n: &NodeRef| {
-            let [only] = around.clusters.as_slice() else { return false };
-            self.clusters.get(*only).is_some_and(|cluster| cluster.nodes.len() == 1)
-                && self.model.nodes.get(*n).is_some_and(|n| n.process.is_none())
-        };
-        if container.is_none()
-            && let [only] = beside
-            && (!folder.is_empty() || is_alone(only))
+        if is_local
+            && let Some(node) =
+                self.only_node_below(folder, around).or_else(|| self.node_in_disk_copy(folder, format))
         {
-            return vec![FormatTarget::Node(*only)];
+            return vec![FormatTarget::Node(node)];
         }
 
-        // The folder of a host may be a copy of its disk, with the unit in `etc/systemd` and the settings in `etc/kafka`.
-        if container.is_none()
-            && let Some(config) = format.config.as_ref().and_then(|config| config.known()?.strip_prefix('/'))
-            && let Some(nodes) =
-                path::upwards(folder).find_map(|top| self.files.get(path::child(top, config).as_str()))
-            && let [only] = nodes.as_slice()
-        {
-            return vec![FormatTarget::Node(*only)];
+        let mut clusters = Vec::from_iter(named.iter().filter_map(|node| *self.cluster_of.get(*node)?));
+        clusters.dedup();
+        if !clusters.is_empty() {
+            return clusters.into_iter().map(FormatTarget::Cluster).collect();
         }
-
-        let mut targets: Vec<ClusterRef> =
-            named.iter().filter_map(|n| self.cluster_of.get(*n).copied().flatten()).collect();
-        targets.dedup();
         match around.clusters.as_slice() {
-            [first, _, ..] if targets.is_empty() => return vec![FormatTarget::Some(*first)],
-            all if targets.is_empty() => targets.extend(all),
-            _ => {}
+            [] => Vec::new(),
+            [only] => vec![FormatTarget::Cluster(*only)],
+            [first, ..] => vec![FormatTarget::AmbiguousCluster(*first)],
         }
-        targets.into_iter().map(FormatTarget::Cluster).collect()
+    }
+
+    /// Returns the node whose file the command names, relative to the `folder` of the script.
+    fn node_at_relative_path(
+        &self,
+        folder: &str,
+        format: &FormatCall,
+        around: &NodesBelowFolder,
+    ) -> Option<NodeRef> {
+        let file = path::join(folder, format.config.as_ref()?.as_str());
+        self.in_clusters_around(self.files.get(file.as_str()), around).first().copied()
+    }
+
+    /// Returns the nodes in a folder named after the command's host, or else those whose path ends like the command's file.
+    fn named_nodes(&self, format: &FormatCall, around: &NodesBelowFolder) -> Vec<NodeRef> {
+        let host = format.host.as_ref().map(|host| host.as_str());
+        let volumes = host.and_then(|host| self.volumes.get(host)).map_or(&[][..], Vec::as_slice);
+        if let Some(host) = host
+            && volumes.is_empty()
+        {
+            let without_user = host.rsplit('@').next().unwrap_or(host).to_lowercase();
+            return self.in_clusters_around(self.folders.get(&without_user), around);
+        }
+        let config = format.config.as_ref().map(|config| path_on_host(config.as_str(), volumes));
+        let tail = config.as_deref().and_then(distinctive_tail);
+        self.in_clusters_around(tail.and_then(|tail| self.tails.get(tail)), around)
+    }
+
+    /// Returns the only node in or below `folder`, because a script next to the files of one host is for that host.
+    /// At the top level, the node must also be a whole cluster and run outside a container.
+    fn only_node_below(&self, folder: &str, around: &NodesBelowFolder) -> Option<NodeRef> {
+        let [node] = *self.near.by_folder.get(folder)?.nodes.as_slice() else { return None };
+        if !folder.is_empty() {
+            return Some(node);
+        }
+        let [cluster] = *around.clusters.as_slice() else { return None };
+        let is_alone = self.clusters.get(cluster)?.nodes.len() == 1;
+        (is_alone && self.model.nodes.get(node)?.process.is_none()).then_some(node)
+    }
+
+    /// Returns the node whose file has the command's absolute path below `folder` or one of its parents. The folder of a host
+    /// may be a copy of its disk, with the unit in `etc/systemd` and the settings in `etc/kafka`.
+    fn node_in_disk_copy(&self, folder: &str, format: &FormatCall) -> Option<NodeRef> {
+        let config = format.config.as_ref()?.known()?.strip_prefix('/')?;
+        let nodes =
+            path::upwards(folder).find_map(|top| self.files.get(path::child(top, config).as_str()))?;
+        let [only] = nodes.as_slice() else { return None };
+        Some(*only)
+    }
+
+    /// Returns the `nodes` that belong to one of the clusters `around` the script.
+    fn in_clusters_around(&self, nodes: Option<&Vec<NodeRef>>, around: &NodesBelowFolder) -> Vec<NodeRef> {
+        let Some(nodes) = nodes else { return Vec::new() };
+        // Walk the shorter list. `around.nodes` only estimates the size of the clusters, whose members may also be in other folders.
+        if nodes.len() > around.nodes.len() * 8 {
+            let clusters = around.clusters.iter().filter_map(|at| self.clusters.get(*at));
+            let members = clusters.flat_map(|cluster| cluster.nodes.iter().copied());
+            return members.filter(|node| nodes.binary_search(node).is_ok()).collect();
+        }
+        let is_around = |node: &NodeRef| {
+            let cluster = self.cluster_of.get(*node).copied().flatten();
+            cluster.is_some_and(|cluster| around.clusters.binary_search(&cluster).is_ok())
+        };
+        nodes.iter().copied().filter(is_around).collect()
     }
 }
 
-/// A path in a container, converted to the path on the host that is mounted there.
-fn outside(config: &str, volumes: &[&Text]) -> String {
+/// Converts a path in a container to the path on the host that is mounted there. A path outside the `volumes` is returned unchanged.
+fn path_on_host(config: &str, volumes: &[&Text]) -> String {
     for volume in volumes {
         let mut parts = volume.as_str().split(':');
         if let (Some(source), Some(target)) = (parts.next(), parts.next()) {
@@ -183,8 +225,8 @@ fn outside(config: &str, volumes: &[&Text]) -> String {
     config.to_owned()
 }
 
-/// The end of a file's path, starting with the last folder that does not have a generic name.
-fn telling_tail(file: &str) -> Option<&str> {
+/// Returns the end of a file's path, starting with the last folder that does not have a generic name.
+fn distinctive_tail(file: &str) -> Option<&str> {
     let mut end = file.rfind('/')?;
     loop {
         let start = file.get(..end)?.rfind('/').map_or(0, |i| i + 1);
@@ -193,5 +235,16 @@ fn telling_tail(file: &str) -> Option<&str> {
             return file.get(start..);
         }
         end = start.checked_sub(1)?;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::distinctive_tail;
+
+    #[test]
+    fn tail_starts_at_last_folder_without_generic_name() {
+        assert_eq!(distinctive_tail("hosts/oak/config/kraft/server"), Some("oak/config/kraft/server"));
+        assert_eq!(distinctive_tail("/etc/kafka/server"), None);
     }
 }

@@ -1,12 +1,13 @@
-//! The cluster of a client that an operator runs. Only the name of a Service counts: MirrorMaker is usually
-//! beside one cluster, and connects to another one.
+//! Finds the cluster of a client that an operator runs. Only the name of a Service decides, because MirrorMaker is usually
+//! defined next to one cluster and connects to another.
 
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Table};
 
-/// Does an operator run it, with an address? A metrics reporter is a part of its broker.
-pub(super) fn is_one(model: &Model, client: &Client) -> bool {
+/// Returns `true` if an operator runs the client and it has bootstrap servers. A metrics reporter is part of its broker, so its
+/// servers are ignored.
+pub(super) fn is_operated_client(model: &Model, client: &Client) -> bool {
     client.process.and_then(|at| model.process(at)).is_some_and(|process| process.is_operated)
         && client.bootstrap.iter().any(|(key, _)| !key.as_str().contains("reporter"))
 }
@@ -22,21 +23,24 @@ impl<'m> BrokersByName<'m> {
         let mut brokers: HashMap<&str, Vec<&Node>> = HashMap::default();
         for node in model.nodes.iter().filter(|node| model.is_pod(node)) {
             let names: HashSet<&str> = aliases(model, node).map(first_label).collect();
-            names.into_iter().for_each(|name| brokers.entry(name).or_default().push(node));
+            for name in names {
+                brokers.entry(name).or_default().push(node);
+            }
         }
         BrokersByName { model, brokers }
     }
 
-    /// The nearest cluster with the first server of the client, unless two are equally near.
+    /// Returns the nearest cluster that has the client's first server, unless two are equally near.
     pub(super) fn cluster(
         &self,
         client: &Client,
-        of_node: &Table<NodeRef, Option<ClusterRef>>,
+        cluster_of: &Table<NodeRef, Option<ClusterRef>>,
     ) -> Option<ClusterRef> {
         let (_, servers) = client.bootstrap.first()?;
         let host = group_nodes::servers(servers).into_iter().find_map(|(host, _)| host)?;
         let own = self.model.deployment_of(client.process)?;
 
+        // A node in the client's deployment is nearest. Otherwise, the longer common folder wins.
         let nearness = |node: &Node| {
             let deployment = self.model.deployment_of(node.process)?;
             let shared = path::common(&node.folder, &client.folder).len();
@@ -45,12 +49,13 @@ impl<'m> BrokersByName<'m> {
         };
         let nodes = self.brokers.get(first_label(&host))?.iter().copied();
         let best = nodes.clone().filter_map(nearness).max()?;
-        let mut clusters = nodes.filter(|node| nearness(node) == Some(best)).map(|node| of_node.get(node.at));
+        let mut clusters =
+            nodes.filter(|node| nearness(node) == Some(best)).map(|node| cluster_of.get(node.at));
         let first = clusters.next()??;
         if clusters.all(|other| other == Some(first)) { *first } else { None }
     }
 
-    /// A resource without a namespace may be applied to any.
+    /// Returns `true` if `host` may refer to `node`. A resource without a namespace may be applied to any namespace.
     fn may_be_at(&self, node: &Node, host: &str) -> bool {
         let is_anywhere = node.member.as_ref().is_some_and(|member| member.object.namespace.is_none());
         let is_service = matches!(host.split('.').nth(2), None | Some("svc"));

@@ -1,36 +1,32 @@
-//! The stages of one base have the same addresses, so the search for a cluster only sees the first. This finds the ones that are meant.
+//! Chooses among the stages of a cluster. All stages of one base have the same addresses, so the search for a cluster only finds the first.
 //!
 //! A container is only compared with the brokers that it is started with. A client's file is for the stage in its path, or else for all.
 
-use super::group_nodes;
+use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters};
 use kraftlint_reading::compose::stage_in;
 
-/// Records the clusters of the stages.
+/// Records, for each cluster of a stage, its project and the cluster of the first stage that defines one of the same nodes.
 pub(super) fn record(model: &mut Model, clusters: &Clusters) {
-    let (mut by_node, mut firsts, mut projects) =
-        (HashMap::default(), HashMap::default(), HashMap::default());
+    let mut first_by_anchor = HashMap::default();
+    let mut first_clusters = HashMap::default();
+    let mut projects = HashMap::default();
     for (at, cluster) in clusters.entries() {
-        let nodes = || {
-            cluster
-                .nodes
-                .iter()
-                .filter_map(|at| model.node(*at))
-                .filter(|node| model.stage_of(node.process).is_some())
-        };
-        let first = nodes().find_map(|node| by_node.get(&node.anchor).copied()).unwrap_or(at);
-        for node in nodes() {
-            by_node.insert(node.anchor, first);
-            firsts.insert(at, first);
+        let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
+        let mut staged = nodes.filter(|node| model.stage_of(node.process).is_some());
+        let first = staged.clone().find_map(|node| first_by_anchor.get(&node.anchor).copied()).unwrap_or(at);
+        for node in staged.clone() {
+            first_by_anchor.insert(node.anchor, first);
+            first_clusters.insert(at, first);
         }
-        projects.extend(nodes().find_map(|node| Some((at, node.process?.deployment))));
+        projects.extend(staged.find_map(|node| Some((at, node.process?.deployment))));
     }
-    let stages = &mut model.compose.stages;
-    (stages.first_clusters, stages.of_clusters) = (firsts, projects);
+    model.compose.stages.first_clusters = first_clusters;
+    model.compose.stages.of_clusters = projects;
 }
 
-/// A client, a topic or a tool.
+/// The facts about a client, a neighbour, a topic or a tool that decide its stage.
 pub(super) struct AssignedItem<'u> {
     pub(super) process: Option<ProcessRef>,
     pub(super) file: FileId,
@@ -38,44 +34,34 @@ pub(super) struct AssignedItem<'u> {
     pub(super) servers: Option<&'u Text>,
 }
 
+/// One stage of a cluster.
+struct StageCluster<'m> {
+    at: ClusterRef,
+    nodes: Vec<&'m Node>,
+}
+
+/// Turns the cluster that was found for an item into the stages of that cluster which the item is for.
 pub(super) struct SiblingStages<'m> {
     reader: &'m Reader<'m>,
     model: &'m Model,
-    /// By the first: each cluster with its nodes.
-    all: HashMap<ClusterRef, Vec<(ClusterRef, Vec<&'m Node>)>>,
+    /// All stages of each cluster, by its first stage.
+    by_first: HashMap<ClusterRef, Vec<StageCluster<'m>>>,
 }
 
 impl<'m> SiblingStages<'m> {
     pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, clusters: &Clusters) -> SiblingStages<'m> {
-        let mut all: HashMap<_, Vec<_>> = HashMap::default();
+        let mut by_first: HashMap<_, Vec<_>> = HashMap::default();
         for (at, cluster) in clusters.entries() {
-            if let Some(first) = model.compose.stages.first_clusters.get(&at) {
-                all.entry(*first)
-                    .or_default()
-                    .push((at, cluster.nodes.iter().filter_map(|at| model.node(*at)).collect()));
-            }
+            let Some(first) = model.compose.stages.first_clusters.get(&at) else { continue };
+            let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)).collect();
+            by_first.entry(*first).or_default().push(StageCluster { at, nodes });
         }
-        SiblingStages { reader, model, all }
+        SiblingStages { reader, model, by_first }
     }
 
-    pub(super) fn of_clients(&self, mut homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        // The containers that run with a file show which of its values each stage gets.
-        let in_stages =
-            self.model.clients.iter().filter(|client| self.model.stage_of(client.process).is_some());
-        let settings: HashSet<Span> =
-            in_stages.flat_map(|client| &client.bootstrap).map(|(key, _)| key.span()).collect();
-        for (client, home) in
-            self.model.clients.iter().zip(&mut homes).filter(|(client, _)| client.process.is_none())
-        {
-            let is_for_containers = |(key, servers): &(Text, Text)| {
-                settings.contains(&key.span()) && !address::is_loopback(address::host_of(servers.as_str()))
-            };
-            home.take_if(|home| {
-                self.all.get(home).is_some_and(|all| all.len() > 1)
-                    && client.bootstrap.iter().any(is_for_containers)
-            });
-        }
-        self.of_all(homes, &self.model.clients, |client| AssignedItem {
+    pub(super) fn of_clients(&self, mut clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
+        self.unassign_files_of_containers(&mut clusters);
+        self.of_all(clusters, &self.model.clients, |client| AssignedItem {
             process: client.process,
             file: client.anchor.file,
             profile: client.profile.as_deref(),
@@ -83,8 +69,30 @@ impl<'m> SiblingStages<'m> {
         })
     }
 
-    pub(super) fn of_neighbours(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(homes, &self.model.neighbours, |program| AssignedItem {
+    /// Clears the cluster of each client file that containers run with, if the cluster has several stages. The containers are
+    /// clients themselves, and show which of the file's values each stage gets.
+    fn unassign_files_of_containers(&self, clusters: &mut [Option<ClusterRef>]) {
+        let model = self.model;
+        let in_stages = model.clients.iter().filter(|client| model.stage_of(client.process).is_some());
+        let container_keys: HashSet<Span> =
+            in_stages.flat_map(|client| &client.bootstrap).map(|(key, _)| key.span()).collect();
+        let is_for_containers = |(key, servers): &(Text, Text)| {
+            container_keys.contains(&key.span()) && !address::is_loopback(address::host_of(servers.as_str()))
+        };
+
+        for (client, cluster) in model.clients.iter().zip(clusters) {
+            if client.process.is_none()
+                && let Some(at) = *cluster
+                && self.by_first.get(&at).is_some_and(|stages| stages.len() > 1)
+                && client.bootstrap.iter().any(is_for_containers)
+            {
+                *cluster = None;
+            }
+        }
+    }
+
+    pub(super) fn of_neighbours(&self, clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
+        self.of_all(clusters, &self.model.neighbours, |program| AssignedItem {
             process: program.process,
             file: program.anchor.file,
             profile: program.profile.as_deref(),
@@ -92,8 +100,8 @@ impl<'m> SiblingStages<'m> {
         })
     }
 
-    pub(super) fn of_topics(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(homes, &self.model.topics, |topic| AssignedItem {
+    pub(super) fn of_topics(&self, clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
+        self.of_all(clusters, &self.model.topics, |topic| AssignedItem {
             process: topic.process.or_else(|| self.model.node(topic.owner?)?.process),
             file: topic.span.file,
             profile: None,
@@ -101,8 +109,8 @@ impl<'m> SiblingStages<'m> {
         })
     }
 
-    pub(super) fn of_tools(&self, homes: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(homes, &self.model.tools, |tool| AssignedItem {
+    pub(super) fn of_tools(&self, clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
+        self.of_all(clusters, &self.model.tools, |tool| AssignedItem {
             process: tool.process(),
             file: tool.call.servers.file(),
             profile: None,
@@ -112,45 +120,54 @@ impl<'m> SiblingStages<'m> {
 
     fn of_all<T>(
         &self,
-        homes: Vec<Option<ClusterRef>>,
-        all: &'m [T],
-        user: impl Fn(&'m T) -> AssignedItem<'m>,
+        clusters: Vec<Option<ClusterRef>>,
+        items: &'m [T],
+        describe: impl Fn(&'m T) -> AssignedItem<'m>,
     ) -> Vec<Vec<ClusterRef>> {
-        homes.into_iter().zip(all).map(|(home, one)| self.homes(home, &user(one))).collect()
+        clusters
+            .into_iter()
+            .zip(items)
+            .map(|(cluster, item)| self.of_item(cluster, &describe(item)))
+            .collect()
     }
 
-    /// The stages of `home` that it may be for. A container is only for the one that it is started with.
-    pub(super) fn homes(&self, home: Option<ClusterRef>, user: &AssignedItem<'_>) -> Vec<ClusterRef> {
+    /// Returns the stages of `cluster` that `item` may be for, going by its container, its path or profile, and its first server.
+    pub(super) fn of_item(&self, cluster: Option<ClusterRef>, item: &AssignedItem<'_>) -> Vec<ClusterRef> {
         let (model, stages) = (self.model, &self.model.compose.stages);
-        let Some(all) = home.and_then(|home| self.all.get(&stages.first_cluster(home))) else {
-            return Vec::from_iter(home);
-        };
-        let mut left = Vec::from_iter(all);
-        let mut narrow = |fits: &dyn Fn(&Node) -> bool| {
-            let has_node = |(_, nodes): &&(ClusterRef, Vec<&Node>)| nodes.iter().any(|node| fits(node));
-            if left.iter().any(has_node) {
-                left.retain(has_node);
-            }
-        };
+        let Some(cluster) = cluster else { return Vec::new() };
+        let Some(all) = self.by_first.get(&stages.first_cluster(cluster)) else { return vec![cluster] };
+        let mut candidates = Vec::from_iter(all);
 
-        if let Some(own) = user.process {
-            narrow(&|node| node.process.is_some_and(|at| at.deployment == own.deployment));
-            narrow(&|node| node.process.is_some_and(|at| stages.meet(own.deployment, at.deployment)));
+        if let Some(own) = item.process {
+            narrow(&mut candidates, |node| node.process.is_some_and(|at| at.deployment == own.deployment));
+            narrow(&mut candidates, |node| {
+                node.process.is_some_and(|at| stages.meet(own.deployment, at.deployment))
+            });
         }
-        let file = self.reader.names.below_root(self.reader.sources.name(user.file));
-        if let Some(word) = stage_in(user.profile.unwrap_or(file)) {
-            narrow(&|node| {
+        let file = self.reader.names.below_root(self.reader.sources.name(item.file));
+        if let Some(word) = stage_in(item.profile.unwrap_or(file)) {
+            narrow(&mut candidates, |node| {
                 model.stage_of(node.process).and_then(|stage| stage_in(stage.label())).as_ref() == Some(&word)
             });
         }
-        if let Some((Some(host), port)) =
-            user.servers.and_then(|list| group_nodes::servers(list).into_iter().next())
+        if let Some(servers) = item.servers
+            && let Some((Some(host), port)) = group_nodes::servers(servers).into_iter().next()
         {
-            narrow(&|node| model.claimed(&host).binary_search(&node.at).is_ok());
-            narrow(&|node| {
-                address::is_loopback(&host) && port.is_some_and(|port| model.is_machine_port(node, port))
-            });
+            narrow(&mut candidates, |node| model.claimed(&host).binary_search(&node.at).is_ok());
+            if address::is_loopback(&host)
+                && let Some(port) = port
+            {
+                narrow(&mut candidates, |node| model.is_machine_port(node, port));
+            }
         }
-        left.into_iter().map(|(at, _)| *at).collect()
+        candidates.into_iter().map(|stage| stage.at).collect()
+    }
+}
+
+/// Keeps the stages that have a node which `fits`, unless that would leave none.
+fn narrow(stages: &mut Vec<&StageCluster<'_>>, fits: impl Fn(&Node) -> bool) {
+    let has_fitting_node = |stage: &&StageCluster<'_>| stage.nodes.iter().any(|node| fits(node));
+    if stages.iter().any(has_fitting_node) {
+        stages.retain(has_fitting_node);
     }
 }

@@ -1,9 +1,9 @@
 //! Matches between a file and a cluster that the files do not prove.
 //!
-//! `localhost:9092` is whichever broker runs at the time. Beside a broker's own files, it is that broker. From another module, test
-//! folder or profile it may be any other, so such a program joins no cluster, and no rule compares the two.
+//! `localhost:9092` is whichever broker runs at the time. Next to a broker's own files, it is that broker. From another module, test
+//! folder or profile it may be any other, so such a client joins no cluster, and no rule compares the two.
 //!
-//! A profile does count if `spring.profiles.active` turns it on, if it has a name such as `dev` or `local`, or if the broker's
+//! A profile still matches if `spring.profiles.active` turns it on, if it has a name such as `dev` or `local`, or if the broker's
 //! folder or file has its name.
 
 use crate::clusters::group_nodes;
@@ -14,7 +14,7 @@ pub(crate) struct UnprovenMatches<'m> {
     model: &'m Model,
     sources: &'m Sources,
     files: &'m dyn Files,
-    /// Which folders are modules, as far as someone has asked.
+    /// A cache for [`Self::is_module`].
     modules: HashMap<String, bool>,
 }
 
@@ -23,7 +23,7 @@ impl<'m> UnprovenMatches<'m> {
         UnprovenMatches { model, sources, files, modules: HashMap::default() }
     }
 
-    /// Is it only a guess that a file in `folder` means this cluster with its `servers`?
+    /// Returns `true` if it is only a guess that a file in `folder`, which lists `servers`, connects to `cluster`.
     pub(crate) fn is_one<'t>(
         &mut self,
         cluster: &Cluster,
@@ -44,30 +44,39 @@ impl<'m> UnprovenMatches<'m> {
             && nodes().all(|node| has_random_port(node) || self.is_apart(folder, profile, node))
     }
 
-    /// Only the parts of the two paths below their common folder count.
+    /// Returns `true` if a client in `folder` is in another module, profile or test folder than `node`, or if `node` is an example.
+    /// Folder names only matter below the folder that the two have in common.
     fn is_apart(&mut self, folder: &str, profile: Option<&str>, node: &'m Node) -> bool {
         let common = path::common(folder, &node.folder);
-        let mut of_node = path::upwards(&node.folder).take_while(|above| above.len() > common.len());
-        if of_node.any(|above| self.is_module(above))
+        let mut above_node = path::upwards(&node.folder).take_while(|above| above.len() > common.len());
+        if above_node.any(|above| self.is_module(above))
             && path::upwards(folder).any(|above| self.is_module(above))
         {
             return true;
         }
-        let [own, other] = [folder, &node.folder].map(|whole| whole.get(common.len()..).unwrap_or_default());
-        let file = path::file_name(self.sources.name(node.anchor.file));
-        let profiles = || profile.into_iter().flat_map(|all| all.split([',', '|'])).map(str::trim);
-        // `application-sasl.yml` is for `compose.sasl.yml`.
-        if profiles().any(|name| other.split('/').chain(file.split(['.', '-', '_'])).any(|word| word == name))
-        {
-            return false;
+
+        let client_path = folder.get(common.len()..).unwrap_or_default();
+        let node_path = node.folder.get(common.len()..).unwrap_or_default();
+        let node_file = path::file_name(self.sources.name(node.anchor.file));
+        if let Some(profile) = profile {
+            let profiles = || profile.split([',', '|']).map(str::trim);
+            let node_words = || node_path.split('/').chain(node_file.split(['.', '-', '_']));
+            // `application-sasl.yml` is for `compose.sasl.yml`.
+            if profiles().any(|name| node_words().any(|word| word == name)) {
+                return false;
+            }
+            if !profiles().any(|name| by_name::is_at_home(name) || matches!(name, "default" | "kafka")) {
+                return true;
+            }
         }
-        profile.is_some()
-            && !profiles().any(|name| by_name::is_at_home(name) || matches!(name, "default" | "kafka"))
-            || by_name::is_for_tests(own)
-                != (by_name::is_for_tests(other) || !own.is_empty() && by_name::is_test(file))
-            || other.split('/').any(by_name::is_for_examples)
+
+        let is_test_node =
+            by_name::is_for_tests(node_path) || (!client_path.is_empty() && by_name::is_test(node_file));
+        by_name::is_for_tests(client_path) != is_test_node
+            || node_path.split('/').any(by_name::is_for_examples)
     }
 
+    /// Returns `true` if `folder` contains `src` or a build file.
     fn is_module(&mut self, folder: &str) -> bool {
         let has =
             |name: &&str| matches!(self.files.kind(&path::child(folder, name)), Kind::File | Kind::Directory);
@@ -78,7 +87,7 @@ impl<'m> UnprovenMatches<'m> {
     }
 }
 
-/// A program fills in its port on `localhost`, as a test does for a container.
+/// Returns `true` if a node outside a container advertises an unknown port on `localhost`. Tests fill in such a port at run time.
 fn has_random_port(node: &Node) -> bool {
     node.process.is_none()
         && node.advertised().is_some_and(|(setting, _)| {

@@ -1,0 +1,118 @@
+//! Splits the nodes into sets that never share a cluster, such as those of different overlays or inventories.
+
+use crate::options::LoadOptions;
+use crate::select::server_files::ServerFileSelection;
+use crate::shared::prelude::*;
+use kraftlint_knowledge::kafka::list;
+
+/// Splits `nodes` by setup, and each setup into its alternatives.
+pub(super) fn split(
+    model: &Model,
+    nodes: Vec<NodeRef>,
+    sources: &Sources,
+    options: &LoadOptions<'_>,
+    selected: &ServerFileSelection,
+) -> impl Iterator<Item = Vec<NodeRef>> {
+    by_setup(model, nodes, sources, options).flat_map(move |nodes| by_alternative(model, nodes, selected))
+}
+
+/// Returns the name of the node's Compose stage, or an empty string.
+pub(super) fn compose_stage(model: &Model, node: NodeRef) -> &str {
+    model.node(node).and_then(|node| model.stage_of(node.process)).map_or("", |stage| &stage.name)
+}
+
+/// Splits the nodes by the setup that the caller has assigned to their files. Files on a disk all have the same, empty setup.
+fn by_setup(
+    model: &Model,
+    members: Vec<NodeRef>,
+    sources: &Sources,
+    options: &LoadOptions<'_>,
+) -> impl Iterator<Item = Vec<NodeRef>> {
+    let mut setups = Groups::default();
+    for node in members.into_iter().filter_map(|at| model.node(at)) {
+        let caveat = options.caveats.files.get(sources.name(node.anchor.file));
+        setups.add(caveat.map_or("", |caveat| &caveat.setup), node.at);
+    }
+    setups.into_values()
+}
+
+/// Splits the nodes into one set for each Helm release, overlay, inventory, variant or Compose stage.
+///
+/// Each step of a migration is also a set, if several hosts have a folder for it: `host1/step-2` and `host2/step-2`.
+/// The nodes that belong to none of these come first.
+fn by_alternative(
+    model: &Model,
+    members: Vec<NodeRef>,
+    selected: &ServerFileSelection,
+) -> impl Iterator<Item = Vec<NodeRef>> {
+    let nodes = || members.iter().filter_map(|at| model.node(*at));
+    let mut folders_by_step: HashMap<&str, HashSet<&str>> = HashMap::default();
+    for folder in nodes().filter_map(step_folder) {
+        folders_by_step.entry(path::file_name(folder)).or_default().insert(folder);
+    }
+    let divided = divided_inventories(model);
+
+    let mut sets = Groups::default();
+    for node in nodes() {
+        let inventory = node.host.as_deref().map(|host| {
+            (without_roles(&host.inventory), divided.contains(&host.inventory).then_some(&host.groups))
+        });
+        let step = step_folder(node)
+            .map(path::file_name)
+            .filter(|name| folders_by_step.get(name).is_some_and(|folders| folders.len() > 1));
+        let variant = selected.variants.get(&node.anchor.file);
+        sets.add((inventory, maker(model, node), step, variant, compose_stage(model, node.at)), node.at);
+    }
+    sets.into_values()
+}
+
+/// Returns the nearest folder around the node that is named like a step, such as `host1/step-2`.
+fn step_folder(node: &Node) -> Option<&str> {
+    path::upwards(&node.folder).find(|folder| by_name::is_step(path::file_name(folder)))
+}
+
+/// The Helm release or overlay that produced the node's pod, or its ConfigMap if nothing else is known about the node.
+fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+    match model.deployment_of(node.process) {
+        Some(deployment) => deployment.maker(),
+        None if model.variants.made.contains_key(&node.folder) => Some(&node.folder),
+        None => None,
+    }
+}
+
+/// The path of an inventory without the folders that name a role, because the hosts in `broker/` and in `controller/` are not
+/// alternatives.
+fn without_roles(inventory: &str) -> Vec<&str> {
+    let is_role = |folder: &str| {
+        ["broker", "controller"].contains(&folder.trim_start_matches("kafka-").trim_end_matches('s'))
+    };
+    inventory.split('/').filter(|folder| !folder.is_empty() && !is_role(folder)).collect()
+}
+
+/// The inventories that contain several clusters whose voters are unknown. The evidence is that controllers in different groups have
+/// the same id.
+fn divided_inventories(model: &Model) -> HashSet<&String> {
+    let mut controllers: HashMap<&String, Vec<&Node>> = HashMap::default();
+    for node in model.nodes.iter() {
+        if let Some(host) = &node.host
+            && node.is_controller()
+            && node.quorum_list().is_none_or(|list| list.known().is_none())
+        {
+            controllers.entry(&host.inventory).or_default().push(node);
+        }
+    }
+    controllers.retain(|_, nodes| repeat_id_across_groups(nodes) && !fill_one_quorum(nodes));
+    controllers.into_keys().collect()
+}
+
+fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
+    let mut groups = HashMap::default();
+    let mut ids = nodes.iter().filter_map(|node| node.host.as_deref().zip(node.id()));
+    ids.any(|(host, id)| *groups.entry(id).or_insert(&host.groups) != &host.groups)
+}
+
+/// Whether each controller lists as many voters as there are controllers. A repeated id is then a mistake, not a second cluster.
+fn fill_one_quorum(controllers: &[&Node]) -> bool {
+    let entries = |node: &Node| Some(list::filled(node.quorum_list()?.slice()).count());
+    controllers.iter().all(|node| entries(node) == Some(controllers.len()))
+}
