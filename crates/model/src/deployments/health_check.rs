@@ -74,7 +74,7 @@ impl Model {
     }
 }
 
-fn of_pod<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
+fn check_of_probe<'m>(pod: &Pod, probe: &'m Probe) -> HealthCheck<'m> {
     let (test, place) = match &probe.action {
         ProbeAction::Run(words) => (HealthTest::Run(words, &probe.script), words.span),
         ProbeAction::Connect(port) => (HealthTest::Connect(port), port.place()),
