@@ -1,40 +1,41 @@
-//! What source code, templates and the files of other programs do to a cluster. They are searched, not parsed.
+//! Finds doubts in source code, templates and the files of other programs. These files are searched as text, not parsed.
 
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::files::reader::has_any;
 use crate::shared::prelude::*;
+use crate::shared::search::name_uses::NameSearch;
 
-/// Kafka's tool, the option that others share with it, Ansible's module, and the calls of admin clients.
-const GRANTING: [&str; 6] =
+/// Text that adds ACLs: Kafka's tool, its class and its option, Ansible's module, and the calls of admin clients.
+const ACL_GRANTS: [&str; 6] =
     ["kafka-acls", "AclCommand", "--allow-principal", "kafka_acl", "AclBinding", "createAcls"];
 
-/// The calls of admin clients that create topics, and the variable of images that do.
-const CREATING: [&str; 6] =
+/// Text that creates topics: the calls of admin clients and tools, and a variable that some images read.
+const TOPIC_CREATIONS: [&str; 6] =
     ["NewTopic", "createTopics(", "CreateTopics(", "create_topics(", "topic create", "KAFKA_CREATE_TOPICS"];
 
-/// A volume may be called `kafka-storage` too.
-const FORMATTING: [&str; 3] = ["kafka-storage.", "kafka-storage format", "StorageTool"];
+/// Text that formats storage. Plain `kafka-storage` is not listed, because it may be the name of a volume.
+const FORMAT_CALLS: [&str; 3] = ["kafka-storage.", "kafka-storage format", "StorageTool"];
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    formats(notes);
-    rights(notes);
-    topics(notes);
-    proxies(notes);
-    unnamed_services(notes);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    find_format_commands(collector);
+    find_acl_grants(collector);
+    find_topic_creations(collector);
+    find_proxied_ports(collector);
+    find_unnamed_services(collector);
 }
 
-/// Format commands that no node has got, as in a unit that a script writes.
-fn formats(notes: &mut DoubtCollector<'_>) {
-    let (search, nodes) = (notes.search, &notes.model.nodes);
+/// Finds format commands in files that gave no node a format command, such as in a systemd unit that a script writes.
+fn find_format_commands(collector: &mut DoubtCollector<'_>) {
+    let (search, nodes) = (collector.search, &collector.model.nodes);
     // The scripts of known images format the storage themselves.
     if !nodes.iter().any(|node| node.formats.is_empty() && (node.process.is_none() || node.built.is_some())) {
         return;
     }
     let known: HashSet<FileId> =
         nodes.iter().flat_map(|node| &node.formats).map(|format| format.tool.file).collect();
-    for place in FORMATTING.iter().flat_map(|call| search.places(call)) {
+    for place in FORMAT_CALLS.iter().flat_map(|call| search.places(call)) {
         if !known.contains(&place.file) {
-            notes.add(
+            collector.add(
                 DoubtReach::All,
                 DoubtCause::Code.may_change(DoubtAspect::Files, place).subject(Some("meta.properties")),
             );
@@ -42,7 +43,8 @@ fn formats(notes: &mut DoubtCollector<'_>) {
     }
 }
 
-/// A person adds ACLs once, so the command is often only in the instructions. This lets the search see those.
+/// Opens the guides that add ACLs, so that the search covers them. ACLs are added once by hand, so the command is often only in a
+/// README.
 pub(super) fn open_instructions(reader: &mut Reader<'_>, model: &Model) {
     if !has_authorizer(model) {
         return;
@@ -59,98 +61,110 @@ fn has_authorizer(model: &Model) -> bool {
     model.nodes.iter().any(|node| node.settings.get("authorizer.class.name").is_some())
 }
 
-/// ACLs are in the cluster's metadata, and not in its settings.
-fn rights(notes: &mut DoubtCollector<'_>) {
-    let search = notes.search;
+/// Finds the files that add ACLs. Kafka keeps ACLs in the cluster's metadata, so the settings do not show them.
+fn find_acl_grants(collector: &mut DoubtCollector<'_>) {
+    let search = collector.search;
     if !has_authorizer(search.model) {
         return;
     }
+    // A grant applies to every `User:` in its file, because the users may be in a list above the command.
     let mut principals: HashMap<FileId, Vec<Span>> = HashMap::default();
     for place in search.places("User:") {
         principals.entry(place.file).or_default().push(place);
     }
-    let mut grants: Vec<Span> = GRANTING.iter().flat_map(|name| search.places(name)).collect();
+    let mut grants: Vec<Span> = ACL_GRANTS.iter().flat_map(|name| search.places(name)).collect();
     grants.order();
     grants.dedup_by_key(|place| place.file);
     for grant in grants {
-        // The users may be in a list above the command. One without a name is `*` or a variable.
-        let own = principals.get(&grant.file).into_iter().flatten();
-        let mut users: Vec<String> = own.map(|place| search.name_at(place.file, place.end)).collect();
-        users.extend(users.is_empty().then(String::new));
-        let doubt = |user: &String| {
-            DoubtCause::Code
-                .may_change(DoubtAspect::Rights, grant)
-                .subject((!user.is_empty()).then_some(user))
+        let doubt = DoubtCause::Code.may_change(DoubtAspect::Rights, grant);
+        let Some(in_file) = principals.get(&grant.file) else {
+            collector.add(DoubtReach::All, doubt);
+            continue;
         };
-        users.iter().for_each(|user| notes.add(DoubtReach::All, doubt(user)));
+        for principal in in_file {
+            // The name is empty for `User:*` and `User:$NAME`, which may be any user.
+            let user = search.name_at(principal.file, principal.end);
+            collector.add(DoubtReach::All, doubt.clone().subject((!user.is_empty()).then_some(&user)));
+        }
     }
 }
 
-/// Topics whose names the model does not have.
-fn topics(notes: &mut DoubtCollector<'_>) {
-    let search = notes.search;
-    // Otherwise any client creates topics, and no list of them can be complete.
-    let is_strict = |node: &Node| {
-        node.settings
-            .get("auto.create.topics.enable")
-            .is_some_and(|s| s.value.as_str().trim().eq_ignore_ascii_case("false"))
-    };
-    let topics = &search.model.topics;
-    if !search.model.nodes.iter().any(is_strict) {
+/// Finds the places that create topics whose names are not in the model.
+fn find_topic_creations(collector: &mut DoubtCollector<'_>) {
+    let (search, model) = (collector.search, collector.model);
+    // With auto-creation, any client creates topics, so no list of topics is complete anyway.
+    if !model.nodes.iter().any(disables_auto_creation) {
         return;
     }
-    let unnamed = topics
-        .iter()
-        .filter(|topic| topic.name.known().is_none_or(|name| name.contains('$')))
-        .map(|topic| topic.span);
-    let from_lists = notes
-        .model
-        .all_commands()
-        .filter(|command| ["xargs", "--create"].iter().all(|wanted| command.mentions(wanted)));
-    // A playbook or a program may run the tool, too.
-    let sources = &search.reader.sources;
-    let read: HashSet<_> = topics.iter().map(|topic| sources.template_of(topic.span.file)).collect();
-    let with_topic = search.files(&["--topic"]);
-    let is_unread = |option: Span| {
-        !read.contains(&sources.template_of(option.file))
-            && search.name_at(option.file, option.start) == "--create"
-            && with_topic.contains(sources.name(option.file))
+
+    let mut add = |place: Span| {
+        collector.add(DoubtReach::All, DoubtCause::Code.may_change(DoubtAspect::Topics, place));
     };
-    let places = (unnamed.chain(from_lists.map(|command| command.span)))
-        .chain(search.places_where("--create", is_unread))
-        .chain(CREATING.iter().flat_map(|call| search.places(call)));
-    places.for_each(|place| {
-        notes.add(DoubtReach::All, DoubtCause::Code.may_change(DoubtAspect::Topics, place))
-    });
+    for topic in model.topics.iter() {
+        if topic.name.known().is_none_or(|name| name.contains('$')) {
+            add(topic.span);
+        }
+    }
+    for command in model.all_commands() {
+        // `xargs` takes the names from a list.
+        if command.mentions("xargs") && command.mentions("--create") {
+            add(command.span);
+        }
+    }
+    for place in unread_create_options(search) {
+        add(place);
+    }
+    for place in TOPIC_CREATIONS.iter().flat_map(|call| search.places(call)) {
+        add(place);
+    }
 }
 
-/// The ports of its own machine to which nginx or HAProxy passes connections on.
-fn proxies(notes: &mut DoubtCollector<'_>) {
-    let reader = notes.reader;
-    for file in reader
-        .sources
-        .ids()
-        .filter(|file| ends_with_any(reader.sources.name(*file), &by_name::PROXY_SETTINGS))
-    {
+fn disables_auto_creation(node: &Node) -> bool {
+    let setting = node.settings.get("auto.create.topics.enable");
+    setting.is_some_and(|setting| setting.value.as_str().trim().eq_ignore_ascii_case("false"))
+}
+
+/// Returns each `--create` in a file that also has `--topic`, but from which no topic was read, such as a playbook or a program.
+fn unread_create_options(search: &NameSearch<'_>) -> Vec<Span> {
+    let sources = &search.reader.sources;
+    let read: HashSet<_> =
+        search.model.topics.iter().map(|topic| sources.template_of(topic.span.file)).collect();
+    let with_topic_option = search.files(&["--topic"]);
+    search.places_where("--create", |option| {
+        !read.contains(&sources.template_of(option.file))
+            && search.name_at(option.file, option.start) == "--create"
+            && with_topic_option.contains(sources.name(option.file))
+    })
+}
+
+/// Finds the ports on their own machine to which nginx or HAProxy forward connections.
+fn find_proxied_ports(collector: &mut DoubtCollector<'_>) {
+    let reader = collector.reader;
+    for file in reader.sources.ids() {
+        if !ends_with_any(reader.sources.name(file), &by_name::PROXY_SETTINGS) {
+            continue;
+        }
         for directive in reader.code(file).slice().split(b'\n').flat_map(|line| line.split(b';')) {
-            let mut words = directive
-                .as_str()
-                .split_whitespace()
-                .skip_while(|word| !matches!(*word, "proxy_pass" | "server"));
-            let Some((host, port)) = words.find_map(|word| word.rsplit_once(':')) else { continue };
-            if address::is_loopback(host) && port.parse::<u16>().is_ok() {
+            if let Some(port) = loopback_upstream_port(directive.as_str()) {
                 let doubt = DoubtCause::Code.may_change(DoubtAspect::Ports, directive.trim().span());
-                notes.add(DoubtReach::All, doubt.subject(Some(port)));
+                collector.add(DoubtReach::All, doubt.subject(Some(port)));
             }
         }
     }
 }
 
-/// The Services whose names a template fills in.
-fn unnamed_services(notes: &mut DoubtCollector<'_>) {
-    let names = notes.model.kubernetes().flat_map(|all| &all.services).map(|service| &service.name);
-    let releases = notes.model.bitnami_releases.iter().filter(|one| one.is_unnamed).map(|one| one.place);
+/// Returns the port in a directive such as `proxy_pass localhost:9092`, if the host is a loopback address.
+fn loopback_upstream_port(directive: &str) -> Option<&str> {
+    let mut words = directive.split_whitespace().skip_while(|word| !matches!(*word, "proxy_pass" | "server"));
+    let (host, port) = words.find_map(|word| word.rsplit_once(':'))?;
+    (address::is_loopback(host) && port.parse::<u16>().is_ok()).then_some(port)
+}
+
+/// Finds the Services with unknown names: a template fills in the name, or the release of Bitnami's chart has no known name.
+fn find_unnamed_services(collector: &mut DoubtCollector<'_>) {
+    let names = collector.model.kubernetes().flat_map(|all| &all.services).map(|service| &service.name);
+    let releases = collector.model.bitnami_releases.iter().filter(|one| one.is_unnamed).map(|one| one.place);
     for place in names.filter(|name| name.known().is_none()).map(Text::span).chain(releases) {
-        notes.add(DoubtReach::Pods, DoubtCause::Code.may_change(DoubtAspect::Names, place));
+        collector.add(DoubtReach::Pods, DoubtCause::Code.may_change(DoubtAspect::Names, place));
     }
 }

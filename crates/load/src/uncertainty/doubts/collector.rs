@@ -1,4 +1,4 @@
-//! What the finders see, and what they have found.
+//! The input of the functions that find doubts, and the doubts found so far.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -20,87 +20,95 @@ pub(super) struct DoubtCollector<'a> {
     pub(super) clusters: &'a Clusters,
     pub(super) objects: &'a KubernetesObjects,
     pub(super) budget: &'a Budget,
-    /// The files of tools without a reader, and templates, if they have a sign.
-    pub(super) of_other_tools: HashSet<FileId>,
+    /// The files that `other_tools::open` selected: templates, and files for tools such as Terraform that kraftlint does not parse.
+    pub(super) other_tool_files: HashSet<FileId>,
     pub(super) doubts: Doubts,
-    /// These go to their deployments in the end.
+    /// The [likely](DoubtCause::is_likely) doubts, which are added to deployments after all finders have run.
     pub(super) likely: Vec<(DoubtReach, Doubt)>,
-    /// What the nodes of each setup have already. One place is enough for each doubt.
-    pub(super) served: BTreeSet<(&'a str, DoubtReach, Doubt)>,
-    pub(super) followed: OnceCell<HashSet<(FileId, &'static str)>>,
+    /// The doubts already added to the nodes of each setup, without their places. Only the first place of a doubt is kept.
+    pub(super) recorded: BTreeSet<(&'a str, DoubtReach, Doubt)>,
+    /// The cache of [`Self::is_key_followed`].
+    pub(super) followed_keys: OnceCell<HashSet<(FileId, &'static str)>>,
 }
 
 impl<'a> DoubtCollector<'a> {
-    /// Records a doubt for those in the setup of its place.
-    pub(super) fn add(&mut self, whom: DoubtReach, doubt: Doubt) {
+    /// Records a doubt about the nodes within `reach` in the [setup](Model::setup) of its place. A likely doubt is recorded for
+    /// deployments instead.
+    pub(super) fn add(&mut self, reach: DoubtReach, doubt: Doubt) {
         let Some(place) = doubt.place else { return };
         if doubt.cause.is_likely() {
-            return self.likely.push((whom, doubt));
+            return self.likely.push((reach, doubt));
         }
-        let setup = self.model.setup(self.path(place));
-        if self.is_drill(&doubt)
-            || !self.served.insert((setup, whom.clone(), Doubt { place: None, ..doubt.clone() }))
+        let setup = self.model.setup(self.source_path(place));
+        if self.is_edit_in_test(&doubt)
+            || !self.recorded.insert((setup, reach.clone(), Doubt { place: None, ..doubt.clone() }))
         {
             return;
         }
 
-        let mut nodes = self.near(&whom, place);
-        nodes.retain(|node| doubt.workload.as_ref().is_none_or(|name| self.is_called(node, name)));
+        let mut nodes = self.nodes_near(&reach, place);
+        nodes.retain(|node| doubt.workload.as_ref().is_none_or(|name| self.has_name(node, name)));
         self.doubts.add(doubt, nodes.iter().map(|node| DoubtTarget::Node(node.at)));
     }
 
-    /// Records it for one node.
-    pub(super) fn give(&mut self, node: &Node, doubt: Doubt) {
+    /// Records a doubt about one node, unless the node already has one with the same claim and subject.
+    pub(super) fn add_to_node(&mut self, node: &Node, doubt: Doubt) {
         let is_same = |other: &Doubt| other.about == doubt.about && other.subject == doubt.subject;
-        if !self.is_drill(&doubt) && !self.doubts.about(DoubtTarget::Node(node.at)).any(is_same) {
+        if !self.is_edit_in_test(&doubt) && !self.doubts.about(DoubtTarget::Node(node.at)).any(is_same) {
             self.doubts.add(doubt, [DoubtTarget::Node(node.at)]);
         }
     }
 
-    /// A test only edits a copy.
-    fn is_drill(&self, doubt: &Doubt) -> bool {
+    /// Returns `true` for an edit in a test folder, such as `sed -i` in `tests/run.sh`. Tests are assumed to edit a copy of the
+    /// configuration.
+    fn is_edit_in_test(&self, doubt: &Doubt) -> bool {
         doubt.cause == DoubtCause::Edit
-            && doubt
-                .place
-                .is_some_and(|place| by_name::is_for_tests(self.reader.names.below_root(self.path(place))))
+            && doubt.place.is_some_and(|place| {
+                by_name::is_for_tests(self.reader.names.below_root(self.source_path(place)))
+            })
     }
 
-    /// The nodes in the setup of a place. The budget pays for comparing something with each of them.
-    pub(super) fn near(&self, whom: &DoubtReach, place: Span) -> Vec<&'a Node> {
+    /// Returns the nodes within `reach` in the setup of `place`. Each node of the setup is charged to the budget, and the list is
+    /// cut short if the budget runs out.
+    pub(super) fn nodes_near(&self, reach: &DoubtReach, place: Span) -> Vec<&'a Node> {
         const STEPS_PER_NODE: usize = 16;
-        let near = self.model.nodes_near(self.path(place)).take_while(|_| self.budget.spend(STEPS_PER_NODE));
-        near.filter(|node| whom.includes(self.model, node)).collect()
+        let near =
+            self.model.nodes_near(self.source_path(place)).take_while(|_| self.budget.spend(STEPS_PER_NODE));
+        near.filter(|node| reach.includes(self.model, node)).collect()
     }
 
-    /// Is this the name of its file or its workload? A stack of Swarm or a release puts its own name first.
-    pub(super) fn is_called(&self, node: &Node, name: &str) -> bool {
+    /// Returns `true` if `name` is the name of the node's file or workload. A Swarm stack or a Helm release adds a prefix to the
+    /// workload's name, as in `prod_kafka`.
+    pub(super) fn has_name(&self, node: &Node, name: &str) -> bool {
         let prefix =
             self.model.process_of(node).and_then(|own| name.strip_suffix(own.workload().name.as_str()));
         prefix.is_some_and(|prefix| prefix.is_empty() || prefix.ends_with(['-', '_']))
-            || path::file_name(self.path(node.anchor)) == name
+            || path::file_name(self.source_path(node.anchor)) == name
     }
 
-    /// Has a reader followed what this file does with the key? Then some node has it from there.
-    pub(super) fn is_followed(&self, file: FileId, key: &'static str) -> bool {
+    /// Returns `true` if the model already reflects what `file` does with `key`, because some node got that setting from the file.
+    pub(super) fn is_key_followed(&self, file: FileId, key: &'static str) -> bool {
         let sources = &self.reader.sources;
-        self.followed
-            .get_or_init(|| followed(self.model, sources))
+        self.followed_keys
+            .get_or_init(|| followed_keys(self.model, sources))
             .contains(&(sources.template_of(file), key))
     }
 
-    /// Is it for a tool without a reader? Any tool may fill in a template, so only those of Terraform count.
+    /// Returns `true` for a file of a tool that kraftlint does not parse. Any tool may render a template, so the only templates
+    /// included are Terraform's.
     pub(super) fn is_for_other_tool(&self, file: FileId) -> bool {
         let name = self.reader.sources.name(file);
-        self.of_other_tools.contains(&file) && (!by_name::is_template(name) || name.ends_with(".tftpl"))
+        self.other_tool_files.contains(&file) && (!by_name::is_template(name) || name.ends_with(".tftpl"))
     }
 
-    /// The user's file that has this place.
-    pub(super) fn path(&self, place: Span) -> &'a str {
+    /// Returns the path of the file that contains `place`, or of its template if the file was rendered.
+    pub(super) fn source_path(&self, place: Span) -> &'a str {
         self.reader.sources.name(self.reader.sources.template_of(place.file))
     }
 }
 
-fn followed(model: &Model, sources: &Sources) -> HashSet<(FileId, &'static str)> {
+/// Returns each of the [`KEYS`] that a node has, paired with each file that contributes to the setting.
+fn followed_keys(model: &Model, sources: &Sources) -> HashSet<(FileId, &'static str)> {
     let mut all = HashSet::default();
     for node in &model.nodes {
         for key in KEYS {

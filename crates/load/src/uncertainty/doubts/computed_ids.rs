@@ -1,26 +1,27 @@
-//! Cluster ids that may not be the ones compared: each container computes its own, or a node is formatted twice.
+//! Finds nodes whose cluster id may differ from the one that was checked: each container computes its own, or a node is formatted twice.
 
 use super::collector::{DoubtCause, DoubtCollector};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    let (sources, model) = (&notes.reader.sources, notes.model);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    let (sources, model) = (&collector.reader.sources, collector.model);
     for node in &model.nodes {
-        if let Some(place) = second_id(node).or_else(|| second_id_in_container(node)) {
-            notes.give(node, DoubtCause::Edit.may_set("cluster.id", place));
+        if let Some(place) = second_id_on_host(node).or_else(|| second_id_in_container(node)) {
+            collector.add_to_node(node, DoubtCause::Edit.may_set("cluster.id", place));
         }
 
         let Some(process) = model.process_of(node) else { continue };
         let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Variable);
         if let Some(id) = ids.find(|id| is_computed(sources, process, id)) {
-            notes.give(node, DoubtCause::Computed.may_set("cluster.id", id.span));
+            collector.add_to_node(node, DoubtCause::Computed.may_set("cluster.id", id.span));
         }
     }
 }
 
-/// Only the first format command of a node is compared, but it is not known which file runs first.
-fn second_id(node: &Node) -> Option<Span> {
+/// Returns the place of a format command in a second file that may give a node outside containers another id. Only the first
+/// command is checked, but it is unknown which file runs first.
+fn second_id_on_host(node: &Node) -> Option<Span> {
     if node.process.is_some() || node.host.is_some() || !node.metas.is_empty() {
         return None;
     }
@@ -33,7 +34,9 @@ fn second_id(node: &Node) -> Option<Span> {
     ids.find(|other| other.span.file != first.span.file && differs(other)).map(|other| other.span)
 }
 
-/// The build, a command and the image's entrypoint may each format the storage. Which of them succeeds is not known.
+/// Returns the place of a container's first format command, if another command or a variable may give it a different id.
+///
+/// The image build, a command and the entrypoint may each format the storage, and it is unknown which of them succeeds.
 fn second_id_in_container(node: &Node) -> Option<Span> {
     if node.process.is_none() || !node.metas.is_empty() {
         return None;
@@ -44,6 +47,7 @@ fn second_id_in_container(node: &Node) -> Option<Span> {
     node.cluster_ids.iter().filter(|id| id.source != IdSource::Image).find(differs).map(|_| first.span)
 }
 
+/// Returns `true` if the id in a variable may be different in each container.
 fn is_computed(sources: &Sources, process: &Process, id: &NodeClusterId) -> bool {
     match &id.value {
         // Swarm fills in `{{.Task.Slot}}` for each container.
@@ -53,7 +57,7 @@ fn is_computed(sources: &Sources, process: &Process, id: &NodeClusterId) -> bool
     }
 }
 
-/// Is the value at `place` in a variable that the container gets from its platform, and not from its own commands?
+/// Returns `true` if `place` is in a variable that the container gets from its platform, and not from its own commands.
 fn is_passed_in(process: &Process, place: Span) -> bool {
     process.environment.iter().any(|variable| match &variable.value {
         Some(value) => value.place().contains(place) || value.slice().spans().contains(&place),

@@ -1,21 +1,22 @@
-//! Nodes that run once on each machine.
+//! Finds nodes that are defined once, but run on each of several machines.
 
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use crate::shared::yaml::yaml_fields::at;
 
-/// With these, Terraform, Vagrant or Packer makes several machines of one text.
-const REPEATING: [&str; 6] = ["count ", "count=", "for_each", ".each", "autoscaling", "provisioner \"file\""];
+/// Text with which Terraform, Vagrant or Packer creates several machines from one definition.
+const MULTI_MACHINE_SIGNS: [&str; 6] =
+    ["count ", "count=", "for_each", ".each", "autoscaling", "provisioner \"file\""];
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    workloads(notes);
-    delivered_files(notes);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    find_per_machine_workloads(collector);
+    find_distributed_files(collector);
 }
 
-/// A DaemonSet, or a global service of Swarm.
-fn workloads(notes: &mut DoubtCollector<'_>) {
-    let (reader, model) = (notes.reader, notes.model);
-    let mut is_global: HashMap<FileId, bool> = HashMap::default();
+/// Finds the nodes in a DaemonSet or in a global Swarm service.
+fn find_per_machine_workloads(collector: &mut DoubtCollector<'_>) {
+    let (reader, model) = (collector.reader, collector.model);
+    let mut mentions_global: HashMap<FileId, bool> = HashMap::default();
 
     for node in &model.nodes {
         let (Some(process), Some(deployment)) = (model.process_of(node), model.deployment_of(node.process))
@@ -27,16 +28,18 @@ fn workloads(notes: &mut DoubtCollector<'_>) {
         } else {
             let files = deployment.files.iter().copied();
             files
-                .filter(|file| *is_global.entry(*file).or_insert_with(|| reader.mentions(*file, &["global"])))
+                .filter(|file| {
+                    *mentions_global.entry(*file).or_insert_with(|| reader.mentions(*file, &["global"]))
+                })
                 .find_map(|file| global_mode(&reader.yaml(file), process.name.as_str()))
         };
         if let Some(place) = place {
-            notes.give(node, DoubtCause::EachMachine.may_change(DoubtAspect::Count, place));
+            collector.add_to_node(node, DoubtCause::EachMachine.may_change(DoubtAspect::Count, place));
         }
     }
 }
 
-/// The place of `mode: global`, unless a constraint names one machine.
+/// Returns the place of the service's `mode: global`, unless a constraint such as `node.hostname == a` pins it to one machine.
 fn global_mode(tree: &YamlTree, service: &str) -> Option<Span> {
     let deploy = at(tree, *tree.documents().first()?, &["services", service, "deploy"])?;
     let mode = at(tree, deploy, &["mode"]).filter(|mode| tree.str(*mode) == Some("global"))?;
@@ -50,41 +53,46 @@ fn global_mode(tree: &YamlTree, service: &str) -> Option<Span> {
     (!is_pinned).then(|| tree.span(mode))
 }
 
-/// The file of one node, which a command or another tool gives to several machines.
-fn delivered_files(notes: &mut DoubtCollector<'_>) {
-    let reader = notes.reader;
-    let mut files =
-        Vec::from_iter(notes.model.all_scripts().flat_map(|(_, script)| sent_again(script)).cloned());
-    for file in reader.sources.ids().filter(|file| notes.is_for_other_tool(*file)) {
-        if reader.says(file, &REPEATING) {
-            files.extend(own_files(&reader.code(file)));
+/// Finds the property files that a script or a provisioning tool copies to several machines.
+fn find_distributed_files(collector: &mut DoubtCollector<'_>) {
+    let reader = collector.reader;
+    let mut files = Vec::from_iter(
+        collector.model.all_scripts().flat_map(|(_, script)| files_sent_to_several_hosts(script)).cloned(),
+    );
+    for file in reader.sources.ids().filter(|file| collector.is_for_other_tool(*file)) {
+        if reader.says(file, &MULTI_MACHINE_SIGNS) {
+            files.extend(quoted_property_files(&reader.code(file)));
         }
     }
 
     for file in files {
         let doubt = DoubtCause::EachMachine.may_change(DoubtAspect::Count, file.span());
-        notes.add(DoubtReach::PlainHosts, doubt.workload(Some(path::file_name(file.as_str()))));
+        collector.add(DoubtReach::PlainHosts, doubt.workload(Some(path::file_name(file.as_str()))));
     }
 }
 
-/// The property files that it copies in a loop, or to a second machine.
-fn sent_again(script: &Script) -> impl Iterator<Item = &Text> {
-    let mut targets: HashMap<&str, &str> = HashMap::default();
-    let copies = script.commands.iter().filter(|command| matches!(command.program(), "scp" | "rsync"));
-    copies.filter_map(move |command| {
-        let [.., source, target] = command.words.as_slice() else { return None };
-        let file = source.text.known().filter(|file| file.ends_with(".properties"))?;
-        let (host, _) = target.text.as_str().split_once(':')?;
-        let is_again = *targets.entry(file).or_insert(host) != host;
-        (is_again || command.is_repeated).then_some(&source.text)
-    })
+/// Returns the property files that the script copies with `scp` or `rsync` in a loop, or to a second host.
+fn files_sent_to_several_hosts(script: &Script) -> Vec<&Text> {
+    let mut first_hosts: HashMap<&str, &str> = HashMap::default();
+    let mut files = Vec::new();
+    for command in script.commands.iter().filter(|command| matches!(command.program(), "scp" | "rsync")) {
+        let [.., source, target] = command.words.as_slice() else { continue };
+        let Some(file) = source.text.known().filter(|file| file.ends_with(".properties")) else { continue };
+        let Some((host, _)) = target.text.as_str().split_once(':') else { continue };
+        let is_second_host = *first_hosts.entry(file).or_insert(host) != host;
+        if is_second_host || command.is_repeated {
+            files.push(&source.text);
+        }
+    }
+    files
 }
 
-/// The strings that name a property file of the repository, without a variable.
-fn own_files(code: &Text) -> Vec<Text> {
-    let is_own = |string: &Slice<'_>| {
+/// Returns the quoted relative paths of property files, such as `"${path.module}/server.properties"`. Paths with any other variable
+/// are skipped.
+fn quoted_property_files(code: &Text) -> Vec<Text> {
+    let is_relative_path = |string: &Slice<'_>| {
         let file = string.as_str().trim_start_matches("${path.module}/");
         file.ends_with(".properties") && !file.starts_with('/') && !file.contains(['{', ' '])
     };
-    code.slice().split(b'"').filter(is_own).map(Slice::to_text).collect()
+    code.slice().split(b'"').filter(is_relative_path).map(Slice::to_text).collect()
 }

@@ -1,11 +1,11 @@
-//! Firewalls of machines and clouds that were not followed. Their rules are not read.
+//! Finds host and cloud firewalls whose rules kraftlint has not evaluated, and which may therefore block a port.
 
 use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use super::reach::compose_files;
 use crate::shared::prelude::*;
-use kraftlint_model::Platform;
 use kraftlint_reading::source::role_of;
 
-/// Every sign below has one of these.
+/// A file without any of these substrings is not searched. Some omit the first letter, to match both upper and lower case.
 pub(super) const SIGNS: [&str; 12] = [
     "<zone",
     "irewall",
@@ -21,8 +21,8 @@ pub(super) const SIGNS: [&str; 12] = [
     "ec2_group",
 ];
 
-/// How Terraform, CloudFormation, Pulumi, Bicep, Ansible and the tools of the clouds name their firewalls.
-const OF_CLOUDS: [&str; 22] = [
+/// The names of firewalls in Terraform, CloudFormation, Pulumi, Bicep, Ansible and the command-line tools of cloud providers.
+const CLOUD_FIREWALLS: [&str; 22] = [
     "\"aws_security_group",
     "\"aws_vpc_security_group",
     "\"aws_network_acl",
@@ -47,19 +47,21 @@ const OF_CLOUDS: [&str; 22] = [
     "network nsg",
 ];
 
-/// Packet filters, and the words with which they keep a connection out.
-const FILTERS: [&str; 5] = ["iptables", "nftables", "nft ", "*filter", "hook input"];
-const CLOSING: [&str; 4] = ["DROP", "REJECT", " drop", " reject"];
+/// Text that shows the use of iptables or nftables.
+const PACKET_FILTERS: [&str; 5] = ["iptables", "nftables", "nft ", "*filter", "hook input"];
+/// The words with which a packet filter blocks a connection.
+const BLOCKING_VERDICTS: [&str; 4] = ["DROP", "REJECT", " drop", " reject"];
 
-/// These close all other ports: a zone of firewalld, the variable of a role, and resources of Puppet and Chef.
+/// Allow lists, which block all other ports: a firewalld zone, an Ansible role's variable, and resources of Puppet and Chef.
 const ALLOW_LISTS: [&str; 4] = ["<zone", "firewall_allowed_tcp_ports", "firewall {", "firewall_rule "];
 
-/// There are readers for these, but not for every file that has them.
-const MANAGED: [&str; 5] =
+/// Commands that enable ufw or configure firewalld. kraftlint evaluates such commands, but not in every file.
+const FRONTEND_COMMANDS: [&str; 5] =
     ["ufw enable", "ufw --force enable", "ufw -f enable", "ufw default deny", "firewall-cmd"];
-const MANAGED_BY_TASKS: [&str; 2] = ["ufw:", "firewalld:"];
+/// Ansible's modules for ufw and firewalld.
+const FRONTEND_MODULES: [&str; 2] = ["ufw:", "firewalld:"];
 
-/// Is this the name of a file with the rules of a packet filter?
+/// Returns `true` if the path suggests the rules of a packet filter, or a firewalld zone.
 pub(super) fn may_have_rules(file: &str) -> bool {
     let name = path::file_name(file);
     !name.ends_with(".md")
@@ -72,93 +74,107 @@ fn is_zone(file: &str) -> bool {
     file.contains(".xml") && (file.contains("firewalld") || file.contains("zones/"))
 }
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    let (reader, model) = (notes.reader, notes.model);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    let (reader, model) = (collector.reader, collector.model);
     if !model.nodes.iter().any(|node| DoubtReach::Machines.includes(model, node)) {
         return;
     }
 
-    // The commands of a compose file run in containers, too.
-    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
-    let compose_files: HashSet<&FileId> = projects.flat_map(|project| &project.files).collect();
-    let others = reader.sources.ids().filter(|file| !compose_files.contains(file));
-    let mut judged = HashSet::default();
-    for file in others.filter(|file| reader.mentions(*file, &SIGNS)) {
+    let compose_files = compose_files(model);
+    let mut seen_setups = HashSet::default();
+    for file in reader.sources.ids() {
+        // The commands in a compose file run in containers, so they do not configure the machine.
+        if compose_files.contains(&file) || !reader.mentions(file, &SIGNS) {
+            continue;
+        }
         let name = reader.sources.name(file);
         if reader.in_containers.contains(&file) || by_name::is_for_tests(reader.names.below_root(name)) {
             continue;
         }
-        if let Some(place) = first(reader, file, &OF_CLOUDS) {
-            notes.add(DoubtReach::Machines, doubt(place));
+        if let Some(place) = first_sign(reader, file, &CLOUD_FIREWALLS) {
+            collector.add(DoubtReach::Machines, firewall_doubt(place));
         }
-        if let Some(place) = packet_filter(reader, file).or_else(|| first(reader, file, &ALLOW_LISTS)) {
-            // Only this chain sees the connections to a published port.
-            let is_for_docker = reader.says(file, &["DOCKER-USER"]);
-            notes.add(
-                if is_for_docker { DoubtReach::Machines } else { DoubtReach::BareMachines },
-                doubt(place),
-            );
-        }
-        for (place, port) in denied_ports(reader, file) {
-            if !is_followed(notes, place) {
-                notes.add(DoubtReach::BareMachines, doubt(place).subject(port.as_deref()));
+        find_filter_rules(collector, file);
+        for DeniedPort { line, port } in denied_ports(reader, file) {
+            if !is_evaluated(collector, line) {
+                collector.add(DoubtReach::BareMachines, firewall_doubt(line).subject(port.as_deref()));
             }
         }
-        if let Some(place) = first(reader, file, &MANAGED).or_else(|| first(reader, file, &MANAGED_BY_TASKS))
-            // All scripts of a setup get the same answer.
-            && judged.insert((model.setup(notes.path(place)), is_playbook(notes, place)))
-            && !is_followed(notes, place)
+        if let Some(place) = first_sign(reader, file, &FRONTEND_COMMANDS).or_else(|| first_sign(reader, file, &FRONTEND_MODULES))
+            // `is_evaluated` has the same result for all scripts of a setup, and for all of its playbooks.
+            && seen_setups.insert((model.setup(collector.source_path(place)), is_playbook(collector, place)))
+            && !is_evaluated(collector, place)
         {
-            notes.add(DoubtReach::BareMachines, doubt(place));
+            collector.add(DoubtReach::BareMachines, firewall_doubt(place));
         }
     }
 }
 
-fn packet_filter(reader: &Reader<'_>, file: FileId) -> Option<Span> {
-    // A script that takes its rule back is a drill.
-    let is_drill = || reader.says(file, &["iptables -D ", "iptables --delete "]);
-    if !reader.says(file, &FILTERS) || is_drill() {
-        return None;
-    }
-    first(reader, file, &CLOSING)
+/// Finds a packet filter rule that blocks connections, or else an allow list.
+fn find_filter_rules(collector: &mut DoubtCollector<'_>, file: FileId) {
+    let reader = collector.reader;
+    let Some(place) = blocking_filter_rule(reader, file).or_else(|| first_sign(reader, file, &ALLOW_LISTS))
+    else {
+        return;
+    };
+    // Only the chain `DOCKER-USER` filters the connections to a container's published port.
+    let reach =
+        if reader.says(file, &["DOCKER-USER"]) { DoubtReach::Machines } else { DoubtReach::BareMachines };
+    collector.add(reach, firewall_doubt(place));
 }
 
-/// Each port behind `ufw deny`, which counts once somebody enables ufw. `None` stands for a range, or for too many.
-fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<(Span, Option<String>)> {
-    const MOST: usize = 16;
+/// Returns the place of a verdict such as `DROP` in a file that configures a packet filter.
+fn blocking_filter_rule(reader: &Reader<'_>, file: FileId) -> Option<Span> {
+    // A script that also deletes a rule is assumed to simulate an outage.
+    let deletes_rule = || reader.says(file, &["iptables -D ", "iptables --delete "]);
+    if !reader.says(file, &PACKET_FILTERS) || deletes_rule() {
+        return None;
+    }
+    first_sign(reader, file, &BLOCKING_VERDICTS)
+}
+
+struct DeniedPort {
+    line: Span,
+    /// `None` means any port. It is used for a range such as `9092:9094`, and for the ports beyond the limit.
+    port: Option<String>,
+}
+
+/// Returns the ports in `ufw deny` and `ufw reject` commands. These rules take effect as soon as somebody enables ufw.
+fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<DeniedPort> {
+    const MAX_PORTS: usize = 16;
     let (code, mut found) = (reader.code(file), Vec::new());
     for line in code.slice().split(b'\n').filter(|line| line.as_str().contains("ufw ")) {
         let words = line.as_str().split([' ', ',', '/']);
-        let mut behind_verb = words.skip_while(|word| !matches!(*word, "deny" | "reject")).peekable();
-        if behind_verb.peek().is_none() || line.as_str().contains(" delete ") {
+        let mut from_verb = words.skip_while(|word| !matches!(*word, "deny" | "reject")).peekable();
+        if from_verb.peek().is_none() || line.as_str().contains(" delete ") {
             continue;
         }
-        for word in behind_verb.filter(|word| word.split(':').all(|port| port.parse::<u16>().is_ok())) {
-            let is_named = !word.contains(':') && found.len() < MOST;
-            found.push((line.trim().span(), is_named.then(|| word.to_owned())));
+        for word in from_verb.filter(|word| word.split(':').all(|port| port.parse::<u16>().is_ok())) {
+            let is_named = !word.contains(':') && found.len() < MAX_PORTS;
+            found.push(DeniedPort { line: line.trim().span(), port: is_named.then(|| word.to_owned()) });
         }
     }
-    found.truncate(MOST + 1);
+    found.truncate(MAX_PORTS + 1);
     found
 }
 
-/// Whether a reader has found out what ufw or firewalld at this place does to the nodes near it.
-fn is_followed(notes: &mut DoubtCollector<'_>, place: Span) -> bool {
-    let model = notes.model;
-    let is_playbook = is_playbook(notes, place);
-    let is_followed = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
+/// Returns `true` if kraftlint has evaluated ufw or firewalld for a node near `place`.
+fn is_evaluated(collector: &DoubtCollector<'_>, place: Span) -> bool {
+    let model = collector.model;
+    let is_playbook = is_playbook(collector, place);
+    let has_result = |node: &&Node| match node.host.as_ref().filter(|host| host.place.is_some()) {
         Some(host) => is_playbook || model.hosts.firewalls.contains_key(&host.machine),
         None => node.scripted.firewalls.is_some(),
     };
-    notes.near(&DoubtReach::BareMachines, place).iter().any(is_followed)
+    collector.nodes_near(&DoubtReach::BareMachines, place).iter().any(has_result)
 }
 
-fn is_playbook(notes: &DoubtCollector<'_>, place: Span) -> bool {
-    role_of(notes.path(place)) == Some(Role::Yaml)
+fn is_playbook(collector: &DoubtCollector<'_>, place: Span) -> bool {
+    role_of(collector.source_path(place)) == Some(Role::Yaml)
 }
 
-/// The place of the first of these signs that the code of the file has.
-fn first(reader: &Reader<'_>, file: FileId, signs: &[&str]) -> Option<Span> {
+/// Returns the place of the first of `signs` that occurs in the file, outside comments and messages.
+fn first_sign(reader: &Reader<'_>, file: FileId, signs: &[&str]) -> Option<Span> {
     let mut named = signs.iter().filter(|sign| reader.mentions(file, &[sign]));
     named.find_map(|sign| {
         let start = reader.code(file).as_str().find(sign)?;
@@ -166,6 +182,6 @@ fn first(reader: &Reader<'_>, file: FileId, signs: &[&str]) -> Option<Span> {
     })
 }
 
-fn doubt(place: Span) -> Doubt {
+fn firewall_doubt(place: Span) -> Doubt {
     DoubtCause::Firewall.may_change(DoubtAspect::Ports, place)
 }

@@ -1,29 +1,32 @@
-//! Where a text names a key of the founding checks, as a property or as a variable.
+//! Finds the [`KEYS`] of the six checks in a text, written as a property or as a variable.
 
 use std::ops::Range;
 
 use kraftlint_model::uncertainty::doubts::KEYS;
 use memchr::memmem;
 
-/// What comes before the key in a variable or a path for Kafka.
+/// The prefixes that mark a variable or a path as Kafka's, in normalised form: `KAFKA_CFG_` is `kafka.cfg.`.
 const PREFIXES: [&str; 4] = ["kafka.", "kafka.cfg.", "kafka.kraft.", "config."];
 
-/// A file without these names no key.
+/// A file without any of these substrings is not searched for keys.
 pub(super) const SIGNS: [&str; 6] =
     ["KAFKA_", "afka_", ".properties", "controller.", "inter.broker.", "CLUSTER_ID"];
 
-/// Each key with its first place.
+/// Returns each key that occurs in `text`, with the range of its first occurrence.
 pub(super) fn named_in(text: &str) -> Vec<(&'static str, Range<usize>)> {
-    let plain = text.to_ascii_lowercase().replace('_', ".");
+    let normalised = text.to_ascii_lowercase().replace('_', ".");
     let first = |key: &'static str| {
-        let mut places = memmem::find_iter(plain.as_bytes(), key).map(|start| start..start + key.len());
-        Some((key, places.find(|place| is_key(text, &plain, place) == Some(true))?))
+        let mut places = memmem::find_iter(normalised.as_bytes(), key).map(|start| start..start + key.len());
+        Some((key, places.find(|place| is_key(text, &normalised, place) == Some(true))?))
     };
     KEYS.into_iter().filter_map(first).collect()
 }
 
-fn is_key(text: &str, plain: &str, place: &Range<usize>) -> Option<bool> {
-    let (before, after) = (plain.get(..place.start)?, plain.get(place.end..)?);
+/// Returns whether the match at `place` is Kafka's key, and not a similar name. `normalised` is `text` in lower case, with `.` for `_`.
+/// Returns `None` if `place` is not a valid range.
+fn is_key(text: &str, normalised: &str, place: &Range<usize>) -> Option<bool> {
+    let (before, after) = (normalised.get(..place.start)?, normalised.get(place.end..)?);
+    // The name goes on, as in `node.id.file`.
     if after.strip_prefix('.').unwrap_or(after).starts_with(char::is_alphanumeric) {
         return Some(false);
     }
@@ -35,11 +38,12 @@ fn is_key(text: &str, plain: &str, place: &Range<usize>) -> Option<bool> {
     if PREFIXES.iter().any(|prefix| before.ends_with(prefix)) {
         return Some(true);
     }
+    // The key is the end of another name, as in `advertised.listeners`.
     if before.strip_suffix('.').unwrap_or(before).ends_with(char::is_alphanumeric) {
         return Some(false);
     }
 
-    // Other programs have listeners and ids, too.
+    // Other programs have listeners and ids too, as in `listeners = [80]` and `node_id = 2`. Only the longer keys are unambiguous.
     Some(match text.get(place.clone())? {
         "listeners" | "cluster.id" | "CLUSTER_ID" => after.starts_with('=') || after.starts_with(".*"),
         "node.id" | "broker.id" => true,

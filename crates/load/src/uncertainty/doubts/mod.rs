@@ -29,7 +29,7 @@ use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
 use kraftlint_model::{Clusters, DoubtAspect};
 use kraftlint_reading::budget::{Budget, beyond};
 
-/// An answer names the first doubt that concerns it, so the plainest come first.
+/// The summary only shows the first doubt that affects a check, so the doubts that are easiest to understand come first.
 const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[
     unread::find,
     programs::find,
@@ -45,33 +45,36 @@ const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[
     assumed::find,
 ];
 
+/// Runs all finders, and adds their doubts to the model.
 pub(crate) fn add(
     reader: &mut Reader<'_>,
     model: &mut Model,
     clusters: &Clusters,
     objects: &KubernetesObjects,
 ) {
-    let of_other_tools = if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
+    let other_tool_files =
+        if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
     code::open_instructions(reader, model);
     let doubts = std::mem::take(&mut model.doubts);
     let (search, budget) = (NameSearch::new(reader, model), &Budget::default());
-    let (likely, served, followed) = Default::default();
-    let mut notes = DoubtCollector {
+    let (likely, recorded, followed_keys) = Default::default();
+    let mut collector = DoubtCollector {
         reader,
         model,
         search: &search,
         clusters,
         objects,
         budget,
-        of_other_tools,
+        other_tool_files,
         doubts,
         likely,
-        served,
-        followed,
+        recorded,
+        followed_keys,
     };
 
-    let outcome = budget.part(|| FINDERS.iter().for_each(|find| find(&mut notes)));
-    let DoubtCollector { mut doubts, likely, .. } = notes;
+    let outcome = budget.part(|| FINDERS.iter().for_each(|find| find(&mut collector)));
+    let DoubtCollector { mut doubts, likely, .. } = collector;
+    // If the budget ran out, doubts may be missing, so the settings of every node are in doubt.
     if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
         let nodes = model.nodes.iter().map(|node| DoubtTarget::Node(node.at));
         doubts.add(DoubtCause::Unread.may_change(DoubtAspect::Settings, first.anchor), nodes);
@@ -83,5 +86,5 @@ pub(crate) fn add(
     }
 
     model.doubts = doubts;
-    reach::give(likely, model, &reader.sources, objects);
+    reach::add_to_deployments(likely, model, &reader.sources, objects);
 }

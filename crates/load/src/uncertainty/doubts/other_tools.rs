@@ -1,4 +1,4 @@
-//! The keys of the founding checks in files for Terraform, Vagrant, cloud-init and other tools without a reader.
+//! Finds the keys of the six checks in files for Terraform, Vagrant, cloud-init and other tools that kraftlint does not parse.
 
 use super::collector::{DoubtCause, DoubtCollector, DoubtReach};
 use super::{firewalls, keys, policies, variables};
@@ -8,7 +8,7 @@ use crate::uncertainty::unread::open_where;
 use crate::uncertainty::unread::other_tools::{is_data, open_code};
 use kraftlint_reading::source::is_cloud_config;
 
-/// Opens their files, if these may raise any doubt.
+/// Opens and returns the files of other tools, and the templates, that may raise a doubt in any finder.
 pub(super) fn open(reader: &mut Reader<'_>) -> HashSet<FileId> {
     let has_sign = |text: &[u8]| {
         has_any(text, &firewalls::SIGNS) || has_any(text, &policies::KINDS) || has_any(text, &keys::SIGNS)
@@ -22,31 +22,32 @@ pub(super) fn open(reader: &mut Reader<'_>) -> HashSet<FileId> {
     files.into_iter().chain(open_code(reader, has_sign)).collect()
 }
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    let reader = notes.reader;
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    let reader = collector.reader;
     for file in reader.sources.ids() {
         let source = reader.sources.file(file);
-        let is_template_of_cloud = || {
+        let is_cloudformation = || {
             reader.mentions(file, &["AWS::"]) && reader.mentions(file, &["AWS::EC2::", "AWS::AutoScaling::"])
         };
-        let counts =
-            notes.is_for_other_tool(file) || is_cloud_config(source.bytes()) || is_template_of_cloud();
-        if !counts || !reader.mentions(file, &keys::SIGNS) {
+        let is_provisioning =
+            collector.is_for_other_tool(file) || is_cloud_config(source.bytes()) || is_cloudformation();
+        if !is_provisioning || !reader.mentions(file, &keys::SIGNS) {
             continue;
         }
 
-        let Some(whom) = whom(reader, file) else { continue };
+        let Some(reach) = reach_of(reader, file) else { continue };
         for (key, range) in keys::named_in(reader.code(file).as_str()) {
-            if !notes.is_followed(file, key) {
+            if !collector.is_key_followed(file, key) {
                 let place = Span::new(file, range);
-                notes.add(whom.clone(), DoubtCause::OtherTool.may_set(key, place));
+                collector.add(reach.clone(), DoubtCause::OtherTool.may_set(key, place));
             }
         }
     }
 }
 
-/// Variables alone are for containers that the tool starts itself.
-fn whom(reader: &Reader<'_>, file: FileId) -> Option<DoubtReach> {
+/// Returns the nodes that the keys in the file may affect. Returns `None` if the file mentions neither Kubernetes nor a path of Kafka:
+/// its variables are then assumed to be for containers that the tool starts itself.
+fn reach_of(reader: &Reader<'_>, file: FileId) -> Option<DoubtReach> {
     if reader.says(file, &["kubernetes_", "kubectl", "helm_release", "apiVersion"]) {
         return Some(DoubtReach::Pods);
     }

@@ -1,4 +1,4 @@
-//! Policies of Cilium, Calico, Istio and others. Only the pods that they select are read, and not their rules.
+//! Finds network policies of Cilium, Calico, Istio and others. Only their pod selectors are read, not their rules.
 
 use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
@@ -6,7 +6,7 @@ use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kafka::mention::says_kafka;
 use kraftlint_reading::source::role_of;
 
-/// How their kinds end, and the resource of Terraform.
+/// The endings of the policies' kinds, and the name of Terraform's resource.
 pub(super) const KINDS: [&str; 6] = [
     "NetworkPolicy",
     "AuthorizationPolicy",
@@ -16,57 +16,59 @@ pub(super) const KINDS: [&str; 6] = [
     "kubernetes_network_policy",
 ];
 
-/// Where they choose their pods.
+/// The keys in `spec` with which a policy selects its pods.
 const SELECTORS: [&str; 5] = ["endpointSelector", "podSelector", "selector", "subject", "appliedTo"];
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    let (reader, model, objects) = (notes.reader, notes.model, notes.objects);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    let (reader, model, objects) = (collector.reader, collector.model, collector.objects);
     if !model.nodes.iter().any(|node| model.is_pod(node)) {
         return;
     }
 
     for file in reader.sources.ids().filter(|file| reader.mentions(*file, &KINDS)) {
         let source = reader.sources.file(file);
-        if notes.is_for_other_tool(file) {
-            in_other_tool(notes, file);
+        if collector.is_for_other_tool(file) {
+            find_in_other_tool(collector, file);
         }
         let is_yaml = role_of(source.name()) == Some(Role::Yaml) || source.rendering().is_some();
         if is_yaml && !objects.is_input(file) {
-            YamlValue::documents(&reader.yaml(file)).iter().for_each(|root| in_object(notes, root));
+            for root in YamlValue::documents(&reader.yaml(file)).iter() {
+                find_in_object(collector, root);
+            }
         }
     }
 }
 
-fn in_other_tool(notes: &mut DoubtCollector<'_>, file: FileId) {
-    let code = notes.reader.code(file);
-    // `enableNetworkPolicy` makes none.
+fn find_in_other_tool(collector: &mut DoubtCollector<'_>, file: FileId) {
+    let code = collector.reader.code(file);
+    // `enableNetworkPolicy` is a switch, and creates no policy.
     let is_switch = |start: usize| code.as_str().get(..start).is_some_and(|before| before.ends_with("nable"));
     for sign in KINDS {
         if let Some((start, _)) = code.as_str().match_indices(sign).find(|(start, _)| !is_switch(*start)) {
-            notes.add(DoubtReach::Pods, doubt(Span::new(file, start..start + sign.len())));
+            collector.add(DoubtReach::Pods, policy_doubt(Span::new(file, start..start + sign.len())));
         }
     }
 }
 
-fn in_object(notes: &mut DoubtCollector<'_>, root: &YamlValue) {
+fn find_in_object(collector: &mut DoubtCollector<'_>, root: &YamlValue) {
     let Some(kind) = root.text("kind").filter(|kind| ends_with_any(kind.as_str(), &KINDS)) else {
         return;
     };
-    // Kubernetes' own policies have a reader.
+    // Kubernetes' own NetworkPolicy is evaluated elsewhere.
     if root.str("apiVersion") == "networking.k8s.io/v1" {
         return;
     }
 
-    let (model, labels) = (notes.model, wanted_labels(root.at("spec")));
-    for node in notes.near(&DoubtReach::Pods, kind.span()) {
-        if !is_elsewhere(model, root, node) && may_have(model, node, &labels) {
-            notes.give(node, doubt(kind.span()));
+    let (model, labels) = (collector.model, selector_labels(root.at("spec")));
+    for node in collector.nodes_near(&DoubtReach::Pods, kind.span()) {
+        if !is_in_other_namespace(model, root, node) && may_have_labels(model, node, &labels) {
+            collector.add_to_node(node, policy_doubt(kind.span()));
         }
     }
 }
 
-/// The labels that each selected pod has. None if that is not plain to see.
-fn wanted_labels(spec: &YamlValue) -> Vec<(String, String)> {
+/// Returns the labels that every selected pod has. The list is empty if the selector is missing or not understood.
+fn selector_labels(spec: &YamlValue) -> Vec<(String, String)> {
     let Some(selector) = SELECTORS.iter().map(|key| spec.get(key)).find(|value| value.place().is_some())
     else {
         return Vec::new();
@@ -77,22 +79,23 @@ fn wanted_labels(spec: &YamlValue) -> Vec<(String, String)> {
     }
 
     let mut labels = selector.labels("matchLabels");
-    // Cilium has prefixes and labels of its own.
+    // Skip Cilium's own prefixes and labels, such as `k8s:io.kubernetes.pod.namespace`, and values with a variable.
     labels
         .retain(|(key, value)| !key.contains(':') && !key.contains("io.kubernetes.") && !value.contains('$'));
     labels
 }
 
-fn is_elsewhere(model: &Model, policy: &YamlValue, node: &Node) -> bool {
+fn is_in_other_namespace(model: &Model, policy: &YamlValue, node: &Node) -> bool {
     let own = node.process.and_then(|at| model.namespace(at));
     // A policy in Istio's own namespace is for the whole mesh.
     own.is_some_and(|own| !["", "istio-system", own].contains(&policy.str("metadata.namespace")))
 }
 
-fn may_have(model: &Model, node: &Node, wanted: &[(String, String)]) -> bool {
+/// Returns `true` if the node's pod may have the `wanted` labels.
+fn may_have_labels(model: &Model, node: &Node, wanted: &[(String, String)]) -> bool {
     if let Some(pod) = model.pod(node).filter(|pod| !pod.labels.is_empty()) {
-        let is_added = |key: &str| kraftlint_knowledge::kubernetes::POD_LABELS.contains(&key);
-        return wanted.iter().all(|label| pod.labels.contains(label) || is_added(&label.0));
+        let is_added_by_kubernetes = |key: &str| kraftlint_knowledge::kubernetes::POD_LABELS.contains(&key);
+        return wanted.iter().all(|label| pod.labels.contains(label) || is_added_by_kubernetes(&label.0));
     }
 
     // The labels of an operator's pods repeat the names of its resources.
@@ -106,6 +109,6 @@ fn may_have(model: &Model, node: &Node, wanted: &[(String, String)]) -> bool {
     wanted.is_empty() || wanted.iter().any(may_fit)
 }
 
-fn doubt(place: Span) -> Doubt {
+fn policy_doubt(place: Span) -> Doubt {
     DoubtCause::Policy.may_change(DoubtAspect::Ports, place)
 }

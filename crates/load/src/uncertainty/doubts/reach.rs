@@ -1,7 +1,7 @@
-//! The nodes and deployments that a doubt concerns.
+//! Decides which nodes and deployments a doubt applies to.
 //!
-//! They are near its file, and of its kind: `kubectl scale` leaves Compose alone. If it names a port, host, path, key or workload, it
-//! only counts for that one.
+//! A doubt applies to those that are near its file and on the right platform: `kubectl scale` does not affect Compose. A doubt that names
+//! a port, host, path, key or workload only applies to that one.
 
 use std::collections::BTreeMap;
 
@@ -12,26 +12,27 @@ use kraftlint_model::{DeploymentRef, DoubtAspect, NetworkStack, Platform, Resolv
 
 /// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+/// The nodes or deployments that a doubt applies to. A file only affects its [setup](Model::setup), and deployments that use the file.
 pub(super) enum DoubtReach {
     All,
-    /// This one.
+    /// One deployment.
     Deployment(DeploymentRef),
-    /// The deployments that the file of the doubt defines, or that mount it. If there are none, all.
+    /// The deployments that the file of the doubt defines, or that mount it. If there are none, this is like `All`.
     Own,
     /// The deployments that mount this path of the host, or something below it.
     Mounting(String),
     Pods,
-    /// Those that Docker runs.
+    /// Containers outside Kubernetes.
     Containers,
-    /// Those that run outside containers, unless a known installer writes their files.
+    /// Nodes outside containers, unless a known installer writes their files.
     Hosts,
-    /// Those that run outside containers, and are in no inventory.
+    /// Nodes outside containers that are in no inventory.
     PlainHosts,
-    /// Those with a property file that a command on the host can reach.
+    /// Nodes with a property file that a command on the host can edit.
     WithFile,
-    /// Those that reach their controllers over the network of their machines.
+    /// Nodes outside Kubernetes that reach their controllers over the network of their machines.
     Machines,
-    /// The same without the containers whose published ports bypass the firewall of the machine.
+    /// Like `Machines`, but without the containers whose published ports bypass the machine's firewall.
     BareMachines,
 }
 
@@ -44,7 +45,7 @@ impl DoubtReach {
             DoubtReach::Hosts => node.process.is_none() && node.never_added.is_empty(),
             DoubtReach::PlainHosts => node.process.is_none() && node.host.is_none(),
             DoubtReach::WithFile => node.process.is_none() || !node.mounted_files.is_empty(),
-            DoubtReach::Machines => !model.is_pod(node) && leaves_machine(model, node),
+            DoubtReach::Machines => !model.is_pod(node) && has_remote_controller(model, node),
             DoubtReach::BareMachines => {
                 node.stack != NetworkStack::Container && DoubtReach::Machines.includes(model, node)
             }
@@ -52,14 +53,15 @@ impl DoubtReach {
     }
 }
 
-fn leaves_machine(model: &Model, node: &Node) -> bool {
+/// Returns `true` if the node may reach a controller on another machine.
+fn has_remote_controller(model: &Model, node: &Node) -> bool {
     let Some(controllers) = node.quorum_addresses() else { return node.stack != NetworkStack::Container };
     let mut hosts = controllers.iter().map(|one| &*one.host).filter(|host| !address::stays_on_machine(host));
     hosts.any(|host| node.process.is_none() || matches!(model.resolve(node, host), ResolvedHost::Outside(_)))
 }
 
-/// Adds the doubts to the deployments, and the deployments for what runs outside containers.
-pub(super) fn give(
+/// Adds the likely doubts to the deployments within their reach.
+pub(super) fn add_to_deployments(
     found: Vec<(DoubtReach, Doubt)>,
     model: &mut Model,
     sources: &Sources,
@@ -68,49 +70,69 @@ pub(super) fn give(
     if found.is_empty() {
         return;
     }
-    let (users, compose_files) = (users(model, sources), compose_files(model));
-    // Who is asked for, and the path at which to look for them.
-    let mut groups: BTreeMap<(DoubtReach, String), Vec<Doubt>> = BTreeMap::new();
-    for (whom, doubt) in found {
+    let (by_used_path, compose_files) = (deployments_by_used_path(model, sources), compose_files(model));
+    let mut groups: BTreeMap<Scope, Vec<Doubt>> = BTreeMap::new();
+    for (reach, doubt) in found {
         let file = doubt.place.map_or("", |place| sources.name(place.file));
-        let key = match whom {
-            DoubtReach::Own if users.contains_key(file) => (DoubtReach::Own, file),
+        let (reach, path) = match reach {
+            DoubtReach::Own if by_used_path.contains_key(file) => (DoubtReach::Own, file),
             DoubtReach::Own | DoubtReach::All => {
-                (platform_of(&doubt, objects, &compose_files), model.setup(file))
+                (reach_by_platform(&doubt, objects, &compose_files), model.setup(file))
             }
-            DoubtReach::Deployment(_) | DoubtReach::Mounting(_) => (whom, ""),
-            _ => (whom, model.setup(file)),
+            DoubtReach::Deployment(_) | DoubtReach::Mounting(_) => (reach, ""),
+            _ => (reach, model.setup(file)),
         };
-        groups.entry((key.0, key.1.to_owned())).or_default().push(doubt);
+        groups.entry(Scope { reach, path: path.to_owned() }).or_default().push(doubt);
     }
-    for (_, setup) in groups.keys().filter(|(whom, _)| matches!(whom, DoubtReach::All | DoubtReach::Hosts)) {
-        let host = || model.deployments.push(Deployment { folder: setup.clone(), ..Deployment::default() });
-        model.hosts.deployments.entry(setup.clone()).or_insert_with(host);
+    for scope in groups.keys() {
+        if matches!(scope.reach, DoubtReach::All | DoubtReach::Hosts) {
+            ensure_host_deployment(model, &scope.path);
+        }
     }
-    let below = below(model);
-    for ((whom, place), mut doubts) in groups {
+
+    let by_folder = deployments_by_folder(model);
+    for (Scope { reach, path }, mut doubts) in groups {
         // One place is enough for each doubt.
         doubts.order();
-        doubts.dedup_by(|a, b| what(a) == what(b));
-        let candidates = match &whom {
+        doubts.dedup_by(|a, b| deduplication_key(a) == deduplication_key(b));
+        let candidates = match &reach {
             DoubtReach::Deployment(at) => Some(&vec![*at]),
-            DoubtReach::Own => users.get(&place),
-            DoubtReach::Mounting(path) => users.get(&format!("{path}/")),
-            _ => below.get(&place),
+            DoubtReach::Own => by_used_path.get(&path),
+            DoubtReach::Mounting(mounted) => by_used_path.get(&format!("{mounted}/")),
+            _ => by_folder.get(&path),
         };
-        let mut own = candidates.cloned().unwrap_or_default();
-        own.retain(|at| model.deployments.get(*at).is_some_and(|one| runs_on(one, &whom)));
-        model.doubts.add_all(doubts, own.into_iter().map(DoubtTarget::Deployment));
+        let mut targets = candidates.cloned().unwrap_or_default();
+        targets.retain(|at| model.deployments.get(*at).is_some_and(|one| is_within_reach(one, &reach)));
+        model.doubts.add_all(doubts, targets.into_iter().map(DoubtTarget::Deployment));
     }
 }
 
-fn compose_files(model: &Model) -> HashSet<FileId> {
+/// Where to look for the deployments that a group of doubts applies to.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Scope {
+    reach: DoubtReach,
+    /// The doubt's file for `Own`, empty for `Deployment` and `Mounting`, and otherwise the setup.
+    path: String,
+}
+
+/// Creates the deployment that holds the doubts about the programs outside containers in a setup, unless it exists.
+fn ensure_host_deployment(model: &mut Model, setup: &str) {
+    let create = || model.deployments.push(Deployment { folder: setup.to_owned(), ..Deployment::default() });
+    model.hosts.deployments.entry(setup.to_owned()).or_insert_with(create);
+}
+
+pub(super) fn compose_files(model: &Model) -> HashSet<FileId> {
     let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
     projects.flat_map(|project| project.files.iter().copied()).collect()
 }
 
-/// Whom a manifest or a compose file can reach. Topics, rights and ports are changed over the network, so these may concern all.
-fn platform_of(doubt: &Doubt, objects: &KubernetesObjects, compose_files: &HashSet<FileId>) -> DoubtReach {
+/// Limits a doubt in a manifest to pods, and one in a compose file to containers. Only local aspects are limited: topics, rights and
+/// ports, for example, are changed over the network.
+fn reach_by_platform(
+    doubt: &Doubt,
+    objects: &KubernetesObjects,
+    compose_files: &HashSet<FileId>,
+) -> DoubtReach {
     let is_local = matches!(
         doubt.about,
         DoubtedClaim::Aspect(
@@ -124,46 +146,54 @@ fn platform_of(doubt: &Doubt, objects: &KubernetesObjects, compose_files: &HashS
     }
 }
 
-fn what(doubt: &Doubt) -> impl Ord {
+fn deduplication_key(doubt: &Doubt) -> impl Ord {
     (&doubt.about, &doubt.subject, &doubt.workload)
 }
 
-fn runs_on(deployment: &Deployment, whom: &DoubtReach) -> bool {
+fn is_within_reach(deployment: &Deployment, reach: &DoubtReach) -> bool {
     match deployment.platform {
-        Platform::Kubernetes(_) => !matches!(whom, DoubtReach::Containers | DoubtReach::Hosts),
-        Platform::Host => !matches!(whom, DoubtReach::Containers | DoubtReach::Pods),
-        _ => !matches!(whom, DoubtReach::Pods | DoubtReach::Hosts),
+        Platform::Kubernetes(_) => !matches!(reach, DoubtReach::Containers | DoubtReach::Hosts),
+        Platform::Host => !matches!(reach, DoubtReach::Containers | DoubtReach::Pods),
+        _ => !matches!(reach, DoubtReach::Pods | DoubtReach::Hosts),
     }
 }
 
-/// Deployments by path.
-type Index = HashMap<String, Vec<DeploymentRef>>;
+type DeploymentsByPath = HashMap<String, Vec<DeploymentRef>>;
 
-fn add(index: &mut Index, path: String, at: DeploymentRef) {
+fn add_to_index(index: &mut DeploymentsByPath, path: String, at: DeploymentRef) {
     let all = index.entry(path).or_default();
-    all.extend((all.last() != Some(&at)).then_some(at));
+    if all.last() != Some(&at) {
+        all.push(at);
+    }
 }
 
-/// The deployments that each file defines or is mounted in. With a slash at its end, a path stands for all that is at or below it.
-fn users(model: &Model, sources: &Sources) -> Index {
-    let mut index = Index::default();
+/// Indexes the deployments by the files that define them and the paths that they mount. A key that ends with `/` lists the deployments
+/// that mount that path or anything below it.
+fn deployments_by_used_path(model: &Model, sources: &Sources) -> DeploymentsByPath {
+    let mut index = DeploymentsByPath::default();
     for (at, deployment) in model.deployments.entries() {
-        deployment.files.iter().for_each(|file| add(&mut index, sources.name(*file).to_owned(), at));
+        for file in &deployment.files {
+            add_to_index(&mut index, sources.name(*file).to_owned(), at);
+        }
         for mount in deployment.processes.iter().flat_map(|process| &process.mounts) {
             let MountSource::Bind(_, Some(source)) = &mount.source else { continue };
-            add(&mut index, source.clone(), at);
-            path::upwards(source).for_each(|folder| add(&mut index, format!("{folder}/"), at));
+            add_to_index(&mut index, source.clone(), at);
+            for folder in path::upwards(source) {
+                add_to_index(&mut index, format!("{folder}/"), at);
+            }
         }
     }
     index
 }
 
-/// The deployments in each folder or below it.
-fn below(model: &Model) -> Index {
-    let mut index = Index::default();
+/// Indexes the deployments by their folders, and by every folder above those.
+fn deployments_by_folder(model: &Model) -> DeploymentsByPath {
+    let mut index = DeploymentsByPath::default();
     for (at, deployment) in model.deployments.entries() {
         let folders = deployment.home.iter().chain([&deployment.folder]).flat_map(|own| path::upwards(own));
-        folders.chain([""]).for_each(|folder| add(&mut index, folder.to_owned(), at));
+        for folder in folders.chain([""]) {
+            add_to_index(&mut index, folder.to_owned(), at);
+        }
     }
     index
 }

@@ -1,4 +1,4 @@
-//! Settings that a program may get in a way that is not followed: from a command, from code, or from a file of unknown use.
+//! Finds settings that a program may get in a way that kraftlint does not follow: from a command, from code, or from a file of unknown use.
 
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
@@ -7,41 +7,54 @@ use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
 
-/// Is there a program that reads such keys?
-type Applies = fn(&Model) -> bool;
+/// Keys to search all files for.
+struct KeySearch {
+    /// Whether the model has a program for which the keys matter.
+    applies: fn(&Model) -> bool,
+    keys: &'static [&'static str],
+}
 
-/// The keys without which other settings do not work. Variables and constants have them in capitals.
-const KEYS: [(Applies, &[&str]); 8] = [
-    (
-        |model| {
+/// The keys without which other settings do not work. Each is also searched for in upper case, as a variable or a constant.
+const KEY_SEARCHES: [KeySearch; 8] = [
+    KeySearch {
+        applies: |model| {
             model.nodes.iter().any(|node| !node.is_complete() && node.settings.get("super.users").is_some())
         },
-        &[
+        keys: &[
             "allow.everyone.if.no.acl.found",
             "principal.builder.class",
             "ssl.client.auth",
             "ssl.principal.mapping.rules",
         ],
-    ),
-    (|model| model.nodes.iter().any(has_logins), &["SCRAM-SHA-256=[", "SCRAM-SHA-512=["]),
-    (
-        |model| {
+    },
+    KeySearch {
+        applies: |model| model.nodes.iter().any(uses_sasl),
+        keys: &["SCRAM-SHA-256=[", "SCRAM-SHA-512=["],
+    },
+    KeySearch {
+        applies: |model| {
             model.tools.iter().any(|tool| tool.file().is_some())
-                || model.nodes.iter().any(|n| n.process.is_none() && has_logins(n))
+                || model.nodes.iter().any(|node| node.process.is_none() && uses_sasl(node))
         },
-        &["java.security.auth.login.config", "org.apache.kafka.sasl.oauthbearer.allowed.urls"],
-    ),
-    (|model| model.scripts.granting().next().is_some(), &["authorizer.class.name"]),
-    (has_spring, &["basic.auth.credentials.source", "schema.registry.url", "security.protocol"]),
-    (|model| !model.clients.is_empty(), &["transaction.timeout"]),
-    (|model| !model.connectors.is_empty(), &["wal_level"]),
-    (
-        |model| {
+        keys: &["java.security.auth.login.config", "org.apache.kafka.sasl.oauthbearer.allowed.urls"],
+    },
+    KeySearch {
+        applies: |model| model.scripts.granting().next().is_some(),
+        keys: &["authorizer.class.name"],
+    },
+    KeySearch {
+        applies: has_spring,
+        keys: &["basic.auth.credentials.source", "schema.registry.url", "security.protocol"],
+    },
+    KeySearch { applies: |model| !model.clients.is_empty(), keys: &["transaction.timeout"] },
+    KeySearch { applies: |model| !model.connectors.is_empty(), keys: &["wal_level"] },
+    KeySearch {
+        applies: |model| {
             !model.clients.is_empty()
                 && model.nodes.iter().any(|node| node.settings.get("message.max.bytes").is_some())
         },
-        // What libraries call the largest message of a producer.
-        &[
+        // The names that client libraries have for a producer's maximum message size.
+        keys: &[
             "max.request.size",
             "max_request_size",
             "maxRequestSize",
@@ -51,16 +64,16 @@ const KEYS: [(Applies, &[&str]); 8] = [
             "MaxMessageBytes",
             "max_message_bytes",
         ],
-    ),
+    },
 ];
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    keys(notes);
-    references(notes);
-    exports(notes);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    find_keys_outside_model(collector);
+    find_spring_references(collector);
+    find_exported_variables(collector);
 }
 
-fn has_logins(node: &Node) -> bool {
+fn uses_sasl(node: &Node) -> bool {
     node.settings.iter().any(|setting| setting.key().contains("sasl."))
 }
 
@@ -68,67 +81,91 @@ fn has_spring(model: &Model) -> bool {
     model.neighbours.iter().any(|neighbour| neighbour.program.name == SPRING)
 }
 
-/// The keys in any other place than the settings and variables of the model.
-fn keys(notes: &mut DoubtCollector<'_>) {
-    let search = notes.search;
-    let known = LazyCell::new(|| known_places(search.model));
-    let is_known = |place: Span| {
-        let before = known.range(..=(place.file, place.start)).next_back();
-        before.is_some_and(|((file, _), end)| *file == place.file && place.start < *end)
-    };
-    // The sizes in what Ansible fills in have reached their clients.
-    let of_ansible = LazyCell::new(|| {
-        HashSet::from_iter(search.model.variants.inventories.values().flat_map(|one| &one.inputs))
+/// Finds the keys of [`KEY_SEARCHES`] in places that are not among the model's settings and variables.
+fn find_keys_outside_model(collector: &mut DoubtCollector<'_>) {
+    let (search, model) = (collector.search, collector.model);
+    let known = LazyCell::new(|| KnownSpans::new(model));
+    let ansible_inputs = LazyCell::new(|| {
+        HashSet::from_iter(model.variants.inventories.values().flat_map(|inventory| &inventory.inputs))
     });
+    // A request size in a file that Ansible renders has already been applied to its client.
     let is_followed = |key: &str, place: Span| {
         matches!(key, "max.request.size" | "max_request_size")
-            && of_ansible.contains(&search.reader.sources.template_of(place.file))
+            && ansible_inputs.contains(&search.reader.sources.template_of(place.file))
     };
-    for key in KEYS.iter().filter(|(applies, _)| applies(search.model)).flat_map(|(_, keys)| *keys) {
-        let doubt =
-            |place| DoubtCause::Code.may_change(DoubtAspect::Settings, place).subject(key.split('=').next());
+    for key in KEY_SEARCHES.iter().filter(|row| (row.applies)(model)).flat_map(|row| row.keys) {
+        // The subject for `SCRAM-SHA-256=[` is `SCRAM-SHA-256`.
+        let subject = key.split('=').next();
         for name in [*key, &key.to_uppercase().replace('.', "_")] {
-            let places = search.places_where(name, |place| !is_known(place) && !is_followed(key, place));
-            places.into_iter().for_each(|place| notes.add(DoubtReach::Own, doubt(place)));
+            for place in
+                search.places_where(name, |place| !known.contains_start_of(place) && !is_followed(key, place))
+            {
+                let doubt = DoubtCause::Code.may_change(DoubtAspect::Settings, place);
+                collector.add(DoubtReach::Own, doubt.subject(subject));
+            }
         }
     }
 }
 
-/// The ends of the settings, variables and users in the model, by their starts.
-fn known_places(model: &Model) -> BTreeMap<(FileId, u32), u32> {
-    let of_clients = model.clients.iter().map(|client| &client.settings);
-    let all = model
-        .nodes
-        .iter()
-        .map(|n| &n.settings)
-        .chain(model.neighbours.iter().map(|n| &n.settings))
-        .chain(of_clients);
-    let settings = all.flat_map(|settings| settings.iter()).map(|setting| &setting.name);
-    let variables = model.processes().flat_map(|(_, process)| &process.environment);
-    let texts = settings.chain(variables.flat_map(|variable| variable.value.iter().chain([&variable.name])));
-    let users = model.processes().flat_map(|(_, process)| process.scram_users.clone());
-    let users = users.chain(model.scripts.iter().flat_map(|script| script.actions.scram_users()));
-    let places = texts.map(|text| text.place()).chain(users.map(|user| user.span));
-    places.map(|place| ((place.file, place.start), place.end)).collect()
+/// The spans of the setting names, variables and SCRAM users in the model.
+struct KnownSpans {
+    /// Of two spans with the same start, the one inserted last is kept.
+    end_by_start: BTreeMap<(FileId, u32), u32>,
 }
 
-/// Code may take a key that Spring would not use as it is, and pass it on: `@Value("${spring.kafka.bootstrap}")`.
-fn references(notes: &mut DoubtCollector<'_>) {
-    let search = notes.search;
+impl KnownSpans {
+    fn new(model: &Model) -> Self {
+        let mut end_by_start = BTreeMap::new();
+        let mut insert = |span: Span| {
+            end_by_start.insert((span.file, span.start), span.end);
+        };
+
+        let of_nodes = model.nodes.iter().map(|node| &node.settings);
+        let of_neighbours = model.neighbours.iter().map(|neighbour| &neighbour.settings);
+        let of_clients = model.clients.iter().map(|client| &client.settings);
+        for setting in of_nodes.chain(of_neighbours).chain(of_clients).flat_map(KafkaSettings::iter) {
+            insert(setting.name.place());
+        }
+        for variable in model.processes().flat_map(|(_, process)| &process.environment) {
+            if let Some(value) = &variable.value {
+                insert(value.place());
+            }
+            insert(variable.name.place());
+        }
+        for user in model.processes().flat_map(|(_, process)| process.scram_users.iter()) {
+            insert(user.span);
+        }
+        for user in model.scripts.iter().flat_map(|script| script.actions.scram_users()) {
+            insert(user.span);
+        }
+        Self { end_by_start }
+    }
+
+    /// Returns `true` if `place` starts inside the nearest span that starts at or before it.
+    fn contains_start_of(&self, place: Span) -> bool {
+        let nearest = self.end_by_start.range(..=(place.file, place.start)).next_back();
+        nearest.is_some_and(|((file, _), end)| *file == place.file && place.start < *end)
+    }
+}
+
+/// Finds code that reads a key which Spring itself would not use, and may pass it on: `@Value("${spring.kafka.bootstrap}")`.
+fn find_spring_references(collector: &mut DoubtCollector<'_>) {
+    let search = collector.search;
     if !has_spring(search.model) {
         return;
     }
 
     let starts = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
     for place in starts.iter().flat_map(|start| search.places(start)) {
+        // The key starts after `${`.
         let key = search.name_at(place.file, place.start + 2);
-        notes.add(DoubtReach::All, DoubtCause::Code.may_set(&key, place));
+        collector.add(DoubtReach::All, DoubtCause::Code.may_set(&key, place));
     }
 }
 
-/// A variable of a known program is only empty by default, `${NAME:-}`, while a script exports `NAME`.
-fn exports(notes: &mut DoubtCollector<'_>) {
-    let (reader, model) = (notes.reader, notes.model);
+/// Finds the variables of neighbours that are only empty by default, as with `${NAME:-}`, while a script exports `NAME`.
+fn find_exported_variables(collector: &mut DoubtCollector<'_>) {
+    let (reader, model) = (collector.reader, collector.model);
     let exported = LazyCell::new(|| {
         let mut all: HashMap<&str, Vec<Span>> = HashMap::default();
         for (name, _) in model.all_scripts().flat_map(|(_, script)| script.exports()) {
@@ -145,7 +182,7 @@ fn exports(notes: &mut DoubtCollector<'_>) {
             let used = written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
             for place in used.and_then(|name| exported.get(name)).into_iter().flatten() {
                 let doubt = DoubtCause::Code.may_set(variable.name.as_str(), *place);
-                notes.add(DoubtReach::Containers, doubt.workload(Some(process.name.as_str())));
+                collector.add(DoubtReach::Containers, doubt.workload(Some(process.name.as_str())));
             }
         }
     }

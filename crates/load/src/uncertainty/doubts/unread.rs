@@ -1,20 +1,25 @@
-//! The files that were not read, and the nodes beside them that they may change or join.
+//! Finds the nodes that an unread file may change, or whose cluster it may add nodes to.
 //!
-//! A chart beside a compose file is another way to run Kafka, so the kind of the file decides.
+//! The kind of the file decides: a chart next to a compose file is another way to run Kafka, and does not affect the containers.
 
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::prelude::*;
 use kraftlint_model::files::selection::OverlookedSettings;
 use kraftlint_model::{ResolvedHost, UnreadDeployment, UnreadKind};
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    for unread in &notes.model.unread {
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    find_unread_deployments(collector);
+    find_overlooked_settings(collector);
+}
+
+fn find_unread_deployments(collector: &mut DoubtCollector<'_>) {
+    for unread in &collector.model.unread {
         let doubt = || DoubtCause::Unread.may_change(DoubtAspect::Settings, unread.span);
         match unread.form {
-            UnreadKind::Overlay => notes.add(DoubtReach::Pods, doubt()),
-            UnreadKind::Inventory => notes.add(DoubtReach::PlainHosts, doubt()),
-            UnreadKind::Template | UnreadKind::Settings if !is_for_kubernetes(notes, unread) => {
-                notes.add(DoubtReach::Hosts, doubt())
+            UnreadKind::Overlay => collector.add(DoubtReach::Pods, doubt()),
+            UnreadKind::Inventory => collector.add(DoubtReach::PlainHosts, doubt()),
+            UnreadKind::Template | UnreadKind::Settings if !is_for_kubernetes(collector, unread) => {
+                collector.add(DoubtReach::Hosts, doubt())
             }
             UnreadKind::EnvFile
             | UnreadKind::ManySources(_)
@@ -22,85 +27,98 @@ pub(super) fn find(notes: &mut DoubtCollector<'_>) {
             | UnreadKind::ManyPods(_) => continue,
             _ => {}
         }
-        for node in notes.near(&DoubtReach::All, unread.span) {
-            if may_belong_to(notes, unread, node) {
-                notes.give(node, doubt());
-            }
-        }
-    }
-
-    for overlooked in &notes.model.selection.overlooked {
-        for node in notes.near(&DoubtReach::All, overlooked.place) {
-            if may_join(overlooked, node) {
-                notes.give(node, DoubtCause::Unread.may_change(DoubtAspect::Settings, overlooked.place));
+        for node in collector.nodes_near(&DoubtReach::All, unread.span) {
+            if may_affect(collector, unread, node) {
+                collector.add_to_node(node, doubt());
             }
         }
     }
 }
 
-/// Does it list a voter of the node? The name of a container only means that container in its own deployment.
+fn find_overlooked_settings(collector: &mut DoubtCollector<'_>) {
+    for overlooked in &collector.model.selection.overlooked {
+        for node in collector.nodes_near(&DoubtReach::All, overlooked.place) {
+            if may_join(overlooked, node) {
+                collector.add_to_node(
+                    node,
+                    DoubtCause::Unread.may_change(DoubtAspect::Settings, overlooked.place),
+                );
+            }
+        }
+    }
+}
+
+/// Returns `true` if the overlooked settings list one of the node's voters. If either list is unknown, returns whether both are in the
+/// same deployment.
 fn may_join(overlooked: &OverlookedSettings, node: &Node) -> bool {
-    let is_beside = overlooked.process.zip(node.process).is_some_and(|(a, b)| a.deployment == b.deployment);
+    let is_same_deployment =
+        overlooked.process.zip(node.process).is_some_and(|(a, b)| a.deployment == b.deployment);
     let Some(voters) = node.quorum_addresses().filter(|_| !overlooked.voters.is_empty()) else {
-        return is_beside;
+        return is_same_deployment;
     };
 
     voters.iter().any(|voter| {
-        let is_reached = is_beside || node.process.is_none() || voter.host.contains('.');
-        let is_telling = voters.len() > 1 || !address::stays_on_machine(&voter.host);
-        is_reached
-            && is_telling
+        // A container's name, such as `kafka-1`, only resolves in its own deployment.
+        let is_reachable = is_same_deployment || node.process.is_none() || voter.host.contains('.');
+        // Unrelated single nodes often have the same voter, such as `localhost:9093`.
+        let is_distinctive = voters.len() > 1 || !address::stays_on_machine(&voter.host);
+        is_reachable
+            && is_distinctive
             && overlooked.voters.iter().any(|(host, port)| *host == voter.host && *port == voter.port)
     })
 }
 
-fn may_belong_to(notes: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &Node) -> bool {
-    let (model, file) = (notes.model, unread.span.file);
-    if (is_for_kubernetes(notes, unread) || is_task(notes, file))
+/// Returns `true` if the unread file may change the node, or define other nodes of its cluster.
+fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &Node) -> bool {
+    let (model, file) = (collector.model, unread.span.file);
+    if (is_for_kubernetes(collector, unread) || is_ecs_or_nomad_task(collector, file))
         && DoubtReach::Containers.includes(model, node)
     {
-        // It cannot change the container, but its own nodes may join the cluster.
-        return !has_controllers_in_containers(model, node) && names_controller(notes.reader, file, node);
+        // A file for another platform cannot change the container, but the nodes that it defines may join the cluster.
+        return !has_controllers_in_containers(model, node)
+            && mentions_remote_controller(collector.reader, file, node);
     }
 
-    let is_beside = path::parent(notes.path(unread.span)) == path::parent(notes.path(node.anchor));
-    let is_of_kind = match unread.form {
+    let is_same_folder =
+        path::parent(collector.source_path(unread.span)) == path::parent(collector.source_path(node.anchor));
+    let may_define_node = match unread.form {
         UnreadKind::Pod | UnreadKind::BrokenManifest(..) if model.is_pod(node) => {
-            is_beside && node.member.is_none()
+            is_same_folder && node.member.is_none()
         }
         UnreadKind::Pod => file == node.anchor.file,
-        UnreadKind::Resource(_) => is_beside && node.member.is_some(),
+        UnreadKind::Resource(_) => is_same_folder && node.member.is_some(),
         UnreadKind::Release => model.is_from_values(node),
         UnreadKind::Chart(_) if model.is_from_values(node) => false,
-        UnreadKind::Chart(_) => {
-            path::is_below(notes.path(node.anchor), path::parent(notes.path(unread.span)))
-        }
+        UnreadKind::Chart(_) => path::is_below(
+            collector.source_path(node.anchor),
+            path::parent(collector.source_path(unread.span)),
+        ),
         _ => false,
     };
-    is_of_kind || names_controller(notes.reader, file, node)
+    may_define_node || mentions_remote_controller(collector.reader, file, node)
 }
 
 /// Whether the file describes containers for Amazon's ECS or for Nomad.
-fn is_task(notes: &DoubtCollector<'_>, file: FileId) -> bool {
+fn is_ecs_or_nomad_task(collector: &DoubtCollector<'_>, file: FileId) -> bool {
     const SIGNS: [&str; 3] = ["containerDefinitions", "ContainerDefinitions", "container_definitions"];
-    notes.reader.sources.name(file).contains(".nomad")
-        || SIGNS.iter().any(|sign| notes.reader.says(file, &[sign]))
+    collector.reader.sources.name(file).contains(".nomad")
+        || SIGNS.iter().any(|sign| collector.reader.says(file, &[sign]))
 }
 
-fn is_for_kubernetes(notes: &DoubtCollector<'_>, unread: &UnreadDeployment) -> bool {
+fn is_for_kubernetes(collector: &DoubtCollector<'_>, unread: &UnreadDeployment) -> bool {
     match unread.form {
         UnreadKind::Inventory
         | UnreadKind::EnvFile
         | UnreadKind::ManySources(_)
         | UnreadKind::LargeSource(_) => false,
         UnreadKind::Template | UnreadKind::Settings | UnreadKind::Pod => {
-            !notes.objects.of(unread.span.file).is_empty()
+            !collector.objects.of(unread.span.file).is_empty()
         }
         _ => true,
     }
 }
 
-/// Whether it lists its controllers by names that only the containers of its own project know.
+/// Returns `true` if the node lists its controllers only by names that resolve to containers, or if the list is unknown.
 fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
     let is_container = |host: &str| {
         !host.contains('.') || matches!(model.resolve(node, host), ResolvedHost::Own | ResolvedHost::Node(_))
@@ -108,7 +126,8 @@ fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
     node.quorum_addresses().unwrap_or_default().iter().all(|one| is_container(&one.host))
 }
 
-fn names_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {
+/// Returns `true` if the file contains the `host:port` of the node's first controller that is not on a loopback address.
+fn mentions_remote_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {
     let controllers = node.quorum_addresses().unwrap_or_default();
     let remote = controllers.iter().find(|one| !address::stays_on_machine(&one.host));
     remote.is_some_and(|one| reader.says(file, &[&format!("{}:{}", one.host, one.port)]))

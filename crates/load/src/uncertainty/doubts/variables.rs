@@ -1,13 +1,12 @@
-//! Scripts, pipelines and env files that give another value to a variable of a compose file.
+//! Finds scripts, pipelines and env files that give another value to a variable of a compose file.
 
 use std::rc::Rc;
 
-use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
-use crate::shared::compose::compose_calls::{RoutineAction, RoutineCalls};
+use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
+use crate::shared::compose::compose_calls::RoutineAction;
 use crate::shared::compose::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_in_name;
-use crate::shared::shell::resolved::exports::ExportedValue;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
 use kraftlint_model::UnreadKind;
 use kraftlint_model::uncertainty::doubts::KEYS;
@@ -15,146 +14,184 @@ use kraftlint_reading::compose::StartEvidence;
 use kraftlint_reading::source::role_of;
 
 /// A value of a node that depends on a variable.
-struct User<'m> {
+struct DependentValue<'m> {
     node: &'m Node,
-    /// `None` for the number of copies.
+    /// `None` for the number of replicas of the service.
     key: Option<&'static str>,
     value: &'m Text,
-    /// What the file has for the case that it is not set.
+    /// The default in `${NAME:-default}`.
     default: Option<String>,
 }
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    let (reader, model) = (notes.reader, notes.model);
-    let others = other_files(reader, model);
+/// A value that a file gives to a variable.
+#[derive(Clone, Copy)]
+struct Assignment<'t> {
+    name: Slice<'t>,
+    value: &'t str,
+}
+
+/// A variable in a value, such as `${NAME:-default}`.
+struct WrittenReference {
+    name: String,
+    default: Option<String>,
+}
+
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    let (reader, model) = (collector.reader, collector.model);
+    let others = files_outside_deployments(reader, model);
     if others.is_empty() && model.unread.is_empty() {
         return;
     }
 
-    let mut users = users(model, &reader.sources);
+    let mut dependents = dependents_by_variable(model, &reader.sources);
+    // A value that the user has passed to kraftlint is certain.
     for (name, _) in &reader.options.compose.env {
-        users.remove(name.as_str());
+        dependents.remove(name.as_str());
     }
-    if users.is_empty() {
+    if dependents.is_empty() {
         return;
     }
 
     let followed = model.compose.stages.followed_variables();
-    let handed_over = handed_over(reader);
+    let exported = exports_by_script(reader);
     let env_files = model.unread.iter().filter(|unread| unread.form == UnreadKind::EnvFile);
     for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
-        if !notes.budget.spend(users.len())
-            || !users.keys().any(|name| reader.mentions(file, &[name]))
-            || !reaches_compose(reader, file)
+        if !collector.budget.spend(dependents.len())
+            || !dependents.keys().any(|name| reader.mentions(file, &[name]))
+            || !may_reach_compose(reader, file)
         {
             continue;
         }
-        let is_script =
-            role_of(reader.sources.name(file)).is_some() && !by_name::is_env_file(reader.sources.name(file));
-        // A value that goes through an env file is not among those that the shell hands over.
-        let handed_over = handed_over.get(&file).filter(|_| !may_write_env_file(reader, file));
+        let path = reader.sources.name(file);
+        let is_script = role_of(path).is_some() && !by_name::is_env_file(path);
         let code = reader.code(file);
-        let set =
-            handed_over.cloned().unwrap_or_else(|| code.slice().split(b'\n').flat_map(assignments).collect());
-        for (name, value) in set.into_iter().filter(|(name, _)| !followed.contains(&name.span())) {
-            let Some(users) = users.get(name.as_str()).filter(|users| notes.budget.spend(users.len())) else {
+        // The exports of a script do not include the values that it writes to an env file, so such a script is searched as text.
+        let assignments = match exported.get(&file) {
+            Some(exports) if !may_write_env_file(reader, file) => exports.clone(),
+            _ => code.slice().split(b'\n').flat_map(assignments_in).collect(),
+        };
+        for Assignment { name, value } in assignments {
+            if followed.contains(&name.span()) {
                 continue;
-            };
-            for user in users.iter().filter(|user| !is_script || !is_started_by_user(model, user.node)) {
-                if model.concerns(reader.sources.name(file), user.node) && !user.has(value) {
-                    let aspect = if user.key.is_some() { DoubtAspect::Settings } else { DoubtAspect::Count };
-                    notes.give(
-                        user.node,
-                        DoubtCause::Variable.may_change(aspect, name.span()).subject(user.key),
-                    );
+            }
+            let Some(affected) = dependents.get(name.as_str()) else { continue };
+            if !collector.budget.spend(affected.len()) {
+                continue;
+            }
+            for dependent in affected {
+                if is_script && is_started_by_user(model, dependent.node) {
+                    continue;
+                }
+                if model.concerns(path, dependent.node) && !dependent.was_checked_with(value) {
+                    collector.add_to_node(dependent.node, dependent.doubt(name.span()));
                 }
             }
         }
     }
 }
 
-/// Whether the user has named the files of its project. No script has a say then.
+/// Returns `true` if the user has named the files of the node's project, with `-f` or `[[project]]`. Scripts do not apply then.
 fn is_started_by_user(model: &Model, node: &Node) -> bool {
     let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
     starts.is_some_and(|starts| starts.basis() == StartEvidence::User)
 }
 
-/// For each parsed script that runs Compose, the variables that reach Compose or another routine, each with its value.
-fn handed_over<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<(Slice<'r>, &'r str)>> {
-    let is_script = |one: &&RoutineCalls| role_of(reader.sources.name(one.routine.file)) != Some(Role::Yaml);
-    let with_compose =
-        reader.calls.iter().filter(is_script).filter(|one| one.compose_calls().next().is_some());
-    let mut by_file: HashMap<_, Vec<_>> = with_compose.map(|one| (one.routine.file, Vec::new())).collect();
+/// Returns, for each parsed script that runs Compose, the variables that it passes to Compose or to another routine.
+fn exports_by_script<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<Assignment<'r>>> {
+    let mut by_file: HashMap<FileId, Vec<Assignment<'r>>> = HashMap::default();
+    for calls in reader.calls.iter() {
+        let file = calls.routine.file;
+        if role_of(reader.sources.name(file)) != Some(Role::Yaml) && calls.compose_calls().next().is_some() {
+            by_file.entry(file).or_default();
+        }
+    }
 
-    let (mut lists, mut places) = (HashSet::default(), HashSet::default());
-    for one in reader.calls.iter() {
-        let Some(found) = by_file.get_mut(&one.routine.file) else { continue };
-        let all =
-            one.actions.iter().map(RoutineAction::handover).flat_map(|own| [&own.exports, &own.inherited]);
-        for list in all.filter(|list| lists.insert(Rc::as_ptr(list))) {
-            let exports = list.variables.values().flatten();
-            // The included file that replaces a `?=` is read by Compose, or has a doubt of its own.
-            let counts = |export: &&ExportedValue| !export.is_default || list.loads.is_empty();
-            for export in exports.filter(counts).filter(|export| places.insert(export.name.span())) {
-                found.push((export.name.slice(), export.value.as_str()));
+    let (mut seen_lists, mut seen_names) = (HashSet::default(), HashSet::default());
+    for calls in reader.calls.iter() {
+        let Some(found) = by_file.get_mut(&calls.routine.file) else { continue };
+        let handovers = calls.actions.iter().map(RoutineAction::handover);
+        for list in handovers.flat_map(|handover| [&handover.exports, &handover.inherited]) {
+            if !seen_lists.insert(Rc::as_ptr(list)) {
+                continue;
+            }
+            for export in list.variables.values().flatten() {
+                // An included file may replace a value from make's `?=`. That file is read by Compose, or has a doubt of its own.
+                let may_be_replaced = export.is_default && !list.loads.is_empty();
+                if !may_be_replaced && seen_names.insert(export.name.span()) {
+                    found.push(Assignment { name: export.name.slice(), value: export.value.as_str() });
+                }
             }
         }
     }
     by_file
 }
 
-impl User<'_> {
-    /// Was it checked with this value?
-    fn has(&self, value: &str) -> bool {
+impl DependentValue<'_> {
+    /// Returns `true` if the node was checked with `value` for the variable: as the whole value, or as the default.
+    fn was_checked_with(&self, value: &str) -> bool {
         let own = self.value.as_str();
         own == value || (self.default.as_deref() == Some(value) && own.contains(value))
     }
+
+    /// Returns the doubt that an assignment at `place` raises about this value.
+    fn doubt(&self, place: Span) -> Doubt {
+        let aspect = if self.key.is_some() { DoubtAspect::Settings } else { DoubtAspect::Count };
+        DoubtCause::Variable.may_change(aspect, place).subject(self.key)
+    }
 }
 
-/// By the name of the variable.
-fn users<'m>(model: &'m Model, sources: &Sources) -> HashMap<String, Vec<User<'m>>> {
-    let mut all: HashMap<_, Vec<User<'_>>> = HashMap::default();
+/// Returns the containers' values that depend on each variable.
+fn dependents_by_variable<'m>(
+    model: &'m Model,
+    sources: &Sources,
+) -> HashMap<String, Vec<DependentValue<'m>>> {
+    let mut all: HashMap<_, Vec<DependentValue<'_>>> = HashMap::default();
     for node in model.nodes.iter().filter(|node| DoubtReach::Containers.includes(model, node)) {
-        for (key, value) in values(model, node) {
-            for (name, default) in variables_in(sources, value) {
-                all.entry(name).or_default().push(User { node, key, value, default });
+        for (key, value) in checked_values(model, node) {
+            for WrittenReference { name, default } in variables_in(sources, value) {
+                all.entry(name).or_default().push(DependentValue { node, key, value, default });
             }
         }
     }
 
-    // Nodes that share the variable have one cluster id, whatever it is.
-    let is_for_id = |user: &User<'_>| user.key == Some("cluster.id");
-    let is_shared =
-        |users: &[User<'_>]| users.first().map(|user| user.node) != users.last().map(|user| user.node);
-    all.retain(|_, users| !(is_shared(users) && users.iter().all(is_for_id)));
+    // Nodes that take their cluster id from the same variable agree, whatever its value is.
+    let is_for_id = |value: &DependentValue<'_>| value.key == Some("cluster.id");
+    let is_shared = |values: &[DependentValue<'_>]| {
+        values.first().map(|value| value.node) != values.last().map(|value| value.node)
+    };
+    all.retain(|_, values| !(is_shared(values) && values.iter().all(is_for_id)));
     all
 }
 
-/// Each with its default. A value that is only a default has no trace of its variable, so the text before it counts, too.
-fn variables_in(sources: &Sources, value: &Text) -> Vec<(String, Option<String>)> {
+/// Returns the variables that `value` depends on.
+///
+/// A value that comes from a default does not record its variable, so the source text before the value is searched too.
+fn variables_in(sources: &Sources, value: &Text) -> Vec<WrittenReference> {
     const LONGEST_LEAD: usize = 120;
     let place = value.place();
     let before = sources.file(place.file).bytes().get(..place.range().start).unwrap_or_default();
     let lead = before.iter().rev().take(LONGEST_LEAD).take_while(|byte| !b"\n}".contains(byte)).count();
     let written = sources.text(Span::new(place.file, before.len() - lead..place.range().end));
 
-    let mut found = Vec::from_iter(written.split('$').skip(1).map(reference));
+    let mut found = Vec::from_iter(written.split('$').skip(1).map(parse_reference));
     for usage in value.slice().uses() {
-        if found.iter().all(|(name, _)| **name != *usage.name) {
-            found.push((usage.name.to_string(), None));
+        if found.iter().all(|reference| *reference.name != *usage.name) {
+            found.push(WrittenReference { name: usage.name.to_string(), default: None });
         }
     }
     found
 }
 
-/// The name and the default in what follows a `$`.
-fn reference(written: &str) -> (String, Option<String>) {
+/// Parses the text after a `$`, such as `{NAME:-default}`.
+fn parse_reference(written: &str) -> WrittenReference {
     let inside = written.trim_start_matches('{').split('}').next().unwrap_or_default();
     let (name, rest) = inside.split_at(inside.find(|c| !is_in_name(c)).unwrap_or(inside.len()));
-    (name.to_owned(), rest.trim_start_matches(':').strip_prefix('-').map(str::to_owned))
+    let default = rest.trim_start_matches(':').strip_prefix('-').map(str::to_owned);
+    WrittenReference { name: name.to_owned(), default }
 }
 
-fn values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {
+/// Returns the node's values on which the six checks rely, each with its key. The number of replicas has no key.
+fn checked_values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {
     let mut all = Vec::new();
     for key in KEYS {
         all.extend(node.settings.get(key).map(|setting| (Some(key), &setting.value)));
@@ -169,8 +206,8 @@ fn values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'
     all
 }
 
-/// The scripts and pipelines that no deployment or container reads.
-fn other_files(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
+/// Returns the scripts, YAML files and `.envrc` files that no deployment or container reads.
+fn files_outside_deployments(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
     let mut used = model.files_of_deployments();
     used.extend(model.deployments.iter().flat_map(|deployment| &deployment.env_files));
     used.extend(reader.in_containers.iter().chain(&reader.sourced));
@@ -179,8 +216,8 @@ fn other_files(reader: &Reader<'_>, model: &Model) -> Vec<FileId> {
     reader.sources.ids().filter(|file| !used.contains(file) && may_set(reader.sources.name(*file))).collect()
 }
 
-/// May the variables of a script, a pipeline or an env file get there?
-fn reaches_compose(reader: &Reader<'_>, file: FileId) -> bool {
+/// Returns `true` if the variables of a script, a pipeline or an env file may reach Compose.
+fn may_reach_compose(reader: &Reader<'_>, file: FileId) -> bool {
     match role_of(reader.sources.name(file)) {
         Some(Role::Script) => {
             reader.says(file, &["compose", "stack deploy", "docker stack up", "export ", ".env"])
@@ -197,8 +234,8 @@ pub(super) fn is_for_direnv(file: &str) -> bool {
     path::file_name(file) == ".envrc"
 }
 
-/// `A=1`, `A: 1` and `A ?= 1`, each with its value.
-fn assignments(line: Slice<'_>) -> Vec<(Slice<'_>, &str)> {
+/// Returns the assignments in a line, in the forms `A=1`, `A: 1` and `A ?= 1`.
+fn assignments_in(line: Slice<'_>) -> Vec<Assignment<'_>> {
     let text = line.as_str();
     let mut found = Vec::new();
     for (sign, _) in text.match_indices(['=', ':']) {
@@ -211,7 +248,7 @@ fn assignments(line: Slice<'_>) -> Vec<(Slice<'_>, &str)> {
         }
         let value = after.trim_start_matches(['=', ':', ' ', '"', '\'']);
         let value = value.split([' ', '"', '\'', ';', '\r']).next().unwrap_or_default();
-        found.push((line.range(lead.len()..before.len()), value));
+        found.push(Assignment { name: line.range(lead.len()..before.len()), value });
     }
     found
 }

@@ -1,4 +1,4 @@
-//! That the address of a client means the brokers in these files.
+//! Records doubts about whether a client's bootstrap address refers to the brokers in these files.
 
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
@@ -9,7 +9,7 @@ use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Dou
 pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for client in model.clients.iter().filter(|client| !is_pod(model, client)) {
-        aliases(model, client, doubts);
+        add_alias_doubts(model, client, doubts);
     }
 
     let Some(command) = model.all_commands().find(|one| applies_cluster_by_url(one)) else { return };
@@ -20,31 +20,44 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
     doubts.add(Doubt::assumed(DoubtedClaim::Together, text), in_other_folders(search, clusters));
 }
 
-/// The addresses of those clients in Kubernetes that are not in a folder with a cluster.
+/// Returns the bootstrap addresses of the Kubernetes clients that are written in a folder without nodes.
 fn in_other_folders(search: &NameSearch<'_>, clusters: &Clusters) -> Vec<DoubtTarget> {
     let NameSearch { reader, model, .. } = search;
-    let homes: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
-    let is_away = |place: &Span| !homes.contains(path::parent(reader.sources.name(place.file)));
+    let node_folders: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
+    let mut targets = Vec::new();
+    let mut add_if_elsewhere = |address: &Text| {
+        let place = address.place();
+        if !node_folders.contains(path::parent(reader.sources.name(place.file))) {
+            targets.push(DoubtTarget::Text(place));
+        }
+    };
 
-    let open = clusters.iter().filter(|cluster| !cluster.declared).flat_map(|cluster| &cluster.clients);
-    let clients = open.filter_map(|at| model.clients.get(*at)).filter(|client| is_pod(model, client));
-    let of_pods = clients.flat_map(|client| &client.bootstrap).map(|(_, servers)| servers);
+    for at in clusters.iter().filter(|cluster| !cluster.declared).flat_map(|cluster| &cluster.clients) {
+        let Some(client) = model.clients.get(*at).filter(|client| is_pod(model, client)) else { continue };
+        for (_, servers) in &client.bootstrap {
+            add_if_elsewhere(servers);
+        }
+    }
 
-    // The clusters with one name share their list.
-    let mut names = HashSet::default();
-    let operated =
-        model.strimzi().flat_map(|all| &all.clusters).filter(|one| names.insert(one.name.as_str()));
-    let of_strimzi = operated.flat_map(|cluster| cluster.clients.iter()).map(|client| &client.address);
-
-    of_pods.chain(of_strimzi).map(Text::place).filter(is_away).map(DoubtTarget::Text).collect()
+    // Strimzi clusters with the same name share one list of clients.
+    let mut seen_names = HashSet::default();
+    for cluster in model.strimzi().flat_map(|strimzi| &strimzi.clusters) {
+        if seen_names.insert(cluster.name.as_str()) {
+            for client in cluster.clients.iter() {
+                add_if_elsewhere(&client.address);
+            }
+        }
+    }
+    targets
 }
 
 fn is_pod(model: &Model, client: &Client) -> bool {
     model.deployment_of(client.process).is_some_and(Deployment::is_kubernetes)
 }
 
-/// The files do not show DNS, so a full name that no node has may stand for all brokers.
-fn aliases(model: &Model, client: &Client, doubts: &mut Doubts) {
+/// Adds a doubt for each bootstrap list with a domain name that no node claims. The files do not show DNS, so that name may be an alias
+/// for the brokers.
+fn add_alias_doubts(model: &Model, client: &Client, doubts: &mut Doubts) {
     for (_, servers) in client.bootstrap.iter().filter(|(_, servers)| servers.as_str().contains('.')) {
         if names_only_brokers(model, servers.as_str()) {
             continue;
@@ -59,7 +72,7 @@ fn aliases(model: &Model, client: &Client, doubts: &mut Doubts) {
     }
 }
 
-/// Most lists do, which shows without parsing them.
+/// Returns `true` if a node claims every host in the list. This is a fast path, which avoids parsing most lists.
 fn names_only_brokers(model: &Model, servers: &str) -> bool {
     servers
         .split(',')
@@ -74,7 +87,8 @@ fn may_be_alias(model: &Model, host: &str) -> bool {
         && model.claimed(host).is_empty()
 }
 
-/// The name of kubectl is often in a variable.
+/// Returns `true` for a command such as `kubectl apply -f https://example.com/kafka.yaml`. The program is not checked, because its name
+/// is often in a variable.
 fn applies_cluster_by_url(command: &Command) -> bool {
     let Some(url) = command.value("-f").filter(|file| file.as_str().starts_with("http")) else {
         return false;

@@ -1,4 +1,4 @@
-//! That a command in a script runs.
+//! Records the assumption that a command in a script runs, although its function is never called or the script may exit before it.
 
 use std::cell::LazyCell;
 
@@ -9,34 +9,38 @@ use kraftlint_reading::budget::Budget;
 use kraftlint_reading::text::Holes as _;
 
 pub(super) fn find(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts) {
-    let model = search.model;
-    let used_names = LazyCell::new(|| used_names(model));
-    let scripts = Vec::from_iter(model.all_scripts().map(|(_, script)| script).filter(|one| runs_tool(one)));
+    find_uncalled_functions(search.model, doubts);
+    find_early_exits(search, budget, doubts);
+}
 
-    let mut idle = HashSet::default();
-    for script in scripts.iter().filter(|script| !script.functions.is_empty() && !calls_any_function(script))
-    {
+fn find_uncalled_functions(model: &Model, doubts: &mut Doubts) {
+    let used_names = LazyCell::new(|| used_names(model));
+    let mut uncalled = HashSet::default();
+    for (_, script) in model.all_scripts() {
+        if !runs_tool(script) || script.functions.is_empty() || calls_any_function(script) {
+            continue;
+        }
         for command in &script.commands {
             let Some(name) = script::function_of(command).filter(|name| !used_names.contains(name)) else {
                 continue;
             };
-            idle.insert(command.span);
+            uncalled.insert(command.span);
             doubts.add(never_called(name), [DoubtTarget::Text(command.span)]);
         }
     }
-    files_of_idle_tools(model, &idle, doubts);
+    add_unused_file_doubts(model, &uncalled, doubts);
+}
 
-    let switches = model
-        .scripts
-        .iter()
-        .filter(|script| runs_tool(&script.actions))
-        .filter_map(|script| switch(&search.reader.sources, script));
-    for (variable, rest) in switches {
-        if budget.spend(search.reader.sources.ids().count() * 4) && !is_set(search, &variable) {
+/// Finds the scripts that exit early unless a variable is set, if no file sets that variable.
+fn find_early_exits(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts) {
+    let sources = &search.reader.sources;
+    for script in search.model.scripts.iter().filter(|script| runs_tool(&script.actions)) {
+        let Some(ExitGuard { variable, guarded }) = exit_guard(sources, script) else { continue };
+        if budget.spend(sources.ids().count() * 4) && !is_set(search, &variable) {
             let text = format!(
                 "kraftlint assumes that the command runs. The script ends early without {variable}, which no file sets."
             );
-            doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), [DoubtTarget::Text(rest)]);
+            doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), [DoubtTarget::Text(guarded)]);
         }
     }
 }
@@ -47,9 +51,10 @@ fn runs_tool(script: &Script) -> bool {
 
 fn is_set(search: &NameSearch<'_>, name: &str) -> bool {
     let mut variables = search.model.processes().flat_map(|(_, process)| &process.environment);
-    let ways = [format!("{name}="), format!("{name}: "), format!("ENV {name} "), format!("read -r {name}")];
+    let assignments =
+        [format!("{name}="), format!("{name}: "), format!("ENV {name} "), format!("read -r {name}")];
     variables.any(|variable| variable.name.as_str() == name)
-        || ways.iter().any(|way| !search.places(way).is_empty())
+        || assignments.iter().any(|assignment| !search.places(assignment).is_empty())
 }
 
 fn never_called(function: &str) -> Doubt {
@@ -58,7 +63,7 @@ fn never_called(function: &str) -> Doubt {
     Doubt::assumed(DoubtedClaim::AsWritten, text)
 }
 
-/// Every word of every command that could be the name of a function.
+/// Returns every word in any script that could be the name of a called function.
 fn used_names(model: &Model) -> HashSet<&str> {
     let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '_' | '-' | ':' | '.');
     let assigned = model.all_commands().flat_map(|command| &command.assignments).map(|(_, value)| value);
@@ -67,21 +72,21 @@ fn used_names(model: &Model) -> HashSet<&str> {
     texts.flat_map(|text| text.split(is_separator)).collect()
 }
 
-/// `"$@"` or `cmd_$1` runs whichever function the user names.
+/// Returns `true` if the script runs a command with an unknown name, such as `"$@"` or `cmd_$1`, which may be any function.
 fn calls_any_function(script: &Script) -> bool {
     script.commands.iter().any(|command| command.program().has_hole())
 }
 
-/// A file of settings that only such commands read is not used either.
-fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts) {
-    if idle.is_empty() {
+/// Adds a doubt about the settings files that only the `uncalled` commands read.
+fn add_unused_file_doubts(model: &Model, uncalled: &HashSet<Span>, doubts: &mut Doubts) {
+    if uncalled.is_empty() {
         return;
     }
     let mut is_used: HashMap<FileId, bool> = HashMap::default();
     for tool in &model.tools {
         let Some(setting) = tool.file().and_then(|settings| settings.iter().next()) else { continue };
         if setting.name.file() != tool.call.span.file {
-            *is_used.entry(setting.name.file()).or_default() |= !idle.contains(&tool.call.span);
+            *is_used.entry(setting.name.file()).or_default() |= !uncalled.contains(&tool.call.span);
         }
     }
 
@@ -91,8 +96,15 @@ fn files_of_idle_tools(model: &Model, idle: &HashSet<Span>, doubts: &mut Doubts)
     doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), unused);
 }
 
-/// The variable in `if [ -z "$NAME" ]; then exit 0; fi`, and all that follows.
-fn switch(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<(String, Span)> {
+/// A test such as `if [ -z "$NAME" ]; then exit 0; fi`.
+struct ExitGuard {
+    variable: String,
+    /// The rest of the script after the `exit`.
+    guarded: Span,
+}
+
+/// Returns the script's first conditional `exit` or `exit 0`, if it tests for an empty variable.
+fn exit_guard(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<ExitGuard> {
     let commands = &script.actions.commands;
     let is_exit = |command: &Command| command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]);
     let exit = commands.iter().position(|command| command.is_conditional && is_exit(command))?;
@@ -108,5 +120,6 @@ fn switch(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<(St
     }
 
     let start = commands.get(exit)?.span.range().end;
-    Some((name.to_owned(), Span::new(script.file, start..sources.file(script.file).bytes().len().max(start))))
+    let end = sources.file(script.file).bytes().len().max(start);
+    Some(ExitGuard { variable: name.to_owned(), guarded: Span::new(script.file, start..end) })
 }

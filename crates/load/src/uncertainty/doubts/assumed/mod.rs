@@ -1,4 +1,4 @@
-//! What loading has assumed where the files leave it open.
+//! Records the assumptions that loading has made where the files allow several interpretations.
 
 mod addresses;
 mod brokers;
@@ -12,12 +12,12 @@ mod values;
 
 use super::collector::DoubtCollector;
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    values::find(notes);
-    commands::find(notes.search, notes.budget, &mut notes.doubts);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    values::find(collector);
+    commands::find(collector.search, collector.budget, &mut collector.doubts);
     for find in
         [projects::find, addresses::find, settings::find, brokers::find, placement::find, provisional::find]
     {
-        find(notes.search, notes.clusters, &mut notes.doubts);
+        find(collector.search, collector.clusters, &mut collector.doubts);
     }
 }

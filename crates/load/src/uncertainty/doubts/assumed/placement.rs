@@ -1,9 +1,10 @@
-//! That a node gets the files that it was read with.
+//! Records the assumption that a running node gets the files and values that kraftlint checked it with.
 
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::setting::SettingOrigin;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim, Doubts};
 use kraftlint_model::{BuildSource, Clusters, DoubtAspect, Model, Node};
+use kraftlint_reading::source::Span;
 
 pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
@@ -21,19 +22,7 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
         if let Some(gap) = &node.incomplete
             && assumed.rewritten.contains(&(node.process, node.anchor))
         {
-            doubts.add(
-                DoubtCause::OtherTool.may_change(DoubtAspect::Settings, gap.span),
-                [DoubtTarget::Node(node.at)],
-            );
-            let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
-            let written = node
-                .settings
-                .iter()
-                .filter(|setting| !matches!(setting.origin, SettingOrigin::Override | SettingOrigin::Image));
-            let places = written.flat_map(|setting| {
-                setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
-            });
-            doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), places.map(DoubtTarget::Text));
+            add_start_command_doubts(node, gap.span, doubts);
         }
         if let Some(text) = assumed_dockerfile(search.model, node) {
             doubts.add(Doubt::assumed(DoubtedClaim::BuiltByHand, text), [DoubtTarget::Node(node.at)]);
@@ -45,6 +34,21 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
     }
 }
 
+/// Records that the start command at `place`, which kraftlint cannot analyse, may change the node's settings.
+fn add_start_command_doubts(node: &Node, place: Span, doubts: &mut Doubts) {
+    doubts.add(DoubtCause::OtherTool.may_change(DoubtAspect::Settings, place), [DoubtTarget::Node(node.at)]);
+    let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
+    let written = node
+        .settings
+        .iter()
+        .filter(|setting| !matches!(setting.origin, SettingOrigin::Override | SettingOrigin::Image));
+    let places = written.flat_map(|setting| {
+        setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
+    });
+    doubts.add(Doubt::assumed(DoubtedClaim::Placed, text), places.map(DoubtTarget::Text));
+}
+
+/// Returns the text of the assumption, if kraftlint guessed which Dockerfile builds the node's image.
 fn assumed_dockerfile(model: &Model, node: &Node) -> Option<String> {
     let process = model.process_of(node).filter(|process| process.build_source == BuildSource::Guessed)?;
     let dockerfile = process.build.as_ref()?.file()?;

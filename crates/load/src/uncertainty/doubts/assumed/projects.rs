@@ -1,4 +1,4 @@
-//! That the compose files of a project are started together, and in this order.
+//! Records the assumption that the compose files of a project are used together, and in the order in which they were read.
 
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;

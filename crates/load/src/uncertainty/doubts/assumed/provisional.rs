@@ -1,4 +1,5 @@
-//! That a node runs with settings which only stand in for a file that was not read. They give warnings at most, and never "ok".
+//! Records the assumption that a node runs with settings that only stand in for an unread file. Such settings give at most warnings,
+//! and never make a check hold.
 
 use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
@@ -6,8 +7,8 @@ use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 use kraftlint_model::{Clusters, DoubtAspect};
 
-/// These decide what a node is, and so what each of its other settings means.
-const DEFINING: [&str; 3] =
+/// The keys that decide what a node is, and thus what its other settings mean. A doubt about one of them applies to all settings.
+const DEFINING_KEYS: [&str; 3] =
     ["process.roles", "controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
 pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
@@ -31,9 +32,9 @@ fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubt
     };
 
     let mut own = Vec::new();
-    for key in keys(node, provisional) {
+    for key in provisional_keys(node, provisional) {
         own.push(may_differ.clone().subject(Some(key)));
-        own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING.contains(key))));
+        own.push(placed.clone().subject(Some(key).filter(|key| !DEFINING_KEYS.contains(key))));
     }
     doubts.add_all(own, [DoubtTarget::Node(node.at)]);
     doubts.add(
@@ -43,7 +44,7 @@ fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubt
     doubts.add(placed, provisional.file.map(DoubtTarget::File));
 }
 
-fn keys<'n>(node: &'n Node, provisional: &ProvisionalSettings) -> Vec<&'n str> {
+fn provisional_keys<'n>(node: &'n Node, provisional: &ProvisionalSettings) -> Vec<&'n str> {
     let is_provisional = |setting: &&Setting| match provisional.file {
         Some(file) => setting.name.file() == file,
         None => !matches!(setting.origin, SettingOrigin::Image | SettingOrigin::Override),

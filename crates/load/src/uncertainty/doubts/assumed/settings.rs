@@ -1,4 +1,4 @@
-//! That a node, a client or a neighbour has no settings but those in the files.
+//! Records the assumption that a node, a client or a neighbour has no settings other than those in the files.
 
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
@@ -6,56 +6,62 @@ use kraftlint_knowledge::kafka::catalog::{self, ConfigScope};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram, Doubts};
 use kraftlint_model::{Cluster, Clusters};
 
-/// An image with this prefix passes all such variables on to Kafka.
-const ONLY_FOR_SETTINGS: &str = "KAFKA_CFG_";
+/// An image that uses this prefix passes every variable with it on to Kafka.
+const SETTINGS_PREFIX: &str = "KAFKA_CFG_";
 
 pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for node in &model.nodes {
-        if let Some(why) = unseen_by_node(model, node) {
-            doubts
-                .add(no_others(DoubtedProgram::Node(node.at), &node.name, why), [DoubtTarget::Node(node.at)]);
-            place_in_cluster(node, why, doubts);
+        if let Some(why) = why_settings_are_incomplete(model, node) {
+            doubts.add(
+                no_other_settings(DoubtedProgram::Node(node.at), &node.name, why),
+                [DoubtTarget::Node(node.at)],
+            );
+            add_membership_doubt(node, why, doubts);
         }
         if !node.image_known {
-            own_variables(node, doubts);
+            add_unknown_variable_doubts(node, doubts);
         }
     }
 
     for cluster in clusters.iter().filter(|cluster| !cluster.complete && !cluster.declared) {
-        own_addresses(model, cluster, doubts);
+        add_unknown_address_doubts(model, cluster, doubts);
     }
 
     for (at, client) in model.clients.iter().enumerate() {
         let gap = client.incomplete.as_ref().map(|gap| gap.why.as_str());
-        if let Some(why) = unseen_variables(model, client.process).or(gap) {
-            doubts.add(no_others(DoubtedProgram::Client(at), &client.name, why), text_of_client(client));
+        if let Some(why) = why_variables_are_incomplete(model, client.process).or(gap) {
+            doubts.add(
+                no_other_settings(DoubtedProgram::Client(at), &client.name, why),
+                client_targets(client),
+            );
         }
     }
 
     for (at, neighbour) in model.neighbours.iter().enumerate().filter(|(_, one)| !one.is_complete) {
-        if let Some(why) = unseen_variables(model, neighbour.process) {
+        if let Some(why) = why_variables_are_incomplete(model, neighbour.process) {
             let settings = neighbour.settings.iter().map(|setting| setting.value.place());
             let places = settings.chain([neighbour.anchor]).map(DoubtTarget::Text);
-            doubts.add(no_others(DoubtedProgram::Neighbour(at), &neighbour.name, why), places);
+            doubts.add(no_other_settings(DoubtedProgram::Neighbour(at), &neighbour.name, why), places);
         }
     }
 }
 
-pub(super) fn no_others(program: DoubtedProgram, name: &str, why: &str) -> Doubt {
+pub(super) fn no_other_settings(program: DoubtedProgram, name: &str, why: &str) -> Doubt {
     let text = format!("kraftlint assumes that {name} has no other settings, but {why}.");
     Doubt::assumed(DoubtedClaim::AllSettings(program), text)
 }
 
-/// The places at which findings about a client point.
-pub(super) fn text_of_client(client: &Client) -> impl Iterator<Item = DoubtTarget> {
+/// Returns the places that findings about the client point at.
+fn client_targets(client: &Client) -> impl Iterator<Item = DoubtTarget> {
     let settings = client.all_settings().flat_map(KafkaSettings::iter).map(|setting| &setting.value);
     let values = settings.chain(client.bootstrap.iter().map(|(_, servers)| servers));
     values.map(Text::place).chain([client.anchor]).map(DoubtTarget::Text)
 }
 
-/// The rules know what an operator, an installer or a known image may add.
-fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+/// Returns why the node may have settings that were not read. What an operator, an installer or a known image adds is no such reason,
+/// because the rules know those settings.
+fn why_settings_are_incomplete<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     if node.member.is_some() || node.is_finished {
         return None;
     }
@@ -71,15 +77,16 @@ fn unseen_by_node<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     if node.entry.as_ref()?.file.is_some() && node.image.facts.file_replaces_variables {
         return None;
     }
-    unseen_variables(model, node.process)
+    why_variables_are_incomplete(model, node.process)
 }
 
-fn unseen_variables(model: &Model, process: Option<ProcessRef>) -> Option<&str> {
+fn why_variables_are_incomplete(model: &Model, process: Option<ProcessRef>) -> Option<&str> {
     Some(&model.process(process?)?.environment_incomplete.as_ref()?.why)
 }
 
-/// Roles and controllers decide which nodes are one cluster, and which are only alternatives.
-fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
+/// Adds a doubt about the cluster of a container whose roles or controllers are unknown. These settings decide which nodes form one
+/// cluster, and which are alternatives.
+fn add_membership_doubt(node: &Node, why: &str, doubts: &mut Doubts) {
     let has = |key: &str| node.settings.get(key).is_some();
     let is_placed = has("process.roles") && node.quorum_list().is_some() || has("zookeeper.connect");
     if node.process.is_some() && !is_placed {
@@ -90,8 +97,9 @@ fn place_in_cluster(node: &Node, why: &str, doubts: &mut Doubts) {
     }
 }
 
-/// Only its address tells a broker from the same broker in the folder of another environment.
-fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
+/// Adds a doubt for each broker with an unknown address in a cluster that spans folders. Only the address distinguishes a broker from
+/// its counterpart in the folder of another environment.
+fn add_unknown_address_doubts(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
     let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
     if nodes.windows(2).all(|pair| matches!(pair, [a, b] if a.folder == b.folder)) {
         return;
@@ -101,7 +109,7 @@ fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
         if node.process.is_some()
             && node.is_broker()
             && node.settings.get("advertised.listeners").is_none()
-            && let Some(why) = unseen_by_node(model, node)
+            && let Some(why) = why_settings_are_incomplete(model, node)
         {
             let text =
                 format!("kraftlint assumes that {node} is in this cluster. Its address is unknown: {why}.");
@@ -110,15 +118,20 @@ fn own_addresses(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
     }
 }
 
-/// The scripts of an unknown image may read any variable, so one that Kafka does not know need not be a mistake.
-fn own_variables(node: &Node, doubts: &mut Doubts) {
-    let is_own = |setting: &&Setting| {
+/// Adds a doubt about the variables that map to no Kafka setting. The scripts of an unknown image may read any variable, so these need
+/// not be mistakes.
+fn add_unknown_variable_doubts(node: &Node, doubts: &mut Doubts) {
+    let is_unknown_variable = |setting: &&Setting| {
         setting.mapped.is_some()
             && setting.origin != SettingOrigin::File
-            && !setting.name.as_str().starts_with(ONLY_FOR_SETTINGS)
+            && !setting.name.as_str().starts_with(SETTINGS_PREFIX)
             && ConfigScope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)
     };
-    let names = node.settings.iter().filter(is_own).map(|setting| DoubtTarget::Text(setting.name.place()));
+    let names = node
+        .settings
+        .iter()
+        .filter(is_unknown_variable)
+        .map(|setting| DoubtTarget::Text(setting.name.place()));
     let text = "kraftlint assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
         scripts may read it.";
     doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), names);

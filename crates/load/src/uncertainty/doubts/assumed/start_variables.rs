@@ -1,4 +1,4 @@
-//! That a variable of a compose file keeps its value, although the command that starts the project may give it another one.
+//! Records the assumption that a variable of a compose file keeps its value, although the command that starts the project may override it.
 
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::compose::known_starts;
@@ -13,7 +13,7 @@ use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Dou
 use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::text::HOLE;
 
-/// A variable of the shell wins over `.env`, and over the default in `${NAME:-default}`.
+/// Adds a doubt for each variable that a start script may set. A shell variable overrides `.env` and the default in `${NAME:-default}`.
 pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
     let index = CallIndex::new(reader);
@@ -22,10 +22,10 @@ pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts)
             continue;
         };
         let followed = followed_names(model, at);
-        // The nodes of a project repeat most variables.
-        let mut known = HashMap::default();
+        // The nodes of a project repeat most variables, so the doubt is cached by the text of the reference.
+        let mut cache = HashMap::default();
         for usage in plain_values::usages(reader, &project.files, &project.env_files) {
-            let doubt = known.entry(reader.sources.text(usage.place)).or_insert_with(|| {
+            let doubt = cache.entry(reader.sources.text(usage.place)).or_insert_with(|| {
                 if followed.contains(usage.name.as_str()) {
                     return replaced_default_of_make(reader, &starts, &index, &usage);
                 }
@@ -40,7 +40,8 @@ pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts)
     }
 }
 
-/// An `--env-file` wins over those before it, and over the default in `${NAME:-default}`.
+/// Adds a doubt for each value that a missing `--env-file` may set. Such a file overrides earlier env files and the default in
+/// `${NAME:-default}`.
 pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
     for (at, project) in model.deployments.entries() {
@@ -63,7 +64,8 @@ pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Dou
     }
 }
 
-/// The starts of each project, in the order of the projects. An assumed one has those of its files.
+/// Returns the known starts of each project, in the order of the projects. A project whose start is only assumed gets the starts of all
+/// projects with the same files.
 fn starts_by_project<'r>(
     reader: &'r Reader<'_>,
     model: &'r Model,
@@ -92,27 +94,27 @@ fn with_same_files(model: &Model, at: DeploymentRef) -> Vec<DeploymentRef> {
     model.deployments.entries().filter(|(_, other)| Some(&other.files) == files).map(|(at, _)| at).collect()
 }
 
-/// The variables with whose values from a command the project was read.
+/// Returns the variables that the project was read with, because its first start command sets them.
 fn followed_names(model: &Model, at: DeploymentRef) -> HashSet<&str> {
     let first = model.compose.stages.starts.get(&at).and_then(|starts| starts.all.first());
     first.into_iter().flat_map(|start| &start.variables).map(|(name, _)| name.as_str()).collect()
 }
 
-/// A value behind make's `?=` gives way to an included file, and to a caller.
+/// Returns a doubt if the variable is set with make's `?=`, and an included file or a caller may override it in every call.
 fn replaced_default_of_make(
     reader: &Reader<'_>,
     starts: &KnownStarts<'_>,
     index: &CallIndex<'_>,
     usage: &VariableInCompose,
 ) -> Option<Doubt> {
-    let may_give_way = |call: &&ComposeCall| {
+    let may_be_overridden = |call: &&ComposeCall| {
         let is_default = matches!(
             call.variables.by_name.get(&usage.name),
             Some(CommandVariable::Written { is_default: true, .. })
         );
         is_default && (call.variables.unread.is_some() || call.variables.absent.is_some())
     };
-    if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_give_way)) {
+    if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_be_overridden)) {
         let (name, file) = (&usage.name, path::file_name(&call.command.file));
         let text = format!(
             "kraftlint assumes that {name} keeps this value, but {file} includes a file that was not read."
@@ -124,7 +126,7 @@ fn replaced_default_of_make(
     Some(plain_values::replaced_by(&usage.name, path::file_name(reader.sources.name(caller))))
 }
 
-/// An empty value has no text of its own, so a finding points to all of `"${NAME:-}"`.
+/// Extends `place` to the quotes around it. An empty value has no text of its own, so a finding points at all of `"${NAME:-}"`.
 fn with_quotes(sources: &Sources, place: Span) -> Span {
     let wider = Span { start: place.start.saturating_sub(1), end: place.end + 1, ..place };
     match sources.file(place.file).bytes().get(wider.range()) {
@@ -133,7 +135,7 @@ fn with_quotes(sources: &Sources, place: Span) -> Span {
     }
 }
 
-/// The files that a project mounts with a path from this place.
+/// Returns the files that the project mounts with a path that is written within `place`.
 fn mounted_through(sources: &Sources, project: &Deployment, place: Span) -> impl Iterator<Item = FileId> {
     let mounts = project.processes.iter().flat_map(|process| &process.mounts);
     mounts.filter_map(move |mount| match &mount.source {

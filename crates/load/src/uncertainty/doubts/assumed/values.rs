@@ -1,25 +1,26 @@
-//! That a value is final, although something that was not followed may replace it.
+//! Records the assumption that a value is final, although something that kraftlint did not follow may replace it.
 
 use std::cell::LazyCell;
 
-use super::settings::no_others;
+use super::settings::no_other_settings;
 use super::start_variables::{set_by_missing_env_files, set_by_start_scripts};
 use crate::shared::prelude::*;
 use crate::uncertainty::doubts::collector::{DoubtCollector, DoubtReach};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram, Doubts};
 use kraftlint_model::{UnreadKind, cluster_of};
 
-/// What scripts and templates change a file with.
+/// The commands with which scripts and templates edit a file.
 const EDITORS: [&str; 5] = ["sed ", "perl ", "awk ", "crudini ", "tee -a"];
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    replaced_by_overlays(notes.model, &mut notes.doubts);
-    set_by_start_scripts(notes.search, &mut notes.doubts);
-    set_by_missing_env_files(notes.search, &mut notes.doubts);
-    edited_by_unread_files(notes);
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    replaced_by_overlays(collector.model, &mut collector.doubts);
+    set_by_start_scripts(collector.search, &mut collector.doubts);
+    set_by_missing_env_files(collector.search, &mut collector.doubts);
+    edited_by_unread_files(collector);
 }
 
-/// Such a value stays known, because the base may also be applied on its own, and a change to it may then lose data.
+/// Adds a doubt about the values that Kustomize overlays replace. Such a value stays known, because the base may also be applied on its
+/// own, and a change to it may then lose data.
 fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
     let text = "kraftlint assumes that you apply the file as it is, but Kustomize replaces a value here. Add \
         --render to check the result.";
@@ -29,9 +30,10 @@ fn replaced_by_overlays(model: &Model, doubts: &mut Doubts) {
     );
 }
 
-/// A template of Terraform, for example, completes the file of an image on each machine.
-fn edited_by_unread_files(notes: &mut DoubtCollector<'_>) {
-    let DoubtCollector { reader, model, search, clusters, .. } = *notes;
+/// Adds doubts about the nodes whose property file an unread file edits. For example, a Terraform template may complete the file of a
+/// machine image on each machine.
+fn edited_by_unread_files(collector: &mut DoubtCollector<'_>) {
+    let DoubtCollector { reader, model, search, clusters, .. } = *collector;
     let unread =
         model.unread.iter().filter(|one| matches!(one.form, UnreadKind::Template | UnreadKind::Settings));
     let cluster_of = LazyCell::new(|| cluster_of(clusters, model));
@@ -50,18 +52,19 @@ fn edited_by_unread_files(notes: &mut DoubtCollector<'_>) {
         let is_named = |node: &&Node| {
             node.process.is_none() && says(path::file_name(reader.sources.name(node.anchor.file)))
         };
-        for node in notes.near(&DoubtReach::All, Span::new(file, 0..0)).into_iter().filter(is_named) {
-            if !notes.budget.spend(code.as_str().len()) {
+        for node in collector.nodes_near(&DoubtReach::All, Span::new(file, 0..0)).into_iter().filter(is_named)
+        {
+            if !collector.budget.spend(code.as_str().len()) {
                 return;
             }
-            let doubts = &mut notes.doubts;
+            let doubts = &mut collector.doubts;
             let why = format!("{} changes its file and was not read", path::file_name(name));
             let changed = node.settings.iter().filter(|setting| says(setting.key()));
             let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
             let values = changed.map(|setting| DoubtTarget::Text(setting.value.place()));
             doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), values);
             doubts.add(
-                no_others(DoubtedProgram::Node(node.at), &node.name, &why),
+                no_other_settings(DoubtedProgram::Node(node.at), &node.name, &why),
                 [DoubtTarget::Node(node.at)],
             );
 
@@ -74,7 +77,7 @@ fn edited_by_unread_files(notes: &mut DoubtCollector<'_>) {
     }
 }
 
-/// May the first word be the file of a node? A script that only reports appends to its log.
+/// Returns `true` if the first word of `text`, which follows a `>>`, may be a node's property file, and not a log or a report.
 fn may_name_settings(text: &str) -> bool {
     let file = text.split_whitespace().next().unwrap_or_default().trim_matches(['"', '\'', ';']);
     !matches!(by_name::extension(file), "csv" | "log" | "md" | "out" | "tsv" | "txt")

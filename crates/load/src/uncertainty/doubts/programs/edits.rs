@@ -1,4 +1,4 @@
-//! Commands and tasks that write the settings of nodes.
+//! Finds commands and Ansible tasks that edit the settings of nodes.
 
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
@@ -6,43 +6,47 @@ use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollec
 use crate::uncertainty::doubts::keys;
 use kraftlint_model::uncertainty::doubts::KEYS;
 
-/// They only look at what they are given.
-const READERS: [&str; 10] = ["", "[", "[[", "curl", "egrep", "grep", "kafkacat", "kcat", "rg", "test"];
+/// Programs that are assumed not to edit settings, even if their arguments name a key.
+const READ_ONLY_PROGRAMS: [&str; 10] =
+    ["", "[", "[[", "curl", "egrep", "grep", "kafkacat", "kcat", "rg", "test"];
 
-/// The modules of Ansible that change a file in place, and those that change an object.
-const FOR_FILES: [&str; 4] = ["blockinfile:", "ini_file:", "lineinfile:", "replace:"];
-const FOR_OBJECTS: [&str; 3] = ["k8s:", "k8s_json_patch:", "k8s_scale:"];
+/// The Ansible modules that change a file in place.
+const FILE_MODULES: [&str; 4] = ["blockinfile:", "ini_file:", "lineinfile:", "replace:"];
+/// The Ansible modules that change a Kubernetes object.
+const KUBERNETES_MODULES: [&str; 3] = ["k8s:", "k8s_json_patch:", "k8s_scale:"];
 
-pub(super) fn in_script(notes: &mut DoubtCollector<'_>, script: &Script) {
+pub(super) fn in_script(collector: &mut DoubtCollector<'_>, script: &Script) {
     let has_properties = script.mentions(".properties");
     for command in script.commands.iter().filter(|command| !only_reads(command)) {
         match command.program() {
+            // These programs have their own functions in `docker.rs` and `kubernetes.rs`.
             "docker" | "docker-compose" | "helm" | "kubectl" | "kustomize" | "oc" | "podman" => {}
             "sed" | "yq" | "perl" if command.texts().any(by_name::is_read_as_yaml) => {
-                yaml_editor(notes, command)
+                yaml_editor(collector, command)
             }
             _ if has_properties && command.hosts.is_empty() => {
-                set_keys(notes, &DoubtReach::WithFile, command, None)
+                set_keys(collector, &DoubtReach::WithFile, command, None)
             }
-            _ if has_properties => set_keys(notes, &DoubtReach::All, command, None),
+            // A command behind `ssh` or `docker exec` can also edit a file that is not mounted.
+            _ if has_properties => set_keys(collector, &DoubtReach::All, command, None),
             _ => {}
         }
     }
     if has_properties {
-        of_properties(notes, script);
+        find_property_edits(collector, script);
     }
-    of_yaml(notes, script);
+    find_yaml_replacements(collector, script);
 }
 
-/// Whichever tool fills in the template of a script, its commands stay the same.
-pub(super) fn in_templates(notes: &mut DoubtCollector<'_>) {
-    let reader = notes.reader;
-    for file in distinct(notes.of_other_tools.iter().copied()) {
+/// Finds edits in templates of shell scripts. The commands stay the same, whichever tool renders the template.
+pub(super) fn in_templates(collector: &mut DoubtCollector<'_>) {
+    let reader = collector.reader;
+    for file in distinct(collector.other_tool_files.iter().copied()) {
         let source = reader.sources.file(file);
         let is_shell =
             by_name::has_shebang(source.bytes()) || path::file_name(source.name()).contains(".sh.");
-        if is_shell && by_name::is_template(source.name()) && !notes.is_for_other_tool(file) {
-            in_script(notes, &reader.script(file));
+        if is_shell && by_name::is_template(source.name()) && !collector.is_for_other_tool(file) {
+            in_script(collector, &reader.script(file));
         }
     }
 }
@@ -54,15 +58,15 @@ fn only_reads(command: &Command) -> bool {
         || command.is_substituted()
         || command.is_export
         || is_tool
-        || READERS.contains(&program)
+        || READ_ONLY_PROGRAMS.contains(&program)
 }
 
-/// It only concerns the nodes of the files that it names.
-fn yaml_editor(notes: &mut DoubtCollector<'_>, command: &Command) {
+/// Adds the doubts for `sed`, `yq` or `perl` on YAML. They only apply to the nodes in the files that the command names.
+fn yaml_editor(collector: &mut DoubtCollector<'_>, command: &Command) {
     for file in command.texts().filter(|word| by_name::is_read_as_yaml(word)).map(path::file_name) {
-        set_keys(notes, &DoubtReach::All, command, Some(file));
+        set_keys(collector, &DoubtReach::All, command, Some(file));
         if command.mentions("replicas") {
-            notes.add(
+            collector.add(
                 DoubtReach::All,
                 DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(file)),
             );
@@ -70,81 +74,97 @@ fn yaml_editor(notes: &mut DoubtCollector<'_>, command: &Command) {
     }
 }
 
-/// The command sets the keys that it names.
+/// Records that the command may set each key that it names.
 pub(super) fn set_keys(
-    notes: &mut DoubtCollector<'_>,
-    whom: &DoubtReach,
+    collector: &mut DoubtCollector<'_>,
+    reach: &DoubtReach,
     command: &Command,
     workload: Option<&str>,
 ) {
-    for key in new_keys(notes, command.span.file, &Vec::from_iter(command.operands().map(Text::as_str))) {
-        notes.add(whom.clone(), DoubtCause::Edit.may_set(key, command.span).workload(workload));
+    let operands = Vec::from_iter(command.operands().map(Text::as_str));
+    for key in unfollowed_keys(collector, command.span.file, &operands) {
+        collector.add(reach.clone(), DoubtCause::Edit.may_set(key, command.span).workload(workload));
     }
 }
 
-/// The keys in these words, unless a reader has followed them.
-fn new_keys(notes: &DoubtCollector<'_>, file: FileId, words: &[&str]) -> Vec<&'static str> {
-    // A pattern escapes the dots of a key.
+/// Returns the keys in `words`, except those that the model already has from `file`.
+fn unfollowed_keys(collector: &DoubtCollector<'_>, file: FileId, words: &[&str]) -> Vec<&'static str> {
+    // A regular expression escapes the dots of a key, as in `node\.id`.
     let named = keys::named_in(&words.join(" ").replace("\\n", " ").replace('\\', ""));
-    named.into_iter().map(|(key, _)| key).filter(|key| !notes.is_followed(file, key)).collect()
+    named.into_iter().map(|(key, _)| key).filter(|key| !collector.is_key_followed(file, key)).collect()
 }
 
-pub(super) fn in_tasks(notes: &mut DoubtCollector<'_>) {
-    let reader = notes.reader;
+/// Finds the Ansible tasks that edit a property file or a Kubernetes object.
+pub(super) fn in_tasks(collector: &mut DoubtCollector<'_>) {
+    let reader = collector.reader;
     for file in reader.sources.ids().filter(|file| by_name::is_read_as_yaml(reader.sources.name(*file))) {
-        let edits_file = reader.mentions(file, &FOR_FILES) && reader.mentions(file, &[".properties"]);
-        if edits_file || reader.mentions(file, &FOR_OBJECTS) {
-            for tasks in
-                YamlValue::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty())
-            {
-                tasks.walk().for_each(|(_, task)| in_task(notes, task));
+        let edits_file = reader.mentions(file, &FILE_MODULES) && reader.mentions(file, &[".properties"]);
+        if !edits_file && !reader.mentions(file, &KUBERNETES_MODULES) {
+            continue;
+        }
+        for tasks in YamlValue::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty()) {
+            for (_, task) in tasks.walk() {
+                in_task(collector, task);
             }
         }
     }
 }
 
-fn in_task(notes: &mut DoubtCollector<'_>, task: &YamlValue) {
+fn in_task(collector: &mut DoubtCollector<'_>, task: &YamlValue) {
     for (module, _) in task.entries() {
-        let is_it = |known: &&str| known.strip_suffix(':') == module.as_str().rsplit('.').next();
-        let is_for_pods = FOR_OBJECTS.iter().any(is_it);
-        if !is_for_pods && !FOR_FILES.iter().any(is_it) {
+        // The name may include a collection, as in `ansible.builtin.lineinfile`.
+        let is_module = |known: &&str| known.strip_suffix(':') == module.as_str().rsplit('.').next();
+        let reach = if KUBERNETES_MODULES.iter().any(is_module) {
+            DoubtReach::Pods
+        } else if FILE_MODULES.iter().any(is_module) {
+            DoubtReach::WithFile
+        } else {
             continue;
-        }
+        };
 
-        let parts =
-            task.entries().iter().filter(|(key, _)| key.as_str() != "name").flat_map(|(_, part)| part.walk());
-        let words = Vec::from_iter(parts.flat_map(|(key, value)| [key, value.as_str()]));
-        for key in new_keys(notes, module.file(), &words) {
-            notes.add(
-                if is_for_pods { DoubtReach::Pods } else { DoubtReach::WithFile },
-                DoubtCause::Edit.may_set(key, module.span()),
-            );
+        let words = words_of_task(task);
+        for key in unfollowed_keys(collector, module.file(), &words) {
+            collector.add(reach.clone(), DoubtCause::Edit.may_set(key, module.span()));
         }
-        if is_for_pods && words.iter().any(|word| word.contains("replicas")) {
+        if reach == DoubtReach::Pods && words.iter().any(|word| word.contains("replicas")) {
             let doubt = DoubtCause::Edit.may_change(DoubtAspect::Count, module.span());
-            words.iter().for_each(|name| {
-                notes.add(DoubtReach::Pods, doubt.clone().workload(Some(path::file_name(name))))
-            });
+            // Any word may be the name of the workload or of its manifest.
+            for word in &words {
+                collector.add(DoubtReach::Pods, doubt.clone().workload(Some(path::file_name(word))));
+            }
         }
     }
 }
 
-/// `sed s/9093/9094/ server.properties`, and `cat more >> server.properties`.
-fn of_properties(notes: &mut DoubtCollector<'_>, script: &Script) {
+/// Returns the keys and values below the entries of a task, except for the task's `name`.
+fn words_of_task(task: &YamlValue) -> Vec<&str> {
+    let parts =
+        task.entries().iter().filter(|(key, _)| key.as_str() != "name").flat_map(|(_, part)| part.walk());
+    parts.flat_map(|(key, value)| [key, value.as_str()]).collect()
+}
+
+/// Finds edits of property files that have no `key=value`, such as `sed -i s/9093/9094/ server.properties` and
+/// `cat more >> server.properties`.
+fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
     for edit in script.edits().iter().filter(|edit| is_for_server(edit.file.as_str())) {
         let place = edit.words.first().unwrap_or(&edit.file).span();
-        let adds_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
-        if !adds_file && !edit.is_sed() || edit.words.iter().any(|word| word.as_str().contains('=')) {
+        let appends_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
+        if !appends_file && !edit.is_sed() {
             continue;
         }
-        for node in
-            notes.near(&DoubtReach::WithFile, place).into_iter().filter(|n| n.anchor.file != place.file)
+        if edit.words.iter().any(|word| word.as_str().contains('=')) {
+            continue;
+        }
+        for node in collector
+            .nodes_near(&DoubtReach::WithFile, place)
+            .into_iter()
+            .filter(|node| node.anchor.file != place.file)
         {
             for key in KEYS {
                 let Some(setting) = node.settings.get(key) else { continue };
                 let replaces = edit.is_sed() && edit.speaks_of(key, setting.value.as_str());
-                if (adds_file || replaces) && !notes.is_followed(place.file, key) {
-                    notes.give(node, DoubtCause::Edit.may_set(key, place));
+                if (appends_file || replaces) && !collector.is_key_followed(place.file, key) {
+                    collector.add_to_node(node, DoubtCause::Edit.may_set(key, place));
                 }
             }
         }
@@ -155,18 +175,19 @@ fn is_for_server(file: &str) -> bool {
     starts_with_any(path::file_name(file), &["server", "broker", "controller", "kafka", "kraft"])
 }
 
-/// `sed s/9093/9094/ kafka.yaml | kubectl apply -f -`
-fn of_yaml(notes: &mut DoubtCollector<'_>, script: &Script) {
+/// Finds replacements that match the value of a key in a manifest or a compose file, such as
+/// `sed s/9093/9094/ kafka.yaml | kubectl apply -f -`.
+fn find_yaml_replacements(collector: &mut DoubtCollector<'_>, script: &Script) {
     for (file, pattern) in script.replacements().into_iter().filter(|(_, pattern)| pattern.len() > 2) {
         let place = file.span();
-        for node in notes.near(&DoubtReach::All, place) {
-            if node.process.is_none() || !notes.is_called(node, path::file_name(file.as_str())) {
+        for node in collector.nodes_near(&DoubtReach::All, place) {
+            if node.process.is_none() || !collector.has_name(node, path::file_name(file.as_str())) {
                 continue;
             }
             let has_pattern =
                 |key: &&str| node.settings.get(key).is_some_and(|own| own.value.as_str().contains(&pattern));
             for key in KEYS.into_iter().filter(has_pattern) {
-                notes.give(node, DoubtCause::Edit.may_set(key, place));
+                collector.add_to_node(node, DoubtCause::Edit.may_set(key, place));
             }
         }
     }

@@ -1,4 +1,4 @@
-//! What kubectl, Helm and Kustomize do behind the manifests.
+//! Finds the changes that kubectl, Helm and Kustomize commands make, and that the manifests do not show.
 
 use super::workloads::{NamedObject, named_objects};
 use super::{docker, edits};
@@ -6,59 +6,59 @@ use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
 use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 
-/// With these, kubectl may change settings without naming them.
-const OPAQUE: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];
+/// Options and patch paths with which kubectl may change settings without naming them.
+const OPAQUE_CHANGES: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];
 
-pub(super) fn kubectl(notes: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
+pub(super) fn kubectl(collector: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
     let doubt = |aspect| DoubtCause::Command.may_change(aspect, command.span);
     match call.verb {
-        "apply" | "create" | "replace" => edits::set_keys(notes, &DoubtReach::Pods, command, None),
+        "apply" | "create" | "replace" => edits::set_keys(collector, &DoubtReach::Pods, command, None),
         "autoscale" | "scale" => {
             let count = command.value("--replicas").and_then(|count| count.known()?.parse().ok());
             for object in named_objects(call) {
-                scale(notes, command, object, count);
+                scale(collector, command, object, count);
             }
         }
-        "cp" => docker::copy(notes, command, DoubtReach::Pods),
+        "cp" => docker::copy(collector, command, DoubtReach::Pods),
         "edit" | "patch" | "set" => {
             for object in named_objects(call) {
-                change(notes, command, object);
+                change(collector, command, object);
             }
         }
         "expose" => {
             let service =
                 command.value("--name").map_or(call.object().map(|(_, name)| name), |own| own.known());
-            notes.add(DoubtReach::Pods, doubt(DoubtAspect::Names).subject(service));
+            collector.add(DoubtReach::Pods, doubt(DoubtAspect::Names).subject(service));
         }
-        // `LOCAL:REMOTE`. A program on the host may mean this port, whatever else runs there.
+        // The arguments are `LOCAL:REMOTE`. A client on the host may mean the forwarded port, whatever else listens there.
         "port-forward" => {
             for ports in call.arguments.iter().skip(1) {
                 let local = ports.known().and_then(|ports| ports.split(':').next());
-                notes.add(DoubtReach::Hosts, doubt(DoubtAspect::Ports).subject(local));
+                collector.add(DoubtReach::Hosts, doubt(DoubtAspect::Ports).subject(local));
             }
         }
         _ => {}
     }
 }
 
-/// Scaling to 0 only stops the nodes, and scaling to the number in the manifest brings them back.
-fn scale(notes: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>, count: Option<u32>) {
+/// Adds a doubt about the number of pods, unless `count` is 0, which only stops the nodes, or is the number in the manifest.
+fn scale(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>, count: Option<u32>) {
     if count == Some(0) {
         return;
     }
-    let model = notes.model;
-    for node in notes.near(&DoubtReach::Pods, command.span) {
+    let model = collector.model;
+    for node in collector.nodes_near(&DoubtReach::Pods, command.span) {
         let own = model.process_of(node).map(|process| process.workload().name.as_str());
         let is_other = object.name.zip(own).is_some_and(|(named, own)| named != own);
         let keeps_count = count.is_some() && model.pod(node).is_some() && count == model.replicas(node);
-        if !is_other && !keeps_count && object.may_be_like(model, node) {
+        if !is_other && !keeps_count && object.may_match(model, node) {
             let doubt = DoubtCause::Command.may_change(DoubtAspect::Count, command.span);
-            notes.add(DoubtReach::Pods, doubt.workload(object.name.or(own)));
+            collector.add(DoubtReach::Pods, doubt.workload(object.name.or(own)));
         }
     }
 }
 
-/// The number in `{"spec":{"replicas":0}}`, or in a JSON patch.
+/// Returns the number in `{"spec":{"replicas":0}}`, or in a JSON patch.
 fn patched_count(command: &Command) -> Option<u32> {
     const PUNCTUATION: [char; 5] = ['"', '\\', ':', ',', ' '];
     let (_, rest) = command.texts().find_map(|word| word.rsplit_once("replicas"))?;
@@ -66,66 +66,74 @@ fn patched_count(command: &Command) -> Option<u32> {
     rest.trim_start_matches(PUNCTUATION).split(['}', ',', ' ', '\n']).next()?.parse().ok()
 }
 
-fn change(notes: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>) {
+/// Adds the doubts for `kubectl edit`, `patch` or `set` on one object.
+fn change(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>) {
     let NamedObject { kind, name, .. } = object;
-    if !notes.near(&DoubtReach::Pods, command.span).iter().any(|node| object.may_be_like(notes.model, node)) {
+    if !collector
+        .nodes_near(&DoubtReach::Pods, command.span)
+        .iter()
+        .any(|node| object.may_match(collector.model, node))
+    {
         return;
     }
     let has_any = |signs: &[&str]| signs.iter().any(|sign| command.mentions(sign));
-    // Any pod may read a ConfigMap.
-    edits::set_keys(notes, &DoubtReach::Pods, command, object.workload_kind().and(name));
+    // The name only limits the doubt if the object is a workload, because any pod may read a ConfigMap.
+    edits::set_keys(collector, &DoubtReach::Pods, command, object.workload_kind().and(name));
 
     let file = command.value("-f").map(|file| path::file_name(file.as_str()));
     let Some(name) = name.or(file) else { return };
     if has_any(&["\"replicas", "/replicas", " replicas:", "{replicas:"]) {
         match file {
             Some(_) => {
-                notes.add(
+                collector.add(
                     DoubtReach::Pods,
                     DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).workload(Some(name)),
                 );
             }
-            None => scale(notes, command, object, patched_count(command)),
+            None => scale(collector, command, object, patched_count(command)),
         }
     }
-    if command.has_word("edit") || has_any(&OPAQUE) {
-        notes.add(
+    if command.has_word("edit") || has_any(&OPAQUE_CHANGES) {
+        collector.add(
             DoubtReach::Pods,
             DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span).workload(Some(name)),
         );
     }
 
     if matches!(kind, "svc" | "service" | "services") && has_any(&["selector", "targetPort"]) {
-        for node in notes.near(&DoubtReach::Pods, command.span) {
-            if node
-                .quorum_list()
-                .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == name))
-            {
-                notes.give(node, DoubtCause::Edit.may_change(DoubtAspect::Ports, command.span));
+        for node in collector.nodes_near(&DoubtReach::Pods, command.span) {
+            if reaches_quorum_through(node, name) {
+                collector.add_to_node(node, DoubtCause::Edit.may_change(DoubtAspect::Ports, command.span));
             }
         }
     }
 }
 
-pub(super) fn helm(notes: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
-    edits::set_keys(notes, &DoubtReach::Pods, command, None);
-    // The names of a chart's Services begin with that of its release.
+/// Returns `true` if the node's list of controllers contains the name of the Service, as `0@kafka-0.kafka:9093` contains `kafka`.
+fn reaches_quorum_through(node: &Node, service: &str) -> bool {
+    node.quorum_list()
+        .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == service))
+}
+
+pub(super) fn helm(collector: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
+    edits::set_keys(collector, &DoubtReach::Pods, command, None);
+    // The names of a chart's Services begin with the name of the release.
     if matches!(call.verb, "install" | "upgrade") {
         let release = call.arguments.first().and_then(|name| name.known());
-        notes.add(
+        collector.add(
             DoubtReach::Pods,
             DoubtCause::Command.may_change(DoubtAspect::Names, command.span).subject(release),
         );
     }
 }
 
-pub(super) fn kustomize(notes: &mut DoubtCollector<'_>, command: &Command) {
-    edits::set_keys(notes, &DoubtReach::Pods, command, None);
+pub(super) fn kustomize(collector: &mut DoubtCollector<'_>, command: &Command) {
+    edits::set_keys(collector, &DoubtReach::Pods, command, None);
     // `edit set replicas NAME=3`
     for (name, _) in
         command.texts().skip_while(|word| *word != "replicas").filter_map(|word| word.split_once('='))
     {
-        notes.add(
+        collector.add(
             DoubtReach::Pods,
             DoubtCause::Command.may_change(DoubtAspect::Count, command.span).workload(Some(name)),
         );

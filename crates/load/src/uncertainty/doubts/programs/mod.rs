@@ -1,4 +1,5 @@
-//! What each command may change, with one function for each program. A new one needs a word in `commands::SIGNS`.
+//! Finds what each command may change, with one function for each program. To be found in YAML, a new program also needs a word in
+//! `uncertainty::commands::SIGNS`.
 
 mod docker;
 mod edits;
@@ -14,48 +15,51 @@ use crate::shared::shell::resolved::BareCommand;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
 
-pub(super) fn find(notes: &mut DoubtCollector<'_>) {
-    let deployed = notes.model.files_of_deployments();
-    for (origin, script) in notes.model.all_scripts() {
+pub(super) fn find(collector: &mut DoubtCollector<'_>) {
+    let deployed = collector.model.files_of_deployments();
+    for (origin, script) in collector.model.all_scripts() {
         let Some(first) = script.commands.first() else { continue };
-        script.commands.iter().for_each(|command| of_command(notes, command));
-        network::hosts_file(notes, script);
+        for command in &script.commands {
+            find_in_command(collector, command);
+        }
+        network::hosts_file(collector, script);
 
         if !deployed.contains(&first.span.file) {
-            docker::other_containers(notes, script);
+            docker::other_containers(collector, script);
         }
-        // The edits in a container were followed, or have left holes.
+        // The edits in a container have already been applied to its settings, or have made them unknown.
         if origin != CommandOrigin::Container {
-            edits::in_script(notes, script);
+            edits::in_script(collector, script);
         }
     }
-    edits::in_templates(notes);
-    edits::in_tasks(notes);
-    owners::in_guides_and_images(notes);
+    edits::in_templates(collector);
+    edits::in_tasks(collector);
+    owners::in_guides(collector);
+    owners::in_images(collector);
 }
 
-fn of_command(notes: &mut DoubtCollector<'_>, command: &Command) {
+fn find_in_command(collector: &mut DoubtCollector<'_>, command: &Command) {
     if let Some(call) = DeployToolCall::of_kubectl(command) {
-        return kubernetes::kubectl(notes, command, &call);
+        return kubernetes::kubectl(collector, command, &call);
     }
     if let Some(call) = DeployToolCall::of(command, &["helm"]) {
-        return kubernetes::helm(notes, command, &call);
+        return kubernetes::helm(collector, command, &call);
     }
     if BareCommand::of(command).runs_containers() {
-        return docker::docker(notes, command);
+        return docker::docker(collector, command);
     }
     match command.program() {
-        "kustomize" => kubernetes::kustomize(notes, command),
-        "keytool" => keytool(notes, command),
-        "autossh" | "cloudflared" | "socat" | "ssh" => network::tunnel(notes, command),
-        _ => owners::change(notes, command),
+        "kustomize" => kubernetes::kustomize(collector, command),
+        "keytool" => keytool(collector, command),
+        "autossh" | "cloudflared" | "socat" | "ssh" => network::tunnel(collector, command),
+        _ => owners::in_command(collector, command),
     }
 }
 
-/// A store whose name is known is among the files that scripts create.
-fn keytool(notes: &mut DoubtCollector<'_>, command: &Command) {
+/// Adds a doubt for a keystore whose name is unknown. A keystore with a known name is already among the files that scripts create.
+fn keytool(collector: &mut DoubtCollector<'_>, command: &Command) {
     if command.value("-keystore").is_some_and(|store| store.as_str().ends_with(HOLE)) {
-        notes.add(
+        collector.add(
             DoubtReach::All,
             DoubtCause::Command.may_change(DoubtAspect::Files, command.span).subject(Some("*.jks")),
         );

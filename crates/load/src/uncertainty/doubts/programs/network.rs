@@ -1,12 +1,12 @@
-//! Ports and names that no deployment declares.
+//! Finds the ports and host names that commands create, and that no deployment declares.
 
 use crate::shared::prelude::*;
 use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 
-const HOSTS: &str = "/etc/hosts";
+const HOSTS_FILE: &str = "/etc/hosts";
 
-/// The ports that a command opens and leads elsewhere.
-pub(super) fn tunnel(notes: &mut DoubtCollector<'_>, command: &Command) {
+/// Adds a doubt for each port that `ssh`, `autossh`, `socat` or `cloudflared` forwards.
+pub(super) fn tunnel(collector: &mut DoubtCollector<'_>, command: &Command) {
     let words = || command.texts();
     let ports: Vec<&str> = match command.program() {
         // `-L [ADDRESS:]PORT:HOST:PORT`
@@ -21,39 +21,47 @@ pub(super) fn tunnel(notes: &mut DoubtCollector<'_>, command: &Command) {
         _ => Vec::new(),
     };
     for port in ports.into_iter().filter(|port| port.parse::<u16>().is_ok()) {
-        notes.add(
+        collector.add(
             DoubtReach::All,
             DoubtCause::Command.may_change(DoubtAspect::Ports, command.span).subject(Some(port)),
         );
     }
 }
 
-/// The names that a script adds to the hosts file: `echo "127.0.0.1 kafka" | sudo tee -a /etc/hosts`.
-pub(super) fn hosts_file(notes: &mut DoubtCollector<'_>, script: &Script) {
-    let mut printed: Option<&Command> = None;
+/// Finds the names that a script adds to the hosts file, as in `echo "127.0.0.1 kafka" | sudo tee -a /etc/hosts`.
+pub(super) fn hosts_file(collector: &mut DoubtCollector<'_>, script: &Script) {
+    let mut last_print: Option<&Command> = None;
     for command in script.commands.iter().filter(|command| !command.delegates) {
         match command.program() {
-            "echo" | "printf" => printed = Some(command),
+            "echo" | "printf" => last_print = Some(command),
             "tee" => {}
-            _ => printed = None,
+            _ => last_print = None,
+        }
+        if !writes_hosts_file(command) {
+            continue;
         }
 
-        let edits_hosts = matches!(command.program(), "tee" | "sed")
-            && command.words.iter().any(|word| word.text.as_str() == HOSTS);
-        if edits_hosts || command.writes.iter().any(|file| file.as_str() == HOSTS) {
-            let words = printed
-                .iter()
-                .flat_map(|echo| &echo.words)
-                .flat_map(|word| word.text.as_str().split_whitespace());
-            let names = Vec::from_iter(words.skip_while(|word| !address::is_ip(word)).skip(1));
-            let doubt = || DoubtCause::Command.may_change(DoubtAspect::Names, command.span);
-            if names.is_empty() || !names.iter().all(|name| name.chars().all(address::is_host_char)) {
-                notes.add(DoubtReach::Containers, doubt());
-            } else {
-                names
-                    .into_iter()
-                    .for_each(|name| notes.add(DoubtReach::Containers, doubt().subject(Some(name))));
-            }
+        let doubt = DoubtCause::Command.may_change(DoubtAspect::Names, command.span);
+        let Some(names) = last_print.and_then(printed_host_names) else {
+            collector.add(DoubtReach::Containers, doubt);
+            continue;
+        };
+        for name in names {
+            collector.add(DoubtReach::Containers, doubt.clone().subject(Some(name)));
         }
     }
+}
+
+fn writes_hosts_file(command: &Command) -> bool {
+    let edits_in_place =
+        matches!(command.program(), "tee" | "sed") && command.texts().any(|word| word == HOSTS_FILE);
+    edits_in_place || command.writes.iter().any(|file| file.as_str() == HOSTS_FILE)
+}
+
+/// Returns the words that the command prints after the first IP address. Returns `None` if there are none, or if one is no host name.
+fn printed_host_names(print: &Command) -> Option<Vec<&str>> {
+    let words = print.texts().flat_map(str::split_whitespace);
+    let names = Vec::from_iter(words.skip_while(|word| !address::is_ip(word)).skip(1));
+    let are_known = !names.is_empty() && names.iter().all(|name| name.chars().all(address::is_host_char));
+    are_known.then_some(names)
 }

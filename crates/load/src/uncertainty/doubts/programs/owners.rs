@@ -1,43 +1,49 @@
-//! Commands that change the owner or the mode of files.
+//! Finds commands that change the owner or the mode of files.
 
 use crate::shared::prelude::*;
 use crate::uncertainty::doubts::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use kraftlint_model::uncertainty::doubts::DoubtedClaim;
 use kraftlint_reading::text::HOLE;
 
-pub(super) fn change(notes: &mut DoubtCollector<'_>, command: &Command) {
-    for doubt in doubts(command) {
-        let folder = path::parent(notes.reader.sources.name(command.span.file));
-        if let Some(beside) = doubt.subject.as_deref().and_then(|subject| sibling(folder, subject)) {
-            notes.add(DoubtReach::Mounting(beside), doubt.clone());
+pub(super) fn in_command(collector: &mut DoubtCollector<'_>, command: &Command) {
+    for doubt in permission_doubts(command) {
+        let folder = path::parent(collector.reader.sources.name(command.span.file));
+        if let Some(beside) = doubt.subject.as_deref().and_then(|subject| sibling_folder(folder, subject)) {
+            collector.add(DoubtReach::Mounting(beside), doubt.clone());
         }
-        notes.add(DoubtReach::All, doubt);
+        collector.add(DoubtReach::All, doubt);
     }
 }
 
-pub(super) fn in_guides_and_images(notes: &mut DoubtCollector<'_>) {
-    let (sources, model) = (&notes.reader.sources, notes.model);
+pub(super) fn in_guides(collector: &mut DoubtCollector<'_>) {
+    let sources = &collector.reader.sources;
     let readmes = sources.ids().filter(|file| sources.name(*file).ends_with("README.md"));
-    for guide in readmes.flat_map(|file| code_blocks(sources, file)) {
-        guide.commands.iter().for_each(|command| change(notes, command));
-    }
-
-    // The owners in an image say nothing about mounted folders.
-    let of_nodes = model.nodes.iter().filter_map(|node| Some((node.process?, node.built.as_deref()?)));
-    for (at, built) in
-        of_nodes.chain(model.processes().filter_map(|(at, process)| Some((at, process.built.as_deref()?))))
-    {
-        let modes = built.runs.iter().flat_map(|run| &run.actions().commands).flat_map(doubts);
-        let workload = model.process(at).map(|process| process.name.as_str());
-        for doubt in modes.filter(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Modes)) {
-            notes.add(DoubtReach::Deployment(at.deployment), doubt.workload(workload));
+    for line in readmes.flat_map(|file| code_lines(sources, file)) {
+        for command in &line.commands {
+            in_command(collector, command);
         }
     }
 }
 
-fn doubts(command: &Command) -> Vec<Doubt> {
+/// Finds the changes of modes in Dockerfiles. Changes of owners are skipped, because they do not apply to mounted folders.
+pub(super) fn in_images(collector: &mut DoubtCollector<'_>) {
+    let model = collector.model;
+    let of_nodes = model.nodes.iter().filter_map(|node| Some((node.process?, node.built.as_deref()?)));
+    let of_others = model.processes().filter_map(|(at, process)| Some((at, process.built.as_deref()?)));
+    for (at, built) in of_nodes.chain(of_others) {
+        let workload = model.process(at).map(|process| process.name.as_str());
+        for doubt in built.runs.iter().flat_map(|run| &run.actions().commands).flat_map(permission_doubts) {
+            if doubt.about == DoubtedClaim::Aspect(DoubtAspect::Modes) {
+                collector.add(DoubtReach::Deployment(at.deployment), doubt.workload(workload));
+            }
+        }
+    }
+}
+
+/// Returns a doubt for each aspect of each path that the command changes.
+fn permission_doubts(command: &Command) -> Vec<Doubt> {
     let mut words = command.texts();
-    // These find the files for another program.
+    // `find` and `xargs` pass unknown paths to another program.
     let is_indirect = matches!(command.program(), "find" | "xargs");
     let is_known =
         |word: &&str| matches!(*word, "chown" | "chgrp" | "setfacl" | "chmod" | "install" | "mkdir");
@@ -45,31 +51,39 @@ fn doubts(command: &Command) -> Vec<Doubt> {
         if is_indirect { words.find(is_known) } else { words.next().map(path::file_name).filter(is_known) };
     let Some(program) = program else { return Vec::new() };
     let (options, operands): (Vec<&str>, Vec<&str>) = words.partition(|word| word.starts_with('-'));
-    let has = |letters: &[char]| options.iter().any(|option| option.contains(letters));
-    let first = operands.first().copied().unwrap_or_default();
-    let lets_write =
-        first.contains(['w', HOLE]) || first.chars().rev().take(2).any(|digit| "2367".contains(digit));
-    let aspects: &[DoubtAspect] = match program {
-        "chmod" if lets_write || has(&['R']) => &[DoubtAspect::Owners, DoubtAspect::Modes],
-        "chmod" => &[DoubtAspect::Modes],
-        "install" | "mkdir" if !has(&['o', 'g', 'm']) => &[],
-        _ => &[DoubtAspect::Owners],
-    };
-    // The first operand is the owner or the mode.
+    let owner_or_mode = operands.first().copied().unwrap_or_default();
     let paths: Vec<_> =
-        if is_indirect { vec![None] } else { operands.into_iter().skip(1).map(subject).collect() };
-    let about = |aspect: &DoubtAspect| {
-        Vec::from_iter(
-            paths
-                .iter()
-                .map(|path| DoubtCause::Command.may_change(*aspect, command.span).subject(path.as_deref())),
-        )
-    };
-    aspects.iter().flat_map(about).collect()
+        if is_indirect { vec![None] } else { operands.into_iter().skip(1).map(path_pattern).collect() };
+
+    let mut doubts = Vec::new();
+    for aspect in changed_aspects(program, &options, owner_or_mode) {
+        for path in &paths {
+            doubts.push(DoubtCause::Command.may_change(*aspect, command.span).subject(path.as_deref()));
+        }
+    }
+    doubts
 }
 
-/// The part of a path that ends with a name, with `*` for what is unknown. `None` if it has no name.
-fn subject(written: &str) -> Option<String> {
+fn changed_aspects(program: &str, options: &[&str], owner_or_mode: &str) -> &'static [DoubtAspect] {
+    let has_option = |letters: &[char]| options.iter().any(|option| option.contains(letters));
+    match program {
+        "chmod" if may_grant_write(owner_or_mode) || has_option(&['R']) => {
+            &[DoubtAspect::Owners, DoubtAspect::Modes]
+        }
+        "chmod" => &[DoubtAspect::Modes],
+        "install" | "mkdir" if !has_option(&['o', 'g', 'm']) => &[],
+        _ => &[DoubtAspect::Owners],
+    }
+}
+
+/// Returns `true` if a mode of `chmod` is unknown, contains `w`, or has the write bit for the group or for others, as `775` does.
+fn may_grant_write(mode: &str) -> bool {
+    mode.contains(['w', HOLE]) || mode.chars().rev().take(2).any(|digit| "2367".contains(digit))
+}
+
+/// Returns the path up to its last component with a name, with `*` for unknown parts: `data/*` gives `data`. Returns `None` if no
+/// component has a name.
+fn path_pattern(written: &str) -> Option<String> {
     let mut path = written.replace(HOLE, "*");
     while path::file_name(&path).trim_matches(['.', '*', '~']).is_empty() {
         path.truncate(path.rfind('/')?);
@@ -77,15 +91,16 @@ fn subject(written: &str) -> Option<String> {
     Some(path)
 }
 
-/// The folder beside that of the script to which `../kafka/bin/*.sh` leads. It may belong to another setup.
-fn sibling(folder: &str, written: &str) -> Option<String> {
+/// Returns the folder that a path enters after its leading `../`, such as `kafka` next to `folder` for `../kafka/bin/*.sh`. That folder
+/// may belong to another setup.
+fn sibling_folder(folder: &str, written: &str) -> Option<String> {
     let below = Some(written.trim_start_matches("../")).filter(|below| below.len() < written.len())?;
     let name = below.split('/').next()?;
     Some(path::join(folder, &[written.strip_suffix(below)?, name].concat()))
 }
 
-/// The commands in the fenced or indented lines of a Markdown file.
-fn code_blocks(sources: &Sources, file: FileId) -> Vec<Script> {
+/// Parses each fenced or indented line of a Markdown file as a script.
+fn code_lines(sources: &Sources, file: FileId) -> Vec<Script> {
     let all = script::text_of(file, sources.file(file).as_str());
     let mut is_fenced = false;
     let lines = all.slice().split(b'\n').filter_map(|line| {
@@ -96,4 +111,17 @@ fn code_blocks(sources: &Sources, file: FileId) -> Vec<Script> {
         is_code.then(|| script::parse_words(line.range(text.len() - without_prompt.len()..text.len()).trim()))
     });
     lines.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn recognises_modes_that_let_others_write() {
+        assert!(may_grant_write("775"));
+        assert!(may_grant_write("a+w"));
+        assert!(!may_grant_write("755"));
+        assert!(!may_grant_write("+x"));
+    }
 }

@@ -1,4 +1,4 @@
-//! The workloads that a call of kubectl names.
+//! Parses the objects that a kubectl command names.
 
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
@@ -14,17 +14,20 @@ const KINDS: [(&str, &str); 5] = [
 
 /// An object in a call of kubectl. What is `None` is unknown.
 #[derive(Clone, Copy)]
+/// An object in a kubectl command. A field that is `None` is unknown.
 pub(super) struct NamedObject<'c> {
-    /// As it is written, such as `sts`. It is empty if a file has the object.
+    /// The kind as written, such as `sts`. Empty if the command takes the object from a file.
     pub(super) kind: &'c str,
     pub(super) name: Option<&'c str>,
     namespace: Option<&'c str>,
 }
 
-/// The objects in `sts a b` or `sts/a deploy/b`. A file or a selector may stand for any.
+/// Returns the objects in arguments such as `sts a b` or `sts/a deploy/b`. A command with only a file or a selector gives one object
+/// without a name.
 pub(super) fn named_objects<'c>(call: &DeployToolCall<'c>) -> Vec<NamedObject<'c>> {
     let namespace = call.all(&["-n", "--namespace"]).last().and_then(|name| name.known());
     let (mut kind, mut found) = ("", Vec::new());
+    // `set` has a subcommand before the objects, as in `kubectl set env sts/a KEY=value`.
     for word in call.arguments.iter().copied().skip(usize::from(call.verb == "set")) {
         match word.split_once(b'/') {
             _ if word.as_str().contains('=') => {}
@@ -39,7 +42,7 @@ pub(super) fn named_objects<'c>(call: &DeployToolCall<'c>) -> Vec<NamedObject<'c
 }
 
 impl NamedObject<'_> {
-    /// Its kind as a manifest has it, if it is certainly a workload.
+    /// Returns the kind as a manifest spells it, such as `StatefulSet` for `sts`, if the object is certainly a workload.
     pub(super) fn workload_kind(&self) -> Option<&'static str> {
         let written = self.kind.split('.').next()?;
         let singular = written.strip_suffix('s').unwrap_or(written);
@@ -48,8 +51,9 @@ impl NamedObject<'_> {
         found.map(|(kind, _)| *kind)
     }
 
-    /// Whether its kind and its namespace fit the workload of a node. Operators make StatefulSets, or objects of their own.
-    pub(super) fn may_be_like(&self, model: &Model, node: &Node) -> bool {
+    /// Returns `true` if the object's kind and namespace fit the node's workload. An operator's node is assumed to be in a StatefulSet,
+    /// and a kind that is not a known workload fits any node.
+    pub(super) fn may_match(&self, model: &Model, node: &Node) -> bool {
         let kind = model.pod(node).map_or("StatefulSet", |pod| pod.kind.as_str());
         let namespace = model.deployment_of(node.process).and_then(|own| own.namespace.as_deref());
         self.workload_kind().is_none_or(|named| named == kind)
