@@ -1,4 +1,4 @@
-//! AKHQ, earlier KafkaHQ (tchiotludo/akhq).
+//! AKHQ, formerly KafkaHQ (tchiotludo/akhq).
 
 use super::{KnownProgram, ProgramConnection, RequiredVariables, UNKNOWN, WithoutVariable, demand};
 
@@ -8,7 +8,6 @@ const fn connection(servers: &'static str) -> ProgramConnection {
 
 const NOT_INDENTED: &str = "The Kafka client only gets the settings that are indented below `properties`.";
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "AKHQ",
     images: &["akhq", "kafkahq"],

@@ -1,4 +1,4 @@
-//! Apicurio Registry (Apicurio/apicurio-registry). It needs Kafka only for the storage `kafkasql`.
+//! Apicurio Registry (Apicurio/apicurio-registry). It only needs Kafka for the `kafkasql` storage.
 
 use super::release::ReleaseRange;
 use super::{
@@ -9,7 +9,6 @@ const SINCE_3: ReleaseRange = ReleaseRange::since(&[3]);
 
 const SERVERS: &str = "APICURIO_KAFKASQL_BOOTSTRAP_SERVERS";
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Apicurio Registry",
     images: &["apicurio-registry", "apicurio-registry-kafkasql"],

@@ -1,4 +1,4 @@
-//! Applications that people write themselves, by what parses their settings. For Spring, see [`super::spring`].
+//! The user's own applications, by the framework or library that parses their settings. For Spring, see [`super::spring`].
 
 use super::clients::all;
 use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
@@ -7,7 +7,7 @@ use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
 pub const QUARKUS: KnownProgram = KnownProgram {
     name: "a Quarkus application",
     carries_data: true,
-    marks: &["quarkus.", "mp.messaging.", "%dev.", "%test.", "%prod."],
+    identifying_keys: &["quarkus.", "mp.messaging.", "%dev.", "%test.", "%prod."],
     clients: &[all("kafka.")],
     parser: PropertiesParser::Framework,
     connections: &[ProgramConnection::kafka("kafka.bootstrap.servers", &["kafka."])],
@@ -27,20 +27,19 @@ pub const QUARKUS: KnownProgram = KnownProgram {
     ..UNKNOWN
 };
 
-/// Micronaut.
 pub(crate) const MICRONAUT: KnownProgram = KnownProgram {
     name: "a Micronaut application",
     carries_data: true,
-    marks: &["micronaut."],
+    identifying_keys: &["micronaut."],
     clients: &[all("kafka.")],
     parser: PropertiesParser::Framework,
     ..UNKNOWN
 };
 
-/// Clients in C, C++, Go, Python, .NET, Node, PHP, Ruby and Rust.
+/// Clients that are built on librdkafka, in C, C++, Go, Python, .NET, Node, PHP, Ruby and Rust.
 pub const LIBRDKAFKA: KnownProgram = KnownProgram {
     name: "a librdkafka client",
-    marks: &[
+    identifying_keys: &[
         "sasl.mechanisms",
         "sasl.username",
         "sasl.password",
@@ -66,7 +65,7 @@ pub const LIBRDKAFKA: KnownProgram = KnownProgram {
         "go.events.channel.enable",
         "dotnet.producer.enable.delivery.reports",
     ],
-    unless: &[
+    excluding_keys: &[
         "sasl.jaas.config",
         "key.serializer",
         "value.serializer",
@@ -77,8 +76,8 @@ pub const LIBRDKAFKA: KnownProgram = KnownProgram {
     ..UNKNOWN
 };
 
-/// Files with `[section]` lines: Python's `configparser` and similar.
+/// A client whose file has `[section]` lines, as for Python's `configparser`.
 pub static INI: KnownProgram = KnownProgram { name: "a client configured with INI files", ..UNKNOWN };
 
-/// Only the addresses of its brokers are known.
+/// An application of which only the bootstrap servers are known.
 pub static OTHER: KnownProgram = KnownProgram { name: "an application", ..UNKNOWN };

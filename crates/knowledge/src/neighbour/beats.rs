@@ -1,10 +1,9 @@
-//! Filebeat and its siblings (elastic/beats `libbeat/outputs/kafka`).
+//! Filebeat and the other Beats (elastic/beats `libbeat/outputs/kafka`).
 
 use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
 use super::{KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, SchemeHandling, UNKNOWN};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Beats",
     images: &["filebeat", "metricbeat", "packetbeat", "heartbeat", "auditbeat"],
@@ -16,7 +15,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         "/usr/share/heartbeat/heartbeat.yml",
         "/usr/share/auditbeat/auditbeat.yml",
     ],
-    // sarama
+    // The client library is sarama.
     scheme: SchemeHandling::Invalid,
     connections: &[
         ProgramConnection::own(
@@ -30,7 +29,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
                 tls: &["output.kafka.ssl."],
             },
         ),
-        // `filebeat/input/kafka`
+        // See `filebeat/input/kafka`.
         ProgramConnection::own(
             "filebeat.inputs.*.hosts",
             OwnLoginKeys {
@@ -43,7 +42,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
             },
         ),
     ],
-    // `libbeat/common/kafka/version.go`. Later releases have a newer sarama (elastic/beats#41654).
+    // See `libbeat/common/kafka/version.go`. Later releases have a newer sarama (elastic/beats#41654).
     refusals: &[RefusedSetting {
         key: "output.kafka.version",
         values: &["2.7", "2.7.", "2.8", "2.8.", "3.", "4."],

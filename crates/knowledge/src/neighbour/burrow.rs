@@ -17,31 +17,47 @@ const fn module(servers: &'static str) -> ProgramConnection {
     ProgramConnection::own(servers, login)
 }
 
-/// Copies the login to each module that names it: `cluster.local.client-profile` names a profile, and that names a `[sasl.…]` and a `[tls.…]`.
+/// Copies the SASL and TLS settings of each client profile to the modules that use it, as `MODULE.login.KEY`.
+///
+/// For example, `cluster.local.client-profile` names a profile, which in turn names a `[sasl.…]` and a `[tls.…]` table.
 pub fn follow_profiles(settings: &mut KafkaSettings) {
-    let mut found = Vec::new();
+    let mut copies = Vec::new();
     for profile in settings.iter() {
         let Some(module) = profile.key().strip_suffix(".client-profile") else { continue };
-        let below = |table: &str, name: &Setting, key: &str| {
-            settings.get(&format!("{table}.{}.{key}", name.value.as_str().to_lowercase()))
-        };
-        let sasl = below("client-profile", profile, "sasl");
-        let login = ["username", "password", "mechanism"]
-            .map(|key| (key, sasl.and_then(|name| below("sasl", name, key))));
-        for (key, setting) in login.into_iter().chain([("tls", below("client-profile", profile, "tls"))]) {
-            found.extend(setting.map(|setting| setting.clone().for_key(format!("{module}.login.{key}"))));
+        let copy = |setting: &Setting, key: &str| setting.clone().for_key(format!("{module}.login.{key}"));
+
+        if let Some(sasl) = table_entry(settings, "client-profile", profile, "sasl") {
+            for key in ["username", "password", "mechanism"] {
+                if let Some(setting) = table_entry(settings, "sasl", sasl, key) {
+                    copies.push(copy(setting, key));
+                }
+            }
+        }
+        if let Some(tls) = table_entry(settings, "client-profile", profile, "tls") {
+            copies.push(copy(tls, "tls"));
         }
     }
-    found.into_iter().for_each(|setting| settings.set(setting));
+    for setting in copies {
+        settings.set(setting);
+    }
 }
 
-/// The facts.
+/// Returns the setting `key` of the table `[KIND.NAME]`, where the name is the value of `reference`.
+fn table_entry<'s>(
+    settings: &'s KafkaSettings,
+    kind: &str,
+    reference: &Setting,
+    key: &str,
+) -> Option<&'s Setting> {
+    settings.get(&format!("{kind}.{}.{key}", reference.value.as_str().to_lowercase()))
+}
+
 pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Burrow",
     images: &["burrow"],
     formats: &[".toml"],
     files: &["/etc/burrow/burrow.toml"],
-    // sarama
+    // The client library is sarama.
     scheme: SchemeHandling::Invalid,
     connections: &[module("cluster.*.servers"), module("consumer.*.servers")],
     zookeeper: &[
@@ -55,7 +71,7 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         },
         ZooKeeper {
             key: Some("notifier.*.class-name"),
-            // With servers, it has a ZooKeeper of its own.
+            // If `zookeeper.servers` is set, Burrow has a ZooKeeper of its own.
             unless_secured: Some("zookeeper.servers"),
             releases: ReleaseRange::since(&[1, 9, 2]),
             is_content_with_any: false,
@@ -69,7 +85,7 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         default: Some(("0.8", ReleaseRange::before(&[1, 3, 7]))),
         example: "kafka-version=\"2.8.0\"",
     }),
-    // Earlier ones ask for offsets with version 0 of the request (linkedin/Burrow#843).
+    // Earlier releases ask for offsets with version 0 of the request (linkedin/Burrow#843).
     for_kafka_4: &[1, 9, 4],
     ..UNKNOWN
 };

@@ -1,101 +1,109 @@
-//! Where a program has the settings of the Kafka clients inside it.
+//! The key prefixes with which a program configures its embedded Kafka clients.
 
-use super::PROGRAMS;
+use super::{PROGRAMS, key_pattern, variables};
 use crate::kafka::catalog::{self, ConfigScope};
 
-/// Settings of certain clients in a program.
+/// The settings that a program passes to some of its Kafka clients, such as `producer.…` in Kafka Connect.
 #[derive(Debug)]
 pub struct EmbeddedClients {
-    /// The start of their keys; the rest is Kafka's key. `*` stands for one part.
-    below: &'static str,
-    /// The clients that have these settings.
+    /// The part of the program's key that comes before Kafka's key. `*` matches one segment.
+    prefix: &'static str,
+    /// The kinds of client that get the settings.
     pub kinds: &'static [ConfigScope],
-    /// The program has its own names for some of Kafka's keys, in any spelling: `batch-size`, `batchSize`, `batch_size`.
+    /// Whether the program has its own names for some of Kafka's keys, in any spelling: `batch-size`, `batchSize`, `batch_size`.
     renamed: bool,
 }
 
 const ALL: &[ConfigScope] = &[ConfigScope::Producer, ConfigScope::Consumer, ConfigScope::Admin];
 
-/// Settings that all clients have.
-pub(super) const fn all(below: &'static str) -> EmbeddedClients {
-    EmbeddedClients { below, kinds: ALL, renamed: false }
+pub(super) const fn all(prefix: &'static str) -> EmbeddedClients {
+    EmbeddedClients { prefix, kinds: ALL, renamed: false }
 }
 
-/// Settings of the producers.
-pub(super) const fn producer(below: &'static str) -> EmbeddedClients {
-    EmbeddedClients { below, kinds: &[ConfigScope::Producer], renamed: false }
+pub(super) const fn producer(prefix: &'static str) -> EmbeddedClients {
+    EmbeddedClients { prefix, kinds: &[ConfigScope::Producer], renamed: false }
 }
 
-/// Settings of the consumers.
-pub(super) const fn consumer(below: &'static str) -> EmbeddedClients {
-    EmbeddedClients { below, kinds: &[ConfigScope::Consumer], renamed: false }
+pub(super) const fn consumer(prefix: &'static str) -> EmbeddedClients {
+    EmbeddedClients { prefix, kinds: &[ConfigScope::Consumer], renamed: false }
 }
 
-/// Settings of the admin clients.
-pub(super) const fn admin(below: &'static str) -> EmbeddedClients {
-    EmbeddedClients { below, kinds: &[ConfigScope::Admin], renamed: false }
+pub(super) const fn admin(prefix: &'static str) -> EmbeddedClients {
+    EmbeddedClients { prefix, kinds: &[ConfigScope::Admin], renamed: false }
 }
 
-/// The same, with names of the program's own.
+/// Marks `clients` as configured with Spring's own property names instead of Kafka's keys.
 pub(super) const fn renamed(clients: EmbeddedClients) -> EmbeddedClients {
     EmbeddedClients { renamed: true, ..clients }
 }
 
 impl EmbeddedClients {
-    /// Does the program have its own names for these settings?
+    /// Returns `true` if the program has its own names for Kafka's keys below this prefix.
     pub fn is_renamed(&self) -> bool {
         self.renamed
     }
 
-    /// Kafka's key for the program's setting `key`. `None` if that is not one of these.
+    /// Returns Kafka's key for the program's `key`, or `None` if the program does not pass the setting to these clients unchanged.
     pub fn key<'k>(&self, key: &'k str, value: &str) -> Option<&'k str> {
-        if !super::may_fit(self.below, key) {
+        if !key_pattern::may_fit(self.prefix, key) {
             return None;
         }
-        let rest = match self.below.split_once('*') {
-            None => key.strip_prefix(self.below)?,
+        let rest = match self.prefix.split_once('*') {
+            None => key.strip_prefix(self.prefix)?,
             Some((before, after)) => {
                 let rest = key.strip_prefix(before)?;
                 rest.get(rest.find('.')?..)?.strip_prefix(after)?
             }
         };
-        if self.renamed { kafkas_key(rest, value) } else { Some(rest).filter(|rest| !rest.is_empty()) }
+        if self.renamed {
+            kafka_key_of_spring_property(rest, value)
+        } else {
+            Some(rest).filter(|rest| !rest.is_empty())
+        }
     }
 
-    /// Does one of these clients know `key`? Programs have settings of their own with similar names.
+    /// Returns `true` if Kafka defines `key` for this kind of client. Programs have settings of their own with similar names.
     pub fn knows(kind: ConfigScope, key: &str) -> bool {
         !catalog::defs(kind, key).is_empty()
     }
 }
 
-/// What a variable sets for the clients in a program, whatever the image of the program is called.
+/// A Kafka client setting that comes from an environment variable of a known program.
 #[derive(Debug)]
 pub struct ClientSetting {
     /// Kafka's key.
     pub key: String,
-    /// The clients that it is for.
+    /// The kinds of client that get the setting.
     pub kinds: &'static [ConfigScope],
     /// Settings with a higher rank override others.
     pub rank: usize,
 }
 
-/// What the variable `name` sets for such clients. As in the programs that read them, `_`, `-` and `.` are equal, and so are capitals.
+/// Returns the client setting that the variable `name` sets. The name alone identifies the program, whatever its image is called.
+///
+/// Case is ignored, and `_`, `-` and `.` are equivalent.
 pub fn of_variable(name: &str, value: &str) -> Option<ClientSetting> {
-    let is_theirs = |c: char| c.is_ascii_lowercase() || matches!(c, '-' | '.');
-    let plain = name.contains(is_theirs).then(|| super::variables::plain(name));
-    let name = plain.as_deref().unwrap_or(name);
-    PROGRAMS.into_iter().filter(|program| !program.clients.is_empty()).find_map(|program| {
-        let key = program.key(name)?;
-        program.clients.iter().enumerate().rev().find_map(|(rank, clients)| {
-            let key = clients.key(&key, value)?;
-            Some(ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank })
-        })
-    })
+    let needs_respelling = |c: char| c.is_ascii_lowercase() || matches!(c, '-' | '.');
+    let respelled = name.contains(needs_respelling).then(|| variables::to_variable_name(name));
+    let name = respelled.as_deref().unwrap_or(name);
+    for program in PROGRAMS {
+        if program.clients.is_empty() {
+            continue;
+        }
+        let Some(program_key) = program.key(name) else { continue };
+        for (rank, clients) in program.clients.iter().enumerate().rev() {
+            if let Some(key) = clients.key(&program_key, value) {
+                return Some(ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank });
+            }
+        }
+    }
+    None
 }
 
-/// Kafka's key for one of Spring's own properties (`KafkaProperties`), except those whose values have a different form: durations, `16KB`,
-/// `read-committed`.
-fn kafkas_key<'k>(name: &'k str, value: &str) -> Option<&'k str> {
+/// Returns Kafka's key for a property of Spring's `KafkaProperties`.
+///
+/// Returns `None` if Spring converts the value before Kafka gets it, as with durations, `16KB` and `read-committed`.
+fn kafka_key_of_spring_property<'k>(name: &'k str, value: &str) -> Option<&'k str> {
     const KEYS: [&str; 14] = [
         "acks",
         "auto.offset.reset",
@@ -121,20 +129,22 @@ fn kafkas_key<'k>(name: &'k str, value: &str) -> Option<&'k str> {
     let is_number = value.trim().bytes().all(|b| b.is_ascii_digit());
     let sizes: &[&str] = if is_number { &SIZES } else { &[] };
     let key = KEYS.iter().chain(sizes).copied().find(|key| letters(key).eq(letters(name)))?;
-    if is_converted(key, value.trim()) { None } else { Some(key) }
+    if is_converted_by_spring(key, value.trim()) { None } else { Some(key) }
 }
 
-/// Does Spring change the value before Kafka gets it? It leaves out an empty one unless the property is a text, and has more words for
-/// true and false (`StringToBooleanConverter`).
-fn is_converted(key: &str, value: &str) -> bool {
-    const SWITCH: &str = "enable.auto.commit";
-    const TYPED: [&str; 5] = ["batch.size", "buffer.memory", SWITCH, "max.poll.records", "retries"];
-    const WORDS: [&str; 6] = ["on", "off", "yes", "no", "1", "0"];
+/// Returns `true` if Spring changes the value before Kafka gets it.
+///
+/// Spring omits an empty value unless the property is a string, and accepts more words for booleans (`StringToBooleanConverter`).
+fn is_converted_by_spring(key: &str, value: &str) -> bool {
+    const AUTO_COMMIT: &str = "enable.auto.commit";
+    const NOT_STRINGS: [&str; 5] =
+        ["batch.size", "buffer.memory", AUTO_COMMIT, "max.poll.records", "retries"];
+    const BOOLEAN_ALIASES: [&str; 6] = ["on", "off", "yes", "no", "1", "0"];
 
     if value.is_empty() {
-        return TYPED.contains(&key) || key.ends_with("serializer");
+        return NOT_STRINGS.contains(&key) || key.ends_with("serializer");
     }
-    key == SWITCH && WORDS.iter().any(|word| word.eq_ignore_ascii_case(value))
+    key == AUTO_COMMIT && BOOLEAN_ALIASES.iter().any(|word| word.eq_ignore_ascii_case(value))
 }
 
 #[cfg(test)]

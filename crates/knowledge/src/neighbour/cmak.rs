@@ -1,9 +1,8 @@
-//! CMAK, earlier Kafka Manager (yahoo/CMAK).
+//! CMAK, formerly Kafka Manager (yahoo/CMAK).
 
 use super::release::ReleaseRange;
 use super::{KnownProgram, UNKNOWN, ZooKeeper};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "CMAK",
     images: &["cmak", "kafka-manager"],

@@ -2,7 +2,6 @@
 
 use super::{KnownProgram, ProgramConnection, UNKNOWN};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Conduktor Console",
     images: &["conduktor-console", "conduktor-platform"],

@@ -10,26 +10,26 @@ use super::{
 
 const WORKER: ProgramConnection = ProgramConnection::kafka("bootstrap.servers", &[""]);
 
-/// `Worker.java`: the clients of connectors get only the settings with their own prefix.
+/// The producers and consumers of connectors only get the settings with their own prefix (`Worker.java`).
 const CONNECTIONS: &[ProgramConnection] = &[
     WORKER,
     ProgramConnection::kafka("bootstrap.servers", &["producer."]).of("its connectors"),
     ProgramConnection::kafka("bootstrap.servers", &["consumer."]).of("its connectors"),
 ];
 
-/// A standalone worker has none of these topics.
-const fn topic(of: &'static str, key: &'static str, default: u32) -> ProgramTopic {
-    ProgramTopic { created: TopicCreationTime::With(of), key, default: Some(default) }
+/// An internal topic, which is only created if `name_key` is set. A standalone worker has none.
+const fn topic(name_key: &'static str, key: &'static str, default: u32) -> ProgramTopic {
+    ProgramTopic { created: TopicCreationTime::With(name_key), key, default: Some(default) }
 }
 
-/// A variable that its embedded and separate workers demand only with the converter that needs it.
+/// A variable that is only required if the variable `converter` names the Avro converter.
 const fn with_avro(variable: &'static [&'static str], converter: &'static str) -> RequiredVariables {
     RequiredVariables { if_set: Some((converter, "AvroConverter")), ..demand(variable) }
 }
 
-const KAFKAS_OWN: (&str, ReleaseRange) = ("org.apache.kafka.connect.", ReleaseRange::ALL);
+const BUILT_IN_PLUGINS: (&str, ReleaseRange) = ("org.apache.kafka.connect.", ReleaseRange::ALL);
 
-/// The converters of Kafka and Confluent that people use most.
+/// The most common converters of Kafka and Confluent.
 pub const CONVERTERS: [&str; 6] = [
     "org.apache.kafka.connect.json.JsonConverter",
     "org.apache.kafka.connect.storage.StringConverter",
@@ -39,7 +39,7 @@ pub const CONVERTERS: [&str; 6] = [
     "io.confluent.connect.protobuf.ProtobufConverter",
 ];
 
-/// What workers of one group are together.
+/// The [`WorkerGroup::what`] of Connect workers.
 pub const CLUSTER: &str = "one Connect cluster";
 
 const GROUP: WorkerGroup = WorkerGroup {
@@ -58,13 +58,13 @@ const GROUP: WorkerGroup = WorkerGroup {
     differs: &[],
 };
 
-/// Confluent's images, and property files.
+/// Kafka Connect in Confluent's images, or configured with a property file.
 pub const CONNECT: KnownProgram = KnownProgram {
     name: "Kafka Connect",
     carries_data: true,
     images: &["cp-kafka-connect", "cp-kafka-connect-base"],
-    told_by: &["CONNECT_GROUP_ID", "CONNECT_CONFIG_STORAGE_TOPIC"],
-    marks: &[
+    identifying_variables: &["CONNECT_GROUP_ID", "CONNECT_CONFIG_STORAGE_TOPIC"],
+    identifying_keys: &[
         "key.converter",
         "value.converter",
         "offset.storage.topic",
@@ -89,16 +89,16 @@ pub const CONNECT: KnownProgram = KnownProgram {
         with_avro(&["CONNECT_KEY_CONVERTER_SCHEMA_REGISTRY_URL"], "CONNECT_KEY_CONVERTER"),
         with_avro(&["CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL"], "CONNECT_VALUE_CONVERTER"),
     ],
-    // `DistributedConfig`: these are its own defaults, not the broker's.
+    // The defaults come from Connect's `DistributedConfig`, not from the broker.
     topics: &[
         topic("config.storage.topic", "config.storage.replication.factor", 3),
         topic("offset.storage.topic", "offset.storage.replication.factor", 3),
         topic("status.storage.topic", "status.storage.replication.factor", 3),
     ],
     group: Some(GROUP),
-    // Up to 5.5, there were several connectors.
+    // Up to 5.5, the image included several of Confluent's connectors.
     plugins: &[
-        KAFKAS_OWN,
+        BUILT_IN_PLUGINS,
         ("io.confluent.", ReleaseRange::before(&[6])),
         ("io.confluent.connect.avro.", ReleaseRange::ALL),
         ("io.confluent.connect.json.", ReleaseRange::ALL),
@@ -112,27 +112,27 @@ pub const CONNECT: KnownProgram = KnownProgram {
 /// Confluent's images with its commercial connectors.
 pub(crate) const SERVER_CONNECT: KnownProgram = KnownProgram {
     images: &["cp-server-connect", "cp-server-connect-base", "cp-server-connect-datagen"],
-    told_by: &[],
-    marks: &[],
+    identifying_variables: &[],
+    identifying_keys: &[],
     plugins: &[],
     ..CONNECT
 };
 
-/// Does this program run connectors?
+/// Returns `true` if the program is a Connect worker.
 pub fn is_worker(program: &KnownProgram) -> bool {
     [CONNECT.name, DEBEZIUM.name].contains(&program.name)
 }
 
-/// The file of a connector, which the worker runs.
+/// The property file of a connector.
 pub const CONNECTOR: KnownProgram = KnownProgram {
     name: "a connector",
-    marks: &["connector.class"],
+    identifying_keys: &["connector.class"],
     parser: PropertiesParser::Java,
     clients: &[producer("producer.override."), consumer("consumer.override."), admin("admin.override.")],
     ..UNKNOWN
 };
 
-/// Settings of Debezium's connectors that release 2 calls by another name (`CommonConnectorConfig`, `KafkaSchemaHistory`).
+/// The old and new names of the connector settings that Debezium 2 renamed (`CommonConnectorConfig`, `KafkaSchemaHistory`).
 pub const RENAMED_IN_DEBEZIUM_2: [(&str, &str); 7] = [
     ("database.history.kafka.bootstrap.servers", "schema.history.internal.kafka.bootstrap.servers"),
     ("database.history.kafka.topic", "schema.history.internal.kafka.topic"),
@@ -143,12 +143,12 @@ pub const RENAMED_IN_DEBEZIUM_2: [(&str, &str); 7] = [
     ("table.blacklist", "table.exclude.list"),
 ];
 
-/// Debezium's image. Its start script writes some settings from variables without a prefix, over those with the prefix.
+/// Debezium's image. In its start script, variables such as `GROUP_ID` override those with a prefix, such as `CONNECT_GROUP_ID`.
 pub const DEBEZIUM: KnownProgram = KnownProgram {
     name: "Debezium's Kafka Connect",
     images: &["debezium/connect", "debezium/connect-base"],
-    told_by: &[],
-    marks: &[],
+    identifying_variables: &[],
+    identifying_keys: &[],
     variables: &[
         ("BOOTSTRAP_SERVERS", "bootstrap.servers"),
         ("GROUP_ID", "group.id"),
@@ -162,10 +162,10 @@ pub const DEBEZIUM: KnownProgram = KnownProgram {
     ],
     java_options: "KAFKA_OPTS",
     plugins: &[
-        KAFKAS_OWN,
+        BUILT_IN_PLUGINS,
         ("io.debezium.", ReleaseRange::ALL),
         ("io.confluent.connect.avro.", ReleaseRange::before(&[2])),
-        // With ENABLE_APICURIO_CONVERTERS=true.
+        // Available with `ENABLE_APICURIO_CONVERTERS=true`.
         ("io.apicurio.", ReleaseRange::ALL),
     ],
     demands: &[
@@ -196,8 +196,10 @@ pub const DEBEZIUM: KnownProgram = KnownProgram {
     ..CONNECT
 };
 
-/// Does a connector of this class copy from one cluster to another? Those read `producer.…` and `consumer.…` themselves.
+/// Returns `true` if the class name suggests a connector that copies between clusters, such as `MirrorSourceConnector`.
+///
+/// Such a connector creates its own Kafka clients, and reads `producer.…` and `consumer.…` itself.
 pub fn has_own_clients(class: &str) -> bool {
-    let simple = class.rsplit('.').next().unwrap_or(class);
-    ["Mirror", "Replicator", "Kafka"].iter().any(|word| simple.contains(word))
+    let simple_name = class.rsplit('.').next().unwrap_or(class);
+    ["Mirror", "Replicator", "Kafka"].iter().any(|word| simple_name.contains(word))
 }

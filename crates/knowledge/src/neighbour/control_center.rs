@@ -9,12 +9,11 @@ const fn topic(key: &'static str) -> ProgramTopic {
     ProgramTopic { created: TopicCreationTime::Always, key, default: None }
 }
 
-/// The facts.
 pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Control Center",
     images: &["cp-enterprise-control-center"],
-    told_by: &["CONTROL_CENTER_BOOTSTRAP_SERVERS"],
-    marks: &["confluent.controlcenter."],
+    identifying_variables: &["CONTROL_CENTER_BOOTSTRAP_SERVERS"],
+    identifying_keys: &["confluent.controlcenter."],
     parser: PropertiesParser::Java,
     clients: &[all("confluent.controlcenter.streams.")],
     variables: &[
@@ -29,7 +28,7 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     ],
     demands: &[demand(&["CONTROL_CENTER_BOOTSTRAP_SERVERS"]), demand(&["CONTROL_CENTER_REPLICATION_FACTOR"])],
     topics: &[
-        // The start script waits for that many brokers.
+        // The start script waits for as many brokers as this factor.
         topic("confluent.controlcenter.replication.factor"),
         topic("confluent.controlcenter.internal.topics.replication"),
         topic("confluent.controlcenter.command.topic.replication"),

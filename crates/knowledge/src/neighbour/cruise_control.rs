@@ -2,10 +2,13 @@
 
 use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Cruise Control",
-    marks: &["capacity.config.file", "metric.sampler.class", "partition.metric.sample.store.topic"],
+    identifying_keys: &[
+        "capacity.config.file",
+        "metric.sampler.class",
+        "partition.metric.sample.store.topic",
+    ],
     parser: PropertiesParser::Java,
     connections: &[ProgramConnection::kafka("bootstrap.servers", &[""])],
     ..UNKNOWN

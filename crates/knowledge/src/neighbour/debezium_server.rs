@@ -3,10 +3,9 @@
 use super::clients::producer;
 use super::{KnownProgram, ProgramConnection, PropertiesParser, UNKNOWN};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "a Debezium server",
-    marks: &["debezium.sink.", "debezium.source."],
+    identifying_keys: &["debezium.sink.", "debezium.source."],
     clients: &[producer("debezium.sink.kafka.producer.")],
     connections: &[ProgramConnection::kafka(
         "debezium.sink.kafka.producer.bootstrap.servers",

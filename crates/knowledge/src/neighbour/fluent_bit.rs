@@ -1,4 +1,4 @@
-//! Fluent Bit's plugins for Kafka (fluent/fluent-bit `src/flb_kafka.c`). The keys are those of its YAML format.
+//! Fluent Bit's plugins for Kafka (fluent/fluent-bit `src/flb_kafka.c`). Keys are named as in its YAML format.
 
 use super::{KnownProgram, ProgramConnection, SchemeHandling, UNKNOWN};
 
@@ -6,13 +6,12 @@ const fn plugin(servers: &'static str) -> ProgramConnection {
     ProgramConnection::kafka(servers, &["rdkafka."])
 }
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Fluent Bit",
     images: &["fluent-bit"],
     formats: &[".yaml", ".yml", ".conf"],
     files: &["/fluent-bit/etc/fluent-bit.yaml", "/fluent-bit/etc/fluent-bit.conf"],
-    // librdkafka
+    // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
     connections: &[plugin("pipeline.inputs.*.brokers"), plugin("pipeline.outputs.*.brokers")],
     for_kafka_4: &[2],

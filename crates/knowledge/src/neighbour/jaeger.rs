@@ -3,12 +3,8 @@
 use super::release::ReleaseRange;
 use super::{KnownProgram, ProgramConnection, RenamedVariables, SchemeHandling, UNKNOWN};
 
-const fn moved(from: &'static str, to: &'static str) -> RenamedVariables {
+const fn renamed(from: &'static str, to: &'static str) -> RenamedVariables {
     RenamedVariables { from, to, releases: ReleaseRange::ALL }
-}
-
-const fn asks(servers: &'static str, authentication: &'static [&'static str]) -> ProgramConnection {
-    ProgramConnection::elsewhere(servers, authentication)
 }
 
 /// The collector, which writes spans to Kafka.
@@ -16,29 +12,35 @@ pub(crate) const COLLECTOR: KnownProgram = KnownProgram {
     name: "Jaeger's collector",
     images: &["jaeger-collector"],
     variables: &[("KAFKA_PRODUCER_", "kafka.producer.")],
-    // sarama
+    // The client library is sarama.
     scheme: SchemeHandling::Invalid,
-    connections: &[asks("kafka.producer.brokers", &["kafka.producer.authentication"])],
+    connections: &[ProgramConnection::elsewhere(
+        "kafka.producer.brokers",
+        &["kafka.producer.authentication"],
+    )],
     renamed: &[
-        moved("KAFKA_TOPIC", "KAFKA_PRODUCER_TOPIC"),
-        moved("KAFKA_BROKERS", "KAFKA_PRODUCER_BROKERS"),
-        moved("KAFKA_ENCODING", "KAFKA_PRODUCER_ENCODING"),
+        renamed("KAFKA_TOPIC", "KAFKA_PRODUCER_TOPIC"),
+        renamed("KAFKA_BROKERS", "KAFKA_PRODUCER_BROKERS"),
+        renamed("KAFKA_ENCODING", "KAFKA_PRODUCER_ENCODING"),
     ],
     ..UNKNOWN
 };
 
-/// The ingester, which reads them.
+/// The ingester, which reads spans from Kafka.
 pub(crate) const INGESTER: KnownProgram = KnownProgram {
     name: "Jaeger's ingester",
     images: &["jaeger-ingester"],
     variables: &[("KAFKA_CONSUMER_", "kafka.consumer.")],
-    connections: &[asks("kafka.consumer.brokers", &["kafka.consumer.authentication"])],
+    connections: &[ProgramConnection::elsewhere(
+        "kafka.consumer.brokers",
+        &["kafka.consumer.authentication"],
+    )],
     renamed: &[
-        moved("KAFKA_TOPIC", "KAFKA_CONSUMER_TOPIC"),
-        moved("KAFKA_BROKERS", "KAFKA_CONSUMER_BROKERS"),
-        moved("KAFKA_ENCODING", "KAFKA_CONSUMER_ENCODING"),
-        moved("INGESTER_TOPIC", "KAFKA_CONSUMER_TOPIC"),
-        moved("INGESTER_BROKERS", "KAFKA_CONSUMER_BROKERS"),
+        renamed("KAFKA_TOPIC", "KAFKA_CONSUMER_TOPIC"),
+        renamed("KAFKA_BROKERS", "KAFKA_CONSUMER_BROKERS"),
+        renamed("KAFKA_ENCODING", "KAFKA_CONSUMER_ENCODING"),
+        renamed("INGESTER_TOPIC", "KAFKA_CONSUMER_TOPIC"),
+        renamed("INGESTER_BROKERS", "KAFKA_CONSUMER_BROKERS"),
     ],
     ..COLLECTOR
 };

@@ -10,7 +10,6 @@ pub(super) const SERVERS: &str = "KAFKA_BROKERCONNECT";
 /// Spring Boot also binds `kafka.brokerConnect` to a name with an underscore between its words.
 pub(super) const SERVERS_IN_WORDS: &str = "KAFKA_BROKER_CONNECT";
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafdrop",
     images: &["kafdrop"],
@@ -32,7 +31,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         ..demand(&[SERVERS])
     }],
     for_kafka_4: &[3, 2],
-    // `KafkaConfiguration` reads neither; only `SSL` counts as a protocol.
+    // Kafdrop's `KafkaConfiguration` reads neither key, and only recognises the protocol `SSL`.
     ignored: &[("kafka.saslmechanism", "kafka.properties"), ("kafka.sasl.mechanism", "kafka.properties")],
     changes: &[
         ValueRewrite::Base64("kafka.properties"),

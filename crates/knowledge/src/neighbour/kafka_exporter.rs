@@ -1,4 +1,4 @@
-//! kafka_exporter (danielqsj/kafka_exporter), which has only options.
+//! kafka_exporter (danielqsj/kafka_exporter), which is configured with command-line options.
 
 use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
@@ -7,7 +7,6 @@ use super::{
     UNKNOWN, WithoutVariable, ZooKeeper, demand,
 };
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "kafka_exporter",
     images: &["kafka-exporter", "kafka_exporter"],
@@ -16,7 +15,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     // danielqsj/kafka_exporter#369
     switches: &["sasl.enabled", "sasl.handshake", "tls.enabled", "tls.insecure-skip-tls-verify"],
     web_port: Some(9308),
-    // sarama
+    // The client library is sarama.
     scheme: SchemeHandling::Invalid,
     connections: &[ProgramConnection::own(
         "kafka.server",

@@ -1,12 +1,11 @@
-//! Applications with Kafka Streams that pass a property file to it (Kafka's `StreamsConfig`).
+//! Kafka Streams applications that are configured with a property file (Kafka's `StreamsConfig`).
 
 use super::clients::{admin, all, consumer, producer};
 use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafka Streams",
-    marks: &[
+    identifying_keys: &[
         "application.id",
         "num.stream.threads",
         "num.standby.replicas",
@@ -30,7 +29,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         admin("admin."),
     ],
     connections: &[ProgramConnection::kafka("bootstrap.servers", &[""])],
-    // Up to 2.8 the default is 1, then that of the brokers.
+    // Up to Kafka 2.8 the default is 1. Later releases use the brokers' default.
     topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
     ..UNKNOWN
 };

@@ -9,8 +9,8 @@ const fn cluster(servers: &'static str) -> ProgramConnection {
     ProgramConnection::kafka(servers, &["properties."])
 }
 
-/// Other programs read the address from `other`.
-const fn instead_of(other: &'static str) -> RequiredVariables {
+/// Requires kafka-ui's own variable for the bootstrap servers if `other`, which only other programs read, is set.
+const fn required_instead_of(other: &'static str) -> RequiredVariables {
     RequiredVariables {
         if_set: Some((other, "")),
         or_file: "kafka.clusters.0.bootstrapservers",
@@ -22,11 +22,10 @@ const fn instead_of(other: &'static str) -> RequiredVariables {
 const NO_SCHEMAS: &str = "It shows no schemas.";
 const NO_KSQLDB: &str = "It does not show ksqlDB.";
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "kafka-ui",
     images: &["kafka-ui"],
-    told_by: &["KAFKA_CLUSTERS_0", "KAFKA_CLUSTERS_1", "KAFKA_CLUSTERS_BOOTSTRAP"],
+    identifying_variables: &["KAFKA_CLUSTERS_0", "KAFKA_CLUSTERS_1", "KAFKA_CLUSTERS_BOOTSTRAP"],
     clients: &[all("kafka.clusters.*.properties.")],
     variables: &[
         ("KAFKA_CLUSTERS_", "kafka.clusters."),
@@ -38,18 +37,18 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     web_port: Some(8080),
     formats: &[".yaml", ".yml"],
     files: &["/etc/kafkaui/dynamic_config.yaml"],
-    // `DynamicConfigOperations`
+    // See `DynamicConfigOperations`.
     writes_file_with: "DYNAMIC_CONFIG_ENABLED",
     connections: &[
         cluster("kafka.clusters.*.bootstrapservers"),
         cluster("kafka.clusters.*.bootstrap.servers"),
     ],
-    demands: &[instead_of("KAFKA_BOOTSTRAP_SERVERS"), instead_of("KAFKA_BROKERS")],
+    demands: &[required_instead_of("KAFKA_BOOTSTRAP_SERVERS"), required_instead_of("KAFKA_BROKERS")],
     ignored: &[
         ("kafka.clusters.*.security.protocol", "properties.security.protocol"),
         ("kafka.clusters.*.sasl.", "properties.sasl."),
     ],
-    // `ClustersProperties`
+    // See `ClustersProperties`.
     names_each: "kafka.clusters.*.name",
     unread: &[
         ("kafka.clusters.*.schemaregistry.url", "schemaregistry", NO_SCHEMAS),
@@ -63,10 +62,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ..UNKNOWN
 };
 
-/// The predecessor, which is no longer maintained.
+/// The Provectus image, which is no longer maintained.
 pub(crate) const PROVECTUS: KnownProgram = KnownProgram {
     images: &["provectuslabs/kafka-ui"],
-    told_by: &[],
+    identifying_variables: &[],
     // provectus/kafka-ui#2116, #1928
     changes: &[ValueRewrite::CommaInPassword("kafka.clusters.*.properties.sasl.jaas.config")],
     ..PROGRAM

@@ -9,13 +9,12 @@ use super::{
 /// The variable with the brokers' addresses.
 pub(super) const SERVERS: &str = "KARAPACE_BOOTSTRAP_URI";
 
-const OF_REGISTRY: &str = "KARAPACE_REGISTRY_BOOTSTRAP_URI";
-const OF_REST: &str = "KARAPACE_REST_BOOTSTRAP_URI";
+const REGISTRY_SERVERS: &str = "KARAPACE_REGISTRY_BOOTSTRAP_URI";
+const REST_SERVERS: &str = "KARAPACE_REST_BOOTSTRAP_URI";
 
 const BEFORE_5: ReleaseRange = ReleaseRange::before(&[5]);
 const SINCE_5: ReleaseRange = ReleaseRange::since(&[5]);
 
-/// The facts.
 pub const PROGRAM: KnownProgram = KnownProgram {
     name: "Karapace",
     images: &["karapace"],
@@ -24,9 +23,9 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         ("KARAPACE_ADVERTISED_HOSTNAME", "advertised.hostname"),
         ("KARAPACE_GROUP_ID", "group.id"),
         ("KARAPACE_TOPIC_NAME", "topic.name"),
-        // The start script up to 4.x copies these.
-        (OF_REGISTRY, "bootstrap.uri"),
-        (OF_REST, "bootstrap.uri"),
+        // Up to 4.x, the start script also accepts variables for the registry or the REST proxy alone.
+        (REGISTRY_SERVERS, "bootstrap.uri"),
+        (REST_SERVERS, "bootstrap.uri"),
         ("KARAPACE_REGISTRY_ADVERTISED_HOSTNAME", "advertised.hostname"),
         ("KARAPACE_REGISTRY_GROUP_ID", "group.id"),
         ("KARAPACE_REGISTRY_TOPIC_NAME", "topic.name"),
@@ -40,7 +39,7 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         RequiredVariables {
             releases: BEFORE_5,
             without: WithoutVariable::Asks("127.0.0.1:9092"),
-            ..demand(&[SERVERS, OF_REGISTRY, OF_REST])
+            ..demand(&[SERVERS, REGISTRY_SERVERS, REST_SERVERS])
         },
         RequiredVariables {
             releases: SINCE_5,
@@ -49,8 +48,8 @@ pub const PROGRAM: KnownProgram = KnownProgram {
         },
     ],
     renamed: &[
-        RenamedVariables { from: OF_REGISTRY, to: SERVERS, releases: SINCE_5 },
-        RenamedVariables { from: OF_REST, to: SERVERS, releases: SINCE_5 },
+        RenamedVariables { from: REGISTRY_SERVERS, to: SERVERS, releases: SINCE_5 },
+        RenamedVariables { from: REST_SERVERS, to: SERVERS, releases: SINCE_5 },
     ],
     topics: &[ProgramTopic { created: TopicCreationTime::Always, key: "replication.factor", default: None }],
     port_variables: &[
@@ -71,7 +70,7 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     ..UNKNOWN
 };
 
-/// Does a container run only the REST proxy, which joins no group? `is_on` answers for a switch among its settings.
+/// Returns `true` if a container only runs the REST proxy, which joins no group. `is_on` tells whether a boolean setting is true.
 pub fn is_only_proxy<'w>(mut command: impl Iterator<Item = &'w str>, is_on: impl Fn(&str) -> bool) -> bool {
     !is_on("karapace.registry")
         && (is_on("karapace.rest") || command.any(|word| matches!(word, "rest" | "karapace.kafka_rest_apis")))

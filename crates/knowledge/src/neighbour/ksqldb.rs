@@ -6,30 +6,31 @@ use super::{
     UNKNOWN, WorkerGroup, demand,
 };
 
-/// With a group id, the server starts a Connect worker, which has the same demands as a separate one.
-const fn of_connect(variable: &'static [&'static str]) -> RequiredVariables {
+/// A variable of the embedded Connect worker, which the server starts if `KSQL_CONNECT_GROUP_ID` is set.
+const fn for_embedded_connect(variable: &'static [&'static str]) -> RequiredVariables {
     RequiredVariables { if_set: Some(("KSQL_CONNECT_GROUP_ID", "")), ..demand(variable) }
 }
 
-const TWICE: &str = "The image removes KSQL_ from each name, and the key itself begins with ksql.";
+const NEEDS_PREFIX_TWICE: &str =
+    "The image removes KSQL_ from each name, and the key itself begins with ksql.";
 
 /// Confluent Platform's image.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "ksqlDB",
     images: &["cp-ksqldb-server"],
-    told_by: &["KSQL_BOOTSTRAP_SERVERS"],
-    marks: &["ksql."],
+    identifying_variables: &["KSQL_BOOTSTRAP_SERVERS"],
+    identifying_keys: &["ksql."],
     parser: PropertiesParser::Java,
     clients: &[all("ksql.streams."), producer("ksql.streams.producer."), consumer("ksql.streams.consumer.")],
     variables: &[("KSQL_", "")],
     java_options: "KSQL_OPTS",
     unread: &[
-        ("schema.registry.", "ksql.schema.registry.", TWICE),
-        ("service.id", "ksql.service.id", TWICE),
-        ("queries.file", "ksql.queries.file", TWICE),
-        ("extension.dir", "ksql.extension.dir", TWICE),
-        ("logging.processing.", "ksql.logging.processing.", TWICE),
-        ("internal.topic.", "ksql.internal.topic.", TWICE),
+        ("schema.registry.", "ksql.schema.registry.", NEEDS_PREFIX_TWICE),
+        ("service.id", "ksql.service.id", NEEDS_PREFIX_TWICE),
+        ("queries.file", "ksql.queries.file", NEEDS_PREFIX_TWICE),
+        ("extension.dir", "ksql.extension.dir", NEEDS_PREFIX_TWICE),
+        ("logging.processing.", "ksql.logging.processing.", NEEDS_PREFIX_TWICE),
+        ("internal.topic.", "ksql.internal.topic.", NEEDS_PREFIX_TWICE),
     ],
     web_port: Some(8088),
     connections: &[
@@ -38,12 +39,12 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ],
     demands: &[
         demand(&["KSQL_BOOTSTRAP_SERVERS", "KSQL_KSQL_STREAMS_BOOTSTRAP_SERVERS"]),
-        of_connect(&["KSQL_CONNECT_BOOTSTRAP_SERVERS"]),
-        of_connect(&["KSQL_CONNECT_CONFIG_STORAGE_TOPIC"]),
-        of_connect(&["KSQL_CONNECT_OFFSET_STORAGE_TOPIC"]),
-        of_connect(&["KSQL_CONNECT_STATUS_STORAGE_TOPIC"]),
-        of_connect(&["KSQL_CONNECT_KEY_CONVERTER"]),
-        of_connect(&["KSQL_CONNECT_VALUE_CONVERTER"]),
+        for_embedded_connect(&["KSQL_CONNECT_BOOTSTRAP_SERVERS"]),
+        for_embedded_connect(&["KSQL_CONNECT_CONFIG_STORAGE_TOPIC"]),
+        for_embedded_connect(&["KSQL_CONNECT_OFFSET_STORAGE_TOPIC"]),
+        for_embedded_connect(&["KSQL_CONNECT_STATUS_STORAGE_TOPIC"]),
+        for_embedded_connect(&["KSQL_CONNECT_KEY_CONVERTER"]),
+        for_embedded_connect(&["KSQL_CONNECT_VALUE_CONVERTER"]),
     ],
     topics: &[
         ProgramTopic {
@@ -74,11 +75,11 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ..UNKNOWN
 };
 
-/// Images with other start scripts.
+/// Images with other start scripts, for which no required variables are known.
 pub(crate) const OTHER_IMAGES: KnownProgram = KnownProgram {
     images: &["ksqldb-server", "cp-ksql-server"],
-    told_by: &[],
-    marks: &[],
+    identifying_variables: &[],
+    identifying_keys: &[],
     demands: &[],
     ..PROGRAM
 };

@@ -6,7 +6,6 @@ const fn plugin(servers: &'static str) -> ProgramConnection {
     ProgramConnection::kafka(servers, &[""])
 }
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Logstash",
     images: &["logstash"],

@@ -8,15 +8,14 @@ const fn topic(created: TopicCreationTime, key: &'static str, default: u32) -> P
     ProgramTopic { created, key, default: Some(default) }
 }
 
-/// The facts.
 pub const PROGRAM: KnownProgram = KnownProgram {
     name: "MirrorMaker",
     carries_data: true,
-    marks: &["clusters", "->"],
+    identifying_keys: &["clusters", "->"],
     parser: PropertiesParser::Java,
-    // `MirrorMakerConfig.clusterProps`
+    // See `MirrorMakerConfig.clusterProps`.
     connections: &[ProgramConnection::kafka("*.bootstrap.servers", &[TOP, ""])],
-    // `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig`, `DistributedConfig`.
+    // See `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig` and `DistributedConfig`.
     topics: &[
         topic(AtTarget, "replication.factor", 2),
         topic(AtTarget, "heartbeats.topic.replication.factor", 3),

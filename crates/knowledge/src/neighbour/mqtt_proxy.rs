@@ -3,7 +3,6 @@
 use super::clients::producer;
 use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafka's MQTT proxy",
     images: &["cp-kafka-mqtt"],
@@ -11,7 +10,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     clients: &[producer("producer.")],
     variables: &[("KAFKA_MQTT_", "")],
     connections: &[ProgramConnection::elsewhere("bootstrap.servers", &["producer.s"])],
-    // For its licence.
+    // The topic for Confluent's licence.
     topics: &[ProgramTopic {
         created: TopicCreationTime::Always,
         key: "confluent.topic.replication.factor",

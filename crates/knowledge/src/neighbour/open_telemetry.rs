@@ -17,22 +17,22 @@ const fn component(servers: &'static str) -> ProgramConnection {
     )
 }
 
-/// The image with the components of all contributors.
+/// The contrib distribution, which has all components.
 pub(crate) const CONTRIB: KnownProgram = KnownProgram {
     images: &["opentelemetry-collector-contrib"],
     files: &["/etc/otelcol-contrib/config.yaml"],
     ..PROGRAM
 };
 
-/// The image with a few components.
+/// The core distribution, which has few components.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "OpenTelemetry Collector",
     images: &["opentelemetry-collector"],
     formats: &[".yaml", ".yml"],
     files: &["/etc/otelcol/config.yaml"],
-    // franz-go, earlier sarama
+    // The client library is franz-go, or sarama in older releases.
     scheme: SchemeHandling::Invalid,
-    // franz-go, `pkg/kgo/client.go`.
+    // See `pkg/kgo/client.go` in franz-go.
     adds_port: true,
     connections: &[component("receivers.*.brokers"), component("exporters.*.brokers")],
     protocol: Some(ProtocolVersionKey {

@@ -1,10 +1,10 @@
-//! Programs that only pass connections on.
+//! Proxies and tunnels, which only forward connections.
 
-/// May this image forward a port? A wrong yes only costs a finding, so a part of the name is enough.
+/// Returns `true` if the image may forward a port. A part of the name is enough, since a wrong match only suppresses a finding.
 pub fn may_be_proxy(image: &str) -> bool {
     PROXIES.iter().chain(&["proxy", "gateway", "kroxylicious"]).any(|name| image.contains(name))
 }
 
-/// Images that pass connections on.
+/// The image names of well-known proxies and tunnels.
 pub const PROXIES: [&str; 9] =
     ["nginx", "haproxy", "envoy", "traefik", "caddy", "toxiproxy", "socat", "ngrok", "cloudflared"];

@@ -1,4 +1,4 @@
-//! Redpanda Console, earlier Kowl (redpanda-data/console), and the exporter kminion (redpanda-data/kminion), which have the same
+//! Redpanda Console, formerly Kowl (redpanda-data/console), and the exporter kminion (redpanda-data/kminion), which have the same
 //! settings for Kafka.
 
 use super::login::OwnLoginKeys;
@@ -8,26 +8,26 @@ use super::{
     ValueRewrite, demand,
 };
 
-/// Release 3 moved these settings (`CHANGELOG.md`), and with them their variables.
-const fn moved(from: &'static str, to: &'static str) -> RenamedVariables {
+/// Variables that release 3 no longer reads, because it moved their settings (see its `CHANGELOG.md`).
+const fn removed_in_3(from: &'static str, to: &'static str) -> RenamedVariables {
     RenamedVariables { from, to, releases: ReleaseRange::since(&[3]) }
 }
 
-const fn not_yet(from: &'static str, to: &'static str) -> RenamedVariables {
+/// Variables that releases before 3 do not read yet.
+const fn added_in_3(from: &'static str, to: &'static str) -> RenamedVariables {
     RenamedVariables { from, to, releases: ReleaseRange::before(&[3]) }
 }
 
-/// Redpanda Console.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Redpanda Console",
     images: &["redpandadata/console", "vectorized/console", "kowl"],
     variables: &[("KAFKA_", "kafka."), ("CONFIG_FILEPATH", "config.filepath")],
     formats: &[".yaml", ".yml"],
-    // The examples of its documentation write this one to a file.
+    // The examples in Redpanda's documentation write this variable to a file.
     file_variables: &["CONSOLE_CONFIG_FILE"],
-    // franz-go
+    // The client library is franz-go.
     scheme: SchemeHandling::Invalid,
-    // franz-go, `pkg/kgo/client.go`.
+    // See `pkg/kgo/client.go` in franz-go.
     adds_port: true,
     connections: &[ProgramConnection::own(
         "kafka.brokers",
@@ -42,10 +42,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     )],
     demands: &[RequiredVariables { or_file: "config.filepath", ..demand(&["KAFKA_BROKERS"]) }],
     renamed: &[
-        moved("KAFKA_SCHEMAREGISTRY_", "SCHEMAREGISTRY_"),
-        moved("CONNECT_", "KAFKACONNECT_"),
-        not_yet("SCHEMAREGISTRY_", "KAFKA_SCHEMAREGISTRY_"),
-        not_yet("KAFKACONNECT_", "CONNECT_"),
+        removed_in_3("KAFKA_SCHEMAREGISTRY_", "SCHEMAREGISTRY_"),
+        removed_in_3("CONNECT_", "KAFKACONNECT_"),
+        added_in_3("SCHEMAREGISTRY_", "KAFKA_SCHEMAREGISTRY_"),
+        added_in_3("KAFKACONNECT_", "CONNECT_"),
     ],
     changes: &[ValueRewrite::CommaMakesList],
     unread: &[(
@@ -56,6 +56,5 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ..UNKNOWN
 };
 
-/// kminion.
 pub(crate) const KMINION: KnownProgram =
     KnownProgram { name: "kminion", images: &["kminion"], renamed: &[], ..PROGRAM };

@@ -1,6 +1,6 @@
 //! Releases of a program, as its image's tag shows them.
 
-/// A range of releases.
+/// A half-open range of releases. An empty bound means that there is no limit on that side.
 #[derive(Debug, Clone, Copy)]
 pub struct ReleaseRange {
     from: &'static [u32],
@@ -8,25 +8,27 @@ pub struct ReleaseRange {
 }
 
 impl ReleaseRange {
-    /// Every release.
     pub const ALL: ReleaseRange = ReleaseRange { from: &[], before: &[] };
 
-    /// That release and later ones.
+    /// The release `from` and all later releases.
     pub const fn since(from: &'static [u32]) -> ReleaseRange {
         ReleaseRange { from, before: &[] }
     }
 
-    /// The releases before that one.
+    /// All releases earlier than `before`.
     pub const fn before(before: &'static [u32]) -> ReleaseRange {
         ReleaseRange { from: &[], before }
     }
 
-    /// Is the release with these numbers one of them? `None` if the numbers do not decide that: `7` may be before 7.4 or not.
+    /// Returns whether the range contains a release, or `None` if its `numbers` are too imprecise: `7` may or may not be before 7.4.
     pub fn has(self, numbers: &[u32]) -> Option<bool> {
-        let since = self.from.is_empty().then_some(true).or_else(|| is_since(numbers, self.from));
-        let before =
-            self.before.is_empty().then_some(true).or_else(|| is_since(numbers, self.before).map(|s| !s));
-        match (since, before) {
+        let is_from_start = if self.from.is_empty() { Some(true) } else { is_since(numbers, self.from) };
+        let is_before_end = if self.before.is_empty() {
+            Some(true)
+        } else {
+            is_since(numbers, self.before).map(|since| !since)
+        };
+        match (is_from_start, is_before_end) {
             (Some(false), _) | (_, Some(false)) => Some(false),
             (Some(true), Some(true)) => Some(true),
             _ => None,
@@ -34,7 +36,7 @@ impl ReleaseRange {
     }
 }
 
-/// Is the release with these numbers `from` or later?
+/// Returns whether a release is `from` or later, or `None` if its `numbers` are too imprecise to tell.
 pub fn is_since(numbers: &[u32], from: &[u32]) -> Option<bool> {
     for (number, bound) in numbers.iter().zip(from) {
         if number != bound {

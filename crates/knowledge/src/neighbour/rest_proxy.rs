@@ -4,13 +4,12 @@ use super::clients::{admin, all, consumer, producer};
 use super::release::ReleaseRange;
 use super::{KnownProgram, ProgramConnection, PropertiesParser, RefusedSetting, UNKNOWN, ZooKeeper, demand};
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Kafka's REST proxy",
     carries_data: true,
     images: &["cp-kafka-rest"],
-    told_by: &["KAFKA_REST_BOOTSTRAP_SERVERS"],
-    marks: &["client.bootstrap.servers", "client.security.", "client.sasl.", "client.ssl."],
+    identifying_variables: &["KAFKA_REST_BOOTSTRAP_SERVERS"],
+    identifying_keys: &["client.bootstrap.servers", "client.security.", "client.sasl.", "client.ssl."],
     parser: PropertiesParser::Java,
     clients: &[all("client."), producer("producer."), consumer("consumer."), admin("admin.")],
     variables: &[("KAFKA_REST_", "")],

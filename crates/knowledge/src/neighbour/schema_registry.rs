@@ -16,12 +16,12 @@ const LOOKS_FOR_ZOOKEEPER: ZooKeeper = ZooKeeper {
     instead: "Remove it, and set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the brokers' address.",
 };
 
-/// Confluent's image, and property files.
+/// Schema Registry in Confluent's image, or configured with a property file.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Schema Registry",
     images: &["cp-schema-registry"],
-    told_by: &["SCHEMA_REGISTRY_KAFKASTORE_"],
-    marks: &["kafkastore.", "schema.registry.group.id"],
+    identifying_variables: &["SCHEMA_REGISTRY_KAFKASTORE_"],
+    identifying_keys: &["kafkastore.", "schema.registry.group.id"],
     parser: PropertiesParser::Java,
     clients: &[all("kafkastore.")],
     variables: &[("SCHEMA_REGISTRY_", "")],
@@ -43,7 +43,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         says: "PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead",
         instead: "Remove it, and set SCHEMA_REGISTRY_LISTENERS to http://0.0.0.0:8081.",
     }],
-    // `KafkaStore.createSchemaTopic`
+    // See `KafkaStore.createSchemaTopic`.
     topics: &[ProgramTopic {
         created: TopicCreationTime::Capped,
         key: "kafkastore.topic.replication.factor",
@@ -53,7 +53,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     zookeeper: &[
         LOOKS_FOR_ZOOKEEPER,
         ZooKeeper {
-            // The check at its start then ignores the bootstrap servers.
+            // With `PLAINTEXT`, the image's startup check ignores the bootstrap servers.
             unless_secured: Some("kafkastore.security.protocol"),
             releases: ReleaseRange::since(&[8]),
             is_content_with_any: false,
@@ -85,7 +85,7 @@ pub(crate) const BITNAMI: KnownProgram = KnownProgram {
     formats: &[".properties"],
     files: &["/bitnami/schema-registry/etc/schema-registry/schema-registry.properties"],
     web_port: Some(8081),
-    // The scheme chooses the protocol.
+    // The scheme of the address selects the security protocol.
     scheme: SchemeHandling::Unknown,
     connections: &[ProgramConnection::elsewhere("kafkastore.bootstrap.servers", &["kafkastore."])],
     demands: &[RequiredVariables {

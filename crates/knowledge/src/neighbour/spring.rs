@@ -1,38 +1,37 @@
-//! Applications with Spring Boot, which people build themselves (spring-projects/spring-boot `KafkaProperties`).
+//! Spring Boot applications (spring-projects/spring-boot `KafkaProperties`).
 
 use super::clients::{admin, all, consumer, producer, renamed};
 use super::{KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser, TopicCreationTime, UNKNOWN};
 
-const fn common(servers: &'static str) -> ProgramConnection {
+const fn common_connection(servers: &'static str) -> ProgramConnection {
     ProgramConnection::kafka(servers, &["spring.kafka.", "spring.kafka.properties."])
 }
 
-const fn of_consumer(servers: &'static str) -> ProgramConnection {
-    const BELOW: &[&str] = &[
+const fn consumer_connection(servers: &'static str) -> ProgramConnection {
+    const PREFIXES: &[&str] = &[
         "spring.kafka.",
         "spring.kafka.properties.",
         "spring.kafka.consumer.",
         "spring.kafka.consumer.properties.",
     ];
-    ProgramConnection::kafka(servers, BELOW)
+    ProgramConnection::kafka(servers, PREFIXES)
 }
 
-const fn of_producer(servers: &'static str) -> ProgramConnection {
-    const BELOW: &[&str] = &[
+const fn producer_connection(servers: &'static str) -> ProgramConnection {
+    const PREFIXES: &[&str] = &[
         "spring.kafka.",
         "spring.kafka.properties.",
         "spring.kafka.producer.",
         "spring.kafka.producer.properties.",
     ];
-    ProgramConnection::kafka(servers, BELOW)
+    ProgramConnection::kafka(servers, PREFIXES)
 }
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "a Spring application",
     carries_data: true,
-    told_by: &["SPRING_KAFKA_"],
-    marks: &["spring.", "server.port", "server.servlet.", "management.", "logging.level."],
+    identifying_variables: &["SPRING_KAFKA_"],
+    identifying_keys: &["spring.", "server.port", "server.servlet.", "management.", "logging.level."],
     parser: PropertiesParser::Framework,
     // In the order in which `KafkaProperties` merges them.
     clients: &[
@@ -51,13 +50,13 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     ],
     variables: &[("SPRING_KAFKA_", "spring.kafka.")],
     connections: &[
-        common("spring.kafka.bootstrap-servers"),
-        common("spring.kafka.bootstrap.servers"),
-        common("spring.kafka.bootstrapservers"),
-        of_consumer("spring.kafka.consumer.bootstrap-servers"),
-        of_consumer("spring.kafka.consumer.bootstrap.servers"),
-        of_producer("spring.kafka.producer.bootstrap-servers"),
-        of_producer("spring.kafka.producer.bootstrap.servers"),
+        common_connection("spring.kafka.bootstrap-servers"),
+        common_connection("spring.kafka.bootstrap.servers"),
+        common_connection("spring.kafka.bootstrapservers"),
+        consumer_connection("spring.kafka.consumer.bootstrap-servers"),
+        consumer_connection("spring.kafka.consumer.bootstrap.servers"),
+        producer_connection("spring.kafka.producer.bootstrap-servers"),
+        producer_connection("spring.kafka.producer.bootstrap.servers"),
         ProgramConnection::kafka(
             "spring.cloud.stream.kafka.binder.brokers",
             &["spring.kafka.", "spring.kafka.properties.", "spring.cloud.stream.kafka.binder.configuration."],

@@ -18,13 +18,12 @@ const fn plugin(servers: &'static str) -> ProgramConnection {
     )
 }
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Telegraf",
     images: &["telegraf"],
     formats: &[".conf"],
     files: &["/etc/telegraf/telegraf.conf"],
-    // sarama
+    // The client library is sarama.
     scheme: SchemeHandling::Invalid,
     connections: &[plugin("inputs.kafka_consumer.*.brokers"), plugin("outputs.kafka.*.brokers")],
     protocol: Some(ProtocolVersionKey {
@@ -33,7 +32,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         default: Some(("0.10.2.0", ReleaseRange::ALL)),
         example: "version = \"2.8.0\"",
     }),
-    // Older ones join consumer groups with requests that Kafka 4 no longer knows, whatever the version.
+    // Older releases join consumer groups with requests that Kafka 4 no longer supports, whatever `version` is set to.
     for_kafka_4: &[1, 29],
     ..UNKNOWN
 };

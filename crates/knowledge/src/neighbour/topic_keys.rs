@@ -2,8 +2,8 @@
 
 use kraftlint_reading::text::Text;
 
-/// Parts of keys for topics that a program reads, or keeps for itself.
-const NOT_FOR_RECORDS: &[&str] = &[
+/// Words in the key of a topic that a program only reads, or uses internally.
+const NOT_OUTPUT_WORDS: &[&str] = &[
     "consume",
     "consumer",
     "in",
@@ -36,14 +36,14 @@ const NOT_FOR_RECORDS: &[&str] = &[
 pub enum TopicKey<'k> {
     /// Kafka's Java producer writes to the topic in the value.
     Output,
-    /// It writes to the topic with the name of this channel, unless the channel has a `topic`.
+    /// The program writes to the topic that is named after this MicroProfile channel, unless the channel has a `topic` setting.
     Channel(&'k str),
-    /// The program uses the topic in the value, and nothing says that it only reads there.
+    /// The program uses the topic in the value, and nothing suggests that it only reads from it.
     Used,
 }
 
 impl TopicKey<'_> {
-    /// `None` if the key names no such topic.
+    /// Classifies a key or variable. Returns `None` if it does not name a topic that the program may write to.
     pub fn of(key: &str) -> Option<TopicKey<'_>> {
         if let Some(rest) = key.strip_prefix("mp.messaging.outgoing.")
             && let Some(channel) = rest.strip_suffix(".connector")
@@ -60,19 +60,19 @@ impl TopicKey<'_> {
             | ["spring", "cloud", "stream", "bindings", .., "out" | "output", "destination"]
             | ["mp", "messaging", "outgoing", .., "topic"]
             | ["output", "kafka", _, "topic", "id"] => Some(TopicKey::Output),
-            _ if words.iter().any(|word| NOT_FOR_RECORDS.contains(word)) => None,
+            _ if words.iter().any(|word| NOT_OUTPUT_WORDS.contains(word)) => None,
             [.., "topic"] | [.., "topic", "name" | "out" | "output"] => Some(TopicKey::Used),
             _ => None,
         }
     }
 }
 
-/// Does Kafka allow this as the name of a topic?
+/// Returns `true` if `text` is not empty, and only has characters that Kafka allows in a topic name.
 pub fn is_topic_name(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }
 
-/// The one topic of a source connector. A transform may send its records elsewhere.
+/// Returns the topic that a source connector writes to, or `None` if it has transforms, which may send the records elsewhere.
 pub fn topic_of_connector(settings: &[(Text, Text)]) -> Option<Text> {
     if settings.iter().any(|(key, _)| key.as_str() == "transforms") {
         return None;

@@ -1,14 +1,15 @@
-//! The variables in which programs expect the brokers' addresses, whatever the program is. Those of a Kafka server are in
-//! [`crate::image::variable`].
+//! The names of the variables, keys and options that hold a client's bootstrap servers or message size limit, in any program.
+//!
+//! For the variables of a Kafka server, see [`crate::image::variable`].
 
 use super::{kafdrop, karapace};
 use kraftlint_reading::words::{contains_any, ends_with_any};
 
-/// How the variable of Spring Cloud Stream ends.
-const OF_BINDER: &str = "KAFKA_BINDER_BROKERS";
+/// The end of the variable with the brokers of Spring Cloud Stream's Kafka binder.
+const BINDER_SUFFIX: &str = "KAFKA_BINDER_BROKERS";
 
-/// Variables whose names end like this contain bootstrap servers.
-const SERVERS: [&str; 11] = [
+/// The endings of the variables that contain bootstrap servers.
+const SERVERS_SUFFIXES: [&str; 11] = [
     // Kafka's own name, in nearly every program.
     "BOOTSTRAP_SERVERS",
     // kafka-ui, Conduktor, Spring.
@@ -18,7 +19,7 @@ const SERVERS: [&str; 11] = [
     // Jaeger.
     "KAFKA_PRODUCER_BROKERS",
     "KAFKA_CONSUMER_BROKERS",
-    OF_BINDER,
+    BINDER_SUFFIX,
     // librdkafka's old name.
     "KAFKA_BROKER_LIST",
     "METADATA_BROKER_LIST",
@@ -27,30 +28,30 @@ const SERVERS: [&str; 11] = [
     karapace::SERVERS,
 ];
 
-/// A key or variable without what Spring's relaxed binding and similar programs ignore: letter case, `.`, `-` and `_`.
+/// Lowercases a key or variable and removes `.`, `-` and `_`, to compare names as Spring's relaxed binding does.
 pub fn bare(name: &str) -> String {
     let mut bare = name.to_lowercase().into_bytes();
     bare.retain(|byte| !matches!(byte, b'.' | b'-' | b'_'));
     String::from_utf8(bare).unwrap_or_default()
 }
 
-/// May this key or variable limit the messages of a producer? Programs build their own names around those
-/// of Kafka, librdkafka and Sarama: `APP_MAX_REQUEST_SIZE_MB`.
+/// Returns `true` if the key or variable may limit the size of a producer's messages.
+///
+/// Applications build their own names around the keys of Kafka, librdkafka and Sarama, such as `APP_MAX_REQUEST_SIZE_MB`.
 pub fn is_message_size_limit(name: &str) -> bool {
     let name = bare(name);
     ["maxrequestsize", "messagemaxbytes", "maxmessagebytes"].iter().any(|key| name.contains(key))
 }
 
-/// The keys that the value of a variable sets in turn, as in `-Dkey=1`, `{"key": 1}` or `--key 1`. They keep
-/// their dashes and quotes.
+/// Returns the keys that are set inside a value, as in `-Dkey=1`, `{"key": 1}` or `--key 1`, with their dashes and quotes.
 pub fn keys_in(value: &str) -> impl Iterator<Item = &str> {
-    let before_signs = value.rsplit(['=', ':']).skip(1);
-    let assigned = before_signs.filter_map(|text| text.split_whitespace().next_back());
+    let before_separators = value.rsplit(['=', ':']).skip(1);
+    let assigned = before_separators.filter_map(|text| text.split_whitespace().next_back());
     let options = value.split_whitespace().filter(|word| word.starts_with('-'));
     assigned.chain(options)
 }
 
-/// The list of which this is an item: `servers[0]`, or `SPRING_…_SERVERS_0` as a variable. Any other name stays as it is.
+/// Removes the list index from a key such as `servers[0]`, or from a Spring variable such as `SPRING_…_SERVERS_0`.
 pub fn without_index(name: &str) -> &str {
     let parts = match name.strip_suffix(']') {
         Some(name) => name.rsplit_once('['),
@@ -60,35 +61,36 @@ pub fn without_index(name: &str) -> &str {
     parts.filter(|(_, index)| index.parse::<u16>().is_ok()).map_or(name, |(list, _)| list)
 }
 
-/// True if the variable or key `name` may contain bootstrap servers. `_`, `-` and `.` are equal and letter case is ignored, as in the
-/// programs that read them (Spring's relaxed binding, kafka-ui, Conduktor).
+/// Returns `true` if the variable or key `name` may contain bootstrap servers.
+///
+/// Case is ignored, and `_`, `-` and `.` are equivalent, as in Spring's relaxed binding, kafka-ui and Conduktor.
 pub fn names_servers(name: &str) -> bool {
     let name = without_index(name);
-    // Excludes nearly all variables.
+    // Fast path: the last letter rules out nearly all variables.
     if !name.ends_with(['S', 's', 'T', 't', 'I', 'i']) {
         return false;
     }
-    let plain = plain(name);
+    let variable = to_variable_name(name);
     // `KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS` is a server setting.
-    ends_with_any(&plain, &SERVERS) && !contains_any(&plain, &["QUORUM"])
+    ends_with_any(&variable, &SERVERS_SUFFIXES) && !contains_any(&variable, &["QUORUM"])
 }
 
-/// Does what reads the variable or key `name` use port 9092 for an address without one?
+/// Returns `true` if the program that reads the variable or key `name` uses port 9092 for an address without a port.
 pub fn adds_port(name: &str) -> bool {
-    plain(without_index(name)).replace("_STREAMS_", "_").ends_with(OF_BINDER)
+    to_variable_name(without_index(name)).replace("_STREAMS_", "_").ends_with(BINDER_SUFFIX)
 }
 
-/// As [`names_servers`] for an option, with or without its value: `--brokers`, `--bootstrap-servers=kafka:9092`.
+/// Like [`names_servers`], for an option with or without its value: `--brokers`, `--bootstrap-servers=kafka:9092`.
 pub fn is_servers_option(word: &str) -> bool {
     let name = word.strip_prefix("--").and_then(|option| option.split('=').next());
     name.is_some_and(|name| name == "brokers" || names_servers(name))
 }
 
-/// The name of a variable in the usual spelling.
-pub(super) fn plain(name: &str) -> String {
-    // Bytes take a tenth of the time of characters.
-    let plain = name.bytes().map(|b| if matches!(b, b'-' | b'.') { b'_' } else { b.to_ascii_uppercase() });
-    String::from_utf8(plain.collect()).unwrap_or_default()
+/// Spells a name as an environment variable: `kafka.bootstrap-servers` becomes `KAFKA_BOOTSTRAP_SERVERS`.
+pub(super) fn to_variable_name(name: &str) -> String {
+    // Mapping bytes is ten times as fast as mapping characters.
+    let bytes = name.bytes().map(|b| if matches!(b, b'-' | b'.') { b'_' } else { b.to_ascii_uppercase() });
+    String::from_utf8(bytes.collect()).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -17,13 +17,12 @@ const fn component(servers: &'static str) -> ProgramConnection {
     )
 }
 
-/// The facts.
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     name: "Vector",
     images: &["timberio/vector"],
     formats: &[".toml", ".yaml", ".yml"],
     files: &["/etc/vector/vector.toml", "/etc/vector/vector.yaml", "/etc/vector/vector.yml"],
-    // librdkafka
+    // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
     connections: &[component("sources.*.bootstrap_servers"), component("sinks.*.bootstrap_servers")],
     changes: &[ValueRewrite::DollarInFile],

@@ -1,0 +1,182 @@
+//! The credentials of a program that has its own keys for SASL and TLS, such as `kafka.sasl.enabled` in Redpanda Console.
+
+use super::{ConnectionCredentials, DecidedBy, LoginPart, filled, is_blank, is_on};
+use crate::kafka::setting::{KafkaSettings, Setting};
+use crate::neighbour::key_pattern::fits;
+use std::borrow::Cow;
+
+/// The end of a key that turns TLS off if it is true.
+const INSECURE: &str = ".insecure";
+
+/// The prefix of the settings that Vector passes to librdkafka unchanged.
+const LIBRDKAFKA_OPTIONS: &str = "librdkafka_options.";
+
+/// A program's own keys for SASL and TLS.
+#[derive(Debug)]
+pub struct OwnLoginKeys {
+    /// The boolean key that enables SASL; empty if a user or a mechanism is enough.
+    pub switch: &'static str,
+    pub user: &'static str,
+    pub password: &'static str,
+    /// The key of the SASL mechanism, and its default, which is empty if there is none.
+    pub mechanism: (&'static str, &'static str),
+    /// The boolean key that enables TLS; empty if one of `tls` is enough.
+    pub tls_switch: &'static str,
+    /// The keys for TLS. One that ends with a dot is a prefix. `….enabled: false` and `….insecure: true` turn TLS off.
+    pub tls: &'static [&'static str],
+}
+
+/// Whether a connection uses a feature, which is SASL or TLS.
+enum FeatureState<'s> {
+    /// The feature is on because of this setting.
+    On(&'s Setting),
+    Off,
+    Unknown,
+}
+
+impl<'s> FeatureState<'s> {
+    /// Reads the boolean setting `switch`. If the program has none (`switch` is empty), the setting `implied_by` turns the feature on.
+    fn of(switch: &str, implied_by: Option<&'s Setting>, base: &str, settings: &'s KafkaSettings) -> Self {
+        if switch.is_empty() {
+            return implied_by.map_or(Self::Off, Self::On);
+        }
+        let Some(setting) = filled_below(base, switch, settings) else { return Self::Off };
+        match setting.value.known() {
+            Some(value) if is_on(value) => Self::On(setting),
+            Some(_) => Self::Off,
+            None => Self::Unknown,
+        }
+    }
+}
+
+impl OwnLoginKeys {
+    /// Returns the settings for the user, password and mechanism that are not blank. They have no effect while `switch` is off.
+    pub fn set_for_login<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
+        let keys = [self.user, self.password, self.mechanism.0];
+        keys.iter().filter_map(|key| filled_below(base, key, settings)).collect()
+    }
+
+    /// Returns the settings that ask for TLS, or none if another setting turns TLS off.
+    pub fn set_for_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
+        if self.without_tls(base, settings).is_some() {
+            return Vec::new();
+        }
+        let is_off = |setting: &Setting| is_false(setting) && !setting.key().ends_with(INSECURE);
+        self.tls_settings(base, settings).filter(|setting| !is_off(setting)).collect()
+    }
+
+    /// Returns the setting that turns TLS off, whatever the other TLS settings are.
+    pub fn without_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
+        let has_ca = || self.tls_settings(base, settings).any(|setting| setting.key().contains(".ca_"));
+        self.tls_settings(base, settings).find(|setting| {
+            let is_disabled = setting.key().ends_with(".enabled") && is_false(setting);
+            let is_insecure = setting.key().ends_with(INSECURE) && setting.value.known().is_some_and(is_on);
+            // With a CA certificate, OpenTelemetry's `configtls` uses TLS despite `insecure: true`.
+            is_disabled || (is_insecure && !has_ca())
+        })
+    }
+
+    /// Returns the TLS settings that are not blank.
+    fn tls_settings<'s>(&self, base: &str, settings: &'s KafkaSettings) -> impl Iterator<Item = &'s Setting> {
+        settings.iter().filter(move |setting| {
+            let key = setting.key().strip_prefix(base);
+            key.is_some_and(|key| self.tls.iter().any(|pattern| fits(key, pattern))) && !is_blank(setting)
+        })
+    }
+
+    /// Returns the setting that enables SASL in a program without a switch: the user, or a mechanism that needs no user.
+    fn setting_that_implies_sasl<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
+        if let Some(user) = filled_below(base, self.user, settings) {
+            return Some(user);
+        }
+        let mechanism = filled_below(base, self.mechanism.0, settings)?;
+        let name = mechanism.value.as_str().to_ascii_uppercase();
+        let needs_user = name.starts_with("PLAIN") || name.starts_with("SCRAM");
+        (!needs_user).then_some(mechanism)
+    }
+
+    pub(super) fn credentials<'s>(
+        &self,
+        base: &str,
+        settings: &'s KafkaSettings,
+    ) -> ConnectionCredentials<'s> {
+        if keys_below(base, settings).any(bypasses_usual_keys) {
+            return ConnectionCredentials::UNKNOWN;
+        }
+
+        let implies_sasl = self.setting_that_implies_sasl(base, settings);
+        let implies_tls = self.set_for_tls(base, settings).first().copied();
+        let sasl = FeatureState::of(self.switch, implies_sasl, base, settings);
+        let tls = FeatureState::of(self.tls_switch, implies_tls, base, settings);
+        let protocol = match (sasl, tls) {
+            (FeatureState::Unknown, _) | (_, FeatureState::Unknown) => return ConnectionCredentials::UNKNOWN,
+            (FeatureState::Off, FeatureState::Off) => return ConnectionCredentials::NONE,
+            (FeatureState::Off, FeatureState::On(tls)) => {
+                let protocol = LoginPart::decided("SSL", tls);
+                return ConnectionCredentials { protocol, ..ConnectionCredentials::NONE };
+            }
+            (FeatureState::On(_), FeatureState::On(tls)) => LoginPart::decided("SASL_SSL", tls),
+            (FeatureState::On(sasl), FeatureState::Off) => {
+                LoginPart::decided("SASL_PLAINTEXT", self.without_tls(base, settings).unwrap_or(sasl))
+            }
+        };
+
+        let get = |key: &str| filled_below(base, key, settings);
+        ConnectionCredentials {
+            protocol,
+            mechanism: self.sasl_mechanism(base, settings),
+            user: get(self.user).map_or(LoginPart::Unknown, LoginPart::of),
+            password: get(self.password).map_or(LoginPart::Unknown, LoginPart::of_password),
+            is_guessed: false,
+        }
+    }
+
+    fn sasl_mechanism<'s>(&self, base: &str, settings: &'s KafkaSettings) -> LoginPart<DecidedBy<'s>> {
+        // Vector passes `librdkafka_options."sasl.mechanism"` on to librdkafka.
+        if keys_below(base, settings)
+            .any(|key| key.starts_with(LIBRDKAFKA_OPTIONS) && key.contains("sasl.mechanism"))
+        {
+            return LoginPart::Unknown;
+        }
+
+        let (key, default) = self.mechanism;
+        match filled_below(base, key, settings).map(LoginPart::of) {
+            Some(LoginPart::Set(DecidedBy { value, setting })) => {
+                LoginPart::decided(canonical_mechanism(value), setting)
+            }
+            Some(other) => other,
+            None if default.is_empty() => LoginPart::Unknown,
+            None => LoginPart::Default(default),
+        }
+    }
+}
+
+/// Returns `true` if `key` configures authentication in a way that [`OwnLoginKeys`] does not describe.
+fn bypasses_usual_keys(key: &str) -> bool {
+    let is_passed_to_librdkafka = key.starts_with(LIBRDKAFKA_OPTIONS) && key.contains("security.protocol");
+    // The OpenTelemetry Collector has the older `auth.plain_text.…` besides `auth.sasl.…`.
+    let is_older_key = key.starts_with("auth.") && key.contains("plain_text.");
+    is_passed_to_librdkafka || is_older_key || key.contains("kerberos.")
+}
+
+/// Returns the keys that start with `base`, without that prefix.
+fn keys_below<'s>(base: &str, settings: &'s KafkaSettings) -> impl Iterator<Item = &'s str> {
+    settings.iter().filter_map(move |setting| setting.key().strip_prefix(base))
+}
+
+/// Returns the setting whose key is `base` followed by `key`, unless it is blank.
+fn filled_below<'s>(base: &str, key: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
+    filled(settings, &format!("{base}{key}"))
+}
+
+fn is_false(setting: &Setting) -> bool {
+    setting.value.known().is_some_and(|value| value.trim() == "false")
+}
+
+/// Returns Kafka's spelling of a mechanism: `scram-sha512` becomes `SCRAM-SHA-512`. An unknown name is returned unchanged.
+fn canonical_mechanism(mechanism: Cow<'_, str>) -> Cow<'_, str> {
+    const NAMES: [&str; 5] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "GSSAPI", "OAUTHBEARER"];
+    let normalise = |name: &str| name.replace('-', "").to_ascii_uppercase();
+    let written = normalise(&mechanism);
+    NAMES.into_iter().find(|name| normalise(name) == written).map_or(mechanism, Cow::Borrowed)
+}
