@@ -5,7 +5,7 @@ use kraftlint_reading::source::FileId;
 const NAME: &str = "server.properties";
 const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listeners=A://localhost:1\n";
 
-/// What is in the file after `script`.
+/// Returns the content of `server.properties` after `script` has run, if it is known.
 fn after(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];

@@ -1,0 +1,168 @@
+//! Runs one command: applies its effects to the files, the working directory and the environment.
+
+use super::uncertainty::{AffectedFiles, FileChange, FileUncertainty, SuspectCommand};
+use super::write::FileWrite;
+use super::{OriginalFiles, SimulatedDisk};
+use crate::script::Command;
+use crate::script::effect::{FileEffect, effects, packs};
+use crate::script::lines::changed;
+use kraftlint_reading::by_name;
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{HOLE, Text};
+
+/// Stands for an unknown working directory. The `*` makes each path in it a pattern, so its files are unknown, too.
+const UNKNOWN_FOLDER: &str = "\u{fdd0}*";
+
+impl SimulatedDisk {
+    /// Runs the last of `commands`. The commands before it may be part of its pipeline.
+    pub fn run(&mut self, commands: &[Command], original: &mut OriginalFiles<'_>) {
+        let Some(command) = commands.last() else { return };
+        self.budget = self.budget.saturating_sub(10 * (self.files.len() + self.suspects.len() / 10));
+        if self.budget == 0 {
+            return self.lose();
+        }
+
+        // No earlier program can have changed the files that are only unpacked now.
+        if unpacks_kafka(command) {
+            self.is_lost = false;
+            self.first_suspect_after_unpacking = self.suspects.len();
+        }
+        if command.guard.zip(self.last_grep_matched).is_some_and(|(wanted, matched)| wanted != matched) {
+            return;
+        }
+        if command.program() == "grep" {
+            self.last_grep_matched = if command.is_conditional { None } else { self.grep(command, original) };
+        }
+
+        self.apply_effects(command, commands, original);
+        if command.hosts.is_empty() {
+            self.update_environment(command);
+            self.update_folder(command);
+        }
+    }
+
+    /// Applies the effects of `command`, which is the last of `commands`, to the files.
+    fn apply_effects(&mut self, command: &Command, commands: &[Command], original: &mut OriginalFiles<'_>) {
+        let is_local = command.hosts.is_empty();
+        let mut effects = effects(command);
+        if !is_local {
+            effects.retain(|effect| matches!(effect, FileEffect::Print { .. }));
+        }
+        for effect in &effects {
+            if let FileEffect::Print { file, appends: false } = effect {
+                self.truncated.push(file.clone());
+            }
+        }
+
+        // `tee a b` writes one output to several files, so the output and its uncertainty are only computed once.
+        let mut printed = None;
+        for effect in effects {
+            if printed.is_none() {
+                self.input_uncertainty = FileUncertainty::default();
+            }
+            match effect {
+                FileEffect::Print { file, appends } => {
+                    let output = printed.get_or_insert_with(|| self.output(commands, original));
+                    let output = if is_local { output.clone() } else { None };
+                    let write = if appends { FileWrite::Append(output) } else { FileWrite::Replace(output) };
+                    self.write(command, &file, write, original);
+                }
+                FileEffect::Sed(name) => self.write(command, name, FileWrite::Sed, original),
+                FileEffect::Copy { source, file } => self.copy(command, source, &file, original),
+                FileEffect::Spoil(name) => {
+                    if self.is_relevant(name.as_str()) || downloads_script(command, &name) {
+                        self.write(command, &name, FileWrite::Spoil, original);
+                    }
+                }
+                FileEffect::Unseen => self.add_unread_program(command),
+            }
+        }
+        self.truncated.clear();
+    }
+
+    fn copy(&mut self, command: &Command, source: &Text, target: &Text, original: &mut OriginalFiles<'_>) {
+        if !self.is_relevant(source.as_str()) && !self.is_relevant(target.as_str()) {
+            return;
+        }
+        let content = match command.program() {
+            "cp" | "mv" | "install" | "ln" => self.open(source.as_str(), original),
+            _ => None,
+        };
+        if command.program() == "mv" {
+            self.write(command, source, FileWrite::Replace(None), original);
+        }
+        self.write(command, target, FileWrite::Replace(content), original);
+        // From now on, one file has two names.
+        if command.program() == "ln" {
+            self.add_unread_program(command);
+            self.links.push([self.path(source.as_str()), self.path(target.as_str())]);
+        }
+    }
+
+    /// Records that `command` may change any file without naming it.
+    fn add_unread_program(&mut self, command: &Command) {
+        let program_span = command.words.first().map_or(command.span, |word| word.span);
+        self.add_suspect(SuspectCommand {
+            reach: AffectedFiles::All,
+            written: String::new(),
+            change: FileChange::Unread,
+            gap: changed(&Text::hole(program_span), false),
+        });
+    }
+
+    /// Applies assignments and commands such as `unset` to the variables that `envsubst` sees.
+    fn update_environment(&mut self, command: &Command) {
+        let program = command.program();
+        if command.is_export || command.words.is_empty() {
+            let is_certain = program == "export" && !command.is_conditional;
+            for (name, value) in &command.assignments {
+                self.variables.insert(name.as_str().to_owned(), is_certain.then(|| value.clone()));
+            }
+        }
+        match program {
+            "unset" | "read" => {
+                for name in command.texts().skip(1) {
+                    self.variables.remove(name);
+                }
+            }
+            "eval" => self.variables.clear(),
+            "." | "source" | "let" if !command.delegates => self.variables.clear(),
+            _ => {}
+        }
+    }
+
+    /// Applies `cd`, `pushd`, `popd` and the parentheses of a subshell to the working directory.
+    fn update_folder(&mut self, command: &Command) {
+        let program = command.program();
+        if matches!(program, "(" | "pushd") {
+            self.folder_stack.push(self.folder.clone());
+        }
+        match (program, command.arguments().as_slice()) {
+            ("cd" | "pushd", [folder])
+                if !command.is_conditional && !folder.as_str().starts_with(['-', '+']) =>
+            {
+                // `cd kafka_*` leads to one folder.
+                self.enter(&folder.as_str().replace('*', HOLE.encode_utf8(&mut [0; 4])));
+            }
+            ("cd", []) if !command.is_conditional => self.enter("~"),
+            (")" | "popd", []) if program == ")" || !command.is_conditional => {
+                self.folder = self.folder_stack.pop().unwrap_or_else(|| UNKNOWN_FOLDER.to_owned());
+            }
+            ("cd" | "pushd" | "popd", _) => UNKNOWN_FOLDER.clone_into(&mut self.folder),
+            _ => {}
+        }
+    }
+}
+
+/// Returns `true` for a command such as `tar xzf kafka_2.13-3.9.0.tgz`.
+fn unpacks_kafka(command: &Command) -> bool {
+    let is_kafka_archive = |word: &str| path::file_name(word).starts_with("kafka") && word.ends_with(".tgz");
+    command.program() == "tar" && !packs(command) && command.texts().skip(1).any(is_kafka_archive)
+}
+
+/// Returns `true` if `command` is a download, and `file` is a local shell script.
+fn downloads_script(command: &Command, file: &Text) -> bool {
+    matches!(command.program(), "curl" | "wget")
+        && by_name::is_sh(file.as_str())
+        && !file.as_str().contains("://")
+}
