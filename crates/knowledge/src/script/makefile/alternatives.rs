@@ -12,7 +12,7 @@ use kraftlint_reading::text::Text;
 
 /// Marks the commands that make may skip as conditional, and removes those that format storage or create topics for another branch.
 pub(super) fn apply(script: &mut Script, parts: &[MakefilePart<'_>]) {
-    let branches = Branches(parts.iter().filter(|part| part.branch.number > 0).collect());
+    let branches = ConditionalParts(parts.iter().filter(|part| part.branch.number > 0).collect());
     if branches.0.is_empty() {
         return;
     }
@@ -23,31 +23,32 @@ pub(super) fn apply(script: &mut Script, parts: &[MakefilePart<'_>]) {
     let mut removed = foreign_formats(&script.commands, &branches);
     removed.extend(foreign_topics(&script.commands, &branches));
     let commands = std::mem::take(&mut script.commands).into_iter().enumerate();
-    script.commands = commands.filter(|(at, _)| !removed.contains(at)).map(|(_, command)| command).collect();
+    script.commands =
+        commands.filter(|(index, _)| !removed.contains(index)).map(|(_, command)| command).collect();
 }
 
 /// The parts of a makefile that are in a conditional, in their order.
-struct Branches<'p, 'c>(Vec<&'p MakefilePart<'c>>);
+struct ConditionalParts<'p, 'c>(Vec<&'p MakefilePart<'c>>);
 
-impl Branches<'_, '_> {
+impl ConditionalParts<'_, '_> {
     fn part_at(&self, place: Span) -> Option<&MakefilePart<'_>> {
-        let at = self.0.partition_point(|part| part.text.span().end <= place.start);
-        self.0.get(at).copied().filter(|part| part.text.span().contains(place))
+        let index = self.0.partition_point(|part| part.text.span().end <= place.start);
+        self.0.get(index).copied().filter(|part| part.text.span().contains(place))
     }
 
-    /// The parts that the words of a command come from: its recipe line, and the assignments of its variables.
+    /// Returns the parts that the words of a command come from: its recipe line, and the assignments of its variables.
     fn origins<'s>(&'s self, command: &'s Command) -> impl Iterator<Item = &'s MakefilePart<'s>> {
         let names = command.assignments.iter().map(|(name, _)| name);
         let texts = command.words.iter().map(|word| &word.text).chain(names);
         texts.flat_map(|text| text.slice().spans()).filter_map(|place| self.part_at(place))
     }
 
-    /// The branch with the recipe line of a command.
+    /// Returns the branch that contains the recipe line of a command.
     fn of_line(&self, command: &Command) -> MakeBranch {
         least_likely(self.origins(command).filter(|part| part.recipe.is_some()))
     }
 
-    /// The branch without which a command would not run with these words.
+    /// Returns the least likely branch that contains a command's recipe line or sets one of its variables.
     fn of_words(&self, command: &Command) -> MakeBranch {
         least_likely(self.origins(command))
     }
@@ -58,113 +59,141 @@ fn least_likely<'p>(parts: impl Iterator<Item = &'p MakefilePart<'p>>) -> MakeBr
 }
 
 /// A call of `kafka-storage format`.
-struct Formatting {
-    /// Its position among the commands.
-    at: usize,
-    /// Its host and its properties file.
-    node: [Option<String>; 2],
-    id: Id,
+struct FormatInBranch {
+    /// The position among the commands of the script.
+    index: usize,
+    node: FormattedNode,
+    id: FormattedId,
+    /// The branch with the recipe line or the branch with the id, whichever is less likely.
     branch: MakeBranch,
     /// The id is from an assignment that a plain `make` skips.
     lacks_id: bool,
 }
 
+/// Identifies the node that a command formats.
+#[derive(PartialEq, Eq, Hash)]
+struct FormattedNode {
+    host: Option<String>,
+    properties_file: Option<String>,
+}
+
 #[derive(PartialEq)]
-enum Id {
-    Written(String),
-    /// A random or unknown id, by its place.
+enum FormattedId {
+    Literal(String),
+    /// A random or unknown cluster id, identified by its span.
     At(Span),
 }
 
-impl Formatting {
-    fn of(at: usize, command: &Command, branches: &Branches<'_, '_>) -> Option<Formatting> {
+impl FormatInBranch {
+    fn new(index: usize, command: &Command, branches: &ConditionalParts<'_, '_>) -> Option<FormatInBranch> {
         let format = kafka_tools::format(command)?;
-        let (id, place) = match format.cluster_id? {
-            FormatClusterId::Known(text) => (Id::Written(text.to_string()), text.span()),
-            FormatClusterId::Random(place) | FormatClusterId::Unknown(place) => (Id::At(place), place),
+        let (id, id_span) = match format.cluster_id? {
+            FormatClusterId::Known(text) => (FormattedId::Literal(text.to_string()), text.span()),
+            FormatClusterId::Random(span) | FormatClusterId::Unknown(span) => (FormattedId::At(span), span),
         };
-        let of_line = branches.of_line(command);
-        let of_id = least_likely(branches.part_at(place).into_iter());
-        Some(Formatting {
-            at,
-            node: [format.host, format.config].map(|text| text.as_ref().map(Text::to_string)),
+        let line_branch = branches.of_line(command);
+        let id_branch = least_likely(branches.part_at(id_span).into_iter());
+        Some(FormatInBranch {
+            index,
+            node: FormattedNode {
+                host: format.host.as_ref().map(Text::to_string),
+                properties_file: format.config.as_ref().map(Text::to_string),
+            },
             id,
-            branch: if of_id.taken > of_line.taken { of_id } else { of_line },
-            lacks_id: of_id.taken == BranchLikelihood::OnRequest
-                && of_line.taken < BranchLikelihood::OnRequest,
+            branch: if id_branch.taken > line_branch.taken { id_branch } else { line_branch },
+            lacks_id: id_branch.taken == BranchLikelihood::OnRequest
+                && line_branch.taken < BranchLikelihood::OnRequest,
         })
     }
 }
 
-/// The positions of the format commands whose cluster ids must not be compared with those of the others.
-fn foreign_formats(commands: &[Command], branches: &Branches<'_, '_>) -> HashSet<usize> {
-    let formats = commands.iter().enumerate().filter_map(|(at, one)| Formatting::of(at, one, branches));
-    let formats = Vec::from_iter(formats);
-    let mut foreign: HashSet<usize> = formats.iter().filter(|one| one.lacks_id).map(|one| one.at).collect();
+/// Returns the positions of the format commands whose cluster ids must not be compared with those of the other commands.
+fn foreign_formats(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> HashSet<usize> {
+    let mut formats = Vec::new();
+    for (index, command) in commands.iter().enumerate() {
+        formats.extend(FormatInBranch::new(index, command, branches));
+    }
+    let mut foreign: HashSet<usize> =
+        formats.iter().filter(|format| format.lacks_id).map(|format| format.index).collect();
 
     // `ifdef PROD` may have one id for all nodes, and its `else` another one.
-    let by_default = formats.iter().filter(|one| one.branch.taken < BranchLikelihood::Unknown);
+    let by_default = formats.iter().filter(|format| format.branch.taken < BranchLikelihood::Unknown);
     if have_one_id(formats.iter()) && have_one_id(formats.iter().rev()) && have_one_id(by_default) {
         return foreign;
     }
 
     let contradictory = branches_with_several_ids(&formats);
-    let counts = counts(formats.iter().map(|one| &one.node));
-    let has_unconditional = formats.iter().any(|one| one.branch.taken == BranchLikelihood::Always);
+    let formats_per_node = counts(formats.iter().map(|format| &format.node));
+    let has_unconditional = formats.iter().any(|format| format.branch.taken == BranchLikelihood::Always);
     for format in &formats {
-        let has_alternative = counts.get(&format.node).is_some_and(|count| *count > 1);
+        let has_alternative = formats_per_node.get(&format.node).is_some_and(|count| *count > 1);
         let is_foreign = match format.branch.taken {
             BranchLikelihood::OnRequest => has_alternative || has_unconditional,
             BranchLikelihood::Unknown => has_alternative,
             _ => false,
         };
         if is_foreign && !contradictory.contains(&format.branch.number) {
-            foreign.insert(format.at);
+            foreign.insert(format.index);
         }
     }
     foreign
 }
 
-/// Whether the first command for each node has the same id.
-fn have_one_id<'f>(formats: impl Iterator<Item = &'f Formatting>) -> bool {
+/// Returns `true` if the first command for each node has the same cluster id.
+fn have_one_id<'f>(formats: impl Iterator<Item = &'f FormatInBranch>) -> bool {
     let mut nodes = HashSet::default();
     let mut ids = formats.filter(|format| nodes.insert(&format.node)).map(|format| &format.id);
     ids.next().is_none_or(|first| ids.all(|id| id == first))
 }
 
-/// The numbers of the branches that give the nodes different ids whenever they run.
-fn branches_with_several_ids(formats: &[Formatting]) -> HashSet<usize> {
+/// Returns the numbers of the branches that format with several literal cluster ids.
+fn branches_with_several_ids(formats: &[FormatInBranch]) -> HashSet<usize> {
     let (mut first_ids, mut found) = (HashMap::default(), HashSet::default());
-    for format in formats.iter().filter(|format| matches!(format.id, Id::Written(_))) {
-        if **first_ids.entry(format.branch.number).or_insert(&format.id) != format.id {
+    for format in formats.iter().filter(|format| matches!(format.id, FormattedId::Literal(_))) {
+        let first_id = *first_ids.entry(format.branch.number).or_insert(&format.id);
+        if *first_id != format.id {
             found.insert(format.branch.number);
         }
     }
     found
 }
 
-/// The positions of the commands that create a topic for another setup, as `ifeq ($(STAGE),prod)` does with three replicas.
-fn foreign_topics(commands: &[Command], branches: &Branches<'_, '_>) -> Vec<usize> {
+/// A call of `kafka-topics --create`.
+struct TopicInBranch {
+    /// The position among the commands of the script.
+    index: usize,
+    name: Text,
+    replication_factor: Option<Text>,
+    taken: BranchLikelihood,
+}
+
+/// Returns the positions of the commands that create a topic for another setup, as `ifeq ($(STAGE),prod)` does with three replicas.
+fn foreign_topics(commands: &[Command], branches: &ConditionalParts<'_, '_>) -> Vec<usize> {
     let mut topics = Vec::new();
-    for (at, command) in commands.iter().enumerate() {
+    for (index, command) in commands.iter().enumerate() {
         if let Some(CreateTopic { name: Some(name), replication_factor, .. }) =
             kafka_tools::create_topic(command)
         {
-            topics.push((at, name, branches.of_words(command).taken, replication_factor));
+            topics.push(TopicInBranch {
+                index,
+                name,
+                replication_factor,
+                taken: branches.of_words(command).taken,
+            });
         }
     }
 
     // Branches that agree on the replication factor of a topic are for the same cluster.
     let variants =
-        topics.iter().map(|(_, name, _, factor)| (name.as_str(), factor.as_ref().map(Text::as_str)));
-    let counts = counts(HashSet::from_iter(variants).into_iter().map(|(name, _)| name));
+        topics.iter().map(|topic| (topic.name.as_str(), topic.replication_factor.as_ref().map(Text::as_str)));
+    let factors_per_topic = counts(HashSet::from_iter(variants).into_iter().map(|(name, _)| name));
     let mut foreign = Vec::new();
-    for (at, name, taken, _) in &topics {
-        let has_alternative = counts.get(name.as_str()).is_some_and(|count| *count > 1);
+    for topic in &topics {
+        let has_alternative = factors_per_topic.get(topic.name.as_str()).is_some_and(|count| *count > 1);
         // `ifdef TOPIC` around `--topic $(TOPIC)` only checks the caller's argument.
-        let is_for_other_setup = *taken == BranchLikelihood::OnRequest && name.known().is_some();
-        if is_for_other_setup || has_alternative && *taken >= BranchLikelihood::Unknown {
-            foreign.push(*at);
+        let is_for_other_setup = topic.taken == BranchLikelihood::OnRequest && topic.name.known().is_some();
+        if is_for_other_setup || (has_alternative && topic.taken >= BranchLikelihood::Unknown) {
+            foreign.push(topic.index);
         }
     }
     foreign

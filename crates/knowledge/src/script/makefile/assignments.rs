@@ -7,7 +7,6 @@ const MODIFIERS: [&str; 3] = ["export ", "override ", "private "];
 
 /// An assignment such as `export A ?= b`.
 pub struct MakeAssignment<'c> {
-    /// The name of the variable.
     pub name: Slice<'c>,
     /// The value, which is a hole unless it is plain text.
     pub value: Text,
@@ -15,24 +14,25 @@ pub struct MakeAssignment<'c> {
     pub is_default: bool,
 }
 
-/// The assignment in a line, or in what follows the targets of a line.
+/// Parses the assignment in a line, or in the part of a line that follows its targets.
 pub fn assignment(line: Slice<'_>) -> Option<MakeAssignment<'_>> {
-    let (lead, value) = line.split_once(b'=')?;
-    let start = lead.as_str().len() - without_modifiers(lead.as_str()).len();
-    let end = lead.as_str().trim_end_matches([':', '?', '+', '!']).trim_end().len();
-    let name = lead.range(start.min(end)..end);
-    if name.is_empty() || !name.as_str().chars().all(is_in_name) {
+    let (left_side, value) = line.split_once(b'=')?;
+    let start = left_side.as_str().len() - without_modifiers(left_side.as_str()).len();
+    let end = left_side.as_str().trim_end_matches([':', '?', '+', '!']).trim_end().len();
+    let name = left_side.range(start.min(end)..end);
+    if name.is_empty() || !name.as_str().chars().all(is_name_char) {
         return None;
     }
 
     // `override` and `private` change which assignment wins, and which recipes get the value.
-    let is_ordinary = lead.range(0..start).as_str().split_whitespace().all(|word| word == "export");
-    let is_whole = is_ordinary && !lead.as_str().ends_with(['+', '!']);
-    let value = plain_text(value).filter(|_| is_whole).unwrap_or_else(|| Text::hole(value.span()));
-    Some(MakeAssignment { name, value, is_default: lead.as_str().ends_with('?') })
+    let is_ordinary = left_side.range(0..start).as_str().split_whitespace().all(|word| word == "export");
+    // `+=` only gives a part of the value, and `!=` a command that prints it.
+    let is_whole_value = is_ordinary && !left_side.as_str().ends_with(['+', '!']);
+    let value = plain_text(value).filter(|_| is_whole_value).unwrap_or_else(|| Text::hole(value.span()));
+    Some(MakeAssignment { name, value, is_default: left_side.as_str().ends_with('?') })
 }
 
-/// A value without references, escapes or a comment. make joins continued lines with one space.
+/// Returns the text of a value, unless it has a reference, an escape or a comment. make joins continued lines with one space.
 fn plain_text(value: Slice<'_>) -> Option<Text> {
     let mut text = Text::at(value.trim().span());
     for line in value.split(b'\n').map(Slice::trim) {
@@ -48,12 +48,12 @@ fn plain_text(value: Slice<'_>) -> Option<Text> {
     Some(text)
 }
 
-/// `NAME` in the line `define NAME`.
+/// Returns `NAME` for the line `define NAME`.
 pub(super) fn defined_name(line: &str) -> Option<&str> {
     without_modifiers(line).strip_prefix("define ").map(first_name)
 }
 
-/// The variables that `define`, `undefine`, `$(eval NAME = …)` or `$(foreach NAME,…)` change in `text`.
+/// Returns the variables that `define`, `undefine`, `$(eval NAME = …)` or `$(foreach NAME,…)` change in `text`.
 pub(super) fn changed_indirectly(text: &str) -> impl Iterator<Item = &str> {
     let undefined = |line| without_modifiers(line).strip_prefix("undefine ").map(first_name);
     let by_directive = text.lines().filter_map(move |line| defined_name(line).or_else(|| undefined(line)));
@@ -63,18 +63,18 @@ pub(super) fn changed_indirectly(text: &str) -> impl Iterator<Item = &str> {
     by_directive.chain(evaluated.map(|argument| first_name(without_modifiers(argument))))
 }
 
-pub(super) fn is_in_name(sign: char) -> bool {
-    sign.is_ascii_alphanumeric() || "_.-".contains(sign)
+pub(super) fn is_name_char(character: char) -> bool {
+    character.is_ascii_alphanumeric() || "_.-".contains(character)
 }
 
 fn first_name(text: &str) -> &str {
-    text.trim_start().split(|sign| !is_in_name(sign)).next().unwrap_or_default()
+    text.trim_start().split(|character| !is_name_char(character)).next().unwrap_or_default()
 }
 
 fn without_modifiers(line: &str) -> &str {
     let mut rest = line.trim_start();
-    while let Some(behind) = MODIFIERS.iter().find_map(|word| rest.strip_prefix(word)) {
-        rest = behind.trim_start();
+    while let Some(after_modifier) = MODIFIERS.iter().find_map(|word| rest.strip_prefix(word)) {
+        rest = after_modifier.trim_start();
     }
     rest
 }

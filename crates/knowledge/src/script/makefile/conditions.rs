@@ -2,7 +2,7 @@
 //!
 //! From "Conditional Parts of Makefiles" in the manual of GNU make: a condition has the values that its variables have at that line.
 
-use super::assignments::{assignment, changed_indirectly, is_in_name};
+use super::assignments::{assignment, changed_indirectly, is_name_char};
 use super::lines::included;
 use super::references;
 use crate::script::environment::may_be_given;
@@ -10,21 +10,21 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::text::Slice;
 use kraftlint_reading::words::contains_any;
 
-/// The longest value that is expanded, in bytes; stops `A := $(A)$(A)`.
-const LONGEST_VALUE: usize = 256;
+/// The longest value that is expanded, in bytes. Repeating `A := $(A)$(A)` would otherwise make a value grow exponentially.
+const MAX_VALUE_LENGTH: usize = 256;
 
-/// When make reads a line, from the most to the least likely.
+/// How likely make is to take a branch, from the most to the least likely.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum BranchLikelihood {
     #[default]
     Always,
-    /// Unless the caller sets a variable.
+    /// The branch is taken unless the caller sets a variable.
     ByDefault,
     /// The condition depends on a function such as `$(shell …)`, or on an included file.
     Unknown,
-    /// Only if the caller sets a variable, as in `make MODE=prod`.
+    /// The branch is only taken if the caller sets a variable, as in `make MODE=prod`.
     OnRequest,
-    /// The condition has no variable, as in `ifeq (0,1)`.
+    /// The condition is false and has no variable, as in `ifeq (0,1)`.
     Never,
 }
 
@@ -43,7 +43,7 @@ impl BranchLikelihood {
 /// The lines between two directives of a conditional.
 #[derive(Clone, Copy, Default)]
 pub(super) struct MakeBranch {
-    /// Tells the branch from the others of its makefile. 0 for the lines outside of all conditionals.
+    /// Identifies the branch within its makefile. 0 for the lines outside of all conditionals.
     pub(super) number: usize,
     pub(super) taken: BranchLikelihood,
 }
@@ -51,7 +51,7 @@ pub(super) struct MakeBranch {
 /// A conditional whose `endif` is not reached yet.
 struct Conditional {
     current: MakeBranch,
-    /// When make gets past the current branch, to the next `else`.
+    /// How likely make is to get past the current branch, to the next `else`.
     rest: BranchLikelihood,
 }
 
@@ -67,7 +67,7 @@ pub(super) struct MakeConditionals<'c> {
 }
 
 impl<'c> MakeConditionals<'c> {
-    /// The innermost branch at the current line.
+    /// Returns the innermost branch at the current line.
     pub(super) fn branch(&self) -> MakeBranch {
         self.open.last().map(|conditional| conditional.current).unwrap_or_default()
     }
@@ -83,10 +83,10 @@ impl<'c> MakeConditionals<'c> {
             "else" => {
                 let Some(earlier) = self.open.pop() else { return true };
                 let (word, rest) = first_word(rest);
-                (earlier.rest, self.test(word, rest).unwrap_or(BranchLikelihood::Always))
+                (earlier.rest, self.evaluate(word, rest).unwrap_or(BranchLikelihood::Always))
             }
             _ => {
-                let Some(holds) = self.test(word, rest) else { return false };
+                let Some(holds) = self.evaluate(word, rest) else { return false };
                 (self.branch().taken, holds)
             }
         };
@@ -122,18 +122,19 @@ impl<'c> MakeConditionals<'c> {
         (self.values, self.may_have_others) = (HashMap::default(), true);
     }
 
-    /// `None` unless `word` starts a condition.
-    fn test(&self, word: &str, arguments: &str) -> Option<BranchLikelihood> {
-        let holds = match word {
+    /// Returns how likely a condition is to hold, or `None` if `word` is not a directive such as `ifeq`.
+    fn evaluate(&self, word: &str, arguments: &str) -> Option<BranchLikelihood> {
+        let is_defined_or_equal = match word {
             "ifdef" | "ifndef" => self.value(arguments).map(|value| !value.is_empty()),
             "ifeq" | "ifneq" => self.are_equal(arguments),
             _ => return None,
         };
         let has_variable = word.ends_with("def") || arguments.contains('$');
         let taken = if has_variable { BranchLikelihood::ByDefault } else { BranchLikelihood::Always };
-        Some(match holds {
+        let is_negated = word.starts_with("ifn");
+        Some(match is_defined_or_equal {
             None => BranchLikelihood::Unknown,
-            Some(holds) if holds == word.starts_with("ifn") => taken.opposite(),
+            Some(result) if result == is_negated => taken.opposite(),
             Some(_) => taken,
         })
     }
@@ -143,16 +144,19 @@ impl<'c> MakeConditionals<'c> {
         Some(self.expand(left)? == self.expand(right)?)
     }
 
+    /// Returns the value that an assignment gives, if it is known at this line.
+    ///
     /// Only `:=` expands its references at once. White space at the end is part of a value.
     fn assigned_value(&self, line: &str) -> Option<String> {
-        let (lead, value) = without_comment(line).split_once('=')?;
-        let is_deferred = value.contains('$') && !lead.ends_with(':');
-        if is_deferred || lead.ends_with(['+', '!']) {
+        let (left_side, value) = without_comment(line).split_once('=')?;
+        let is_deferred = value.contains('$') && !left_side.ends_with(':');
+        if is_deferred || left_side.ends_with(['+', '!']) {
             return None;
         }
         self.expand(value.trim_start().trim_end_matches('\r'))
     }
 
+    /// Expands variables and `$(strip $(NAME))`. Returns `None` for any other function, an unknown value or an escape.
     fn expand(&self, text: &str) -> Option<String> {
         if text.contains('\\') {
             return None;
@@ -171,25 +175,25 @@ impl<'c> MakeConditionals<'c> {
             }
         }
         expanded.push_str(text.get(done..)?);
-        (expanded.len() <= LONGEST_VALUE).then_some(expanded)
+        (expanded.len() <= MAX_VALUE_LENGTH).then_some(expanded)
     }
 
-    /// The value of a variable, which is empty if nothing sets it. `None` for an unknown value, and for the call of a function.
+    /// Returns the value of a variable, which is empty if nothing sets it. Returns `None` for an unknown value or a function call.
     fn value(&self, name: &str) -> Option<&str> {
         match self.values.get(name) {
             Some(value) => value.as_deref(),
-            None => (name.chars().all(is_in_name) && !self.may_be_set_elsewhere(name)).then_some(""),
+            None => (name.chars().all(is_name_char) && !self.may_be_set_elsewhere(name)).then_some(""),
         }
     }
 
-    /// make has variables of its own, such as `MAKECMDGOALS`, and takes others from the environment, such as `USER`.
+    /// Returns `true` if a variable may come from make itself (`MAKECMDGOALS`), the environment (`USER`) or lines that were not followed.
     fn may_be_set_elsewhere(&self, name: &str) -> bool {
-        let is_of_make = name.starts_with("MAKE") || name.starts_with('.') || name == "CURDIR";
-        self.may_have_others || is_of_make || may_be_given(name)
+        let is_built_in = name.starts_with("MAKE") || name.starts_with('.') || name == "CURDIR";
+        self.may_have_others || is_built_in || may_be_given(name)
     }
 }
 
-/// `a` and `b` in `(a, b)` and in `"a" 'b'`.
+/// Returns `a` and `b` for `(a, b)` and for `"a" 'b'`.
 fn operands(arguments: &str) -> Option<(&str, &str)> {
     if let Some(inside) = arguments.strip_prefix('(') {
         let inside = inside.strip_suffix(')')?;
@@ -200,12 +204,13 @@ fn operands(arguments: &str) -> Option<(&str, &str)> {
     Some((left, quoted(rest.trim_start())?.0))
 }
 
-/// The text between the quotes with which `text` begins, and the rest.
+/// Returns the text between the quotes with which `text` begins, and the rest.
 fn quoted(text: &str) -> Option<(&str, &str)> {
-    let quote = text.chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
+    let quote = text.chars().next().filter(|character| matches!(character, '"' | '\''))?;
     text.strip_prefix(quote)?.split_once(quote)
 }
 
+/// Splits a line into its first word and the rest.
 fn first_word(line: &str) -> (&str, &str) {
     let line = line.trim();
     let (word, rest) = line.split_at(line.find([' ', '\t', '(']).unwrap_or(line.len()));

@@ -8,17 +8,17 @@ use kraftlint_reading::text::Slice;
 pub struct MakeLine<'c> {
     /// The line without the white space around it.
     pub text: Slice<'c>,
-    /// The line is between `ifeq` and `endif`.
+    /// The line is inside a conditional, such as `ifeq` … `endif`.
     pub is_conditional: bool,
 }
 
 impl<'c> MakeLine<'c> {
-    /// The files behind `include`, `-include` or `sinclude`, as they are written.
+    /// Returns the files after `include`, `-include` or `sinclude`, as they are written.
     pub fn included(self) -> impl Iterator<Item = &'c str> {
         included(self.text.as_str())
     }
 
-    /// `prod` and `export DIR = prod` in `prod: export DIR = prod`.
+    /// Splits a line into its targets and the rest: `prod` and `export DIR = prod` for `prod: export DIR = prod`.
     pub fn for_targets(self) -> Option<(&'c str, Slice<'c>)> {
         for_targets(self.text)
     }

@@ -21,7 +21,7 @@ use super::{Script, ShellOptions, parse};
 use kraftlint_reading::text::Slice;
 use variables::MakeVariables;
 
-/// The commands of all recipes. `read` returns the text of an included file.
+/// Parses the commands of all recipes. `read` returns the text of an included file.
 pub(super) fn script(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> Script {
     let parts = parts::split(makefile);
     let shells = recipes::shells(&parts, &MakeVariables::read(makefile, read));
@@ -36,7 +36,7 @@ pub(super) fn script(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>)
     script
 }
 
-/// The commands of all recipes if each unknown `$${NAME:-default}` has its default.
+/// Parses the commands of all recipes, assuming that each unknown `$${NAME:-default}` has its default.
 pub(super) fn script_with_defaults(makefile: Slice<'_>, shell: ShellOptions<'_>) -> Script {
     let shells = recipes::shells(&parts::split(makefile), &MakeVariables::read(makefile, &|_| None));
     parse::recipes::run_with_defaults(&shells, shell)

@@ -10,7 +10,7 @@ use kraftlint_reading::text::Slice;
 #[derive(Clone, Copy)]
 pub(super) struct MakefilePart<'c> {
     pub(super) text: Slice<'c>,
-    /// What the line is a command of. `None` for a statement, such as an assignment or the first line of a rule.
+    /// The recipe that the line belongs to. `None` for a statement, such as an assignment or the first line of a rule.
     pub(super) recipe: Option<MakeRecipe<'c>>,
     pub(super) branch: MakeBranch,
 }
@@ -18,15 +18,15 @@ pub(super) struct MakefilePart<'c> {
 /// The commands of one rule, or of one `define`.
 #[derive(Clone, Copy, Default)]
 pub(super) struct MakeRecipe<'c> {
-    /// Tells the recipe from the others of its makefile.
+    /// Identifies the recipe within its makefile.
     pub(super) number: usize,
-    /// Empty for a `define`, because any rule may use it.
+    /// The targets of the rule. Empty for a `define`, because any rule may use it.
     pub(super) targets: &'c str,
-    /// The name of the `define`.
+    /// The name of the `define`, or of the variable whose continued lines are read as commands.
     pub(super) variable: Option<&'c str>,
 }
 
-/// The lines outside of the recipes, without comments and the directives of conditionals. The text of a `define` is left out,
+/// Returns the lines outside of the recipes, without comments and the directives of conditionals. The text of a `define` is left out,
 /// unless an `$(eval)` may make lines of it.
 pub fn lines(makefile: Slice<'_>) -> Vec<MakeLine<'_>> {
     // `DC = docker compose` stays known if an indented `DC += --verbose` follows in `ifdef VERBOSE`, so `$(DC) down -v` is seen.
@@ -39,20 +39,25 @@ pub fn lines(makefile: Slice<'_>) -> Vec<MakeLine<'_>> {
         .collect()
 }
 
-/// The parts in their order, without those that make never reads.
+/// Returns the parts of a makefile in their order, without those that make never reads.
 pub(super) fn split(makefile: Slice<'_>) -> Vec<MakefilePart<'_>> {
     let mut splitter = Splitter { has_eval: makefile.as_str().contains("$(eval"), ..Splitter::default() };
     let mut start = 0;
     let mut end = 0;
     for line in makefile.as_str().split('\n') {
         end += line.len() + 1;
-        let backslashes = line.trim_end_matches('\r').bytes().rev().take_while(|byte| *byte == b'\\').count();
-        if backslashes.is_multiple_of(2) || end > makefile.as_str().len() {
+        if !is_continued(line) || end > makefile.as_str().len() {
             splitter.add(makefile.range(start..end - 1));
             start = end;
         }
     }
     splitter.parts
+}
+
+/// Returns `true` if `line` ends in a backslash that is not itself escaped.
+fn is_continued(line: &str) -> bool {
+    let backslashes = line.trim_end_matches('\r').bytes().rev().take_while(|byte| *byte == b'\\').count();
+    !backslashes.is_multiple_of(2)
 }
 
 #[derive(Default)]
@@ -64,6 +69,7 @@ struct Splitter<'c> {
     /// No assignment has ended the latest rule. Elsewhere, a tab may only indent a statement.
     is_in_rule: bool,
     is_in_define: bool,
+    /// The makefile uses `$(eval …)`, so the text of a `define` may become statements.
     has_eval: bool,
 }
 
@@ -116,6 +122,8 @@ impl<'c> Splitter<'c> {
         }
     }
 
+    /// Adds an assignment, an `export` or an `include`.
+    ///
     /// A value with references is unknown where it is used. Its continued lines, such as `$(DC) down -v`, are read as commands here.
     fn add_assignment(&mut self, line: Slice<'c>) {
         let text = line.as_str();
@@ -130,7 +138,7 @@ impl<'c> Splitter<'c> {
         }
     }
 
-    /// The first command may follow a semicolon: `up: pull ; docker compose up`.
+    /// Adds the first line of a rule. The first command may follow a semicolon: `up: pull ; docker compose up`.
     fn add_rule(&mut self, line: Slice<'c>, targets: &'c str) {
         let text = line.as_str();
         if !self.is_in_define {

@@ -10,9 +10,9 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::text::{Slice, Text};
 
 /// The deepest nesting of `$(foreach …)` and `$(if …)` in which commands are read.
-const MOST_FUNCTIONS: usize = 4;
+const MAX_FUNCTION_DEPTH: usize = 4;
 
-/// Whether all lines of a recipe run in the same shell.
+/// Returns `true` if all lines of a recipe run in the same shell.
 pub fn has_one_shell(makefile: Slice<'_>) -> bool {
     makefile.as_str().contains(".ONESHELL") && split(makefile).iter().any(asks_for_one_shell)
 }
@@ -23,18 +23,18 @@ fn asks_for_one_shell(part: &MakefilePart<'_>) -> bool {
         && part.text.trim().as_str().starts_with(".ONESHELL")
 }
 
-/// The script of each shell. A variable is replaced if it has one plain value in that recipe; others are unknown.
+/// Returns the script of each shell. A variable is replaced if it has one plain value in that recipe; others are unknown.
 pub(super) fn shells(parts: &[MakefilePart<'_>], variables: &MakeVariables) -> Vec<Text> {
     let has_one_shell = parts.iter().any(asks_for_one_shell);
     let exported = exported_names(parts);
 
     let mut shells: Vec<Text> = Vec::new();
-    let mut previous = None;
+    let mut previous_recipe = None;
     for part in parts {
         let Some(recipe) = part.recipe else { continue };
         // An exported `define` is a whole script, as in `bash -c "$$SCRIPT"`.
         let shares_shell = has_one_shell || recipe.variable.is_some_and(|name| exported.contains(name));
-        if previous.replace(recipe.number) != Some(recipe.number) || !shares_shell {
+        if previous_recipe.replace(recipe.number) != Some(recipe.number) || !shares_shell {
             shells.push(Text::at(part.text.span()));
         }
         if let Some(script) = shells.last_mut() {
@@ -52,7 +52,7 @@ fn exported_names<'c>(parts: &[MakefilePart<'c>]) -> HashSet<&'c str> {
     lists.flat_map(str::split_whitespace).collect()
 }
 
-/// The prefixes mean: do not print the command, ignore its failure, always run it.
+/// Strips the indentation and make's prefixes: `@` (do not print the command), `-` (ignore its failure) and `+` (always run it).
 fn without_prefixes(line: Slice<'_>) -> Slice<'_> {
     let text = line.as_str();
     line.range(text.len() - text.trim_start_matches(['\t', ' ', '@', '-', '+']).len()..text.len())
@@ -63,7 +63,7 @@ fn without_prefixes(line: Slice<'_>) -> Slice<'_> {
 struct Expansion<'e> {
     variables: &'e MakeVariables,
     targets: &'e str,
-    /// How many functions are around the text.
+    /// The number of function calls around the text.
     depth: usize,
 }
 
@@ -86,11 +86,16 @@ impl Expansion<'_> {
         if let Some(value) = self.variables.value(references::inside(reference.as_str()), self.targets) {
             return script.push(value.slice());
         }
-        let Some(commands) =
-            commands_in(reference).filter(|_| self.depth < MOST_FUNCTIONS && is_at_command(script))
-        else {
-            return script.push_hole(reference.span());
-        };
+        match commands_in(reference) {
+            Some(commands) if self.depth < MAX_FUNCTION_DEPTH && is_at_command_start(script) => {
+                self.push_function_body(script, reference, commands);
+            }
+            _ => script.push_hole(reference.span()),
+        }
+    }
+
+    /// Appends the `commands` inside the function call `reference`.
+    fn push_function_body(self, script: &mut Text, reference: Slice<'_>, commands: Slice<'_>) {
         let inner = Expansion { depth: self.depth + 1, ..self };
         let text = commands.as_str();
         // The two branches of `$(if …)` are separate commands.
@@ -105,33 +110,34 @@ impl Expansion<'_> {
     }
 }
 
-/// The commands in `$(foreach NAME,LIST,COMMANDS)` or `$(if CONDITION,COMMANDS,COMMANDS)`, which may delete data.
+/// Returns the commands in `$(foreach NAME,LIST,COMMANDS)` or `$(if CONDITION,COMMANDS,COMMANDS)`, which may delete data.
 ///
-/// `None` if the result depends on how often they run, as it does for a cluster id.
+/// Returns `None` if the result depends on how often they run, as it does for a cluster id.
 fn commands_in(reference: Slice<'_>) -> Option<Slice<'_>> {
     let call = references::inside(reference.as_str());
     let (function, arguments) = call.split_once(' ')?;
     let rest = match function {
         _ if call.contains("kafka-storage") => return None,
-        "foreach" => behind_comma(behind_comma(arguments)?)?,
-        "if" if !call.contains("--create") => behind_comma(arguments)?.trim_end_matches(','),
+        "foreach" => after_comma(after_comma(arguments)?)?,
+        "if" if !call.contains("--create") => after_comma(arguments)?.trim_end_matches(','),
         _ => return None,
     };
     let start = reference.as_str().rfind(rest)?;
     Some(reference.range(start..start + rest.len()))
 }
 
-fn behind_comma(arguments: &str) -> Option<&str> {
+fn after_comma(arguments: &str) -> Option<&str> {
     arguments.get(references::position_outside(arguments, &[','])? + 1..)
 }
 
-fn is_at_command(script: &Text) -> bool {
+/// Returns `true` if the next word that is appended to `script` starts a command.
+fn is_at_command_start(script: &Text) -> bool {
     let before = script.as_str().trim_end_matches([' ', '\t']);
     let before = before.strip_suffix("\\\n").map_or(before, |line| line.trim_end_matches([' ', '\t']));
     before.is_empty() || before.ends_with(['\n', ';', '&'])
 }
 
-/// make removes the tab with which a continued line begins.
+/// Appends `text` without the tab at the start of each continued line, which make removes.
 fn push_literal(script: &mut Text, text: Slice<'_>) {
     let mut done = 0;
     for (line_end, _) in text.as_str().match_indices("\n\t") {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-/// The places of the outermost references in `text`, including each `$$`.
+/// Returns the ranges of the outermost references in `text`, including each `$$`.
 pub(super) fn find(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut end = 0;
     std::iter::from_fn(move || {
@@ -12,7 +12,7 @@ pub(super) fn find(text: &str) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
-/// The length of a reference without its `$`. make only counts the kind of bracket with which the reference begins.
+/// Returns the length of a reference without its `$`. make only counts the kind of bracket with which the reference begins.
 fn length(reference: &str) -> usize {
     let (open, close) = match reference.chars().next() {
         Some('(') => (b'(', b')'),
@@ -27,18 +27,18 @@ fn length(reference: &str) -> usize {
     last.map_or(reference.len(), |last| last + 1)
 }
 
-/// `NAME` for `$(NAME)` and `${NAME}`, and `N` for `$N`.
+/// Returns `NAME` for `$(NAME)` and `${NAME}`, and `N` for `$N`.
 pub(super) fn inside(reference: &str) -> &str {
     let rest = reference.strip_prefix('$').unwrap_or(reference);
     let between = |open: char, close: char| rest.strip_prefix(open)?.strip_suffix(close);
     between('(', ')').or_else(|| between('{', '}')).unwrap_or(rest)
 }
 
-/// The position of the first of the `signs` that is not in a reference.
-pub(super) fn position_outside(text: &str, signs: &[char]) -> Option<usize> {
+/// Returns the position of the first of the `characters` that is not in a reference.
+pub(super) fn position_outside(text: &str, characters: &[char]) -> Option<usize> {
     let mut start = 0;
     for reference in find(text).chain(std::iter::once(text.len()..text.len())) {
-        if let Some(at) = text.get(start..reference.start)?.find(signs) {
+        if let Some(at) = text.get(start..reference.start)?.find(characters) {
             return Some(start + at);
         }
         start = reference.end;

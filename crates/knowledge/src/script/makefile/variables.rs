@@ -9,93 +9,85 @@ use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::text::{Slice, Text};
 use kraftlint_reading::words::contains_any;
 
-/// A value is `None` unless it is set exactly once, to a plain text.
+/// The targets that each target needs, or that need it.
+type TargetGraph<'m> = HashMap<&'m str, Vec<&'m str>>;
+
+/// The variables of a makefile. A value is `None` unless it is set exactly once, to plain text.
 #[derive(Default)]
 pub(super) struct MakeVariables {
     global: HashMap<String, Option<Text>>,
     /// For each variable that a target sets: its value, by target.
     of_targets: HashMap<String, HashMap<String, Option<Text>>>,
-    /// For each of those variables: the targets that may inherit such a value. `None` if that may be any target.
+    /// For each variable that a target sets: the targets that may inherit the value. `None` if that may be any target.
     heirs: HashMap<String, Option<HashSet<String>>>,
 }
 
 impl MakeVariables {
-    /// `read` returns the text of an included file.
+    /// Collects the variables of a makefile and of the files that it includes. `read` returns the text of an included file.
     pub(super) fn read(makefile: Slice<'_>, read: &dyn Fn(&str) -> Option<String>) -> MakeVariables {
-        let mut all = lines(makefile);
+        let mut all_lines = lines(makefile);
         let mut included = Vec::new();
-        for line in &all {
-            included
-                .extend(line.included().filter_map(read).map(|text| Text::decoded(text, line.text.span())));
+        for line in &all_lines {
+            for text in line.included().filter_map(read) {
+                included.push(Text::decoded(text, line.text.span()));
+            }
         }
-        all.extend(included.iter().flat_map(|file| lines(file.slice())));
+        all_lines.extend(included.iter().flat_map(|file| lines(file.slice())));
 
         let runs_make = contains_any(makefile.as_str(), &["MAKE)", "MAKE}", "\tmake ", "@make "]);
         let mut variables = MakeVariables::default();
-        let mut prerequisites: HashMap<&str, Vec<&str>> = HashMap::default();
-        for line in all {
+        let mut prerequisites = TargetGraph::default();
+        for line in all_lines {
             let Some((targets, rest)) = line.for_targets() else {
                 if let Some(MakeAssignment { name, value, .. }) = assignment(line.text) {
                     set(&mut variables.global, name.as_str(), Some(value));
                 }
                 continue;
             };
-            match assignment(rest) {
-                Some(assigned) => {
-                    variables.set_for_targets(targets, &assigned, line);
-                    // A recipe that runs make again passes an exported value on to any target.
-                    if runs_make && rest.as_str().starts_with("export ") {
-                        variables.heirs.insert(assigned.name.as_str().to_owned(), None);
-                    }
+            let Some(assigned) = assignment(rest) else {
+                for target in targets.split_whitespace() {
+                    prerequisites.entry(target).or_default().extend(rest.as_str().split_whitespace());
                 }
-                None => {
-                    for target in targets.split_whitespace() {
-                        prerequisites.entry(target).or_default().extend(rest.as_str().split_whitespace());
-                    }
-                }
+                continue;
+            };
+            variables.set_for_targets(targets, &assigned, line);
+            // A recipe that runs make again passes an exported value on to any target.
+            if runs_make && rest.as_str().starts_with("export ") {
+                variables.heirs.insert(assigned.name.as_str().to_owned(), None);
             }
         }
 
         variables.forget_indirect_changes(makefile, &prerequisites);
         for (name, values) in &variables.of_targets {
             let setters = values.keys().map(String::as_str);
-            variables.heirs.entry(name.clone()).or_insert_with(|| all_prerequisites(setters, &prerequisites));
+            variables.heirs.entry(name.clone()).or_insert_with(|| reachable_targets(setters, &prerequisites));
         }
         variables
     }
 
-    /// Makes the variables unknown that `$(eval …)` or a directive changes. A change in a recipe only reaches the targets that need it.
-    fn forget_indirect_changes<'m>(
-        &mut self,
-        makefile: Slice<'m>,
-        prerequisites: &HashMap<&'m str, Vec<&'m str>>,
-    ) {
-        let mut changes: HashMap<&str, usize> = HashMap::default();
+    /// Makes the variables unknown that `$(eval …)` or a directive changes.
+    ///
+    /// A variable that only recipes change stays known, except in those recipes and in the targets that depend on them.
+    fn forget_indirect_changes<'m>(&mut self, makefile: Slice<'m>, prerequisites: &TargetGraph<'m>) {
+        let mut change_counts: HashMap<&str, usize> = HashMap::default();
         for name in changed_indirectly(makefile.as_str()) {
-            *changes.entry(name).or_default() += 1;
+            *change_counts.entry(name).or_default() += 1;
         }
-        if changes.is_empty() {
+        if change_counts.is_empty() {
             return;
         }
 
-        let mut changing_rules: HashMap<&str, Vec<&str>> = HashMap::default();
-        for part in split(makefile) {
-            let Some(recipe) = part.recipe.filter(|recipe| !recipe.targets.is_empty()) else { continue };
-            for name in changed_indirectly(part.text.as_str()) {
-                changing_rules.entry(name).or_default().push(recipe.targets);
-            }
-        }
-        let mut dependents: HashMap<&str, Vec<&str>> = HashMap::default();
-        for (target, needed) in prerequisites {
-            for prerequisite in needed {
-                dependents.entry(prerequisite).or_default().push(target);
-            }
-        }
-
-        for (name, count) in changes {
-            let rules = changing_rules.get(name).filter(|rules| rules.len() == count);
-            let targets = rules.map(|rules| rules.iter().flat_map(|targets| targets.split_whitespace()));
-            match targets.and_then(|targets| all_prerequisites(targets, &dependents)) {
+        let changing_rules = rules_that_change_variables(makefile);
+        let dependents = reversed(prerequisites);
+        for (name, count) in change_counts {
+            let affected = match changing_rules.get(name) {
+                Some(rules) if rules.len() == count => reachable_targets(
+                    rules.iter().flat_map(|targets| targets.split_whitespace()),
+                    &dependents,
+                ),
+                _ => None,
+            };
+            match affected {
                 Some(affected) => {
                     let unknown = affected.into_iter().map(|target| (target, None));
                     self.of_targets.entry(name.to_owned()).or_default().extend(unknown);
@@ -117,7 +109,7 @@ impl MakeVariables {
         }
     }
 
-    /// The value of a variable in the recipe of `targets`, if it is known. Without targets, the recipe may be that of any.
+    /// Returns the value of a variable in the recipe of `targets`, if it is known. Empty `targets` stand for any target.
     pub(super) fn value(&self, name: &str, targets: &str) -> Option<&Text> {
         let global = self.global.get(name).and_then(Option::as_ref);
         let Some(of_targets) = self.of_targets.get(name) else { return global };
@@ -127,33 +119,58 @@ impl MakeVariables {
             return own.as_ref();
         }
         let heirs = self.heirs.get(name)?.as_ref()?;
-        let is_affected = |one: &str| !is_plain(one) || heirs.contains(one);
+        let is_affected = |target: &str| !is_literal(target) || heirs.contains(target);
         global.filter(|_| !target.is_empty() && !target.split_whitespace().any(is_affected))
     }
 }
 
+/// Records an assignment. The value becomes unknown if it has a hole, or if `key` was set before.
 fn set(values: &mut HashMap<String, Option<Text>>, key: &str, value: Option<Text>) {
     let is_first = !values.contains_key(key);
     values.insert(key.to_owned(), value.filter(|value| is_first && value.known().is_some()));
 }
 
-/// The `targets` and all that they depend on. `None` if a pattern or a variable among these may stand for any target.
-fn all_prerequisites<'m>(
+/// Returns, for each variable, the targets of the rules whose recipes change it. A rule is listed once for each change.
+fn rules_that_change_variables(makefile: Slice<'_>) -> HashMap<&str, Vec<&str>> {
+    let mut rules: HashMap<&str, Vec<&str>> = HashMap::default();
+    for part in split(makefile) {
+        let Some(recipe) = part.recipe.filter(|recipe| !recipe.targets.is_empty()) else { continue };
+        for name in changed_indirectly(part.text.as_str()) {
+            rules.entry(name).or_default().push(recipe.targets);
+        }
+    }
+    rules
+}
+
+/// Returns the targets that need each prerequisite.
+fn reversed<'m>(prerequisites: &TargetGraph<'m>) -> TargetGraph<'m> {
+    let mut dependents = TargetGraph::default();
+    for (target, needed) in prerequisites {
+        for prerequisite in needed {
+            dependents.entry(prerequisite).or_default().push(target);
+        }
+    }
+    dependents
+}
+
+/// Returns the `targets` and all that `graph` leads to from them, or `None` if one of these is a pattern or a variable.
+fn reachable_targets<'m>(
     targets: impl Iterator<Item = &'m str>,
-    prerequisites: &HashMap<&str, Vec<&'m str>>,
+    graph: &TargetGraph<'m>,
 ) -> Option<HashSet<String>> {
     let (mut found, mut pending) = (HashSet::default(), Vec::from_iter(targets));
     while let Some(target) = pending.pop() {
-        if !is_plain(target) {
+        if !is_literal(target) {
             return None;
         }
         if found.insert(target.to_owned()) {
-            pending.extend(prerequisites.get(target).into_iter().flatten());
+            pending.extend(graph.get(target).into_iter().flatten());
         }
     }
     Some(found)
 }
 
-fn is_plain(target: &str) -> bool {
+/// Returns `false` for a name such as `%.o` or `$(NAME)`, which may stand for any target.
+fn is_literal(target: &str) -> bool {
     !target.contains(['%', '$', '\\'])
 }
