@@ -88,15 +88,15 @@ impl<'t> Parser<'t> {
     }
 
     fn simple_command(&mut self) -> Parsed {
-        let mut parts = 0;
+        let mut part_count = 0;
         loop {
             match self.token.kind {
                 TokenKind::Word => self.advance()?,
                 TokenKind::Redirection => self.redirection()?,
-                _ if parts == 1 && self.token.text == "(" => return self.function_definition(),
+                _ if part_count == 1 && self.token.text == "(" => return self.function_definition(),
                 _ => return Ok(()),
             }
-            parts += 1;
+            part_count += 1;
         }
     }
 
@@ -110,10 +110,10 @@ impl<'t> Parser<'t> {
             TokenKind::Redirection => return Err(Stop::Unsupported),
             TokenKind::Operator => return Err(self.token.error(Unexpected)),
         }
-        let sign = operator.text.trim_start_matches(|c: char| c.is_ascii_digit());
-        if matches!(sign, "<<" | "<<-") {
+        let symbol = operator.text.trim_start_matches(|c: char| c.is_ascii_digit());
+        if matches!(symbol, "<<" | "<<-") {
             let delimiter = self.token.text.replace(['"', '\'', '\\'], "");
-            self.here_documents.push(HereDocument { delimiter, strips_tabs: sign == "<<-" });
+            self.here_documents.push(HereDocument { delimiter, strips_tabs: symbol == "<<-" });
         }
         self.advance()
     }
@@ -127,7 +127,7 @@ impl<'t> Parser<'t> {
         self.require(opener, closers)
     }
 
-    /// Fails unless the current token is one of `expected`. The error names the last of them.
+    /// Fails unless the current token is one of `expected`. At the end of the script, the error names the last of them.
     fn require(&self, opener: Token<'t>, expected: &[&'static str]) -> Parsed {
         if expected.contains(&self.token.text) {
             return Ok(());
@@ -211,7 +211,7 @@ impl<'t> Parser<'t> {
         self.advance()
     }
 
-    /// Skips `[[ … ]]`. A regular expression in there does not follow the rules for words.
+    /// Skips `[[ … ]]`. A regular expression in it does not follow the rules for words.
     fn conditional_expression(&mut self) -> Parsed {
         while self.token.text != "]]" {
             if matches!(self.token.kind, TokenKind::Newline | TokenKind::End) || self.advance().is_err() {

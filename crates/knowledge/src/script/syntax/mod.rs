@@ -19,7 +19,7 @@ pub struct ShellSyntaxError {
     pub token: Range<usize>,
     /// What is wrong with the token.
     pub kind: SyntaxErrorKind,
-    /// The length of the complete lines before the broken command. A shell runs those before it sees the error.
+    /// The length of the complete lines before the broken command. A shell runs those lines before it sees the error.
     pub valid_length: usize,
 }
 
@@ -59,6 +59,7 @@ pub fn syntax_error(script: &str) -> Option<ShellSyntaxError> {
 /// Why the parser stops before the end of the script.
 enum Stop {
     Error(Range<usize>, SyntaxErrorKind),
+    /// The script uses syntax on which shells differ, or that the parser does not know. Nothing is reported.
     Unsupported,
 }
 
@@ -71,6 +72,7 @@ struct Parser<'t> {
     token: Token<'t>,
     /// The here-documents that start on the next line.
     here_documents: Vec<HereDocument>,
+    /// The number of commands, quotations and expansions that are open.
     depth: u32,
     /// See [`ShellSyntaxError::valid_length`].
     valid_length: usize,
@@ -80,7 +82,7 @@ struct Parser<'t> {
 struct Token<'t> {
     kind: TokenKind,
     start: usize,
-    /// As written, so that a quoted `"fi"` is not a reserved word.
+    /// The token as it is written, so that a quoted `"fi"` is not a reserved word.
     text: &'t str,
 }
 
@@ -95,6 +97,7 @@ enum TokenKind {
 
 struct HereDocument {
     delimiter: String,
+    /// The operator is `<<-`, so tabs may precede the delimiter.
     strips_tabs: bool,
 }
 

@@ -46,7 +46,7 @@ fn the_lines_before_the_broken_command_are_valid() {
 }
 
 #[test]
-fn deep_nesting_is_given_up() {
+fn deep_nesting_is_not_checked() {
     for opener in ["( ", "\"${", "$(", "a=(", "f() "] {
         assert_eq!(error(&opener.repeat(100_000)), None, "{opener}");
     }

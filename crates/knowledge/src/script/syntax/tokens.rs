@@ -3,7 +3,7 @@
 use super::SyntaxErrorKind::{Unclosed, Unexpected};
 use super::{Parsed, Parser, Stop, Token, TokenKind};
 
-/// An operator comes before those that it starts with.
+// The first match wins, so in both lists an operator comes before its prefixes.
 const REDIRECTIONS: [&str; 12] = ["&>>", "&>", "<<<", "<<-", "<<", "<>", "<&", "<", ">>", ">&", ">|", ">"];
 const OPERATORS: [&str; 11] = ["&&", "||", "|&", ";;&", ";;", ";&", ";", "&", "|", "(", ")"];
 
@@ -20,16 +20,22 @@ impl<'t> Parser<'t> {
         Ok(())
     }
 
+    /// Returns the text that has not been scanned yet.
     pub(super) fn rest(&self) -> &'t str {
         self.text.get(self.position..).unwrap_or_default()
     }
 
+    /// Moves past `prefix` if the text continues with it.
     fn eat(&mut self, prefix: &str) -> bool {
         let is_next = self.rest().starts_with(prefix);
         if is_next {
             self.position += prefix.len();
         }
         is_next
+    }
+
+    fn eat_any(&mut self, prefixes: &[&str]) -> bool {
+        prefixes.iter().any(|prefix| self.eat(prefix))
     }
 
     fn next_char(&mut self) -> Option<char> {
@@ -58,10 +64,10 @@ impl<'t> Parser<'t> {
         if after_number.starts_with(['<', '>']) && !starts_process_substitution(after_number) {
             self.position = self.text.len() - after_number.len();
         }
-        if !starts_process_substitution(self.rest()) && REDIRECTIONS.iter().any(|sign| self.eat(sign)) {
+        if !starts_process_substitution(self.rest()) && self.eat_any(&REDIRECTIONS) {
             return Ok(TokenKind::Redirection);
         }
-        if OPERATORS.iter().any(|sign| self.eat(sign)) {
+        if self.eat_any(&OPERATORS) {
             return Ok(TokenKind::Operator);
         }
         self.scan_word()?;
@@ -82,16 +88,7 @@ impl<'t> Parser<'t> {
                 // `@(a|b)` is a pattern if `extglob` is on.
                 Some('(') if so_far.ends_with(['@', '?', '*', '+', '!']) => return Err(Stop::Unsupported),
                 None | Some(' ' | '\t' | '\n' | ';' | '&' | '|' | '<' | '>' | '(' | ')') => {
-                    // Bash reads `ids[i + 1]=2` as one word, and `f\` and `i` on two lines as `fi`.
-                    let has_open_subscript =
-                        !so_far.starts_with('[') && so_far.rfind('[') > so_far.rfind(']');
-                    let is_split = so_far.contains("\\\n") && !so_far.contains(['"', '\'', '/', '=']);
-                    let is_unquoted = !so_far.contains(['"', '\'']);
-                    return if has_open_subscript && is_unquoted || is_split {
-                        Err(Stop::Unsupported)
-                    } else {
-                        Ok(())
-                    };
+                    return if is_ambiguous_word(so_far) { Err(Stop::Unsupported) } else { Ok(()) };
                 }
                 Some(_) => self.scan_word_part()?,
             }
@@ -139,7 +136,7 @@ impl<'t> Parser<'t> {
         Ok(())
     }
 
-    /// The error for the last `length` bytes, in case that `closer` never follows them.
+    /// Returns the error to report if `closer` never follows the opener in the last `length` bytes.
     fn unclosed(&self, length: usize, closer: &'static str) -> Stop {
         Stop::Error(self.position - length..self.position, Unclosed(closer))
     }
@@ -200,7 +197,7 @@ impl<'t> Parser<'t> {
         }
     }
 
-    /// Reads the rest of `$(…)`. Before bash 5.2, an error in there only fails the substitution.
+    /// Reads the rest of `$(…)`. Before bash 5.2, an error inside it only fails the substitution.
     fn scan_substitution(&mut self) -> Parsed {
         let unclosed = self.unclosed(2, ")");
         let outer_documents = std::mem::take(&mut self.here_documents);
@@ -248,6 +245,16 @@ impl<'t> Parser<'t> {
         }
         Ok(())
     }
+}
+
+/// Returns `true` if a shell may read `word` as something other than the ordinary word that the scanner has found.
+fn is_ambiguous_word(word: &str) -> bool {
+    // Bash reads `ids[i + 1]=2` as one word.
+    let has_open_subscript = !word.starts_with('[') && word.rfind('[') > word.rfind(']');
+    let is_unquoted = !word.contains(['"', '\'']);
+    // `f\` and `i` on two lines are the reserved word `fi`.
+    let may_be_split_keyword = word.contains("\\\n") && !word.contains(['"', '\'', '/', '=']);
+    (has_open_subscript && is_unquoted) || may_be_split_keyword
 }
 
 fn starts_process_substitution(text: &str) -> bool {
