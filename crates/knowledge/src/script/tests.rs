@@ -7,12 +7,12 @@ fn script(s: &str) -> Script {
     parse_script(FileId(0), s)
 }
 
-/// The commands as lines, with `?` for unknown parts and hosts before the command.
 fn lines(s: &str) -> Vec<String> {
-    told(&script(s))
+    describe(&script(s))
 }
 
-fn told(script: &Script) -> Vec<String> {
+/// Returns a line for each command: its hosts, and then its words joined by `|`, with `?` for unknown parts.
+fn describe(script: &Script) -> Vec<String> {
     let show = |c: &Command| {
         let hosts = c.hosts.iter().map(|h| format!("{h}: "));
         let set = c.assignments.iter().map(|(k, v)| format!("{k}={v}"));
@@ -97,7 +97,7 @@ fn follows_literal_variables() {
 }
 
 #[test]
-fn goes_into_other_shells() {
+fn follows_commands_into_other_shells() {
     let cases: &[(&str, &[&str])] = &[
         ("ssh -p 22 root@h1 'cd /opt && a b'", &["h1: cd|/opt", "h1: a|b"]),
         ("ssh h1 a \"b c\" d", &["h1: a|b|c|d"]),
@@ -297,7 +297,7 @@ fn hostile_input_gives_a_result_of_linear_size() {
 }
 
 #[test]
-fn a_shell_takes_its_script_behind_all_options() {
+fn a_shell_takes_its_script_after_all_options() {
     for input in ["bash -c 'a b'", "bash -lc 'a b'", "sh -c -a 'a b'", "bash -o pipefail -ec 'a b'"] {
         assert_eq!(lines(input), ["a|b"], "{input}");
     }
@@ -329,7 +329,7 @@ fn an_edit_knows_what_each_command_of_sed_replaces() {
 }
 
 #[test]
-fn a_unit_is_the_script_that_it_amounts_to() {
+fn a_unit_is_parsed_as_a_script() {
     let unit = "[Service]\n# kept\nExecStart=-/k/bin/kafka-server-start.sh \\\n  ; why\n  /k/${F} --override node.id=%i\nEnvironment=F=a.properties B=1\n";
     let script = parse_unit(FileId(0), unit);
     let starts = script.server_starts();
@@ -346,7 +346,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn never_leaves_the_file(
+    fn spans_stay_within_the_file(
         parts in proptest::collection::vec(
             proptest::sample::select(vec![
                 "a", " ", "\n", "\"", "'", "\\", "$", "(", ")", "{", "}", "`", ";", "&", "|", "<", ">", "<<E", "E", "#", "A=",
@@ -380,7 +380,10 @@ fn recipes_of_a_makefile() {
     let makefile = "KAFKA ?= broker\nTOPICS = $(shell ls)\n\ntopics: up ## makes them\n\t@docker exec $(KAFKA) kafka-topics \\\n\t  --create --topic a$$X\n\
                     \t-rm ${TOPICS} $@\nup: ; docker compose up\n";
     let script = parse_file(FileId(0), "dev/Makefile", makefile);
-    assert_eq!(told(&script), ["broker: kafka-topics|--create|--topic|a?", "rm|?|?", "docker|compose|up"]);
+    assert_eq!(
+        describe(&script),
+        ["broker: kafka-topics|--create|--topic|a?", "rm|?|?", "docker|compose|up"]
+    );
     let span = script.commands.last().unwrap().words.first().unwrap().text.span();
     assert_eq!(makefile.get(span.range()), Some("docker"));
 }

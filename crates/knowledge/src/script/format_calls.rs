@@ -1,0 +1,62 @@
+//! Finds the calls of `kafka-storage format` in a script, and what the commands around them mean for each call.
+
+use super::{Command, FormatCall, FormatClusterId, Script, ends_well, harm, kafka_tools};
+use kraftlint_reading::sort::StableSort as _;
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+
+/// Each call gets a copy of the folders that were removed before it, so a longer list is replaced by one unknown folder.
+const MAX_REMOVED_FOLDERS: usize = 16;
+
+impl Script {
+    /// Returns the calls of `kafka-storage format`.
+    pub fn formats(&self) -> Vec<FormatCall> {
+        let looks_for_meta = self.mentions("meta.properties");
+        let mut uuid_calls: Vec<&Command> =
+            self.commands.iter().filter(|command| command.has_word("random-uuid")).collect();
+        uuid_calls.order_by_key(|call| (call.span.file, call.span.start));
+        let last_command = self.commands.last().map(|command| command.span);
+
+        let mut formats = Vec::new();
+        let mut removed: Vec<Text> = Vec::new();
+        let mut may_have_exited = false;
+        for command in &self.commands {
+            may_have_exited |= command.is_conditional && ends_well(command);
+            removed.extend(harm::removed_folders(command));
+            if removed.len() > MAX_REMOVED_FOLDERS {
+                removed = vec![Text::hole(command.span)];
+            }
+            let Some(format) = kafka_tools::format(command) else { continue };
+            let always_runs = !command.is_conditional && !may_have_exited;
+            let is_failure_ignored = !command.is_needed && last_command != Some(command.span);
+            let draws_again = matches!(
+                format.cluster_id,
+                Some(FormatClusterId::Random(id)) if generates_several_ids(id, &uuid_calls)
+            );
+            formats.push(FormatCall {
+                looks_for_meta,
+                removed: removed.clone(),
+                is_final: command.is_needed && always_runs && removed.is_empty(),
+                is_optional: !always_runs || is_failure_ignored,
+                draws_again,
+                ..format
+            });
+        }
+
+        // A random id for several different format commands is taken to be the id of a whole cluster.
+        let first_span = formats.first().map(|format| format.span);
+        if formats.iter().any(|format| Some(format.span) != first_span) {
+            for format in &mut formats {
+                format.draws_again = false;
+            }
+        }
+        formats
+    }
+}
+
+/// Returns `true` if `random-uuid` runs more than once within the span `id`. The `uuid_calls` must be sorted by position.
+fn generates_several_ids(id: Span, uuid_calls: &[&Command]) -> bool {
+    let first = uuid_calls.partition_point(|call| (call.span.file, call.span.start) < (id.file, id.start));
+    let mut calls = uuid_calls.iter().skip(first).take_while(|call| id.contains(call.span));
+    calls.next().is_some_and(|call| call.is_repeated || calls.next().is_some())
+}
