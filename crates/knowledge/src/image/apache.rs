@@ -23,7 +23,7 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     official: &[("apache", "kafka")],
     others: &[("*", "automq")],
     release: |image| image.kafka_release(),
-    // Without a tag, it is the newest release, which has been 4.0 or later since March 2025. The first image is 3.7.0.
+    // `latest` has been 4.0 or later since March 2025. The first image is 3.7.0.
     unnamed: |image| VersionSet::since(if image.is_latest() { (4, 0, 0) } else { (3, 7, 0) }),
     prefix: Some("KAFKA_"),
     property,
@@ -125,49 +125,52 @@ const CONTENTS_OF_NATIVE: ImageContents = ImageContents {
 /// The cluster id that `configureDefaults` gives to every container without one.
 pub const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
 
-fn start(s: &mut EntrypointRun<'_>) {
+fn start(run: &mut EntrypointRun<'_>) {
     // A blank file is treated as missing.
-    s.out.is_server &= !s.has_blank_file;
-    s.cluster_id_or(CLUSTER_ID);
-    configure(s);
-    s.write(PropertyWriter::Lines, property);
-    s.note_more_variables();
-    if !s.out.is_server && s.out.incomplete.is_none() {
-        s.out.is_server = true;
-        s.add_file(&default_file(s.versions));
+    run.out.is_server &= !run.has_blank_file;
+    run.cluster_id_or(CLUSTER_ID);
+    configure(run);
+    run.write(PropertyWriter::Lines, property);
+    run.note_more_variables();
+    // Without any setting from the user, the image uses its default file.
+    if !run.out.is_server && run.out.incomplete.is_none() {
+        run.out.is_server = true;
+        run.add_file(&default_file(run.versions));
     }
 }
 
-fn configure(s: &mut EntrypointRun<'_>) {
-    let advertised = s.filled("KAFKA_ADVERTISED_LISTENERS");
-    let is_controller = s.filled("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller");
+/// Follows the `configure` script, which derives the listeners and key stores from the advertised listeners.
+fn configure(run: &mut EntrypointRun<'_>) {
+    let advertised = run.non_empty("KAFKA_ADVERTISED_LISTENERS");
+    let is_controller = run.non_empty("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller");
     match advertised {
-        None if is_controller => s.unset("KAFKA_ADVERTISED_LISTENERS"),
-        Some(advertised) if !is_controller && s.filled("KAFKA_LISTENERS").is_none() => {
-            s.set("KAFKA_LISTENERS", s.fallback(everywhere(advertised)));
+        None if is_controller => run.unset("KAFKA_ADVERTISED_LISTENERS"),
+        Some(advertised) if !is_controller && run.non_empty("KAFKA_LISTENERS").is_none() => {
+            run.set("KAFKA_LISTENERS", run.fallback(with_wildcard_hosts(advertised)));
         }
         _ => {}
     }
     if advertised.is_some_and(|a| a.as_str().contains("SSL://")) {
-        key_stores(s);
+        set_key_stores(run);
     }
 }
 
+/// Converts a variable name to a property key, as `KafkaDockerWrapper` does.
 pub(super) fn property(name: &str, versions: VersionSet) -> Option<String> {
     let rest = name.strip_prefix("KAFKA_")?;
-    let is_left_out = match rest {
+    let is_excluded = match rest {
         "LOG4J_OPTS" | "JMX_HOSTNAME" => true,
         // 3.7.0 has KAFKA_HEAP_OPT in its list, without the S.
         "HEAP_OPTS" => !versions.within(VersionSet::before((3, 7, 1))),
         "HEAP_OPT" => versions.within(VersionSet::before((3, 7, 1))),
         _ => FOR_SCRIPTS.contains(&rest),
     };
-    if is_left_out {
+    if is_excluded {
         return None;
     }
     // Before 4.0, every `KAFKA_` in the name was removed (KAFKA-17911).
-    let is_old = versions.within(VersionSet::before((4, 0, 0)));
-    let rest = if is_old && rest.contains('K') && rest.contains("KAFKA_") {
+    let is_before_4 = versions.within(VersionSet::before((4, 0, 0)));
+    let rest = if is_before_4 && rest.contains('K') && rest.contains("KAFKA_") {
         &rest.replace("KAFKA_", "")
     } else {
         rest
@@ -176,7 +179,7 @@ pub(super) fn property(name: &str, versions: VersionSet) -> Option<String> {
     Some(if has_two_dots(&key) { key.replace("...", "-").replace("..", "_") } else { key })
 }
 
-/// On short texts, `contains` takes ten times as long.
+/// Like `key.contains("..")`, which takes ten times as long on short strings.
 fn has_two_dots(key: &str) -> bool {
     let next = key.as_bytes().get(1..).unwrap_or_default();
     key.bytes().zip(next).fold(false, |any, (a, b)| any | (a == b'.') & (*b == b'.'))
@@ -185,8 +188,8 @@ fn has_two_dots(key: &str) -> bool {
 /// The file that the image uses if neither variables nor mounted files configure it: `config/kraft/server.properties` in 3.7 to
 /// 3.9, `docker/server.properties` since 4.0.
 pub(super) fn default_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
-    let four = versions.within(VersionSet::since((4, 0, 0)));
-    let nine = versions.within(VersionSet::minor(3, 9));
+    let is_since_4 = versions.within(VersionSet::since((4, 0, 0)));
+    let is_3_9 = versions.within(VersionSet::minor(3, 9));
     let mut file = vec![
         ("process.roles", "broker,controller"),
         ("node.id", "1"),
@@ -195,7 +198,7 @@ pub(super) fn default_file(versions: VersionSet) -> Vec<(&'static str, &'static 
         ("inter.broker.listener.name", "PLAINTEXT"),
         (
             "advertised.listeners",
-            if nine {
+            if is_3_9 {
                 "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093"
             } else {
                 "PLAINTEXT://localhost:9092"
@@ -209,33 +212,33 @@ pub(super) fn default_file(versions: VersionSet) -> Vec<(&'static str, &'static 
         ("log.dirs", "/tmp/kraft-combined-logs"),
     ];
     file.extend(SAMPLE);
-    file.push(("num.recovery.threads.per.data.dir", if four { "2" } else { "1" }));
-    if four {
+    file.push(("num.recovery.threads.per.data.dir", if is_since_4 { "2" } else { "1" }));
+    if is_since_4 {
         file.extend(SAMPLE_OF_4);
     }
     file
 }
 
-/// Kafka's own sample file at `path`, without the comments that are prose. `None` if the path or the release is another.
+/// Returns Kafka's sample file at `path`, without its explanatory comments. `None` unless all of `versions` have a KRaft sample there.
 pub fn sample_file(path: &str, versions: VersionSet) -> Option<String> {
-    const SWITCHED_OFF: &str =
+    const COMMENTED_OUT: &str =
         "#log.flush.interval.messages=10000\n#log.flush.interval.ms=1000\n#log.retention.bytes=1073741824\n";
     let mut text: String =
         sample_settings(path, versions)?.iter().flat_map(|(key, value)| [*key, "=", *value, "\n"]).collect();
-    // Some releases have this line. Whoever switches it on has seen it.
+    // Only some releases have this line, but a script that uncomments it shows that the user's release does.
     if versions.within(VersionSet::since((4, 0, 0))) {
         text += "#controller.quorum.voters=1@localhost:9093\n";
     }
-    Some(text + SWITCHED_OFF)
+    Some(text + COMMENTED_OUT)
 }
 
 fn sample_settings(path: &str, versions: VersionSet) -> Option<Vec<(&'static str, &'static str)>> {
-    let three = versions.within(VersionSet::between((3, 3, 0), (4, 0, 0)));
-    let four = versions.within(VersionSet::since((4, 0, 0)));
-    if three && path.ends_with("config/kraft/server.properties") {
+    let is_kraft_3 = versions.within(VersionSet::between((3, 3, 0), (4, 0, 0)));
+    let is_since_4 = versions.within(VersionSet::since((4, 0, 0)));
+    if is_kraft_3 && path.ends_with("config/kraft/server.properties") {
         return Some(default_file(versions));
     }
-    if !four || !path.ends_with("config/server.properties") {
+    if !is_since_4 || !path.ends_with("config/server.properties") {
         return None;
     }
     let mut file = default_file(versions);
@@ -261,47 +264,43 @@ pub(super) const SAMPLE: [(&str, &str); 12] = [
     ("log.retention.check.interval.ms", "300000"),
 ];
 
-/// Settings that these files have since 4.0.
+/// Settings that Kafka's sample files have since 4.0.
 pub(super) const SAMPLE_OF_4: [(&str, &str); 2] = [
     ("share.coordinator.state.topic.replication.factor", "1"),
     ("share.coordinator.state.topic.min.isr", "1"),
 ];
 
-/// Sets the location of the key store, and its passwords, which are only in files.
-pub(super) fn key_stores(s: &mut EntrypointRun<'_>) {
-    /// The variable, the variable that it is derived from, and whether that one names a file with the value.
-    type Row = (&'static str, &'static str, bool);
-    const KEYS: [Row; 3] = [
-        ("KAFKA_SSL_KEYSTORE_LOCATION", "KAFKA_SSL_KEYSTORE_FILENAME", false),
-        ("KAFKA_SSL_KEY_PASSWORD", "KAFKA_SSL_KEY_CREDENTIALS", true),
-        ("KAFKA_SSL_KEYSTORE_PASSWORD", "KAFKA_SSL_KEYSTORE_CREDENTIALS", true),
-    ];
-    const TRUST: [Row; 2] = [
-        ("KAFKA_SSL_TRUSTSTORE_LOCATION", "KAFKA_SSL_TRUSTSTORE_FILENAME", false),
-        ("KAFKA_SSL_TRUSTSTORE_PASSWORD", "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", true),
-    ];
+/// Sets the location and passwords of the key store, and of the trust store if client certificates are requested.
+pub(super) fn set_key_stores(run: &mut EntrypointRun<'_>) {
+    set_store_location(run, "KAFKA_SSL_KEYSTORE_LOCATION", "KAFKA_SSL_KEYSTORE_FILENAME");
+    set_password(run, "KAFKA_SSL_KEY_PASSWORD", "KAFKA_SSL_KEY_CREDENTIALS");
+    set_password(run, "KAFKA_SSL_KEYSTORE_PASSWORD", "KAFKA_SSL_KEYSTORE_CREDENTIALS");
 
-    let asks_for_certificates = s
-        .filled("KAFKA_SSL_CLIENT_AUTH")
-        .is_some_and(|a| a.as_str().contains("required") || a.as_str().contains("requested"));
-    let trust: &[Row] = if asks_for_certificates { &TRUST } else { &[] };
-
-    for (name, from, is_content) in KEYS.iter().chain(trust) {
-        let Some(from) = s.filled(from) else { continue };
-        let value = if *is_content {
-            Text::hole(from.span())
-        } else {
-            let mut value = Text::at(from.span());
-            value.push_decoded("/etc/kafka/secrets/", from.span());
-            value.push(from.slice());
-            value
-        };
-        s.set(name, value);
+    let client_auth = run.non_empty("KAFKA_SSL_CLIENT_AUTH").map_or("", Text::as_str);
+    if client_auth.contains("required") || client_auth.contains("requested") {
+        set_store_location(run, "KAFKA_SSL_TRUSTSTORE_LOCATION", "KAFKA_SSL_TRUSTSTORE_FILENAME");
+        set_password(run, "KAFKA_SSL_TRUSTSTORE_PASSWORD", "KAFKA_SSL_TRUSTSTORE_CREDENTIALS");
     }
 }
 
-/// The listeners with every host replaced by 0.0.0.0: `sed -e 's|://[^:]*:|://0.0.0.0:|g'`, line by line.
-pub(super) fn everywhere(advertised: &Text) -> Text {
+/// Sets the variable `name` to the path of the file in `/etc/kafka/secrets` that `file_variable` names.
+fn set_store_location(run: &mut EntrypointRun<'_>, name: &str, file_variable: &str) {
+    let Some(file) = run.non_empty(file_variable) else { return };
+    let mut location = Text::at(file.span());
+    location.push_decoded("/etc/kafka/secrets/", file.span());
+    location.push(file.slice());
+    run.set(name, location);
+}
+
+/// Sets the variable `name` to an unknown value: the content of the file that `file_variable` names.
+fn set_password(run: &mut EntrypointRun<'_>, name: &str, file_variable: &str) {
+    if let Some(file) = run.non_empty(file_variable) {
+        run.set(name, Text::hole(file.span()));
+    }
+}
+
+/// Returns the listeners with every host replaced by 0.0.0.0, like `sed -e 's|://[^:]*:|://0.0.0.0:|g'`, which works line by line.
+pub(super) fn with_wildcard_hosts(advertised: &Text) -> Text {
     let slice = advertised.slice();
     if slice.has_hole() {
         return Text::hole(advertised.span());
@@ -349,7 +348,7 @@ mod tests {
             ("A://a\nb:1,C://c:2\n\n", "A://a\nb:1,C://0.0.0.0:2"),
             ("A://aB://x:1", "A://0.0.0.0://x:1"),
         ] {
-            assert_eq!(everywhere(&text(advertised)).as_str(), listeners, "{advertised}");
+            assert_eq!(with_wildcard_hosts(&text(advertised)).as_str(), listeners, "{advertised}");
         }
     }
 }

@@ -4,6 +4,7 @@
 
 use super::Family;
 use super::apache::{SAMPLE, SAMPLE_OF_4};
+use super::bitnami_security::{DEFAULT_MECHANISMS, security_properties};
 use super::contents::{ConfigFolder, ImageContents, USUAL};
 use super::facts::{ImageFacts, WrittenFolders};
 use super::java::ImageJvm;
@@ -13,13 +14,11 @@ use super::storage::{DataFolder, DataKind, EntrypointFormatting};
 use super::tools::ToolPaths;
 use super::variable::{dotted, plain};
 use crate::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
-use crate::kafka::jaas::JaasEntry;
 use crate::kafka::version::VersionSet;
 use crate::script::ShellOptions;
 use crate::secret::is_secret_key;
 use kraftlint_reading::by_name;
 use kraftlint_reading::gap::GapCause;
-use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
 pub(super) const KAFKA: ImageFacts = ImageFacts {
@@ -35,7 +34,7 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     // AutoMQ also publishes its broker with Bitnami's scripts.
     claims: Some(|image| image.name == "automq" && image.tag.is_some_and(|tag| tag.ends_with("-bitnami"))),
     release: |image| image.kafka_release(),
-    // The archive gets no new images.
+    // `bitnamilegacy` is an archive, so its `latest` tag no longer moves.
     unnamed: |image| {
         if image.space == "bitnamilegacy" && image.is_latest() {
             VersionSet::parse("4.0.0")
@@ -47,8 +46,8 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     property,
     variable: |key| plain("KAFKA_CFG_", key),
     cluster_id_variable: |versions| {
-        let is_late = versions.within(VersionSet::since((4, 0, 0)));
-        if is_late { "KAFKA_CLUSTER_ID" } else { "KAFKA_KRAFT_CLUSTER_ID" }
+        let is_since_4 = versions.within(VersionSet::since((4, 0, 0)));
+        if is_since_4 { "KAFKA_CLUSTER_ID" } else { "KAFKA_KRAFT_CLUSTER_ID" }
     },
     log_dirs_variable: "KAFKA_CFG_LOG_DIRS",
     demands: &[&DEMANDS],
@@ -88,7 +87,7 @@ const CONTENTS: ImageContents = ImageContents {
         "/bitnami/kafka",
         "/bitnami/kafka/data",
         "/bitnami/kafka/config",
-        // `postunpack.sh` lets group 0 write to all of it.
+        // `postunpack.sh` lets group 0 write to this whole tree.
         "/opt/bitnami/kafka",
         "/opt/bitnami/kafka/config",
         "/opt/bitnami/kafka/logs",
@@ -102,105 +101,112 @@ const CONTENTS: ImageContents = ImageContents {
     ..USUAL
 };
 
-/// The mechanisms that `kafka-env.sh` enables.
-pub(super) const MECHANISMS: &str = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512";
-
-fn start(s: &mut EntrypointRun<'_>) {
-    cluster_id(s);
-    // With a mounted file, it ignores the variables.
-    if !s.has_file {
-        configure(s);
+fn start(run: &mut EntrypointRun<'_>) {
+    cluster_id(run);
+    // With a mounted file, the scripts ignore the variables.
+    if !run.has_file {
+        configure(run);
     }
-    s.add_overrides();
+    run.add_overrides();
 }
 
-fn cluster_id(s: &mut EntrypointRun<'_>) {
-    let is_late = s.versions.meets(VersionSet::since((4, 0, 0)));
+fn cluster_id(run: &mut EntrypointRun<'_>) {
+    let may_be_4 = run.versions.meets(VersionSet::since((4, 0, 0)));
     let names: &[&str] =
-        if is_late { &["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"] } else { &["KAFKA_KRAFT_CLUSTER_ID"] };
-    let may_have_one = s.cluster_id_from(names);
+        if may_be_4 { &["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"] } else { &["KAFKA_KRAFT_CLUSTER_ID"] };
+    let may_have_one = run.cluster_id_from(names);
 
-    // The scripts read a variable's value from the file in the variable with the suffix _FILE.
+    // The scripts also read the id from a file, such as the one that KAFKA_KRAFT_CLUSTER_ID_FILE names.
     let is_file = |name: &Text| name.as_str().strip_suffix("_FILE").is_some_and(|name| names.contains(&name));
-    let file = s.received().map(|v| &v.name).find(|name| is_file(name));
+    let file = run.received().map(|v| &v.name).find(|name| is_file(name));
     if let Some(name) = file
-        && s.out.cluster_id.is_none()
+        && run.out.cluster_id.is_none()
     {
         let (value, source) = (IdValue::Unknown, IdSource::Variable);
-        s.out.cluster_id = Some(NodeClusterId { value, source, span: name.span() });
+        run.out.cluster_id = Some(NodeClusterId { value, source, span: name.span() });
     } else if !may_have_one {
-        s.out.missing_id = MissingId::Random;
+        run.out.missing_id = MissingId::Random;
     }
 }
 
-fn configure(s: &mut EntrypointRun<'_>) {
-    let versions = s.versions;
-    s.add_file(&kept_file(versions));
-    for (key, value) in listener_properties(s) {
-        s.add(&key, value);
+fn configure(run: &mut EntrypointRun<'_>) {
+    let versions = run.versions;
+    run.add_file(&kept_sample_settings(versions));
+    for (key, value) in listener_properties(run) {
+        run.add(&key, value);
     }
-    s.defaults(&[("KAFKA_CFG_SASL_ENABLED_MECHANISMS", MECHANISMS)]);
-    run_commands(s);
-    bootstrap(s);
+    run.set_defaults(&[("KAFKA_CFG_SASL_ENABLED_MECHANISMS", DEFAULT_MECHANISMS)]);
+    set_dynamic_variables(run);
+    default_bootstrap_server(run);
 
-    // A plain alias is copied to its KAFKA_CFG_ counterpart, and overrides it.
-    s.write(PropertyWriter::Sed, |name, versions| {
+    // An alias such as KAFKA_NODE_ID overrides KAFKA_CFG_NODE_ID, so the aliases are written second.
+    run.write(PropertyWriter::Sed, |name, versions| {
         if name.starts_with("KAFKA_CFG_") { property(name, versions) } else { None }
     });
-    s.write(PropertyWriter::Sed, property);
-    s.note_more_variables();
+    run.write(PropertyWriter::Sed, property);
+    run.note_more_variables();
 
-    let lacks = |key: &str| s.out.settings.get(key).is_none();
-    // Older revisions (until August 2023) have default listeners, roles, ids and voters. A tag does not show the revision, but that of 3.5.1
-    // was moved to later ones.
-    let may_be_old = versions.meets(VersionSet::before((3, 5, 1)));
-    let lacks_defaults =
-        lacks("listeners") || lacks("controller.quorum.voters") || lacks("node.id") && lacks("broker.id");
-    if lacks("zookeeper.connect") && (lacks("process.roles") || may_be_old && lacks_defaults) {
-        s.out.is_server = true;
-        s.note_gap(s.anchor, GapCause::FileInImage, "the defaults of this image depend on its revision");
+    if may_use_unknown_defaults(run) {
+        run.out.is_server = true;
+        run.note_gap(run.anchor, GapCause::FileInImage, "the defaults of this image depend on its revision");
     }
 }
 
-/// Variables whose value is a command or a file (`kafka_dynamic_environment_variables`, `kafka-env.sh`).
-fn run_commands(s: &mut EntrypointRun<'_>) {
-    const COMMANDS: [(&str, &str); 5] = [
-        // The contents of a file. The other variables with such a counterpart do not become properties by name.
+/// Returns `true` if a node without ZooKeeper lacks a setting that some revisions of the image have a default for.
+fn may_use_unknown_defaults(run: &EntrypointRun<'_>) -> bool {
+    let lacks = |key: &str| run.out.settings.get(key).is_none();
+    if !lacks("zookeeper.connect") {
+        return false;
+    }
+    if lacks("process.roles") {
+        return true;
+    }
+    // Revisions until August 2023 have default listeners, roles, ids and voters. A tag does not show the revision, but the tag 3.5.1
+    // was moved to later ones.
+    let may_be_old = run.versions.meets(VersionSet::before((3, 5, 1)));
+    let lacks_id = lacks("node.id") && lacks("broker.id");
+    may_be_old && (lacks("listeners") || lacks("controller.quorum.voters") || lacks_id)
+}
+
+/// Sets the variables whose value comes from a command or a file (`kafka_dynamic_environment_variables`, `kafka-env.sh`).
+fn set_dynamic_variables(run: &mut EntrypointRun<'_>) {
+    const SOURCES: [(&str, &str); 5] = [
+        // Other variables have a `_FILE` counterpart too, but only this one becomes a property by its name.
         ("KAFKA_CFG_SASL_ENABLED_MECHANISMS", "KAFKA_CFG_SASL_ENABLED_MECHANISMS_FILE"),
         ("KAFKA_CFG_NODE_ID", "KAFKA_NODE_ID_COMMAND"),
         ("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND"),
         ("KAFKA_CFG_BROKER_ID", "BROKER_ID_COMMAND"),
         ("KAFKA_CFG_BROKER_ID", "KAFKA_BROKER_ID_COMMAND"),
     ];
-    for (name, command) in COMMANDS {
-        let Some(written) = s.filled(command) else { continue };
-        let printed = if command.ends_with("_COMMAND") { output(s, written) } else { None };
-        s.set(name, printed.unwrap_or_else(|| Text::hole(written.span())));
+    for (name, source) in SOURCES {
+        let Some(written) = run.non_empty(source) else { continue };
+        let printed = if source.ends_with("_COMMAND") { command_output(run, written) } else { None };
+        run.set(name, printed.unwrap_or_else(|| Text::hole(written.span())));
     }
-    s.unset("KAFKA_CFG_SASL_ENABLED_MECHANISMS_FILE");
+    run.unset("KAFKA_CFG_SASL_ENABLED_MECHANISMS_FILE");
 }
 
-/// What a command prints, if that is known without any secret.
-fn output(s: &EntrypointRun<'_>, command: &Text) -> Option<Text> {
-    let open = s.received().filter(|variable| !is_secret_key(variable.name.as_str()));
-    let variables = Vec::from_iter(open.filter_map(|one| Some((one.name.clone(), one.value.clone()?))));
+/// Returns what `command` prints, if that can be worked out without using a secret.
+fn command_output(run: &EntrypointRun<'_>, command: &Text) -> Option<Text> {
+    let non_secret = run.received().filter(|variable| !is_secret_key(variable.name.as_str()));
+    let variables = Vec::from_iter(non_secret.filter_map(|one| Some((one.name.clone(), one.value.clone()?))));
     ShellOptions { variables: &variables, ..ShellOptions::default() }.output(command)
 }
 
 /// Images of 4.1 and later set every node's bootstrap server to the node itself (`kafka-env.sh`); in 4.1, only since a certain revision.
-fn bootstrap(s: &mut EntrypointRun<'_>) {
+fn default_bootstrap_server(run: &mut EntrypointRun<'_>) {
     const NAME: &str = "KAFKA_CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS";
-    if s.filled(NAME).is_some() || !s.versions.within(VersionSet::since((4, 1, 0))) {
+    if run.non_empty(NAME).is_some() || !run.versions.within(VersionSet::since((4, 1, 0))) {
         return;
     }
-    let is_certain = s.versions.within(VersionSet::since((4, 2, 0)));
-    let own = if is_certain { Text::decoded("localhost:9093", s.anchor) } else { Text::hole(s.anchor) };
-    s.set(NAME, own);
+    let is_certain = run.versions.within(VersionSet::since((4, 2, 0)));
+    let own = if is_certain { Text::decoded("localhost:9093", run.anchor) } else { Text::hole(run.anchor) };
+    run.set(NAME, own);
 }
 
 /// The settings of Kafka's sample file that the scripts keep (`kafka_server_unify_conf` removes those that differ between nodes). They
 /// are written before the properties from the environment, which override them.
-pub(super) fn kept_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
+fn kept_sample_settings(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
     let mut file = vec![("log.dirs", "/bitnami/kafka/data")];
     // In the ZooKeeper-mode samples, the segment size is in a comment.
     file.extend(SAMPLE.iter().filter(|(key, _)| *key != "log.segment.bytes"));
@@ -214,21 +220,21 @@ pub(super) fn kept_file(versions: VersionSet) -> Vec<(&'static str, &'static str
     file
 }
 
-/// `kafka_configure_from_environment_variables`.
+/// Converts a variable name to a property key, as `kafka_configure_from_environment_variables` does.
 pub(super) fn property(name: &str, versions: VersionSet) -> Option<String> {
     let rest = name.strip_prefix("KAFKA_")?;
-    let rest = rest.strip_prefix("CFG_").or_else(|| twin(rest, versions)?.strip_prefix("CFG_"))?;
-    // The shell only lists variables with names that are valid for it.
+    let rest = rest.strip_prefix("CFG_").or_else(|| alias_target(rest, versions)?.strip_prefix("CFG_"))?;
+    // The shell only lists variables whose names are valid identifiers.
     if !rest.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_') {
         return None;
     }
     if rest == "ZOOKEEPER_CLIENTCNXNSOCKET" {
         return Some("zookeeper.clientCnxnSocket".to_owned());
     }
-    // Two protocols with an underscore are hard-coded exceptions.
+    // The scripts hard-code the two protocols whose names have an underscore.
     let key = dotted(rest);
-    let excepted = key.contains("sasl.ssl") || key.contains("sasl.plaintext");
-    Some(if excepted {
+    let has_protocol = key.contains("sasl.ssl") || key.contains("sasl.plaintext");
+    Some(if has_protocol {
         key.replace("sasl.ssl", "sasl_ssl").replace("sasl.plaintext", "sasl_plaintext")
     } else {
         key
@@ -236,13 +242,15 @@ pub(super) fn property(name: &str, versions: VersionSet) -> Option<String> {
 }
 
 /// The `CFG_…` variable that Bitnami's scripts set to the value of `KAFKA_` + `rest`.
-fn twin(rest: &str, versions: VersionSet) -> Option<&'static str> {
-    // Since 4.1, one replaces the other in the list.
-    let dynamic = versions.within(VersionSet::since((4, 1, 0)));
+fn alias_target(rest: &str, versions: VersionSet) -> Option<&'static str> {
+    // Since 4.1, the bootstrap servers have an alias instead of the voters.
+    let is_since_4_1 = versions.within(VersionSet::since((4, 1, 0)));
     match rest {
-        "CONTROLLER_QUORUM_VOTERS" if dynamic => None,
-        "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS" if dynamic => Some("CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"),
-        _ => ALIASES.iter().rfind(|(alias, _)| *alias == rest).map(|(_, twin)| *twin),
+        "CONTROLLER_QUORUM_VOTERS" if is_since_4_1 => None,
+        "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS" if is_since_4_1 => {
+            Some("CFG_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS")
+        }
+        _ => ALIASES.iter().rfind(|(alias, _)| *alias == rest).map(|(_, target)| *target),
     }
 }
 
@@ -290,103 +298,17 @@ const ALIASES: [(&str, &str); 37] = [
 
 /// The properties that the scripts add for listeners with TLS and SASL, and that no variable is named after. Variables that become
 /// properties by their names override these (`kafka_initialize`, `kafka_configure_ssl`, `kafka_configure_server_jaas`).
-fn listener_properties(s: &EntrypointRun<'_>) -> Vec<(String, Text)> {
-    // By the name without `KAFKA_`. An alias comes first.
+fn listener_properties(run: &EntrypointRun<'_>) -> Vec<(String, Text)> {
+    // An alias takes precedence: `CFG_LISTENERS` is read from KAFKA_LISTENERS, and only then from KAFKA_CFG_LISTENERS.
     let get = |name: &str| {
-        let plain = name.strip_prefix("CFG_").map(|name| format!("KAFKA_{name}"));
-        let aliased = plain.filter(|p| property(p, s.versions).is_some());
-        aliased.and_then(|p| s.get(&p)).or_else(|| s.get(&format!("KAFKA_{name}")))
+        let alias = name.strip_prefix("CFG_").map(|name| format!("KAFKA_{name}"));
+        let alias = alias.filter(|alias| property(alias, run.versions).is_some());
+        alias.and_then(|alias| run.get(&alias)).or_else(|| run.get(&format!("KAFKA_{name}")))
     };
-    security_properties(s.anchor, get)
+    security_properties(run.anchor, get)
 }
 
-/// The same, for the variables that `get` gives by their names without `KAFKA_`.
-pub(super) fn security_properties<'t>(
-    anchor: Span,
-    get: impl Fn(&str) -> Option<&'t Text>,
-) -> Vec<(String, Text)> {
-    let filled = |name: &str| get(name).filter(|v| !v.as_str().is_empty());
-    let or =
-        |name: &str, default: &str| filled(name).cloned().unwrap_or_else(|| Text::decoded(default, anchor));
-    let Some(map) = filled("CFG_LISTENER_SECURITY_PROTOCOL_MAP") else { return Vec::new() };
-    let listeners = filled("CFG_LISTENERS").map_or("", |l| l.as_str());
-    let mut out = Vec::new();
-    let mut tls = false;
-    let entries = map.as_str().split([',', ' ', '\t', '\n']).filter_map(|entry| {
-        let mut parts = entry.split(':');
-        Some((parts.next().filter(|l| !l.is_empty())?, parts.next()?))
-    });
-    for (listener, protocol) in entries {
-        let prefix = format!("listener.name.{}", listener.to_ascii_lowercase());
-        if matches!(protocol, "SSL" | "SASL_SSL") {
-            tls |= listeners.contains(listener);
-            let auth = format!("TLS_{}_CLIENT_AUTH", listener.to_ascii_uppercase());
-            out.extend(filled(&auth).map(|a| (format!("{prefix}.ssl.client.auth"), a.clone())));
-        }
-        if !matches!(protocol, "SASL_PLAINTEXT" | "SASL_SSL") {
-            continue;
-        }
-        // The line contains passwords.
-        let jaas = |mechanism: &str| {
-            let key = format!("{prefix}.{}.sasl.jaas.config", mechanism.to_ascii_lowercase());
-            (key, Text::hole(anchor))
-        };
-        let inter_broker = or("CFG_INTER_BROKER_LISTENER_NAME", "INTERNAL").as_str() == listener;
-        if !inter_broker && or("CFG_CONTROLLER_LISTENER_NAMES", "CONTROLLER").as_str().contains(listener) {
-            if let Some(mechanism) = filled("CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL") {
-                out.push((format!("{prefix}.sasl.enabled.mechanisms"), mechanism.clone()));
-                out.push(jaas(mechanism.as_str()));
-            }
-        } else {
-            let mechanisms = or("CFG_SASL_ENABLED_MECHANISMS", MECHANISMS);
-            let words = mechanisms.as_str().split([',', ' ']).filter(|m| !m.is_empty());
-            out.extend(words.map(jaas));
-        }
-    }
-    if tls {
-        stores(&mut out, anchor, filled, or);
-    }
-    out
-}
-
-/// `kafka_configure_ssl`.
-fn stores<'t>(
-    out: &mut Vec<(String, Text)>,
-    anchor: Span,
-    filled: impl Fn(&str) -> Option<&'t Text>,
-    or: impl Fn(&str, &str) -> Text,
-) {
-    let kind = or("TLS_TYPE", "JKS");
-    // The script refuses any other type.
-    if kind.known().is_some_and(|kind| !matches!(kind, "JKS" | "PEM")) {
-        return;
-    }
-    let mut set = |key: &str, value: Text| out.push((key.to_owned(), value));
-    let password = filled("CERTIFICATE_PASSWORD").cloned();
-    let is_jks = kind.as_str() == "JKS";
-    set("ssl.client.auth", or("TLS_CLIENT_AUTH", "required"));
-    set("ssl.keystore.type", kind.clone());
-    set("ssl.truststore.type", kind);
-    if let Some(password) = &password {
-        set("ssl.key.password", password.clone());
-    }
-    if !is_jks {
-        for key in ["ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.truststore.certificates"] {
-            set(key, Text::hole(anchor));
-        }
-        return;
-    }
-    let certificate = |name: &str| Text::decoded(format!("/opt/bitnami/kafka/config/certs/{name}"), anchor);
-    set("ssl.keystore.location", certificate("kafka.keystore.jks"));
-    let trust = or("TLS_TRUSTSTORE_FILE", "kafka.truststore.jks");
-    set("ssl.truststore.location", certificate(kraftlint_reading::source::path::file_name(trust.as_str())));
-    if let Some(password) = password {
-        set("ssl.keystore.password", password.clone());
-        set("ssl.truststore.password", password);
-    }
-}
-
-pub(super) const DEMANDS: [RequiredVariable; 6] = [
+const DEMANDS: [RequiredVariable; 6] = [
     RequiredVariable {
         from: (3, 5, 1),
         until: (4, 0, 0),
@@ -436,55 +358,3 @@ pub(super) const DEMANDS: [RequiredVariable; 6] = [
         key: "controller.quorum.voters",
     },
 ];
-
-/// What a listener with SASL is for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SaslListenerPurpose {
-    /// For the controllers.
-    Controllers,
-    /// Between brokers.
-    Brokers,
-    /// For clients.
-    Clients,
-}
-
-/// The login module for PLAIN that `kafka_configure_server_jaas` writes for a listener. `get` looks up a whole variable. `None` if a
-/// variable is read from a file.
-pub fn login_module<'t>(
-    purpose: SaslListenerPurpose,
-    get: impl Fn(&str) -> Option<&'t str>,
-) -> Option<JaasEntry> {
-    let or = |name: &str, default: &'t str| match get(&format!("{name}_FILE")) {
-        Some(_) => None,
-        None => Some(get(name).filter(|v| !v.is_empty()).unwrap_or(default)),
-    };
-    let mut users: Vec<(String, String)> = Vec::new();
-    let mut own = None;
-    if purpose != SaslListenerPurpose::Controllers {
-        let words = |text: &str| -> Vec<String> {
-            let words = text.split([',', ';', ' ']).filter(|w| !w.is_empty());
-            words.map(str::to_owned).collect()
-        };
-        let passwords = words(or("KAFKA_CLIENT_PASSWORDS", "bitnami")?);
-        let names = words(or("KAFKA_CLIENT_USERS", "user")?);
-        let passwords = passwords.into_iter().chain(std::iter::repeat(String::new()));
-        users.extend(names.into_iter().zip(passwords));
-    }
-    if purpose != SaslListenerPurpose::Clients {
-        let (who, default) = match purpose {
-            SaslListenerPurpose::Controllers => ("CONTROLLER", "controller_user"),
-            _ => ("INTER_BROKER", "user"),
-        };
-        let user = or(&format!("KAFKA_{who}_USER"), default)?.to_owned();
-        let password = or(&format!("KAFKA_{who}_PASSWORD"), "bitnami")?.to_owned();
-        own = Some((user.clone(), password.clone()));
-        users.push((user, password));
-    }
-    let own = own.into_iter().flat_map(|(user, password)| [("username", user), ("password", password)]);
-    let own = own.map(|(key, value)| (Some(key.to_owned()), value));
-    let users = users.into_iter().map(|(user, password)| (Some(format!("user_{user}")), password));
-    Some(JaasEntry {
-        module: "org.apache.kafka.common.security.plain.PlainLoginModule".to_owned(),
-        options: own.chain(users).collect(),
-    })
-}

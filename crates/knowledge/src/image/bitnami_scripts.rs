@@ -1,4 +1,5 @@
-//! Which of Bitnami's scripts are in an image of 2023. They changed twice in that year, and tags without a revision moved along.
+//! Tells which version of Bitnami's scripts an image from 2023 has. The scripts changed twice in that year, and tags without a
+//! revision moved to the newer images.
 //!
 //! Source: "Notable changes" in the README of bitnami/containers, `bitnami/kafka`.
 
@@ -23,7 +24,7 @@ const REVISIONS: [(&str, u32, Option<u32>); 5] = [
 ];
 
 impl BitnamiModeSelection {
-    /// `None` for earlier and later images, and if the tag does not say.
+    /// Returns the behaviour of the scripts in `image`. `None` for earlier and later images, and if the tag does not show it.
     pub fn of(image: &ImageReference<'_>) -> Option<BitnamiModeSelection> {
         if image.digest {
             return None;
@@ -41,11 +42,11 @@ impl BitnamiModeSelection {
         let (_, by_default, without_defaults) =
             REVISIONS.into_iter().find(|(release, ..)| *release == name)?;
         let revision = match rest.rsplit_once("-r") {
-            // The numbers began again with Debian 12.
+            // Revision numbers restarted with Debian 12, as in `3.4.1-debian-12-r2`.
             _ if rest.starts_with("debian-12") => u32::MAX,
             Some((_, number)) => number.parse().ok()?,
-            // The archive has the last revision. Whoever still has `bitnami/kafka` may have any.
-            None if image.space == "bitnamilegacy" || by_default == 0 && without_defaults.is_none() => {
+            // `bitnamilegacy` has the last revision, and all revisions of 3.5.0 behave alike. Any other tag may be any revision.
+            None if image.space == "bitnamilegacy" || (by_default == 0 && without_defaults.is_none()) => {
                 u32::MAX
             }
             None => return None,
@@ -57,7 +58,8 @@ impl BitnamiModeSelection {
     }
 }
 
-/// Do its scripts surely edit a server.properties that is mounted over their own? Those of August 2023 leave it alone (`kafka/setup.sh`).
+/// Returns `true` if the scripts of `image` certainly edit a server.properties that is mounted over their own. Since August 2023,
+/// they leave it alone (`kafka/setup.sh`).
 pub fn edits_mounted_file(image: &ImageReference<'_>) -> bool {
     if let Some(scripts) = BitnamiModeSelection::of(image) {
         return scripts == BitnamiModeSelection::KraftByDefault;

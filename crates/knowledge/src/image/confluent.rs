@@ -4,7 +4,7 @@
 //! `include/etc/confluent/docker`, `kafka.properties.template` and `kafka-propertiesSpec.json`.
 
 use super::Family;
-use super::apache::{everywhere, key_stores};
+use super::apache::{set_key_stores, with_wildcard_hosts};
 use super::contents::{ConfigFolder, ImageContents, USUAL};
 use super::facts::{ImageFacts, WrittenFolders};
 use super::java::ImageJvm;
@@ -25,7 +25,7 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     others: &[("*", "cp-kafka"), ("*", "cp-enterprise-kafka")],
     release: |image| NamedReleases::parse_confluent(image.version()),
     unnamed: |image| match image.name {
-        // Without a tag, it is the last one that was released, long before cp-server replaced it in 4.0.
+        // The `latest` tag of this image was released long before Kafka 4.0, and cp-server has replaced it.
         "cp-enterprise-kafka" => VersionSet::all(),
         _ if image.is_latest() => VersionSet::since((4, 0, 0)),
         _ => VersionSet::all(),
@@ -139,13 +139,13 @@ const CONTENTS_OF_LOCAL: ImageContents = ImageContents {
     ..CONTENTS
 };
 
-pub(super) const DATA: (&str, &str) = ("KAFKA_LOG_DIRS", "/var/lib/kafka/data");
+const DEFAULT_LOG_DIRS: (&str, &str) = ("KAFKA_LOG_DIRS", "/var/lib/kafka/data");
 
 /// The cluster id that confluent-local gives to every container without one.
-pub(super) const CLUSTER_ID_OF_LOCAL: &str = "4L6g3nShT-eMCtK--X86sw";
+const CLUSTER_ID_OF_LOCAL: &str = "4L6g3nShT-eMCtK--X86sw";
 
-/// From `configureDefaults` of confluent-local, without those of the REST proxy.
-pub(super) const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
+/// The defaults in `configureDefaults` of confluent-local, apart from those for the REST proxy.
+const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
     ("KAFKA_NODE_ID", "1"),
     (
         "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
@@ -167,170 +167,188 @@ pub(super) const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
     ("KAFKA_LOG_DIRS", "/tmp/kraft-combined-logs"),
 ];
 
-/// Variables at which the entrypoint stops, with the names that it uses for them.
-pub(super) const REFUSED: [(&str, &str); 4] = [
+/// Variables that stop the entrypoint, each with the entrypoint's name for it.
+const REFUSED: [(&str, &str); 4] = [
     ("KAFKA_ADVERTISED_PORT", "advertised.port"),
     ("KAFKA_ADVERTISED_HOST", "advertised.host"),
     ("KAFKA_HOST", "host"),
     ("KAFKA_PORT", "port"),
 ];
 
-fn start(s: &mut EntrypointRun<'_>) {
-    cluster_id(s);
-    s.defaults(&[DATA]);
-    // Since 8.0, it keeps the empty variable.
-    if !s.versions.within(VersionSet::since((4, 0, 0))) {
-        unset_advertised(s);
+fn start(run: &mut EntrypointRun<'_>) {
+    cluster_id(run);
+    run.set_defaults(&[DEFAULT_LOG_DIRS]);
+    // Since 8.0, cp-kafka keeps an empty KAFKA_ADVERTISED_LISTENERS.
+    if !run.versions.within(VersionSet::since((4, 0, 0))) {
+        unset_empty_advertised_listeners(run);
     }
-    derive_listeners(s);
-    if advertises_tls(s) {
-        key_stores(s);
+    derive_listeners(run);
+    if advertises_tls(run) {
+        set_key_stores(run);
     }
-    write(s, property);
+    write(run, property);
 }
 
-fn start_server(s: &mut EntrypointRun<'_>) {
-    cluster_id(s);
-    s.defaults(&[DATA, ("KAFKA_CONFLUENT_BALANCER_ENABLE", "true")]);
-    unset_advertised(s);
-    derive_listeners(s);
-    let map = s.filled("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP").map_or("", Text::as_str);
-    let maps_tls = s.versions.within(VersionSet::since((4, 0, 0)))
-        && s.filled("KAFKA_PROCESS_ROLES").is_some()
+fn start_server(run: &mut EntrypointRun<'_>) {
+    cluster_id(run);
+    run.set_defaults(&[DEFAULT_LOG_DIRS, ("KAFKA_CONFLUENT_BALANCER_ENABLE", "true")]);
+    unset_empty_advertised_listeners(run);
+    derive_listeners(run);
+    let map = run.non_empty("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP").map_or("", Text::as_str);
+    let has_controller_tls = run.versions.within(VersionSet::since((4, 0, 0)))
+        && run.non_empty("KAFKA_PROCESS_ROLES").is_some()
         && ["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"].iter().any(|entry| map.contains(entry));
-    if maps_tls || advertises_tls(s) {
-        key_stores(s);
+    if has_controller_tls || advertises_tls(run) {
+        set_key_stores(run);
     }
-    write(s, property_of_server);
+    write(run, property_of_server);
 }
 
-fn start_local(s: &mut EntrypointRun<'_>) {
-    s.out.is_server = true;
-    s.cluster_id_or(CLUSTER_ID_OF_LOCAL);
+fn start_local(run: &mut EntrypointRun<'_>) {
+    run.out.is_server = true;
+    run.cluster_id_or(CLUSTER_ID_OF_LOCAL);
     for (name, value) in DEFAULTS_OF_LOCAL {
-        if s.filled(name).is_none() {
-            let value = Text::decoded(value, s.anchor);
-            s.set(name, if name == "KAFKA_LOG_DIRS" { value } else { s.fallback(value) });
+        if run.non_empty(name).is_none() {
+            let value = Text::decoded(value, run.anchor);
+            // The data directory stays known even if the container may receive more variables.
+            run.set(name, if name == "KAFKA_LOG_DIRS" { value } else { run.fallback(value) });
         }
     }
-    unset_advertised(s);
-    if advertises_tls(s) {
-        key_stores(s);
+    unset_empty_advertised_listeners(run);
+    if advertises_tls(run) {
+        set_key_stores(run);
     }
-    s.write(PropertyWriter::Lines, property_of_local);
-    s.note_more_variables();
+    run.write(PropertyWriter::Lines, property_of_local);
+    run.note_more_variables();
 }
 
-fn cluster_id(s: &mut EntrypointRun<'_>) {
+fn cluster_id(run: &mut EntrypointRun<'_>) {
     // Up to 7.3, the images did not format at all.
-    if !s.cluster_id() && s.versions.within(VersionSet::since((3, 4, 0))) {
-        // From 8.1 on, the scripts only look whether the variable exists, and the image sets it to nothing.
-        let passes = s.versions.meets(VersionSet::since((4, 1, 0)));
-        s.out.missing_id = if passes { MissingId::Empty } else { MissingId::Refused };
+    if !run.cluster_id() && run.versions.within(VersionSet::since((3, 4, 0))) {
+        // From 8.1 on, the scripts only check that the variable exists, and the image sets it to an empty string.
+        let may_accept_empty = run.versions.meets(VersionSet::since((4, 1, 0)));
+        run.out.missing_id = if may_accept_empty { MissingId::Empty } else { MissingId::Refused };
     }
 }
 
 /// True for a node that is only a controller. The images do not support roles before 7.4.
-fn is_controller(s: &EntrypointRun<'_>) -> bool {
-    s.filled("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller")
-        && !s.versions.within(VersionSet::before((3, 4, 0)))
+fn is_controller(run: &EntrypointRun<'_>) -> bool {
+    run.non_empty("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller")
+        && !run.versions.within(VersionSet::before((3, 4, 0)))
 }
 
-fn unset_advertised(s: &mut EntrypointRun<'_>) {
-    if is_controller(s) && s.filled("KAFKA_ADVERTISED_LISTENERS").is_none() {
-        s.unset("KAFKA_ADVERTISED_LISTENERS");
+fn unset_empty_advertised_listeners(run: &mut EntrypointRun<'_>) {
+    if is_controller(run) && run.non_empty("KAFKA_ADVERTISED_LISTENERS").is_none() {
+        run.unset("KAFKA_ADVERTISED_LISTENERS");
     }
 }
 
-fn derive_listeners(s: &mut EntrypointRun<'_>) {
-    if is_controller(s) || s.filled("KAFKA_LISTENERS").is_some() {
+fn derive_listeners(run: &mut EntrypointRun<'_>) {
+    if is_controller(run) || run.non_empty("KAFKA_LISTENERS").is_some() {
         return;
     }
-    let Some(advertised) = s.filled("KAFKA_ADVERTISED_LISTENERS") else { return };
-    // `ub listeners`, used since 8.1, converts it differently, and the result is not known for certain.
-    let is_by_tool = s.versions.meets(VersionSet::since((4, 1, 0)));
-    let listeners = if is_by_tool { Text::hole(advertised.span()) } else { everywhere(advertised) };
-    s.set("KAFKA_LISTENERS", s.fallback(listeners));
+    let Some(advertised) = run.non_empty("KAFKA_ADVERTISED_LISTENERS") else { return };
+    // `ub listeners`, used since 8.1, converts the advertised listeners differently, and its result is not known for certain.
+    let may_use_ub = run.versions.meets(VersionSet::since((4, 1, 0)));
+    let listeners = if may_use_ub { Text::hole(advertised.span()) } else { with_wildcard_hosts(advertised) };
+    run.set("KAFKA_LISTENERS", run.fallback(listeners));
 }
 
-fn advertises_tls(s: &EntrypointRun<'_>) -> bool {
-    s.filled("KAFKA_ADVERTISED_LISTENERS").is_some_and(|a| a.as_str().contains("SSL://"))
+fn advertises_tls(run: &EntrypointRun<'_>) -> bool {
+    run.non_empty("KAFKA_ADVERTISED_LISTENERS").is_some_and(|a| a.as_str().contains("SSL://"))
 }
 
-fn write(s: &mut EntrypointRun<'_>, property: fn(&str, VersionSet) -> Option<String>) {
-    s.write(
-        if has_spaced_lines(s.versions) { PropertyWriter::SpacedLines } else { PropertyWriter::Lines },
-        property,
-    );
-    s.note_more_variables();
+fn write(run: &mut EntrypointRun<'_>, property: fn(&str, VersionSet) -> Option<String>) {
+    let writer = match TemplateTool::of(run.versions) {
+        TemplateTool::Dub => PropertyWriter::Lines,
+        // The Go templates write a blank line after each property.
+        TemplateTool::Ub => PropertyWriter::SpacedLines,
+    };
+    run.write(writer, property);
+    run.note_more_variables();
 }
 
-/// The Go templates of 8.1 and later write a blank line after each property.
-pub(super) fn has_spaced_lines(versions: VersionSet) -> bool {
-    versions.within(VersionSet::since((4, 1, 0)))
+/// The program that renders Kafka's configuration from the variables.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TemplateTool {
+    /// `dub`, written in Python: up to 8.0.
+    Dub,
+    /// `ub`, written in Go: since 8.1, and always in confluent-local.
+    Ub,
+}
+
+impl TemplateTool {
+    /// The tool of cp-kafka and cp-server. `Dub` unless all of `versions` have `ub`.
+    fn of(versions: VersionSet) -> TemplateTool {
+        if versions.within(VersionSet::since((4, 1, 0))) { TemplateTool::Ub } else { TemplateTool::Dub }
+    }
 }
 
 fn property(name: &str, versions: VersionSet) -> Option<String> {
-    let is_go = versions.within(VersionSet::since((4, 1, 0)));
+    let tool = TemplateTool::of(versions);
     if let Some(rest) = name.strip_prefix("CONFLUENT_SUPPORT_") {
-        return Some(format!("confluent.support.{}", key(rest, is_go)));
+        return Some(format!("confluent.support.{}", key(rest, tool)));
     }
     let rest = name.strip_prefix("KAFKA_")?;
-    // Up to 8.0, a comma is missing between the last two, so neither is in the list.
-    if FOR_SCRIPTS.contains(&rest) || is_go && matches!(rest, "HEAP_OPTS" | "LOG4J_OPTS") {
+    // Up to 8.0, the list of exclusions lacks the comma between HEAP_OPTS and LOG4J_OPTS, so both become properties.
+    if FOR_SCRIPTS.contains(&rest) || (tool == TemplateTool::Ub && matches!(rest, "HEAP_OPTS" | "LOG4J_OPTS"))
+    {
         return None;
     }
-    Some(excepted(rest, versions).unwrap_or_else(|| key(rest, is_go)))
+    Some(mixed_case_key(rest, versions).unwrap_or_else(|| key(rest, tool)))
 }
 
 fn property_of_server(name: &str, versions: VersionSet) -> Option<String> {
-    let is_go = versions.within(VersionSet::since((4, 1, 0)));
     match name.strip_prefix("CONFLUENT_METRICS_") {
-        Some(rest) => Some(format!("confluent.metrics.{}", key(rest, is_go))),
+        Some(rest) => Some(format!("confluent.metrics.{}", key(rest, TemplateTool::of(versions)))),
         None => property(name, versions),
     }
 }
 
-/// confluent-local always uses `ub`.
 fn property_of_local(name: &str, versions: VersionSet) -> Option<String> {
-    // Its list has the prefixes without an underscore, and skips one more character.
-    let rest = match name {
-        _ if name.starts_with("KAFKA") => name.get(6..)?,
-        _ if name.starts_with("CONFLUENT") => name,
-        _ => return None,
+    // confluent-local lists its prefixes without an underscore, and skips whichever character follows `KAFKA`.
+    let rest = if name.starts_with("KAFKA") {
+        name.get(6..)?
+    } else if name.starts_with("CONFLUENT") {
+        name
+    } else {
+        return None;
     };
-    let is_left_out =
-        FOR_SCRIPTS.contains(&rest) || matches!(rest, "HEAP_OPT" | "LOG4J_OPTS") || rest.starts_with("REST_");
-    (!is_left_out).then(|| excepted(rest, versions).unwrap_or_else(|| key(rest, true)))
+    if FOR_SCRIPTS.contains(&rest) || matches!(rest, "HEAP_OPT" | "LOG4J_OPTS") || rest.starts_with("REST_") {
+        return None;
+    }
+    Some(mixed_case_key(rest, versions).unwrap_or_else(|| key(rest, TemplateTool::Ub)))
 }
 
-/// The only exception, in the 7.x images.
-fn excepted(rest: &str, versions: VersionSet) -> Option<String> {
+/// Returns the one key with capital letters, which the images before 8.0 hard-code.
+fn mixed_case_key(rest: &str, versions: VersionSet) -> Option<String> {
     (rest == "ZOOKEEPER_CLIENT_CNXN_SOCKET" && versions.within(VersionSet::before((4, 0, 0))))
         .then(|| "zookeeper.clientCnxnSocket".to_owned())
 }
 
-/// The key in the rest of a name, as `dub` in Python converts it up to 8.0, and `ub` in Go since then.
-fn key(rest: &str, is_go: bool) -> String {
-    let is_plain = !is_go && !rest.contains("__") && !rest.starts_with('_') && !rest.ends_with('_');
-    if is_plain { dotted(rest) } else { unescaped(&rest.to_lowercase(), is_go) }
+/// Converts `rest`, a variable name without its prefix, to a property key.
+fn key(rest: &str, tool: TemplateTool) -> String {
+    let is_plain =
+        tool == TemplateTool::Dub && !rest.contains("__") && !rest.starts_with('_') && !rest.ends_with('_');
+    if is_plain { dotted(rest) } else { unescaped(&rest.to_lowercase(), tool) }
 }
 
-/// Confluent's rule: a single underscore between other characters becomes a dot, `___` a dash, and `__` an
-/// underscore. The Go tool (8.1 and later) looks at three characters at a time, so it keeps the underscore
-/// after a one-letter word.
-fn unescaped(rest: &str, go: bool) -> String {
+/// Replaces a single underscore between other characters with a dot, `___` with a dash, and `__` with an underscore.
+///
+/// `ub` matches three characters at a time, without overlaps, so it keeps the underscore after a one-letter word: `a_b_c_d`
+/// becomes `a.b_c.d`.
+fn unescaped(rest: &str, tool: TemplateTool) -> String {
     let chars: Vec<char> = rest.chars().collect();
-    let at = |i: usize| chars.get(i).copied();
+    let is_word_char = |index: usize| chars.get(index).is_some_and(|c| *c != '_');
     let mut dotted = String::with_capacity(rest.len());
-    let mut consumed = 0usize;
-    for (i, c) in chars.iter().enumerate() {
-        let single = *c == '_'
-            && i.checked_sub(1).and_then(at).is_some_and(|p| p != '_')
-            && at(i + 1).is_some_and(|n| n != '_');
-        if single && !(go && consumed > i.saturating_sub(1) && consumed != 0) {
+    let mut match_end = 0;
+    for (index, c) in chars.iter().enumerate() {
+        let is_single_underscore =
+            *c == '_' && index > 0 && is_word_char(index - 1) && is_word_char(index + 1);
+        let overlaps_last_match = tool == TemplateTool::Ub && index <= match_end;
+        if is_single_underscore && !overlaps_last_match {
             dotted.push('.');
-            consumed = i + 2;
+            match_end = index + 2;
         } else {
             dotted.push(*c);
         }
@@ -338,7 +356,7 @@ fn unescaped(rest: &str, go: bool) -> String {
     dotted.replace("___", "-").replace("__", "_")
 }
 
-pub(super) const DEMANDS: [RequiredVariable; 4] = [
+const DEMANDS: [RequiredVariable; 4] = [
     RequiredVariable {
         from: (4, 0, 0),
         until: EVER,
@@ -357,7 +375,7 @@ pub(super) const DEMANDS: [RequiredVariable; 4] = [
     },
     RequiredVariable {
         from: (3, 4, 0),
-        // Since 8.1, the image sets it to an empty string, and the new tool only checks that it exists.
+        // Since 8.1, the image sets the variable to an empty string, and `ub` only checks that it exists.
         until: (4, 1, 0),
         when: RequiredWhen::NotController,
         variable: "KAFKA_ADVERTISED_LISTENERS",
@@ -365,7 +383,7 @@ pub(super) const DEMANDS: [RequiredVariable; 4] = [
         key: "advertised.listeners",
     },
     RequiredVariable {
-        // `ub listeners` derives it from the advertised listeners without their protocols, and Kafka rejects
+        // `ub listeners` derives the listeners from the advertised ones without their protocols, and Kafka rejects
         // `kafka:9092`.
         from: (4, 1, 0),
         until: EVER,

@@ -61,105 +61,120 @@ const CONTENTS: ImageContents = ImageContents {
 /// The cluster id that images of 3.2 and later give to every container without one.
 const CLUSTER_ID: &str = "ldlg5yhkQeWtnUrZrC6edg";
 
-fn start(s: &mut EntrypointRun<'_>) {
-    if s.versions.within(VersionSet::since((4, 0, 0))) {
-        s.cluster_id_or(CLUSTER_ID);
+fn start(run: &mut EntrypointRun<'_>) {
+    if run.versions.within(VersionSet::since((4, 0, 0))) {
+        run.cluster_id_or(CLUSTER_ID);
     } else {
-        s.cluster_id();
+        run.cluster_id();
     }
-    let runs_kraft = runs_kraft(s);
-    configure(s, runs_kraft);
-    let has_known_sample = runs_kraft == Some(true) && is_alone(s) && s.more_variables.is_none();
-    s.write(PropertyWriter::Lines, property);
+    let runs_kraft = runs_kraft(run);
+    configure(run, runs_kraft);
+    let has_known_sample =
+        runs_kraft == Some(true) && is_single_combined_node(run) && run.more_variables.is_none();
+    run.write(PropertyWriter::Lines, property);
     if has_known_sample {
-        let mut sample = default_file(s.versions);
-        sample.retain(|(key, _)| s.out.settings.get(key).is_none());
-        s.add_file(&sample);
+        let mut sample = default_file(run.versions);
+        sample.retain(|(key, _)| run.out.settings.get(key).is_none());
+        run.add_file(&sample);
     }
-    s.out.is_server |= runs_kraft == Some(true);
+    run.out.is_server |= runs_kraft == Some(true);
     if runs_kraft != Some(false) && !has_known_sample {
-        s.note_gap(
-            s.anchor,
+        run.note_gap(
+            run.anchor,
             GapCause::FileInImage,
             "the image has its own server.properties, which kraftlint cannot read",
         );
     }
-    s.note_more_variables();
+    run.note_more_variables();
 }
 
-/// Is it a combined node with known listeners, and the only voter? The samples of the releases differ in how a node finds others.
-fn is_alone(s: &EntrypointRun<'_>) -> bool {
-    let voters = s.filled("KAFKA_CONTROLLER_QUORUM_VOTERS").and_then(Text::known);
+/// Returns `true` for a combined node with known listeners that is the only voter. Only then are the sample's settings known, because
+/// the samples of different releases differ in how a node finds other nodes.
+fn is_single_combined_node(run: &EntrypointRun<'_>) -> bool {
+    let voters = run.non_empty("KAFKA_CONTROLLER_QUORUM_VOTERS").and_then(Text::known);
     voters.is_some_and(|list| !list.contains(','))
-        && s.filled("KAFKA_LISTENERS").and_then(Text::known).is_some()
-        && s.filled("NODE_ROLE").is_none_or(|role| role.as_str() == "combined")
+        && run.non_empty("KAFKA_LISTENERS").and_then(Text::known).is_some()
+        && run.non_empty("NODE_ROLE").is_none_or(|role| role.as_str() == "combined")
 }
 
-/// Whether it starts in KRaft mode: always since Debezium 3.2, which has Kafka 4.0, and before that only with a CLUSTER_ID. `None`
-/// if that depends on the release.
-fn runs_kraft(s: &EntrypointRun<'_>) -> Option<bool> {
-    let four = VersionSet::since((4, 0, 0));
-    match s.filled("CLUSTER_ID").is_some() {
-        true => Some(true),
-        false if s.versions.within(four) => Some(true),
-        false if !s.versions.meets(four) => Some(false),
-        false => None,
+/// Whether the node starts in KRaft mode: always since Debezium 3.2, which has Kafka 4.0, and before that only with a CLUSTER_ID.
+/// `None` if that depends on the release.
+fn runs_kraft(run: &EntrypointRun<'_>) -> Option<bool> {
+    let since_4 = VersionSet::since((4, 0, 0));
+    if run.non_empty("CLUSTER_ID").is_some() || run.versions.within(since_4) {
+        return Some(true);
     }
+    if run.versions.meets(since_4) { None } else { Some(false) }
 }
 
-/// The script takes ids and directories from its own variables and ignores the `KAFKA_` ones.
-fn configure(s: &mut EntrypointRun<'_>, runs_kraft: Option<bool>) {
-    let written = s.filled("NODE_ID").or_else(|| s.filled("BROKER_ID"));
-    let id = written.cloned().unwrap_or_else(|| Text::decoded("1", s.anchor));
-    let mut data = Text::at(id.span());
-    match s.filled("KAFKA_DATA") {
-        Some(folder) => data.push(folder.slice()),
-        None => data.push_decoded("/kafka/data", id.span()),
-    }
-    data.push_decoded("/", id.span());
-    data.push(id.slice());
-    let id = if written.is_some() { id } else { s.fallback(id) };
-    s.set("KAFKA_NODE_ID", id.clone());
-    s.set("KAFKA_BROKER_ID", id);
-    s.set("KAFKA_LOG_DIRS", data);
-    match runs_kraft {
-        // The role selects a sample file of Kafka, which sets `process.roles`.
-        Some(true) if s.filled("KAFKA_PROCESS_ROLES").is_none() => {
-            let role = s.filled("NODE_ROLE");
-            let only = role.map(Text::as_str).filter(|role| matches!(*role, "broker" | "controller"));
-            let roles = match role {
-                Some(role) if role.slice().has_hole() => Text::hole(role.span()),
-                Some(role) => Text::decoded(only.unwrap_or("broker,controller"), role.span()),
-                None => s.fallback(Text::decoded("broker,controller", s.anchor)),
-            };
-            s.set("KAFKA_PROCESS_ROLES", roles);
-        }
-        // Without the variable, it is the address of a linked container.
-        Some(false) => {
-            let address = s.filled("ZOOKEEPER_CONNECT").cloned().unwrap_or_else(|| Text::hole(s.anchor));
-            s.set("KAFKA_ZOOKEEPER_CONNECT", address);
-        }
-        _ => {}
-    }
-    // These contain the container's own address.
-    for name in ["KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS"] {
-        if s.filled(name).is_none() {
-            s.set(name, Text::hole(s.anchor));
-        }
-    }
-    let used = [
+/// Sets and unsets the `KAFKA_…` variables as the script does before it writes Kafka's file.
+fn configure(run: &mut EntrypointRun<'_>, runs_kraft: Option<bool>) {
+    const NOT_SETTINGS: [&str; 5] = [
         "KAFKA_PORT",
         "KAFKA_HOST_NAME",
         "KAFKA_ADVERTISED_PORT",
         "KAFKA_ADVERTISED_HOST_NAME",
         "KAFKA_DATA",
     ];
-    for name in used {
-        s.unset(name);
+
+    set_id_and_data_folder(run);
+    match runs_kraft {
+        Some(true) if run.non_empty("KAFKA_PROCESS_ROLES").is_none() => {
+            run.set("KAFKA_PROCESS_ROLES", roles_of_sample(run));
+        }
+        Some(false) => {
+            // Without ZOOKEEPER_CONNECT, the script uses the address of a linked container.
+            let address =
+                run.non_empty("ZOOKEEPER_CONNECT").cloned().unwrap_or_else(|| Text::hole(run.anchor));
+            run.set("KAFKA_ZOOKEEPER_CONNECT", address);
+        }
+        _ => {}
+    }
+    // The default listeners contain the container's own address, which is unknown.
+    for name in ["KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS"] {
+        if run.non_empty(name).is_none() {
+            run.set(name, Text::hole(run.anchor));
+        }
+    }
+    for name in NOT_SETTINGS {
+        run.unset(name);
     }
 }
 
-/// The tag has Debezium's version.
+/// Takes the id from NODE_ID or BROKER_ID, and puts the data in `$KAFKA_DATA/<id>`. This overrides the user's KAFKA_NODE_ID,
+/// KAFKA_BROKER_ID and KAFKA_LOG_DIRS.
+fn set_id_and_data_folder(run: &mut EntrypointRun<'_>) {
+    let given_id = run.non_empty("NODE_ID").or_else(|| run.non_empty("BROKER_ID"));
+    let id = given_id.cloned().unwrap_or_else(|| Text::decoded("1", run.anchor));
+    let mut data = Text::at(id.span());
+    match run.non_empty("KAFKA_DATA") {
+        Some(folder) => data.push(folder.slice()),
+        None => data.push_decoded("/kafka/data", id.span()),
+    }
+    data.push_decoded("/", id.span());
+    data.push(id.slice());
+    let id = if given_id.is_some() { id } else { run.fallback(id) };
+    run.set("KAFKA_NODE_ID", id.clone());
+    run.set("KAFKA_BROKER_ID", id);
+    run.set("KAFKA_LOG_DIRS", data);
+}
+
+/// Returns the `process.roles` of the sample file that NODE_ROLE selects.
+fn roles_of_sample(run: &EntrypointRun<'_>) -> Text {
+    let Some(role) = run.non_empty("NODE_ROLE") else {
+        return run.fallback(Text::decoded("broker,controller", run.anchor));
+    };
+    if role.slice().has_hole() {
+        return Text::hole(role.span());
+    }
+    let roles = match role.as_str() {
+        single @ ("broker" | "controller") => single,
+        _ => "broker,controller",
+    };
+    Text::decoded(roles, role.span())
+}
+
+/// Maps Debezium's version, which is in the tag, to the Kafka release in the image.
 fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let kafka = match version_number::major_minor(image.version())? {
         (0, _) | (1, 0..=7) => return Some(NamedReleases::early()),

@@ -18,7 +18,7 @@ pub(super) struct AssignedVariable<'v> {
 }
 
 impl<'v> ContainerEnvironment<'v> {
-    /// The variables of a service; each name once.
+    /// Creates an environment from `variables`, whose names must be distinct.
     pub fn new(variables: impl Iterator<Item = Cow<'v, Variable>>) -> ContainerEnvironment<'v> {
         let origin =
             |v: &Variable| if v.from_file { SettingOrigin::EnvFile } else { SettingOrigin::Environment };
@@ -30,7 +30,7 @@ impl<'v> ContainerEnvironment<'v> {
     /// Sets a variable, or unsets it with `None`.
     pub fn set(&mut self, name: Text, value: Option<Text>, origin: SettingOrigin) {
         let mut variable = Variable::new(name, value);
-        match self.0.iter_mut().find(|s| s.variable.name.as_str() == variable.name.as_str()) {
+        match self.0.iter_mut().find(|old| old.variable.name.as_str() == variable.name.as_str()) {
             Some(old) => {
                 variable.overrides.extend(old.variable.value.as_ref().map(Text::span));
                 variable.overrides.extend(&old.variable.overrides);
@@ -45,8 +45,7 @@ impl<'v> ContainerEnvironment<'v> {
         self.iter().rfind(|v| v.name.as_str() == name)?.value.as_ref()
     }
 
-    /// All variables.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Variable> {
-        self.0.iter().map(|s| &*s.variable)
+        self.0.iter().map(|assigned| &*assigned.variable)
     }
 }

@@ -1,4 +1,4 @@
-//! What there is to know about an image. Loading, rules and advice ask for these facts, not for its name.
+//! The description of an image. Loading, rules and advice use these facts instead of the image's name.
 
 use super::Family;
 use super::contents::{self, ImageContents};
@@ -10,22 +10,22 @@ use super::storage::{DataFolder, EntrypointFormatting, LogDirs};
 use super::tools::ToolPaths;
 use crate::kafka::version::{NamedReleases, VersionSet};
 
-/// The facts about an image. Those that its file leaves out are as in `ImageFacts::NONE`.
+/// The facts about an image. Fields that an image's file leaves out default to `ImageFacts::NONE`.
 #[derive(Debug)]
 pub struct ImageFacts {
     // Names and tags
     /// The family whose scripts the image runs, or else `Unknown`. Rules about that family's
     /// own scripts apply to the image.
     pub family: Family,
-    /// The name in JSON and in `kraftlint show`. Each image of Kafka has its own.
+    /// The unique name in JSON and in `kraftlint show`. Empty unless this is a known Kafka image.
     pub(super) name: &'static str,
-    /// The name in a sentence.
+    /// The name in messages, such as "the Bitnami image".
     pub title: &'static str,
     /// The vendor's repositories: namespace and name.
     pub(super) official: &'static [(&'static str, &'static str)],
-    /// Other repositories with this entrypoint. The namespace `*` stands for any: the name alone is enough.
+    /// Other repositories with this entrypoint. The namespace `*` matches any namespace.
     pub(super) others: &'static [(&'static str, &'static str)],
-    /// Recognises its tags in a repository that another image lists.
+    /// Recognises this image's tags in a repository that another image lists, such as `ubuntu/kafka:4.3`.
     pub(super) claims: Option<fn(&ImageReference<'_>) -> bool>,
     /// The Kafka release that the tag names.
     pub(super) release: fn(&ImageReference<'_>) -> Option<NamedReleases>,
@@ -33,87 +33,86 @@ pub struct ImageFacts {
     pub(super) unnamed: fn(&ImageReference<'_>) -> VersionSet,
 
     // Variables
-    /// The start of the variables that become settings. `None` if no variable does.
+    /// The prefix of the variables that become settings. `None` if no variable does.
     pub prefix: Option<&'static str>,
-    /// The property that a variable becomes.
+    /// Converts a variable name to a property key. Returns `None` if the variable is not a setting.
     pub(super) property: fn(&str, VersionSet) -> Option<String>,
-    /// The variable that becomes a property, if there is one.
+    /// Converts a property key to a variable name, which may not convert back to that key.
     pub(super) variable: fn(&str) -> String,
     /// The variable for the cluster id.
     pub(super) cluster_id_variable: fn(VersionSet) -> &'static str,
-    /// The variable that moves the data.
+    /// The variable that sets the data directory.
     pub log_dirs_variable: &'static str,
-    /// The variables that it requires. KL131 handles the cluster id.
+    /// The variables that the entrypoint requires, apart from the cluster id, which KL131 checks.
     pub(super) demands: &'static [&'static [RequiredVariable]],
-    /// Variables that must be empty, or the entrypoint stops; this is true for every release. With the names that it uses for them.
+    /// Variables that stop the entrypoint in every release unless they are empty, each with the entrypoint's name for it.
     pub refused_variables: &'static [(&'static str, &'static str)],
     /// The releases whose entrypoint rejects KAFKA_ADVERTISED_LISTENERS if KAFKA_PROCESS_ROLES is `controller`.
     pub refuses_advertised_on_controller: fn() -> VersionSet,
 
     // The entrypoint
-    /// What it makes of a container.
+    /// Simulates the entrypoint.
     pub(super) start: fn(&mut EntrypointRun<'_>),
-    /// Whether it starts a server if this is the first word of the command. `None` if it runs the command instead.
+    /// Given the first word of the command, returns whether the entrypoint starts a server. `None` if it runs the command instead.
     pub(super) command: fn(&str) -> Option<bool>,
-    /// The scripts that a command may mention to run it.
+    /// The scripts by which a command may run the entrypoint, or a part of it.
     pub(super) entrypoint: &'static [&'static str],
-    /// The one among them that runs all of its steps.
+    /// The script in `entrypoint` that runs all steps of the entrypoint.
     pub(super) whole_entrypoint: Option<&'static str>,
-    /// The folders in which a mount replaces its scripts.
+    /// The folders in which a mount replaces the entrypoint's scripts.
     pub(super) script_folders: &'static [&'static str],
-    /// In every release, it gives the same cluster id to all containers that have none.
+    /// In every release, the entrypoint gives the same cluster id to all containers that have none.
     pub has_built_in_id: bool,
-    /// It adds no roles, id or quorum to the user's settings.
+    /// The entrypoint adds no roles, node id or quorum to the user's settings.
     pub has_no_kraft_defaults: bool,
-    /// It starts from Kafka's sample file, and `start` may not add the settings of that file.
+    /// The entrypoint starts from Kafka's sample file, whose settings may be missing from the result of `start`.
     pub starts_from_sample: bool,
-    /// It starts no other program that listens on a port.
+    /// The entrypoint starts no other program that listens on a port.
     pub opens_only_kafkas_ports: bool,
     /// Kafka only listens on the container's own address, unless one of these variables is set.
     pub binds_own_address_without: Option<&'static [&'static str]>,
-    /// It creates SCRAM users from its variables.
+    /// The entrypoint creates SCRAM users from variables.
     pub creates_scram_users: bool,
-    /// It never writes a JAAS file.
+    /// The entrypoint never writes a JAAS file.
     pub writes_no_jaas_file: bool,
 
     // Configuration files
     /// Where the entrypoint looks for a complete configuration file.
     pub config_files: &'static [&'static str],
-    /// The file that it uses if there is none of these, and no variable becomes a setting.
+    /// The file that the entrypoint uses if none of `config_files` exists and no variable becomes a setting.
     pub default_file: Option<&'static str>,
-    /// The variable that names another folder with this file.
+    /// The variable that names another folder in which to look for the configuration file.
     pub config_folder: Option<&'static str>,
-    /// With such a file, it ignores the variables and writes no file of its own.
+    /// If one of `config_files` exists, the entrypoint ignores the variables and writes no file of its own.
     pub file_replaces_variables: bool,
-    /// It writes Kafka's file at each start, so a file at any other path has no effect.
+    /// The entrypoint writes Kafka's configuration at each start, so a file outside `config_files` has no effect.
     pub ignores_other_files: bool,
     /// The folders that must not be read-only.
     pub written_folders: Option<WrittenFolders>,
 
     // Data
-    /// Where advice puts the data.
+    /// The data directory that advice recommends.
     pub data: Option<DataFolder>,
     /// What the entrypoint does about `log.dirs`.
     pub log_dirs: LogDirs,
-    /// How it formats the directories.
+    /// How the entrypoint formats the data directories.
     pub formatting: EntrypointFormatting,
 
     // Programs and users
     /// Where Kafka's tools are.
     pub tools: ToolPaths,
-    /// How it runs Java.
     pub java: ImageJvm,
-    /// It only has a compiled server, without Java. `tools` then describes a container beside it.
+    /// The image only has a natively compiled server, without Java. `tools` then describes a separate container.
     pub is_native: bool,
-    /// Its server knows keys that Apache Kafka does not have, or gets later.
+    /// The server accepts keys that Apache Kafka does not have, or only has in later releases.
     pub has_own_keys: bool,
-    /// Its server has no plugins from other vendors.
+    /// The server has no plugins from other vendors.
     pub has_only_kafkas_classes: bool,
-    /// Its Kafka Connect has no connectors from other vendors.
+    /// Kafka Connect in this image has no connectors from other vendors.
     pub has_only_kafkas_connectors: bool,
-    /// The user as its Dockerfile names it after `USER`.
+    /// The `USER` in the image's Dockerfile.
     pub user_name: Option<&'static str>,
-    /// That user is in group 0.
+    /// The image's user is in group 0.
     pub is_in_root_group: bool,
     /// The programs that install packages, the preferred one first. Empty if they are unknown.
     pub package_managers: &'static [&'static str],
@@ -124,9 +123,9 @@ pub struct ImageFacts {
 /// The folders that an image writes to at each start.
 #[derive(Debug, Clone, Copy)]
 pub struct WrittenFolders {
-    /// For Kafka's configuration.
+    /// The folder for Kafka's configuration.
     pub config: &'static str,
-    /// For the log files of the program.
+    /// The folder for application logs.
     pub logs: &'static str,
 }
 
@@ -188,22 +187,22 @@ impl ImageFacts {
         contents: |_, _| None,
     };
 
-    /// The name for display and JSON, if it is a known image of Kafka.
+    /// The name for display and JSON. `None` unless this is a known Kafka image.
     pub fn name(&self) -> Option<&'static str> {
         self.is_kafka().then_some(self.name)
     }
 
-    /// True for a known image of Kafka.
+    /// Returns `true` for a known Kafka image.
     pub fn is_kafka(&self) -> bool {
         !self.name.is_empty()
     }
 
-    /// True if it is not known as Kafka, as a tool, or as another vendor's server.
+    /// Returns `true` if the image is not recognised as Kafka, as a tool, or as another vendor's server.
     pub fn is_unknown(&self) -> bool {
         self.family == Family::Unknown && !self.is_kafka()
     }
 
-    /// True for an image of Kafka that takes no settings from variables.
+    /// Returns `true` for a Kafka image that takes no settings from variables.
     pub fn is_file_only(&self) -> bool {
         self.is_kafka() && self.prefix.is_none()
     }
@@ -219,12 +218,12 @@ impl ImageFacts {
         (self.property(&name, versions).as_deref() == Some(key)).then_some(name)
     }
 
-    /// True if its variables cannot spell a key that has an underscore.
+    /// Returns `true` if the image's variables cannot express a key that contains an underscore.
     pub fn lacks_escapes(&self) -> bool {
         self.prefix.is_some() && self.variable("two_words", VersionSet::all()).is_none()
     }
 
-    /// The variable from which all of these releases read the cluster id.
+    /// The variable from which the image reads the cluster id in all of `versions`.
     pub fn cluster_id_variable(&self, versions: VersionSet) -> &'static str {
         (self.cluster_id_variable)(versions)
     }
@@ -239,12 +238,12 @@ impl ImageFacts {
         (self.command)(word)
     }
 
-    /// What the entrypoint makes of `container`.
+    /// Simulates the entrypoint in `container`.
     pub fn start(&self, container: EntrypointInput<'_>) -> EntrypointResult {
         start::run(self.start, self.cluster_id_variable(container.versions), container)
     }
 
-    /// The inside of the image `reference`; `None` if it is unknown.
+    /// The user, folders and tools of the image `reference`. `None` if they are unknown.
     pub fn contents(&self, reference: &str, versions: VersionSet) -> Option<&'static ImageContents> {
         let image = ImageReference::parse(reference);
         (self.contents)(&image, versions).or_else(|| contents::of_other(&image))

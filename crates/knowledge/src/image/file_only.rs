@@ -1,4 +1,4 @@
-//! Kafka images that do not read settings from the environment: the earlier ones of Ubuntu, those of Strimzi, and Docker Hardened Images.
+//! Kafka images that do not read settings from the environment: Ubuntu's before 4.3, Strimzi's, and Docker Hardened Images.
 
 use super::Family;
 use super::contents::{ImageContents, USUAL};
@@ -36,7 +36,7 @@ const STRIMZI: ImageContents = ImageContents {
     ..USUAL
 };
 
-/// The same from 1.0 on.
+/// Strimzi's image from 1.0 on, which also lacks `nc`.
 const STRIMZI_1: ImageContents =
     ImageContents { missing: &[(FIRST, &["nc", "wget", "ss", "jps"])], ..STRIMZI };
 
@@ -44,12 +44,12 @@ const STRIMZI_1: ImageContents =
 const UBUNTU_3: ImageContents =
     ImageContents { user: 1000, folders: &["/var/lib/kafka", "/tmp"], data: Some("/var/lib/kafka"), ..USUAL };
 
-fn start(s: &mut EntrypointRun<'_>) {
-    s.cluster_id();
-    s.add_overrides();
+fn start(run: &mut EntrypointRun<'_>) {
+    run.cluster_id();
+    run.add_overrides();
 }
 
-/// Strimzi's tags start with the operator's version.
+/// Returns the Kafka release in the tag. Strimzi's tags start with the operator's version, so `0.11.0` is not an early Kafka.
 fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let names_kafka = image.tag.is_some_and(|tag| tag.contains("-kafka-"));
     image.kafka_release().filter(|named| names_kafka || !named.early)

@@ -5,7 +5,7 @@
 pub struct ImageJvm {
     /// The oldest Java release under any tag; 0 if it is unknown.
     pub oldest: u32,
-    /// The same for the tags with Kafka 3.0 or later, if that is higher.
+    /// The oldest Java release under the tags with Kafka 3.0 or later, if that is higher than `oldest`.
     pub oldest_since_kafka_3: u32,
     /// KAFKA_HEAP_OPTS alone decides the heap, and the default is Kafka's.
     pub has_usual_heap: bool,

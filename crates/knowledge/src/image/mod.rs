@@ -6,6 +6,7 @@
 mod apache;
 mod bitnami;
 pub mod bitnami_scripts;
+mod bitnami_security;
 mod confluent;
 pub mod contents;
 mod debezium;
@@ -30,7 +31,7 @@ mod wurstmeister;
 
 pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
 pub use apache::sample_file;
-pub use bitnami::{SaslListenerPurpose, login_module};
+pub use bitnami_security::{SaslListenerPurpose, login_module};
 pub use environment::ContainerEnvironment;
 pub use facts::{ImageFacts, WrittenFolders};
 pub use java::ImageJvm;
@@ -40,7 +41,7 @@ pub use storage::{DataFolder, DataKind, EntrypointFormatting, LogDirs};
 pub use tools::ToolPaths;
 pub use unknown::guess;
 
-/// Every known image of Kafka. If several list a repository, the first one gets it.
+/// Every known Kafka image. If several list the same repository, the first one applies.
 pub const IMAGES: &[&ImageFacts] = &[
     &apache::KAFKA,
     &apache::NATIVE,
@@ -75,13 +76,13 @@ pub enum Family {
     Debezium,
     /// `ubuntu/kafka` from 4.3 on.
     Ubuntu,
-    /// A Kafka image that does not read settings from the environment: the earlier ones of Ubuntu, those of Strimzi, and Docker Hardened Images.
+    /// A Kafka image that does not read settings from the environment: Ubuntu's before 4.3, Strimzi's, and Docker Hardened Images.
     FileOnly,
     /// A server by another vendor that is compatible with Kafka. kraftlint does not treat it as a Kafka node.
     NotKafka,
     /// A client or a tool, judging by its name.
     Tool,
-    /// None of these; the style of the variables may help.
+    /// An unrecognised image. Its variables may still follow a known naming convention.
     Unknown,
 }
 
@@ -100,7 +101,7 @@ impl Family {
         Family::FileOnly,
     ];
 
-    /// The name in `[images]` and in JSON; `None` if this is no family of Kafka images.
+    /// The name in `[images]` and in JSON. `None` for `NotKafka`, `Tool` and `Unknown`.
     pub fn name(self) -> Option<&'static str> {
         of_family(self).name()
     }

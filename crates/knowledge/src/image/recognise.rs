@@ -1,4 +1,4 @@
-//! Which image a reference means: its facts, and the Kafka releases that it may contain.
+//! Finds the facts for an image reference, and the Kafka releases that the image may contain.
 
 use super::reference::{ImageReference, has_repository};
 use super::{Family, IMAGES, ImageFacts, of_family};
@@ -10,7 +10,7 @@ use kraftlint_reading::text::Text;
 pub struct RecognisedImage {
     /// What is known about the image.
     pub facts: &'static ImageFacts,
-    /// The Kafka releases that it may contain.
+    /// The Kafka releases that the image may contain.
     pub versions: VersionSet,
     /// True if the tag gives the version.
     pub tagged: bool,
@@ -19,7 +19,6 @@ pub struct RecognisedImage {
 }
 
 impl RecognisedImage {
-    /// An unknown image.
     pub fn unknown() -> RecognisedImage {
         RecognisedImage {
             facts: of_family(Family::Unknown),
@@ -81,7 +80,7 @@ fn find(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static Im
     })
 }
 
-/// Tools that people run next to Kafka, recognised by the last part of the image name.
+/// Returns `true` if `name`, the last segment of a repository, is that of a tool that runs next to Kafka.
 fn is_tool(name: &str) -> bool {
     const EXACT: [&str; 14] = [
         "console",

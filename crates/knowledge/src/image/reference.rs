@@ -1,4 +1,4 @@
-//! The parts of an image reference, and which of them belong to the vendor.
+//! Parses image references, such as `docker.io/bitnami/kafka:3.6-debian-12`.
 
 use super::IMAGES;
 use crate::kafka::newer::NewerRelease;
@@ -12,7 +12,7 @@ use kraftlint_reading::text::{HOLE, Holes as _};
 pub struct ImageReference<'r> {
     /// Everything before the tag.
     pub repository: &'r str,
-    /// The segment before the name; empty if there is none.
+    /// The namespace: the segment before the name. Empty if there is none.
     pub space: &'r str,
     /// The last segment.
     pub name: &'r str,
@@ -28,6 +28,7 @@ impl<'r> ImageReference<'r> {
         let whole = reference.trim();
         let at_sign = memchr::memchr(b'@', whole.as_bytes());
         let (whole, digest) = (at_sign.and_then(|at| whole.get(..at)).unwrap_or(whole), at_sign.is_some());
+        // The colon in `reg.corp:5000/kafka` starts a port, not a tag.
         let (repository, tag) = match whole.bytes().rposition(|b| matches!(b, b':' | b'/')) {
             Some(at) if whole.as_bytes().get(at) == Some(&b':') => {
                 (whole.get(..at).unwrap_or(""), whole.get(at + 1..))
@@ -46,14 +47,14 @@ impl<'r> ImageReference<'r> {
         IMAGES.iter().any(|image| image.official.contains(&(self.space, self.name)))
     }
 
-    /// True if it is pulled from Docker Hub.
+    /// Returns `true` if the image is pulled from Docker Hub.
     pub fn is_of_docker_hub(&self) -> bool {
         let first = self.repository.split_once('/').map(|(first, _)| first);
         let host = first.filter(|first| first.contains(['.', ':']) || *first == "localhost");
         host.is_none_or(|h| matches!(h, "docker.io" | "index.docker.io" | "registry-1.docker.io"))
     }
 
-    /// True if it is the newest image.
+    /// Returns `true` if the tag starts with `latest`, or if there is neither a tag nor a digest.
     pub fn is_latest(&self) -> bool {
         // A digest alone does not show the release, so it need not be the newest.
         self.tag.map_or(!self.digest, |tag| tag.starts_with("latest"))
@@ -62,13 +63,14 @@ impl<'r> ImageReference<'r> {
     /// The number in the tag: `3.9.0` for `3.9.0-debian-12` and `0.45.0-kafka-3.9.0`. Empty if it is unknown.
     pub(super) fn version(&self) -> &'r str {
         let tag = self.tag.filter(|t| !t.has_hole()).unwrap_or("");
+        // Most tags have no `k`, and that is faster to check than the substring.
         let tag =
             if tag.contains('k') { tag.rsplit_once("-kafka-").map_or(tag, |(_, rest)| rest) } else { tag };
         let end = tag.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(tag.len());
         tag.get(..end).unwrap_or("").trim_end_matches('.')
     }
 
-    /// The Kafka release in the tag of an image that uses Kafka's numbers, and for which `3` and `4` alone are tags too.
+    /// The Kafka release in the tag, for an image that uses Kafka's version numbers. The tags `3` and `4` name a whole major version.
     pub(super) fn kafka_release(&self) -> Option<NamedReleases> {
         match self.version() {
             major @ ("3" | "4") => Some(NamedReleases::of(VersionSet::parse(major))),
@@ -90,7 +92,7 @@ impl<'r> ImageReference<'r> {
     }
 }
 
-/// Is the `image` from this `repository`, which may lack its registry host?
+/// Returns `true` if `image` is from `repository`, which may lack leading segments such as the registry host.
 pub fn has_repository(image: &ImageReference<'_>, repository: &str) -> bool {
     image.repository.strip_suffix(repository).is_some_and(|before| before.is_empty() || before.ends_with('/'))
 }

@@ -5,7 +5,6 @@ use crate::kafka::version::{VersionNumbers, VersionSet};
 /// When a variable is required.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RequiredWhen {
-    /// Always.
     Always,
     /// `process.roles` is not exactly `controller`.
     NotController,
@@ -15,7 +14,7 @@ pub enum RequiredWhen {
     Controller,
     /// KAFKA_ADVERTISED_LISTENERS contains `SSL://`.
     Ssl,
-    /// The same, and KAFKA_SSL_CLIENT_AUTH requests client certificates.
+    /// KAFKA_ADVERTISED_LISTENERS contains `SSL://`, and KAFKA_SSL_CLIENT_AUTH requests client certificates.
     SslClients,
     /// KAFKA_ADVERTISED_LISTENERS contains `SASL_…://`.
     Sasl,
@@ -26,31 +25,29 @@ pub enum RequiredWhen {
 /// A variable without which the entrypoint stops.
 #[derive(Debug, Clone, Copy)]
 pub struct RequiredVariable {
-    /// The first release.
+    /// The first release that requires the variable.
     pub from: VersionNumbers,
-    /// The first release that no longer requires it.
+    /// The first release that no longer requires the variable.
     pub until: VersionNumbers,
-    /// The condition.
     pub when: RequiredWhen,
-    /// The variable.
     pub variable: &'static str,
     /// Other variables that are accepted instead.
     pub others: &'static [&'static str],
-    /// The Kafka key that it sets.
+    /// The Kafka key that the variable sets.
     pub key: &'static str,
 }
 
 impl RequiredVariable {
-    /// The releases whose image requires it.
+    /// The releases whose image requires the variable.
     pub fn versions(&self) -> VersionSet {
         VersionSet::between(self.from, self.until)
     }
 }
 
-/// No release is older.
+/// A lower bound for all releases.
 pub(super) const FIRST: VersionNumbers = (0, 0, 0);
 
-/// No release is newer.
+/// An upper bound for all releases.
 pub(super) const EVER: VersionNumbers = (99, 0, 0);
 
 /// What `configure` of apache/kafka and of Confluent's images requires for TLS and SASL.

@@ -1,4 +1,4 @@
-//! The images' own scripts, by their paths.
+//! Recognises the start scripts of the known images, and the commands and mounts that run or change them.
 
 use super::{Family, IMAGES, ImageFacts, variable};
 use crate::script::{self, Command, Script};
@@ -9,13 +9,13 @@ use kraftlint_reading::source::path;
 use kraftlint_reading::text::{Holes as _, Text};
 use kraftlint_reading::words::contains_any;
 
-/// Does a word of a command mention the entrypoint of an image?
+/// Returns `true` if `word` contains the path of an image's entrypoint.
 pub fn mentions_entrypoint(word: &str) -> bool {
     word.contains('/')
         && (IMAGES.iter().any(|image| contains_any(word, image.entrypoint)) || word.trim() == "/run.sh")
 }
 
-/// Does a script run the entrypoint of an image, or work with it?
+/// Returns `true` if `script` runs the entrypoint of an image, or uses its path in another way.
 pub fn uses_entrypoint(script: &Script) -> bool {
     if !script.operands().any(|text| mentions_entrypoint(text.as_str())) {
         return false;
@@ -24,31 +24,45 @@ pub fn uses_entrypoint(script: &Script) -> bool {
     entrypoints.any(|path| script.mentions(path)) || script.own_words().any(|word| word.as_str() == "/run.sh")
 }
 
-/// Does a script run the whole entrypoint of an image, after nothing but exports and steps that change no setting?
+/// Returns `true` if `script` runs the whole entrypoint of an image, after nothing but exports and steps that change no setting.
 pub fn only_leads_to_entrypoint(script: &Script) -> bool {
-    let is_whole = |path: &str| IMAGES.iter().any(|image| image.whole_entrypoint == Some(path));
-    let commands: Vec<&Command> = script.commands.iter().filter(|c| !c.delegates).collect();
-    let is_it = |c: &&Command| {
-        c.assignments.is_empty()
-            && c.words.iter().all(|w| mentions_entrypoint(w.text.as_str()))
-            && c.words.last().is_some_and(|w| is_whole(w.text.as_str()))
-    };
-    let Some((before, after)) = commands.iter().position(is_it).map(|at| commands.split_at(at)) else {
+    let commands: Vec<&Command> = script.commands.iter().filter(|command| !command.delegates).collect();
+    let Some(position) = commands.iter().position(|command| runs_whole_entrypoint(command)) else {
         return false;
     };
+    let (before, from_entrypoint) = commands.split_at(position);
+    let [entrypoint, after @ ..] = from_entrypoint else { return false };
+
+    // A condition may guard the entrypoint, as long as nothing runs in its place.
+    if entrypoint.is_conditional && !after.iter().all(|command| only_prints_or_exits(command)) {
+        return false;
+    }
     let exported = script.exports().map(|(name, _)| name.as_str()).collect();
-    let is_harmless = |c: &&Command| keeps_start(c) && !adds_programs(c) && keeps_variables(c, &exported);
-    // A test may guard it, as long as nothing runs in its place.
-    let only_gives_up = |c: &&Command| matches!(c.program(), "echo" | "printf" | "exit" | "false");
-    let is_only_way = matches!(after, [entrypoint, rest @ ..] if !entrypoint.is_conditional || rest.iter().all(only_gives_up));
-    is_only_way && before.iter().all(is_harmless) && !after.iter().any(|c| c.is_export)
+    for command in before {
+        if !keeps_start(command) || may_add_programs(command) || !keeps_variables(command, &exported) {
+            return false;
+        }
+    }
+    !from_entrypoint.iter().any(|command| command.is_export)
+}
+
+/// Returns `true` for a command such as `/etc/kafka/docker/run`, without arguments or variables of its own.
+fn runs_whole_entrypoint(command: &Command) -> bool {
+    let is_whole = |path: &str| IMAGES.iter().any(|image| image.whole_entrypoint == Some(path));
+    command.assignments.is_empty()
+        && command.words.iter().all(|word| mentions_entrypoint(word.text.as_str()))
+        && command.words.last().is_some_and(|word| is_whole(word.text.as_str()))
+}
+
+fn only_prints_or_exits(command: &Command) -> bool {
+    matches!(command.program(), "echo" | "printf" | "exit" | "false")
 }
 
 fn is_entrypoint(command: &Command) -> bool {
     !command.delegates && command.texts().next().is_some_and(mentions_entrypoint)
 }
 
-/// Whether a test decides if a script gets to the entrypoint.
+/// Returns `true` if a condition decides whether `script` reaches the entrypoint.
 pub fn guards_entrypoint(script: &Script) -> bool {
     let Some(entrypoint) = find_entrypoint(script) else { return false };
     let next = before_entrypoint(script).skip(1).chain([entrypoint]);
@@ -59,18 +73,18 @@ pub fn guards_entrypoint(script: &Script) -> bool {
 fn may_end_script(command: &Command, next: &Command) -> bool {
     // With `set -e`, a failed test ends the script, unless it only chooses a branch.
     let is_bare_test = script::is_test_command(command) && command.is_needed && !next.is_conditional;
-    is_bare_test || command.is_conditional && command.program() == "exit"
+    is_bare_test || (command.is_conditional && command.program() == "exit")
 }
 
-/// Whether a script certainly removes the variable before it runs an entrypoint, and never sets it.
+/// Returns `true` if `script` certainly unsets the variable `name` before it runs an entrypoint, and never sets it.
 pub fn unsets_variable(script: &Script, name: &str) -> bool {
     let Some(entrypoint) = find_entrypoint(script) else { return false };
     // A later `&` or `|` may belong to a list or a group that has the `unset` in it.
-    let is_it = |command: &Command| {
+    let unsets_name = |command: &Command| {
         is_plain_unset(command) && command.has_word(name) && command.forks == entrypoint.forks
     };
     let mut assigned = script.commands.iter().flat_map(|command| &command.assignments);
-    before_entrypoint(script).any(is_it) && assigned.all(|(own, _)| own.as_str() != name)
+    before_entrypoint(script).any(unsets_name) && assigned.all(|(own, _)| own.as_str() != name)
 }
 
 fn find_entrypoint(script: &Script) -> Option<&Command> {
@@ -84,6 +98,7 @@ fn before_entrypoint(script: &Script) -> impl Iterator<Item = &Command> {
     before.filter(|command| shells.starts_with(script::subshells_of(command)))
 }
 
+/// Returns `true` for an unconditional `unset NAME…` without options or expansions.
 fn is_plain_unset(command: &Command) -> bool {
     let is_name = |word: &str| word.chars().all(|sign| sign.is_ascii_alphanumeric() || sign == '_');
     command.program() == "unset"
@@ -92,28 +107,37 @@ fn is_plain_unset(command: &Command) -> bool {
         && command.texts().skip(1).all(is_name)
 }
 
-/// Does it leave the variables for the entrypoint as they are, apart from exports that are followed?
+/// Returns `true` if `command` leaves the entrypoint's variables as they are, apart from changes that kraftlint follows.
 fn keeps_variables(command: &Command, exported: &HashSet<&str>) -> bool {
-    // Health checks and `docker exec` do not get what a script exports.
+    // Health checks and `docker exec` also read variables such as KAFKA_OPTS, but do not get what a script exports.
     const ALSO_FOR_TOOLS: [&str; 4] = ["JMX", "OPT", "DEBUG", "PATH"];
-    let is_followed = |name: &str| match command.is_export {
-        true => !command.is_conditional && !contains_any(name, &ALSO_FOR_TOOLS),
-        false => exported.contains(name) || !variable::is_for_image(name),
+
+    if command.has_own_shell || is_plain_unset(command) {
+        return true;
+    }
+    if matches!(command.program(), "." | "read" | "source" | "unset") {
+        return false;
+    }
+    if command.is_export && command.assignments.is_empty() {
+        return false;
+    }
+    let is_followed = |name: &str| {
+        if command.is_export {
+            !command.is_conditional && !contains_any(name, &ALSO_FOR_TOOLS)
+        } else {
+            exported.contains(name) || !variable::is_for_image(name)
+        }
     };
-    let is_unclear = matches!(command.program(), "." | "read" | "source" | "unset")
-        || command.is_export && command.assignments.is_empty();
-    command.has_own_shell
-        || is_plain_unset(command)
-        || !is_unclear && command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_followed))
+    command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_followed))
 }
 
-fn adds_programs(command: &Command) -> bool {
+fn may_add_programs(command: &Command) -> bool {
     let is_program = |file: &Text| file.as_str().contains("bin/");
     script::installs(command.program())
         || script::written_by(command).is_none_or(|files| files.iter().any(is_program))
 }
 
-/// Does it leave alone all scripts and settings that the start of an image reads?
+/// Returns `true` if `command` changes none of the scripts and settings that an image reads when it starts.
 pub fn keeps_start(command: &Command) -> bool {
     if matches!(command.program(), "cd" | "pushd") {
         return !command.texts().skip(1).any(has_start_scripts);
@@ -121,7 +145,7 @@ pub fn keeps_start(command: &Command) -> bool {
     script::written_by(command).is_some_and(|files| !files.iter().any(|file| is_read_at_start(file.as_str())))
 }
 
-/// Is this path one of the scripts of an entrypoint, or their folder?
+/// Returns `true` if `target` is one of the scripts of an entrypoint, or their folder.
 pub fn has_start_scripts(target: &str) -> bool {
     let is_script =
         |name: &str| !name.contains('.') || by_name::is_sh(name) || name.starts_with("kafka.properties");
@@ -130,7 +154,7 @@ pub fn has_start_scripts(target: &str) -> bool {
         && is_script(path::file_name(target))
 }
 
-/// May the start of a vendor's image read or run this file?
+/// Returns `true` if a vendor's image may read or run `file` when it starts.
 pub fn is_read_at_start(file: &str) -> bool {
     let name = path::file_name(file);
     if file.starts_with("/tmp/")
@@ -145,14 +169,16 @@ pub fn is_read_at_start(file: &str) -> bool {
     let mut known = IMAGES.iter().filter(|image| image.whole_entrypoint.is_some());
     name.has_hole()
         || has_start_scripts(file)
-        || file != "/opt" && known.any(|image| may_read_from(image, file))
+        || (file != "/opt" && known.any(|image| may_read_from(image, file)))
 }
 
 pub(super) fn is_jar_or_store(file: &str) -> bool {
     file.ends_with(".jar") || crate::certificate::is_store(file)
 }
 
-/// Before 7.4, Confluent's scripts demand ZooKeeper and format nothing. Does this command only remove such a check, or add the format command?
+/// Returns `true` if `command` only adapts Confluent's scripts to KRaft, by removing a check or appending `kafka-storage format`.
+///
+/// Before 7.4, these scripts require ZooKeeper and format nothing.
 pub fn prepares_for_kraft(command: &Command) -> bool {
     const CHECKS: [&str; 3] = ["KAFKA_ZOOKEEPER_CONNECT", "zk-ready", "ensure KAFKA_ADVERTISED_LISTENERS"];
     let is_script =
@@ -169,26 +195,30 @@ pub fn prepares_for_kraft(command: &Command) -> bool {
     is_known && !written.is_empty() && written.iter().all(|file| is_script(file.as_str()))
 }
 
-/// Does a mount at `target` replace the scripts of an entrypoint?
+/// Returns `true` if a mount at `target` replaces the scripts of an entrypoint.
 pub fn replaces_scripts(target: &str) -> bool {
-    const FOLDERS: [&str; 3] = ["/opt/kafka/bin", "/usr/bin", "/usr/local/bin"];
+    const PROGRAM_FOLDERS: [&str; 3] = ["/opt/kafka/bin", "/usr/bin", "/usr/local/bin"];
     // No image runs a script with another name by itself, such as `/scripts/topics.sh`.
-    const STARTED: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
+    const START_SCRIPT_WORDS: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
     let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
     if path::file_name(target).contains("log4j") && !by_name::is_sh(target) {
         return false;
     }
     if by_name::is_sh(target) && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
-        return STARTED.iter().any(|part| path::file_name(target).contains(part));
+        return START_SCRIPT_WORDS.iter().any(|part| path::file_name(target).contains(part));
     }
 
-    let mut folders = IMAGES.iter().flat_map(|image| image.script_folders).chain(&FOLDERS);
-    folders.any(|f| path::is_below(target, f)) && !is_data()
-        || matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka")
-        || by_name::is_sh(target) && STARTED.iter().any(|part| target.contains(part))
+    let mut folders = IMAGES.iter().flat_map(|image| image.script_folders).chain(&PROGRAM_FOLDERS);
+    if folders.any(|folder| path::is_below(target, folder)) && !is_data() {
+        return true;
+    }
+    if matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka") {
+        return true;
+    }
+    by_name::is_sh(target) && START_SCRIPT_WORDS.iter().any(|part| target.contains(part))
 }
 
-/// May the image's own start find settings or scripts in a mount at `target`?
+/// Returns `true` if the entrypoint of `image` may find settings or scripts in a mount at `target`.
 pub fn may_read_from(image: &ImageFacts, target: &str) -> bool {
     let target = target.trim_end_matches('/');
     let written = image.written_folders.map(|folders| folders.config);
@@ -200,14 +230,15 @@ pub fn may_read_from(image: &ImageFacts, target: &str) -> bool {
         || read.any(|own| path::is_below(own, target))
 }
 
-/// Is this a script that the image's own start leaves alone? Bitnami's has links to its scripts in `/`.
+/// Returns `true` if `file` is a shell script that the entrypoint of `image` certainly does not run.
 pub fn never_runs(image: &ImageFacts, file: &str) -> bool {
     let mut own = image.script_folders.iter().chain(image.entrypoint).chain(&["/opt/kafka/bin"]);
+    // Bitnami's image also has links to its scripts in `/`, such as `/run.sh`.
     let are_all_known = image.whole_entrypoint.is_some() && image.family != Family::Bitnami;
     are_all_known && by_name::is_sh(file) && !own.any(|path| file.starts_with(path))
 }
 
-/// Where the host folder `source` needs the start scripts of Apache's images, if it is mounted over them.
+/// If `mount` hides `/etc/kafka`, returns the path at which its host folder `source` must have the start scripts of Apache's images.
 pub fn start_scripts(mount: &Mount, source: &str) -> Option<String> {
     (mount.target.as_str().trim_end_matches('/') == "/etc/kafka").then(|| path::child(source, "docker"))
 }

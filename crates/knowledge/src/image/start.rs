@@ -1,4 +1,4 @@
-//! What an image's own entrypoint makes of a container, and the steps from which each image builds its part of it.
+//! Simulates an image's entrypoint: its input, its result, and the steps that each image's `start` function is built from.
 
 use super::environment::{AssignedVariable, ContainerEnvironment};
 use crate::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
@@ -7,7 +7,7 @@ use crate::kafka::setting::{KafkaSettings, Setting, SettingOrigin};
 use crate::kafka::version::VersionSet;
 use kraftlint_reading::container::Variable;
 use kraftlint_reading::gap::{GapCause, InputGap};
-use kraftlint_reading::properties;
+use kraftlint_reading::properties::{self, Properties, PropertiesProblem};
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
@@ -16,11 +16,11 @@ use kraftlint_reading::text::Text;
 pub struct EntrypointInput<'c> {
     /// The Kafka releases that the image may contain.
     pub versions: VersionSet,
-    /// The place of values that are in no file.
+    /// The span for values that are in no file.
     pub anchor: Span,
     /// The variables that the entrypoint receives.
     pub environment: &'c ContainerEnvironment<'c>,
-    /// Why it may receive more of them.
+    /// Why the entrypoint may receive variables that are not in `environment`.
     pub more_variables: Option<&'c InputGap>,
     /// The configuration file that is mounted where the entrypoint looks for one.
     pub file: Option<ConfigFile>,
@@ -31,26 +31,25 @@ pub struct EntrypointInput<'c> {
 /// A configuration file in a container.
 #[derive(Debug, Default)]
 pub struct ConfigFile {
-    /// Its settings.
     pub settings: KafkaSettings,
-    /// True if it certainly has nothing except white space.
+    /// True if the file certainly has nothing except white space.
     pub is_blank: bool,
-    /// Why it may have more settings.
+    /// Why the file may have more settings.
     pub incomplete: Option<InputGap>,
 }
 
-/// What the entrypoint makes of a container.
+/// The configuration that an entrypoint gives Kafka.
 #[derive(Debug, Default)]
 pub struct EntrypointResult {
-    /// False if nothing shows that a Kafka server runs in it.
+    /// False if nothing shows that a Kafka server runs in the container.
     pub is_server: bool,
     /// The settings of the server.
     pub settings: KafkaSettings,
-    /// The variables that did not become settings, in order, if it is a server.
+    /// The variables that did not become settings, in order. Empty unless `is_server` is true.
     pub unused: Vec<Variable>,
-    /// The cluster id with which it formats the server's directories.
+    /// The cluster id with which the entrypoint formats the server's directories.
     pub cluster_id: Option<NodeClusterId>,
-    /// What it does if there is no cluster id.
+    /// What the entrypoint does if there is no cluster id.
     pub missing_id: MissingId,
     /// Why there may be more settings.
     pub incomplete: Option<InputGap>,
@@ -62,15 +61,15 @@ pub enum MissingId {
     /// No image formats the directories, or nothing is known.
     #[default]
     Unknown,
-    /// The image generates a random one, so each node gets a different id.
+    /// The image generates a random id, so each node gets a different one.
     Random,
     /// The entrypoint stops.
     Refused,
-    /// The directories get an empty one, in the newest of the releases that the image may have.
+    /// The directories are formatted with an empty id, at least in the newest release that the image may contain.
     Empty,
 }
 
-/// What `entrypoint` makes of `container`.
+/// Runs the simulated `entrypoint` in `container`.
 pub(super) fn run(
     entrypoint: fn(&mut EntrypointRun<'_>),
     id_variable: &'static str,
@@ -98,12 +97,12 @@ pub(super) fn run(
     entrypoint(&mut start);
     if start.out.is_server {
         start.out.unused = Vec::with_capacity(start.environment.0.len());
-        start.out.unused.extend(start.environment.0.into_iter().map(|s| s.variable.into_owned()));
+        start.out.unused.extend(start.environment.0.into_iter().map(|unused| unused.variable.into_owned()));
     }
     start.out
 }
 
-/// An entrypoint at work.
+/// The state of a simulated entrypoint. Lookups see the variables that the container received, not the entrypoint's changes.
 pub(super) struct EntrypointRun<'c> {
     pub(super) versions: VersionSet,
     pub(super) anchor: Span,
@@ -123,9 +122,9 @@ pub(super) struct EntrypointRun<'c> {
 /// How an entrypoint writes properties to Kafka's file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum PropertyWriter {
-    /// One on each line, in any order.
+    /// One property on each line, in any order.
     Lines,
-    /// The same, with blank lines in between.
+    /// Like `Lines`, but with a blank line after each property.
     SpacedLines,
     /// With `sed`, for which some characters are special, and in a known order.
     Sed,
@@ -137,8 +136,8 @@ impl<'c> EntrypointRun<'c> {
         self.received.get(name)
     }
 
-    /// The same, if it is not empty.
-    pub(super) fn filled(&self, name: &str) -> Option<&'c Text> {
+    /// A variable as the container has it, if it is set and not empty.
+    pub(super) fn non_empty(&self, name: &str) -> Option<&'c Text> {
         self.get(name).filter(|value| !value.as_str().is_empty())
     }
 
@@ -147,27 +146,27 @@ impl<'c> EntrypointRun<'c> {
         self.received.iter()
     }
 
-    /// Sets a variable.
+    /// Sets a variable for [`Self::write`].
     pub(super) fn set(&mut self, name: &str, value: Text) {
         self.environment.set(Text::decoded(name, value.span()), Some(value), SettingOrigin::Image);
     }
 
-    /// Unsets a variable.
+    /// Hides a variable from [`Self::write`].
     pub(super) fn unset(&mut self, name: &str) {
         self.environment.set(Text::decoded(name, self.anchor), None, SettingOrigin::Image);
     }
 
-    /// What it uses in place of a variable that is not set. That is unknown if it may receive more variables.
+    /// Returns `value`, the default for an unset variable, or an unknown value if the container may receive more variables.
     ///
-    /// Not for the data directory: it stays known, so that a change that loses the data there is still reported.
+    /// Do not use this for the data directory. It must stay known, so that a change that loses the data there is still reported.
     pub(super) fn fallback(&self, value: Text) -> Text {
         if self.more_variables.is_some() { Text::hole(value.span()) } else { value }
     }
 
     /// Sets variables that are unset or empty.
-    pub(super) fn defaults(&mut self, defaults: &[(&str, &str)]) {
+    pub(super) fn set_defaults(&mut self, defaults: &[(&str, &str)]) {
         for (name, value) in defaults {
-            if self.filled(name).is_none() {
+            if self.non_empty(name).is_none() {
                 self.set(name, Text::decoded(*value, self.anchor));
             }
         }
@@ -213,15 +212,15 @@ impl<'c> EntrypointRun<'c> {
         true
     }
 
-    /// The same with the image's `cluster_id_variable`.
+    /// Takes the cluster id from the image's `cluster_id_variable`. Returns false if there certainly is none.
     pub(super) fn cluster_id(&mut self) -> bool {
         self.cluster_id_from(&[self.id_variable])
     }
 
-    /// The same. Without that variable, the image uses its `own`.
-    pub(super) fn cluster_id_or(&mut self, own: &str) {
+    /// Takes the cluster id from the image's `cluster_id_variable`, or uses `built_in` if there certainly is none.
+    pub(super) fn cluster_id_or(&mut self, built_in: &str) {
         if !self.cluster_id() {
-            let value = IdValue::Known(Text::decoded(own, self.anchor));
+            let value = IdValue::Known(Text::decoded(built_in, self.anchor));
             self.out.cluster_id = Some(NodeClusterId { value, source: IdSource::Image, span: self.anchor });
         }
     }
@@ -240,58 +239,69 @@ impl<'c> EntrypointRun<'c> {
         }
     }
 
+    /// Writes the line `key=value` for `variable`, and records the settings that Kafka reads from it.
     fn write_one(&mut self, writer: PropertyWriter, key: String, variable: Variable, origin: SettingOrigin) {
         let Variable { name, value: Some(value), overrides, .. } = variable else { return };
         self.out.is_server |= origin != SettingOrigin::Image;
-        // `{HOST_IP}`, which a person or the image's script (wurstmeister's `_{HOSTNAME_COMMAND}`) replaces.
-        let value = match memchr::memchr2(b'{', b'<', value.as_str().as_bytes()).is_some() {
-            true => placeholder::unknown(&value),
-            false => value,
-        };
-        let value = match writer == PropertyWriter::Sed && value.as_str().contains(['&', '\\']) {
-            true => {
-                if value.as_str().contains('\\') {
-                    let why = "this value has a backslash, which may corrupt the server.properties that the image writes";
-                    self.note_gap(value.place(), GapCause::StartScript, why);
-                }
-                Text::hole(value.place())
-            }
-            false => value,
-        };
-        let named = |name: Text, key: String, value: Text, overrides: Vec<Span>| match origin {
-            // It is not on any line that the user wrote.
-            SettingOrigin::Image => {
-                Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) }
-            }
-            _ => Setting { name, mapped: Some(key.into_boxed_str()), value, origin, overrides },
-        };
-        // Once it is in the file, a name with other characters is parsed like any other key.
-        let is_plain = key
-            .bytes()
-            .fold(true, |all, b| all & (b.is_ascii_alphanumeric() | matches!(b, b'.' | b'-' | b'_')));
-        let value = match if is_plain { properties::plain_value(value) } else { Err(value) } {
-            Ok(value) => return self.put(writer, named(name, key, value, overrides)),
-            Err(value) => value,
-        };
-        let known = Text::decoded(key.as_str(), name.span());
-        let parsed = if is_plain {
-            properties::parse_value(known, &value)
-        } else {
-            let mut line = known;
+        let value = self.written_value(writer, value);
+        let source = SourceVariable { name, origin, overrides };
+
+        // Characters such as `=` or a space end a key in a properties file, so the whole line must be parsed.
+        if !is_plain_key(&key) {
+            let mut line = Text::decoded(key.as_str(), source.name.span());
             line.push_decoded("=", value.place());
             line.push(value.slice());
-            properties::parse_text(line.slice())
-        };
-        let open_end = parsed.problems.iter().find_map(|p| match p {
-            properties::PropertiesProblem::OpenEnd { span, .. } => Some(*span),
+            self.put_parsed(writer, source, None, properties::parse_text(line.slice()));
+            return;
+        }
+        match properties::plain_value(value) {
+            Ok(value) => self.put(writer, source.into_setting(key, value)),
+            Err(value) => {
+                let parsed = properties::parse_value(Text::decoded(key.as_str(), source.name.span()), &value);
+                self.put_parsed(writer, source, Some(key), parsed);
+            }
+        }
+    }
+
+    /// Returns `value` with holes for the parts that may be different in the written file.
+    fn written_value(&mut self, writer: PropertyWriter, mut value: Text) -> Text {
+        // A person replaces a placeholder such as `{HOST_IP}`, and wurstmeister's script replaces `_{HOSTNAME_COMMAND}`.
+        if memchr::memchr2(b'{', b'<', value.as_str().as_bytes()).is_some() {
+            value = placeholder::unknown(&value);
+        }
+        // `&` and backslashes are special in the replacement text of `sed`.
+        if writer != PropertyWriter::Sed || !value.as_str().contains(['&', '\\']) {
+            return value;
+        }
+        if value.as_str().contains('\\') {
+            let why =
+                "this value has a backslash, which may corrupt the server.properties that the image writes";
+            self.note_gap(value.place(), GapCause::StartScript, why);
+        }
+        Text::hole(value.place())
+    }
+
+    /// Records the properties that were parsed from one variable. There are several if its value has line breaks.
+    ///
+    /// `plain_key` is the key of the first property, unless that was parsed too.
+    fn put_parsed(
+        &mut self,
+        writer: PropertyWriter,
+        source: SourceVariable,
+        plain_key: Option<String>,
+        parsed: Properties,
+    ) {
+        let trailing_backslash = parsed.problems.iter().find_map(|problem| match problem {
+            PropertiesProblem::OpenEnd { span, .. } => Some(*span),
             _ => None,
         });
         let mut rest = parsed.properties.into_iter();
         let Some(first) = rest.next() else { return };
-        let key = if is_plain { key } else { first.key.as_str().to_owned() };
-        let mut lines = vec![named(name, key, first.value, overrides)];
-        lines.extend(rest.map(|p| Setting::new(p.key, p.value, origin)));
-        if let (Some(last), Some(span)) = (lines.last_mut(), open_end)
+        let key = plain_key.unwrap_or_else(|| first.key.as_str().to_owned());
+        let origin = source.origin;
+        let mut settings = vec![source.into_setting(key, first.value)];
+        settings.extend(rest.map(|property| Setting::new(property.key, property.value, origin)));
+        if let (Some(last), Some(span)) = (settings.last_mut(), trailing_backslash)
             && writer != PropertyWriter::SpacedLines
         {
             last.value.push_hole(span);
@@ -301,17 +311,16 @@ impl<'c> EntrypointRun<'c> {
                 "a value ends with a backslash, so the next line becomes part of it",
             );
         }
-        // If a variable is on several lines, the last one counts.
-        for at in 0..lines.len() {
-            let (Some(line), later) = (lines.get(at), lines.get(at + 1..)) else { continue };
-            if !later.unwrap_or_default().iter().any(|l| l.key() == line.key()) {
-                self.put(writer, line.clone());
+        // If a key is on several lines of the value, the last one applies.
+        for (index, setting) in settings.iter().enumerate() {
+            if !settings.iter().skip(index + 1).any(|later| later.key() == setting.key()) {
+                self.put(writer, setting.clone());
             }
         }
     }
 
     fn put(&mut self, writer: PropertyWriter, mut setting: Setting) {
-        // The order of a hash map decides which of two variables is written last.
+        // If two variables become the same key, the order of a hash map decides which is written last, so the value is unknown.
         if writer != PropertyWriter::Sed
             && let Some(old) = self.out.settings.get(setting.key())
             && old.origin != SettingOrigin::File
@@ -321,4 +330,28 @@ impl<'c> EntrypointRun<'c> {
         }
         self.out.settings.set(setting);
     }
+}
+
+/// The variable that a setting comes from.
+struct SourceVariable {
+    name: Text,
+    origin: SettingOrigin,
+    /// The earlier values that the variable overrides.
+    overrides: Vec<Span>,
+}
+
+impl SourceVariable {
+    fn into_setting(self, key: String, value: Text) -> Setting {
+        let SourceVariable { name, origin, overrides } = self;
+        // The user never wrote a variable that the entrypoint sets, so the setting is named by its key.
+        if origin == SettingOrigin::Image {
+            return Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) };
+        }
+        Setting { name, mapped: Some(key.into_boxed_str()), value, origin, overrides }
+    }
+}
+
+/// Returns `true` if `key` has only ASCII letters, digits, dots, dashes and underscores.
+fn is_plain_key(key: &str) -> bool {
+    key.bytes().fold(true, |all, b| all & (b.is_ascii_alphanumeric() | matches!(b, b'.' | b'-' | b'_')))
 }

@@ -3,18 +3,17 @@
 /// The folder in which an image expects data that outlives the container.
 #[derive(Debug, Clone, Copy)]
 pub struct DataFolder {
-    /// Its path.
     pub folder: &'static str,
-    /// The uid that must be able to write to it.
+    /// The uid that must be able to write to the folder.
     pub user: u32,
-    /// What the image has at that path.
+    /// What the image has at the folder's path.
     pub kind: DataKind,
 }
 
-/// What an image has at the path for data.
+/// What an image has at the path of its data folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DataKind {
-    /// A folder that it declares as a `VOLUME`.
+    /// A folder that the image declares as a `VOLUME`.
     Volume,
     /// A plain folder.
     Folder,
@@ -25,13 +24,13 @@ pub enum DataKind {
 /// What an entrypoint does about `log.dirs`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogDirs {
-    /// The user or `start` sets it. Otherwise it is unknown.
+    /// The value comes from the user or from the image's `start` function. Otherwise it is unknown.
     AsSet,
-    /// It adds no value, so Kafka's default applies.
+    /// The entrypoint adds no value, so Kafka's default applies.
     KafkasDefault,
-    /// It always uses a folder below the one in `log_dirs_variable`.
+    /// The entrypoint always uses a folder below the one in `log_dirs_variable`.
     Overwritten,
-    /// It chooses a folder when the container starts.
+    /// The entrypoint chooses a folder when the container starts.
     ChosenAtStart,
 }
 
@@ -40,10 +39,10 @@ pub enum LogDirs {
 pub enum EntrypointFormatting {
     /// Nothing is known.
     Unknown,
-    /// It never formats a new directory beside a formatted one.
+    /// The entrypoint never formats a new directory next to a formatted one.
     AllOrNone,
-    /// The same, and with the cluster id alone: without users or initial voters.
+    /// Like `AllOrNone`, and the entrypoint passes only the cluster id: no users or initial voters.
     Plain,
-    /// It passes `--ignore-formatted`.
+    /// The entrypoint passes `--ignore-formatted`.
     SkipsFormatted,
 }

@@ -1,6 +1,6 @@
 //! Decides which image's naming convention turns environment variables into Kafka settings, such as `KAFKA_NODE_ID` into `node.id`.
 
-use super::variable::{MARKS, prefixes};
+use super::variable::{SERVER_VARIABLES, prefixes};
 use super::{IMAGES, ImageFacts, apache, bitnami};
 
 /// The image whose naming convention a container's variables follow. For an unknown image, it is guessed from the variable `names`.
@@ -20,7 +20,7 @@ pub fn of_container<'a>(
             return Some(&bitnami::KAFKA);
         }
         // Clients have `KAFKA_` variables too, so the prefix alone does not show a server.
-        is_server |= MARKS.contains(&rest);
+        is_server |= SERVER_VARIABLES.contains(&rest);
     }
     is_server.then_some(usual())
 }

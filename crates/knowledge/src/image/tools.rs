@@ -3,22 +3,22 @@
 /// How to call a tool such as `kafka-topics` in an image.
 #[derive(Debug, Clone, Copy)]
 pub struct ToolPaths {
-    /// Their folder, with a slash at the end. `None` if they are in the PATH.
+    /// The folder of the tools, with a trailing slash. `None` if they are in the PATH.
     pub folder: Option<&'static str>,
-    /// The end of their file names.
+    /// The suffix of the tools' file names, such as `.sh`.
     pub suffix: &'static str,
-    /// Does a call of a tool under this name or path certainly fail?
+    /// Returns `true` if calling a tool by this name or path certainly fails.
     pub is_wrong: fn(&str) -> bool,
     /// A title for all images that name the tools like this, to use instead of the image's own.
     pub shared_title: Option<&'static str>,
 }
 
 impl ToolPaths {
-    /// Advice uses Kafka's own names, and no call is reported.
+    /// For an image whose tools are unknown: advice uses Kafka's own names, and no call is reported as wrong.
     pub(super) const UNKNOWN: ToolPaths =
         ToolPaths { folder: None, suffix: ".sh", is_wrong: |_| false, shared_title: None };
 
-    /// They are in a `folder` that is not in the PATH.
+    /// For tools in a `folder` that is not in the PATH.
     pub(super) const fn in_folder(folder: &'static str) -> ToolPaths {
         ToolPaths { folder: Some(folder), is_wrong: |program| !program.contains('/'), ..ToolPaths::UNKNOWN }
     }

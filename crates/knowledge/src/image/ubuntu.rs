@@ -1,4 +1,4 @@
-//! `ubuntu/kafka` from 4.3 on, which passes its variables to Apache's `KafkaDockerWrapper`. Earlier ones only read a file.
+//! `ubuntu/kafka` from 4.3 on, which passes its variables to Apache's `KafkaDockerWrapper`. Earlier tags only read a file.
 //!
 //! From `rock/local/usr/local/bin/kafka-start.sh` of canonical/kafka-artifacts.
 
@@ -18,7 +18,7 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Ubuntu,
     name: "ubuntu",
     title: "ubuntu/kafka",
-    claims: Some(is_it),
+    claims: Some(is_ubuntu_since_4_3),
     release: |image| NamedReleases::parse(image.version()),
     prefix: Some("KAFKA_"),
     property,
@@ -40,13 +40,13 @@ const CONTENTS: ImageContents = ImageContents {
     ..USUAL
 };
 
-fn is_it(image: &ImageReference<'_>) -> bool {
+fn is_ubuntu_since_4_3(image: &ImageReference<'_>) -> bool {
     (image.space, image.name) == ("ubuntu", "kafka") && image.numbers().as_slice() >= [4, 3].as_slice()
 }
 
-fn start(s: &mut EntrypointRun<'_>) {
-    s.cluster_id();
-    s.out.missing_id = MissingId::Random;
-    s.write(PropertyWriter::Lines, property);
-    s.note_more_variables();
+fn start(run: &mut EntrypointRun<'_>) {
+    run.cluster_id();
+    run.out.missing_id = MissingId::Random;
+    run.write(PropertyWriter::Lines, property);
+    run.note_more_variables();
 }

@@ -1,4 +1,4 @@
-//! An image that is not known. If its variables have the style of a known one, they are read like that.
+//! An unknown image. If its variables follow the naming convention of a known image, they are converted in the same way.
 
 use super::facts::ImageFacts;
 use super::reference::ImageReference;
@@ -9,28 +9,31 @@ use crate::kafka::version::NamedReleases;
 
 pub(super) const UNKNOWN: ImageFacts = ImageFacts { release, start, ..ImageFacts::NONE };
 
-fn start(s: &mut EntrypointRun<'_>) {
-    s.cluster_id();
-    let names = s.received().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
-    if s.has_file || style::of_container(&ImageFacts::NONE, names).is_none() {
+fn start(run: &mut EntrypointRun<'_>) {
+    run.cluster_id();
+    let names = run.received().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
+    if run.has_file || style::of_container(&ImageFacts::NONE, names).is_none() {
         return;
     }
-    // The meaning of the prefixes is unclear, so each name is converted on its own.
-    s.write(PropertyWriter::Lines, |name, versions| match name.starts_with("KAFKA_CFG_") {
-        true => bitnami::property(name, versions),
-        false => apache::property(name, versions),
+    // The image's prefix is unknown, so each name is converted according to its own prefix.
+    run.write(PropertyWriter::Lines, |name, versions| {
+        if name.starts_with("KAFKA_CFG_") {
+            bitnami::property(name, versions)
+        } else {
+            apache::property(name, versions)
+        }
     });
-    s.note_more_variables();
+    run.note_more_variables();
 }
 
-/// A private Kafka image nearly always uses Kafka's version numbers; Confluent's start at 5.
+/// Guesses the release from the tag. A private Kafka image nearly always uses Kafka's version numbers; Confluent's start at 5.
 fn release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     if !image.name.contains("kafka") {
         return None;
     }
 
     let number = image.version();
-    // A number far beyond the catalog is more likely the image's own. One with a 5 is an old release of Confluent.
+    // A number far beyond the catalog is more likely the image's own version, but 5.x is an old Confluent release.
     let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));
     if newer.is_some_and(|newer| !newer.is_next()) && !number.starts_with('5') {
         return None;
@@ -46,11 +49,11 @@ pub fn guess<'a>(
     mut mounts: impl Iterator<Item = &'a str>,
     mut variables: impl Iterator<Item = &'a str>,
 ) -> Option<Family> {
-    // Only apache/kafka looks there.
+    // Only apache/kafka reads this folder.
     if mounts.any(|target| target.starts_with("/mnt/shared/config")) {
         return Some(Family::Apache);
     }
-    // Only the scripts of Bitnami's image read these. The prefix KAFKA_CFG_ is not one of them, because others use it as well.
+    // Only Bitnami's scripts read these variables. The prefix KAFKA_CFG_ proves nothing, because other images use it as well.
     let is_bitnamis =
         |name| matches!(name, "ALLOW_PLAINTEXT_LISTENER" | "KAFKA_ENABLE_KRAFT" | "KAFKA_KRAFT_CLUSTER_ID");
     variables.any(is_bitnamis).then_some(Family::Bitnami)

@@ -1,4 +1,4 @@
-//! The names of the variables that images read, and the parts from which an image builds its mapping to properties.
+//! The names of the variables that images read, and helpers that convert between variable names and property keys.
 
 use std::sync::LazyLock;
 
@@ -6,7 +6,7 @@ use super::IMAGES;
 use crate::kafka::version::VersionSet;
 
 /// Variables that only a Kafka server has, without their prefix.
-pub(super) const MARKS: [&str; 6] = [
+pub(super) const SERVER_VARIABLES: [&str; 6] = [
     "PROCESS_ROLES",
     "NODE_ID",
     "CONTROLLER_QUORUM_VOTERS",
@@ -19,7 +19,7 @@ pub(super) const MARKS: [&str; 6] = [
 /// ZooKeeper mode.
 pub fn names_server(name: &str) -> bool {
     const MORE: [&str; 4] = ["BROKER_ID", "LISTENERS", "ZOOKEEPER_CONNECT", "LOG_DIRS"];
-    without_prefix(name).is_some_and(|rest| MARKS.contains(&rest) || MORE.contains(&rest))
+    without_prefix(name).is_some_and(|rest| SERVER_VARIABLES.contains(&rest) || MORE.contains(&rest))
 }
 
 /// The prefixes of all images: each one once, and the longest first.
@@ -41,17 +41,17 @@ pub fn without_prefix(name: &str) -> Option<&str> {
     prefixes().iter().find_map(|prefix| name.strip_prefix(prefix))
 }
 
-/// Does the name start with the prefix of any image?
+/// Returns `true` if `name` starts with the prefix of any image.
 pub fn has_prefix(name: &str) -> bool {
     without_prefix(name).is_some()
 }
 
-/// May any image read a setting or the cluster id from this variable?
+/// Returns `true` if any image may read a setting or the cluster id from this variable.
 pub fn is_for_image(name: &str) -> bool {
     has_prefix(name) || IMAGES.iter().any(|image| image.cluster_id_variable(VersionSet::all()) == name)
 }
 
-/// `KAFKA_…` variables for the start scripts, which are in every list of exceptions.
+/// Variables for the start scripts, without `KAFKA_`. Apache's and Confluent's images do not turn them into settings.
 pub(super) const FOR_SCRIPTS: [&str; 8] = [
     "VERSION",
     "OPTS",
@@ -63,28 +63,28 @@ pub(super) const FOR_SCRIPTS: [&str; 8] = [
     "TOOLS_LOG4J_LOGLEVEL",
 ];
 
-/// True for a `KAFKA_…` variable that is not a setting in any image, because the start scripts read it.
+/// Returns `true` for a `KAFKA_…` variable that is meant for the start scripts, such as `KAFKA_HEAP_OPTS`.
 pub fn is_for_scripts(name: &str) -> bool {
     const MORE: [&str; 4] = ["HEAP_OPTS", "LOG4J_OPTS", "JMX_PORT", "JMX_HOSTNAME"];
     name.strip_prefix("KAFKA_").is_some_and(|rest| FOR_SCRIPTS.contains(&rest) || MORE.contains(&rest))
 }
 
-/// In lower case, with dots for underscores.
+/// Converts `NODE_ID` to `node.id`.
 pub(super) fn dotted(name: &str) -> String {
     if !name.is_ascii() {
         return name.to_lowercase().replace('_', ".");
     }
-    // Bytes take a tenth of the time of characters.
+    // Converting bytes is ten times as fast as converting characters.
     let key = name.bytes().map(|b| if b == b'_' { b'.' } else { b.to_ascii_lowercase() }).collect();
     String::from_utf8(key).unwrap_or_default()
 }
 
-/// The variable with this prefix that becomes `key` without escapes.
+/// Converts `key` to a variable name without escapes: `node.id` becomes `prefix` followed by `NODE_ID`.
 pub(super) fn plain(prefix: &str, key: &str) -> String {
     format!("{prefix}{}", key.replace('.', "_").to_uppercase())
 }
 
-/// The variable that becomes `key` if `__` stands for an underscore and `___` for a dash.
+/// Converts `key` to a `KAFKA_…` variable name in which `__` stands for an underscore and `___` for a dash.
 pub(super) fn escaped(key: &str) -> String {
     plain("KAFKA_", &key.replace('_', "__").replace('-', "___"))
 }

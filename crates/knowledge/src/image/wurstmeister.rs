@@ -25,13 +25,13 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     ..ImageFacts::NONE
 };
 
-fn start(s: &mut EntrypointRun<'_>) {
-    s.cluster_id();
-    s.write(PropertyWriter::Lines, property);
-    s.note_more_variables();
+fn start(run: &mut EntrypointRun<'_>) {
+    run.cluster_id();
+    run.write(PropertyWriter::Lines, property);
+    run.note_more_variables();
 }
 
-/// `KAFKA_X`, without escapes.
+/// Converts `KAFKA_BROKER_ID` to `broker.id`. There are no escapes for underscores or dashes.
 pub(super) fn property(name: &str, _: VersionSet) -> Option<String> {
     const EXCEPTIONS: [&str; 11] = [
         "VERSION",

@@ -1,26 +1,27 @@
 //! Splits a Dockerfile into instructions.
 
+use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::text::{Slice, Text};
 
 /// An instruction with its lines joined.
 pub(super) struct Instruction {
-    /// In upper case.
+    /// The keyword, in upper case.
     pub(super) name: String,
     /// The text after the name.
     pub(super) rest: Text,
-    /// Its here-documents.
-    pub(super) documents: Vec<DockerfileInstructions>,
+    /// The here-documents that follow the instruction.
+    pub(super) documents: Vec<DockerfileHeredoc>,
 }
 
-pub(super) struct DockerfileInstructions {
+pub(super) struct DockerfileHeredoc {
     pub(super) text: Text,
     delimiter: String,
-    /// Its delimiter has quotes, so variables stay as they are.
+    /// The delimiter is quoted, as in `<<'EOF'`, so variables in the text are not expanded.
     pub(super) is_quoted: bool,
 }
 
 impl Instruction {
-    /// What the shell of a `RUN` gets.
+    /// Returns the script that a `RUN` passes to the shell.
     pub(super) fn script(&self) -> Text {
         let mut line = self.rest.slice();
         // Skip options such as `--mount=…`.
@@ -30,7 +31,7 @@ impl Instruction {
             line = rest.trim();
         }
 
-        // Without a command, the document is the script.
+        // In `RUN <<EOF`, the here-document itself is the script.
         if let [script] = self.documents.as_slice()
             && line.as_str().starts_with("<<")
             && !line.as_str().contains(' ')
@@ -39,7 +40,7 @@ impl Instruction {
         }
 
         let mut script = line.to_text();
-        for DockerfileInstructions { text, delimiter, .. } in &self.documents {
+        for DockerfileHeredoc { text, delimiter, .. } in &self.documents {
             script.push_decoded("\n", text.span());
             script.push(text.slice());
             script.push_decoded(delimiter, text.span());
@@ -48,7 +49,7 @@ impl Instruction {
     }
 }
 
-/// The sign that continues a line. A directive at the very top may choose another one than the backslash.
+/// Returns the escape character, which also continues a line: a backslash, unless an `escape` directive at the top chooses a backtick.
 pub(super) fn escape_sign(text: &str) -> char {
     let mut directives = text.lines().map_while(|line| {
         let (name, value) = line.trim_start().strip_prefix('#')?.split_once('=')?;
@@ -61,64 +62,81 @@ pub(super) fn escape_sign(text: &str) -> char {
 }
 
 pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
-    let all = text.as_str();
+    let mut lines = LineCursor { text, position: 0 };
     let mut found = Vec::new();
-    let mut at = 0;
-    // The next line, without its line end.
-    let line = |at: &mut usize| {
-        let rest = all.get(*at..).filter(|r| !r.is_empty())?;
-        let length = rest.find('\n').unwrap_or(rest.len());
-        let start = *at;
-        *at = (start + length + 1).min(all.len());
-        let end = start + rest.get(..length).unwrap_or("").trim_end_matches('\r').len();
-        Some(text.range(start..end))
-    };
-    while let Some(first) = line(&mut at) {
-        let trimmed = first.trim();
-        if trimmed.is_empty() || trimmed.as_str().starts_with('#') {
-            continue;
-        }
-        let mut whole = Text::at(trimmed.span());
-        let mut part = trimmed;
-        while let Some(before) = part.as_str().strip_suffix(escape) {
-            whole.push(part.range(0..before.len()));
-            // Comments and empty lines in between are ignored.
-            let next = std::iter::from_fn(|| line(&mut at))
-                .find(|l| !l.trim().is_empty() && !l.trim().as_str().starts_with('#'));
-            let Some(next) = next else {
-                part = part.range(0..0);
-                break;
-            };
-            let end = next.as_str().trim_end().len();
-            part = next.range(0..end);
-        }
-        whole.push(part);
-        let length = whole.as_str().find([' ', '\t']).unwrap_or(whole.as_str().len());
-        let name = whole.as_str().get(..length).unwrap_or("").to_ascii_uppercase();
+    while let Some(first) = lines.next_code_line() {
+        let joined = lines.join_continued(first.trim(), escape);
+        let line = joined.as_str();
+        let name_length = line.find([' ', '\t']).unwrap_or(line.len());
+        let name = line.get(..name_length).unwrap_or("").to_ascii_uppercase();
         let mut documents = Vec::new();
         if matches!(name.as_str(), "RUN" | "COPY" | "ADD") {
-            for (delimiter, is_quoted) in
-                delimiters(&whole.as_str().replace("<< ", "<<").replace("<<- ", "<<-"))
-            {
-                let start = at;
-                let mut end = at;
-                while let Some(next) = line(&mut at) {
-                    if next.as_str().trim_start_matches('\t') == delimiter {
-                        break;
-                    }
-                    end = at;
-                }
-                documents.push(DockerfileInstructions {
-                    text: text.range(start..end).to_text(),
-                    delimiter,
-                    is_quoted,
-                });
+            for (delimiter, is_quoted) in delimiters(&line.replace("<< ", "<<").replace("<<- ", "<<-")) {
+                let text = lines.take_until(&delimiter);
+                documents.push(DockerfileHeredoc { text, delimiter, is_quoted });
             }
         }
-        let rest = whole.slice().range(length..whole.as_str().len()).trim().to_text();
+        let rest = joined.slice().range(name_length..line.len()).trim().to_text();
         found.push(Instruction { name, rest, documents });
     }
     found
+}
+
+struct LineCursor<'t> {
+    text: Slice<'t>,
+    /// The byte offset of the next line.
+    position: usize,
+}
+
+impl<'t> LineCursor<'t> {
+    /// Returns the next line, without its line ending.
+    fn next_line(&mut self) -> Option<Slice<'t>> {
+        let all = self.text.as_str();
+        let start = self.position;
+        let rest = all.get(start..).filter(|rest| !rest.is_empty())?;
+        let line = rest.split_once('\n').map_or(rest, |(line, _)| line);
+        self.position = (start + line.len() + 1).min(all.len());
+        Some(self.text.range(start..start + line.trim_end_matches('\r').len()))
+    }
+
+    /// Returns the next line that is neither blank nor a comment.
+    fn next_code_line(&mut self) -> Option<Slice<'t>> {
+        loop {
+            let line = self.next_line()?;
+            let trimmed = line.trim();
+            if !trimmed.is_empty() && !trimmed.as_str().starts_with('#') {
+                return Some(line);
+            }
+        }
+    }
+
+    /// Joins `first` with the lines that continue it. Comments and blank lines in between are skipped.
+    fn join_continued(&mut self, first: Slice<'t>, escape: char) -> Text {
+        let mut joined = Text::at(first.span());
+        let mut line = first;
+        while let Some(before) = line.as_str().strip_suffix(escape) {
+            joined.push(line.range(0..before.len()));
+            line = match self.next_code_line() {
+                Some(next) => next.range(0..next.as_str().trim_end().len()),
+                None => line.range(0..0),
+            };
+        }
+        joined.push(line);
+        joined
+    }
+
+    /// Returns the text of a here-document, and moves past the line with its `delimiter`.
+    fn take_until(&mut self, delimiter: &str) -> Text {
+        let start = self.position;
+        let mut end = start;
+        while let Some(line) = self.next_line() {
+            if line.as_str().trim_start_matches('\t') == delimiter {
+                break;
+            }
+            end = self.position;
+        }
+        self.text.range(start..end).to_text()
+    }
 }
 
 /// The delimiters of the here-documents that start on a line, and whether each has quotes. `<<` must begin a word.
@@ -135,52 +153,67 @@ fn delimiters(line: &str) -> impl Iterator<Item = (String, bool)> {
         let word = word.strip_prefix('-').unwrap_or(word);
         let name = word.replace(['"', '\'', '\\'], "");
         let is_quoted = name != word;
+        // `<<<` starts a here-string, and `$((1 <<2))` is a shift.
         (!name.is_empty() && !name.contains(['<', ')']) && name.parse::<u32>().is_err())
             .then_some((name, is_quoted))
     })
 }
 
-/// The strings of a JSON list; `None` for anything else.
-pub(super) fn list(rest: Slice<'_>) -> Option<Vec<Text>> {
+/// Parses the command of `ENTRYPOINT`, `CMD` or `RUN`: either a JSON list, or a line for `shell`, which defaults to `/bin/sh -c`.
+pub(super) fn command_words(rest: Slice<'_>, shell: Option<&[Text]>) -> CommandWords {
+    let words = json_list(rest).unwrap_or_else(|| {
+        let default = ["/bin/sh", "-c"].map(|word| Text::decoded(word, rest.span()));
+        [shell.unwrap_or(&default), &[rest.to_text()]].concat()
+    });
+    CommandWords { words, span: rest.span() }
+}
+
+/// Parses a JSON list of strings. Returns `None` for anything else.
+pub(super) fn json_list(rest: Slice<'_>) -> Option<Vec<Text>> {
     let all = rest.as_str();
     let inside = all.strip_prefix('[')?.strip_suffix(']')?;
-    let mut at = 1;
     let end = 1 + inside.len();
+    let mut at = 1;
     let mut found = Vec::new();
-    while let Some(start) = all.get(at..end).and_then(|r| r.find('"')) {
-        if all
-            .get(at..at + start)
-            .is_some_and(|between| between.contains(|c: char| !c.is_whitespace() && c != ','))
-        {
+    while let Some((separator, _)) = all.get(at..end)?.split_once('"') {
+        if separator.contains(|c: char| !c.is_whitespace() && c != ',') {
             return None;
         }
-        let start = at + start + 1;
-        let mut word = Text::at(rest.range(start..start).span());
-        let mut from = start;
-        at = start;
-        loop {
-            match all.get(at..end)?.chars().next()? {
-                '"' => break,
-                '\\' => {
-                    word.push(rest.range(from..at));
-                    let escaped = match all.get(at + 1..)?.chars().next()? {
-                        'n' => "\n",
-                        't' => "\t",
-                        '"' => "\"",
-                        '\\' => "\\",
-                        '/' => "/",
-                        _ => return None,
-                    };
-                    word.push_decoded(escaped, rest.range(at..at + 2).span());
-                    at += 2;
-                    from = at;
-                }
-                c => at += c.len_utf8(),
-            }
-        }
-        word.push(rest.range(from..at));
-        found.push(word.placed(rest.range(start - 1..at + 1).span()));
-        at += 1;
+        let (string, after) = json_string(rest, at + separator.len() + 1, end)?;
+        found.push(string);
+        at = after;
     }
     all.get(at..end)?.trim().is_empty().then_some(found)
+}
+
+/// Decodes the string whose content begins at `start`, and returns it with the offset after its closing quote.
+///
+/// Returns `None` if the string is not closed before `end`, or has an unsupported escape.
+fn json_string(text: Slice<'_>, start: usize, end: usize) -> Option<(Text, usize)> {
+    let all = text.as_str();
+    let mut string = Text::at(text.range(start..start).span());
+    let mut literal_start = start;
+    let mut at = start;
+    loop {
+        match all.get(at..end)?.chars().next()? {
+            '"' => break,
+            '\\' => {
+                string.push(text.range(literal_start..at));
+                let escaped = match all.get(at + 1..)?.chars().next()? {
+                    'n' => "\n",
+                    't' => "\t",
+                    '"' => "\"",
+                    '\\' => "\\",
+                    '/' => "/",
+                    _ => return None,
+                };
+                string.push_decoded(escaped, text.range(at..at + 2).span());
+                at += 2;
+                literal_start = at;
+            }
+            c => at += c.len_utf8(),
+        }
+    }
+    string.push(text.range(literal_start..at));
+    Some((string.placed(text.range(start - 1..at + 1).span()), at + 1))
 }

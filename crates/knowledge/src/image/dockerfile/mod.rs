@@ -1,9 +1,12 @@
 //! The result of building a Dockerfile: the base image, the variables, what its containers start, and where it
-//! copies our files.
+//! copies the user's files.
 //!
 //! This covers only as much of BuildKit's grammar as needed (`frontend/dockerfile/parser`, `shell/lex.go`).
 
+mod copy;
 mod grammar;
+mod reader;
+mod stages;
 mod steps;
 mod variables;
 
@@ -11,14 +14,15 @@ use std::sync::OnceLock;
 
 use super::scripts::is_jar_or_store;
 use crate::script::{self, Script, ScriptEdit, ShellOptions};
-use grammar::{DockerfileInstructions, Instruction, escape_sign, instructions, list};
+use grammar::{command_words, escape_sign, instructions, json_list};
 use kraftlint_reading::compose::ServiceBuild;
-use kraftlint_reading::container::{CommandWords, Mount, MountKind, MountSource};
+use kraftlint_reading::container::{CommandWords, Mount};
 use kraftlint_reading::gap::{GapCause, InputGap};
-use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::{FileId, Span, path};
 use kraftlint_reading::text::{Slice, Text};
 use kraftlint_reading::words::ends_with_any;
+use reader::InstructionReader;
+use stages::stage_chain;
 use variables::DockerfileVariables;
 
 pub use steps::{effective_steps, named_images};
@@ -30,60 +34,59 @@ pub struct BuiltImage {
     pub base: Text,
     /// Variables set by `ENV`, without duplicates.
     pub variables: Vec<(Text, Text)>,
-    /// `ENTRYPOINT`; `None` for that of the base.
+    /// The `ENTRYPOINT`. `None` if it is inherited from the base image.
     pub entrypoint: Option<CommandWords>,
-    /// `CMD`; `None` for that of the base.
+    /// The `CMD`. `None` if the Dockerfile sets none, or if the `ENTRYPOINT` of a later stage discards it.
     pub command: Option<CommandWords>,
     /// Files from `COPY` and `ADD`, the last one first, in the form of mounts.
     pub files: Vec<Mount>,
     /// The paths to which `COPY --chmod` copies files.
     pub with_mode: Vec<Text>,
-    /// `HEALTHCHECK`: whether there is one; `None` if the base decides.
+    /// Whether the image has a health check: false after `HEALTHCHECK NONE`, and `None` if the base image decides.
     pub health_check: Option<bool>,
-    /// The command of that `HEALTHCHECK`, in the form of Compose.
+    /// The command of the `HEALTHCHECK`, in the form of Compose's `healthcheck.test`.
     pub health_test: Option<CommandWords>,
     health_script: OnceLock<Script>,
     /// There is a `RUN`, which may change anything.
     pub is_changed: bool,
-    /// Each `RUN`.
     pub runs: Vec<RunInstruction>,
-    /// `USER`.
+    /// The last `USER`.
     user: Option<Text>,
     /// Strings that may name the installed release: `NAME=value` of `ARG` and `ENV`, commands of `RUN`,
     /// addresses of `ADD`.
     pub releases: Vec<Text>,
-    /// `WORKDIR`, if it is known.
+    /// The last `WORKDIR`, or `/` if there is none.
     pub folder: String,
     /// The first use of a variable that would have added too much text.
     too_long: Option<Span>,
     /// The paths of `VOLUME`.
     volumes: Vec<Text>,
-    /// `SHELL`.
+    /// The words of the last `SHELL`.
     shell: Option<Vec<Text>>,
 }
 
-/// A `RUN`.
+/// A `RUN` instruction, with the state in which it runs.
 #[derive(Debug, Clone)]
 pub struct RunInstruction {
-    /// Its commands.
+    /// The source of the commands, including here-documents.
     pub text: Text,
-    /// The `USER` before it, if there is one.
+    /// The `USER` in effect, if there is one.
     pub user: Option<Text>,
-    /// The values of `ARG` and `ENV` before it.
+    /// The `ARG` and `ENV` variables in effect whose names occur in `text`.
     pub variables: Vec<(Text, Text)>,
-    /// The `WORKDIR` before it.
+    /// The `WORKDIR` in effect.
     pub folder: String,
     script: OnceLock<Script>,
     actions: OnceLock<Script>,
 }
 
 impl RunInstruction {
-    /// Its commands, with those of a loop for each item.
+    /// The parsed commands, with loops unrolled.
     pub fn script(&self) -> &Script {
         self.script.get_or_init(|| self.parse())
     }
 
-    /// The same without those that only show a message.
+    /// Like [`Self::script`], but without the commands that only print a message.
     pub fn actions(&self) -> &Script {
         self.actions.get_or_init(|| self.parse().without_messages())
     }
@@ -91,21 +94,21 @@ impl RunInstruction {
     fn parse(&self) -> Script {
         let shell = ShellOptions { variables: &self.variables, has_no_others: false, repeats: true };
         let text = self.text.slice();
-        list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
+        json_list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words))
     }
 }
 
-/// The folders for which Docker makes an unnamed volume, unless something is mounted at that very path.
+/// The folders for which Docker creates an anonymous volume, unless something is mounted at exactly that path.
 pub fn volumes(built: &BuiltImage) -> &[Text] {
     &built.volumes
 }
 
 /// The program and the arguments of a `RUN`.
 pub fn run_words(run: &RunInstruction) -> Vec<Text> {
-    started(run.text.slice(), None).words
+    command_words(run.text.slice(), None).words
 }
 
-/// The entrypoint and the command with which a container starts. An entrypoint of its own also drops the command of the image.
+/// The entrypoint and the command with which a container starts. Overriding the entrypoint also discards the image's command.
 pub fn start<'s>(
     entrypoint: Option<&'s CommandWords>,
     command: Option<&'s CommandWords>,
@@ -119,28 +122,51 @@ pub fn start<'s>(
 }
 
 impl BuiltImage {
-    /// All that its commands may do to files.
+    /// An image that adds nothing to `base`.
+    fn new(base: Text) -> BuiltImage {
+        BuiltImage {
+            base,
+            variables: Vec::new(),
+            entrypoint: None,
+            command: None,
+            files: Vec::new(),
+            with_mode: Vec::new(),
+            health_check: None,
+            health_test: None,
+            health_script: OnceLock::new(),
+            is_changed: false,
+            runs: Vec::new(),
+            user: None,
+            releases: Vec::new(),
+            folder: "/".to_owned(),
+            too_long: None,
+            volumes: Vec::new(),
+            shell: None,
+        }
+    }
+
+    /// Every edit that the `RUN` instructions may make to files.
     pub fn edits(&self) -> impl Iterator<Item = ScriptEdit> {
         self.runs.iter().flat_map(|run| run.actions().possible_edits())
     }
 
-    /// The commands of its health check.
+    /// The parsed commands of the health check.
     pub fn health_script(&self) -> Option<&Script> {
         let test = self.health_test.as_ref()?;
         Some(self.health_script.get_or_init(|| script::parse_health_test(&test.words)))
     }
 
-    /// Is `/bin/sh` its shell, which also runs health checks?
+    /// Returns `true` if the image's shell, which also runs health checks, is `sh`.
     pub fn has_default_shell(&self) -> bool {
         self.shell.iter().flatten().next().is_none_or(|program| path::file_name(program.as_str()) == "sh")
     }
 
-    /// What was not read because of a limit.
+    /// The first variable that was not expanded because of a size limit.
     pub fn gap(&self) -> Option<InputGap> {
         self.too_long.map(|span| InputGap::new(span, GapCause::OverLimit, variables::TOO_LONG))
     }
 
-    /// Does it leave the users, folders and programs of its base as they are? It may set variables, and copy
+    /// Returns `true` if the image keeps the users, folders and programs of its base. It may set variables, and copy
     /// jars, key stores and configuration files.
     pub fn only_has_settings(&self) -> bool {
         let is_data = |file: &Mount| {
@@ -177,7 +203,7 @@ pub fn copied_patterns(text: Slice<'_>) -> Vec<Text> {
     for instruction in all.iter().filter(|instruction| matches!(instruction.name.as_str(), "COPY" | "ADD")) {
         let rest = instruction.rest.slice();
         let mut words =
-            list(rest).unwrap_or_else(|| rest.split(b' ').map(|word| word.trim().to_text()).collect());
+            json_list(rest).unwrap_or_else(|| rest.split(b' ').map(|word| word.trim().to_text()).collect());
         if words.iter().any(|word| word.as_str().starts_with("--from")) {
             continue;
         }
@@ -189,287 +215,29 @@ pub fn copied_patterns(text: Slice<'_>) -> Vec<Text> {
     found
 }
 
-/// Reads a Dockerfile that is inside another file.
+/// Like [`read_file`], but for text that may be a part of another file.
 pub fn read(text: Slice<'_>, build: &ServiceBuild, is_folder: &dyn Fn(&str) -> bool) -> Option<BuiltImage> {
     let escape = escape_sign(text.as_str());
     let all = instructions(text, escape);
     let (head, body) = all.split_at(all.iter().position(|instruction| instruction.name == "FROM")?);
-    let (mut global, none) = (DockerfileVariables::new(escape), DockerfileVariables::new(escape));
+    let mut global = DockerfileVariables::new(escape);
+    let empty = DockerfileVariables::new(escape);
     for instruction in head.iter().filter(|instruction| instruction.name == "ARG") {
-        global.declare(instruction.rest.slice(), build, &none);
+        global.declare(instruction.rest.slice(), build, &empty);
     }
-    let (base, stages) = stages(body, build, &global)?;
-    let built = BuiltImage {
-        base,
-        variables: Vec::new(),
-        entrypoint: None,
-        command: None,
-        files: Vec::new(),
-        with_mode: Vec::new(),
-        health_check: None,
-        health_test: None,
-        health_script: OnceLock::new(),
-        is_changed: false,
-        runs: Vec::new(),
-        user: None,
-        releases: Vec::new(),
-        folder: "/".to_owned(),
-        too_long: None,
-        volumes: Vec::new(),
-        shell: None,
-    };
-    let mut reader =
-        InstructionReader { build, is_folder, global, variables: none, built, has_own_command: false };
-    stages.into_iter().rev().flatten().for_each(|instruction| reader.take(instruction));
+
+    let chain = stage_chain(body, build, &global)?;
+    let mut reader = InstructionReader::new(chain.base, build, is_folder, global, empty);
+    for instruction in chain.stages.into_iter().flatten() {
+        reader.apply(instruction);
+    }
     Some(reader.finish())
-}
-
-/// The base image, and the stages that lead from it to the one that is built, the last one first.
-fn stages<'i>(
-    body: &'i [Instruction],
-    build: &ServiceBuild,
-    global: &DockerfileVariables,
-) -> Option<(Text, Vec<&'i [Instruction]>)> {
-    let target = build.target.as_ref().map_or(Some(""), Text::known)?.to_ascii_lowercase();
-    let (mut stages, mut names) = (Vec::new(), HashMap::default());
-    let mut is_found = target.is_empty();
-    for (i, stage) in body.chunk_by(|_, next| next.name != "FROM").enumerate() {
-        let words = global.words(stage.first()?.rest.slice(), true);
-        let mut words = words.into_iter().skip_while(|word| word.as_str().starts_with("--"));
-        let (from, name) = (words.next()?, words.nth(1).map(|name| name.as_str().to_ascii_lowercase()));
-        stages.push((names.get(&from.as_str().to_ascii_lowercase()).copied(), from, stage));
-        if name.as_ref() == Some(&target) || target == i.to_string() {
-            is_found = true;
-            break;
-        }
-        names.extend(name.map(|name| (name, i)));
-    }
-    if !is_found {
-        return None;
-    }
-
-    let last = stages.last();
-    let chain: Vec<_> =
-        std::iter::successors(last, |(parent, ..): &&(Option<usize>, _, _)| stages.get((*parent)?)).collect();
-    Some((chain.last()?.1.clone(), chain.iter().map(|(.., stage)| *stage).collect()))
-}
-
-struct InstructionReader<'b> {
-    build: &'b ServiceBuild,
-    is_folder: &'b dyn Fn(&str) -> bool,
-    /// `ARG`s before the first `FROM`.
-    global: DockerfileVariables,
-    variables: DockerfileVariables,
-    built: BuiltImage,
-    /// This stage has a `CMD`.
-    has_own_command: bool,
-}
-
-impl InstructionReader<'_> {
-    fn take(&mut self, instruction: &Instruction) {
-        let (rest, built, variables) = (instruction.rest.slice(), &mut self.built, &mut self.variables);
-        let said = |(name, value): (Text, Text)| said(&name, &value);
-        match instruction.name.as_str() {
-            "FROM" => self.has_own_command = false,
-            "ARG" => {
-                built.releases.extend(variables.declare(rest, self.build, &self.global).into_iter().map(said))
-            }
-            "ENV" => built.releases.extend(variables.set(rest).into_iter().map(said)),
-            "SHELL" => built.shell = list(rest),
-            "ENTRYPOINT" => {
-                built.entrypoint = Some(started(rest, built.shell.as_deref()));
-                // Setting it discards the command of the base.
-                built.command.take_if(|_| !self.has_own_command);
-            }
-            "CMD" => {
-                (built.command, self.has_own_command) = (Some(started(rest, built.shell.as_deref())), true)
-            }
-            "HEALTHCHECK" => {
-                built.health_check = Some(!rest.as_str().eq_ignore_ascii_case("none"));
-                built.health_test = health_test(rest).map(script::without_preamble);
-            }
-            "WORKDIR" => {
-                built.folder =
-                    place(&built.folder, variables.words(rest, false).first().map_or("", |w| w.as_str()))
-            }
-            "VOLUME" => built.volumes.extend(paths(rest, variables)),
-            "USER" => built.user = Some(rest.trim().to_text()),
-            "RUN" => {
-                built.is_changed = true;
-                let text = instruction.script();
-                let variables = variables.used_in(&text);
-                built.runs.push(RunInstruction {
-                    text,
-                    user: built.user.clone(),
-                    variables,
-                    folder: built.folder.clone(),
-                    script: OnceLock::new(),
-                    actions: OnceLock::new(),
-                });
-                let documents = instruction.documents.iter().map(|document| &document.text);
-                built
-                    .releases
-                    .extend([&instruction.rest].into_iter().chain(documents).map(script::without_prose));
-            }
-            "COPY" | "ADD" => {
-                let all = paths(rest, variables);
-                let content = |DockerfileInstructions { text, is_quoted, .. }: &DockerfileInstructions| {
-                    if *is_quoted { text.clone() } else { variables.document(text) }
-                };
-                let documents: Vec<Text> = instruction.documents.iter().map(content).collect();
-                let files = copied(&all, &documents, self.build, self.is_folder, &built.folder);
-                if all.iter().any(|word| word.as_str().starts_with("--chmod")) {
-                    built.with_mode.extend(files.iter().map(|file| file.target.clone()));
-                }
-                built.files.extend(files);
-                if instruction.name == "ADD" {
-                    built.files.extend(unpacked_settings(&all, &built.folder));
-                }
-                built.releases.extend(all.into_iter().filter(|w| w.as_str().contains("://")));
-            }
-            _ => {}
-        }
-    }
-
-    fn finish(self) -> BuiltImage {
-        let too_long = self.global.too_long().or(self.variables.too_long());
-        let mut built = BuiltImage { too_long, variables: self.variables.environment(), ..self.built };
-        built.files.reverse();
-        built
-    }
-}
-
-/// The arguments of `COPY` or `VOLUME`, as a list or as words.
-fn paths(rest: Slice<'_>, variables: &DockerfileVariables) -> Vec<Text> {
-    match list(rest) {
-        Some(words) => words.iter().map(|word| variables.document(word)).collect(),
-        None => variables.words(rest, true),
-    }
-}
-
-/// `NAME=value`.
-fn said(name: &Text, value: &Text) -> Text {
-    let mut text = Text::at(name.span());
-    text.push(name.slice());
-    text.push_decoded("=", Span { start: name.span().end, ..name.span() });
-    text.push(value.slice());
-    text
-}
-
-/// The command in `ENTRYPOINT` or `CMD`: a list, or a line for the shell.
-fn started(rest: Slice<'_>, shell: Option<&[Text]>) -> CommandWords {
-    let words = list(rest).unwrap_or_else(|| {
-        let default = ["/bin/sh", "-c"].map(|word| Text::decoded(word, rest.span()));
-        [shell.unwrap_or(&default), &[rest.to_text()]].concat()
-    });
-    CommandWords { words, span: rest.span() }
-}
-
-/// The command after `HEALTHCHECK [--interval=… …] CMD`.
-fn health_test(rest: Slice<'_>) -> Option<CommandWords> {
-    let at = rest.as_str().find("CMD").filter(|at| {
-        let options = rest.as_str().get(..*at).unwrap_or("");
-        options.split_whitespace().all(|option| option.starts_with("--"))
-    })?;
-    let command = rest.range(at + 3..rest.as_str().len()).trim();
-    let (form, words) = match list(command) {
-        Some(words) => ("CMD", words),
-        None => ("CMD-SHELL", vec![command.to_text()]),
-    };
-    let words = std::iter::once(Text::decoded(form, rest.span())).chain(words).collect();
-    Some(CommandWords { words, span: rest.span() })
-}
-
-/// `name` in an image, relative to `folder`. It ends with a slash if it is written as a folder.
-fn place(folder: &str, name: &str) -> String {
-    let whole = path::join(folder, name);
-    if is_written_as_folder(name) { path::child(&whole, "") } else { whole }
-}
-
-fn is_written_as_folder(name: &str) -> bool {
-    matches!(path::file_name(name), "" | "." | "..")
-}
-
-/// May `COPY --from` copy a folder here? A name without an extension in `bin`, or for the root, is that of a program.
-fn may_be_folder(source: &str, target: &str) -> bool {
-    let name = path::file_name(source);
-    let is_program =
-        target == "/" || source.contains("bin/") || target.trim_end_matches('/').ends_with("bin");
-    is_written_as_folder(source) || !(is_program || name.contains('*') || script::has_extension(name))
-}
-
-/// `ADD` unpacks a local archive, which may replace the property files in its target.
-fn unpacked_settings(words: &[Text], folder: &str) -> Option<Mount> {
-    let (to, sources) = words.split_last()?;
-    let is_unpacked =
-        |name: &str| script::may_hold_settings(name) && !name.contains("://") && !name.ends_with(".zip");
-    sources.iter().map(Text::as_str).any(is_unpacked).then(|| Mount {
-        target: Text::decoded(path::child(&place(folder, to.as_str()), "*.properties"), to.span()),
-        source: MountSource::Other,
-        kind: MountKind::Volume(Some("bind")),
-        read_only: false,
-    })
-}
-
-/// The files that `COPY` copies, and where to.
-fn copied(
-    words: &[Text],
-    documents: &[Text],
-    build: &ServiceBuild,
-    is_folder: &dyn Fn(&str) -> bool,
-    folder: &str,
-) -> Vec<Mount> {
-    let (options, words): (Vec<_>, Vec<_>) = words.iter().partition(|w| w.as_str().starts_with("--"));
-    let elsewhere = options.iter().any(|o| o.as_str().starts_with("--from"));
-    let Some((to, sources)) = words.split_last() else { return Vec::new() };
-    let several = sources.len() > 1;
-    let mut documents = documents.iter();
-    let one = |from: &&Text| {
-        let target = place(folder, to.as_str());
-        let name = path::file_name(from.as_str().trim_end_matches('/'));
-        // The name is the only clue to whether the base has such a folder.
-        let is_folder_there = target.ends_with('/')
-            || target == folder.trim_end_matches('/')
-            || name.contains('*') && !path::file_name(&target).contains('.')
-            || matches!(path::file_name(&target), "bin" | "sbin")
-            || matches!(target.as_str(), "/etc" | "/opt" | "/root" | "/tmp")
-            || ends_with_any(name, &[".properties", ".jar"]) && !path::file_name(&target).contains('.');
-        let into = |is_file: bool| match is_file && (several || is_folder_there) {
-            true => format!("{}/{name}", target.trim_end_matches('/')),
-            false => target.clone(),
-        };
-        let (target, source) = if from.as_str().starts_with("<<") {
-            (into(true), documents.next().map_or(MountSource::Other, |d| MountSource::Content(d.clone())))
-        } else {
-            let known = from.known().filter(|f| !elsewhere && !f.contains("://"));
-            match known.zip(build.folder.as_deref()) {
-                Some((known, _)) if known.contains(['*', '?', '[']) => {
-                    (into(true), MountSource::Bind((*from).clone(), None))
-                }
-                Some((known, context)) => {
-                    let source = path::join(context, known.trim_start_matches('/'));
-                    let target = into(!is_folder(&source));
-                    (target, MountSource::Bind((*from).clone(), Some(source)))
-                }
-                None if elsewhere && may_be_folder(from.as_str(), &target) => {
-                    (into(false), MountSource::Other)
-                }
-                None => (into(true), MountSource::Other),
-            }
-        };
-        Mount {
-            target: Text::decoded(target, to.span()),
-            source,
-            kind: MountKind::Volume(Some("bind")),
-            read_only: false,
-        }
-    };
-    sources.iter().map(one).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use kraftlint_reading::container::MountSource;
 
     fn built(source: &str, target: Option<&str>) -> Option<BuiltImage> {
         let text = |s: &str| Text::decoded(s, Span::new(FileId(1), 0..1));

@@ -1,6 +1,6 @@
-//! What a plan needs of a whole Dockerfile, with all of its stages.
+//! Reads all stages of a Dockerfile, so that a plan can compare two revisions.
 
-use super::grammar::{Instruction, escape_sign, instructions, list};
+use super::grammar::{Instruction, escape_sign, instructions, json_list};
 use super::variables::DockerfileVariables;
 use crate::script;
 use kraftlint_reading::source::{FileId, path};
@@ -11,7 +11,8 @@ use kraftlint_reading::words::is_listed;
 const JAVA_IMAGES: &str =
     "amazoncorretto eclipse-temurin openjdk sapmachine zulu-openjdk zulu-openjdk-alpine";
 
-/// The instructions that decide what a container does. An `ENV` is left out if `is_known` accepts its variables and no other line uses them.
+/// Returns the instructions that decide what a container does, in a normalised form. An `ENV` is left out if `is_known` accepts its
+/// variables and no other line uses them.
 pub fn effective_steps(source: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<String> {
     let text = script::text_of(FileId(0), source);
     let escape = escape_sign(text.as_str());
@@ -22,7 +23,7 @@ pub fn effective_steps(source: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<Str
     let mut steps = Vec::new();
     for instruction in instructions(text.slice(), escape) {
         let Instruction { name, rest, documents } = &instruction;
-        let arguments = match (name.as_str(), list(rest.slice())) {
+        let arguments = match (name.as_str(), json_list(rest.slice())) {
             ("EXPOSE" | "LABEL" | "MAINTAINER", _) => continue,
             ("ENV", _) if DockerfileVariables::new(escape).set(rest.slice()).iter().all(is_unused) => {
                 continue;
@@ -42,7 +43,8 @@ pub fn effective_steps(source: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<Str
     steps
 }
 
-/// The name of a Java image without the part of its version that makes no difference to Kafka: `eclipse-temurin:11.0.26_4-jre` becomes `eclipse-temurin:11-jre`.
+/// Drops the part of a Java image's version that makes no difference to Kafka: `eclipse-temurin:11.0.26_4-jre` becomes
+/// `eclipse-temurin:11-jre`.
 fn without_java_update(image: &str) -> String {
     let Some((name, tag)) =
         image.split_once(':').filter(|(name, _)| is_listed(path::file_name(name), JAVA_IMAGES))
@@ -51,7 +53,7 @@ fn without_java_update(image: &str) -> String {
     };
     let (version, variant) = tag.split_at(tag.find(['-', '@']).unwrap_or(tag.len()));
     let major = match version.split(['.', '_', 'u']).next().unwrap_or(version) {
-        // Each release with KRaft runs on both.
+        // Each Kafka release with KRaft runs on both Java 17 and 21.
         "17" | "21" => "17",
         other => other,
     };

@@ -1,4 +1,4 @@
-//! The variables of a Dockerfile, and the words in which they are replaced.
+//! Tracks the `ARG` and `ENV` variables of a Dockerfile, and expands them in the arguments of instructions.
 
 use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::hash::HashMap;
@@ -8,7 +8,7 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 use std::cell::Cell;
 
-/// The longest value that is inserted, in bytes; stops `A=$A$A`.
+/// The longest value that is inserted, in bytes. This limits the growth from a repeated `A=$A$A`.
 const MAX_VALUE: usize = 4 << 10;
 
 /// How much text variables may add in total.
@@ -26,15 +26,15 @@ pub(super) struct DockerfileVariables {
     /// From `ARG`.
     arguments: HashMap<String, (Text, Text)>,
     escape: char,
-    /// The rest of [`MAX_EXPANSION`].
-    left: Cell<usize>,
+    /// How many bytes of [`MAX_EXPANSION`] remain.
+    remaining: Cell<usize>,
     too_long: Cell<Option<Span>>,
 }
 
 impl DockerfileVariables {
     pub(super) fn new(escape: char) -> DockerfileVariables {
         let (environment, arguments, too_long) = Default::default();
-        DockerfileVariables { environment, arguments, escape, left: Cell::new(MAX_EXPANSION), too_long }
+        DockerfileVariables { environment, arguments, escape, remaining: Cell::new(MAX_EXPANSION), too_long }
     }
 
     /// The first place at which a limit was reached.
@@ -42,21 +42,21 @@ impl DockerfileVariables {
         self.too_long.get()
     }
 
-    /// Those of `ENV`, in the order of the file.
+    /// The `ENV` variables, in the order of the file.
     pub(super) fn environment(self) -> Pairs {
         let mut all: Pairs = self.environment.into_values().collect();
         all.order_by(|(a, _), (b, _)| (a.span(), a.as_str()).cmp(&(b.span(), b.as_str())));
         all
     }
 
-    /// `ENV`
+    /// Applies an `ENV` instruction, and returns the variables that it sets.
     pub(super) fn set(&mut self, rest: Slice<'_>) -> Pairs {
         let new = self.pairs(rest);
         self.environment.extend(new.iter().map(|pair| (pair.0.as_str().to_owned(), pair.clone())));
         new
     }
 
-    /// `ARG`. `global`: those before the first `FROM`.
+    /// Applies an `ARG` instruction, and returns the variables that get a value. `global` has the `ARG`s before the first `FROM`.
     pub(super) fn declare(
         &mut self,
         rest: Slice<'_>,
@@ -69,37 +69,39 @@ impl DockerfileVariables {
                 None => (word, None),
             };
             let value = match build.args.iter().find(|(given, _)| given.as_str() == name.as_str()) {
-                // The value is from the caller's shell, if it is set at all.
+                // A build argument without a value takes it from the caller's shell, if it is set at all.
                 Some((name, value)) => value.clone().unwrap_or_else(|| Text::hole(name.span())),
                 None => default.or_else(|| Some(global.get(name.as_str(), name.span())?.1.clone()))?,
             };
             Some((name, value))
         };
-        let new: Pairs = self.words(rest, true).into_iter().filter_map(pair).collect();
+        let new: Pairs = self.words(rest).into_iter().filter_map(pair).collect();
         self.arguments.extend(new.iter().map(|pair| (pair.0.as_str().to_owned(), pair.clone())));
         new
     }
 
-    /// A variable that is used at `place`: `ENV` overrides `ARG`. If neither sets it, it may come from the base.
+    /// Looks up a variable that is used at `place`, and charges its value to the size limits. `ENV` overrides `ARG`.
+    ///
+    /// Returns `None` if the value is over a limit, or if the variable is not set here. It may then come from the base image.
     fn get(&self, name: &str, place: Span) -> Option<&(Text, Text)> {
         let pair = self.environment.get(name).or_else(|| self.arguments.get(name))?;
         let length = pair.1.as_str().len();
-        if length > MAX_VALUE.min(self.left.get()) {
+        if length > MAX_VALUE.min(self.remaining.get()) {
             self.too_long.set(self.too_long().or(Some(place)));
             return None;
         }
-        self.left.set(self.left.get() - length);
+        self.remaining.set(self.remaining.get() - length);
         Some(pair)
     }
 
-    /// Those whose names are in a script.
+    /// The variables whose names occur in `script`.
     pub(super) fn used_in(&self, script: &Text) -> Pairs {
         let names = distinct(script.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
         let place = script.span();
         names.into_iter().filter_map(|name| self.get(name, place)).cloned().collect()
     }
 
-    /// Appends a part without quotes and escapes.
+    /// Appends `part`, which has no quotes or escapes, with its variables expanded.
     fn expand(&self, part: Slice<'_>, into: &mut Text) {
         if !part.as_str().contains('$') {
             return into.push(part);
@@ -111,7 +113,7 @@ impl DockerfileVariables {
         into.push(interpolate(part, &value, UnsetReplacement::Hole).text.slice());
     }
 
-    /// A here-document of `COPY`. Quotes stay, and a backslash protects a `$`.
+    /// Expands the variables in a here-document or in an item of a JSON list. Quotes are kept, and a backslash protects a `$`.
     pub(super) fn document(&self, text: &Text) -> Text {
         let (mut out, mut rest) = (Text::at(text.place()), text.slice());
         while let Some(at) = rest.as_str().find("\\$") {
@@ -123,31 +125,41 @@ impl DockerfileVariables {
         out
     }
 
-    /// `NAME=value …`, or `NAME` and the whole rest of the line.
+    /// Parses the arguments of `ENV`: either `NAME=value …`, or `NAME` followed by a value that takes the rest of the line.
     fn pairs(&self, rest: Slice<'_>) -> Pairs {
-        let first = rest.as_str().find([' ', '\t', '=']).unwrap_or(rest.as_str().len());
-        if !rest.as_str().get(first..).is_some_and(|r| r.starts_with('=')) {
-            let value = rest.range(first..rest.as_str().len()).trim();
-            let value = self.words(value, false).into_iter().next();
-            return value.map(|value| (rest.range(0..first).to_text(), value)).into_iter().collect();
+        let line = rest.as_str();
+        let name_end = line.find([' ', '\t', '=']).unwrap_or(line.len());
+        if line.as_bytes().get(name_end) != Some(&b'=') {
+            let Some(value) = self.single_word(rest.range(name_end..line.len()).trim()) else {
+                return Vec::new();
+            };
+            return vec![(rest.range(0..name_end).to_text(), value)];
         }
-        let all = self.words(rest, true);
         let pair = |word: &Text| {
             word.slice().split_once(b'=').map(|(name, value)| (name.to_text(), value.to_text()))
         };
-        all.iter().filter_map(pair).collect()
+        self.words(rest).iter().filter_map(pair).collect()
     }
 
-    /// The words of a line, without quotes and with variables expanded. Without `split`, the whole line is one
-    /// word.
-    pub(super) fn words(&self, line: Slice<'_>, split: bool) -> Vec<Text> {
+    /// Splits `line` into words, removes quotes and expands variables.
+    pub(super) fn words(&self, line: Slice<'_>) -> Vec<Text> {
+        self.split(line, char::is_whitespace)
+    }
+
+    /// Like [`Self::words`], but treats all of `line` as one word. Returns `None` if `line` is empty.
+    pub(super) fn single_word(&self, line: Slice<'_>) -> Option<Text> {
+        self.split(line, |_| false).into_iter().next()
+    }
+
+    /// Splits `line` at each unquoted character that `is_separator` accepts.
+    fn split(&self, line: Slice<'_>, is_separator: fn(char) -> bool) -> Vec<Text> {
         let all = line.as_str();
         let mut found = Vec::new();
         let mut word: Option<Text> = None;
         let mut at = 0;
-        let mut double = false;
+        let mut in_double_quotes = false;
         while let Some(c) = all.get(at..).and_then(|r| r.chars().next()) {
-            if split && !double && c.is_whitespace() {
+            if !in_double_quotes && is_separator(c) {
                 found.extend(word.take());
                 at += c.len_utf8();
                 continue;
@@ -155,26 +167,28 @@ impl DockerfileVariables {
             let into = word.get_or_insert_with(|| Text::at(line.range(at..at).span()));
             match c {
                 '"' => {
-                    double = !double;
+                    in_double_quotes = !in_double_quotes;
                     at += 1;
                 }
-                '\'' if !double => {
+                '\'' if !in_double_quotes => {
                     let length = all.get(at + 1..).and_then(|r| r.find('\'')).unwrap_or(all.len() - at - 1);
                     into.push(line.range(at + 1..at + 1 + length));
                     at = (at + length + 2).min(all.len());
                 }
                 _ if c == self.escape => {
                     let next = all.get(at + 1..).and_then(|r| r.chars().next());
-                    let kept = double && !matches!(next, Some('"' | '$')) && next != Some(c);
+                    // In double quotes, only `"`, `$` and the escape character itself can be escaped.
+                    let keeps_escape =
+                        in_double_quotes && !matches!(next, Some('"' | '$')) && next != Some(c);
                     let length = next.map_or(0, char::len_utf8);
-                    into.push(line.range(at + usize::from(!kept)..at + 1 + length));
+                    into.push(line.range(at + usize::from(!keeps_escape)..at + 1 + length));
                     at += 1 + length;
                 }
                 _ => {
-                    let stops = |c: char| {
-                        c == '"' || c == self.escape || !double && (c == '\'' || split && c.is_whitespace())
+                    let is_special = |c: char| {
+                        c == '"' || c == self.escape || (!in_double_quotes && (c == '\'' || is_separator(c)))
                     };
-                    let length = all.get(at..).map_or(0, |r| r.find(stops).unwrap_or(r.len()));
+                    let length = all.get(at..).map_or(0, |r| r.find(is_special).unwrap_or(r.len()));
                     self.expand(line.range(at..at + length), into);
                     at += length.max(1);
                 }
