@@ -10,11 +10,10 @@ use std::net::Ipv4Addr;
 use crate::kafka::version::VersionSet;
 use kraftlint_reading::text::{HOLE, Slice};
 
-/// Releases whose host pattern skips a prefix that it does not understand: up to 3.7, and 3.9.1 and later
-/// patches of 3.9.
+/// Returns the releases whose host pattern skips an invalid prefix: those up to 3.7, and 3.9.x from 3.9.1.
 pub fn lax_releases() -> VersionSet {
-    let late = VersionSet::between((3, 9, 1), (4, 0, 0));
-    VersionSet::before((3, 8, 0)).or(late)
+    let patches_of_3_9 = VersionSet::between((3, 9, 1), (4, 0, 0));
+    VersionSet::before((3, 8, 0)).or(patches_of_3_9)
 }
 
 /// `host:port` as Kafka parses it.
@@ -35,38 +34,46 @@ impl HostPort<'_> {
     }
 }
 
-/// True for characters that a host may have; a hole may be anything.
+/// Returns `true` if Kafka allows `c` in a host. A hole is allowed, because it may be any character.
 #[inline]
 pub fn is_host_char(c: char) -> bool {
     c.is_ascii_lowercase() || matches!(c, '0'..='9' | 'A'..='Z' | '-' | '%' | '.' | '_' | ':' | HOLE)
 }
 
-/// How many bytes at the end of `text` may be part of a host.
-fn host_length(text: &str) -> usize {
-    // Looks at all bytes, because the processor does that faster than stopping at the first odd one.
+/// Returns the length of the longest suffix of `text` that consists of host characters.
+fn host_suffix_length(text: &str) -> usize {
+    // A fold without an early exit is faster here than `all`.
     let is_host = text
         .bytes()
         .fold(true, |all, b| all & (b.is_ascii_lowercase() | b.is_ascii_digit() | (b == b'.') | (b == b'-')));
-    text.len() - if is_host { 0 } else { text.trim_end_matches(is_host_char).len() }
+    if is_host {
+        return text.len();
+    }
+    text.len() - text.trim_end_matches(is_host_char).len()
 }
 
-/// Parses `host:port`. `None` if no release accepts it.
+/// Parses `host:port`. Returns `None` if no release accepts it.
 pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
-    let (before, port) = text.rsplit_once(b':')?;
+    let (before_port, port) = text.rsplit_once(b':')?;
     let digits = port.as_str();
     if digits.is_empty() || !digits.chars().all(|c| c.is_ascii_digit() || c == HOLE) {
         return None;
     }
-    let s = before.as_str();
-    let inner = s.strip_suffix(']').unwrap_or(s);
-    let start = inner.len() - host_length(inner);
-    let host = before.range(start..inner.len());
-    let prefix = before.range(0..start);
-    // `[` belongs to the address; both forms allow a scheme.
-    let rest = prefix.as_str().strip_suffix('[').unwrap_or(prefix.as_str());
-    let scheme = rest.strip_suffix("://").is_some_and(|s| s.chars().all(|c| is_host_char(c) && c != ':'));
-    let skipped = (!rest.is_empty() && !scheme).then_some(prefix);
+    let through_host = before_port.as_str().strip_suffix(']').unwrap_or(before_port.as_str());
+    let host_start = through_host.len() - host_suffix_length(through_host);
+    let host = before_port.range(host_start..through_host.len());
+    let prefix = before_port.range(0..host_start);
+    let skipped = (!is_valid_prefix(prefix.as_str())).then_some(prefix);
     Some(HostPort { host, port, skipped })
+}
+
+/// Returns `true` if every release accepts `prefix` before a host: an optional scheme, then the optional `[` of `[::1]`.
+fn is_valid_prefix(prefix: &str) -> bool {
+    let prefix = prefix.strip_suffix('[').unwrap_or(prefix);
+    prefix.is_empty()
+        || prefix
+            .strip_suffix("://")
+            .is_some_and(|scheme| scheme.chars().all(|c| is_host_char(c) && c != ':'))
 }
 
 /// Splits a URL or a listener at its first `://`, into the scheme or name and the rest.
@@ -74,73 +81,79 @@ pub fn split_scheme(address: &str) -> Option<(&str, &str)> {
     address.split_once("://")
 }
 
-/// What follows the first `://`, or all of `address` if it has no scheme.
+/// Returns what follows the first `://`, or all of `address` if it has no scheme.
 pub fn without_scheme(address: &str) -> &str {
     split_scheme(address).map_or(address, |(_, rest)| rest)
 }
 
-/// The host in `host`, `host:port` or `scheme://[host]:port`, whether it is valid or not.
+/// Returns the host in `host`, `host:port` or `scheme://[host]:port`, without validating it.
 pub fn host_of(address: &str) -> &str {
     let address = without_scheme(address);
     address.rsplit_once(':').map_or(address, |(host, _)| host).trim_matches(['[', ']'])
 }
 
-/// True for addresses that mean the machine itself everywhere: `localhost`, 127.0.0.1, `::1`, and 127.0.1.1,
-/// which Debian assigns to a machine's own name. Other addresses in 127.0.0.0/8 are used to simulate several
-/// hosts on one.
+/// Returns `true` for the usual loopback addresses: `localhost`, 127.0.0.1, `::1`, and 127.0.1.1, which Debian assigns to a
+/// machine's own name.
+///
+/// The rest of 127.0.0.0/8 is excluded, because it is used to simulate several hosts on one machine.
 pub fn is_loopback(host: &str) -> bool {
     host.eq_ignore_ascii_case("localhost") || matches!(host, "127.0.0.1" | "127.0.1.1" | "::1")
 }
 
-/// True for every address that never leaves its machine: [`is_loopback`], and all of 127.0.0.0/8.
+/// Returns `true` for every address that never leaves its machine: [`is_loopback`], and all of 127.0.0.0/8.
 pub fn stays_on_machine(host: &str) -> bool {
     is_loopback(host) || host.starts_with("127.")
 }
 
-/// Is this a name by which containers call the machine that they run on?
+/// Returns `true` for the names by which a container reaches the machine that it runs on.
 pub fn is_docker_host(host: &str) -> bool {
     matches!(host, "host.docker.internal" | "gateway.docker.internal" | "host.containers.internal")
 }
 
-/// Is it one of the first addresses that Docker gives to containers on a network without a subnet? The very
-/// first one is the machine's.
+/// Returns `true` if `ip` is one of the first addresses that Docker assigns to containers on a network without an explicit subnet.
+///
+/// An address that ends in `.1`, such as 172.17.0.1, belongs to the Docker host.
 pub fn is_given_by_docker(ip: Ipv4Addr) -> bool {
     matches!(ip.octets(), [172, 17..32, 0, 2..=255])
 }
 
-/// Is the address in a subnet such as `10.5.0.0/16`? `None` if that is not a valid one.
+/// Returns whether `ip` is in a subnet such as `10.5.0.0/16`, or `None` if the subnet is invalid.
 pub fn is_in_subnet(ip: Ipv4Addr, subnet: &str) -> Option<bool> {
-    let (start, bits) = subnet.trim().split_once('/')?;
-    if start.contains(':') {
+    let (network, prefix_length) = subnet.trim().split_once('/')?;
+    let is_ipv6 = network.contains(':');
+    if is_ipv6 {
         return Some(false);
     }
-    let common = (start.parse::<Ipv4Addr>().ok()?.to_bits() ^ ip.to_bits()).leading_zeros();
-    Some(common >= bits.parse().ok().filter(|bits| *bits <= Ipv4Addr::BITS)?)
+    let network: Ipv4Addr = network.parse().ok()?;
+    let prefix_length: u32 = prefix_length.parse().ok().filter(|bits| *bits <= Ipv4Addr::BITS)?;
+    let common_bits = (network.to_bits() ^ ip.to_bits()).leading_zeros();
+    Some(common_bits >= prefix_length)
 }
 
-/// A name without dots: a container's, or one on the machine's own network.
+/// Returns `true` for a host name without dots or colons, such as the name of a container or of a machine on the local network.
 pub fn is_plain(host: &str) -> bool {
     !host.contains(['.', ':'])
 }
 
-/// `host` in lower case, which is how most are written.
+/// Returns `host` in lower case. Most hosts already are, and need no allocation.
 pub fn lower(host: &str) -> Cow<'_, str> {
-    // Looks at all bytes, because the processor does that faster than stopping at the first odd one.
+    // A fold without an early exit is faster here than `all`.
     let is_lower = host.bytes().fold(true, |all, b| all & b.is_ascii() & !b.is_ascii_uppercase());
     if is_lower { host.into() } else { host.to_lowercase().into() }
 }
 
-/// True for an IPv4 or IPv6 literal.
+/// Returns `true` for an IPv4 or IPv6 literal.
 pub fn is_ip(host: &str) -> bool {
     host.parse::<std::net::IpAddr>().is_ok()
 }
 
-/// True for an address that means every interface.
+/// Returns `true` for an address that binds to all interfaces.
 pub fn is_wildcard(host: &str) -> bool {
     host.is_empty() || host == "0.0.0.0" || host == "::" || host == "0"
 }
 
-/// Is `host` a name of this Service of Kubernetes: `kafka`, `kafka.NAMESPACE` or `kafka.NAMESPACE.svc…`, but not `kafka.example.com`?
+/// Returns `true` if `host` is a DNS name of the Kubernetes Service `service`: `kafka`, `kafka.NAMESPACE` or
+/// `kafka.NAMESPACE.svc…`, but not `kafka.example.com`.
 pub fn is_name_of_service(host: &str, service: &str) -> bool {
     let mut parts = host.split('.');
     parts.next() == Some(service) && parts.nth(1).is_none_or(|third| third == "svc")

@@ -11,7 +11,7 @@ const JAVA: GeneralPurposeConfig = GeneralPurposeConfig::new()
 pub(crate) static BASIC: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, JAVA);
 pub(crate) static URL_SAFE: GeneralPurpose = GeneralPurpose::new(&alphabet::URL_SAFE, JAVA);
 
-/// The bytes of `text`; `None` if Java rejects it.
+/// Decodes `text`. Returns `None` if Java rejects it.
 pub(crate) fn decode(variant: &GeneralPurpose, text: &str) -> Option<Vec<u8>> {
     let has_short_padding = text.ends_with('=') && !text.len().is_multiple_of(4);
     if has_short_padding {

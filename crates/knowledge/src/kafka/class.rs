@@ -7,15 +7,16 @@ use super::catalog;
 use super::version::KafkaRelease;
 use crate::spelling;
 
-/// Classes that cannot be instantiated from outside.
-const UNMADE: [&str; 3] = ["ClientTelemetryReporter", "HttpJwtRetriever", "ScramServerCallbackHandler"];
+/// The simple names of the classes in the catalog that cannot be instantiated from a setting.
+const NOT_INSTANTIABLE: [&str; 3] =
+    ["ClientTelemetryReporter", "HttpJwtRetriever", "ScramServerCallbackHandler"];
 
 /// The packages whose plugins are all known.
-const KAFKA: [&str; 2] = ["org.apache.kafka.clients.", "org.apache.kafka.common."];
-const JAVA: [&str; 2] = ["java.", "javax."];
+const KAFKA_PACKAGES: [&str; 2] = ["org.apache.kafka.clients.", "org.apache.kafka.common."];
+const JAVA_PACKAGES: [&str; 2] = ["java.", "javax."];
 
-/// Classes of every Java that people write where any class will do.
-const FILLERS: [&str; 6] = [
+/// JDK classes that people use as a dummy value where a setting needs some class.
+const DUMMY_CLASSES: [&str; 6] = [
     "java.lang.Object",
     "java.lang.String",
     "java.lang.Integer",
@@ -24,86 +25,124 @@ const FILLERS: [&str; 6] = [
     "java.util.HashMap",
 ];
 
-/// What is known of a class.
+/// The result of looking up a class in one release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClassLookup {
-    /// It exists and has the requested kind.
+    /// The class exists and is of the requested kind.
     Fits,
-    /// It exists but has another kind.
+    /// The class exists, but is of another kind or cannot be instantiated.
     Other,
-    /// It is in another release, but not in this one.
+    /// The class only exists in other releases.
     Not,
-    /// Neither Kafka nor Java has a plugin with this name. There may still be another class with it.
+    /// Neither Kafka nor Java has a plugin with this name. A class that is not a plugin may still have it.
     NoPlugin,
-    /// This is not a valid class name.
+    /// The name is not a fully qualified class name.
     NoName,
     /// A user's class, or one from a library that may be installed.
     Unknown,
 }
 
-/// What `release` finds when it loads the class `name` for use as `kind`: `serializer`, `login`, as in the
-/// catalog.
+/// Looks up the class `name` in `release`, for use as one of the catalog's kinds, such as `serializer` or `login`.
 pub fn find(name: &str, kind: &str, release: KafkaRelease) -> ClassLookup {
-    let own = catalog::class(name);
-    if let Some(class) = own.filter(|class| class.releases >> release.index() & 1 == 1) {
-        let made = name.rsplit('.').next().is_none_or(|simple| !UNMADE.contains(&simple));
-        return if class.is(kind) && made { ClassLookup::Fits } else { ClassLookup::Other };
+    if let Some(class) = catalog::class(name) {
+        let is_in_release = class.releases >> release.index() & 1 == 1;
+        if !is_in_release {
+            return ClassLookup::Not;
+        }
+        let is_instantiable = !NOT_INSTANTIABLE.contains(&simple_name(name));
+        return if class.is(kind) && is_instantiable { ClassLookup::Fits } else { ClassLookup::Other };
     }
-    if own.is_some() {
-        ClassLookup::Not
-    } else if FILLERS.contains(&name) {
-        ClassLookup::Other
-    } else if !is_name(name) {
-        ClassLookup::NoName
-    } else if KAFKA.iter().chain(&JAVA).any(|package| name.starts_with(package)) || meant(name).is_some() {
-        ClassLookup::NoPlugin
-    } else {
-        ClassLookup::Unknown
+    if DUMMY_CLASSES.contains(&name) {
+        return ClassLookup::Other;
     }
+    if !is_name(name) {
+        return ClassLookup::NoName;
+    }
+    let is_in_known_package =
+        KAFKA_PACKAGES.iter().chain(&JAVA_PACKAGES).any(|package| name.starts_with(package));
+    if is_in_known_package || meant(name).is_some() { ClassLookup::NoPlugin } else { ClassLookup::Unknown }
 }
 
-/// Is `name`, which is not one of Kafka's plugins, a misspelling? Then there is no such class: the 3,500 other
-/// classes in the jars from 3.0.0 to 4.4.0 start with a capital letter, and none has a name similar to that of
-/// a plugin.
+/// Returns `true` if `name`, which is not one of Kafka's plugins, is a misspelling, so that no such class exists.
+///
+/// The 3,500 other classes in the jars from 3.0.0 to 4.4.0 start with a capital letter, and none has a name similar to that of a
+/// plugin.
 pub fn is_misspelt(name: &str) -> bool {
-    fn last(name: &str) -> &str {
-        name.rsplit(['.', '$']).next().unwrap_or(name)
+    if meant(name).is_some() {
+        return true;
     }
-    let word = last(name);
-    let near = |plugin: &str| spelling::is_near(word, plugin);
-    meant(name).is_some()
-        || KAFKA.iter().any(|package| name.starts_with(package))
-            && (word.starts_with(char::is_lowercase) || catalog::classes().map(last).any(near))
+    if !KAFKA_PACKAGES.iter().any(|package| name.starts_with(package)) {
+        return false;
+    }
+    let class = innermost_name(name);
+    class.starts_with(char::is_lowercase)
+        || catalog::classes().any(|plugin| spelling::is_near(class, innermost_name(plugin)))
 }
 
-/// The plugin of Kafka that a wrong package was probably meant for: a letter or two differ, as in `corg.apache.kafka…`, a part is missing, or a
-/// login module is in another package of Kafka or of Java. Copies of Kafka's classes inside other libraries have longer names.
+/// Returns the Kafka plugin that `name` was probably meant to be, if `name` has the wrong package or is a misspelt login module.
+///
+/// A package is wrong if a letter or two differ, as in `corg.apache.kafka…`, if a segment is missing, or if a login module is in
+/// another package of Kafka or Java. Shaded copies of Kafka's classes have longer names, so they do not match.
 pub fn meant(name: &str) -> Option<&'static str> {
-    let (package, word) = name.rsplit_once('.')?;
-    let is_module = word.ends_with("LoginModule")
-        && ["org.apache.kafka.", "com.sun.security."].iter().any(|start| package.starts_with(start));
-    let lacks_part = |right: &str| {
-        let mut parts = right.split('.');
-        package.starts_with("org.")
-            && package.contains(".security.")
-            && package.split('.').all(|own| parts.any(|part| part == own))
-    };
-    catalog::classes().find(|plugin| {
-        let other = plugin.strip_suffix(word).and_then(|rest| rest.strip_suffix('.'));
-        other.is_some_and(|other| {
-            other != package && (is_module || lacks_part(other) || spelling::is_near(other, package))
-        }) || plugin.ends_with("LoginModule")
-            && !word.ends_with(plugin.rsplit('.').next().unwrap_or(plugin))
+    let (package, class) = name.rsplit_once('.')?;
+    let is_builtin_login_module = class.ends_with("LoginModule")
+        && ["org.apache.kafka.", "com.sun.security."].iter().any(|prefix| package.starts_with(prefix));
+    for plugin in catalog::classes() {
+        if let Some(plugin_package) = plugin.strip_suffix(class).and_then(|rest| rest.strip_suffix('.'))
+            && plugin_package != package
+            && (is_builtin_login_module
+                || is_shortened_security_package(package, plugin_package)
+                || spelling::is_near(plugin_package, package))
+        {
+            return Some(plugin);
+        }
+        if plugin.ends_with("LoginModule")
+            && !class.ends_with(simple_name(plugin))
             && spelling::is_near(plugin, name)
-    })
+        {
+            return Some(plugin);
+        }
+    }
+    None
 }
 
-/// Can a class have this name? A class without a package is not a plugin, because Java cannot even import it.
+/// Returns `true` if `package` is a security package whose segments all occur in `full_package`, in the same order.
+fn is_shortened_security_package(package: &str, full_package: &str) -> bool {
+    let mut full_segments = full_package.split('.');
+    package.starts_with("org.")
+        && package.contains(".security.")
+        && package.split('.').all(|segment| full_segments.any(|full_segment| full_segment == segment))
+}
+
+/// Returns the name of a class without its package.
+fn simple_name(name: &str) -> &str {
+    name.rsplit('.').next().unwrap_or(name)
+}
+
+/// Returns the name of a class without its package and outer classes: `Inner` for `a.Outer$Inner`.
+fn innermost_name(name: &str) -> &str {
+    name.rsplit(['.', '$']).next().unwrap_or(name)
+}
+
+/// Returns `true` if `name` is a fully qualified class name. A class without a package is not a plugin, because Java cannot import it.
 pub fn is_name(name: &str) -> bool {
-    let begins = |c: char| c.is_alphabetic() || matches!(c, '_' | '$');
-    name.contains('.')
-        && name.split('.').all(|part| {
-            let mut characters = part.chars();
-            characters.next().is_some_and(begins) && characters.all(|c| begins(c) || c.is_numeric())
-        })
+    name.contains('.') && name.split('.').all(is_identifier)
+}
+
+fn is_identifier(text: &str) -> bool {
+    let is_start = |c: char| c.is_alphabetic() || matches!(c, '_' | '$');
+    let mut characters = text.chars();
+    characters.next().is_some_and(is_start) && characters.all(|c| is_start(c) || c.is_numeric())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortened_package_keeps_the_order_of_segments() {
+        let full = "org.apache.kafka.common.security.plain";
+        assert!(is_shortened_security_package("org.apache.kafka.security.plain", full));
+        assert!(!is_shortened_security_package("org.kafka.apache.security.plain", full));
+    }
 }

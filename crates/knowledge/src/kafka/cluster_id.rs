@@ -9,28 +9,24 @@ use base64::Engine as _;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// The variables in which people give the id to an image that only reads `CLUSTER_ID`.
+/// The variables that people set by mistake for an image that only reads `CLUSTER_ID`.
 pub const OTHER_VARIABLES: [&str; 3] = ["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CFG_CLUSTER_ID"];
 
 /// A cluster id for a node.
 #[derive(Debug, Clone)]
 pub struct NodeClusterId {
-    /// The id.
     pub value: IdValue,
-    /// Where it comes from.
     pub source: IdSource,
-    /// The place that sets it.
+    /// Where the id is set.
     pub span: Span,
 }
 
-/// The value of an id.
+/// The value of a cluster id.
 #[derive(Debug, Clone)]
 pub enum IdValue {
-    /// This value.
     Known(Text),
-    /// A different one each time (`random-uuid`).
+    /// The output of `random-uuid`, which differs on each run.
     Random,
-    /// Unknown.
     Unknown,
 }
 
@@ -39,7 +35,7 @@ pub enum IdValue {
 pub enum IdSource {
     /// An environment variable that the image uses for formatting.
     Variable,
-    /// The image, because the variable is missing.
+    /// The image supplies the id, because the variable is not set.
     Image,
     /// A `kafka-storage format` command.
     Format,
@@ -47,31 +43,31 @@ pub enum IdSource {
     Meta,
 }
 
-/// Releases that check the id.
+/// Returns the releases that require the cluster id to be a UUID.
 pub fn checking_releases() -> VersionSet {
     VersionSet::before((3, 7, 0))
 }
 
-/// An id that depends on `texts` only: a 16-byte UUID in URL-safe base64.
+/// Derives a valid cluster id from a hash of `texts`, so that the same input always gives the same id.
 pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
     // FNV-1a with 128 bits.
     let mut hash: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
     for byte in texts.flatten() {
         hash = (hash ^ u128::from(*byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b);
     }
-    // Without the highest bit it starts with a letter. Tools would take a dash for an option.
+    // Clearing the highest bit makes the id start with a letter. Tools would read a leading dash as an option.
     URL_SAFE.encode((hash & (u128::MAX >> 1)).to_be_bytes())
 }
 
-/// The id as releases up to 3.6 store it.
+/// Returns the id as releases up to 3.6 store it.
 ///
 /// # Errors
-/// Why they reject it, as a phrase that follows "it": "has 7 bytes when decoded, not 16".
+/// Why those releases reject the id, as a phrase that follows "it": "decodes to 7 bytes; a UUID has 16".
 pub fn canonical(id: &str) -> Result<String, String> {
     uuid(id).map(|uuid| URL_SAFE.encode(uuid.to_be_bytes()))
 }
 
-/// `Uuid.fromString`
+/// Parses `id` as Kafka's `Uuid.fromString` does. The errors are those of [`canonical`].
 pub(super) fn uuid(id: &str) -> Result<u128, String> {
     if id.len() > 24 {
         return Err(format!("has {} characters; a base64 UUID has 22", id.len()));
@@ -86,7 +82,9 @@ pub(super) fn uuid(id: &str) -> Result<u128, String> {
         .ok_or_else(|| format!("decodes to {} bytes; a UUID has 16", digits.len() * 6 / 8))
 }
 
-/// The resulting id of a node with one of `releases`; `None` if that depends on the release or is rejected.
+/// Returns the id that a node stores when it is formatted with `id`.
+///
+/// Returns `None` if the id is rejected, or if the result differs between `releases`.
 pub fn stored(id: &str, releases: VersionSet) -> Option<String> {
     if !releases.meets(checking_releases()) {
         return Some(id.to_owned());
@@ -95,7 +93,7 @@ pub fn stored(id: &str, releases: VersionSet) -> Option<String> {
     if releases.within(checking_releases()) {
         return canonical;
     }
-    canonical.filter(|c| c == id)
+    canonical.filter(|canonical| canonical == id)
 }
 
 #[cfg(test)]

@@ -1,29 +1,30 @@
-//! The keys that decide what becomes of the data that a node already has.
+//! The keys that decide what happens to a node's existing data.
 
-/// What a key decides.
+/// The aspect of a node's data that a key controls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DataAtStake {
     /// Where the data is.
     Directory,
-    /// When it is deleted.
+    /// When the data is deleted.
     Retention,
-    /// Whose it is.
+    /// Which node and cluster the data belongs to.
     Identity,
-    /// Which controllers decide what exists.
+    /// Which controllers hold the cluster's metadata.
     Voters,
-    /// Whether a replica that lacks some of it may lead.
+    /// Whether an out-of-sync replica may become the leader.
     Election,
 }
 
-/// What `key` decides, if it is one of them.
+/// Returns the aspect of a node's data that `key` controls, if any.
 pub fn stake(key: &str) -> Option<DataAtStake> {
-    let is_limit = key.rsplit('.').nth(1) == Some("retention");
+    // For example, `log.retention.ms` or `log.retention.bytes`.
+    let is_retention_limit = key.rsplit('.').nth(1) == Some("retention");
     match key {
         "log.dir" | "log.dirs" | "metadata.log.dir" => Some(DataAtStake::Directory),
         "node.id" | "broker.id" | "cluster.id" => Some(DataAtStake::Identity),
         "controller.quorum.voters" => Some(DataAtStake::Voters),
         "unclean.leader.election.enable" => Some(DataAtStake::Election),
-        _ if is_limit || key.ends_with("cleanup.policy") => Some(DataAtStake::Retention),
+        _ if is_retention_limit || key.ends_with("cleanup.policy") => Some(DataAtStake::Retention),
         _ => None,
     }
 }

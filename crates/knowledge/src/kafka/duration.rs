@@ -1,68 +1,83 @@
 //! Durations as `java.time.Duration.parse` accepts them: `P1DT2H30M1.5S`.
 
-/// True for a duration that is not negative.
+/// Returns `true` if `text` is a valid duration that is zero or positive.
 pub fn is_not_negative(text: &str) -> bool {
-    nanoseconds(text).is_some_and(|nanoseconds| nanoseconds >= 0)
+    parse_nanoseconds(text).is_some_and(|nanoseconds| nanoseconds >= 0)
 }
 
-/// The duration in nanoseconds.
-fn nanoseconds(text: &str) -> Option<i128> {
+/// The part of a duration after `T`.
+#[derive(Default)]
+struct TimeSection {
+    seconds: i128,
+    /// The fraction of a second, which may be negative.
+    nanoseconds: i128,
+}
+
+/// Returns the length of a duration in nanoseconds, or `None` if Java rejects it.
+fn parse_nanoseconds(text: &str) -> Option<i128> {
     // Java's pattern also accepts lower case.
     let text = text.to_ascii_uppercase();
-    let (negative, rest) = sign(&text);
-    let mut rest = rest.strip_prefix('P')?;
-    let (mut total, mut any) = (0_i128, false);
-    if let Some((days, behind)) = part(rest, 'D') {
-        total = whole(days)?.checked_mul(86_400)?;
-        (rest, any) = (behind, true);
-    }
-    let mut fractions = 0;
-    if let Some(time) = rest.strip_prefix('T') {
-        rest = time;
-        let mut timed = false;
-        for (unit, seconds) in [('H', 3600), ('M', 60)] {
-            if let Some((number, behind)) = part(rest, unit) {
-                total = total.checked_add(whole(number)?.checked_mul(seconds)?)?;
-                (rest, timed) = (behind, true);
-            }
-        }
-        if let Some(number) = rest.strip_suffix('S') {
-            let (number, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
-            total = total.checked_add(whole(number)?)?;
-            if fraction.len() > 9 || !fraction.bytes().all(|b| b.is_ascii_digit()) {
-                return None;
-            }
-            fractions = format!("{fraction:0<9}").parse::<i128>().ok()?;
-            if number.starts_with('-') {
-                fractions = -fractions;
-            }
-            (rest, timed) = ("", true);
-        }
-        any = timed;
-    }
-    let fits = i64::try_from(total).is_ok();
-    let total = total.checked_mul(1_000_000_000)?.checked_add(fractions)?;
-    (any && fits && rest.is_empty()).then_some(if negative { -total } else { total })
+    let (is_negative, unsigned) = split_sign(&text);
+    let sections = unsigned.strip_prefix('P')?;
+    let (days, time) = match split_at_unit(sections, 'D') {
+        Some((days, "")) => (parse_integer(days)?, TimeSection::default()),
+        Some((days, rest)) => (parse_integer(days)?, parse_time_section(rest)?),
+        None => (0, parse_time_section(sections)?),
+    };
+
+    // Java stores the seconds in a `long`.
+    let seconds = i64::try_from(days.checked_mul(86_400)?.checked_add(time.seconds)?).ok()?;
+    let total = i128::from(seconds).checked_mul(1_000_000_000)?.checked_add(time.nanoseconds)?;
+    Some(if is_negative { -total } else { total })
 }
 
-fn sign(text: &str) -> (bool, &str) {
+/// Parses `T2H30M1.5S`. Each unit is optional, but at least one is required.
+fn parse_time_section(text: &str) -> Option<TimeSection> {
+    let mut rest = text.strip_prefix('T').filter(|units| !units.is_empty())?;
+    let mut seconds: i128 = 0;
+    for (unit, seconds_per_unit) in [('H', 3600), ('M', 60)] {
+        if let Some((number, after)) = split_at_unit(rest, unit) {
+            seconds = seconds.checked_add(parse_integer(number)?.checked_mul(seconds_per_unit)?)?;
+            rest = after;
+        }
+    }
+    if rest.is_empty() {
+        return Some(TimeSection { seconds, nanoseconds: 0 });
+    }
+
+    let number = rest.strip_suffix('S')?;
+    let (integer, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
+    seconds = seconds.checked_add(parse_integer(integer)?)?;
+    if fraction.len() > 9 || !fraction.bytes().all(|b| b.is_ascii_digit()) {
+        return None;
+    }
+    let nanoseconds: i128 = format!("{fraction:0<9}").parse().ok()?;
+    Some(TimeSection {
+        seconds,
+        nanoseconds: if integer.starts_with('-') { -nanoseconds } else { nanoseconds },
+    })
+}
+
+/// Returns whether `text` starts with a minus, and the text without its sign.
+fn split_sign(text: &str) -> (bool, &str) {
     (text.starts_with('-'), text.strip_prefix(['+', '-']).unwrap_or(text))
 }
 
-/// The number before `unit`, and the rest.
-fn part(text: &str, unit: char) -> Option<(&str, &str)> {
+/// Returns the leading number and the text after its unit, if that unit is `unit`.
+fn split_at_unit(text: &str, unit: char) -> Option<(&str, &str)> {
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '+' && c != '-')?;
-    let (number, behind) = text.split_at_checked(end)?;
-    Some((number, behind.strip_prefix(unit)?))
+    let (number, rest) = text.split_at_checked(end)?;
+    Some((number, rest.strip_prefix(unit)?))
 }
 
-fn whole(text: &str) -> Option<i128> {
-    let (negative, digits) = sign(text);
+/// Parses an optionally signed integer whose magnitude fits a Java `long`.
+fn parse_integer(text: &str) -> Option<i128> {
+    let (is_negative, digits) = split_sign(text);
     if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
-    let number: i128 = i64::try_from(digits.parse::<i128>().ok()?).ok()?.into();
-    Some(if negative { -number } else { number })
+    let magnitude = i128::from(digits.parse::<i64>().ok()?);
+    Some(if is_negative { -magnitude } else { magnitude })
 }
 
 #[cfg(test)]

@@ -1,11 +1,11 @@
-//! The punctuation of Chinese and Japanese keyboards, in settings where Kafka needs that of ASCII.
+//! Finds the punctuation of Chinese and Japanese keyboards in settings where Kafka needs ASCII punctuation.
 
 use std::ops::Range;
 
 use kraftlint_reading::sort::StableSort as _;
 
-/// Each sign, the one that it stands for, and its name.
-const SIGNS: [(&str, &str, &str); 7] = [
+/// Each full-width character, its ASCII equivalent, and its name.
+const PUNCTUATION: [(&str, &str, &str); 7] = [
     ("\u{ff0c}", ",", "a full-width comma"),
     ("\u{ff1a}", ":", "a full-width colon"),
     ("\u{ff20}", "@", "a full-width at sign"),
@@ -15,8 +15,8 @@ const SIGNS: [(&str, &str, &str); 7] = [
     ("\u{3002}", ".", "an ideographic full stop"),
 ];
 
-/// The ends of the keys for lists of addresses and names. In a password or a path, such a sign may be meant.
-const LISTS: [&str; 9] = [
+/// The suffixes of the keys that list addresses or names. In a password or a path, a full-width character may be intended.
+const LIST_KEY_SUFFIXES: [&str; 9] = [
     "bootstrap.servers",
     "enabled.mechanisms",
     "enabled.protocols",
@@ -28,41 +28,43 @@ const LISTS: [&str; 9] = [
     "zookeeper.connect",
 ];
 
-/// Such a sign in a value.
+/// A full-width punctuation character in a value.
 #[derive(Debug)]
 pub struct FullWidthCharacter {
-    /// Where it is.
+    /// The byte range in the value.
     pub at: Range<usize>,
-    /// The sign itself.
+    /// The full-width character.
     pub written: &'static str,
-    /// The one that was meant.
+    /// The ASCII equivalent.
     pub meant: &'static str,
-    /// `a full-width comma`
+    /// The name for messages, such as "a full-width comma".
     pub name: &'static str,
 }
 
-/// The signs in the value of `key`, in order. There are none among other letters beyond ASCII, as in a comment.
+/// Returns the full-width punctuation in the value of `key`, in order.
+///
+/// Returns nothing if the value also has other non-ASCII characters, as a trailing comment in Chinese does.
 pub fn signs(key: &str, value: &str) -> Vec<FullWidthCharacter> {
-    if value.is_ascii() || !LISTS.iter().any(|end| key.ends_with(end)) {
+    if value.is_ascii() || !LIST_KEY_SUFFIXES.iter().any(|suffix| key.ends_with(suffix)) {
         return Vec::new();
     }
 
     let mut found = Vec::new();
-    for (written, meant, name) in SIGNS {
+    for (written, meant, name) in PUNCTUATION {
         // In a properties file, Java reads each byte as a character.
-        let from_file: String = written.bytes().map(char::from).collect();
-        for (start, text) in value.match_indices(written).chain(value.match_indices(from_file.as_str())) {
+        let as_latin1: String = written.bytes().map(char::from).collect();
+        for (start, text) in value.match_indices(written).chain(value.match_indices(as_latin1.as_str())) {
             found.push(FullWidthCharacter { at: start..start + text.len(), written, meant, name });
         }
     }
     found.order_by_key(|sign| sign.at.start);
 
-    let is_plain = |c: char| c.is_ascii() || c == kraftlint_reading::text::HOLE;
-    if replace(value, &found).chars().all(is_plain) { found } else { Vec::new() }
+    let is_ascii_or_hole = |c: char| c.is_ascii() || c == kraftlint_reading::text::HOLE;
+    if with_ascii_punctuation(value, &found).chars().all(is_ascii_or_hole) { found } else { Vec::new() }
 }
 
-/// The value as it was meant.
-fn replace(value: &str, signs: &[FullWidthCharacter]) -> String {
+/// Returns `value` with each of `signs`, which must be in order, replaced by its ASCII equivalent.
+fn with_ascii_punctuation(value: &str, signs: &[FullWidthCharacter]) -> String {
     let (mut meant, mut end) = (String::new(), 0);
     for sign in signs {
         meant.extend([value.get(end..sign.at.start).unwrap_or_default(), sign.meant]);

@@ -8,80 +8,90 @@ use super::version::{KafkaRelease, VersionSet};
 /// The state of a key since a certain release.
 #[derive(Debug, Clone, Copy)]
 pub struct KeyHistoryStep {
-    /// The first release.
+    /// The first release in which the key has this state.
     pub from: KafkaRelease,
-    /// Its definition; `None` if the key is unknown.
+    /// The key's definition; `None` if the key was removed.
     pub def: Option<&'static ConfigDef>,
-    /// It is deprecated on a node in KRaft mode.
+    /// Whether the key is deprecated on a node in KRaft mode.
     pub deprecated: bool,
 }
 
-/// The changes of a key, oldest first. Empty if no release knows the key.
+/// Returns the changes of a key, oldest first. The list is empty if no release knows the key.
 pub fn steps(scope: ConfigScope, key: &str) -> Vec<KeyHistoryStep> {
-    let deprecated = VersionSet::from_bits(catalog::deprecated_in(scope, key, true));
+    let deprecated_releases = VersionSet::from_bits(catalog::deprecated_in(scope, key, true));
     let mut steps: Vec<KeyHistoryStep> = Vec::new();
     for from in VersionSet::all().iter() {
         let def = catalog::def_at(scope, key, from.index());
-        let deprecated = def.is_some() && deprecated.iter().any(|release| release == from);
+        let deprecated = def.is_some() && deprecated_releases.iter().any(|release| release == from);
         let step = KeyHistoryStep { from, def, deprecated };
-        if steps.last().map_or(def.is_some(), |last| !same(last, &step)) {
+        let is_change = match steps.last() {
+            Some(last) => !is_same_state(last, &step),
+            None => def.is_some(),
+        };
+        if is_change {
             steps.push(step);
         }
     }
     steps
 }
 
-fn same(a: &KeyHistoryStep, b: &KeyHistoryStep) -> bool {
+/// Returns `true` if two steps agree in deprecation, type, default, valid values and visibility.
+fn is_same_state(a: &KeyHistoryStep, b: &KeyHistoryStep) -> bool {
     let shown = |def: &'static ConfigDef| (def.ty, def.default, words(def), def.internal);
     a.deprecated == b.deprecated && a.def.map(shown) == b.def.map(shown)
 }
 
-/// The values that a key's validator accepts, in words; empty if it accepts all values of the type.
+/// Describes the values that a key's validator accepts, such as "1 or more". Empty if all values of the type are valid.
 pub fn words(def: &ConfigDef) -> String {
     let text = def.validator.get();
-    // The list of all levels, which differs between releases.
+    // `inter.broker.protocol.version` lists every version, so its validator differs between releases.
     if text.starts_with("[0.8.0, ") {
         return "a version such as 3.9".to_owned();
     }
-    let (text, any_case) = match text.strip_prefix("(case insensitive) ") {
+    let (text, case_note) = match text.strip_prefix("(case insensitive) ") {
         Some(rest) => (rest, " in any case"),
         None => (text, ""),
     };
-    let (text, filled) = match text.split_once("(no") {
+    // A list's validator may end in `(not empty, no empty elements)` or `(no empty elements)`.
+    let (text, empty_note) = match text.split_once("(no") {
         Some((rest, note)) if note.starts_with("t empty, no empty") => (rest.trim(), "not empty"),
         Some((rest, note)) if note.starts_with(" empty") => (rest.trim(), ""),
         _ => (text, ""),
     };
-    let Some((inside, behind)) = text.strip_prefix('[').and_then(|rest| rest.rsplit_once(']')) else {
-        return if text.is_empty() { filled.to_owned() } else { text.to_owned() };
+    let Some((in_brackets, after_brackets)) = text.strip_prefix('[').and_then(|rest| rest.rsplit_once(']'))
+    else {
+        return if text.is_empty() { empty_note.to_owned() } else { text.to_owned() };
     };
-    let range = match inside.split_once("...") {
-        None => format!("of {inside}{any_case}"),
-        Some((least, most)) => {
-            let (least, most) = (least.trim_end_matches(','), most.trim_start_matches(','));
-            match (least, most) {
-                ("", most) => format!("{most} or less"),
-                (least, "") => format!("{least} or more"),
-                (least, most) => format!("{least} to {most}"),
-            }
-        }
-    };
-    let more = if filled.is_empty() { String::new() } else { format!(", {filled}") };
-    format!("{range}{behind}{more}")
+    let values = describe_range(in_brackets).unwrap_or_else(|| format!("of {in_brackets}{case_note}"));
+    let separator = if empty_note.is_empty() { "" } else { ", " };
+    format!("{values}{after_brackets}{separator}{empty_note}")
 }
 
-/// The values that a key's validator names; empty if there is no such list.
+/// Describes a validator's range, such as `1,...,9`. Returns `None` if `text` is not a range.
+fn describe_range(text: &str) -> Option<String> {
+    let (min, max) = text.split_once("...")?;
+    Some(match (min.trim_end_matches(','), max.trim_start_matches(',')) {
+        ("", max) => format!("{max} or less"),
+        (min, "") => format!("{min} or more"),
+        (min, max) => format!("{min} to {max}"),
+    })
+}
+
+/// Returns the values that a key's validator lists, or nothing if the validator is not a list of values.
 pub fn accepted(def: &ConfigDef) -> Vec<String> {
-    let words = words(def);
-    let list =
-        words.strip_prefix("of ").map(|list| list.split_once(" in any case").map_or(list, |(list, _)| list));
-    let list = list.map(|list| list.split_once(", not empty").map_or(list, |(list, _)| list));
-    list.into_iter().flat_map(|list| list.split(", ")).map(str::to_owned).collect()
+    let description = words(def);
+    let Some(mut list) = description.strip_prefix("of ") else { return Vec::new() };
+    for note in [" in any case", ", not empty"] {
+        if let Some((before_note, _)) = list.split_once(note) {
+            list = before_note;
+        }
+    }
+    list.split(", ").map(str::to_owned).collect()
 }
 
-/// The link to a key in Kafka's documentation, for the newest of `releases` that documents it. The anchors are
-/// those of `ConfigDef.toHtml`, with prefixes from its callers (`KafkaConfig.main`, `AdminClientConfig.main`
-/// and so on).
+/// Returns the URL of a key in Kafka's documentation, for the newest of `releases` that documents the key.
+///
+/// The anchors come from `ConfigDef.toHtml`, with prefixes from its callers (`KafkaConfig.main`, `AdminClientConfig.main` and so on).
 pub fn documentation(scope: ConfigScope, key: &str, releases: VersionSet) -> Option<String> {
     let public = catalog::defs(scope, key).iter().filter(|def| !def.internal);
     let releases = VersionSet::from_bits(public.fold(0, |all, def| all | def.releases)).and(releases);
@@ -102,7 +112,7 @@ pub fn documentation(scope: ConfigScope, key: &str, releases: VersionSet) -> Opt
 mod tests {
     use super::*;
 
-    fn told(scope: ConfigScope, key: &str) -> Vec<String> {
+    fn described_steps(scope: ConfigScope, key: &str) -> Vec<String> {
         steps(scope, key)
             .iter()
             .map(|s| {
@@ -115,13 +125,16 @@ mod tests {
     #[test]
     fn a_key_has_a_step_for_each_change() {
         let none: [&str; 0] = [];
-        assert_eq!(told(ConfigScope::Server, "log.dirs.x"), none);
-        assert_eq!(told(ConfigScope::Server, "num.recovery.threads.per.data.dir"), ["3.0.0 1", "4.0.0 2"]);
+        assert_eq!(described_steps(ConfigScope::Server, "log.dirs.x"), none);
         assert_eq!(
-            told(ConfigScope::Server, "delegation.token.master.key"),
+            described_steps(ConfigScope::Server, "num.recovery.threads.per.data.dir"),
+            ["3.0.0 1", "4.0.0 2"]
+        );
+        assert_eq!(
+            described_steps(ConfigScope::Server, "delegation.token.master.key"),
             ["3.0.0 null deprecated", "4.0.0 gone"]
         );
-        assert_eq!(told(ConfigScope::Producer, "linger.ms"), ["3.0.0 0", "4.0.0 5"]);
+        assert_eq!(described_steps(ConfigScope::Producer, "linger.ms"), ["3.0.0 0", "4.0.0 5"]);
     }
 
     #[test]

@@ -1,20 +1,20 @@
-//! Services that run Kafka for their customers, by the names of their brokers.
+//! Managed Kafka services, recognised by the host names and ports of their brokers.
 //!
 //! Sources: see the pages of KL803 and KL822.
 
-/// The ports of a service that have TLS and the same kind of login.
+/// The TLS ports of a managed service that use the same kind of authentication.
 #[derive(Debug)]
 pub struct HostedServicePorts {
-    /// What the service is called.
+    /// The name of the service.
     pub name: &'static str,
-    /// How the names of its brokers end.
+    /// The suffix of the brokers' host names.
     domain: &'static str,
     ports: &'static [u16],
     /// The SASL mechanisms at these ports, the usual one first.
     pub mechanisms: &'static [&'static str],
-    /// It may also accept a client without SASL.
+    /// Whether a client may authenticate with a certificate, without SASL.
     pub takes_certificates: bool,
-    /// The only replication factor that it allows for a topic.
+    /// The only replication factor that the service allows for a topic.
     pub replicas: Option<u32>,
 }
 
@@ -60,7 +60,7 @@ static SERVICES: [HostedServicePorts; 5] = [
 ];
 
 impl HostedServicePorts {
-    /// Other ports of the same service that fit, in words.
+    /// Describes the other ports of this service for which `fits` is true: "port 9096, or 9196 for public access".
     pub fn sibling(&self, fits: impl Fn(&HostedServicePorts) -> bool) -> Option<String> {
         let other = SERVICES.iter().find(|s| s.name == self.name && s.ports != self.ports && fits(s))?;
         let [private, public] = other.ports else { return None };
@@ -68,21 +68,21 @@ impl HostedServicePorts {
     }
 }
 
-/// The service that has this address, `host:port`, and only accepts TLS there.
+/// Returns the managed service at `address` (`host:port`), if that is one of its TLS ports.
 pub fn service(address: &str) -> Option<&'static HostedServicePorts> {
     let (host, port) = address.trim().rsplit_once(':')?;
     let port = port.parse().ok()?;
-    // Amazon's other machines may run a Kafka of their own.
-    let is_own =
+    // Other AWS hosts, such as EC2 instances, may run a self-managed Kafka.
+    let is_self_managed =
         host.ends_with(".amazonaws.com") && !host.contains(".kafka.") && !host.contains(".kafka-serverless.");
-    if is_own {
+    if is_self_managed {
         return None;
     }
 
     SERVICES.iter().find(|s| s.ports.contains(&port) && host.ends_with(s.domain))
 }
 
-/// Are all addresses in this list those of such a service?
+/// Returns `true` if every address in the comma-separated list `servers` belongs to a managed service.
 pub fn is_only_hosted(servers: &str) -> bool {
     servers.split(',').all(|address| service(address).is_some())
 }

@@ -12,78 +12,88 @@ use kraftlint_reading::sort::StableSort as _;
 /// A release named in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReleaseMention {
-    /// The text that names it.
+    /// The byte range from the product's name to the end of the version.
     pub range: Range<usize>,
-    /// The releases that it stands for.
+    /// The Kafka releases that the version stands for.
     pub named: NamedReleases,
 }
 
-/// The variables that contain a release.
+/// The lower-case names of the variables that hold a version.
 const VARIABLES: [&str; 4] = ["kafka_version", "kafka_release", "confluent_version", "cp_version"];
 
-/// Every release that `text` names.
+/// Returns every release that `text` names, in order.
 pub fn releases(text: &str) -> Vec<ReleaseMention> {
-    // Most texts have no number with a dot.
-    let has_number = |w: &[u8]| matches!(w, [a, b'.', c] if a.is_ascii_digit() && c.is_ascii_digit());
-    if !text.as_bytes().windows(3).any(has_number) {
+    // Fast path: most texts have no number with a dot.
+    let is_dotted_number =
+        |bytes: &[u8]| matches!(bytes, [a, b'.', c] if a.is_ascii_digit() && c.is_ascii_digit());
+    if !text.as_bytes().windows(3).any(is_dotted_number) {
         return Vec::new();
     }
     let lower = text.to_ascii_lowercase();
-    let mut out = Vec::new();
+    let mut mentions = Vec::new();
     for product in ["kafka", "confluent", "cp_version"] {
-        for (at, _) in lower.match_indices(product) {
-            let end = at + product.len();
-            let found =
-                match lower.get(at..).and_then(|rest| VARIABLES.iter().find(|v| rest.starts_with(**v))) {
-                    Some(variable) if is_given_value(&lower, at, at + variable.len()) => {
-                        of_variable(&lower, at + variable.len())
-                    }
-                    Some(_) => None,
-                    None if is_path(&lower, at) => of_path(&lower, end),
-                    None => None,
-                };
-            let Some(number) = found else { continue };
-            let words = lower.get(number.clone()).unwrap_or("");
-            let named = if product == "kafka" {
-                NamedReleases::guess(words)
-            } else {
-                NamedReleases::parse_confluent(words)
-            };
-            let named = named.or_else(|| next_major(&lower, &number));
-            out.extend(named.map(|named| ReleaseMention { range: at..number.end, named }));
+        for (start, _) in lower.match_indices(product) {
+            mentions.extend(mention_at(&lower, start, product));
         }
     }
-    out.order_by_key(|m| m.range.start);
-    out
+    mentions.order_by_key(|mention| mention.range.start);
+    mentions
 }
 
-/// The stand-in for `kafka_2.13-5.0.0`. Confluent's 5.x had such numbers, too, but its jars end in `-ccs` or `-ce`.
-fn next_major(text: &str, number: &Range<usize>) -> Option<NamedReleases> {
-    let (before, after) = (text.get(..number.start)?, text.get(number.end..)?);
+/// Returns the release that follows the word `product`, which is at `start` in the lower-case `text`.
+fn mention_at(text: &str, start: usize, product: &str) -> Option<ReleaseMention> {
+    let rest = text.get(start..)?;
+    let version_range = match VARIABLES.iter().find(|variable| rest.starts_with(**variable)) {
+        Some(variable) if is_assignment(text, start, start + variable.len()) => {
+            version_after_variable(text, start + variable.len())?
+        }
+        None if starts_file_name(text, start) => version_in_path(text, start + product.len())?,
+        _ => return None,
+    };
+    let version = text.get(version_range.clone()).unwrap_or("");
+    let known = if product == "kafka" {
+        NamedReleases::guess(version)
+    } else {
+        NamedReleases::parse_confluent(version)
+    };
+    let named = known.or_else(|| stand_in_for_next_major(text, &version_range))?;
+    Some(ReleaseMention { range: start..version_range.end, named })
+}
+
+/// Returns the release of the catalog that stands in for a future one, such as `kafka_2.13-5.0.0`.
+///
+/// Confluent Platform 5.x had such numbers too, but the names of its jars end in `-ccs` or `-ce`.
+fn stand_in_for_next_major(text: &str, version: &Range<usize>) -> Option<NamedReleases> {
+    let (before, after) = (text.get(..version.start)?, text.get(version.end..)?);
     if !before.ends_with("kafka_2.13-") || after.starts_with("-c") {
         return None;
     }
-    Some(NamedReleases::of(NewerRelease::parse(text.get(number.clone())?)?.judged_as.into()))
+    let newer = NewerRelease::parse(text.get(version.clone())?)?;
+    Some(NamedReleases::of(newer.judged_as.into()))
 }
 
-/// Is the name at `at` a complete folder or file name, and not the end of another (`spring-kafka-2.8.0.jar`)?
-fn is_path(text: &str, at: usize) -> bool {
-    let before = text.get(..at).unwrap_or("");
+/// Returns `true` if a file or folder name begins at `start`, apart from an `apache-` prefix.
+///
+/// The version in a longer name, such as `spring-kafka-2.8.0.jar`, is not Kafka's.
+fn starts_file_name(text: &str, start: usize) -> bool {
+    let before = text.get(..start).unwrap_or("");
     let before = before.strip_suffix("apache-").unwrap_or(before);
     !before.ends_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.'))
 }
 
-/// `_2.13-4.1.0`, `-3.7.0`, `/3.7.0/`, `-community-7.6.1`.
-fn of_path(text: &str, at: usize) -> Option<Range<usize>> {
-    let rest = text.get(at..)?;
+/// Finds the version after a product's name in a path: `_2.13-4.1.0`, `-3.7.0`, `/3.7.0/` or `-community-7.6.1`.
+fn version_in_path(text: &str, name_end: usize) -> Option<Range<usize>> {
+    let rest = text.get(name_end..)?;
     let rest = rest.strip_prefix("-community").unwrap_or(rest).strip_prefix(['_', '-', '/'])?;
-    number(text, text.len() - rest.len())
+    version_at(text, text.len() - rest.len())
 }
 
-/// Does the text after the variable set it, or give a default? A comparison, such as `[ "$KAFKA_VERSION" = 2.8.0 ]`, does not show
-/// which release runs.
-fn is_given_value(text: &str, at: usize, end: usize) -> bool {
-    let before = text.get(..at).unwrap_or("");
+/// Returns `true` if the variable at `start..end` is assigned a value or given a default.
+///
+/// A comparison, such as `[ "$KAFKA_VERSION" = 2.8.0 ]`, does not show which release runs.
+fn is_assignment(text: &str, start: usize, end: usize) -> bool {
+    let before = text.get(..start).unwrap_or("");
+    // The name may have a prefix, as in `${MY_KAFKA_VERSION:-3.9.1}`.
     let before = before.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
     let after = text.get(end..).unwrap_or("");
     if before.ends_with("${") {
@@ -92,27 +102,31 @@ fn is_given_value(text: &str, at: usize, end: usize) -> bool {
     !before.ends_with('$') && !after.trim_start().starts_with("==") && !after.trim_start().starts_with('!')
 }
 
-/// `=3.9.1`, `: "2.13-3.9.1"`, `:-3.9.1`.
-fn of_variable(text: &str, at: usize) -> Option<Range<usize>> {
-    let rest = text.get(at..)?.trim_start_matches([' ', '=', ':', '-', '"', '\'']);
-    number(text, text.len() - rest.len())
+/// Finds the version after a variable's name: `=3.9.1`, `: "2.13-3.9.1"` or `:-3.9.1`.
+fn version_after_variable(text: &str, name_end: usize) -> Option<Range<usize>> {
+    let rest = text.get(name_end..)?.trim_start_matches([' ', '=', ':', '-', '"', '\'']);
+    version_at(text, text.len() - rest.len())
 }
 
-/// The version at `at`, after that of Scala if there is one.
-fn number(text: &str, at: usize) -> Option<Range<usize>> {
-    let end = |from: usize| {
-        let rest = text.get(from..).unwrap_or("");
-        let length = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
-        from + rest.get(..length).unwrap_or("").trim_end_matches('.').len()
-    };
-    let first = end(at);
-    let scala = matches!(text.get(at..first), Some("2.10" | "2.11" | "2.12" | "2.13"));
-    let from = if scala && text.get(first..)?.starts_with('-') { first + 1 } else { at };
-    let to = end(from);
-    (to > from).then_some(from..to)
+/// Returns the range of the version at `start`, skipping a Scala version such as the `2.13-` in `2.13-4.1.0`.
+fn version_at(text: &str, mut start: usize) -> Option<Range<usize>> {
+    let first_end = end_of_number(text, start);
+    let is_scala_version = matches!(text.get(start..first_end), Some("2.10" | "2.11" | "2.12" | "2.13"));
+    if is_scala_version && text.get(first_end..)?.starts_with('-') {
+        start = first_end + 1;
+    }
+    let end = end_of_number(text, start);
+    (end > start).then_some(start..end)
 }
 
-/// Does the text contain the word Kafka, in any case?
+/// Returns the end of the digits and dots at `start`. A trailing dot, as in `3.5.1.tgz`, is not included.
+fn end_of_number(text: &str, start: usize) -> usize {
+    let rest = text.get(start..).unwrap_or("");
+    let length = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
+    start + rest.get(..length).unwrap_or("").trim_end_matches('.').len()
+}
+
+/// Returns `true` if `text` contains "kafka", ignoring case.
 pub fn says_kafka(text: &str) -> bool {
     let mut starts = memchr::memchr2_iter(b'k', b'K', text.as_bytes());
     starts.any(|at| text.get(at..at + 5).is_some_and(|word| word.eq_ignore_ascii_case("kafka")))

@@ -1,4 +1,6 @@
-//! Kafka releases that came out after the catalog was made. Each is judged as the newest one that the catalog has.
+//! Kafka releases that came out after the catalog was made.
+//!
+//! A new series is checked as the newest release in the catalog, and a new patch as the newest known patch of its series.
 
 use std::fmt;
 
@@ -8,17 +10,17 @@ use crate::version_number;
 /// A release that the catalog does not have yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NewerRelease {
-    /// The first of its numbers.
     pub major: u32,
-    /// The second.
     pub minor: u32,
     patch: Option<u32>,
-    /// The release of the catalog that stands in for it.
+    /// The release in the catalog that is used in place of this one.
     pub judged_as: KafkaRelease,
 }
 
 impl NewerRelease {
-    /// Parses one of Kafka's own numbers: `4.5`, `5.0.0`, or a new patch of a known series.
+    /// Parses an Apache Kafka version such as `4.5`, `5.0.0`, or a new patch of a known series.
+    ///
+    /// Returns `None` unless the version is a plausible successor of a release in the catalog.
     pub fn parse(number: &str) -> Option<NewerRelease> {
         let numbers: Vec<u32> = version_number::parts(number).collect::<Option<_>>()?;
         let (major, minor, patch) = match *numbers {
@@ -32,7 +34,7 @@ impl NewerRelease {
             return Some(NewerRelease { major, minor, patch, judged_as });
         }
 
-        // Earlier series get no more patches.
+        // The series before 3.9 get no more patches.
         let last = VersionSet::minor(major, minor).and(VersionSet::since((3, 9, 0))).newest()?;
         (patch? > last.parts().2).then_some(NewerRelease { major, minor, patch, judged_as: last })
     }
@@ -43,12 +45,17 @@ impl NewerRelease {
         NewerRelease::parse(&format!("{}.{minor}", major.checked_sub(CONFLUENT_AHEAD)?))
     }
 
-    /// The release in a tag, a path or a variable, if it is the reason why a node is judged as `versions`.
+    /// Returns the newer release in `words` (an image, a path or a variable), if it is the reason why a node is checked as `versions`.
     pub fn named_in(words: &str, versions: VersionSet) -> Option<NewerRelease> {
-        let words = words.split('@').next().filter(|_| versions.is_single())?;
+        if !versions.is_single() {
+            return None;
+        }
+        // An image's digest follows the `@`.
+        let words = words.split('@').next()?;
         let tag = words.rsplit_once(':').map(|(_, tag)| tag);
-        let numbers = tag.unwrap_or(words).split(|sign: char| !sign.is_ascii_digit() && sign != '.');
+        let numbers = tag.unwrap_or(words).split(|c: char| !c.is_ascii_digit() && c != '.');
 
+        // A number without a dot is only a version if it is the whole tag, as in `kafka:5`.
         for number in numbers.filter(|number| number.contains('.') || Some(*number) == tag) {
             if KafkaRelease::named(number).is_some() {
                 return None;
@@ -61,19 +68,19 @@ impl NewerRelease {
         None
     }
 
-    /// Whether it is more than a patch, and so may have new settings.
+    /// Returns `true` for a new major or minor release, which may have new settings.
     pub fn is_new_series(self) -> bool {
         let (major, minor, _) = self.judged_as.parts();
         (self.major, self.minor) != (major, minor)
     }
 
-    /// Whether it is a patch, or in the series right after the catalog.
+    /// Returns `true` for a new patch, or a release in the minor series that directly follows the catalog.
     pub(crate) fn is_next(self) -> bool {
         let (major, minor, _) = self.judged_as.parts();
         self.major == major && self.minor <= minor + 1
     }
 
-    /// What kraftlint does about it, in a sentence without its full stop.
+    /// Returns a sentence, without a full stop, that tells the user which release this one is checked as.
     pub fn note(self) -> String {
         let series =
             if self.is_new_series() { String::new() } else { format!(" of {}.{}", self.major, self.minor) };

@@ -1,138 +1,173 @@
 //! Placeholders: parts of a value that a person or another program replaces before Kafka reads the file. Their
 //! final value is unknown.
 
+use std::cmp::Reverse;
 use std::ops::Range;
 
 use super::provider;
 use kraftlint_reading::jinja;
 use kraftlint_reading::text::Text;
 
-/// Does `text` have a placeholder, or an empty name or password to fill in?
+/// Returns `true` if `text` has a placeholder, or an empty value to fill in, such as `password=""`.
 pub fn is_in(text: &str) -> bool {
-    text.contains('=') && ["=\"\"", "=''"].iter().any(|empty| text.contains(empty)) || find(text).is_some()
+    let has_empty_value = text.contains('=') && ["=\"\"", "=''"].iter().any(|empty| text.contains(empty));
+    has_empty_value || find(text).is_some()
 }
 
-/// Was the whole value left out before the file was shared? `XXXXXXXX`, `changeme`, `<cluster id>`.
+/// Returns `true` if the whole value was redacted before the file was shared: `XXXXXXXX`, `changeme` or `<cluster id>`.
 pub fn is_blanked(text: &str) -> bool {
-    let mut letters = text.chars();
-    let first = letters.next();
-    text.len() > 1 && letters.all(|c| Some(c) == first)
+    let mut characters = text.chars();
+    let first = characters.next();
+    let repeats_one_character = text.len() > 1 && characters.all(|c| Some(c) == first);
+    repeats_one_character
         || text.starts_with(['<', '{'])
         || text.replace(['-', '_'], "").eq_ignore_ascii_case("changeme")
 }
 
-/// `value` with a hole for each placeholder.
+/// Returns `value` with a hole in place of each placeholder.
 pub fn unknown(value: &Text) -> Text {
     let value = &jinja::with_holes(value);
-    let (text, mut at) = (value.as_str(), 0);
+    let text = value.as_str();
     let mut out = Text::at(value.place());
-    while let Some(found) = text.get(at..).and_then(find) {
-        let found = at + found.start..at + found.end;
-        out.push(value.slice().range(at..found.start));
-        out.push_hole(value.slice().range(found.clone()).span());
-        at = found.end;
+    let mut position = 0;
+    while let Some(found) = text.get(position..).and_then(find) {
+        let placeholder = position + found.start..position + found.end;
+        out.push(value.slice().range(position..placeholder.start));
+        position = placeholder.end;
+        out.push_hole(value.slice().range(placeholder).span());
     }
-    out.push(value.slice().range(at..text.len()));
+    out.push(value.slice().range(position..text.len()));
     out
 }
 
-/// The first placeholder in `text`.
+/// A pair of delimiters that can enclose a placeholder.
+struct Brackets {
+    open: &'static str,
+    close: &'static str,
+    /// Decides whether the enclosed text is a placeholder. Delimiters that also occur in literal values need a stricter test.
+    accepts: fn(&str) -> bool,
+}
+
+const BRACKETS: [Brackets; 11] = [
+    Brackets { open: "${", close: "}", accepts: is_description },
+    Brackets { open: "$(", close: ")", accepts: is_description },
+    Brackets { open: "{{", close: "}}", accepts: |inside| !inside.is_empty() },
+    Brackets { open: "{%", close: "%}", accepts: |inside| !inside.is_empty() },
+    Brackets { open: "[[", close: "]]", accepts: is_description },
+    Brackets { open: "[%", close: "%]", accepts: is_description },
+    Brackets { open: "{", close: "}", accepts: is_description },
+    Brackets { open: "<", close: ">", accepts: is_description },
+    Brackets { open: "@", close: "@", accepts: is_name },
+    Brackets { open: "%", close: "%", accepts: is_name },
+    // `shop__orders__v1` is a literal value.
+    Brackets { open: "__", close: "__", accepts: is_upper_case_name },
+];
+
+impl Brackets {
+    /// Finds the first placeholder in these brackets. The range includes the brackets.
+    fn find_in(&self, text: &str) -> Option<Range<usize>> {
+        for (start, _) in text.match_indices(self.open) {
+            let (inside, after) = text.get(start + self.open.len()..)?.split_once(self.close)?;
+            if (self.accepts)(inside) {
+                return Some(start..text.len() - after.len());
+            }
+        }
+        None
+    }
+}
+
+/// Finds the first placeholder in `text`. If several start at the same position, the longest is returned.
 fn find(text: &str) -> Option<Range<usize>> {
-    const BRACKETS: [(&str, &str); 11] = [
-        ("${", "}"),
-        ("$(", ")"),
-        ("{{", "}}"),
-        ("{%", "%}"),
-        ("[[", "]]"),
-        ("[%", "%]"),
-        ("{", "}"),
-        ("<", ">"),
-        ("@", "@"),
-        ("%", "%"),
-        ("__", "__"),
-    ];
-    let inside = |sign: &str| text.strip_prefix(sign)?.strip_suffix(sign);
-    if inside(":").is_some_and(is_constant) || ["_", "__"].into_iter().filter_map(inside).any(is_word) {
+    if is_whole_value_placeholder(text) {
         return Some(0..text.len());
     }
-    // One search instead of one for each, because hardly any value has a bracket.
-    if !text.bytes().fold(false, |any, b| any | matches!(b, b'$' | b'{' | b'[' | b'<' | b'@' | b'%'))
-        && !text.contains("__")
-    {
-        return asked(text);
+    // Fast path: hardly any value has a bracket.
+    if !may_have_brackets(text) {
+        return find_prompt(text);
     }
-    let bracketed = BRACKETS.iter().filter_map(|(open, close)| {
-        // If the brackets may also be literal text, they must contain a plain name.
-        let is_name = match *open {
-            "{{" | "{%" => |inside: &str| !inside.is_empty(),
-            "__" => is_constant,
-            _ if open == close => is_word,
-            _ => is_told,
-        };
-        let starts = text.match_indices(*open).map(|(start, _)| start);
-        let mut all =
-            starts.map_while(|start| Some((start, text.get(start + open.len()..)?.split_once(*close)?)));
-        all.find(|(_, (inside, _))| is_name(inside))
-            .map(|(start, (_, after))| start..text.len() - after.len())
-    });
-    // The outermost one, if several start at the same position.
-    bracketed.chain(asked(text)).min_by_key(|found| (found.start, usize::MAX - found.end))
+    let bracketed = BRACKETS.iter().filter_map(|brackets| brackets.find_in(text));
+    bracketed.chain(find_prompt(text)).min_by_key(|found| (found.start, Reverse(found.end)))
 }
 
-fn is_word(inside: &str) -> bool {
-    let legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-    inside.starts_with(|c: char| c.is_ascii_alphabetic()) && inside.chars().all(legal)
+/// Returns `true` for the forms that are only placeholders as a whole value: `:BOOTSTRAP_SERVERS:`, `_nodeId_` or `__tolerance__`.
+fn is_whole_value_placeholder(text: &str) -> bool {
+    let between = |delimiter: &str| text.strip_prefix(delimiter)?.strip_suffix(delimiter);
+    between(":").is_some_and(is_upper_case_name) || ["_", "__"].into_iter().filter_map(between).any(is_name)
 }
 
-fn is_constant(inside: &str) -> bool {
-    is_word(inside) && !inside.contains(char::is_lowercase)
+/// Returns `false` if none of [`BRACKETS`] can open in `text`.
+fn may_have_brackets(text: &str) -> bool {
+    text.bytes().fold(false, |any, b| any | matches!(b, b'$' | b'{' | b'[' | b'<' | b'@' | b'%'))
+        || text.contains("__")
 }
 
-/// A description that a person might write as a placeholder: it has a letter and no separator of values; or
-/// `{0}`, the first argument. Other numbers in braces belong to regular expressions.
-fn is_told(inside: &str) -> bool {
-    let is_reference = inside.split_once(':').is_some_and(|(name, _)| provider::is_usual(name));
-    inside == "0"
-        || inside.chars().any(char::is_alphabetic)
-            && !is_reference
-            && !inside.contains(['=', ';', '"', '\'', '\n'])
+fn is_name(text: &str) -> bool {
+    let is_name_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
+    text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.chars().all(is_name_char)
 }
 
-/// `YOUR_BROKER`, `your-api-key`, `CHANGE_ME`: up to the end of the word.
-fn asked(text: &str) -> Option<Range<usize>> {
-    const WORDS: [&str; 12] = [
-        "your_",
-        "your-",
-        "your ",
-        "change_me",
-        "change-me",
-        "change me",
-        "changeme",
-        "change_this",
-        "change-this",
-        "change this",
-        "replace_",
-        "replace-",
-    ];
-    // Hardly any value has the start of one of them, and this takes much less time than searching for all.
-    let is_start = |part: &[u8]| {
-        part.first_chunk::<4>().is_some_and(|part| {
-            matches!(&(u32::from_le_bytes(*part) | 0x2020_2020).to_le_bytes(), b"your" | b"chan" | b"repl")
-        })
-    };
-    if !text.as_bytes().windows(4).any(is_start) {
+fn is_upper_case_name(text: &str) -> bool {
+    is_name(text) && !text.contains(char::is_lowercase)
+}
+
+/// Returns `true` if the text between brackets reads like a description of a value, as in `{Kafka Broker URL}`.
+fn is_description(inside: &str) -> bool {
+    // `{0}` is the first argument of a format string. Other numbers belong to regular expressions, such as `[a-z]{2}`.
+    if inside == "0" {
+        return true;
+    }
+    // Kafka itself resolves `${file:/run/secrets/kafka:password}`.
+    let is_provider_reference = inside.split_once(':').is_some_and(|(name, _)| provider::is_usual(name));
+    inside.chars().any(char::is_alphabetic)
+        && !is_provider_reference
+        && !inside.contains(['=', ';', '"', '\'', '\n'])
+}
+
+/// The lower-case beginnings of words that prompt the reader to fill in a value.
+const PROMPTS: [&str; 12] = [
+    "your_",
+    "your-",
+    "your ",
+    "change_me",
+    "change-me",
+    "change me",
+    "changeme",
+    "change_this",
+    "change-this",
+    "change this",
+    "replace_",
+    "replace-",
+];
+
+/// Finds the first word that prompts for a value, such as `YOUR_BROKER`, `your-api-key` or `CHANGE_ME`.
+fn find_prompt(text: &str) -> Option<Range<usize>> {
+    // Fast path: hardly any value has a prompt.
+    if !text.as_bytes().windows(4).any(may_start_prompt) {
         return None;
     }
     let lower = text.to_ascii_lowercase();
-    let found = WORDS.iter().filter_map(|word| {
-        let start = lower.find(word)?;
-        let begins = lower.get(..start)?.chars().next_back().is_none_or(|before| !before.is_alphanumeric());
-        let part_of_word = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
-        let rest = lower.get(start + word.len()..)?;
-        let length = rest.find(|c| !part_of_word(c)).unwrap_or(rest.len());
-        begins.then(|| start..start + word.len() + length)
-    });
-    found.min_by_key(|found| found.start)
+    let words = PROMPTS.iter().filter_map(|prompt| word_starting_with(&lower, prompt));
+    words.min_by_key(|word| word.start)
+}
+
+/// Returns `true` if `bytes` starts with the first four letters of one of [`PROMPTS`], ignoring case.
+fn may_start_prompt(bytes: &[u8]) -> bool {
+    let Some(letters) = bytes.first_chunk::<4>() else { return false };
+    // Setting the bit 0x20 converts an ASCII letter to lower case.
+    let lower = (u32::from_le_bytes(*letters) | 0x2020_2020).to_le_bytes();
+    matches!(&lower, b"your" | b"chan" | b"repl")
+}
+
+/// Returns the range of the word that begins at the first occurrence of `prefix`, or `None` if that occurrence is inside a word.
+fn word_starting_with(text: &str, prefix: &str) -> Option<Range<usize>> {
+    let start = text.find(prefix)?;
+    if text.get(..start)?.ends_with(char::is_alphanumeric) {
+        return None;
+    }
+    let is_word_char = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
+    let rest = text.get(start + prefix.len()..)?;
+    let rest_of_word = rest.find(|c| !is_word_char(c)).unwrap_or(rest.len());
+    Some(start..start + prefix.len() + rest_of_word)
 }
 
 #[cfg(test)]

@@ -1,45 +1,56 @@
-//! The names of users: in `super.users`, and what `ssl.principal.mapping.rules` makes of the name in a certificate.
+//! Principals: the entries of `super.users`, and the user names that `ssl.principal.mapping.rules` derives from certificates.
 //!
-//! Sources: `StandardAuthorizer`, `SslPrincipalMapper`. The test has the answers of that class in 4.3.1.
+//! Sources: `StandardAuthorizer`, `SslPrincipalMapper`. The expected values in the test come from the latter, in Kafka 4.3.1.
 
 use kraftlint_reading::text::{Slice, Text};
-use regex::Regex;
+use regex::{Captures, Regex};
 
-/// The entries of `super.users`: `User:admin`.
+/// Returns the entries of `super.users`, such as `User:admin`.
 pub fn entries(users: &Text) -> impl Iterator<Item = Slice<'_>> {
     users.slice().split(b';').map(Slice::trim).filter(|entry| !entry.is_empty())
 }
 
-/// Is the user `name` among these super users?
+/// Returns `true` if `users`, a value of `super.users`, lists the user `name`.
 pub fn is_among(name: &str, users: &Text) -> bool {
     entries(users).any(|entry| entry.as_str().strip_prefix("User:") == Some(name))
 }
 
-/// The user for the certificate called `name`, if a rule changes it. `None` also if a rule cannot be read here.
+/// Returns the user name that `rules` derive from `name`, the distinguished name of a certificate.
+///
+/// Returns `None` if the name stays the same, or if a rule uses syntax that kraftlint does not support, such as an escaped slash.
 pub fn mapped(rules: &str, name: &str) -> Option<String> {
     let mut rest = rules.trim();
-    // `RULE:pattern/replacement/L`, up to `DEFAULT`, which keeps the name.
+    // Each rule has the form `RULE:pattern/replacement/L`. The loop ends at `DEFAULT`, which keeps the name.
     while let Some(rule) = rest.strip_prefix("RULE:").filter(|rule| !rule.contains("\\/")) {
         let (pattern, rule) = rule.split_once('/')?;
         let (replacement, rule) = rule.split_once('/')?;
-        let (case, next) = rule.split_once(',').unwrap_or((rule, ""));
-        if let Some(groups) = Regex::new(&format!("^(?:{pattern})$")).ok()?.captures(name) {
-            let group = |number: char| Some(groups.get(number.to_digit(10)? as usize)?.as_str());
-            let mut parts = replacement.split('$');
-            let mut user = parts.next()?.to_owned();
-            for part in parts {
-                user.extend([group(part.chars().next()?)?, part.get(1..)?]);
-            }
-            return Some(match case.trim() {
-                "L" => user.to_lowercase(),
-                "U" => user.to_uppercase(),
-                _ => user,
-            })
-            .filter(|user| user != name);
-        }
-        rest = next.trim_start();
+        let (case, next_rules) = rule.split_once(',').unwrap_or((rule, ""));
+        let regex = Regex::new(&format!("^(?:{pattern})$")).ok()?;
+        let Some(groups) = regex.captures(name) else {
+            rest = next_rules.trim_start();
+            continue;
+        };
+        let user = expand_groups(replacement, &groups)?;
+        let user = match case.trim() {
+            "L" => user.to_lowercase(),
+            "U" => user.to_uppercase(),
+            _ => user,
+        };
+        return (user != name).then_some(user);
     }
     None
+}
+
+/// Substitutes the captured `groups` for `$0` to `$9`. Returns `None` if a `$` does not refer to a group that matched.
+fn expand_groups(replacement: &str, groups: &Captures<'_>) -> Option<String> {
+    let mut parts = replacement.split('$');
+    let mut expanded = parts.next()?.to_owned();
+    for part in parts {
+        let number = part.chars().next()?.to_digit(10)?;
+        expanded.push_str(groups.get(number as usize)?.as_str());
+        expanded.push_str(part.get(1..)?);
+    }
+    Some(expanded)
 }
 
 #[cfg(test)]

@@ -5,8 +5,7 @@ use super::setting::{KafkaSettings, Setting};
 use kraftlint_reading::text::{Holes as _, Slice, Text};
 use std::ops::Range;
 
-/// Can Kafka itself replace `${name:…}` if it is configured to? These are common names for its configuration
-/// providers.
+/// Returns `true` if `name` is a common name for a configuration provider, so that `${name:…}` is probably meant for Kafka.
 pub fn is_usual(name: &str) -> bool {
     const NAMES: [&str; 10] = [
         "file",
@@ -23,7 +22,7 @@ pub fn is_usual(name: &str) -> bool {
     NAMES.contains(&name)
 }
 
-/// The class that a provider of this name usually has.
+/// Returns the usual class of the provider `name`, or a description of what to write, for use in help text.
 pub fn usual_class(name: &str) -> &'static str {
     match name {
         "file" => "org.apache.kafka.common.config.provider.FileConfigProvider",
@@ -33,33 +32,38 @@ pub fn usual_class(name: &str) -> &'static str {
     }
 }
 
-/// Do these settings list the provider, exactly as written, and give it a class?
+/// Returns `true` if `config.providers` lists the provider `name`, without surrounding spaces, and the provider has a class.
 pub fn resolves(settings: &KafkaSettings, name: &str) -> bool {
     settings
         .get("config.providers")
-        .is_some_and(|list| list.value.as_str().trim().split(',').any(|own| own == name))
+        .is_some_and(|list| list.value.as_str().trim().split(',').any(|listed| listed == name))
         && settings.get(&format!("config.providers.{name}.class")).is_some()
 }
 
-/// The settings with a hole for each part that a provider replaces; `None` if there are no providers.
+/// Returns the settings with a hole for each part that a provider replaces, or `None` if `config.providers` is not set.
 pub fn with_holes(settings: &KafkaSettings) -> Option<KafkaSettings> {
     settings.get("config.providers")?;
-    let mut all = KafkaSettings::default();
-    for setting in settings.iter() {
-        let (whole, mut at) = (setting.value.slice(), 0);
-        let mut value = Text::at(setting.value.place());
-        for (_, found) in references(whole).filter(|(name, _)| resolves(settings, name)) {
-            value.push(whole.range(at..found.start));
-            at = found.end;
-            value.push_hole(whole.range(found).span());
-        }
-        value.push(whole.range(at..whole.as_str().len()));
-        all.set(if at > 0 { Setting { value, ..setting.clone() } } else { setting.clone() });
-    }
-    Some(all)
+    Some(settings.iter().map(|setting| setting_with_holes(setting, settings)).collect())
 }
 
-/// The name of the provider and the place of each `${name:…}`.
+/// Returns `setting` with a hole for each reference to one of the providers in `settings`.
+fn setting_with_holes(setting: &Setting, settings: &KafkaSettings) -> Setting {
+    let original = setting.value.slice();
+    let mut value = Text::at(setting.value.place());
+    let mut position = 0;
+    for (_, reference) in references(original).filter(|(name, _)| resolves(settings, name)) {
+        value.push(original.range(position..reference.start));
+        position = reference.end;
+        value.push_hole(original.range(reference).span());
+    }
+    if position == 0 {
+        return setting.clone();
+    }
+    value.push(original.range(position..original.as_str().len()));
+    Setting { value, ..setting.clone() }
+}
+
+/// Returns the provider's name and the byte range of each `${name:…}` in `value`. References that contain a hole are skipped.
 pub fn references(value: Slice<'_>) -> impl Iterator<Item = (&str, Range<usize>)> {
     let text = value.as_str();
     let mut from = 0;

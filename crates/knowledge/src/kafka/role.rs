@@ -3,12 +3,12 @@
 use super::list;
 use kraftlint_reading::text::Slice;
 
-/// What a node does.
+/// The roles of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Roles {
-    /// It stores partitions and serves clients.
+    /// The node stores partitions and serves clients.
     pub broker: bool,
-    /// It is part of the quorum.
+    /// The node is part of the metadata quorum.
     pub controller: bool,
 }
 
@@ -27,7 +27,7 @@ impl Roles {
         Some(roles)
     }
 
-    /// The names, in Kafka's order.
+    /// Returns the names of the roles, with `broker` first.
     pub fn names(self) -> Vec<String> {
         let mut names = Vec::new();
         if self.broker {

@@ -41,19 +41,18 @@ pub struct Setting {
     pub mapped: Option<Box<str>>,
     /// The value that Kafka receives.
     pub value: Text,
-    /// Where it came from.
     pub origin: SettingOrigin,
-    /// The values that it overrides, the first one first.
+    /// The locations of the earlier values that this setting overrides, starting with the earliest.
     pub overrides: Vec<Span>,
 }
 
 impl Setting {
-    /// A setting whose name is its key, and that overrides nothing.
+    /// Creates a setting whose name is its key, and that overrides nothing.
     pub fn new(name: Text, value: Text, origin: SettingOrigin) -> Setting {
         Setting { name, mapped: None, value, origin, overrides: Vec::new() }
     }
 
-    /// The same for a `key` that is not its name.
+    /// Sets the Kafka key of a setting that is written under another name, such as `node.id` for `KAFKA_NODE_ID`.
     pub fn for_key(self, key: impl Into<Box<str>>) -> Setting {
         Setting { mapped: Some(key.into()), ..self }
     }
@@ -63,8 +62,7 @@ impl Setting {
         self.mapped.as_deref().unwrap_or(self.name.as_str())
     }
 
-    /// The place for a finding about its value: the value without surrounding spaces, or the name if it is
-    /// empty.
+    /// Returns the text that a finding about the value points at: the trimmed value, or the name if the value is empty.
     pub fn place(&self) -> Slice<'_> {
         let value = self.value.slice().trim();
         if value.is_empty() { self.name.slice() } else { value }
@@ -75,29 +73,32 @@ impl Setting {
 #[derive(Debug)]
 pub struct KafkaSettings {
     list: Vec<Setting>,
-    /// A hash table of the first [`MOST_IN_SLOTS`] keys: 1 + the place in `list`, or 0. Most lookups are for keys that are not set, and end at a 0.
+    /// A hash table with linear probing for the first [`MAX_KEYS_IN_SLOTS`] keys. A slot holds 1 + an index into `list`, or 0 if it is
+    /// free. Most lookups are for keys that are not set, and end at a free slot.
     slots: [u8; SLOTS],
-    /// The place of each further key.
-    more: HashMap<String, usize>,
-    /// A bit for the slot of each variable's name.
-    variables: u128,
+    /// The index into `list` of each key that does not fit in `slots`.
+    overflow: HashMap<String, usize>,
+    /// One bit for the slot of each setting's name, so that [`KafkaSettings::of_variable`] can rule out most names without a search.
+    name_filter: u128,
 }
 
 impl Default for KafkaSettings {
     fn default() -> KafkaSettings {
-        KafkaSettings { list: Vec::new(), slots: [0; SLOTS], more: HashMap::default(), variables: 0 }
+        KafkaSettings { list: Vec::new(), slots: [0; SLOTS], overflow: HashMap::default(), name_filter: 0 }
     }
 }
 
 const SLOTS: usize = 128;
 
 /// Half of the slots stay free. A node has about thirty settings.
-const MOST_IN_SLOTS: u8 = 64;
+const MAX_KEYS_IN_SLOTS: u8 = 64;
 
-/// Where the search for a key starts. Uses the length and the end, in which keys differ most. It is called so often that even a loop over
-/// the bytes is slow. For a key in the code, the compiler does it.
+/// Hashes `key` to the slot at which its search starts.
+///
+/// Only the length and the last seven bytes are hashed: keys differ most there, and this runs so often that a loop over all bytes is
+/// too slow. For a string literal, the compiler computes the slot.
 #[inline]
-fn slot(key: &str) -> usize {
+fn first_slot(key: &str) -> usize {
     let bytes = key.as_bytes();
     let Some(&[a, b, c, d, e, f, g]) = bytes.last_chunk() else { return 0 };
     let length = (bytes.len() & 0xff) as u8;
@@ -122,7 +123,7 @@ impl KafkaSettings {
     /// Sets a key, and records an earlier value as overridden.
     pub fn set(&mut self, mut setting: Setting) {
         let key = setting.key();
-        self.variables |= 1 << slot(setting.name.as_str());
+        self.name_filter |= 1 << first_slot(setting.name.as_str());
         if let Some(old) = self.find(key).and_then(|at| self.list.get_mut(at)) {
             // The first overridden value stays first. The list is moved, never copied.
             let mut overridden = std::mem::take(&mut old.overrides);
@@ -132,16 +133,21 @@ impl KafkaSettings {
             *old = setting;
             return;
         }
-        match u8::try_from(self.list.len()).ok().filter(|count| *count < MOST_IN_SLOTS) {
-            Some(count) => {
-                let (before, from) = self.slots.split_at_mut(slot(key));
-                if let Some(free) = from.iter_mut().chain(before).find(|slot| **slot == 0) {
-                    *free = count + 1;
-                }
-            }
-            None => drop(self.more.insert(key.to_owned(), self.list.len())),
-        }
+        self.index_new_key(key);
         self.list.push(setting);
+    }
+
+    /// Records `key` as the key of the next element of `list`.
+    fn index_new_key(&mut self, key: &str) {
+        let Some(index) = u8::try_from(self.list.len()).ok().filter(|index| *index < MAX_KEYS_IN_SLOTS)
+        else {
+            self.overflow.insert(key.to_owned(), self.list.len());
+            return;
+        };
+        let (before, from_first) = self.slots.split_at_mut(first_slot(key));
+        if let Some(free) = from_first.iter_mut().chain(before).find(|slot| **slot == 0) {
+            *free = index + 1;
+        }
     }
 
     /// Reserves room for `more` settings.
@@ -149,15 +155,20 @@ impl KafkaSettings {
         self.list.reserve_exact(more);
     }
 
-    /// Frees memory that no more settings will need.
+    /// Frees unused capacity, once all settings have been added.
     pub fn shrink(&mut self) {
         self.list.shrink_to_fit();
     }
 
+    /// Returns the index of `key` in `list`. Only the common case, a key that is not set, is inlined.
     #[inline]
     fn find(&self, key: &str) -> Option<usize> {
-        let first = slot(key);
-        if self.slots.get(first) == Some(&0) && self.more.is_empty() { None } else { self.search(key, first) }
+        let first = first_slot(key);
+        if self.slots.get(first) == Some(&0) && self.overflow.is_empty() {
+            None
+        } else {
+            self.search(key, first)
+        }
     }
 
     #[inline(never)]
@@ -168,33 +179,33 @@ impl KafkaSettings {
             }
             slot += 1;
         }
-        self.more.get(key).copied()
+        self.overflow.get(key).copied()
     }
 
-    /// The setting of `key`.
     #[inline]
     pub fn get(&self, key: &str) -> Option<&Setting> {
         self.list.get(self.find(key)?)
     }
 
-    /// `log.dirs`, or else `log.dir`.
+    /// Returns `log.dirs`, or else `log.dir`.
     pub fn log_dirs(&self) -> Option<&Setting> {
         self.get("log.dirs").or_else(|| self.get("log.dir"))
     }
 
-    /// The setting that the variable `name` has become.
+    /// Returns the setting that comes from the environment variable `name`.
     #[inline]
     pub fn of_variable(&self, name: &str) -> Option<&Setting> {
-        let may_have = self.variables & (1 << slot(name)) != 0;
-        may_have.then(|| self.iter().find(|s| s.mapped.is_some() && s.name.as_str() == name))?
+        if self.name_filter & (1 << first_slot(name)) == 0 {
+            return None;
+        }
+        self.iter().find(|setting| setting.mapped.is_some() && setting.name.as_str() == name)
     }
 
-    /// All settings, in order of their first appearance.
+    /// Returns all settings, in order of their first appearance.
     pub fn iter(&self) -> impl Iterator<Item = &Setting> {
         self.list.iter()
     }
 
-    /// True if there are none.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }

@@ -7,7 +7,7 @@ use super::data_keys::{DataAtStake, stake};
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::path;
 
-/// The lists in which the order does not count.
+/// The lists in which the order does not matter.
 const UNORDERED_LISTS: [&str; 8] = [
     "advertised.listeners",
     "controller.quorum.bootstrap.servers",
@@ -19,7 +19,7 @@ const UNORDERED_LISTS: [&str; 8] = [
     "sasl.enabled.mechanisms",
 ];
 
-/// One spelling for all that Kafka reads as the same value.
+/// Returns a canonical spelling of `text`, a value of `key`, so that equivalent values compare equal.
 pub fn normalise(key: &str, text: &str) -> String {
     let key = catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
     let mut elements: Vec<&str> = text.split(',').map(str::trim).collect();

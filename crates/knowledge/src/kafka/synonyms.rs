@@ -5,7 +5,7 @@
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
 
-/// In each group, the first key that is set counts. Each has its unit in milliseconds; 0 for text.
+/// Groups of synonyms, each in order of precedence. Every key is paired with its unit in milliseconds, or 0 if its value is text.
 pub const GROUPS: [&[(&str, i64)]; 4] = [
     &[("log.dirs", 0), ("log.dir", 0)],
     &[("log.retention.ms", 1), ("log.retention.minutes", MINUTE), ("log.retention.hours", HOUR)],
@@ -13,7 +13,12 @@ pub const GROUPS: [&[(&str, i64)]; 4] = [
     &[("log.roll.jitter.ms", 1), ("log.roll.jitter.hours", HOUR)],
 ];
 
-/// The group of `key`, and its own unit.
+/// Returns the group of synonyms that contains `key`, and the unit of `key`.
 pub fn of(key: &str) -> Option<(&'static [(&'static str, i64)], i64)> {
-    GROUPS.into_iter().find_map(|group| Some((group, group.iter().find(|(own, _)| *own == key)?.1)))
+    for group in GROUPS {
+        if let Some((_, unit)) = group.iter().find(|(synonym, _)| *synonym == key) {
+            return Some((group, *unit));
+        }
+    }
+    None
 }

@@ -6,7 +6,7 @@ use super::address::{self, HostPort};
 use super::list;
 use kraftlint_reading::text::{Slice, SliceBounds, Text};
 
-/// One entry of the voter list that every release can parse (possibly by skipping part of the host).
+/// An entry of the voter list that some release can parse. Only [`address::lax_releases`] accept one with a skipped prefix.
 #[derive(Debug, Clone, Copy)]
 pub struct Voter<'t> {
     /// The whole entry.
@@ -15,7 +15,6 @@ pub struct Voter<'t> {
     pub id_text: Slice<'t>,
     /// The id; `None` when it is unknown.
     pub id: Option<i32>,
-    /// Host and port.
     pub address: HostPort<'t>,
 }
 
@@ -31,15 +30,15 @@ impl<'t> Voter<'t> {
     }
 }
 
-/// The maximum number of entries to read.
-const MOST_ENTRIES: usize = 500;
+/// The maximum number of entries to read. No real quorum is this large, and rules compare all pairs of voters.
+const MAX_ENTRIES: usize = 500;
 
 /// Why an entry is not a valid voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VoterError {
     /// There is nothing between two commas, or after the last one.
     Empty,
-    /// It does not have exactly one `@`.
+    /// The entry does not have exactly one `@`.
     NoAt,
     /// The text before `@` is not a whole number.
     Id,
@@ -57,6 +56,7 @@ pub struct ReadVoters {
     incomplete: bool,
 }
 
+/// A [`Voter`] stored as offsets into the text.
 #[derive(Debug)]
 struct ReadVoter {
     entry: SliceBounds,
@@ -71,9 +71,8 @@ impl ReadVoters {
     /// Parses a voter list.
     pub fn of(value: &Text) -> ReadVoters {
         let mut out = ReadVoters { voters: Vec::with_capacity(3), faults: Vec::new(), incomplete: false };
-        for (n, entry) in list::elements(value.slice()).enumerate() {
-            // No quorum has so many voters, and comparing all pairs must not take forever.
-            if n >= MOST_ENTRIES {
+        for (index, entry) in list::elements(value.slice()).enumerate() {
+            if index >= MAX_ENTRIES {
                 out.incomplete = true;
                 break;
             }
@@ -81,7 +80,7 @@ impl ReadVoters {
                 out.incomplete = true;
                 continue;
             }
-            match voter(entry) {
+            match parse_voter(entry) {
                 Ok(voter) => out.voters.push(voter),
                 // A hole may contain the missing part.
                 Err(_) if entry.has_hole() => out.incomplete = true,
@@ -91,13 +90,13 @@ impl ReadVoters {
         out
     }
 
-    /// The list; `text` is what it was parsed from.
+    /// Returns a view of the list. `text` must be the value that was parsed.
     pub fn over<'t>(&'t self, text: &'t Text) -> VoterList<'t> {
         VoterList { text, voters: &self.voters, faults: &self.faults, incomplete: self.incomplete }
     }
 }
 
-/// A voter list.
+/// A view of a parsed voter list together with its text.
 #[derive(Debug, Clone, Copy)]
 pub struct VoterList<'t> {
     text: &'t Text,
@@ -139,13 +138,13 @@ impl<'t> VoterList<'t> {
         self.faults.iter().map(move |(entry, fault)| (text.part(*entry), *fault))
     }
 
-    /// The entry for `id`; if there are several, Kafka keeps the last one (a `HashMap` put).
+    /// Returns the entry for `id`. If there are several, Kafka keeps the last one.
     pub fn get(&self, id: i32) -> Option<Voter<'t>> {
         self.iter().rev().find(|v| v.id == Some(id))
     }
 }
 
-fn voter(entry: Slice<'_>) -> Result<ReadVoter, VoterError> {
+fn parse_voter(entry: Slice<'_>) -> Result<ReadVoter, VoterError> {
     if entry.is_empty() {
         return Err(VoterError::Empty);
     }

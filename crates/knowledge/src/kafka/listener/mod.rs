@@ -3,13 +3,17 @@
 //! Sources: `EndPoint` (up to 4.0), `SocketServerConfigs.listenerListToEndPoints` (4.1 and later): the whole
 //! entry must match `^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)`, and the name is converted to upper case.
 
+mod protocol_map;
+
 use std::borrow::Cow;
 
 use super::address::is_host_char;
 use super::list;
 use kraftlint_reading::text::{HOLE, Holes as _, Slice, SliceBounds, Slices, Text};
 
-/// One entry that Kafka can parse.
+pub use protocol_map::{ProtocolMap, ProtocolMapping, ReadProtocolMap};
+
+/// An entry of a listener list that Kafka can parse.
 #[derive(Debug, Clone, Copy)]
 pub struct Listener<'t> {
     /// The whole entry.
@@ -29,8 +33,7 @@ impl<'t> Listener<'t> {
         self.port
     }
 
-    /// The number that Kafka reads, which may not be a valid port; `None` if it is unknown or too large for
-    /// Kafka.
+    /// The port as Kafka parses it, which may be out of range; `None` if it is unknown or does not fit a Java `int`.
     pub fn number(&self) -> Option<i32> {
         self.port_text.known()?.parse().ok()
     }
@@ -49,35 +52,36 @@ pub struct ReadListeners {
     incomplete: bool,
 }
 
+/// A [`Listener`] stored as offsets into the text.
 #[derive(Debug)]
 struct ReadListener {
     entry: SliceBounds,
-    name: ReadName,
+    name: UpperCaseName,
     host: SliceBounds,
     port_text: SliceBounds,
     port: Option<u16>,
 }
 
-/// A name in upper case, which is how most are written.
+/// A listener name in upper case. Most names are written that way, and need no copy.
 #[derive(Debug)]
-enum ReadName {
-    Written(SliceBounds),
-    Raised(Box<str>),
+enum UpperCaseName {
+    AsWritten(SliceBounds),
+    Converted(Box<str>),
 }
 
-impl ReadName {
-    fn of(name: Slice<'_>) -> ReadName {
+impl UpperCaseName {
+    fn of(name: Slice<'_>) -> UpperCaseName {
         match upper(name.as_str()) {
-            Cow::Borrowed(_) => ReadName::Written(name.extent()),
-            Cow::Owned(upper) => ReadName::Raised(upper.into()),
+            Cow::Borrowed(_) => UpperCaseName::AsWritten(name.extent()),
+            Cow::Owned(upper) => UpperCaseName::Converted(upper.into()),
         }
     }
 
     #[inline]
     fn over<'t>(&'t self, text: &'t Text) -> &'t str {
         match self {
-            ReadName::Written(extent) => text.part(*extent).as_str(),
-            ReadName::Raised(name) => name,
+            UpperCaseName::AsWritten(extent) => text.part(*extent).as_str(),
+            UpperCaseName::Converted(name) => name,
         }
     }
 }
@@ -88,7 +92,7 @@ impl ReadListeners {
         let mut out =
             ReadListeners { listeners: Vec::with_capacity(2), faults: Vec::new(), incomplete: false };
         for entry in list::filled(value.slice()) {
-            match listener(entry) {
+            match parse_listener(entry) {
                 Some(listener) => out.listeners.push(listener),
                 None if entry.has_hole() => out.incomplete = true,
                 None => out.faults.push(entry.extent()),
@@ -97,14 +101,14 @@ impl ReadListeners {
         out
     }
 
-    /// The list; `text` is what it was parsed from.
+    /// Returns a view of the list. `text` must be the value that was parsed.
     pub fn over<'t>(&'t self, text: &'t Text) -> ListenerList<'t> {
         let faults = Slices::new(text, &self.faults);
         ListenerList { text: Some(text), listeners: &self.listeners, faults, incomplete: self.incomplete }
     }
 }
 
-/// A list of listeners.
+/// A view of a parsed listener list together with its text.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ListenerList<'t> {
     text: Option<&'t Text>,
@@ -141,7 +145,7 @@ impl<'t> ListenerList<'t> {
         self.iter().map(|l| l.name)
     }
 
-    /// The listener called `name` (upper case).
+    /// Returns the first listener called `name`, which must be in upper case.
     pub fn named(&self, name: &str) -> Option<Listener<'t>> {
         self.iter().find(|l| l.name == name)
     }
@@ -152,133 +156,45 @@ impl<'t> ListenerList<'t> {
     }
 }
 
-fn listener(entry: Slice<'_>) -> Option<ReadListener> {
-    let s = entry.as_str();
-    let at = s.as_bytes().windows(3).rposition(|w| w == b"://")?;
-    let (host, port_text) = entry.range(at + 3..s.len()).rsplit_once(b':')?;
-    let digits = port_text.as_str();
-    let number = digits.strip_prefix('-').unwrap_or(digits);
-    if number.is_empty() || !number.chars().all(|c| c.is_ascii_digit() || c == HOLE) {
+/// Parses `NAME://host:port`. Returns `None` if the entry does not match Kafka's pattern.
+fn parse_listener(entry: Slice<'_>) -> Option<ReadListener> {
+    let text = entry.as_str();
+    let name_end = text.as_bytes().windows(3).rposition(|bytes| bytes == b"://")?;
+    let (host, port_text) = entry.range(name_end + 3..text.len()).rsplit_once(b':')?;
+    let digits = port_text.as_str().strip_prefix('-').unwrap_or(port_text.as_str());
+    if digits.is_empty() || !digits.chars().all(|c| c.is_ascii_digit() || c == HOLE) {
         return None;
     }
-    let inner = host.as_str().strip_prefix('[').unwrap_or(host.as_str());
-    let skip = host.as_str().len() - inner.len();
-    let inner = inner.strip_suffix(']').unwrap_or(inner);
-    if !inner.chars().all(is_host_char) {
+    let host = without_brackets(host);
+    if !host.as_str().chars().all(is_host_char) {
         return None;
     }
     Some(ReadListener {
         entry: entry.extent(),
-        name: ReadName::of(entry.range(0..at)),
-        host: host.range(skip..skip + inner.len()).extent(),
+        name: UpperCaseName::of(entry.range(0..name_end)),
+        host: host.extent(),
         port_text: port_text.extent(),
         port: port_text.known().and_then(|port| port.parse().ok()),
     })
 }
 
-/// `name` in upper case.
+/// Removes the brackets from a host such as `[::1]`. In Kafka's pattern, each bracket is optional on its own.
+fn without_brackets(host: Slice<'_>) -> Slice<'_> {
+    let text = host.as_str();
+    let inner = text.strip_prefix('[').unwrap_or(text);
+    let start = text.len() - inner.len();
+    let inner = inner.strip_suffix(']').unwrap_or(inner);
+    host.range(start..start + inner.len())
+}
+
+/// Returns `name` in upper case, without allocating if it is already upper-case ASCII.
 pub fn upper(name: &str) -> Cow<'_, str> {
     let is_upper = |b: u8| b.is_ascii() && !b.is_ascii_lowercase();
     if name.bytes().all(is_upper) { name.into() } else { name.to_uppercase().into() }
 }
 
-/// The protocols Kafka knows.
+/// Kafka's security protocols.
 pub const PROTOCOLS: [&str; 4] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
-
-/// One entry of the protocol map.
-#[derive(Debug, Clone, Copy)]
-pub struct ProtocolMapping<'t> {
-    /// The whole entry.
-    pub entry: Slice<'t>,
-    /// The listener name, upper-cased.
-    pub name: &'t str,
-    /// The protocol as written, trimmed.
-    pub protocol: Slice<'t>,
-}
-
-/// A parsed protocol map, stored next to its text.
-#[derive(Debug)]
-pub struct ReadProtocolMap {
-    mappings: Vec<ReadMapping>,
-    faults: Vec<SliceBounds>,
-    incomplete: bool,
-}
-
-#[derive(Debug)]
-struct ReadMapping {
-    entry: SliceBounds,
-    name: ReadName,
-    protocol: SliceBounds,
-}
-
-impl ReadProtocolMap {
-    /// Parses `NAME:PROTOCOL,…`: entries are split at the last `:`; a trailing comma is allowed, a leading one
-    /// is not (`CoreUtils.parseCsvMap`).
-    pub fn of(value: &Text) -> ReadProtocolMap {
-        let mut out = ReadProtocolMap { mappings: Vec::new(), faults: Vec::new(), incomplete: false };
-        let all: Vec<_> = list::elements(value.slice()).collect();
-        let last = all.iter().rposition(|e| !e.is_empty());
-        for (i, entry) in all.iter().enumerate() {
-            if entry.is_empty() {
-                if last.is_some_and(|l| i < l) {
-                    out.faults.push(entry.extent());
-                }
-                continue;
-            }
-            // `A:SSL${MORE}`
-            let (known, _) = entry.as_str().split_once(HOLE).unwrap_or_default();
-            out.incomplete |= PROTOCOLS.iter().any(|protocol| known.ends_with(protocol));
-            match entry.rsplit_once(b':') {
-                Some((name, protocol)) => out.mappings.push(ReadMapping {
-                    entry: entry.extent(),
-                    name: ReadName::of(name.trim()),
-                    protocol: protocol.trim().extent(),
-                }),
-                None if entry.has_hole() => out.incomplete = true,
-                None => out.faults.push(entry.extent()),
-            }
-        }
-        out
-    }
-
-    /// The map; `text` is what it was parsed from.
-    pub fn over<'t>(&'t self, text: &'t Text) -> ProtocolMap<'t> {
-        ProtocolMap {
-            text,
-            mappings: &self.mappings,
-            faults: Slices::new(text, &self.faults),
-            incomplete: self.incomplete,
-        }
-    }
-}
-
-/// A protocol map as written.
-#[derive(Debug, Clone, Copy)]
-pub struct ProtocolMap<'t> {
-    text: &'t Text,
-    mappings: &'t [ReadMapping],
-    /// Entries without a `:`.
-    pub faults: Slices<'t>,
-    /// True if an unknown part may contain more entries.
-    pub incomplete: bool,
-}
-
-impl<'t> ProtocolMap<'t> {
-    /// The entries with a separator, in order.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = ProtocolMapping<'t>> + use<'t> {
-        let text = self.text;
-        self.mappings.iter().map(move |m| ProtocolMapping {
-            entry: text.part(m.entry),
-            name: m.name.over(text),
-            protocol: text.part(m.protocol),
-        })
-    }
-
-    /// The protocol of `name` (upper case); the last entry wins.
-    pub fn get(&self, name: &str) -> Option<ProtocolMapping<'t>> {
-        self.iter().rev().find(|m| m.name == name)
-    }
-}
 
 #[cfg(test)]
 mod tests {
@@ -298,15 +214,5 @@ mod tests {
         let got: Vec<_> = l.iter().map(|l| (l.name, l.host(), l.port())).collect();
         assert_eq!(got, [("PLAIN", Some(""), Some(9092)), ("CONTROLLER", Some("::1"), Some(9093))]);
         assert_eq!(l.faults.len(), 3);
-    }
-
-    #[test]
-    fn reads_the_protocol_map() {
-        let t = text("A:PLAINTEXT, b : ssl ,C,");
-        let read = ReadProtocolMap::of(&t);
-        let m = read.over(&t);
-        assert_eq!(m.get("B").map(|m| m.protocol.as_str()), Some("ssl"));
-        assert_eq!(m.faults.len(), 1);
-        assert_eq!(ReadProtocolMap::of(&text(",A:SSL")).faults.len(), 1);
     }
 }

@@ -1,0 +1,122 @@
+//! `listener.security.protocol.map`, which assigns a security protocol to each listener name.
+
+use super::{PROTOCOLS, UpperCaseName};
+use crate::kafka::list;
+use kraftlint_reading::text::{HOLE, Slice, SliceBounds, Slices, Text};
+
+/// One entry of the protocol map.
+#[derive(Debug, Clone, Copy)]
+pub struct ProtocolMapping<'t> {
+    /// The whole entry.
+    pub entry: Slice<'t>,
+    /// The listener name, upper-cased.
+    pub name: &'t str,
+    /// The protocol as written, trimmed.
+    pub protocol: Slice<'t>,
+}
+
+/// A parsed protocol map, stored next to its text.
+#[derive(Debug)]
+pub struct ReadProtocolMap {
+    mappings: Vec<ReadMapping>,
+    faults: Vec<SliceBounds>,
+    incomplete: bool,
+}
+
+/// A [`ProtocolMapping`] stored as offsets into the text.
+#[derive(Debug)]
+struct ReadMapping {
+    entry: SliceBounds,
+    name: UpperCaseName,
+    protocol: SliceBounds,
+}
+
+impl ReadProtocolMap {
+    /// Parses `NAME:PROTOCOL,…`: entries are split at the last `:`; a trailing comma is allowed, a leading one
+    /// is not (`CoreUtils.parseCsvMap`).
+    pub fn of(value: &Text) -> ReadProtocolMap {
+        let mut out = ReadProtocolMap { mappings: Vec::new(), faults: Vec::new(), incomplete: false };
+        let entries: Vec<_> = list::elements(value.slice()).collect();
+        let last_non_empty = entries.iter().rposition(|entry| !entry.is_empty());
+        for (index, entry) in entries.iter().enumerate() {
+            if entry.is_empty() {
+                if last_non_empty.is_some_and(|last| index < last) {
+                    out.faults.push(entry.extent());
+                }
+                continue;
+            }
+            // A hole after a complete protocol, as in `A:SSL${MORE}`, may add more entries.
+            let (before_hole, _) = entry.as_str().split_once(HOLE).unwrap_or_default();
+            out.incomplete |= PROTOCOLS.iter().any(|protocol| before_hole.ends_with(protocol));
+            match entry.rsplit_once(b':') {
+                Some((name, protocol)) => out.mappings.push(ReadMapping {
+                    entry: entry.extent(),
+                    name: UpperCaseName::of(name.trim()),
+                    protocol: protocol.trim().extent(),
+                }),
+                None if entry.has_hole() => out.incomplete = true,
+                None => out.faults.push(entry.extent()),
+            }
+        }
+        out
+    }
+
+    /// Returns a view of the map. `text` must be the value that was parsed.
+    pub fn over<'t>(&'t self, text: &'t Text) -> ProtocolMap<'t> {
+        ProtocolMap {
+            text,
+            mappings: &self.mappings,
+            faults: Slices::new(text, &self.faults),
+            incomplete: self.incomplete,
+        }
+    }
+}
+
+/// A view of a parsed protocol map together with its text.
+#[derive(Debug, Clone, Copy)]
+pub struct ProtocolMap<'t> {
+    text: &'t Text,
+    mappings: &'t [ReadMapping],
+    /// The entries without a `:`, including empty ones that are not at the end.
+    pub faults: Slices<'t>,
+    /// True if an unknown part may contain more entries.
+    pub incomplete: bool,
+}
+
+impl<'t> ProtocolMap<'t> {
+    /// The entries that have a `:`, in order.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = ProtocolMapping<'t>> + use<'t> {
+        let text = self.text;
+        self.mappings.iter().map(move |m| ProtocolMapping {
+            entry: text.part(m.entry),
+            name: m.name.over(text),
+            protocol: text.part(m.protocol),
+        })
+    }
+
+    /// Returns the entry for `name`, which must be in upper case. If there are several, the last one applies.
+    pub fn get(&self, name: &str) -> Option<ProtocolMapping<'t>> {
+        self.iter().rev().find(|m| m.name == name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kraftlint_reading::source::{FileId, Span};
+    use kraftlint_reading::text::{Text, ValueEncoding};
+
+    fn text(s: &str) -> Text {
+        Text::literal(s, Span { file: FileId(0), start: 0, end: s.len() as u32 }, ValueEncoding::default())
+    }
+
+    #[test]
+    fn reads_the_protocol_map() {
+        let t = text("A:PLAINTEXT, b : ssl ,C,");
+        let read = ReadProtocolMap::of(&t);
+        let m = read.over(&t);
+        assert_eq!(m.get("B").map(|m| m.protocol.as_str()), Some("ssl"));
+        assert_eq!(m.faults.len(), 1);
+        assert_eq!(ReadProtocolMap::of(&text(",A:SSL")).faults.len(), 1);
+    }
+}
