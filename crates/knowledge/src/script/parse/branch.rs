@@ -1,4 +1,4 @@
-//! Which branch of an `if` or a `case` runs, if commands are repeated and the values in its test are known.
+//! Decides which branch of an `if` or a `case` runs, if commands are repeated and the values in its test are known.
 
 use super::Parser;
 use super::state::ShellScopeKind;
@@ -11,20 +11,20 @@ pub(super) struct OpenConditional {
     depth: usize,
     /// The word of a `case`, if it is known.
     subject: Option<String>,
-    /// Has an earlier branch run? `None` if that is unknown.
+    /// Whether an earlier branch has run, if that is known.
     is_done: Option<bool>,
-    /// Does the current branch run?
+    /// Whether the current branch runs, if that is known.
     runs: Option<bool>,
-    /// What a `grep` must find for the last branch to run, if that is its test.
+    /// The `guard` of the previous branch's scope. `else` gets the opposite.
     guard: Option<bool>,
 }
 
 impl Parser<'_, '_, '_> {
-    /// `if` or `case`
-    pub(super) fn begins_choice(&mut self) {
+    /// Starts to track an `if` or a `case`, whose first scope has just been opened.
+    pub(super) fn begin_conditional(&mut self) {
         if self.state.repeats() {
             let depth = self.state.scopes.len();
-            self.repeats.choices.push(OpenConditional {
+            self.repeats.conditionals.push(OpenConditional {
                 depth,
                 subject: None,
                 is_done: Some(false),
@@ -34,82 +34,88 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// The one that the innermost scope belongs to.
-    fn choice(&mut self) -> Option<&mut OpenConditional> {
+    /// Returns the `if` or `case` that the innermost scope belongs to, and drops any whose scopes are already closed.
+    fn current_conditional(&mut self) -> Option<&mut OpenConditional> {
         let depth = self.state.scopes.len();
-        while self.repeats.choices.pop_if(|choice| choice.depth > depth).is_some() {}
+        while self.repeats.conditionals.pop_if(|conditional| conditional.depth > depth).is_some() {}
         let is_branch = matches!(self.state.top(), Some(ShellScopeKind::Branch | ShellScopeKind::Case));
-        self.repeats.choices.last_mut().filter(|choice| choice.depth == depth && is_branch)
+        self.repeats.conditionals.last_mut().filter(|conditional| conditional.depth == depth && is_branch)
     }
 
-    /// `then`
-    pub(super) fn ends_test(&mut self) {
-        self.begins_branch(self.state.status);
-        if self.choice().is_some_and(|choice| choice.is_done == Some(false)) {
+    /// Decides at `then` whether the branch runs.
+    pub(super) fn end_test(&mut self) {
+        self.begin_branch(self.state.status);
+        if self.current_conditional().is_some_and(|conditional| conditional.is_done == Some(false)) {
             let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
             self.state.depend_on_grep(first, !self.repeats.was_negated);
         }
     }
 
-    /// `elif` and `else`, after the branch before them has ended.
-    pub(super) fn goes_on(&mut self, has_test: bool) {
-        if !has_test || self.choice().is_some_and(|choice| choice.is_done == Some(true)) {
-            self.begins_branch(Some(true));
+    /// Begins an `elif` (with `has_test`) or an `else`, after the previous branch has ended.
+    pub(super) fn begin_else(&mut self, has_test: bool) {
+        if !has_test
+            || self.current_conditional().is_some_and(|conditional| conditional.is_done == Some(true))
+        {
+            self.begin_branch(Some(true));
         }
-        let guard = self.choice().and_then(|choice| choice.guard).filter(|_| !has_test);
+        let guard =
+            self.current_conditional().and_then(|conditional| conditional.guard).filter(|_| !has_test);
         if let Some(scope) = self.state.scopes.last_mut() {
             scope.guard = guard.map(|wanted| !wanted);
         }
     }
 
-    /// `case WORD in`
-    pub(super) fn begins_case(&mut self, words: &[ShellWord]) {
-        if let (Some(choice), [subject, _]) = (self.choice(), words) {
-            choice.subject = subject.text.known().map(str::to_owned);
+    /// Records the subject of `case WORD in`.
+    pub(super) fn begin_case(&mut self, words: &[ShellWord]) {
+        if let (Some(conditional), [subject, _]) = (self.current_conditional(), words) {
+            conditional.subject = subject.text.known().map(str::to_owned);
         }
     }
 
-    /// `a|b*)`
-    pub(super) fn ends_pattern(&mut self, written: &str) {
+    /// Decides after a pattern such as `a|b*)` whether its branch runs.
+    pub(super) fn end_pattern(&mut self, written: &str) {
         self.state.name_branch(written);
-        let subject = self.choice().and_then(|choice| choice.subject.clone());
+        let subject = self.current_conditional().and_then(|conditional| conditional.subject.clone());
         let subject = subject.filter(|subject| self.state.spend(subject.len() * written.len()));
-        self.begins_branch(subject.and_then(|subject| matches_any(written, &subject)));
+        self.begin_branch(subject.and_then(|subject| matches_any(written, &subject)));
     }
 
-    /// `;;`, or `;&` if the next branch may run as well.
-    pub(super) fn ends_case(&mut self, goes_on: bool) {
-        if let Some(choice) = self.choice().filter(|_| goes_on) {
-            (choice.subject, choice.runs) = (None, None);
+    /// Ends a branch of `case` and opens the scope of the next. `;&` and `;;&` fall through, which makes the later branches unknown.
+    pub(super) fn end_case_branch(&mut self, falls_through: bool) {
+        if let Some(conditional) = self.current_conditional().filter(|_| falls_through) {
+            (conditional.subject, conditional.runs) = (None, None);
         }
-        self.ends_branch(false);
+        self.end_branch(false);
         self.state.open(ShellScopeKind::Case);
     }
 
-    fn begins_branch(&mut self, holds: Option<bool>) {
-        let Some(choice) = self.choice() else { return };
-        let runs = match (choice.is_done, holds) {
+    /// Decides whether the current branch runs, given whether its own test `holds`.
+    fn begin_branch(&mut self, holds: Option<bool>) {
+        let Some(conditional) = self.current_conditional() else { return };
+        let runs = match (conditional.is_done, holds) {
             (Some(true), _) | (_, Some(false)) => Some(false),
             (Some(false), holds) => holds,
             (None, _) => None,
         };
-        choice.runs = runs;
+        conditional.runs = runs;
         self.state.decide(runs);
     }
 
     /// Closes the scope of a branch.
-    pub(super) fn ends_branch(&mut self, is_last: bool) {
+    pub(super) fn end_branch(&mut self, is_last: bool) {
         let guard = self.state.scopes.last().and_then(|scope| scope.guard);
-        if let Some(choice) = self.choice() {
-            choice.guard = guard;
-            choice.is_done = if choice.runs == Some(false) { choice.is_done } else { choice.runs };
-            choice.runs = None;
-            self.repeats.choices.pop_if(|_| is_last);
+        if let Some(conditional) = self.current_conditional() {
+            conditional.guard = guard;
+            conditional.is_done =
+                if conditional.runs == Some(false) { conditional.is_done } else { conditional.runs };
+            conditional.runs = None;
+            self.repeats.conditionals.pop_if(|_| is_last);
         }
         self.state.close();
     }
 }
 
+/// Returns whether `subject` matches one of the `patterns` in `a|b*)`, or `None` if they have expansions or quoted wildcards.
 fn matches_any(patterns: &str, subject: &str) -> Option<bool> {
     let patterns = patterns.strip_suffix(')')?;
     let mut quoted = patterns.split(['"', '\'']).skip(1).step_by(2);
@@ -121,4 +127,15 @@ fn matches_any(patterns: &str, subject: &str) -> Option<bool> {
         found |= ShellPattern::parse(&pattern.trim().replace(['"', '\''], ""))?.matches(subject);
     }
     Some(found)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::matches_any;
+
+    #[test]
+    fn expansions_and_quoted_wildcards_are_unknown() {
+        assert_eq!(matches_any("$MODE)", "kraft"), None);
+        assert_eq!(matches_any("'k*')", "kraft"), None);
+    }
 }

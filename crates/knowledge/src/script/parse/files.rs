@@ -13,7 +13,7 @@ use kraftlint_reading::source::path;
 use kraftlint_reading::text::{Holes as _, Text};
 use std::mem::take;
 
-/// How deep scripts may call each other.
+/// How deeply scripts may call each other.
 const MAX_SCRIPT_DEPTH: u32 = 4;
 const TOO_DEEP: BudgetLimit = "it is beyond the limit of 4 levels of scripts";
 
@@ -28,37 +28,37 @@ const USUAL_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbi
 pub(super) struct CalledScript {
     text: Text,
     launch: ScriptLaunch,
-    /// `$0`
+    /// The value of `$0`.
     name: Text,
     arguments: Vec<Text>,
 }
 
 impl ShellState<'_> {
-    /// The path of a file. It stays relative if the working directory is unknown.
+    /// Resolves a file name against the working directory. The path stays relative if that directory is unknown.
     pub(super) fn path_of(&self, name: &str) -> String {
         path::join(self.variable("PWD").map_or("", |folder| folder.text.as_str()), name)
     }
 
-    /// `cd`, `pushd` or `popd`
-    pub(super) fn enter_folder(&mut self, words: &[ShellWord], maybe: bool) {
+    /// Sets `PWD` for `cd`, `pushd` or `popd`. Only a known absolute path gives it a value.
+    pub(super) fn enter_folder(&mut self, words: &[ShellWord], is_uncertain: bool) {
         let folder = match words {
-            [_, name] | [_, _, name] if !maybe && !name.text.as_str().starts_with(['-', '+', '~']) => {
+            [_, name] | [_, _, name] if !is_uncertain && !name.text.as_str().starts_with(['-', '+', '~']) => {
                 Some(Text::decoded(self.path_of(name.text.as_str()), name.span))
             }
             _ => None,
         };
-        let is_clear = |path: &str| path.starts_with('/') && !path.has_hole() && !path.contains('*');
-        let folder = folder.filter(|folder| is_clear(folder.as_str()));
+        let is_known = |path: &str| path.starts_with('/') && !path.has_hole() && !path.contains('*');
+        let folder = folder.filter(|folder| is_known(folder.as_str()));
         self.set("PWD", folder.as_ref().map(|folder| (folder, false)), true);
     }
 
-    /// Is this certainly a file of the container?
+    /// Returns `true` if the container certainly has this file, and no command has changed a file with its name.
     pub(super) fn has_file(&self, name: &str) -> bool {
         let is_there = self.files.as_ref().is_some_and(|files| files.has_file(&self.path_of(name)));
         is_there && !self.written.contains(path::file_name(name))
     }
 
-    /// May a copied folder have replaced the file at `path`?
+    /// Returns `true` if a copied folder may have replaced the file at `path`.
     fn may_be_replaced(&self, path: &str) -> bool {
         let Some(files) = &self.files else { return false };
         self.folder_copies
@@ -74,7 +74,7 @@ impl ShellState<'_> {
         (self.script.commands.len() >= MAX_COMMANDS).then_some(TOO_MANY_COMMANDS)
     }
 
-    /// The user's script that a command runs, or why it cannot be followed. `None` for any other program.
+    /// Returns the user's script that a command runs, or why it cannot be followed. Returns `None` for any other program.
     pub(super) fn find_script(&mut self, command: &Command) -> Option<Result<CalledScript, Unread>> {
         if self.files.is_none() || !self.hosts.is_empty() {
             return None;
@@ -89,10 +89,9 @@ impl ShellState<'_> {
             _ => ScriptLaunch::Direct,
         };
 
-        let places = self.places(written, launch);
+        let paths = self.search_paths(written, launch);
         let files = self.files.as_mut()?;
-        let (found, path) =
-            places.iter().find_map(|path| Some((files.program(path, word, launch)?, path)))?;
+        let (found, path) = paths.iter().find_map(|path| Some((files.program(path, word, launch)?, path)))?;
         let OwnProgram::Script(text) = found else { return Some(Err(Unread::NotShell)) };
         if let Some(limit) = self.reached_limit() {
             return Some(Err(Unread::Beyond(limit)));
@@ -107,25 +106,31 @@ impl ShellState<'_> {
         Some(Ok(CalledScript { text, launch, name, arguments }))
     }
 
-    /// Where the shell looks for a script, in order. The image may have more in its `PATH` than we know.
-    fn places(&self, name: &str, launch: ScriptLaunch) -> Vec<String> {
+    /// Returns the paths at which the shell looks for a script, in order. An unknown part of `PATH` is replaced by Docker's default.
+    fn search_paths(&self, name: &str, launch: ScriptLaunch) -> Vec<String> {
         if name.contains('/') {
             return vec![self.path_of(name)];
         }
         let search = self.variable("PATH").map_or(USUAL_PATH, |path| path.text.as_str());
         let folders =
             search.split(':').flat_map(|part| if part.has_hole() { USUAL_PATH } else { part }.split(':'));
-        let mut places = Vec::from_iter(folders.map(|folder| self.path_of(&path::join(folder, name))));
+        let mut paths = Vec::from_iter(folders.map(|folder| self.path_of(&path::join(folder, name))));
         match launch {
-            ScriptLaunch::ByShell => places.insert(0, self.path_of(name)),
-            ScriptLaunch::Sourced => places.push(self.path_of(name)),
-            ScriptLaunch::Direct => places.extend(by_name::is_sh(name).then(|| name.to_owned())),
+            ScriptLaunch::ByShell => paths.insert(0, self.path_of(name)),
+            ScriptLaunch::Sourced => paths.push(self.path_of(name)),
+            ScriptLaunch::Direct => paths.extend(by_name::is_sh(name).then(|| name.to_owned())),
         }
-        places
+        paths
     }
 
     /// Adds `command`, and the commands of the script that it runs.
-    pub(super) fn follow(&mut self, mut command: Command, called: CalledScript, maybe: bool, depth: u32) {
+    pub(super) fn follow(
+        &mut self,
+        mut command: Command,
+        called: CalledScript,
+        is_uncertain: bool,
+        depth: u32,
+    ) {
         let CalledScript { text, launch, name, arguments } = called;
         let first = self.script.commands.len();
         self.learn(&text);
@@ -136,7 +141,7 @@ impl ShellState<'_> {
         shell.variables.push(("BASH_SOURCE".to_owned(), name.clone()));
         if launch == ScriptLaunch::Sourced {
             let arguments = if arguments.is_empty() { self.arguments.clone() } else { Some(arguments) };
-            self.call(&text, None, arguments, &shell.variables, maybe, depth);
+            self.call(&text, None, arguments, &shell.variables, is_uncertain, depth);
         } else {
             shell.variables.push(("0".to_owned(), name));
             shell.ends_on_failure |= has_strict_shebang(text.as_str());
@@ -161,18 +166,19 @@ impl ShellState<'_> {
         self.script.commands.insert(first, Command { delegates: true, ..command });
     }
 
-    /// Finds out which values in another file are uncertain.
+    /// Runs the first pass over a called script, unless that has been done.
     fn learn(&mut self, text: &Text) {
         if !self.learned.insert(text.span()) {
             return;
         }
         let mut first_pass = ShellState::first_pass();
-        Parser::new(text.slice(), &mut first_pass, 0).list(ShellScopeKind::Subshell, None);
+        Parser::new(text.slice(), &mut first_pass, 0).read_list(ShellScopeKind::Subshell, None);
         self.learn_from(first_pass);
     }
 
-    /// A script has ended, whose first command has this number. If Kafka starts later, its variables are lost by then.
-    pub(super) fn ends_file(&mut self, first: usize) {
+    /// Ends a script file whose first command has the index `first`. Unless the script has started Kafka, its variables are lost,
+    /// and its commands after a possible `exit` may not run.
+    pub(super) fn end_file(&mut self, first: usize) {
         if self.has_started_kafka(first) {
             return;
         }
@@ -184,6 +190,7 @@ impl ShellState<'_> {
         }
     }
 
+    /// Returns `true` if a command from the index `first` on starts Kafka, directly or through the image's entrypoint.
     pub(super) fn has_started_kafka(&self, first: usize) -> bool {
         self.script.commands.iter().skip(first).any(|command| self.starts_kafka(command))
     }

@@ -1,4 +1,4 @@
-//! Which variables a call of a function may have changed, if the parser has not gone into it.
+//! Tracks which variables a call of a function may have changed, for calls that the parser does not follow.
 
 use kraftlint_reading::hash::HashSet;
 
@@ -8,15 +8,16 @@ pub(super) struct FunctionEffects {
     current: String,
     /// The functions that set variables other than their own.
     setters: HashSet<String>,
-    /// Those variables.
+    /// The variables that functions set without declaring them local.
     shared: HashSet<String>,
-    /// Those that the current function has declared.
+    /// The variables that the current function has declared local.
     locals: HashSet<String>,
-    /// How often such a function was called so far.
+    /// How many calls of `setters` there have been so far.
     pub(super) count: u32,
 }
 
 impl FunctionEffects {
+    /// Begins the definition of a function.
     pub(super) fn define(&mut self, function: &str) {
         (self.current, self.locals) = (function.to_owned(), HashSet::default());
     }
@@ -27,17 +28,17 @@ impl FunctionEffects {
         self.shared.extend(found.shared);
     }
 
-    /// Does any function set this variable for its caller?
+    /// Returns `true` if any function sets this variable for its caller.
     pub(super) fn shares(&self, name: &str) -> bool {
         self.shared.contains(name)
     }
 
-    /// `local NAME`
+    /// Records `local NAME` in the current function.
     pub(super) fn declare(&mut self, name: &str) {
         self.locals.insert(name.to_owned());
     }
 
-    /// The current function sets a variable.
+    /// Records that the current function sets a variable.
     pub(super) fn set(&mut self, name: &str) {
         if !self.locals.contains(name) {
             self.shared.insert(name.to_owned());
@@ -45,7 +46,7 @@ impl FunctionEffects {
         }
     }
 
-    /// A command runs, which may be a function.
+    /// Records a command, which may call a function. A function that calls one of the `setters` becomes one itself.
     pub(super) fn run(&mut self, program: &str, is_in_function: bool) {
         if self.setters.contains(program) {
             self.count += 1;
@@ -53,7 +54,7 @@ impl FunctionEffects {
         }
     }
 
-    /// May a variable have changed since there were `count` calls?
+    /// Returns `true` if a call may have changed the variable since [`Self::count`] was `count`.
     pub(super) fn may_have_set(&self, name: &str, count: u32) -> bool {
         self.count > count && self.shared.contains(name)
     }

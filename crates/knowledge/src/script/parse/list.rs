@@ -1,4 +1,4 @@
-//! Which commands behind `&&` and `||` certainly run.
+//! Decides which commands after `&&` and `||` run.
 
 use super::Parser;
 use super::state::ShellScopeKind;
@@ -8,19 +8,34 @@ use crate::script::wrapper::{bare, program};
 /// What to expect of the command before `&&`.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum ExpectedStatus {
-    /// It does a job, and the script relies on that: `mkdir`.
+    /// The script relies on the command to succeed, as with `mkdir`.
     Succeeds,
     #[default]
     MayFail,
-    /// It is there to choose: `test`.
+    /// The command is a condition, such as `test`.
     Decides,
 }
 
+/// A simple command that has been read.
+#[derive(Clone, Copy)]
+pub(super) struct FinishedCommand {
+    /// The index in the script's commands, or `usize::MAX` for `((…))`, which is not among them.
+    pub(super) index: usize,
+    pub(super) expected: ExpectedStatus,
+}
+
+/// `&&` or `||`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum AndOr {
+    And,
+    Or,
+}
+
 impl Parser<'_, '_, '_> {
-    /// That of the command that is being read.
-    pub(super) fn outcome(&self) -> ExpectedStatus {
+    /// Returns what to expect of the command that is being read.
+    pub(super) fn expected_status(&self) -> ExpectedStatus {
         let first = bare(&self.words).first().map(|word| program(&word.text));
-        // Whoever hides its errors expects some.
+        // A script that hides a command's errors with `2>/dev/null` expects it to fail at times.
         let is_silenced = self.redirections.hides_errors;
         match first {
             _ if self.is_negated => ExpectedStatus::Decides,
@@ -28,72 +43,78 @@ impl Parser<'_, '_, '_> {
                 ExpectedStatus::Decides
             }
             Some(name) if programs::does_a_job(name) && !is_silenced => ExpectedStatus::Succeeds,
-            None if self.assignments.iter().all(|(_, value, _)| value.text.known().is_some()) => {
+            None if self.assignments.iter().all(|assignment| assignment.value.text.known().is_some()) => {
                 ExpectedStatus::Succeeds
             }
             _ => ExpectedStatus::MayFail,
         }
     }
 
-    /// `&&`, or else `||`.
-    pub(super) fn joins(&mut self, is_and: bool) {
+    /// Opens the scope for what follows `&&` or `||`, unless that certainly runs.
+    pub(super) fn continue_list(&mut self, operator: AndOr) {
+        let is_and = operator == AndOr::And;
         let last = self.last.take();
-        if let Some((at, _)) = last {
-            self.state.is_followed(at, is_and);
+        if let Some(last) = last {
+            self.state.set_needed(last.index, is_and);
         }
-        let outcome = last.map(|(_, outcome)| outcome).unwrap_or_default();
-        let was_tail = self.state.top() == Some(ShellScopeKind::Tail);
-        let is_first = !was_tail && self.state.top() != Some(ShellScopeKind::Chain) && self.state.repeats();
-        let guard = self.state.scopes.last().filter(|_| was_tail).and_then(|tail| tail.guard);
-        // `test && a && b` is one branch.
-        let branch = self.state.scopes.last().filter(|_| was_tail && is_and).map(|tail| tail.branch.number);
-        let is_choice = last.is_none_or(|(at, _)| self.is_only_variable(at));
+        let expected = last.map(|last| last.expected).unwrap_or_default();
+        let is_choice = last.is_none_or(|last| self.is_only_variable(last.index));
         let was_and = std::mem::replace(&mut self.repeats.was_and, is_and);
-        let is_negated = self.is_negated;
+        let was_negated = self.is_negated;
+
+        let is_first_operator =
+            !matches!(self.state.top(), Some(ShellScopeKind::Tail | ShellScopeKind::Chain));
+        let may_depend_on_grep = is_first_operator && self.state.repeats();
+        let old_tail = self.state.scopes.last().filter(|scope| scope.kind == ShellScopeKind::Tail);
+        let was_tail = old_tail.is_some();
+        let old_guard = old_tail.and_then(|tail| tail.guard);
+        // `test && a && b` is one branch.
+        let continued_branch = old_tail.filter(|_| is_and).map(|tail| tail.branch.number);
         if !is_and {
-            self.ends_list();
+            self.end_list();
         } else if was_tail {
             self.state.close();
         }
 
         let runs = self.state.status.map(|succeeds| succeeds == is_and);
-        match runs {
-            Some(true) => {}
-            _ if runs.is_some() || was_tail || !is_and || outcome == ExpectedStatus::Decides => {
-                self.state.open(ShellScopeKind::Tail);
-                self.state.decide(runs);
-                match (last, self.state.scopes.last_mut()) {
-                    (Some((at, _)), _) if is_first => self.state.depend_on_grep(at, is_and != is_negated),
-                    // `grep … && sed … || echo …`
-                    (_, Some(tail)) if was_and && outcome == ExpectedStatus::Succeeds => {
-                        tail.guard = guard.map(|wanted| wanted == is_and)
-                    }
-                    _ => {}
-                }
+        let follows_test = was_tail || !is_and || expected == ExpectedStatus::Decides;
+        if runs.map_or(follows_test, |runs| !runs) {
+            self.state.open(ShellScopeKind::Tail);
+            self.state.decide(runs);
+            if may_depend_on_grep && let Some(last) = last {
+                self.state.depend_on_grep(last.index, is_and != was_negated);
+            } else if was_and
+                && expected == ExpectedStatus::Succeeds
+                && let Some(tail) = self.state.scopes.last_mut()
+            {
+                // In `grep … && sed … || echo …`, the `echo` also depends on the `grep`.
+                tail.guard = old_guard.map(|must_find| must_find == is_and);
             }
-            _ if self.state.top() == Some(ShellScopeKind::Chain) || outcome == ExpectedStatus::Succeeds => {}
-            _ => self.state.open(ShellScopeKind::Chain),
+        } else if runs.is_none()
+            && expected == ExpectedStatus::MayFail
+            && self.state.top() != Some(ShellScopeKind::Chain)
+        {
+            self.state.open(ShellScopeKind::Chain);
         }
-        match self.state.scopes.last_mut() {
-            Some(tail) if tail.kind == ShellScopeKind::Tail => {
-                tail.branch.number = branch.unwrap_or(tail.branch.number)
+
+        if let Some(scope) = self.state.scopes.last_mut() {
+            match scope.kind {
+                ShellScopeKind::Tail => scope.branch.number = continued_branch.unwrap_or(scope.branch.number),
+                ShellScopeKind::Chain => scope.is_choice |= is_choice && runs.is_none(),
+                _ => {}
             }
-            Some(chain) if chain.kind == ShellScopeKind::Chain => {
-                chain.is_choice |= is_choice && runs.is_none()
-            }
-            _ => {}
         }
         (self.is_continued, self.is_negated) = (true, false);
     }
 
-    /// Is the command with this number a single unknown word, such as `$RESET`?
+    /// Returns `true` if the command with the index `at` is a single unknown word, such as `$RESET`.
     fn is_only_variable(&self, at: usize) -> bool {
         let words = self.state.script.commands.get(at).map(|command| command.words.as_slice());
         matches!(words, Some([only]) if only.text.slice().is_all_hole())
     }
 
-    /// Ends the commands that `&&` and `||` have joined.
-    pub(super) fn ends_list(&mut self) {
+    /// Closes the scopes that `&&` and `||` have opened.
+    pub(super) fn end_list(&mut self) {
         (self.last, self.is_negated) = (None, false);
         if self.state.top() == Some(ShellScopeKind::Tail) {
             self.state.close();
@@ -101,20 +122,17 @@ impl Parser<'_, '_, '_> {
         if self.state.top() != Some(ShellScopeKind::Chain) {
             return;
         }
-        // A failure in the last line ends the script, and one before the start keeps Kafka from starting.
+        // A chain is treated as certain if it ends the script or starts Kafka, since nothing of interest runs after its failure.
         let is_last = self.rest().trim_start().is_empty()
             && !self.state.is_in_subshell()
             && self.state.locals.is_none()
             && self.state.open_files <= 1;
         let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
         if !is_last && !self.state.has_started_kafka(first) {
-            self.state
-                .script
-                .commands
-                .iter_mut()
-                .skip(first)
-                .for_each(|command| command.is_conditional = true);
-            self.state.doubt();
+            for command in self.state.script.commands.iter_mut().skip(first) {
+                command.is_conditional = true;
+            }
+            self.state.mark_uncertain();
         }
         self.state.close();
     }

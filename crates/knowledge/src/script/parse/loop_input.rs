@@ -1,6 +1,6 @@
-//! The variables that a loop gets from `env`, `printenv` or `compgen`: through a pipe, behind its `done`, or as the items of a `for`.
+//! The variables that a loop gets from `env`, `printenv` or `compgen`: through a pipe, after its `done`, or as the items of a `for`.
 //!
-//! As with `${!PREFIX@}`, the list lacks what the system adds. So only loops use it: they pick their variables by a prefix.
+//! As with `${!PREFIX@}`, the list lacks the variables that the system adds. It is only used for loops, which usually filter by a prefix.
 
 use super::state::ShellState;
 use super::{MAX_DEPTH, Parser};
@@ -14,14 +14,22 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::starts_with_any;
 
-/// They are no settings, and their values are seldom known.
-const OF_SYSTEM: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];
+/// Variables that are never listed, because they are not settings and their values are seldom known.
+const SYSTEM_VARIABLES: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];
 
 /// The lines that a `while` reads.
 pub(super) struct LoopInput {
     pub(super) lines: Vec<Text>,
-    /// The loop has a shell of its own.
+    /// Whether the loop is part of a pipeline, and so runs in a subshell.
     pub(super) is_piped: bool,
+}
+
+/// The input after the `done` of an open loop, which was read before the loop's body.
+pub(super) struct ReadAheadInput {
+    /// How many blocks are open in the loop, including its own.
+    depth: usize,
+    /// How many bytes to skip after `done`.
+    length: usize,
 }
 
 /// A command that lists variables.
@@ -50,14 +58,14 @@ impl Lister<'_> {
 }
 
 impl Parser<'_, '_, '_> {
-    /// A `done` ends here. The first pass notes `< <(env)`, and the second skips it if it has read that before the loop.
+    /// Handles `< <(env)` after a `done`. The first pass records it, and the second skips it if it was read ahead of the loop.
     pub(super) fn after_done(&mut self) {
         let depth = self.blocks.len();
-        if let Some((_, length)) = self.repeats.read_ahead.pop_if(|(own, _)| *own == depth) {
-            self.at += length;
+        if let Some(input) = self.repeats.read_ahead.pop_if(|input| input.depth == depth) {
+            self.at += input.length;
             return;
         }
-        let Some((block, _)) = self.blocks.last().filter(|_| self.state.learning) else { return };
+        let Some(block) = self.blocks.last().filter(|_| self.state.is_first_pass) else { return };
 
         let rest = self.rest().trim_start_matches(' ');
         let inside = ["< <(", "<<< \"$(", "<<<\"$("].iter().find_map(|start| rest.strip_prefix(start));
@@ -65,11 +73,13 @@ impl Parser<'_, '_, '_> {
         {
             // Longer pipelines are not followed.
             let length = self.rest().bytes().take(500).take_while(|byte| *byte != b'\n').count();
-            self.state.loop_inputs.insert(block.span, self.source.range(self.at..self.at + length).to_text());
+            self.state
+                .loop_inputs
+                .insert(block.command.span, self.source.range(self.at..self.at + length).to_text());
         }
     }
 
-    /// The variables that the loop reads, whose `while` ends here.
+    /// Returns the input of the loop whose `while` has just been read, if that input is a known list of variables.
     pub(super) fn listing_for_while(&mut self) -> Option<LoopInput> {
         if !self.state.can_list() {
             return None;
@@ -78,20 +88,23 @@ impl Parser<'_, '_, '_> {
             let commands = &self.state.script.commands;
             let first =
                 commands.iter().rposition(|command| !matches!(command.input, Some(CommandInput::Pipe)))?;
-            return Some(LoopInput { lines: self.state.listed(first, Output::Pipe)?, is_piped: true });
+            return Some(LoopInput {
+                lines: self.state.listed_variables(first, Output::Pipe)?,
+                is_piped: true,
+            });
         }
 
         let start = self.span(self.at.saturating_sub(1), self.at);
         let input = self.state.loop_inputs.get(&start).filter(|_| self.depth < MAX_DEPTH)?.clone();
         let first = self.state.script.commands.len();
-        let end = self.substituted(input.slice(), input.as_str().find('(')? + 1, Some(')'));
+        let end = self.read_substituted_commands(input.slice(), input.as_str().find('(')? + 1, Some(')'));
         let rest = input.as_str().get(end..).and_then(|rest| rest.strip_prefix(')'));
-        let Some((rest, lines)) = rest.zip(self.state.listed(first, Output::Inherited)) else {
+        let Some((rest, lines)) = rest.zip(self.state.listed_variables(first, Output::Inherited)) else {
             self.state.script.commands.truncate(first);
             return None;
         };
         let length = input.as_str().len() - rest.trim_start_matches('"').len();
-        self.repeats.read_ahead.push((self.blocks.len() + 1, length));
+        self.repeats.read_ahead.push(ReadAheadInput { depth: self.blocks.len() + 1, length });
         Some(LoopInput { lines, is_piped: false })
     }
 }
@@ -101,8 +114,9 @@ impl ShellState<'_> {
         self.repeats() && self.has_no_others && self.functions == 0 && !self.is_dead()
     }
 
-    /// The lines that the commands from number `first` on print to `output`, if they are one pipeline that lists variables.
-    pub(super) fn listed(&mut self, first: usize, output: Output) -> Option<Vec<Text>> {
+    /// Returns the lines that the commands from the index `first` on print to `output`, if they are one pipeline that lists variables.
+    /// Returns `None` if a variable that may or may not be set passes the pipeline's filters.
+    pub(super) fn listed_variables(&mut self, first: usize, output: Output) -> Option<Vec<Text>> {
         let pipeline = match self.script.commands.get(first..)? {
             // `|| true`, for a `grep` that finds nothing.
             [pipeline @ .., last] if last.program() == "true" => pipeline,
@@ -115,15 +129,15 @@ impl ShellState<'_> {
         let (certain, possible) = self.lines_of(&lister, source.span);
         let size: usize = certain.iter().map(|line| line.as_str().len()).sum();
         let work = first + pipeline.len() * (PER_PATTERN + size);
-        let lines = filtered(certain, filters).zip(filtered(possible, filters));
+        let lines = apply_filters(certain, filters).zip(apply_filters(possible, filters));
         self.spend(work);
         lines.and_then(|(certain, possible)| possible.is_empty().then_some(certain))
     }
 
-    /// The lines that it certainly prints, and those for variables that may or may not be set.
+    /// Returns the lines that `lister` certainly prints, and the lines of variables that it may or may not print.
     fn lines_of(&self, lister: &Lister<'_>, place: Span) -> (Vec<Text>, Vec<Text>) {
         let is_listed = |name: &&String| {
-            is_name(name) && name.starts_with(lister.prefix) && !OF_SYSTEM.contains(&name.as_str())
+            is_name(name) && name.starts_with(lister.prefix) && !SYSTEM_VARIABLES.contains(&name.as_str())
         };
         let ever_exported = self.ever_exported();
 
@@ -149,7 +163,7 @@ impl ShellState<'_> {
         (certain, possible)
     }
 
-    /// A variable whose value became unknown no longer says whether it is exported.
+    /// Returns the names that were exported at any time. A variable whose value became unknown no longer records that itself.
     fn ever_exported(&self) -> HashSet<&str> {
         let mut names = HashSet::from_iter(self.names.iter().map(Text::as_str));
         for command in self.script.commands.iter().filter(|one| one.is_export || one.program() == "export") {
@@ -159,14 +173,15 @@ impl ShellState<'_> {
         names
     }
 
-    /// The name of a variable, at the place where the user gives it.
+    /// Returns the name of a variable with the span where the user defines it, or else with the span `otherwise`.
     pub(super) fn placed_name(&self, name: &str, otherwise: Span) -> Text {
         let given = self.names.iter().rfind(|given| given.as_str() == name);
         Text::decoded(name, given.map_or(otherwise, Text::span))
     }
 }
 
-fn filtered(mut lines: Vec<Text>, filters: &[Command]) -> Option<Vec<Text>> {
+/// Passes `lines` through commands such as `grep` and `cut`. Returns `None` if the result of one is unknown.
+fn apply_filters(mut lines: Vec<Text>, filters: &[Command]) -> Option<Vec<Text>> {
     for command in filters {
         let words = Vec::from_iter(command.words.iter().map(|word| &word.text));
         lines = LineFilter::of(&words)?.apply(&lines)?;

@@ -38,13 +38,13 @@ impl OutermostBlocks {
 /// The blocks of a script that decide where output goes.
 #[derive(Default)]
 pub(super) struct OutputBlocks {
-    /// Those whose output goes to a file or a pipe.
+    /// The blocks whose output goes to a file or a pipe.
     pub(super) redirected: OutermostBlocks,
     pub(super) functions: OutermostBlocks,
 }
 
 impl OutputBlocks {
-    /// Adds those of another script.
+    /// Adds the blocks of another script.
     pub(super) fn add(&mut self, other: OutputBlocks) {
         for (own, new) in [(&mut self.redirected, other.redirected), (&mut self.functions, other.functions)] {
             own.0.extend(new.0);
@@ -52,7 +52,7 @@ impl OutputBlocks {
         }
     }
 
-    /// Tells each command which function it is in, and whether it only shows a message.
+    /// Records in each command which function it is in, and whether it only shows a message.
     pub(super) fn mark(&self, script: &mut Script) {
         for command in &mut script.commands {
             command.function = self.function_of(command).map(Into::into);
@@ -65,7 +65,7 @@ impl OutputBlocks {
         if !script.commands.iter().any(prints) {
             return;
         }
-        let shown = self.shown(&script.commands);
+        let shown = self.shown_outputs(&script.commands);
         let loggers = self.loggers(&script.commands, &shown);
 
         for (command, is_shown) in script.commands.iter_mut().zip(shown) {
@@ -81,8 +81,8 @@ impl OutputBlocks {
         self.functions.around(command)?.function.as_deref()
     }
 
-    /// For each command: does only a person see its output?
-    fn shown(&self, commands: &[Command]) -> Vec<bool> {
+    /// Returns for each command whether its output only goes to the terminal or a log.
+    fn shown_outputs(&self, commands: &[Command]) -> Vec<bool> {
         let mut shown = Vec::new();
         let mut bodies: HashMap<&str, Vec<usize>> = HashMap::default();
         let mut captured = Vec::new();
@@ -115,7 +115,7 @@ impl OutputBlocks {
         shown
     }
 
-    /// The functions that do nothing with their arguments but show them.
+    /// Returns the functions that do nothing with their arguments but show them.
     fn loggers(&self, commands: &[Command], shown: &[bool]) -> HashSet<&str> {
         let (mut loggers, mut others) = (HashSet::default(), HashSet::default());
         for (command, is_shown) in commands.iter().zip(shown) {
@@ -134,7 +134,7 @@ impl OutputBlocks {
     }
 }
 
-/// Does it print text from the script, and nothing else?
+/// Returns `true` if the command only prints text from the script.
 fn prints(command: &Command) -> bool {
     match command.program() {
         "echo" => true,
@@ -144,14 +144,14 @@ fn prints(command: &Command) -> bool {
     }
 }
 
-/// `tee -a start.log`
+/// Returns `true` for a command such as `tee -a start.log`.
 fn copies_to_log(command: &Command) -> bool {
     command.program() == "tee"
         && command.texts().skip(1).all(|word| word.starts_with('-') || is_log(word))
         && is_for_people(command.output, &command.writes)
 }
 
-/// Does this output go to the terminal or to a log?
+/// Returns `true` if the output goes to the terminal, to a log or to `/dev/null`.
 pub(super) fn is_for_people(output: Output, writes: &[Text]) -> bool {
     output == Output::Inherited || output.file(writes).is_some_and(|file| is_log(file.as_str()))
 }

@@ -1,36 +1,36 @@
 //! Numbers that the shell computes, if commands are repeated: `$((9090 + i))`, `{1..3}` and `$(seq 1 3)`.
 
 use super::Parser;
-use super::state::SimpleCommand;
+use super::state::{ShellAssignment, SimpleCommand};
 use super::word::WordBuilder;
 use crate::script::wrapper::is_name;
 use crate::script::{ShellWord, arithmetic};
 use kraftlint_reading::text::{Slice, Text};
-use std::ops::Range;
+use std::ops::RangeInclusive;
 
-/// A loop with more rounds is read once.
-const MOST_ROUNDS: i64 = 64;
+/// The most numbers that a range is expanded to. A loop over a longer range is read once.
+const MAX_ROUNDS: i64 = 64;
 
 impl Parser<'_, '_, '_> {
-    /// Inserts the result of the `$((…))` from `start` to here.
-    pub(super) fn arithmetic(&mut self, start: usize, draft: &mut WordBuilder) {
+    /// Inserts the result of the `$((…))` that begins at `start` and has just been read.
+    pub(super) fn arithmetic(&mut self, start: usize, builder: &mut WordBuilder) {
         let inside = self.source.range(start + "$((".len()..self.at.saturating_sub("))".len()));
-        self.assigns(inside);
+        self.forget_assigned_in(inside);
 
         let place = self.span(start, self.at);
         match self.compute(inside) {
-            Some(result) => draft.text.push_decoded(&result.to_string(), place),
-            None => draft.text.push_hole(place),
+            Some(result) => builder.text.push_decoded(&result.to_string(), place),
+            None => builder.text.push_hole(place),
         }
     }
 
-    /// The value of an expression. A variable that is empty or not set counts as 0.
+    /// Returns the value of an arithmetic expression. A variable that is empty or not set is treated as 0.
     pub(super) fn compute(&mut self, expression: Slice<'_>) -> Option<i64> {
         if !self.state.repeats() || self.depth >= super::MAX_DEPTH {
             return None;
         }
         let outside = std::mem::replace(&mut self.state.is_computing, true);
-        let expanded = self.document(expression, false, false);
+        let expanded = self.expand_text(expression);
         self.state.is_computing = outside;
 
         let value = |name: &str| match self.state.variable(name) {
@@ -41,19 +41,20 @@ impl Parser<'_, '_, '_> {
         arithmetic::evaluate(expanded.known()?, &value)
     }
 
-    /// `((ID += 100))`, `$((i++))`: all variables in such an expression are unknown after it.
-    pub(super) fn assigns(&mut self, expression: Slice<'_>) {
+    /// Makes all variables in an expression unknown if it may assign one, as `((ID += 100))` and `$((i++))` do.
+    pub(super) fn forget_assigned_in(&mut self, expression: Slice<'_>) {
         let text = expression.as_str();
         if !["++", "--", "="].iter().any(|sign| text.replace("==", "").contains(sign)) {
             return;
         }
         let (span, names) = (expression.span(), text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
         for name in names.filter(|name| is_name(name)) {
-            self.state.set(name, None, false);
+            self.state.set_unknown(name);
             if self.state.repeats() {
                 let value = ShellWord { text: Text::hole(span), span, random_uuid: false };
-                let assignments = vec![(Text::decoded(name, span), value, true)];
-                self.state.command(
+                let assignments =
+                    vec![ShellAssignment { name: Text::decoded(name, span), value, appends: true }];
+                self.state.add_command(
                     SimpleCommand { assignments, ..SimpleCommand::default() },
                     true,
                     self.depth,
@@ -63,7 +64,7 @@ impl Parser<'_, '_, '_> {
     }
 }
 
-/// The items that a word of a `for` stands for.
+/// Expands a word such as `{1..3}` in the list of a `for`. Any other word is a single item.
 pub(super) fn items(word: &Text) -> Vec<Text> {
     let ends = word.as_str().strip_prefix('{').and_then(|rest| rest.strip_suffix('}')?.split_once(".."));
     match ends.and_then(|(first, last)| range(first, last)) {
@@ -72,32 +73,10 @@ pub(super) fn items(word: &Text) -> Vec<Text> {
     }
 }
 
-pub(super) fn range(first: &str, last: &str) -> Option<std::ops::RangeInclusive<i64>> {
+/// Returns the numbers from `first` to `last`, unless they descend, are too many, or have leading zeros.
+pub(super) fn range(first: &str, last: &str) -> Option<RangeInclusive<i64>> {
     let number =
         |text: &str| text.parse::<u16>().ok().filter(|number| number.to_string() == text).map(i64::from);
     let (first, last) = (number(first)?, number(last)?);
-    (0..MOST_ROUNDS).contains(&(last - first)).then_some(first..=last)
-}
-
-/// `echo $t | cut -d: -f1`: the part that `cut` takes.
-pub(super) fn field(command: &str, text: &str) -> Option<Range<usize>> {
-    let option = |name: &str| Some(command.split_once(name)?.1.trim_start_matches([' ', '"', '\'']));
-    let sign = option("-d")?.chars().next()?;
-    let digits = option("-f")?;
-    let number: usize = digits.split([' ', '"', '\'']).next()?.parse().ok()?;
-
-    // Another command or option may follow.
-    let rest = command.replacen(sign, "", 1);
-    if rest.contains(['|', ';', '&', '\\', '$']) || rest.matches('-').count() != 2 {
-        return None;
-    }
-
-    let mut start = 0;
-    for (i, part) in text.split(sign).enumerate() {
-        if i + 1 == number {
-            return Some(start..start + part.len());
-        }
-        start += part.len() + sign.len_utf8();
-    }
-    None
+    (0..MAX_ROUNDS).contains(&(last - first)).then_some(first..=last)
 }

@@ -7,27 +7,35 @@ use crate::script::sed::PER_PATTERN;
 use crate::script::{Command, CommandInput, Output, arithmetic, filter, print, programs};
 use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{Slice, Text, VariableReference};
+use std::ops::Range;
 
 impl Parser<'_, '_, '_> {
     /// Reads the commands of a substitution, which begin at `at` in `source`. Returns where they end.
-    pub(super) fn substituted(&mut self, source: Slice<'_>, at: usize, end: Option<char>) -> usize {
+    pub(super) fn read_substituted_commands(
+        &mut self,
+        source: Slice<'_>,
+        at: usize,
+        end: Option<char>,
+    ) -> usize {
         let state = &mut *self.state;
-        let outside = std::mem::replace(&mut state.substitution, (state.scopes.len(), state.hosts.len()));
+        let outer_scope = std::mem::replace(&mut state.substitution_scope, state.scopes.len());
+        let outer_hosts = std::mem::replace(&mut state.substitution_hosts, state.hosts.len());
         state.substitutions += 1;
         let mut inner = Parser { at, ..Parser::new(source, state, self.depth + 1) };
-        inner.list(ShellScopeKind::Subshell, end);
+        inner.read_list(ShellScopeKind::Subshell, end);
         let end = inner.at;
-        (state.substitutions, state.substitution) = (state.substitutions - 1, outside);
+        state.substitutions -= 1;
+        (state.substitution_scope, state.substitution_hosts) = (outer_scope, outer_hosts);
         end
     }
 
-    /// Inserts the output of the substitution from `start` to here, whose first command has this number.
-    pub(super) fn insert_output(&mut self, start: usize, first: usize, draft: &mut WordBuilder) {
+    /// Inserts the output of the substitution that begins at `start` and has just been read. Its first command has the index `first`.
+    pub(super) fn insert_output(&mut self, start: usize, first: usize, builder: &mut WordBuilder) {
         let span = self.span(start, self.at);
         let Some(text) = self.state.output_since(first, span).or_else(|| self.listed_items(first, span))
         else {
-            draft.random |= self.state.has_drawn_id(first);
-            return draft.text.push_hole(span);
+            builder.is_random |= self.state.generates_cluster_id(first);
+            return builder.text.push_hole(span);
         };
 
         let commands = &mut self.state.script.commands;
@@ -39,16 +47,45 @@ impl Parser<'_, '_, '_> {
         }
         let written = self.source.as_str().get(start..self.at - 1).unwrap_or_default();
         let name = written.trim_start_matches(['$', '(', '`']).split('|').next().unwrap_or_default().trim();
-        self.insert(start, &text, false, VariableReference { span, name: name.into() }, draft);
+        self.insert(start, &text, false, VariableReference { span, name: name.into() }, builder);
     }
 
-    /// `for name in $(env | cut -d= -f1)`
+    /// Reads and evaluates `$(echo "$t" | cut -d: -f1)`, if commands are repeated. Returns `false` for any other substitution.
+    pub(super) fn cut_field(&mut self, start: usize, builder: &mut WordBuilder) -> bool {
+        if !self.state.repeats() {
+            return false;
+        }
+
+        let text = self.rest();
+        // A longer substitution is not a simple `cut`.
+        let end = text.bytes().take(200).position(|b| b == b')');
+        let inside = end.and_then(|end| text.get(..end)?.strip_prefix("$(echo ")?.split_once('|'));
+        let Some((variable, command)) = inside else { return false };
+        if !command.trim_start().starts_with("cut ") {
+            return false;
+        }
+
+        let name = variable.trim().trim_matches('"').trim_start_matches('$').trim_matches(['{', '}']);
+        let Some(value) = self.state.variable(name).map(|variable| variable.text.clone()) else {
+            return false;
+        };
+        let Some(part) = cut_range(command, value.as_str()) else { return false };
+        if value.slice().range(0..part.end).has_hole() {
+            return false;
+        }
+
+        self.at += "$(echo ".len() + variable.len() + 1 + command.len() + 1;
+        self.insert_words(start, name, &[value.slice().range(part).to_text()], builder);
+        true
+    }
+
+    /// Returns the output of a substitution that lists variables for a loop, as in `for name in $(env | cut -d= -f1)`.
     fn listed_items(&mut self, first: usize, place: Span) -> Option<Text> {
         if self.head != Some(Head::For) || !self.quoting.splits() {
             return None;
         }
         let mut text = Text::at(place);
-        for line in self.state.listed(first, Output::Inherited)? {
+        for line in self.state.listed_variables(first, Output::Inherited)? {
             text.push(line.slice());
             text.push_decoded("\n", place);
         }
@@ -57,12 +94,13 @@ impl Parser<'_, '_, '_> {
 }
 
 impl ShellState<'_> {
-    /// Does a command from number `first` on generate a cluster id?
-    pub(super) fn has_drawn_id(&self, first: usize) -> bool {
+    /// Returns `true` if a command from the index `first` on runs `random-uuid`.
+    pub(super) fn generates_cluster_id(&self, first: usize) -> bool {
         self.script.commands.iter().skip(first).any(|command| command.has_word("random-uuid"))
     }
 
-    /// Where to show what was computed from `value`. A key that is made from the name of a variable is changed there.
+    /// Returns the span for a text computed from `value`. A key that is derived from the name of an environment variable points at
+    /// that name, where the user can change it.
     pub(super) fn place_of_result(&self, value: &Text, computed_at: Span) -> Span {
         let start = value.slice().range(0..1).span();
         self.names
@@ -73,6 +111,7 @@ impl ShellState<'_> {
             .unwrap_or(computed_at)
     }
 
+    /// Returns what the substitution with the commands from the index `first` on prints, without trailing newlines.
     fn output_since(&self, first: usize, place: Span) -> Option<Text> {
         // `$(< FILE)` has no command.
         let commands = self.script.commands.get(first..).filter(|all| self.repeats() && !all.is_empty())?;
@@ -92,13 +131,12 @@ impl ShellState<'_> {
         Some(text.slice().range(0..text.as_str().trim_end_matches('\n').len()).to_text())
     }
 
-    /// What a command in a substitution prints, if that is known and it certainly runs.
-    pub(super) fn printed(&mut self, command: &Command) -> Option<Text> {
+    /// Returns what a command in a substitution prints, if that is known and the command certainly runs.
+    pub(super) fn output_of(&mut self, command: &Command) -> Option<Text> {
         if self.substitutions == 0 || !self.repeats() {
             return None;
         }
-        let (scope, hosts) = self.substitution;
-        if hosts != self.hosts.len() || !self.is_certain_in(scope) {
+        if self.substitution_hosts != self.hosts.len() || !self.is_certain_in(self.substitution_scope) {
             return None;
         }
         let words = Vec::from_iter(command.words.iter().map(|word| word.text.clone()));
@@ -106,7 +144,11 @@ impl ShellState<'_> {
             Some(CommandInput::Pipe) => self.script.commands.last()?.printed.as_deref()?,
             Some(CommandInput::Text(text)) => text,
             Some(CommandInput::File(_)) => return None,
-            None => return self.stored(&words, command.span).or_else(|| computed(&words, command.span)),
+            None => {
+                return self
+                    .stored_output(&words, command.span)
+                    .or_else(|| computed_output(&words, command.span));
+            }
         };
         let result = filter::apply(&words, input.known()?)?;
         let output = match input.slice().split_once(b'=') {
@@ -120,15 +162,15 @@ impl ShellState<'_> {
         Some(output)
     }
 
-    /// The name of the host, a variable, a path or the content of a file, if the command prints that.
-    fn stored(&self, command: &[Text], place: Span) -> Option<Text> {
+    /// Returns the output of a command that prints the host name, a variable, a path or the content of a file.
+    fn stored_output(&self, command: &[Text], place: Span) -> Option<Text> {
         let variable = |name: &str| Some(self.variable(name)?.text.clone());
         let mut line = match *command.iter().map(Text::known).collect::<Option<Vec<_>>>()? {
             ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME")?,
             ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
             ["cat", file] if file.starts_with('/') => variable(file)?,
             ["printenv", name] => self.variable(name).filter(|found| found.exported)?.text.clone(),
-            // Any name will do that no other file has.
+            // Any name will do, as long as no other file has it.
             ["mktemp"] if self.files.is_some() => {
                 Text::decoded(format!("/tmp/tmp.{}", self.script.commands.len()), place)
             }
@@ -143,8 +185,8 @@ impl ShellState<'_> {
     }
 }
 
-/// What a command makes of its arguments alone.
-fn computed(command: &[Text], place: Span) -> Option<Text> {
+/// Returns the output of a command that depends only on its arguments, such as `echo`, `seq` or `dirname`.
+fn computed_output(command: &[Text], place: Span) -> Option<Text> {
     let words: Vec<&str> = command.iter().map(Text::known).collect::<Option<_>>()?;
     // The shell may replace these with names of files, or with several words.
     if words.iter().any(|word| word.contains(['*', '?', '[', '{', '~'])) {
@@ -171,4 +213,38 @@ fn computed(command: &[Text], place: Span) -> Option<Text> {
         _ => return None,
     };
     Some(Text::decoded(line + "\n", place))
+}
+
+/// Returns the range of `text` that a command such as `cut -d: -f1` prints.
+fn cut_range(command: &str, text: &str) -> Option<Range<usize>> {
+    let option = |name: &str| Some(command.split_once(name)?.1.trim_start_matches([' ', '"', '\'']));
+    let sign = option("-d")?.chars().next()?;
+    let digits = option("-f")?;
+    let number: usize = digits.split([' ', '"', '\'']).next()?.parse().ok()?;
+
+    // Another command or option would change the result.
+    let rest = command.replacen(sign, "", 1);
+    if rest.contains(['|', ';', '&', '\\', '$']) || rest.matches('-').count() != 2 {
+        return None;
+    }
+
+    let mut start = 0;
+    for (i, part) in text.split(sign).enumerate() {
+        if i + 1 == number {
+            return Some(start..start + part.len());
+        }
+        start += part.len() + sign.len_utf8();
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::cut_range;
+
+    #[test]
+    fn cut_takes_one_field() {
+        assert_eq!(cut_range("cut -d: -f2", "orders:3:1"), Some(7..8));
+        assert_eq!(cut_range("cut -d: -f2 | tr a b", "orders:3:1"), None);
+    }
 }

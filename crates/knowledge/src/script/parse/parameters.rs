@@ -17,7 +17,7 @@ impl Parser<'_, '_, '_> {
     fn value_of(&self, name: &str, place: Span) -> Value {
         let set = |text| Value::Set { text, is_random: false };
         match (self.state.variable(name), name.parse::<usize>(), self.state.arguments()) {
-            (Some(variable), ..) => Value::Set { text: variable.text.clone(), is_random: variable.random },
+            (Some(variable), ..) => Value::Set { text: variable.text.clone(), is_random: variable.is_random },
             (_, Ok(number @ 1..), Some(all)) => all.get(number - 1).cloned().map_or(Value::Unset, set),
             (_, _, Some(all)) if name == "#" => set(Text::decoded(all.len().to_string(), place)),
             _ if self.state.is_unset(name) => Value::Unset,
@@ -25,26 +25,27 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Inserts the value of `name`, which is used from `start` to here.
-    pub(super) fn expand(&mut self, start: usize, name: &str, draft: &mut WordBuilder) {
+    /// Inserts the value of the parameter `name`, whose expansion begins at `start` and has just been read.
+    pub(super) fn expand(&mut self, start: usize, name: &str, builder: &mut WordBuilder) {
         if let ("@" | "*", Some(all)) = (name, self.state.arguments().map(<[_]>::to_vec)) {
-            return self.insert_list(start, &format!("${name}"), name == "*", &all, draft);
+            return self.insert_list(start, &format!("${name}"), name == "*", &all, builder);
         }
         let span = self.span(start, self.at);
-        // In `[[ … ]]` and behind `case`, an empty value is a word, too.
-        draft.quoted |= matches!(self.head, Some(Head::Test | Head::Case));
+        // In `[[ … ]]` and after `case`, an empty value is a word, too.
+        builder.is_quoted |= matches!(self.head, Some(Head::Test | Head::Case));
         match self.value_of(name, span) {
             Value::Set { text, is_random } => {
                 let is_argument = name.starts_with(|c: char| c.is_ascii_digit());
                 let name = if is_argument { format!("${name}").into() } else { name.into() };
-                self.insert(start, &text, is_random, VariableReference { span, name }, draft);
+                self.insert(start, &text, is_random, VariableReference { span, name }, builder);
             }
             Value::Unset if !is_name(name) || self.is_really_unset(name) => {}
-            _ => draft.text.push_hole(span),
+            _ => builder.text.push_hole(span),
         }
     }
 
-    /// Is a variable that nobody seems to set really empty? Unless the script reckons with that, the image may set it.
+    /// Returns `true` if a variable that is not set in the files can be treated as empty. The image may set it, unless all its
+    /// variables are known or the script allows for the variable being unset, as in a test.
     fn is_really_unset(&self, name: &str) -> bool {
         let is_test =
             self.words.first().is_some_and(|word| matches!(word.text.as_str(), "[" | "[[" | "test"));
@@ -54,31 +55,31 @@ impl Parser<'_, '_, '_> {
         (is_expected || is_certain) && self.state.repeats()
     }
 
-    /// `is_joined`: it has `*` in place of `@`, so in quotes it is one word.
+    /// Inserts the items of a list. `is_joined` stands for `*` in place of `@`, which gives a single word in quotes.
     fn insert_list(
         &mut self,
         start: usize,
         name: &str,
         is_joined: bool,
         items: &[Text],
-        draft: &mut WordBuilder,
+        builder: &mut WordBuilder,
     ) {
         let is_one_word = is_joined && self.quoting.is_quoted;
         self.quoting.is_argument &= !is_one_word;
-        self.several(start, name, items, draft);
-        draft.quoted |= is_one_word;
+        self.insert_words(start, name, items, builder);
+        builder.is_quoted |= is_one_word;
     }
 
-    /// Inserts what `${…}` gives for the text `inside`. `None` if that is unknown.
+    /// Inserts the expansion of `${…}`, given the text `inside` the braces. Returns `None` if the result is unknown.
     pub(super) fn parameter(
         &mut self,
         start: usize,
         inside: Slice<'_>,
-        draft: &mut WordBuilder,
+        builder: &mut WordBuilder,
     ) -> Option<()> {
         let (text, place) = (inside.as_str(), self.span(start, self.at));
         if matches!(text, "@" | "*" | "#") || text.starts_with("BASH_REMATCH") || text == "BASH_SOURCE[0]" {
-            self.expand(start, &text.replace("SOURCE[0]", "SOURCE"), draft);
+            self.expand(start, &text.replace("SOURCE[0]", "SOURCE"), builder);
             return Some(());
         }
         let rest = text.strip_prefix('!').unwrap_or(text);
@@ -92,18 +93,18 @@ impl Parser<'_, '_, '_> {
             _ => None,
         };
         if let Some(list) = list {
-            self.insert_list(start, written, text.contains('*'), &list, draft);
+            self.insert_list(start, written, text.contains('*'), &list, builder);
             return Some(());
         }
 
         if !is_indirect {
-            return self.operate(start, written, operation, draft);
+            return self.apply_operator(start, written, operation, builder);
         }
         let Value::Set { text: name, .. } = self.value_of(written, place) else { return None };
-        self.operate(start, name.known().filter(|name| is_name(name))?, operation, draft)
+        self.apply_operator(start, name.known().filter(|name| is_name(name))?, operation, builder)
     }
 
-    /// The names of the variables that begin with `prefix`, if all of them are known.
+    /// Returns the names of the variables that begin with `prefix`, if all their values are known.
     fn names_with(&self, prefix: &str, place: Span) -> Option<Vec<Text>> {
         if !self.state.has_no_others || !self.state.repeats() || prefix.is_empty() {
             return None;
@@ -116,13 +117,13 @@ impl Parser<'_, '_, '_> {
         names.into_iter().map(placed).collect()
     }
 
-    /// `operation` is all that follows the name.
-    fn operate(
+    /// Inserts the value of `name` after `operation`, which is all that follows the name in `${…}`. Returns `None` if that is unknown.
+    fn apply_operator(
         &mut self,
         start: usize,
         name: &str,
         operation: Slice<'_>,
-        draft: &mut WordBuilder,
+        builder: &mut WordBuilder,
     ) -> Option<()> {
         let (written, span) = (operation.as_str(), self.span(start, self.at));
         let has_colon = written.starts_with(':');
@@ -133,10 +134,11 @@ impl Parser<'_, '_, '_> {
             Value::Unset => Some(false),
             Value::Unknown => self.state.takes_defaults.then_some(false),
         };
-        draft.quoted |= matches!(self.head, Some(Head::Test | Head::Case));
+        builder.is_quoted |= matches!(self.head, Some(Head::Test | Head::Case));
 
         match (written.chars().nth(usize::from(has_colon)), has_value, value) {
-            (None, ..) | (Some('-' | '=' | '?'), Some(true), _) => self.expand(start, name, draft),
+            (None, ..) | (Some('-' | '=' | '?'), Some(true), _) => self.expand(start, name, builder),
+            // An unknown value may be empty.
             (Some('+'), _, Value::Set { text, .. })
                 if text.slice().is_all_hole() && text.slice().has_hole() =>
             {
@@ -144,36 +146,50 @@ impl Parser<'_, '_, '_> {
             }
             (Some('+'), Some(false), _) => {}
             (Some(sign @ ('-' | '=')), Some(false), _) | (Some(sign @ '+'), Some(true), _) => {
-                let first = self.state.script.commands.len();
-                let text = self.operand(operand).unwrap_or_else(|| Text::hole(span));
-                let is_random = self.state.has_drawn_id(first) && !written.contains('|');
-                if sign == '=' {
-                    self.state.set(name, Some((&text, is_random)), false);
-                }
-                draft.random |= is_random;
-                match text.as_str().contains([' ', '\t', '\n']) {
-                    _ if is_random => return None,
-                    true => {
-                        self.insert(start, &text, false, VariableReference { span, name: name.into() }, draft)
-                    }
-                    false => draft.text.push(text.slice()),
-                }
+                self.insert_operand(start, name, sign, operand, builder)?;
             }
             (Some('='), None, _) => {
-                self.state.set(name, None, false);
+                self.state.set_unknown(name);
                 return None;
             }
             (Some('%' | '#' | ',' | '^'), _, Value::Unset) if self.state.repeats() => {}
             (_, _, Value::Set { text, .. }) if self.state.repeats() => {
                 let part = self.part_of(&text, operation)?;
-                self.several(start, name, &[part], draft);
+                self.insert_words(start, name, &[part], builder);
             }
             _ => return None,
         }
         Some(())
     }
 
-    /// The text in `${NAME:-text}`.
+    /// Inserts the `operand` of `${NAME:-operand}`, `${NAME:=operand}` or `${NAME:+operand}`. The `sign` `=` also assigns it.
+    fn insert_operand(
+        &mut self,
+        start: usize,
+        name: &str,
+        sign: char,
+        operand: Slice<'_>,
+        builder: &mut WordBuilder,
+    ) -> Option<()> {
+        let (first, span) = (self.state.script.commands.len(), self.span(start, self.at));
+        let text = self.operand(operand).unwrap_or_else(|| Text::hole(span));
+        let is_random = self.state.generates_cluster_id(first) && !operand.as_str().contains('|');
+        if sign == '=' {
+            self.state.set(name, Some((&text, is_random)), false);
+        }
+        if is_random {
+            builder.is_random = true;
+            return None;
+        }
+        if text.as_str().contains([' ', '\t', '\n']) {
+            self.insert(start, &text, false, VariableReference { span, name: name.into() }, builder);
+        } else {
+            builder.text.push(text.slice());
+        }
+        Some(())
+    }
+
+    /// Expands the `text` in `${NAME:-text}`.
     fn operand(&mut self, written: Slice<'_>) -> Option<Text> {
         let text = written.as_str();
         let is_quoted = text.len() > 1 && text.starts_with('"') && text.ends_with('"');
@@ -183,6 +199,6 @@ impl Parser<'_, '_, '_> {
             return None;
         }
         self.quoting.is_quoted |= is_quoted;
-        Some(self.document(inside, false, false))
+        Some(self.expand_text(inside))
     }
 }

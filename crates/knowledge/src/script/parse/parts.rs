@@ -7,13 +7,13 @@ use crate::script::sed::{self, PER_PATTERN};
 use kraftlint_reading::text::{Slice, Text};
 
 /// Longer patterns are unknown, and so are replacements in longer values.
-const LONGEST: usize = 128;
+const MAX_PATTERN_LENGTH: usize = 128;
 
 /// The groups of a match that are kept, as variables with these names.
 const GROUPS: [&str; 4] = ["BASH_REMATCH[0]", "BASH_REMATCH[1]", "BASH_REMATCH[2]", "BASH_REMATCH[3]"];
 
 impl Parser<'_, '_, '_> {
-    /// What is left of a value after `operation`, which is all that follows the name in `${…}`.
+    /// Returns what is left of `value` after `operation`, which is all that follows the name in `${…}`.
     pub(super) fn part_of(&mut self, value: &Text, operation: Slice<'_>) -> Option<Text> {
         // `NAME=value` can be split even if the value is unknown.
         match (operation.as_str(), value.slice().split_once(b'=').filter(|(name, _)| !name.has_hole())) {
@@ -36,6 +36,7 @@ impl Parser<'_, '_, '_> {
             ["##", "#", "%%", "%", "//", "/", ":"].into_iter().find(|sign| written.starts_with(sign))?;
         let operand = operation.range(sign.len()..written.len());
 
+        // `##` and `%%` remove the longest match, and `//` replaces every match.
         let is_doubled = sign.len() == 2;
         let chosen =
             |lengths: Vec<usize>| *if is_doubled { lengths.last() } else { lengths.first() }.unwrap_or(&0);
@@ -43,14 +44,14 @@ impl Parser<'_, '_, '_> {
             "#" | "##" => chosen(self.pattern(operand, text.len())?.prefixes(text))..text.len(),
             "%" | "%%" => 0..text.len() - chosen(self.pattern(operand, text.len())?.suffixes(text)),
             ":" => self.substring(operand, text.len())?,
-            _ => return Some(Text::decoded(self.replaced(text, operand, is_doubled)?, place)),
+            _ => return Some(Text::decoded(self.replace_pattern(text, operand, is_doubled)?, place)),
         };
         Some(value.slice().range(kept).to_text())
     }
 
-    /// `OFFSET` or `OFFSET:LENGTH`. Negative numbers count from the end.
+    /// Returns the range that `OFFSET` or `OFFSET:LENGTH` selects in a text of `size` bytes. Negative numbers count from the end.
     fn substring(&mut self, operand: Slice<'_>, size: usize) -> Option<std::ops::Range<usize>> {
-        // These begin a default or an alternative.
+        // `${NAME:-1}` has a default, not an offset.
         if operand.as_str().starts_with(['-', '+', '=', '?']) {
             return None;
         }
@@ -68,14 +69,15 @@ impl Parser<'_, '_, '_> {
         (start <= end).then_some(start..end)
     }
 
-    /// `PATTERN/REPLACEMENT`
-    fn replaced(&mut self, text: &str, operand: Slice<'_>, is_global: bool) -> Option<String> {
-        if text.is_empty() || text.len() > LONGEST || operand.as_str().starts_with(['#', '%', '/']) {
+    /// Applies the `PATTERN/REPLACEMENT` in `operand` to the first match in `text`, or to all matches if `is_global`.
+    fn replace_pattern(&mut self, text: &str, operand: Slice<'_>, is_global: bool) -> Option<String> {
+        if text.is_empty() || text.len() > MAX_PATTERN_LENGTH || operand.as_str().starts_with(['#', '%', '/'])
+        {
             return None;
         }
         let (pattern, replacement) = operand.split_once(b'/').unwrap_or((operand, operand.range(0..0)));
         let pattern = self.pattern(pattern, text.len() * text.len())?;
-        let replacement = self.unquoted(replacement)?;
+        let replacement = self.expand_operand(replacement)?;
 
         let (mut result, mut rest) = (String::new(), text);
         while !rest.is_empty() {
@@ -89,31 +91,32 @@ impl Parser<'_, '_, '_> {
         Some(result + rest)
     }
 
-    /// Reads a pattern, and pays for trying it on so many `bytes`.
+    /// Parses a pattern, and charges the budget for matching it against this many `bytes`.
     fn pattern(&mut self, written: Slice<'_>, bytes: usize) -> Option<ShellPattern> {
-        let pattern = self.unquoted(written)?;
+        let pattern = self.expand_operand(written)?;
         self.state.spend(bytes * pattern.len());
         ShellPattern::parse(&pattern)
     }
 
-    /// The operand with its variables replaced, if quotes make no difference to it.
-    fn unquoted(&mut self, written: Slice<'_>) -> Option<String> {
+    /// Expands the variables in an operand. Returns `None` if quotes or escapes could affect its meaning.
+    fn expand_operand(&mut self, written: Slice<'_>) -> Option<String> {
         let mut result = String::new();
         let mut is_quoted = true;
         for part in written.split(b'"') {
             is_quoted = !is_quoted;
-            let expanded = self.document(part, false, false);
+            let expanded = self.expand_text(part);
             if part.as_str().contains('\\') || (is_quoted && expanded.as_str().contains(['*', '?', '['])) {
                 return None;
             }
             result += expanded.known()?;
         }
-        (!is_quoted && result.len() <= LONGEST && !result.contains(['\'', '\\', '&', '~'])).then_some(result)
+        (!is_quoted && result.len() <= MAX_PATTERN_LENGTH && !result.contains(['\'', '\\', '&', '~']))
+            .then_some(result)
     }
 
-    /// `=~` was read in a test. Sets the groups, and notes whether it matches.
-    pub(super) fn matches(&mut self) {
-        let groups = self.groups();
+    /// Evaluates the `=~` that has just been read in a test, and sets the groups in `BASH_REMATCH`.
+    pub(super) fn match_regex(&mut self) {
+        let groups = self.regex_groups();
         self.repeats.has_matched = groups.as_ref().map(|groups| !groups.is_empty());
 
         let mut groups = groups.into_iter().flatten();
@@ -122,16 +125,16 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Empty if it does not match. Only a test with nothing else in it is known.
-    fn groups(&mut self) -> Option<Vec<Text>> {
+    /// Returns the groups of the match, which are empty if there is none. Only a lone `[[ WORD =~ REGEX ]]` is evaluated.
+    fn regex_groups(&mut self) -> Option<Vec<Text>> {
         let [_, subject, _] = self.words.as_slice() else { return None };
         let rest = self.rest().strip_prefix(' ')?;
-        let length = rest.bytes().take(LONGEST).position(|byte| byte == b' ')?;
-        let (written, behind) = rest.split_at_checked(length)?;
+        let length = rest.bytes().take(MAX_PATTERN_LENGTH).position(|byte| byte == b' ')?;
+        let (written, after) = rest.split_at_checked(length)?;
         let is_literal = !written.trim_end_matches('$').contains(['$', '`', '"', '\'', '\\']);
         if !self.operators.is_empty()
             || !is_literal
-            || !behind.starts_with(" ]]")
+            || !after.starts_with(" ]]")
             || !self.state.spend(PER_PATTERN)
         {
             return None;

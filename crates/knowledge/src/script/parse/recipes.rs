@@ -1,12 +1,13 @@
 //! Parses the recipes of a makefile: many short scripts, each in a shell of its own, as one list of commands.
 
 use super::Parser;
-use super::state::{ShellScopeKind, ShellState, twice};
+use super::state::{ShellScopeKind, ShellState, run_passes};
 use crate::script::{Script, ShellOptions};
 use kraftlint_reading::text::Text;
 
+/// Parses each of the `scripts` in a new shell.
 pub(in crate::script) fn run(scripts: &[Text], shell: ShellOptions<'_>) -> Script {
-    twice(shell, None, |state| run_each(scripts, state)).script
+    run_passes(shell, None, |state| run_each(scripts, state)).script
 }
 
 /// Like [`run`], but an unknown variable is treated as not set in `${NAME:-default}`.
@@ -15,13 +16,13 @@ pub(in crate::script) fn run_with_defaults(scripts: &[Text], shell: ShellOptions
         state.takes_defaults = true;
         run_each(scripts, state);
     };
-    twice(shell, None, pass).script
+    run_passes(shell, None, pass).script
 }
 
 fn run_each(scripts: &[Text], state: &mut ShellState<'_>) {
     for script in scripts {
         // The variables end with the subshell, but its options and functions would stay.
-        Parser::new(script.slice(), state, 0).list(ShellScopeKind::Subshell, None);
+        Parser::new(script.slice(), state, 0).read_list(ShellScopeKind::Subshell, None);
         (state.ends_on_failure, state.exports_all) = (false, false);
         (state.defined, state.lists, state.separators) = Default::default();
     }

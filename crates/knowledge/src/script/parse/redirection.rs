@@ -9,117 +9,126 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 use std::ops::Range;
 
-/// Those of the command that is being read.
+/// The redirections of the command that is being read.
 #[derive(Default)]
 pub(super) struct Redirections {
     pub(super) writes: Vec<Text>,
     pub(super) appends: bool,
     pub(super) output: Output,
-    /// `2>` or `&>`
+    /// Whether there is a `2>` or `&>`.
     pub(super) hides_errors: bool,
     pub(super) input: Option<CommandInput>,
-    /// They follow a compound command, whose first command has this number.
+    /// If the redirections follow a compound command: the index of its first command.
     pub(super) group: Option<usize>,
 }
 
-/// A here-document.
+/// A here-document whose `<<` has been read, but not its text.
 pub(super) struct PendingHereDocument {
     /// The line that ends it.
     delimiter: String,
-    /// `<<-`: tabs at the start of a line are ignored.
-    strip: bool,
-    /// The delimiter is quoted, so the shell replaces nothing.
+    /// Whether tabs at the start of a line are ignored, as with `<<-`.
+    strips_tabs: bool,
+    /// Whether the delimiter is quoted, so that the shell expands nothing.
     is_quoted: bool,
-    /// The numbers of the command that reads it, and of those that this one starts.
+    /// The indices of the command that reads the document, and of the commands that it starts.
     readers: Option<Range<usize>>,
 }
 
 impl Parser<'_, '_, '_> {
-    /// `stream`: the number before the sign.
-    pub(super) fn redirection(&mut self, stream: Option<u32>) {
+    /// Reads a redirection or a process substitution. `stream` is the number before the operator, as in `2>`.
+    pub(super) fn read_redirection(&mut self, stream: Option<u32>) {
         let rest = self.rest();
         if rest.starts_with("<(") || rest.starts_with(">(") {
-            let start = self.at;
-            self.at += 1;
-            let mut draft =
-                WordBuilder { text: Text::at(self.span(start, start)), start, random: false, quoted: true };
-            self.substitution(start, &mut draft);
-            self.end_word(draft);
-            return;
+            return self.read_process_substitution();
         }
         let before = self.source.as_str().get(..self.at).unwrap_or("");
         if self.state.repeats() && self.at_command() && before.trim_end_matches([' ', '\t']).ends_with('\n') {
             // `> FILE` on its own empties the file.
-            self.stand_in(":");
+            self.push_stand_in(":");
         }
-        // `>&-` and `2>&1`: the target follows as an ordinary word.
-        let behind = rest.strip_prefix("<<-").unwrap_or(rest.trim_start_matches(['<', '>', '&', '|']));
-        let sign = rest.strip_suffix(behind).unwrap_or("");
-        self.at += rest.len() - behind.trim_start_matches([' ', '\t']).len();
-        if self.next().is_none_or(|c| matches!(c, '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' | '\r')) {
+        // In `>&-` and `2>&1`, the target follows as an ordinary word.
+        let after = rest.strip_prefix("<<-").unwrap_or(rest.trim_start_matches(['<', '>', '&', '|']));
+        let operator = rest.strip_suffix(after).unwrap_or("");
+        self.at += rest.len() - after.trim_start_matches([' ', '\t']).len();
+        if self.peek().is_none_or(|c| matches!(c, '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' | '\r')) {
             return;
         }
-        let draft = self.draft(false);
-        let place = self.span(draft.start, self.at);
-        if matches!(sign, "<" | "<<<") {
+        let target = self.read_word(false);
+        self.add_redirection(stream, operator, target);
+    }
+
+    /// Reads `<(…)` or `>(…)`, which is a word with an unknown value.
+    fn read_process_substitution(&mut self) {
+        let start = self.at;
+        self.at += 1;
+        let mut builder =
+            WordBuilder { text: Text::at(self.span(start, start)), start, is_random: false, is_quoted: true };
+        self.read_substitution(start, &mut builder);
+        self.end_word(builder);
+    }
+
+    /// Records a redirection whose `target` has just been read.
+    fn add_redirection(&mut self, stream: Option<u32>, operator: &str, target: WordBuilder) {
+        let place = self.span(target.start, self.at);
+        if matches!(operator, "<" | "<<<") {
             // `done < FILE` belongs to no command.
             let read = if self.at_command() { &mut self.state.script.items } else { &mut self.reads };
-            read.push(draft.text.clone().placed(place));
+            read.push(target.text.clone().placed(place));
         }
-        match sign {
+        match operator {
             "<<<" => {
-                let mut line = draft.text.clone();
+                let mut line = target.text.clone();
                 line.push_decoded("\n", place);
                 self.redirections.input = self.state.repeats().then_some(CommandInput::Text(line));
-                self.repeats.here_string = Some(draft.text);
+                self.repeats.here_string = Some(target.text);
             }
             "<<" | "<<-" => {
                 self.redirections.input = None;
-                let delimiter = draft.text.as_str().to_owned();
-                self.here.push(PendingHereDocument {
+                let delimiter = target.text.as_str().to_owned();
+                self.here_documents.push(PendingHereDocument {
                     delimiter,
-                    strip: sign == "<<-",
-                    is_quoted: draft.quoted,
+                    strips_tabs: operator == "<<-",
+                    is_quoted: target.is_quoted,
                     readers: None,
                 });
             }
             "<" if stream.is_none_or(|stream| stream == 0) => {
-                self.redirections.input = Some(CommandInput::File(draft.text.placed(place)))
+                self.redirections.input = Some(CommandInput::File(target.text.placed(place)))
             }
-            _ if sign.contains('>') => {
-                if stream.is_none_or(|stream| stream == 1) && sign != "<>" {
+            _ if operator.contains('>') => {
+                if stream.is_none_or(|stream| stream == 1) && operator != "<>" {
                     self.redirections.output = Output::File(self.redirections.writes.len());
-                    self.redirections.appends = sign == ">>";
+                    self.redirections.appends = operator == ">>";
                 }
                 self.redirections.hides_errors |= stream == Some(2);
-                self.redirections.writes.push(draft.text.placed(place));
+                self.redirections.writes.push(target.text.placed(place));
             }
             _ => {}
         }
     }
 
-    /// Does `|` follow?
+    /// Returns `true` if `|` comes next.
     pub(super) fn is_piped(&self) -> bool {
         self.rest().starts_with('|') && !self.rest().starts_with("||")
     }
 
-    /// Does `|` or `&` follow, so that what ends here has a shell of its own?
-    pub(super) fn is_apart(&self) -> bool {
+    /// Returns `true` if `|` or `&` comes next, so that the command that ends here runs in a subshell.
+    pub(super) fn is_forked(&self) -> bool {
         let rest = self.rest().trim_start_matches([' ', '\t']);
         rest.starts_with(['|', '&']) && !["||", "&&", "&>"].iter().any(|sign| rest.starts_with(sign))
     }
 
-    /// The same for a loop or an `if` that ends with the next word, and may have redirections.
-    pub(super) fn ends_apart(&self) -> bool {
+    /// Like [`Self::is_forked`], but called before a `done`, `fi` or `esac`, which redirections may follow.
+    pub(super) fn is_compound_forked(&self) -> bool {
         let line = self.rest().split(['\n', ';', '#']).next().unwrap_or("");
         let own = line.split("&&").next().and_then(|own| own.split("||").next()).unwrap_or("");
         own.replace(">&", "").replace("&>", "").contains(['|', '&'])
     }
 
-    /// `|`
-    pub(super) fn pipe(&mut self) {
+    /// Ends the current command at `|` or `|&`, and connects it to the next.
+    pub(super) fn read_pipe(&mut self) {
         if self.state.repeats() && self.at_command() {
-            self.stand_in("{");
+            self.push_stand_in("{");
         }
         if self.redirections.output == Output::Inherited {
             self.redirections.output = Output::Pipe;
@@ -129,8 +138,8 @@ impl Parser<'_, '_, '_> {
         (self.redirections.input, self.is_continued) = (Some(CommandInput::Pipe), true);
     }
 
-    /// A word for a command that has none. Nobody knows what `{` prints.
-    fn stand_in(&mut self, name: &str) {
+    /// Adds a word for a command that has none: `:` if it prints nothing, or `{` if its output is unknown.
+    fn push_stand_in(&mut self, name: &str) {
         let span = self.span(self.at, self.at);
         self.words.push(ShellWord { text: Text::decoded(name, span), span, random_uuid: false });
     }
@@ -148,104 +157,124 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Gives `input` to the commands from number `first` on, which are one command and those that it starts.
-    pub(super) fn feed(&mut self, first: usize, input: Option<CommandInput>) {
+    /// Connects `input` and the newly announced here-documents to the command with the index `first`, and to the commands that it starts.
+    pub(super) fn connect_input(&mut self, first: usize, input: Option<CommandInput>) {
         let readers = first..self.state.script.commands.len();
-        for here in self.here.iter_mut().rev().take_while(|here| here.readers.is_none()) {
+        for here in self.here_documents.iter_mut().rev().take_while(|here| here.readers.is_none()) {
             here.readers = Some(readers.clone());
         }
         if let Some(input) = input {
-            self.give(readers, &input);
+            self.set_input(readers, &input);
         }
     }
 
-    fn give(&mut self, readers: Range<usize>, input: &CommandInput) {
+    fn set_input(&mut self, readers: Range<usize>, input: &CommandInput) {
         for command in self.state.script.commands.get_mut(readers).unwrap_or_default() {
             command.input.get_or_insert_with(|| input.clone());
         }
     }
 
     /// Reads the here-documents that the last line has announced.
-    pub(super) fn here_documents(&mut self) {
-        for PendingHereDocument { delimiter, strip, is_quoted, readers } in std::mem::take(&mut self.here) {
-            let start = self.at;
-            while !self.rest().is_empty() {
-                let end = self.at;
-                let line = self.rest().split('\n').next().unwrap_or("");
-                self.at = (self.at + line.len() + 1).min(self.source.as_str().len());
-                let line = line.strip_suffix('\r').unwrap_or(line);
-                if (if strip { line.trim_start_matches('\t') } else { line }) != delimiter {
-                    continue;
-                }
-                if self.state.is_dead() && readers.as_ref().is_none_or(Range::is_empty) {
-                    break;
-                }
-                let written = self.source.range(start..end);
-                let count = self.state.script.commands.len();
-                self.state.here_script(written, is_quoted, self.depth);
-                let is_script = self.state.script.commands.len() > count;
-                self.note_document(readers.clone().unwrap_or_default(), written, is_script);
-                if self.state.repeats() || self.state.documents.is_some() {
-                    let text = self.document(written, strip, is_quoted);
-                    if let Some(origin) = self.origin {
-                        self.state.keep_document(origin + start, &text);
-                    }
-                    self.give(readers.unwrap_or_default(), &CommandInput::Text(text));
-                }
-                break;
+    pub(super) fn read_here_documents(&mut self) {
+        for document in std::mem::take(&mut self.here_documents) {
+            if let Some(body) = self.skip_document(&document) {
+                self.add_document(document, body);
             }
         }
     }
 
-    /// Notes who works with a here-document. If it is a script, its commands print to where their shell does.
+    /// Moves past a here-document and its delimiter, and returns the range of its text. Returns `None` if the delimiter is missing.
+    fn skip_document(&mut self, document: &PendingHereDocument) -> Option<Range<usize>> {
+        let start = self.at;
+        while !self.rest().is_empty() {
+            let line_start = self.at;
+            let line = self.rest().split('\n').next().unwrap_or("");
+            self.at = (self.at + line.len() + 1).min(self.source.as_str().len());
+            let line = line.strip_suffix('\r').unwrap_or(line);
+            let line = if document.strips_tabs { line.trim_start_matches('\t') } else { line };
+            if line == document.delimiter {
+                return Some(start..line_start);
+            }
+        }
+        None
+    }
+
+    /// Passes a here-document to the commands that read it, and parses it if they run it as a script.
+    fn add_document(&mut self, document: PendingHereDocument, body: Range<usize>) {
+        let readers = document.readers.unwrap_or_default();
+        if self.state.is_dead() && readers.is_empty() {
+            return;
+        }
+        let written = self.source.range(body.clone());
+        let count = self.state.script.commands.len();
+        self.state.read_here_script(written, document.is_quoted, self.depth);
+        let is_script = self.state.script.commands.len() > count;
+        self.note_document(readers.clone(), written, is_script);
+
+        if self.state.repeats() || self.state.documents.is_some() {
+            let text = self.expand_document(written, document.strips_tabs, document.is_quoted);
+            if let Some(origin) = self.origin {
+                self.state.keep_document(origin + body.start, &text);
+            }
+            self.set_input(readers, &CommandInput::Text(text));
+        }
+    }
+
+    /// Records which command reads a here-document. If it is a script, its commands print to where their shell does.
     fn note_document(&mut self, readers: Range<usize>, written: Slice<'_>, is_script: bool) {
         let state = &mut *self.state;
         match state.script.commands.get_mut(readers).and_then(<[_]>::last_mut) {
             None => state.script.items.push(written.to_text()),
             Some(reader) if !is_script => reader.reads.push(written.to_text()),
-            Some(shell) if state.learning && !is_for_people(shell.output, &shell.writes) => {
+            Some(shell) if state.is_first_pass && !is_for_people(shell.output, &shell.writes) => {
                 state.blocks.redirected.add(CompoundCommand { span: written.span(), function: None });
             }
             Some(_) => {}
         }
     }
 
-    /// A here-document as its command gets it.
-    pub(super) fn document(&mut self, written: Slice<'_>, strip: bool, is_quoted: bool) -> Text {
-        let mut draft = WordBuilder { text: Text::at(written.span()), start: 0, random: false, quoted: true };
+    /// Expands the variables and substitutions in a text, without splitting it into words or removing quotes.
+    pub(super) fn expand_text(&mut self, written: Slice<'_>) -> Text {
+        self.expand_document(written, false, false)
+    }
+
+    /// Returns the text of a here-document as its command receives it.
+    fn expand_document(&mut self, written: Slice<'_>, strips_tabs: bool, is_quoted: bool) -> Text {
+        let mut builder =
+            WordBuilder { text: Text::at(written.span()), start: 0, is_random: false, is_quoted: true };
         let mut inside = Parser::new(written, self.state, self.depth + 1);
         let mut starts_line = true;
-        while let Some(c) = inside.next() {
+        while let Some(c) = inside.peek() {
             let (at, rest) = (inside.at, inside.rest());
             match c {
-                '\t' if strip && starts_line => {
+                '\t' if strips_tabs && starts_line => {
                     inside.at += 1;
                     continue;
                 }
                 '$' if !is_quoted => {
-                    inside.dollar(&mut draft, Quoting { is_argument: false, is_quoted: true })
+                    inside.read_dollar(&mut builder, Quoting { is_argument: false, is_quoted: true })
                 }
                 '`' if !is_quoted => {
-                    inside.backquote(&mut draft, Quoting { is_argument: false, is_quoted: true })
+                    inside.read_backquote(&mut builder, Quoting { is_argument: false, is_quoted: true })
                 }
                 '\\' if !is_quoted
                     && rest.get(1..).is_some_and(|s| s.starts_with(['$', '`', '\\', '\n'])) =>
                 {
-                    inside.backslash(&mut draft);
+                    inside.read_backslash(&mut builder);
                 }
                 _ => {
                     inside.at += rest.find(['$', '`', '\\', '\n']).unwrap_or(rest.len()).max(c.len_utf8());
-                    inside.push(at, inside.at, &mut draft);
+                    inside.push_source(at, inside.at, &mut builder);
                 }
             }
             starts_line = c == '\n';
         }
-        draft.text
+        builder.text
     }
 }
 
 impl ShellState<'_> {
-    /// Redirects what the commands from number `first` on print: those of a block, a function or a script.
+    /// Redirects the output of a block, a function or a script, whose first command has the index `first`.
     pub(super) fn redirect(
         &mut self,
         first: Option<usize>,
@@ -270,11 +299,16 @@ impl ShellState<'_> {
             command.substitutions += u32::from(output == Output::Pipe);
         }
 
-        // The file is opened before they run. Nobody knows what `{` prints.
+        // The file is opened before the commands run, so a `:` for that goes first. If they were not redirected one by one,
+        // a `{` after them stands for their unknown output.
         let first = first.filter(|_| output != Output::Pipe);
         let text = Text::decoded(if first.is_some() { ":" } else { "{" }, span);
         let words = vec![ShellWord { text, span, random_uuid: false }];
-        self.command(SimpleCommand { words, writes, appends, output, ..SimpleCommand::default() }, false, 0);
+        self.add_command(
+            SimpleCommand { words, writes, appends, output, ..SimpleCommand::default() },
+            false,
+            0,
+        );
         if let Some(inside) = first.and_then(|first| self.script.commands.get_mut(first..)) {
             inside.rotate_right(1.min(inside.len()));
         }

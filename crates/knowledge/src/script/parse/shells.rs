@@ -1,37 +1,40 @@
 //! Scripts that another shell runs: the text of `bash -c` or `ssh`, a here-document, or a file.
 
-use super::state::{ShellScopeKind, ShellState};
+use super::state::{LocalVariable, ShellFunction, ShellScope, ShellScopeKind, ShellState, ShellVariable};
 use super::{MAX_DEPTH, Parser};
 use crate::script::wrapper::{bare, is_name, program, reads_script};
-use crate::script::{Command, Output};
+use crate::script::{Command, Output, ScriptBranch};
+use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::text::{Slice, Text};
 use std::mem::{replace, take};
+use std::rc::Rc;
 
-/// Which variables of the script around it a script sees.
+/// Which of the calling shell's variables a new shell sees.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-enum Sees {
+enum VariableVisibility {
     #[default]
     Nothing,
     Exported,
     All,
 }
 
-/// How a shell begins.
+/// The initial state of a new shell.
 #[derive(Default)]
 pub(super) struct NewShell {
     host: Option<Text>,
-    sees: Sees,
-    /// `A=1 sh …`, `env A=1 sh …`
+    visible: VariableVisibility,
+    /// The variables that the command passes, as in `A=1 sh …` and `env A=1 sh …`.
     pub(super) variables: Vec<(String, Text)>,
     pub(super) arguments: Option<Vec<Text>>,
     pub(super) ends_on_failure: bool,
+    /// Whether the shell runs a script file.
     pub(super) is_file: bool,
-    /// It is `sh`, whichever shell the image has under that name.
+    /// Whether the shell is `sh`, which may be bash or dash depending on the image.
     pub(super) is_sh: bool,
 }
 
 impl NewShell {
-    /// The one that `command` starts on this machine.
+    /// Returns the shell that `command` starts on the same host.
     pub(super) fn of(command: &Command) -> NewShell {
         let wrappers = command.words.iter().take(command.words.len() - bare(&command.words).len());
         let clears = wrappers.clone().any(|word| matches!(word.text.as_str(), "-i" | "-u" | "--unset"))
@@ -39,7 +42,7 @@ impl NewShell {
         let own = command.assignments.iter().map(|(name, value)| (name.slice(), value.slice()));
         let given = own.chain(wrappers.filter_map(|word| word.text.slice().split_once(b'=')));
         NewShell {
-            sees: if clears { Sees::Nothing } else { Sees::Exported },
+            visible: if clears { VariableVisibility::Nothing } else { VariableVisibility::Exported },
             variables: given
                 .filter(|(name, _)| is_name(name.as_str()))
                 .map(|(name, value)| (name.as_str().to_owned(), value.to_text()))
@@ -51,25 +54,57 @@ impl NewShell {
     }
 }
 
-/// `#!/bin/sh`, `#!/usr/bin/env sh`
+/// The variables of the calling shell, saved while a new shell runs.
+struct SavedVariables {
+    variables: HashMap<String, ShellVariable>,
+    /// `None` if the new shell sees no variables, in which case the names are not restored.
+    touched: Option<HashSet<String>>,
+    has_no_others: bool,
+    arguments: Option<Vec<Text>>,
+    locals: Option<Vec<LocalVariable>>,
+    assigned_count: usize,
+}
+
+/// The scopes, functions and options of the calling shell, saved while a new shell runs. The fields are those of [`ShellState`].
+struct SavedShellContext {
+    outer_branches: Vec<ScriptBranch>,
+    scopes: Vec<ShellScope>,
+    loops: u32,
+    functions: u32,
+    shells: u32,
+    substitution_scope: usize,
+    defined: Rc<HashMap<String, Rc<ShellFunction>>>,
+    first_exit: Option<usize>,
+    ends_on_failure: bool,
+    exports_all: bool,
+    may_be_dash: bool,
+}
+
+/// Returns `true` for a shebang such as `#!/bin/sh` or `#!/usr/bin/env sh`.
 pub(super) fn is_for_sh(script: &str) -> bool {
     let shebang = script.lines().next().and_then(|line| line.strip_prefix("#!"));
     shebang.is_some_and(|line| line.split([' ', '/']).any(|word| word == "sh"))
 }
 
-/// The option of a shell in `sh -ec …`.
+/// Returns `true` for an option of a shell that enables `set -e`, as in `sh -ec …`.
 fn is_errexit(word: &str) -> bool {
     let letters = word.strip_prefix('-').unwrap_or_default();
     letters.contains('e') && letters.chars().all(|letter| "celouvx".contains(letter))
 }
 
 impl ShellState<'_> {
-    /// Reads the script that is among the words of `command`.
-    pub(super) fn script_in_word(&mut self, command: &Command, text: &Text, host: Option<Text>, depth: u32) {
+    /// Reads the script `text`, which is among the words of `command`, as in `bash -c "…"`.
+    pub(super) fn read_inline_script(
+        &mut self,
+        command: &Command,
+        text: &Text,
+        host: Option<Text>,
+        depth: u32,
+    ) {
         let mut shell =
             if host.is_some() { NewShell { host, ..NewShell::default() } } else { NewShell::of(command) };
         if self.files.is_some() && command.program() != "eval" {
-            // The first word behind the script is its name.
+            // The first word after the script is `$0`.
             let rest = command.words.iter().skip(command.passed_on.end + 1);
             shell.arguments = Some(rest.map(|word| word.text.clone()).collect());
         }
@@ -80,48 +115,28 @@ impl ShellState<'_> {
             if command.program() == "eval" && level < inside.subshells.len() {
                 inside.subshells.remove(level);
             }
-            // Its output is only a part of what the whole script prints.
+            // If the script's output is piped or redirected, each command only prints a part of it, as in a substitution.
             inside.substitutions += u32::from(command.output != Output::Inherited);
         }
     }
 
-    pub(super) fn in_new_shell(&mut self, text: Slice<'_>, shell: NewShell, depth: u32) {
-        let (first, is_conditional) = (self.script.commands.len(), self.is_conditional());
-        let is_repeated = self.is_repeated();
-        let branches = self.branches();
-        let outer_branches = replace(&mut self.outer_branches, branches);
+    /// Reads a script in a new shell, and then restores the state of the calling shell.
+    pub(super) fn in_new_shell(&mut self, text: Slice<'_>, mut shell: NewShell, depth: u32) {
+        let (first, host_count) = (self.script.commands.len(), self.hosts.len());
+        let (is_conditional, is_repeated) = (self.is_conditional(), self.is_repeated());
 
-        // With very many variables, copying them alone would take long.
-        let sees = if self.variables.len() + self.touched.len() < 1000 { shell.sees } else { Sees::Nothing };
-        let names = self.variables.keys().take_while(|_| sees != Sees::Nothing);
-        let known = names.filter_map(|name| Some((name.clone(), self.variable(name)?.clone())));
-        let seen = known.filter(|(_, variable)| variable.exported || sees == Sees::All).collect();
-        let variables = replace(&mut self.variables, seen);
-        let touched = (sees != Sees::Nothing).then(|| self.touched.clone());
-        let has_no_others = self.has_no_others;
-        self.has_no_others &= sees != Sees::Nothing;
-
-        let arguments = if sees == Sees::All { self.arguments.clone() } else { shell.arguments };
-        let call = (replace(&mut self.arguments, arguments), self.locals.take(), self.defined.clone());
-        let nesting = (take(&mut self.scopes), take(&mut self.loops), take(&mut self.functions), self.shells);
-        let options =
-            (replace(&mut self.ends_on_failure, shell.ends_on_failure), take(&mut self.exports_all));
+        // Which variables are certain depends on the context, so they are saved first.
+        let variables = self.save_variables(shell.visible, shell.arguments.take());
+        let context = self.save_context(&shell);
         let lists = shell.is_file.then(|| (take(&mut self.lists), take(&mut self.separators)));
-        let (hosts, assigned, exit) = (self.hosts.len(), self.assigned.len(), self.first_exit.take());
-        let substitution = take(&mut self.substitution.0);
-        let may_be_dash = shell.is_sh && self.files.as_ref().is_some_and(|files| files.sh_may_be_dash());
-        let outer_may_be_dash = replace(&mut self.may_be_dash, may_be_dash);
         self.hosts.extend(shell.host);
-        if shell.is_file {
-            self.shells = 0;
-        }
         for (name, value) in &shell.variables {
             self.set(name, Some((value, false)), true);
         }
 
-        Parser::new(text, self, depth + 1).list(ShellScopeKind::Subshell, None);
+        Parser::new(text, self, depth + 1).read_list(ShellScopeKind::Subshell, None);
         if shell.is_file {
-            self.ends_file(first);
+            self.end_file(first);
         }
         for inside in self.script.commands.iter_mut().skip(first) {
             inside.is_conditional |= is_conditional && inside.hosts.is_empty();
@@ -129,25 +144,89 @@ impl ShellState<'_> {
             inside.printed.take_if(|_| is_conditional);
         }
 
-        self.substitution.0 = substitution;
-        self.may_be_dash = outer_may_be_dash;
-        self.outer_branches = outer_branches;
-        self.hosts.truncate(hosts);
-        self.assigned.truncate(assigned);
-        (self.variables, self.has_no_others, self.first_exit) = (variables, has_no_others, exit);
-        (self.arguments, self.locals, self.defined) = call;
-        (self.scopes, self.loops, self.functions, self.shells) = nesting;
-        (self.ends_on_failure, self.exports_all) = options;
-        if let Some(touched) = touched {
-            self.touched = touched;
-        }
+        self.hosts.truncate(host_count);
         if let Some(lists) = lists {
             (self.lists, self.separators) = lists;
         }
+        self.restore_context(context);
+        self.restore_variables(variables);
+    }
+
+    /// Replaces the variables and arguments with those that a new shell starts with, and returns the old ones.
+    fn save_variables(
+        &mut self,
+        mut visible: VariableVisibility,
+        arguments: Option<Vec<Text>>,
+    ) -> SavedVariables {
+        // With very many variables, copying them would take too long.
+        if self.variables.len() + self.touched.len() >= 1000 {
+            visible = VariableVisibility::Nothing;
+        }
+        let (sees_any, sees_all) =
+            (visible != VariableVisibility::Nothing, visible == VariableVisibility::All);
+        let names = self.variables.keys().take_while(|_| sees_any);
+        let known = names.filter_map(|name| Some((name.clone(), self.variable(name)?.clone())));
+        let inherited = known.filter(|(_, variable)| variable.exported || sees_all).collect();
+        let arguments = if sees_all { self.arguments.clone() } else { arguments };
+
+        let saved = SavedVariables {
+            variables: replace(&mut self.variables, inherited),
+            touched: sees_any.then(|| self.touched.clone()),
+            has_no_others: self.has_no_others,
+            arguments: replace(&mut self.arguments, arguments),
+            locals: self.locals.take(),
+            assigned_count: self.assigned.len(),
+        };
+        self.has_no_others &= sees_any;
+        saved
+    }
+
+    fn restore_variables(&mut self, saved: SavedVariables) {
+        self.variables = saved.variables;
+        if let Some(touched) = saved.touched {
+            self.touched = touched;
+        }
+        self.has_no_others = saved.has_no_others;
+        self.arguments = saved.arguments;
+        self.locals = saved.locals;
+        self.assigned.truncate(saved.assigned_count);
+    }
+
+    /// Resets the scopes and options for a new shell, and returns the old ones.
+    fn save_context(&mut self, shell: &NewShell) -> SavedShellContext {
+        let branches = self.branches();
+        let may_be_dash = shell.is_sh && self.files.as_ref().is_some_and(|files| files.sh_may_be_dash());
+        SavedShellContext {
+            outer_branches: replace(&mut self.outer_branches, branches),
+            scopes: take(&mut self.scopes),
+            loops: take(&mut self.loops),
+            functions: take(&mut self.functions),
+            shells: if shell.is_file { take(&mut self.shells) } else { self.shells },
+            substitution_scope: take(&mut self.substitution_scope),
+            defined: self.defined.clone(),
+            first_exit: self.first_exit.take(),
+            ends_on_failure: replace(&mut self.ends_on_failure, shell.ends_on_failure),
+            exports_all: take(&mut self.exports_all),
+            may_be_dash: replace(&mut self.may_be_dash, may_be_dash),
+        }
+    }
+
+    fn restore_context(&mut self, saved: SavedShellContext) {
+        self.outer_branches = saved.outer_branches;
+        self.scopes = saved.scopes;
+        self.loops = saved.loops;
+        self.functions = saved.functions;
+        self.shells = saved.shells;
+        self.substitution_scope = saved.substitution_scope;
+        self.defined = saved.defined;
+        self.first_exit = saved.first_exit;
+        self.ends_on_failure = saved.ends_on_failure;
+        self.exports_all = saved.exports_all;
+        self.may_be_dash = saved.may_be_dash;
     }
 
     /// Reads a here-document that the last command runs as a script: `ssh host <<EOF`, `docker exec -i kafka bash <<EOF`.
-    pub(super) fn here_script(&mut self, text: Slice<'_>, is_quoted: bool, depth: u32) {
+    pub(super) fn read_here_script(&mut self, text: Slice<'_>, is_quoted: bool, depth: u32) {
         if depth >= MAX_DEPTH {
             return;
         }
@@ -157,28 +236,29 @@ impl ShellState<'_> {
         let mut hosts: Vec<Text> = last.hosts.clone();
         hosts.extend(host);
         // The shell replaces variables before it passes the text on, unless the delimiter is quoted.
-        let sees = if is_quoted { Sees::Nothing } else { Sees::All };
-        let outside = std::mem::replace(&mut self.hosts, hosts);
-        self.in_new_shell(text, NewShell { sees, ..NewShell::default() }, depth);
+        let visible = if is_quoted { VariableVisibility::Nothing } else { VariableVisibility::All };
+        let outside = replace(&mut self.hosts, hosts);
+        self.in_new_shell(text, NewShell { visible, ..NewShell::default() }, depth);
         self.hosts = outside;
     }
 
-    /// `echo "kafka-storage format …" >> /etc/confluent/docker/ensure`: the image's start scripts run that command later. They begin with
-    /// `set -o errexit`.
-    pub(super) fn appended(&mut self, command: &Command, depth: u32) {
+    /// Reads the commands in `echo "kafka-storage format …" >> /etc/confluent/docker/ensure`. The image's start scripts run them
+    /// later, under `set -o errexit`.
+    pub(super) fn read_appended_commands(&mut self, command: &Command, depth: u32) {
         let is_start_script = |file: &Text| file.as_str().starts_with("/etc/confluent/docker/");
         let is_echo = command.words.first().is_some_and(|w| matches!(w.text.as_str(), "echo" | "printf"));
         if !is_echo || !command.writes.iter().any(is_start_script) {
             return;
         }
-        let outside = std::mem::replace(&mut self.ends_on_failure, true);
-        let scopes = std::mem::take(&mut self.scopes);
+        let outside = replace(&mut self.ends_on_failure, true);
+        let scopes = take(&mut self.scopes);
         for word in command.words.iter().skip(1) {
             let first = self.script.commands.len();
-            Parser::new(word.text.slice(), self, depth + 1).list(ShellScopeKind::Subshell, None);
+            Parser::new(word.text.slice(), self, depth + 1).read_list(ShellScopeKind::Subshell, None);
             self.for_entrypoint.extend(self.script.commands.iter().skip(first).map(|inside| inside.span));
-            let inside = self.script.commands.iter_mut().skip(first).flat_map(|c| &mut c.words);
-            inside.for_each(|w| w.random_uuid |= word.random_uuid && w.text.slice().has_hole());
+            for inside in self.script.commands.iter_mut().skip(first).flat_map(|command| &mut command.words) {
+                inside.random_uuid |= word.random_uuid && inside.text.slice().has_hole();
+            }
         }
         (self.scopes, self.ends_on_failure) = (scopes, outside);
     }

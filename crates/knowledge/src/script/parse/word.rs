@@ -1,65 +1,68 @@
 //! Reads the words of a command: quotes, variables and substitutions.
 
 use super::{Head, MAX_DEPTH, Parser};
+use crate::script::ShellWord;
 use crate::script::wrapper::is_name;
 use kraftlint_reading::text::{FileGrammar, Text, ValueEncoding, VariableReference};
 
-/// How much text variables may add in total; stops `A=$A$A`.
+/// How many bytes expansions may insert in total. Limits the growth of `A=$A$A`.
 const MAX_EXPANSION: usize = 1 << 20;
 
 /// A word under construction.
 pub(super) struct WordBuilder {
     pub(super) text: Text,
     pub(super) start: usize,
-    pub(super) random: bool,
-    /// It has quotes, so it counts even if it is empty.
-    pub(super) quoted: bool,
+    /// Whether the word contains the output of `kafka-storage random-uuid`.
+    pub(super) is_random: bool,
+    /// Whether the word has quotes, so that it is kept even if it is empty.
+    pub(super) is_quoted: bool,
 }
 
-/// Where a `$` is.
+/// The context of an expansion.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Quoting {
-    /// Among the words of a command, where it may give several.
+    /// Whether the expansion is among the words of a command, where it may give several words.
     pub(super) is_argument: bool,
     pub(super) is_quoted: bool,
 }
 
 impl Quoting {
-    /// Do spaces in a value end words?
+    /// Returns `true` if whitespace in a value ends words.
     pub(super) fn splits(self) -> bool {
         self.is_argument && !self.is_quoted
     }
 }
 
 impl Parser<'_, '_, '_> {
-    /// What `echo` prints for `a{1,2}` and `*` is unknown. For other commands, the pattern says more than a hole.
-    pub(super) fn without_patterns(&self, mut draft: WordBuilder, written: &str) -> WordBuilder {
+    /// Replaces an argument of `echo` or `printf` with a hole from where the shell would expand it, as in `a{1,2}`, `*` and `~`.
+    /// The arguments of other commands keep the pattern, which says more than a hole.
+    pub(super) fn without_patterns(&self, mut builder: WordBuilder, written: &str) -> WordBuilder {
         if !self.words.first().is_some_and(|word| matches!(word.text.as_str(), "echo" | "printf")) {
-            return draft;
+            return builder;
         }
         let unquoted: String = written.split(['"', '\'']).step_by(2).collect();
         let unquoted = unquoted.replace("${", "").replace("$*", "");
         let has_list =
             unquoted.split_once('{').is_some_and(|(_, rest)| rest.contains(',') || rest.contains(".."));
-        let text = draft.text.as_str();
+        let text = builder.text.as_str();
         // The `*` of `${HOSTNAME##*-}` is no longer in the expanded text.
         let has_glob = unquoted.contains(['*', '?']) && text.contains(['*', '?']) && !text.contains('=');
         if has_list || unquoted.starts_with('~') || has_glob {
             let known = text.find(['{', '*', '?', '~']).unwrap_or(text.len());
-            draft.text = draft.text.slice().range(0..known).to_text();
-            draft.text.push_hole(self.span(draft.start, self.at));
+            builder.text = builder.text.slice().range(0..known).to_text();
+            builder.text.push_hole(self.span(builder.start, self.at));
         }
-        draft
+        builder
     }
 
-    /// Is the `~` here the home folder, as in `DATA=~/data`?
-    fn is_home(&self, draft: &WordBuilder) -> bool {
+    /// Returns `true` if the `~` here stands for the home directory, as in `DATA=~/data`.
+    fn is_home(&self, builder: &WordBuilder) -> bool {
         let before = self.source.as_str().get(..self.at).unwrap_or("");
-        let name = draft.text.as_str().strip_suffix('=');
-        before.ends_with('=') && (self.at == draft.start || name.is_some_and(is_name))
+        let name = builder.text.as_str().strip_suffix('=');
+        before.ends_with('=') && (self.at == builder.start || name.is_some_and(is_name))
     }
 
-    /// The length of a `<cluster id>` that starts here. The shell would see two redirections, but the reader
+    /// Returns the length of a placeholder such as `<cluster id>` that starts here. The shell would see two redirections, but the user
     /// is meant to replace it first.
     pub(super) fn placeholder(&self) -> Option<usize> {
         let rest = self.rest().strip_prefix('<')?;
@@ -72,202 +75,203 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Reads the word that starts here. With `split`, spaces in the value of an unquoted variable end words.
-    pub(super) fn draft(&mut self, split: bool) -> WordBuilder {
-        let mut draft = WordBuilder {
+    pub(super) fn read_word(&mut self, split: bool) -> WordBuilder {
+        let mut builder = WordBuilder {
             text: Text::at(self.span(self.at, self.at)),
             start: self.at,
-            random: false,
-            quoted: false,
+            is_random: false,
+            is_quoted: false,
         };
-        while let Some(c) = self.next() {
+        while let Some(c) = self.peek() {
             if let Some(length) = self.placeholder() {
-                draft.text.push_hole(self.span(self.at, self.at + length));
+                builder.text.push_hole(self.span(self.at, self.at + length));
                 self.at += length;
                 continue;
             }
             match c {
                 ' ' | '\t' | '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' => break,
                 '\r' if self.rest().starts_with("\r\n") => break,
-                '\'' => {
-                    draft.quoted = true;
-                    let inside = self.rest().get(1..).unwrap_or("");
-                    let length = inside.find('\'').unwrap_or(inside.len());
-                    self.push(self.at + 1, self.at + 1 + length, &mut draft);
-                    self.at = (self.at + length + 2).min(self.source.as_str().len());
-                }
-                '"' => self.double_quoted(&mut draft, split),
-                '\\' => self.backslash(&mut draft),
-                '$' => self.dollar(&mut draft, Quoting { is_argument: split, is_quoted: false }),
-                '~' if self.is_home(&draft) => {
-                    draft.text.push_hole(self.span(self.at, self.at + 1));
+                '\'' => self.read_single_quoted(&mut builder),
+                '"' => self.read_double_quoted(&mut builder, split),
+                '\\' => self.read_backslash(&mut builder),
+                '$' => self.read_dollar(&mut builder, Quoting { is_argument: split, is_quoted: false }),
+                '~' if self.is_home(&builder) => {
+                    builder.text.push_hole(self.span(self.at, self.at + 1));
                     self.at += 1;
                 }
-                '`' => self.backquote(&mut draft, Quoting { is_argument: split, is_quoted: false }),
+                '`' => self.read_backquote(&mut builder, Quoting { is_argument: split, is_quoted: false }),
                 _ => {
                     let rest = self.rest();
-                    let stop = |b: u8| {
-                        matches!(
-                            b,
-                            b' ' | b'\t' | b'\r' | b'\n' | b';' | b'&' | b'|' | b'(' | b')' | b'<' | b'>'
-                        ) || matches!(b, b'\'' | b'"' | b'\\' | b'$' | b'`' | b'~')
-                    };
-                    let length = rest.bytes().position(stop).unwrap_or(rest.len()).max(c.len_utf8());
-                    self.push(self.at, self.at + length, &mut draft);
+                    let length = rest.bytes().position(is_special).unwrap_or(rest.len()).max(c.len_utf8());
+                    self.push_source(self.at, self.at + length, &mut builder);
                     self.at += length;
                 }
             }
         }
-        draft
+        builder
     }
 
-    pub(super) fn push(&self, from: usize, to: usize, draft: &mut WordBuilder) {
-        if from < to {
-            draft.text.push_slice(self.source.range(from..to), shell);
+    /// Adds a word to the current command. An empty word is dropped unless it has quotes.
+    pub(super) fn end_word(&mut self, builder: WordBuilder) {
+        if builder.is_quoted || !builder.text.as_str().is_empty() {
+            let span = self.span(builder.start, self.at);
+            self.words.push(ShellWord {
+                text: builder.text.placed(span),
+                span,
+                random_uuid: builder.is_random,
+            });
         }
     }
 
-    pub(super) fn backslash(&mut self, draft: &mut WordBuilder) {
+    /// Appends the text between two offsets of the source to a word.
+    pub(super) fn push_source(&self, from: usize, to: usize, builder: &mut WordBuilder) {
+        if from < to {
+            builder.text.push_slice(self.source.range(from..to), shell_encoding);
+        }
+    }
+
+    pub(super) fn read_backslash(&mut self, builder: &mut WordBuilder) {
         if self.eat("\\\n") || self.eat("\\\r\n") {
             return;
         }
         let start = self.at;
         self.at += 1;
-        if let Some(c) = self.next() {
+        if let Some(c) = self.peek() {
             self.at += c.len_utf8();
-            draft.quoted = true;
-            draft.text.push_decoded(c.encode_utf8(&mut [0; 4]), self.span(start, self.at));
+            builder.is_quoted = true;
+            builder.text.push_decoded(c.encode_utf8(&mut [0; 4]), self.span(start, self.at));
         }
     }
 
-    fn double_quoted(&mut self, draft: &mut WordBuilder, is_argument: bool) {
-        draft.quoted = true;
+    fn read_single_quoted(&mut self, builder: &mut WordBuilder) {
+        builder.is_quoted = true;
+        let inside = self.rest().get(1..).unwrap_or("");
+        let length = inside.find('\'').unwrap_or(inside.len());
+        self.push_source(self.at + 1, self.at + 1 + length, builder);
+        self.at = (self.at + length + 2).min(self.source.as_str().len());
+    }
+
+    /// Reads `$'…'`. Its escapes are rare and not decoded, so a text that has any is unknown.
+    fn read_ansi_c_quoted(&mut self, builder: &mut WordBuilder) {
+        let start = self.at;
+        let inside = self.rest().get(2..).unwrap_or("");
+        let length = inside.find('\'').unwrap_or(inside.len());
+        self.at = (start + length + 3).min(self.source.as_str().len());
+        builder.is_quoted = true;
+        if inside.get(..length).is_some_and(|text| !text.contains('\\')) {
+            self.push_source(start + 2, start + 2 + length, builder);
+        } else {
+            builder.text.push_hole(self.span(start, self.at));
+        }
+    }
+
+    fn read_double_quoted(&mut self, builder: &mut WordBuilder, is_argument: bool) {
+        builder.is_quoted = true;
         self.at += 1;
-        while let Some(c) = self.next() {
+        while let Some(c) = self.peek() {
             match c {
                 '"' => {
                     self.at += 1;
                     return;
                 }
-                '$' => self.dollar(draft, Quoting { is_argument, is_quoted: true }),
-                '`' => self.backquote(draft, Quoting { is_argument, is_quoted: true }),
+                '$' => self.read_dollar(builder, Quoting { is_argument, is_quoted: true }),
+                '`' => self.read_backquote(builder, Quoting { is_argument, is_quoted: true }),
                 '\\' if self.rest().get(1..).is_some_and(|s| s.starts_with(['$', '`', '"', '\\', '\n'])) => {
-                    self.backslash(draft);
+                    self.read_backslash(builder);
                 }
                 _ => {
                     let rest = self.rest();
                     let length = rest.find(['"', '$', '`', '\\']).unwrap_or(rest.len()).max(c.len_utf8());
-                    self.push(self.at, self.at + length, draft);
+                    self.push_source(self.at, self.at + length, builder);
                     self.at += length;
                 }
             }
         }
     }
 
-    pub(super) fn backquote(&mut self, draft: &mut WordBuilder, quoting: Quoting) {
-        self.quote(quoting);
+    pub(super) fn read_backquote(&mut self, builder: &mut WordBuilder, quoting: Quoting) {
+        self.set_quoting(quoting);
         let start = self.at;
         let inside = self.rest().get(1..).unwrap_or("");
-        let mut length = inside.len();
-        let mut chars = inside.char_indices();
-        while let Some((i, c)) = chars.next() {
-            match c {
-                '`' => {
-                    length = i;
-                    break;
-                }
-                '\\' => {
-                    chars.next();
-                }
-                _ => {}
-            }
-        }
+        let length = backquoted_length(inside);
         let from = start + 1;
         self.at = (from + length + 1).min(self.source.as_str().len());
         let first = self.state.script.commands.len();
         if self.depth < MAX_DEPTH {
-            self.substituted(self.source.range(from..from + length), 0, None);
+            self.read_substituted_commands(self.source.range(from..from + length), 0, None);
         }
         // Between backquotes, the shell removes some backslashes first.
         if inside.get(..length).is_some_and(|text| text.contains('\\')) {
             self.state.script.commands.iter_mut().skip(first).for_each(|command| command.printed = None);
         }
-        self.insert_output(start, first, draft);
+        self.insert_output(start, first, builder);
     }
 
-    /// Reads `(…)` here, whose `$` or other sign is at `start`.
-    pub(super) fn substitution(&mut self, start: usize, draft: &mut WordBuilder) {
+    /// Reads the `(…)` of a substitution whose `$`, `<` or `>` is at `start`.
+    pub(super) fn read_substitution(&mut self, start: usize, builder: &mut WordBuilder) {
         let first = self.state.script.commands.len();
         if self.depth >= MAX_DEPTH {
             self.at = self.source.as_str().len();
         } else {
-            self.at = self.substituted(self.source, self.at + 1, Some(')'));
+            self.at = self.read_substituted_commands(self.source, self.at + 1, Some(')'));
             self.eat(")");
         }
         match self.source.as_str().get(start..=start) {
-            Some("$") => self.insert_output(start, first, draft),
-            _ => draft.text.push_hole(self.span(start, self.at)),
+            Some("$") => self.insert_output(start, first, builder),
+            _ => builder.text.push_hole(self.span(start, self.at)),
         }
     }
 
-    /// Notes where an expansion begins. In `[[ … ]]`, it is always one word.
-    fn quote(&mut self, quoting: Quoting) {
+    /// Records the context of the expansion that begins here. In `[[ … ]]` and after `case`, an expansion is always one word.
+    fn set_quoting(&mut self, quoting: Quoting) {
         self.quoting = Quoting {
             is_argument: quoting.is_argument && !matches!(self.head, Some(Head::Test | Head::Case)),
             ..quoting
         };
     }
 
-    /// Reads `$…` here.
-    pub(super) fn dollar(&mut self, draft: &mut WordBuilder, quoting: Quoting) {
-        self.quote(quoting);
+    /// Reads an expansion that begins with `$`.
+    pub(super) fn read_dollar(&mut self, builder: &mut WordBuilder, quoting: Quoting) {
+        self.set_quoting(quoting);
         let start = self.at;
         let rest = self.rest().get(1..).unwrap_or("");
         let Some(c) = rest.chars().next() else {
-            self.push(start, start + 1, draft);
+            self.push_source(start, start + 1, builder);
             self.at += 1;
             return;
         };
         match c {
             '(' if rest.starts_with("((") => {
                 self.at += 1 + arithmetic_length(rest);
-                self.arithmetic(start, draft);
+                self.arithmetic(start, builder);
             }
-            '(' if self.cut_field(start, draft) => {}
+            '(' if self.cut_field(start, builder) => {}
             '(' => {
                 self.at += 1;
-                self.substitution(start, draft);
+                self.read_substitution(start, builder);
             }
+            // `$[…]` is the old form of `$((…))`.
             '[' => {
                 self.at += 1 + rest.find([']', '"', '\n']).unwrap_or(rest.len());
                 self.eat("]");
-                self.assigns(self.source.range(start..self.at));
-                draft.text.push_hole(self.span(start, self.at));
+                self.forget_assigned_in(self.source.range(start..self.at));
+                builder.text.push_hole(self.span(start, self.at));
             }
-            '{' => self.braced(start, draft),
-            '\'' if !quoting.is_quoted => {
-                // $'…': its escapes are rare and not decoded.
-                let inside = rest.get(1..).unwrap_or("");
-                let length = inside.find('\'').unwrap_or(inside.len());
-                self.at = (start + length + 3).min(self.source.as_str().len());
-                draft.quoted = true;
-                if inside.get(..length).is_some_and(|s| !s.contains('\\')) {
-                    self.push(start + 2, start + 2 + length, draft);
-                } else {
-                    draft.text.push_hole(self.span(start, self.at));
-                }
-            }
+            '{' => self.read_braced(start, builder),
+            '\'' if !quoting.is_quoted => self.read_ansi_c_quoted(builder),
+            // `$"…"` is read like `"…"`.
             '"' if !quoting.is_quoted => self.at += 1,
             c if c.is_ascii_alphabetic() || c == '_' => {
                 let length = rest.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count();
                 self.at += 1 + length;
-                self.expand(start, rest.get(..length).unwrap_or(""), draft);
+                self.expand(start, rest.get(..length).unwrap_or(""), builder);
             }
             c if c.is_ascii_digit() || "@*#?$!-".contains(c) => {
                 self.at += 2;
-                self.expand(start, c.encode_utf8(&mut [0; 4]), draft);
+                self.expand(start, c.encode_utf8(&mut [0; 4]), builder);
             }
             _ => {
-                self.push(start, start + 1, draft);
+                self.push_source(start, start + 1, builder);
                 self.at += 1;
             }
         }
@@ -276,29 +280,40 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// `${…}`.
-    fn braced(&mut self, start: usize, draft: &mut WordBuilder) {
-        let inside = self.rest().get(2..).unwrap_or("");
-        let mut open = 1u32;
-        let mut length = inside.len();
-        let mut chars = inside.char_indices();
-        while let Some((i, c)) = chars.next() {
-            match c {
-                '{' => open += 1,
-                '}' => open -= 1,
-                '\\' => {
-                    chars.next();
-                }
-                _ => {}
-            }
-            if open == 0 {
-                length = i;
-                break;
-            }
-        }
+    /// Reads the `${…}` that begins at `start`.
+    fn read_braced(&mut self, start: usize, builder: &mut WordBuilder) {
+        let length = braced_length(self.rest().get(2..).unwrap_or(""));
         self.at = (start + length + 3).min(self.source.as_str().len());
-        if self.parameter(start, self.source.range(start + 2..start + 2 + length), draft).is_none() {
-            draft.text.push_hole(self.span(start, self.at));
+        if self.parameter(start, self.source.range(start + 2..start + 2 + length), builder).is_none() {
+            builder.text.push_hole(self.span(start, self.at));
+        }
+    }
+
+    /// Inserts `texts` as separate words, or joins them where an expansion is a single word.
+    pub(super) fn insert_words(
+        &mut self,
+        start: usize,
+        name: &str,
+        texts: &[Text],
+        builder: &mut WordBuilder,
+    ) {
+        let usage = VariableReference { span: self.span(start, self.at), name: name.into() };
+        // With an empty list, `"$@"` is no word at all.
+        builder.is_quoted &= !texts.is_empty();
+        for (i, text) in texts.iter().enumerate() {
+            if i > 0 {
+                if self.quoting.is_argument {
+                    let next =
+                        WordBuilder { text: Text::at(usage.span), start, is_random: false, is_quoted: true };
+                    self.end_word(std::mem::replace(builder, next));
+                } else if self.state.separators.is_empty() {
+                    builder.text.push_decoded(" ", usage.span);
+                } else {
+                    // `IFS` decides what comes between the texts.
+                    builder.text.push_hole(usage.span);
+                }
+            }
+            self.insert(start, text, false, usage.clone(), builder);
         }
     }
 
@@ -307,46 +322,41 @@ impl Parser<'_, '_, '_> {
         &mut self,
         start: usize,
         text: &Text,
-        random: bool,
+        is_random: bool,
         usage: VariableReference,
-        draft: &mut WordBuilder,
+        builder: &mut WordBuilder,
     ) {
         let splits = self.quoting.splits();
         if self.state.expanded >= MAX_EXPANSION
             || splits && text.as_str().contains(self.state.separators.as_slice())
         {
-            draft.text.push_hole(usage.span);
+            builder.text.push_hole(usage.span);
             return;
         }
         self.state.expanded += text.as_str().len();
-        draft.random |= random;
+        builder.is_random |= is_random;
         if !splits || !text.as_str().contains([' ', '\t', '\n']) {
-            draft.text.push_use(text.slice(), usage);
+            builder.text.push_use(text.slice(), usage);
             return;
         }
         let all = text.as_str();
         let mut at = 0;
         for (i, part) in all.split([' ', '\t', '\n']).enumerate() {
-            let ended = if i > 0 {
-                Some(WordBuilder { text: Text::at(usage.span), start, random, quoted: false })
-            } else {
-                None
-            };
-            if let Some(next) = ended {
-                let done = std::mem::replace(draft, next);
-                self.end_word(done);
+            if i > 0 {
+                let next = WordBuilder { text: Text::at(usage.span), start, is_random, is_quoted: false };
+                self.end_word(std::mem::replace(builder, next));
             }
-            draft.text.push_use(text.slice().range(at..at + part.len()), usage.clone());
+            builder.text.push_use(text.slice().range(at..at + part.len()), usage.clone());
             at += part.len() + 1;
         }
     }
 }
 
-pub(super) fn shell(encoding: ValueEncoding) -> ValueEncoding {
+pub(super) fn shell_encoding(encoding: ValueEncoding) -> ValueEncoding {
     ValueEncoding { base: FileGrammar::Shell, ..encoding }
 }
 
-/// The length of the `((…))` with which `text` begins.
+/// Returns the length of the `((…))` with which `text` begins.
 pub(super) fn arithmetic_length(text: &str) -> usize {
     let mut open = 0;
     let end = text.bytes().position(|byte| {
@@ -354,4 +364,50 @@ pub(super) fn arithmetic_length(text: &str) -> usize {
         open == 0
     });
     end.map_or(text.len(), |end| end + 1)
+}
+
+/// Returns `true` for a byte that ends a run of ordinary characters in an unquoted word.
+fn is_special(byte: u8) -> bool {
+    matches!(byte, b' ' | b'\t' | b'\r' | b'\n' | b';' | b'&' | b'|' | b'(' | b')' | b'<' | b'>')
+        || matches!(byte, b'\'' | b'"' | b'\\' | b'$' | b'`' | b'~')
+}
+
+/// Returns the length of `text` before the first unescaped backquote, or its whole length if there is none.
+fn backquoted_length(text: &str) -> usize {
+    let mut chars = text.char_indices();
+    while let Some((at, c)) = chars.next() {
+        match c {
+            '`' => return at,
+            '\\' => _ = chars.next(),
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+/// Returns the length of `text` before the first unmatched `}`, or its whole length if there is none.
+fn braced_length(text: &str) -> usize {
+    let mut open = 1u32;
+    let mut chars = text.char_indices();
+    while let Some((at, c)) = chars.next() {
+        match c {
+            '{' => open += 1,
+            '}' if open == 1 => return at,
+            '}' => open -= 1,
+            '\\' => _ = chars.next(),
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{backquoted_length, braced_length};
+
+    #[test]
+    fn skips_nested_and_escaped_delimiters() {
+        assert_eq!(braced_length("A:-${B}} c"), "A:-${B}".len());
+        assert_eq!(backquoted_length(r"a \` b` c"), r"a \` b".len());
+    }
 }

@@ -1,0 +1,295 @@
+//! Reads the reserved words and parentheses that open and close compound commands and function definitions.
+
+use super::list::{ExpectedStatus, FinishedCommand};
+use super::messages::CompoundCommand;
+use super::state::ShellScopeKind;
+use super::word::arithmetic_length;
+use super::{Head, OpenBlock, Parser};
+use crate::script::{CommandInput, LoopTest, ShellWord};
+use kraftlint_reading::text::Text;
+
+impl Parser<'_, '_, '_> {
+    /// Reads a reserved word at the start of a command. Returns `false` if there is none.
+    ///
+    /// `name` has the letters, digits and underscores at the current position, and `after_name` has the rest of the text.
+    pub(super) fn read_reserved_word(&mut self, name: &str, after_name: &str) -> bool {
+        for symbol in ["{", "}", "!", "[["] {
+            if !self.rest().strip_prefix(symbol).is_some_and(is_word_boundary) {
+                continue;
+            }
+            self.at += symbol.len();
+            match symbol {
+                "{" => self.open_brace(),
+                "}" => self.close_brace(),
+                "!" => self.is_negated = true,
+                _ => self.open_double_bracket(),
+            }
+            return true;
+        }
+        if !is_word_boundary(after_name) {
+            return false;
+        }
+        match name {
+            "if" => self.read_if(),
+            "then" => self.read_then(),
+            "elif" | "else" => self.read_else(name),
+            "fi" => self.read_conditional_end(name, ShellScopeKind::Branch),
+            "case" => self.read_case(),
+            "esac" => self.read_conditional_end(name, ShellScopeKind::Case),
+            "while" | "until" => self.read_while(name),
+            "for" | "select" => self.read_for(name),
+            "do" => self.read_do(),
+            "done" => self.read_done(),
+            "function" => self.read_function_name(after_name),
+            "time" => self.at += name.len(),
+            _ => return false,
+        }
+        true
+    }
+
+    fn open_brace(&mut self) {
+        self.begin_block();
+        match self.function.take() {
+            Some(name) => self.begin_function(name),
+            None => self.state.open(ShellScopeKind::Group),
+        }
+        // `… | { …; }` runs in a subshell.
+        if self.redirections.input.is_some() {
+            self.state.mark_uncertain();
+        }
+    }
+
+    fn close_brace(&mut self) {
+        self.end_list();
+        self.end_block();
+        match self.state.top() {
+            Some(ShellScopeKind::Function) => self.end_function(),
+            Some(ShellScopeKind::Group) => {
+                if self.is_forked() {
+                    self.state.mark_uncertain();
+                }
+                self.state.close();
+            }
+            _ => {}
+        }
+    }
+
+    fn open_double_bracket(&mut self) {
+        let span = self.span(self.at - 2, self.at);
+        self.words.push(ShellWord { text: Text::decoded("[[", span), span, random_uuid: false });
+        self.head = Some(Head::Test);
+        self.repeats.has_matched = None;
+    }
+
+    fn read_if(&mut self) {
+        self.at += "if".len();
+        self.begin_block();
+        self.state.open(ShellScopeKind::Branch);
+        self.set_in_test(true);
+        self.begin_conditional();
+    }
+
+    fn read_then(&mut self) {
+        self.end_list();
+        self.at += "then".len();
+        self.set_in_test(false);
+        self.end_test();
+    }
+
+    fn set_in_test(&mut self, is_in_test: bool) {
+        if let Some(scope) = self.state.scopes.last_mut() {
+            scope.is_in_test = is_in_test;
+        }
+    }
+
+    /// Reads `elif` or `else`.
+    fn read_else(&mut self, keyword: &str) {
+        self.end_list();
+        if self.state.top() == Some(ShellScopeKind::Branch) {
+            self.end_branch(false);
+            self.state.open(ShellScopeKind::Branch);
+        }
+        self.at += keyword.len();
+        self.begin_else(keyword == "elif");
+    }
+
+    fn read_case(&mut self) {
+        self.at += "case".len();
+        self.begin_block();
+        self.state.open(ShellScopeKind::Case);
+        self.begin_conditional();
+        self.head = Some(Head::Case);
+    }
+
+    /// Reads a pattern of `case` with its `)`, or a comment before it. Stops before `esac`.
+    pub(super) fn read_case_pattern(&mut self) {
+        let trimmed = self.rest().trim_start();
+        self.at += self.rest().len() - trimmed.len();
+        if trimmed.starts_with('#') {
+            self.at += trimmed.find('\n').unwrap_or(trimmed.len());
+            return;
+        }
+        self.expects_pattern = false;
+        let word = trimmed.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or("");
+        if word == "esac" {
+            return self.state.decide(Some(true));
+        }
+        self.eat("(");
+        let start = self.at;
+        let mut quote = None;
+        while let Some(c) = self.peek() {
+            self.at += c.len_utf8();
+            match (quote, c) {
+                (None, ')') => break,
+                (None, '"' | '\'') => quote = Some(c),
+                (None, '\\') => self.at += self.peek().map_or(0, char::len_utf8),
+                (Some(q), c) if q == c => quote = None,
+                _ => {}
+            }
+        }
+        self.end_pattern(self.source.as_str().get(start..self.at).unwrap_or_default());
+    }
+
+    /// Reads `fi` or `esac`, and closes the innermost scope if it is of the matching `kind`.
+    fn read_conditional_end(&mut self, keyword: &str, kind: ShellScopeKind) {
+        self.end_list();
+        if self.state.top() == Some(kind) {
+            if self.is_compound_forked() {
+                self.state.mark_uncertain();
+            }
+            self.end_branch(true);
+        }
+        self.at += keyword.len();
+        self.end_block();
+    }
+
+    /// Reads `while` or `until`.
+    fn read_while(&mut self, keyword: &str) {
+        let is_while = keyword == "while";
+        self.repeats.in_condition = true;
+        self.loop_test = Some(if is_while { LoopTest::Success } else { LoopTest::Failure });
+        self.at += keyword.len();
+        if is_while {
+            self.repeats.listing = self.listing_for_while();
+        }
+        self.begin_block();
+        self.state.open(ShellScopeKind::Loop);
+    }
+
+    /// Reads `for` or `select`.
+    fn read_for(&mut self, keyword: &str) {
+        self.repeats.is_piped = matches!(self.redirections.input, Some(CommandInput::Pipe));
+        self.at += keyword.len();
+        self.begin_block();
+        self.state.open(ShellScopeKind::Loop);
+        self.head = Some(Head::For);
+    }
+
+    fn read_do(&mut self) {
+        self.end_list();
+        self.at += "do".len();
+        self.loop_test = None;
+        self.begin_loop_body();
+    }
+
+    fn read_done(&mut self) {
+        self.end_list();
+        if self.repeat_loop() {
+            return;
+        }
+        if matches!(self.state.top(), Some(ShellScopeKind::Loop | ShellScopeKind::Round)) {
+            self.state.close();
+        }
+        self.at += "done".len();
+        self.after_done();
+        self.end_block();
+    }
+
+    /// Reads `function NAME` or `function NAME()`.
+    fn read_function_name(&mut self, after_keyword: &str) {
+        let text = after_keyword.trim_start_matches([' ', '\t']);
+        let length = text.find(|c: char| c.is_whitespace() || matches!(c, '(' | '{')).unwrap_or(text.len());
+        self.function = text.get(..length).map(str::to_owned);
+        self.state.script.functions.extend(self.function.clone());
+        self.at += self.rest().len() - text.len() + length;
+
+        let rest = self.rest();
+        if let Some(body) = rest.trim_start_matches([' ', '\t']).strip_prefix("()") {
+            self.at += rest.len() - body.len();
+        }
+    }
+
+    /// Reads what a `(` begins: `((…))`, the `()` of a function, an array or a subshell.
+    pub(super) fn open_parenthesis(&mut self) {
+        self.is_continued = false;
+        if self.rest().starts_with("((") && (self.at_command() || self.head == Some(Head::For)) {
+            return self.read_arithmetic_command();
+        }
+        if self.read_function_parentheses() || self.read_array() {
+            return;
+        }
+
+        self.at += 1;
+        self.end_command();
+        self.state.open(ShellScopeKind::Subshell);
+        self.begin_block();
+        // `f() ( … )` only runs when it is called.
+        if self.function.take().is_some() {
+            self.state.mark_uncertain();
+        }
+    }
+
+    /// Reads `((…))` as a command or after `for`. No command is added for it, and its status is unknown.
+    fn read_arithmetic_command(&mut self) {
+        let length = arithmetic_length(self.rest());
+        self.forget_assigned_in(self.source.range(self.at..self.at + length));
+        self.at += length;
+        self.head = None;
+        self.last = Some(FinishedCommand { index: usize::MAX, expected: ExpectedStatus::Decides });
+        self.state.status = None;
+    }
+
+    /// Reads the `()` of `NAME()`. Returns `false` if the `(` does not belong to a function definition.
+    fn read_function_parentheses(&mut self) -> bool {
+        if self.words.len() != 1 || !self.assignments.is_empty() {
+            return false;
+        }
+        let rest = self.rest();
+        let inside = rest.strip_prefix('(').unwrap_or("");
+        let Some(body) = inside.trim_start_matches([' ', '\t']).strip_prefix(')') else { return false };
+        self.function = self.words.pop().map(|name| name.text.as_str().to_owned());
+        self.state.script.functions.extend(self.function.clone());
+        self.at += rest.len() - body.len();
+        true
+    }
+
+    /// Records the start of a compound command, whose opening token has just been read.
+    fn begin_block(&mut self) {
+        let span = self.span(self.at.saturating_sub(1), self.at);
+        let command = CompoundCommand { span, function: self.function.clone() };
+        self.blocks.push(OpenBlock { command, first_command: self.state.script.commands.len() });
+        self.is_negated = false;
+    }
+
+    /// Ends the innermost compound command. Only the first pass records its span, because that pass reads each block once.
+    pub(super) fn end_block(&mut self) {
+        let Some(OpenBlock { command: mut block, first_command }) = self.blocks.pop() else { return };
+        self.redirections.group = block.function.is_none().then_some(first_command);
+        if !self.state.is_dead() {
+            self.state.status = None;
+        }
+        if !self.state.is_first_pass {
+            return;
+        }
+        block.span = block.span.cover(self.span(self.at.saturating_sub(1), self.at));
+        self.last_block = Some(block.span);
+        if block.function.is_some() {
+            self.state.blocks.functions.add(block);
+        }
+    }
+}
+
+/// Returns `true` if a word ends before `rest`.
+fn is_word_boundary(rest: &str) -> bool {
+    rest.is_empty() || rest.starts_with([' ', '\t', '\r', '\n', ';', '&', '|', '(', ')', '<', '>'])
+}
