@@ -2,10 +2,10 @@
 //!
 //! Sources: the models of Kubernetes' client for Python 37, and Strimzi's CRDs.
 
-/// The path of a mapping, in which `*` stands for each item, and its fields with spaces between them.
+/// The path of a mapping, in which `*` stands for any item of a list, and the names of its fields, separated by spaces.
 pub type MappingFields = (&'static str, &'static str);
 
-/// Those of any object.
+/// The fields that objects of any kind may have.
 pub const OBJECT: &[MappingFields] = &[
     ("", "apiVersion binaryData data kind metadata spec stringData"),
     (
@@ -16,7 +16,7 @@ pub const OBJECT: &[MappingFields] = &[
     ),
 ];
 
-/// Those of a pod.
+/// The fields of a pod.
 pub const POD: &[MappingFields] = &[
     (
         "spec",
@@ -42,7 +42,7 @@ pub const POD: &[MappingFields] = &[
     ),
 ];
 
-/// Those of a container.
+/// The fields of a container.
 pub const CONTAINER: &[MappingFields] = &[
     (
         "",
@@ -119,7 +119,7 @@ const TOPIC: &[MappingFields] = &[("spec", "config partitions replicas topicName
 
 const USER: &[MappingFields] = &[("spec", "authentication authorization quotas template")];
 
-// Of Confluent's resources, only the fields that kraftlint reads.
+// For Confluent's resources, only the fields that kraftlint reads are listed.
 const CONFLUENT_SERVER: &[MappingFields] = &[
     ("spec", "configOverrides dataVolumeCapacity dependencies listeners replicas"),
     ("spec.configOverrides", "server"),
@@ -127,7 +127,7 @@ const CONFLUENT_SERVER: &[MappingFields] = &[
 
 const CONFLUENT_TOPIC: &[MappingFields] = &[("spec", "configs kafkaClusterRef partitionCount replicas")];
 
-/// Those of a kind of object, apart from its metadata and its pods.
+/// Returns the fields of a kind of object, apart from its metadata and its pods. `api` is the object's `apiVersion`.
 pub fn of(api: &str, kind: &str) -> &'static [MappingFields] {
     match (api.split_once('/').map_or("", |(group, _)| group), kind) {
         ("", "Service") => SERVICE,

@@ -3,21 +3,28 @@
 use kraftlint_reading::sort::StableSort as _;
 use std::ops::Range;
 
-/// Every release that `text` names, with its place, in order.
+/// The texts that are followed by the number of a Java release.
+const PREFIXES: [&str; 4] = ["openjdk-", "/java-", " java-", "temurin-"];
+
+/// Returns every Java release that `text` names, with the range of its name, in the order of the text.
 pub fn releases(text: &str) -> Vec<(u32, Range<usize>)> {
-    const NAMES: [&str; 4] = ["openjdk-", "/java-", " java-", "temurin-"];
-    let names = NAMES.iter().flat_map(|name| text.match_indices(name));
-    let found = names.filter_map(|(at, name)| {
-        let rest = text.get(at + name.len()..)?;
-        // `java-1.8.0-openjdk`
-        let rest = rest.strip_prefix("1.").unwrap_or(rest);
-        let after = rest.trim_start_matches(|c: char| c.is_ascii_digit());
-        let number = rest.strip_suffix(after)?.parse().ok().filter(|n| (6..100).contains(n))?;
-        Some((number, at + usize::from(name.starts_with(['/', ' ']))..text.len() - after.len()))
-    });
-    let mut found: Vec<_> = found.collect();
+    let mut found = Vec::new();
+    for (at, prefix) in PREFIXES.iter().flat_map(|prefix| text.match_indices(prefix)) {
+        let Some((release, after)) = text.get(at + prefix.len()..).and_then(split_release) else { continue };
+        let start = at + usize::from(prefix.starts_with(['/', ' ']));
+        found.push((release, start..text.len() - after.len()));
+    }
     found.order_by_key(|(_, range)| range.start);
     found
+}
+
+/// Splits `text` into the Java release at its start and the rest.
+fn split_release(text: &str) -> Option<(u32, &str)> {
+    // `java-1.8.0-openjdk` is Java 8.
+    let text = text.strip_prefix("1.").unwrap_or(text);
+    let after = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let release = text.strip_suffix(after)?.parse().ok()?;
+    (6..100).contains(&release).then_some((release, after))
 }
 
 #[cfg(test)]

@@ -21,7 +21,7 @@ pub enum KubernetesType {
 }
 
 impl KubernetesType {
-    /// `a number`
+    /// Returns the name of the type for messages, such as `a number`.
     pub fn describe(self) -> &'static str {
         match self {
             Text => "a string",
@@ -33,7 +33,7 @@ impl KubernetesType {
     }
 }
 
-/// What a word without quotes means in YAML 1.1, which kubectl reads.
+/// Returns the boolean that an unquoted `word` means in YAML 1.1, which kubectl reads.
 pub fn boolean(word: &str) -> Option<bool> {
     match word {
         "true" | "True" | "TRUE" | "yes" | "Yes" | "YES" | "on" | "On" | "ON" | "y" | "Y" => Some(true),
@@ -42,20 +42,20 @@ pub fn boolean(word: &str) -> Option<bool> {
     }
 }
 
-/// What a field must be, if it is there.
+/// A requirement that a field must meet if it is present.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FieldRequirement {
-    /// It has this type.
+    /// The value has this type.
     Is(KubernetesType),
-    /// It has all of these fields.
+    /// The value is a mapping with all of these fields.
     Has(&'static [&'static str]),
-    /// It is one of these words.
+    /// The value is one of these words.
     OneOf(&'static [&'static str]),
-    /// This version of the API no longer has it. With what to do instead.
+    /// This version of the API no longer has the field. The text says what to do instead.
     Removed(&'static str),
 }
 
-/// The path of a field, in which `*` stands for each item or entry, and what it must be.
+/// The path of a field, in which `*` stands for any item or entry, and the requirement for that field.
 pub type SchemaField = (&'static str, FieldRequirement);
 
 /// The fields of any object, and of the template of its pods.
@@ -131,14 +131,14 @@ const KAFKA_V1BETA2: &[SchemaField] = &[
     ("spec.kafka.authorization.type", OneOf(&["simple", "opa", "keycloak", "custom"])),
 ];
 
-const IN_POOLS: FieldRequirement = Removed("Set it in each KafkaNodePool.");
+const MOVED_TO_POOLS: FieldRequirement = Removed("Set it in each KafkaNodePool.");
 
 const KAFKA_V1: &[SchemaField] = &[
     ("spec.kafka.listeners.*.authentication.type", OneOf(&["tls", "scram-sha-512", "custom"])),
     ("spec.kafka.authorization.type", OneOf(&["simple", "custom"])),
-    ("spec.kafka.replicas", IN_POOLS),
-    ("spec.kafka.storage", IN_POOLS),
-    ("spec.kafka.resources", IN_POOLS),
+    ("spec.kafka.replicas", MOVED_TO_POOLS),
+    ("spec.kafka.storage", MOVED_TO_POOLS),
+    ("spec.kafka.resources", MOVED_TO_POOLS),
     (
         "spec.zookeeper",
         Removed("If the cluster still uses ZooKeeper, migrate it with Strimzi 0.45 first. Then remove this."),
@@ -160,10 +160,10 @@ const POOL: &[SchemaField] = &[
     ("spec.storage.volumes.*.size", Is(Text)),
 ];
 
-const BY_CLASS: FieldRequirement = Removed("Give each storage class a node pool of its own.");
+const REMOVED_OVERRIDES: FieldRequirement = Removed("Give each storage class a node pool of its own.");
 
 const POOL_V1: &[SchemaField] =
-    &[("spec.storage.overrides", BY_CLASS), ("spec.storage.volumes.*.overrides", BY_CLASS)];
+    &[("spec.storage.overrides", REMOVED_OVERRIDES), ("spec.storage.volumes.*.overrides", REMOVED_OVERRIDES)];
 
 const TOPIC: &[SchemaField] =
     &[("spec.partitions", Is(Number)), ("spec.replicas", Is(Number)), ("spec.config", Is(Mapping))];
@@ -174,9 +174,10 @@ const USER: &[SchemaField] =
 const USER_V1: &[SchemaField] =
     &[("spec.authorization.acls.*.operation", Removed("Use `operations`, which takes a list."))];
 
-const CLIENT_LOGIN: FieldRequirement = OneOf(&["tls", "scram-sha-256", "scram-sha-512", "plain", "custom"]);
+const CLIENT_AUTHENTICATION: FieldRequirement =
+    OneOf(&["tls", "scram-sha-256", "scram-sha-512", "plain", "custom"]);
 
-const EXTERNAL: SchemaField =
+const EXTERNAL_CONFIGURATION: SchemaField =
     ("spec.externalConfiguration", Removed("Add variables and volumes in spec.template."));
 
 const CONNECT_V1: &[SchemaField] = &[
@@ -191,20 +192,20 @@ const CONNECT_V1: &[SchemaField] = &[
             "statusStorageTopic",
         ]),
     ),
-    ("spec.authentication.type", CLIENT_LOGIN),
-    EXTERNAL,
+    ("spec.authentication.type", CLIENT_AUTHENTICATION),
+    EXTERNAL_CONFIGURATION,
 ];
 
 const CONNECTOR_V1: &[SchemaField] = &[("spec.pause", Removed("Use state: paused or state: running."))];
 
-const BY_SOURCE: FieldRequirement =
+const MOVED_TO_SOURCE_AND_TARGET: FieldRequirement =
     Removed("Describe the clusters in spec.target, and in the source of each mirror.");
 
 const MIRROR_V1: &[SchemaField] = &[
-    ("spec.clusters", BY_SOURCE),
-    ("spec.connectCluster", BY_SOURCE),
-    ("spec.mirrors.*.sourceCluster", BY_SOURCE),
-    ("spec.mirrors.*.targetCluster", BY_SOURCE),
+    ("spec.clusters", MOVED_TO_SOURCE_AND_TARGET),
+    ("spec.connectCluster", MOVED_TO_SOURCE_AND_TARGET),
+    ("spec.mirrors.*.sourceCluster", MOVED_TO_SOURCE_AND_TARGET),
+    ("spec.mirrors.*.targetCluster", MOVED_TO_SOURCE_AND_TARGET),
     ("spec.mirrors.*.heartbeatConnector", Removed("Run it as a KafkaConnector.")),
     (
         "spec.target",
@@ -217,15 +218,15 @@ const MIRROR_V1: &[SchemaField] = &[
             "statusStorageTopic",
         ]),
     ),
-    ("spec.target.authentication.type", CLIENT_LOGIN),
+    ("spec.target.authentication.type", CLIENT_AUTHENTICATION),
     ("spec.mirrors.*.source", Has(&["alias", "bootstrapServers"])),
-    ("spec.mirrors.*.source.authentication.type", CLIENT_LOGIN),
-    EXTERNAL,
+    ("spec.mirrors.*.source.authentication.type", CLIENT_AUTHENTICATION),
+    EXTERNAL_CONFIGURATION,
 ];
 
 const BRIDGE_V1: &[SchemaField] = &[
     ("spec", Has(&["replicas", "bootstrapServers"])),
-    ("spec.authentication.type", CLIENT_LOGIN),
+    ("spec.authentication.type", CLIENT_AUTHENTICATION),
     ("spec.enableMetrics", Removed("Use spec.metricsConfig.")),
 ];
 
@@ -237,7 +238,9 @@ const CONFLUENT_SERVER: &[SchemaField] = &[
 
 const CONFLUENT_TOPIC: &[SchemaField] = &[("spec.replicas", Is(Number)), ("spec.configs.*", Is(Text))];
 
-/// The fields of a kind of object, apart from its metadata and its pods. `None` for a kind that is not known.
+/// Returns the fields of a kind of object, apart from its metadata and its pods, or `None` for an unknown kind.
+///
+/// The first list is for the kind in general, and the second for the version in `api`.
 pub fn fields(api: &str, kind: &str) -> Option<[&'static [SchemaField]; 2]> {
     const STRIMZI: &str = "kafka.strimzi.io";
     const CONFLUENT: &str = "platform.confluent.io";

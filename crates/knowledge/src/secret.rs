@@ -1,41 +1,21 @@
 //! Decides which keys have a secret as their value, and which values only refer to a secret.
 
-/// Anything longer is not a key.
+/// The maximum length of a key. Longer text is not treated as a key.
 pub const LONGEST_KEY: usize = 160;
 
-/// True if the value of `key` (a Kafka key, an environment variable or a command option) must be hidden.
+/// Returns `true` if the value of `key` (a Kafka key, an environment variable or a command option) must be hidden.
 pub fn is_secret_key(key: &str) -> bool {
     if !may_be_secret(key) {
         return false;
     }
-    let mut name = String::with_capacity(key.len() + 4);
-    let mut rest = key;
-    let mut was_lower = false;
-    while let Some(c) = rest.chars().next() {
-        let (c, len) = escaped(rest).map_or((c, c.len_utf8()), |c| (c, ESCAPE));
-        rest = rest.get(len..).unwrap_or("");
-        match c {
-            '.' | '-' | ' ' => {
-                name.push('_');
-                was_lower = false;
-            }
-            '\\' | '"' | '\'' => {}
-            c => {
-                // `dbPass` counts as `db_pass`.
-                if was_lower && c.is_ascii_uppercase() {
-                    name.push('_');
-                }
-                was_lower = c.is_ascii_lowercase();
-                name.push(c.to_ascii_lowercase());
-            }
-        }
-    }
+    let name = normalize(key);
     let has = |words: &[&str]| words.iter().any(|w| name.contains(w));
     let ends = |words: &[&str]| words.iter().any(|w| name.ends_with(w));
     // In every shell, `PWD` is the working directory.
     if matches!(name.as_str(), "secrets" | "pwd" | "oldpwd") || ends(&["_file", "_location", "_path"]) {
         return false;
     }
+    // `password.encoder.secret` is a secret, but `password.encoder.iterations` is not.
     if name.contains("password_encoder_") || name.contains("passwordencoder") {
         return name.ends_with("secret");
     }
@@ -43,7 +23,7 @@ pub fn is_secret_key(key: &str) -> bool {
     if has(&["passw", "pasw", "passphrase", "secret", "jaas"]) {
         return !ends(&["_secret_name", "_secret_id"]);
     }
-    if ends(HARMLESS) {
+    if ends(HARMLESS_SUFFIXES) {
         return false;
     }
     has(&["credential", "private_key", "keystore_key", "ssl_key_", "api_key", "apikey"])
@@ -55,12 +35,42 @@ pub fn is_secret_key(key: &str) -> bool {
             "truststore_certificates",
         ])
         || ends(&["license", "licence", "_bearer", "_registry_auth"])
-        || is_key_to_something(&name)
+        || is_access_key(&name)
         || name.split('_').any(is_secret_word)
 }
 
-/// Endings of keys whose values say how, where or for whom a secret is used, but do not contain it.
-const HARMLESS: &[&str] = &[
+/// Converts `key` to lower snake case. Unicode escapes are decoded, and quotes and other backslashes are dropped.
+fn normalize(key: &str) -> String {
+    let mut name = String::with_capacity(key.len() + 4);
+    let mut rest = key;
+    let mut was_lower = false;
+    while let Some(first) = rest.chars().next() {
+        let (c, length) = match decode_escape(rest) {
+            Some(decoded) => (decoded, ESCAPE_LENGTH),
+            None => (first, first.len_utf8()),
+        };
+        rest = rest.get(length..).unwrap_or("");
+        match c {
+            '.' | '-' | ' ' => {
+                name.push('_');
+                was_lower = false;
+            }
+            '\\' | '"' | '\'' => {}
+            c => {
+                // `dbPass` becomes `db_pass`.
+                if was_lower && c.is_ascii_uppercase() {
+                    name.push('_');
+                }
+                was_lower = c.is_ascii_lowercase();
+                name.push(c.to_ascii_lowercase());
+            }
+        }
+    }
+    name
+}
+
+/// The suffixes of keys whose values say how, where or for whom a secret is used, but do not contain the secret.
+const HARMLESS_SUFFIXES: &[&str] = &[
     "_ms",
     "_seconds",
     "_url",
@@ -84,7 +94,7 @@ const HARMLESS: &[&str] = &[
     "proxy_pass",
 ];
 
-/// `pass`, `DBPASS`, `PW2`: words that mark a secret anywhere in a key. Not `passive`, `bypass` or `path`.
+/// Returns `true` for a word that marks a secret anywhere in a key, such as `pass`, `dbpass` or `pw2`, but not `passive` or `bypass`.
 fn is_secret_word(word: &str) -> bool {
     let word = word.trim_end_matches(|c: char| c.is_ascii_digit());
     let is_word =
@@ -94,10 +104,10 @@ fn is_secret_word(word: &str) -> bool {
         || word.ends_with("pass") && !["bypass", "compass", "trespass"].iter().any(|w| word.ends_with(w))
 }
 
-/// `LICENSE_KEY`, `masterKey`: a key that unlocks something, not one that identifies, sorts or distributes
-/// records.
-fn is_key_to_something(name: &str) -> bool {
-    const HARMLESS: &[&str] = &[
+/// Returns `true` if a normalized `name` is that of a key which grants access, such as `license_key` or `master_key`. A key that
+/// identifies, sorts or distributes records, such as `message_key`, is not a secret.
+fn is_access_key(name: &str) -> bool {
+    const HARMLESS_KINDS: &[&str] = &[
         "cache",
         "event",
         "foreign",
@@ -122,25 +132,31 @@ fn is_key_to_something(name: &str) -> bool {
         "unique",
     ];
     let name = name.trim_end_matches(|c: char| c.is_ascii_digit());
-    let Some(of) = name.strip_suffix("key") else { return false };
-    let joined = ["access", "api", "master", "priv", "private", "secret"].iter().any(|w| of.ends_with(w));
-    let of = of.strip_suffix('_').map(|of| of.rsplit('_').next().unwrap_or(of));
-    joined || of.is_some_and(|of| !of.is_empty() && !HARMLESS.contains(&of))
+    let Some(before_key) = name.strip_suffix("key") else { return false };
+    // These words also mark a secret without a separator: `apikey`.
+    if ["access", "api", "master", "priv", "private", "secret"].iter().any(|word| before_key.ends_with(word))
+    {
+        return true;
+    }
+    // `monkey` only happens to end with "key".
+    let Some(words) = before_key.strip_suffix('_') else { return false };
+    let kind = words.rsplit('_').next().unwrap_or(words);
+    !kind.is_empty() && !HARMLESS_KINDS.contains(&kind)
 }
 
 /// The length of an escape in property files, such as `\u0070`.
-const ESCAPE: usize = 6;
+const ESCAPE_LENGTH: usize = 6;
 
-/// The character of the escape at the start of `text`.
-fn escaped(text: &str) -> Option<char> {
-    let digits = text.get(..ESCAPE)?.strip_prefix("\\u")?;
+/// Decodes the `\uXXXX` escape at the start of `text`.
+fn decode_escape(text: &str) -> Option<char> {
+    let digits = text.get(..ESCAPE_LENGTH)?.strip_prefix("\\u")?;
     if !digits.bytes().all(|b| b.is_ascii_hexdigit()) {
         return None;
     }
     char::from_u32(u32::from_str_radix(digits, 16).ok()?)
 }
 
-/// Each secret word contains one of these, unless an escape or a quote hides it.
+/// Substrings of which every secret key contains at least one, unless an escape or a quote hides it.
 pub const PARTS: [&str; 19] = [
     "auth",
     "bearer",
@@ -163,14 +179,14 @@ pub const PARTS: [&str; 19] = [
     "licence",
 ];
 
-/// For each byte, a bit for each of the [`PARTS`] that has this letter at `place`, or has ended before it.
+/// Returns a table with a bit mask for each byte. Bit `n` is set if `PARTS[n]` has that letter at `position`, or is too short to have one.
 #[expect(clippy::indexing_slicing, reason = "runs in the compiler")]
-const fn parts_by_letter(place: usize) -> [u32; 256] {
+const fn parts_by_letter(position: usize) -> [u32; 256] {
     let (mut table, mut step) = ([0; 256], 0);
     while step < 256 * PARTS.len() {
         let (number, byte) = (step / 256, step % 256);
         let part = PARTS[number].as_bytes();
-        if part.len() <= place || part[place] == (byte as u8).to_ascii_lowercase() {
+        if part.len() <= position || part[position] == (byte as u8).to_ascii_lowercase() {
             table[byte] |= 1 << number;
         }
         step += 1;
@@ -178,54 +194,60 @@ const fn parts_by_letter(place: usize) -> [u32; 256] {
     table
 }
 
-/// Does `text` contain one of the [`PARTS`], in any case? Every key and every line is asked, so this takes
-/// one pass, and has nothing to set up.
+/// Returns `true` if `text` contains one of the [`PARTS`], ignoring case. This runs for every key and every line, so it takes
+/// one pass over the text and needs no setup at run time.
 pub fn has_part(text: &str) -> bool {
     static TABLES: [[u32; 256]; 3] = [parts_by_letter(0), parts_by_letter(1), parts_by_letter(2)];
     let parts = |table: &[u32; 256], byte: u8| table.get(usize::from(byte)).copied().unwrap_or(0);
-    let is_at = |start: usize| {
+    let has_part_at = |start: usize| {
         PARTS
             .iter()
             .any(|part| text.get(start..start + part.len()).is_some_and(|own| own.eq_ignore_ascii_case(part)))
     };
 
-    // The parts that start with the last letter, and with the last two.
-    let (mut one, mut two) = (0, 0);
+    // The bit masks of the parts that start with the previous letter, and with the previous two letters.
+    let (mut after_one, mut after_two) = (0, 0);
     for (at, byte) in text.bytes().enumerate() {
-        if two & parts(&TABLES[2], byte) != 0 && is_at(at - 2) {
+        if after_two & parts(&TABLES[2], byte) != 0 && has_part_at(at - 2) {
             return true;
         }
-        (one, two) = (parts(&TABLES[0], byte), one & parts(&TABLES[1], byte));
+        (after_one, after_two) = (parts(&TABLES[0], byte), after_one & parts(&TABLES[1], byte));
     }
-    two != 0 && is_at(text.len() - 2)
+    // A part with two letters, such as `pw`, may end the text.
+    after_two != 0 && has_part_at(text.len() - 2)
 }
 
-/// False for keys that [`is_secret_key`] need not check, which is nearly all of them.
+/// Returns `false` for keys that [`is_secret_key`] need not check, which is nearly all of them.
 fn may_be_secret(key: &str) -> bool {
     has_part(key) || memchr::memchr3(b'\\', b'"', b'\'', key.as_bytes()).is_some()
 }
 
-/// `${NAME}`, `$NAME` or `${file:/x:key}`: refers to a secret but does not contain it. `$name` without braces
-/// may just as well be a password with a dollar sign. `ALLOW_EMPTY_PASSWORD: yes` and `LICENSE: accept` are
-/// also harmless.
+/// Returns `true` if `value` only stands for a secret, as `${NAME}` and `***` do, or is a harmless word, as in
+/// `ALLOW_EMPTY_PASSWORD: yes` and `LICENSE: accept`.
 pub fn is_reference(value: &str) -> bool {
     let value = value.trim_matches(['"', '\'']);
-    let is_name = |n: &str, part: fn(&u8) -> bool| !n.is_empty() && n.bytes().all(|b| part(&b) || b == b'_');
-    let is_variable = match value.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')) {
-        Some(name) => is_name(name, u8::is_ascii_alphanumeric) || is_provided(name),
-        None => value.strip_prefix('$').is_some_and(|n| {
-            is_name(n, |b| b.is_ascii_uppercase() || b.is_ascii_digit())
-                && !n.starts_with(|c: char| c.is_ascii_digit())
-        }),
-    };
-    is_variable
-        || !value.is_empty() && value.bytes().all(|b| b == b'*')
+    let is_masked = !value.is_empty() && value.bytes().all(|b| b == b'*');
+    is_variable(value)
+        || is_masked
         || matches!(value, "…" | "..." | "${…}" | "true" | "false" | "yes" | "no" | "accept")
 }
 
-/// A value that Kafka reads from a config provider: `file:/run/secrets/kafka:password`. Not `PW:-hush` in
-/// Compose or `PW:hush` in Spring.
-fn is_provided(reference: &str) -> bool {
+/// Returns `true` for `${NAME}`, `$NAME` and `${file:/x:key}`.
+fn is_variable(value: &str) -> bool {
+    if let Some(name) = value.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')) {
+        let is_name = !name.is_empty() && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_');
+        return is_name || is_provider_reference(name);
+    }
+    // Without braces, the name must be in upper case. `$name` may just as well be a password with a dollar sign.
+    let Some(name) = value.strip_prefix('$') else { return false };
+    !name.is_empty()
+        && name.bytes().all(|b| b.is_ascii_uppercase() || b.is_ascii_digit() || b == b'_')
+        && !name.starts_with(|c: char| c.is_ascii_digit())
+}
+
+/// Returns `true` for a reference to a Kafka config provider, such as `file:/run/secrets/kafka:password`. A variable with a default is
+/// not one: `PW:-hush` in Compose, `PW:hush` in Spring.
+fn is_provider_reference(reference: &str) -> bool {
     let Some((provider, path)) = reference.split_once(':') else { return false };
     !provider.is_empty()
         && provider.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())

@@ -1,19 +1,19 @@
 //! Decides whether a word is a typo of a known word, or a different word.
 
-/// Are two texts the same but for at most two letters that are missing, extra, wrong or swapped?
+/// Returns `true` if `a` and `b` differ by at most two letters that are missing, extra, wrong or swapped.
 pub fn is_near(a: &str, b: &str) -> bool {
-    const MOST_TYPOS: usize = 2;
-    // The distance takes a step for each pair of letters, so counting them first rules out most texts much faster.
+    const MAX_TYPOS: usize = 2;
+    // The edit distance takes quadratic time. Comparing lengths and letter counts first rules out most texts much faster.
     if a.is_ascii()
         && b.is_ascii()
-        && (a.len().abs_diff(b.len()) > MOST_TYPOS || unmatched(a, b) > MOST_TYPOS)
+        && (a.len().abs_diff(b.len()) > MAX_TYPOS || unmatched_letters(a, b) > MAX_TYPOS)
     {
         return false;
     }
-    distance(a, b) <= MOST_TYPOS
+    distance(a, b) <= MAX_TYPOS
 }
 
-/// How many letters are missing, extra, wrong or swapped. What both texts start and end with takes no time.
+/// Returns the number of letters that are missing, extra, wrong or swapped. A common prefix and suffix are skipped first, for speed.
 pub(crate) fn distance(a: &str, b: &str) -> usize {
     let (mut a, mut b) = (a.chars(), b.chars());
     while a.clone().next().is_some_and(|first| b.as_str().starts_with(first)) {
@@ -27,33 +27,34 @@ pub(crate) fn distance(a: &str, b: &str) -> usize {
     strsim::osa_distance(a.as_str(), b.as_str())
 }
 
-/// Is one host name a slip of the finger for the other? `kafka2` and `kafka-b` are other hosts than `kafka1` and `kafka-a`.
+/// Returns `true` if one host name is a typo for the other. `kafka1` and `kafka2` are different hosts, as are `kafka-a` and `kafka-b`.
 pub fn is_slip(a: &str, b: &str) -> bool {
-    let letters = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
-    let is_series = || a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
+    let without_digits = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
+    let only_last_differs = || a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
     a.len().abs_diff(b.len()) < 2
         && is_near(a, b)
         && strsim::osa_distance(a, b) == 1
-        && letters(a) != letters(b)
-        && !is_series()
+        && without_digits(a) != without_digits(b)
+        && !only_last_differs()
 }
 
-/// The word in `known`, which has spaces between them, that `typed` is a misspelling of.
+/// Returns the word of which `typed` is a misspelling. `known` has the candidates, separated by spaces.
 pub fn meant<'k>(typed: &str, known: &'k str) -> Option<&'k str> {
-    // In a shorter word, two other letters make another word.
-    const LONG: usize = 12;
+    // Below this length, two edits often give a different word, so only one is allowed.
+    const LONG_WORD: usize = 12;
     if typed.len() < 3 || known.split(' ').any(|word| word == typed) {
         return None;
     }
 
-    let (typed, most) = (typed.to_ascii_lowercase(), if typed.len() < LONG { 1 } else { 2 });
+    let max_typos = if typed.len() < LONG_WORD { 1 } else { 2 };
+    let typed = typed.to_ascii_lowercase();
     let typos = |word: &&str| strsim::osa_distance(&typed, &word.to_ascii_lowercase());
-    let alike = known.split(' ').filter(|word| word.len().abs_diff(typed.len()) <= most);
-    alike.min_by_key(typos).filter(|word| typos(word) <= most)
+    let candidates = known.split(' ').filter(|word| word.len().abs_diff(typed.len()) <= max_typos);
+    candidates.min_by_key(typos).filter(|word| typos(word) <= max_typos)
 }
 
-/// How many letters of `b` are left when those of `a` are taken away.
-fn unmatched(a: &str, b: &str) -> usize {
+/// Returns how many letters of `b` are left after removing those of `a`. Both texts must be ASCII.
+fn unmatched_letters(a: &str, b: &str) -> usize {
     let mut counts = [0_isize; 128];
     for (text, step) in [(a, -1), (b, 1)] {
         for letter in text.bytes() {

@@ -10,12 +10,13 @@ pub const CLUSTER_LABEL: &str = "strimzi.io/cluster";
 /// A release of the operator.
 #[derive(Debug, Clone, Copy)]
 pub struct StrimziRelease {
-    /// `0.45.1`
+    /// The version number, such as `0.45.1`.
     pub name: &'static str,
+    /// The supported Kafka releases, separated by spaces.
     kafka: &'static str,
 }
 
-/// Each release, with those of Kafka that it runs.
+/// Each Strimzi release, oldest first, with the Kafka releases that it supports.
 const RELEASES: [(&str, &str); 26] = [
     ("0.36.0", "3.4.0 3.4.1 3.5.0"),
     ("0.36.1", "3.4.0 3.4.1 3.5.0 3.5.1"),
@@ -45,22 +46,22 @@ const RELEASES: [(&str, &str); 26] = [
     ("1.2.0", "4.2.0 4.2.1 4.3.0 4.3.1"),
 ];
 
-/// The keys that count for a node that is only a controller, by how they begin.
+/// The prefixes of the keys that Strimzi considers relevant to a node that is only a controller, separated by spaces.
 ///
 /// Source: `CONTROLLER_RELEVANT_PROPERTIES` in `KafkaConfigurationDiff.java`.
-const FOR_CONTROLLERS: &str = "\
+const CONTROLLER_PREFIXES: &str = "\
     alter.config.policy.class authorizer. auto.create. background. broker. connection controlled. \
     controller. create. default. delete.topic. early. kafka.metrics. leader. listener log.dir max.connection \
     metadata. metric min.insync. num.io. num.network. num.partitions offsets.topic.replication. principal. \
     process. queued. replica.selector. reserved. sasl. security. server. socket. ssl. super. \
     transaction.state.log.min. transaction.state.log.replication. unclean.leader.election.enable";
 
-/// Does Strimzi update a node that is only a controller when this key of Kafka changes?
+/// Returns `true` if Strimzi updates a node that is only a controller when the Kafka setting `key` changes.
 pub fn concerns_controllers(key: &str) -> bool {
-    FOR_CONTROLLERS.split(' ').any(|start| key.starts_with(start))
+    CONTROLLER_PREFIXES.split(' ').any(|prefix| key.starts_with(prefix))
 }
 
-/// `[1, 3, 0]` for `1.3.0` and `1.3.0-rc1`.
+/// Returns `[1, 3, 0]` for `1.3.0` and `1.3.0-rc1`.
 fn numbers(name: &str) -> Option<[u32; 3]> {
     let name = name.replace('-', ".");
     let mut parts = version_number::parts(&name);
@@ -68,49 +69,49 @@ fn numbers(name: &str) -> Option<[u32; 3]> {
 }
 
 impl StrimziRelease {
-    /// All that are known, oldest first.
+    /// Returns all known releases, oldest first.
     pub fn all() -> impl Iterator<Item = StrimziRelease> {
         RELEASES.into_iter().map(|(name, kafka)| StrimziRelease { name, kafka })
     }
 
-    /// The one with exactly this name.
+    /// Returns the release with exactly this name.
     pub fn named(name: &str) -> Option<StrimziRelease> {
         StrimziRelease::all().find(|release| release.name == name)
     }
 
-    /// The newest known one that is not newer than `name`. What it has dropped does not come back.
+    /// Returns the newest known release that is not newer than `name`. Support that this release has dropped is also missing in `name`.
     pub fn up_to(name: &str) -> Option<StrimziRelease> {
         let wanted = numbers(name)?;
         StrimziRelease::all().take_while(|release| numbers(release.name) <= Some(wanted)).last()
     }
 
-    /// Is this release of Kafka older than all that it runs?
+    /// Returns `true` if the release `kafka` is older than all Kafka releases that this operator supports.
     pub fn has_dropped(self, kafka: &str) -> bool {
-        numbers(kafka).is_some_and(|kafka| self.kafka().all(|own| Some(kafka) < numbers(own)))
+        numbers(kafka).is_some_and(|kafka| self.kafka().all(|supported| Some(kafka) < numbers(supported)))
     }
 
-    /// Is this release of Kafka a later patch or a later series than those that it runs?
+    /// Returns `true` if `kafka` is an unsupported `major.minor.patch` release that is newer than the oldest supported one.
     pub fn is_too_old_for(self, kafka: &str) -> bool {
         let is_plain = !kafka.contains('-') && kafka.split('.').count() == 3 && numbers(kafka).is_some();
         is_plain && !self.runs(kafka) && !self.has_dropped(kafka)
     }
 
-    /// The releases of Kafka that it runs, oldest first. The last one is its default.
+    /// Returns the supported Kafka releases, oldest first. The last one is the default.
     pub fn kafka(self) -> impl Iterator<Item = &'static str> {
         self.kafka.split(' ')
     }
 
-    /// Does it run this release of Kafka?
+    /// Returns `true` if this operator supports exactly the release `kafka`.
     pub fn runs(self, kafka: &str) -> bool {
-        self.kafka().any(|own| own == kafka)
+        self.kafka().any(|supported| supported == kafka)
     }
 
-    /// Does it serve this version of its API?
+    /// Returns `true` if this operator serves the API version `api`, such as `v1` or `v1beta2`.
     pub fn serves(self, api: &str) -> bool {
         if api == "v1" { self.name >= "0.49" } else { self.name < "1" }
     }
 
-    /// Does it run clusters with ZooKeeper?
+    /// Returns `true` if this operator supports clusters with ZooKeeper.
     pub fn has_zookeeper(self) -> bool {
         self.name < "0.46"
     }

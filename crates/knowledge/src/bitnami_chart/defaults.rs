@@ -1,11 +1,11 @@
-//! The values that count if the user sets none.
+//! The chart's default values, by version.
 
 use super::version::ChartVersion;
 
 const SMALL_HEAP: &str = "-Xmx1024m -Xms1024m";
 const SHARED_HEAP: &str = "-XX:InitialRAMPercentage=75 -XX:MaxRAMPercentage=75";
 
-/// Each key with its default. One that begins at the top also counts below `controller` and `broker`.
+/// Each key with its first default. A key without a role, such as `heapOpts`, also applies below `controller` and `broker`.
 const DEFAULTS: &[(&str, &str)] = &[
     ("auth.clientProtocol", "plaintext"),
     ("auth.controllerProtocol", "plaintext"),
@@ -67,7 +67,7 @@ const DEFAULTS: &[(&str, &str)] = &[
     ("zookeeper.enabled", "false"),
 ];
 
-/// The defaults that came or changed later, the oldest first.
+/// The defaults that later versions added or changed, oldest first: the version, the key and the new default.
 const CHANGES: &[(ChartVersion, &str, &str)] = &[
     (ChartVersion(22, 1, 5), "image.tag", "3.4.1"),
     (ChartVersion(23, 0, 0), "image.tag", "3.5.0"),
@@ -88,7 +88,7 @@ const CHANGES: &[(ChartVersion, &str, &str)] = &[
     (ChartVersion(32, 3, 6), "heapOpts", SHARED_HEAP),
 ];
 
-/// The values that versions 22 and 23 pass on as a setting of Kafka, with that setting and their default.
+/// The values that versions 22 and 23 pass on as Kafka settings: the key in the values, the setting and the default.
 pub const SETTINGS_OF_22: &[(&str, &str, &str)] = &[
     ("allowEveryoneIfNoAclFound", "allow.everyone.if.no.acl.found", "true"),
     ("authorizerClassName", "authorizer.class.name", ""),
@@ -116,18 +116,27 @@ pub const SETTINGS_OF_22: &[(&str, &str, &str)] = &[
     ("transactionStateLogReplicationFactor", "transaction.state.log.replication.factor", "1"),
 ];
 
-/// The default of a key such as `controller.replicaCount`; empty if it has none.
+/// Returns the default of a key such as `controller.replicaCount`, or an empty string if it has none.
 pub fn default(key: &str, version: ChartVersion) -> &'static str {
-    let exact = |key: &str| {
-        let changed = CHANGES.iter().rfind(|(since, own, _)| *since <= version && *own == key);
-        let first = || DEFAULTS.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
-        let setting = || SETTINGS_OF_22.iter().find(|(own, ..)| *own == key).map(|(.., value)| *value);
-        changed.map(|(.., value)| *value).or_else(first).or_else(setting)
-    };
-    exact(key).or_else(|| exact(&key.replace("controller.", "").replace("broker.", ""))).unwrap_or("")
+    if let Some(value) = listed_default(key, version) {
+        return value;
+    }
+    let without_role = key.replace("controller.", "").replace("broker.", "");
+    listed_default(&without_role, version).unwrap_or("")
 }
 
-/// The memory limit of a `resourcesPreset` (bitnami/charts, `bitnami/common`, `_resources.tpl`).
+/// Returns the default that the tables have for exactly this key.
+fn listed_default(key: &str, version: ChartVersion) -> Option<&'static str> {
+    if let Some((.., value)) = CHANGES.iter().rfind(|(since, name, _)| *since <= version && *name == key) {
+        return Some(value);
+    }
+    if let Some((_, value)) = DEFAULTS.iter().find(|(name, _)| *name == key) {
+        return Some(value);
+    }
+    SETTINGS_OF_22.iter().find(|(name, ..)| *name == key).map(|(.., value)| *value)
+}
+
+/// Returns the memory limit of a `resourcesPreset`. Source: `_resources.tpl` in bitnami/charts, `bitnami/common`.
 pub fn memory_of_preset(preset: &str) -> Option<&'static str> {
     Some(match preset {
         "nano" => "192Mi",

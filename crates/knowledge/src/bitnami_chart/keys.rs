@@ -1,4 +1,4 @@
-//! Which keys of the values each version reads, and which settings of Kafka it makes of them.
+//! Which keys of the values each version of the chart reads, and which Kafka settings it generates from them.
 
 use super::defaults::SETTINGS_OF_22;
 use super::version::ChartVersion;
@@ -68,9 +68,9 @@ const REPLACED: &[(&str, ChartVersion, &str)] = &[
 /// Why a version does not read a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct UnreadKeyReason {
-    /// The version that added or removed it.
+    /// The version that added or removed the key.
     pub changed_in: ChartVersion,
-    /// What this version has in its place.
+    /// What the version in use has in place of the key.
     pub instead: KeyReplacement,
 }
 
@@ -79,36 +79,51 @@ pub struct UnreadKeyReason {
 pub enum KeyReplacement {
     /// Another key of the values.
     Key(&'static str),
-    /// This setting of Kafka, below [`settings_key`].
+    /// A Kafka setting, to be set below [`settings_key`].
     Setting(&'static str),
-    /// Nothing.
+    /// The key has no replacement.
     Nothing,
 }
 
-/// `Some` if other versions read this key, and this one does not.
+/// Returns why `version` does not read `key`, if other versions of the chart do.
 pub fn unknown(key: &str, version: ChartVersion) -> Option<UnreadKeyReason> {
-    if let Some((_, setting, _)) = SETTINGS_OF_22.iter().find(|(own, ..)| *own == key && version >= V24) {
+    if key.is_empty() {
+        return None;
+    }
+    if version >= V24
+        && let Some((_, setting, _)) = SETTINGS_OF_22.iter().find(|(name, ..)| *name == key)
+    {
         return Some(UnreadKeyReason { changed_in: V24, instead: KeyReplacement::Setting(setting) });
     }
-    REPLACED.iter().find_map(|&(old, changed_in, new)| {
-        let (unread, read) = if version >= changed_in { (old, new) } else { (new, old) };
-        let instead = || match unknown(read, version) {
-            _ if read.is_empty() => KeyReplacement::Nothing,
-            Some(further) => further.instead,
-            None => KeyReplacement::Key(read),
-        };
-        (!key.is_empty() && unread == key).then(|| UnreadKeyReason { changed_in, instead: instead() })
-    })
+    for &(old, changed_in, new) in REPLACED {
+        let (unread, counterpart) = if version >= changed_in { (old, new) } else { (new, old) };
+        if unread == key {
+            return Some(UnreadKeyReason { changed_in, instead: replacement(counterpart, version) });
+        }
+    }
+    None
 }
 
-/// The first version that reads a key.
+/// Returns what `version` reads for `key`, which may itself have been replaced.
+///
+/// For example, `overrideConfiguration` leads back to `extraConfig`, which version 23 does not have either.
+fn replacement(key: &'static str, version: ChartVersion) -> KeyReplacement {
+    if key.is_empty() {
+        return KeyReplacement::Nothing;
+    }
+    unknown(key, version).map_or(KeyReplacement::Key(key), |reason| reason.instead)
+}
+
+/// Returns the first version that reads `key`.
 pub fn first_with(key: &str) -> ChartVersion {
     REPLACED.iter().find(|(.., new)| *new == key).map_or(ChartVersion::FIRST, |(_, since, _)| *since)
 }
 
-/// Do values with these keys show that they are for this chart? Other charts have some of them, so one is not enough.
+/// Returns `true` if a values file is evidently for this chart. `has` tells whether the file has a key.
+///
+/// Other charts share some of the typical keys, so at least two are required.
 pub fn has_own_keys(has: impl Fn(&str) -> bool) -> bool {
-    const OWN: [&str; 11] = [
+    const TYPICAL_KEYS: [&str; 11] = [
         "broker.minId",
         "controller.controllerOnly",
         "controller.minId",
@@ -121,10 +136,10 @@ pub fn has_own_keys(has: impl Fn(&str) -> bool) -> bool {
         "sasl.client.users",
         "sasl.interbroker",
     ];
-    OWN.into_iter().filter(|key| has(key)).count() >= 2
+    TYPICAL_KEYS.into_iter().filter(|key| has(key)).count() >= 2
 }
 
-/// The key below which settings of Kafka are added.
+/// Returns the key of the values below which users add Kafka settings.
 pub fn settings_key(version: ChartVersion) -> &'static str {
     match version {
         _ if version >= V32 => "overrideConfiguration",
@@ -133,7 +148,7 @@ pub fn settings_key(version: ChartVersion) -> &'static str {
     }
 }
 
-/// The keys from which the chart computes a setting of Kafka, in words.
+/// Returns the keys from which the chart computes a Kafka setting, as a phrase for help text.
 pub fn source_of(setting: &str, version: ChartVersion) -> Option<&'static str> {
     const MIN_IDS: &str = "controller.minId and broker.minId; choose them so that the ids do not overlap";
     let [of_22, of_24, of_32] = match setting {
@@ -159,7 +174,7 @@ pub fn source_of(setting: &str, version: ChartVersion) -> Option<&'static str> {
         "listeners" | "advertised.listeners" => ["containerPorts", "listeners", "listeners"],
         "listener.security.protocol.map" => ["auth", "listeners.*.protocol", "listeners.*.protocol"],
         "log.dir" => ["", "persistence.mountPath of each role", "persistence.mountPath of each role"],
-        _ => [SETTINGS_OF_22.iter().find(|(_, own, _)| *own == setting)?.0, "", ""],
+        _ => [SETTINGS_OF_22.iter().find(|(_, name, _)| *name == setting)?.0, "", ""],
     };
     let source = match version {
         _ if version >= V32 => of_32,

@@ -12,7 +12,7 @@ pub use keys::{KeyReplacement, UnreadKeyReason, first_with, has_own_keys, settin
 pub use sections::{is_path_as_key, keys_below, meant_key};
 pub use version::ChartVersion;
 
-/// Is this the address or the alias of Bitnami's repository, or of a mirror of it?
+/// Returns `true` if `address` is the URL or the alias of Bitnami's chart repository, or of a mirror of it.
 pub fn is_repository(address: &str) -> bool {
     address.split(['/', '.', ':', '@', '-', '_']).any(|part| matches!(part, "bitnami" | "bitnamicharts"))
 }

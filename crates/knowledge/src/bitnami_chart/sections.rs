@@ -1,8 +1,8 @@
-//! The keys that any version has, in the sections of the values that matter for Kafka.
+//! The keys that at least one version of the chart has, in the sections of the values that matter for Kafka.
 
 use crate::kafka::catalog::{self, ConfigScope};
 
-/// The paths of some sections, and the keys in each of them.
+/// The paths of sections that have the same keys, and those keys, separated by spaces.
 const SECTIONS: &[(&[&str], &str)] = &[
     (
         &[""],
@@ -115,13 +115,13 @@ const SECTIONS: &[(&[&str], &str)] = &[
     ),
 ];
 
-/// The keys right below a path such as `controller.persistence`; none if they are not known.
+/// Returns the keys directly below a path such as `controller.persistence`, or none if the section is not listed.
 pub fn keys_below(path: &str) -> impl Iterator<Item = &'static str> + use<> {
     let section = SECTIONS.iter().find(|(paths, _)| paths.contains(&path));
     section.map_or("", |(_, keys)| keys).split_whitespace()
 }
 
-/// The key that was meant, if the last one of `path` is a typo.
+/// Returns the key that was meant, if the last key in `path` is a typo.
 pub fn meant_key(path: &str) -> Option<&'static str> {
     let (section, key) = path.rsplit_once('.').unwrap_or(("", path));
     if keys_below(section).any(|known| known == key) {
@@ -130,7 +130,9 @@ pub fn meant_key(path: &str) -> Option<&'static str> {
     keys_below(section).find(|known| crate::helm::is_typo(key, known))
 }
 
-/// Is this key of a `section` a path to one of the chart's values, as after `--set`? Labels and Kafka's settings have dots, too.
+/// Returns `true` if `key` in `section` is a dotted path to one of the chart's values, such as `controller.replicaCount`.
+///
+/// That syntax only works after `--set`. Labels and Kafka settings also have dots, but are not such paths.
 pub fn is_path_as_key(section: &str, key: &str) -> bool {
     if !key.contains('.')
         || keys_below(section).next().is_none()

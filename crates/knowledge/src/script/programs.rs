@@ -1,4 +1,4 @@
-//! The programs whose effect on files is known. Any other one may change any file.
+//! Classifies programs by their effect on files. A program that is not listed here may change any file.
 
 use super::Command;
 use super::wrapper::{called_script, program};
@@ -9,8 +9,8 @@ use std::sync::LazyLock;
 
 type Names = LazyLock<HashSet<&'static str>>;
 
-/// They change no file's content, and scripts rely on their success.
-static JOBS: Names = Names::new(|| {
+/// Programs that are assumed to change no file's content, and to succeed in a script that works.
+static HARMLESS_ACTIONS: Names = Names::new(|| {
     names(
         ": add-apt-repository addgroup adduser alternatives amazon-linux-extras apk apt apt-get apt-key brew \
     cat cd chgrp chmod chown declare dnf dos2unix echo envsubst export groupadd install_packages local microdnf mkdir pip \
@@ -19,8 +19,8 @@ static JOBS: Names = Names::new(|| {
     )
 });
 
-/// They change no file's content either, but may fail in a script that works.
-static OTHERS: Names = Names::new(|| {
+/// Programs that are assumed to change no file's content, but that may fail in a script that works.
+static OTHER_HARMLESS: Names = Names::new(|| {
     names(
         "( ) [ [[ base64 basename bc blkid break chkconfig chpasswd clear cmp command continue cub cut date \
     df diff dig dirname disown docker docker-compose dpkg du egrep env exec exit expr false file \
@@ -36,14 +36,14 @@ static OTHERS: Names = Names::new(|| {
     )
 });
 
-/// Servers that people run beside Kafka, and that leave its files alone.
+/// Servers that people run next to Kafka, and that do not change Kafka's files.
 static DAEMONS: Names = Names::new(|| {
     names(
         "chronyd cron crond filebeat fluent-bit haproxy httpd lighttpd nginx ntpd promtail rsyslogd socat sshd syslogd telegraf",
     )
 });
 
-/// They only change the files and folders that they name.
+/// Programs that only change the files and folders in their arguments.
 static WRITERS: Names = Names::new(|| {
     names(
         "awk aws cp curl dd dub gawk gpg gsutil gunzip gzip install ln mv openssl rm rsync scp sed sort \
@@ -51,11 +51,11 @@ static WRITERS: Names = Names::new(|| {
     )
 });
 
-/// They print a changed form of the file that they read.
+/// Programs that print a transformed copy of their input.
 static FILTERS: Names =
     Names::new(|| names("awk cat cut egrep envsubst gawk grep head sed sort tac tail tr uniq"));
 
-/// The programs in the `bin` of Kafka and of Confluent's platform, without their extensions.
+/// The programs in the `bin` folders of Kafka and Confluent Platform, without their extensions.
 static KAFKA_TOOLS: Names = Names::new(|| {
     names(
         "connect-distributed connect-mirror-maker connect-plugin-path connect-standalone kafka-acls \
@@ -77,32 +77,38 @@ fn names(list: &str) -> HashSet<&str> {
     list.split(' ').collect()
 }
 
-/// Does it leave the content of all files as it is, apart from where its output goes?
+/// Returns `true` if the program changes no file's content, other than through a redirection of its output.
 pub(super) fn is_harmless(name: &str) -> bool {
     let is_daemon = DAEMONS.contains(name) || name.ends_with("exporter");
-    JOBS.contains(name) || OTHERS.contains(name) || is_daemon || is_kafka_tool(name) || only_waits(name)
+    HARMLESS_ACTIONS.contains(name)
+        || OTHER_HARMLESS.contains(name)
+        || is_daemon
+        || is_kafka_tool(name)
+        || only_waits(name)
 }
 
-/// Does the shell or the system have a program of this name, so that no script of the user's does?
+/// Returns `true` for a builtin or a common system program. Such a name is assumed not to be one of the user's scripts.
 pub(super) fn is_common(name: &str) -> bool {
-    JOBS.contains(name) || OTHERS.contains(name) || WRITERS.contains(name)
+    HARMLESS_ACTIONS.contains(name) || OTHER_HARMLESS.contains(name) || WRITERS.contains(name)
 }
 
-/// Is it a program for files, text or waiting, which starts neither a server nor a client?
+/// Returns `true` for a builtin or a common utility such as `cp` or `grep`, but not for a launcher such as `java`, `sudo` or `docker`.
 pub fn is_utility(name: &str) -> bool {
     let starts_others =
         matches!(name, "java" | "kubectl" | "podman" | "service" | "ssh" | "su" | "sudo" | "systemctl");
     (is_common(name) || matches!(name, "find" | "wait")) && !starts_others && !name.starts_with("docker")
 }
 
-/// Does it print nothing?
+/// Returns `true` if the command prints nothing to its standard output.
 pub(super) fn is_silent(command: &Command) -> bool {
     match command.program() {
         "" | "(" | ")" | ":" | "[" | "[[" | "break" | "continue" | "exit" | "false" | "read" | "return"
         | "shift" | "sleep" | "test" | "true" | "unset" => true,
+        // `cd -`, `declare -f`, `export -p` and a bare `set` print something.
         "cd" | "declare" | "export" | "local" | "readonly" | "set" => {
             command.texts().nth(1).is_some_and(|word| !matches!(word, "-" | "-f" | "-p"))
         }
+        // `-v` and `-c` report each change.
         "chmod" | "chown" | "mkdir" => {
             !command.texts().any(|word| word.starts_with('-') && word.contains(['c', 'v']))
         }
@@ -110,7 +116,7 @@ pub(super) fn is_silent(command: &Command) -> bool {
     }
 }
 
-/// Does it add programs or users to the system?
+/// Returns `true` if the program adds packages or users to the system.
 pub fn installs(name: &str) -> bool {
     matches!(
         name,
@@ -132,17 +138,18 @@ pub fn installs(name: &str) -> bool {
     )
 }
 
-/// Is it in Kafka's `bin`?
+/// Returns `true` for a program in the `bin` folder of Kafka or Confluent Platform, with or without `.sh` or `.bat`.
 pub fn is_kafka_tool(name: &str) -> bool {
     KAFKA_TOOLS.contains(by_name::without_sh(name).trim_end_matches(".bat"))
 }
 
-/// Is it the shell's `wait`, or a well-known tool that waits for a port?
+/// Returns `true` for the shell's `wait`, and for well-known tools that wait for a port.
 pub fn only_waits(name: &str) -> bool {
     name == "wait" || matches!(by_name::without_sh(name), "wait-for" | "wait-for-it")
 }
 
-/// `/boot.py` in `/boot.py kafka-server-start.sh server.properties`.
+/// Returns the span of an unknown program through which a command starts Kafka: `/boot.py` in
+/// `/boot.py kafka-server-start.sh server.properties`.
 pub fn unread_wrapper(start: &Command) -> Option<Span> {
     let word = called_script(start)?;
     let name = program(word);
@@ -158,7 +165,7 @@ pub(super) fn is_filter(name: &str) -> bool {
     FILTERS.contains(name)
 }
 
-/// Does a script rely on its success?
+/// Returns `true` if a script that works expects the program to succeed, as with `mkdir` or `cp`.
 pub(super) fn does_a_job(name: &str) -> bool {
-    JOBS.contains(name) || WRITERS.contains(name) || name.starts_with("kafka-storage")
+    HARMLESS_ACTIONS.contains(name) || WRITERS.contains(name) || name.starts_with("kafka-storage")
 }

@@ -1,4 +1,4 @@
-//! The text of a script without comments and messages. The rest keeps its places.
+//! Removes comments and messages from a script. A message is text that is only shown to a person. The remaining text keeps its spans.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -10,41 +10,50 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 use kraftlint_reading::words::contains_any;
 
-/// Without all of them.
+/// Returns the script in `text` without its comments and messages.
 pub fn without_prose(text: &Text) -> Text {
-    without(text, |script, _| script.messages.iter().map(offsets).collect())
+    strip_prose(text, |script, _| script.messages.iter().map(offsets).collect())
 }
 
-/// What two revisions of a script share if only their comments, messages, indents and double quotes differ.
+/// Returns a normal form of a script, which is equal for two revisions that only differ in comments, messages, spacing and double quotes.
 pub fn effective_code(text: &Text) -> String {
-    let code = without(text, idle_messages).as_str().replace('"', "");
-    let statements =
-        code.split(['\n', ';']).map(|statement| Vec::from_iter(statement.split_whitespace()).join(" "));
-    Vec::from_iter(statements.filter(|statement| !matches!(statement.as_str(), "" | ">&2"))).join("\n")
+    let code = strip_prose(text, messages_without_effects).as_str().replace('"', "");
+    let mut statements = Vec::new();
+    for statement in code.split(['\n', ';']) {
+        let statement = Vec::from_iter(statement.split_whitespace()).join(" ");
+        // `>&2` is what remains of `echo … >&2`.
+        if !matches!(statement.as_str(), "" | ">&2") {
+            statements.push(statement);
+        }
+    }
+    statements.join("\n")
 }
 
-/// Those in which no `$(…)` does more than read.
-fn idle_messages(script: &Script, _: &str) -> Vec<Range<usize>> {
-    let acting =
+/// Returns the ranges of the messages that have no side effects: each `$(…)` in them only reads.
+fn messages_without_effects(script: &Script, _: &str) -> Vec<Range<usize>> {
+    let side_effects =
         script.commands.iter().filter(|command| command.is_substituted() && !harm::only_reads(command));
-    let acting = BTreeSet::from_iter(acting.map(|command| command.span.start));
-    let idle =
-        script.messages.iter().filter(|message| acting.range(message.start..message.end).next().is_none());
-    idle.map(offsets).collect()
+    let effect_starts = BTreeSet::from_iter(side_effects.map(|command| command.span.start));
+    let has_effect = |message: &Span| effect_starts.range(message.start..message.end).next().is_some();
+    script.messages.iter().filter(|message| !has_effect(message)).map(offsets).collect()
 }
 
-/// For a health check, in which only the messages before the first command have no say in the result.
+/// Removes the comments and the leading messages from a health check. Later messages stay, because they may decide the exit status, as in
+/// `nc x 1 || echo down`.
 pub fn without_preamble(mut test: CommandWords) -> CommandWords {
-    test.words.iter_mut().for_each(|word| *word = without(word, first_messages));
+    for word in &mut test.words {
+        *word = strip_prose(word, leading_messages);
+    }
     test
 }
 
-fn without(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) -> Text {
+/// Returns `text` without its comments, and without the ranges that `messages` selects.
+fn strip_prose(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) -> Text {
     if !contains_any(text.as_str(), &["echo ", "printf ", " #", "\n"]) {
         return text.clone();
     }
 
-    // Parsed as a file of its own, its spans are offsets in the text.
+    // The text is parsed as a file of its own, so that the spans of the script are offsets in the text.
     let script = parse_script(text.file(), text.as_str());
     let mut cuts = messages(&script, text.as_str());
     cuts.extend(script.comments.iter().map(offsets));
@@ -63,14 +72,14 @@ fn offsets(span: &Span) -> Range<usize> {
     span.start as usize..span.end as usize
 }
 
-/// Each with the sign that leads to the next command.
-fn first_messages(script: &Script, text: &str) -> Vec<Range<usize>> {
+/// Returns the ranges of the messages before the first other command, each with the `;`, `&&` or line break that follows it.
+fn leading_messages(script: &Script, text: &str) -> Vec<Range<usize>> {
     let mut cuts = Vec::new();
     let commands = script.commands.iter().filter(|command| !command.delegates);
     for message in commands.take_while(|command| command.is_message) {
         let after = text.get(message.span.end as usize..).unwrap_or_default();
         let after = after.trim_start_matches(" >&2").trim_start_matches(' ');
-        let next = [";", "&&", "\n"].iter().find_map(|sign| after.strip_prefix(sign));
+        let next = [";", "&&", "\n"].iter().find_map(|separator| after.strip_prefix(separator));
         let Some(next) = next.filter(|next| !next.trim().is_empty()) else { break };
         cuts.push(message.span.start as usize..text.len() - next.len());
     }
@@ -92,7 +101,7 @@ mod tests {
             ("echo a\n", "echo a"),
         ] {
             let word = crate::script::text_of(FileId(0), text);
-            assert_eq!(super::without(&word, super::first_messages).as_str(), rest);
+            assert_eq!(super::strip_prose(&word, super::leading_messages).as_str(), rest);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Converts the `.container` file of a Quadlet to the `podman run` that Podman makes of it.
+//! Converts the `.container` file of a Quadlet to the `podman run` command that Podman generates from it.
 //!
 //! Source: podman-systemd.unit(5).
 
@@ -7,7 +7,7 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{Slice, Text};
 
-/// The keys whose whole value is that of an option.
+/// The keys whose value is passed to an option unchanged, each with that option.
 const OPTIONS: [(&str, &str); 12] = [
     ("AddHost", "--add-host"),
     ("ContainerName", "--name"),
@@ -23,96 +23,144 @@ const OPTIONS: [(&str, &str); 12] = [
     ("Volume", "--volume"),
 ];
 
-/// The words of the command. `None` without an image.
+/// Returns the words of the `podman run` command for the Quadlet at the path `name`, or `None` if it has no image.
 pub(super) fn command(name: &str, file: Slice<'_>) -> Option<Vec<Text>> {
-    let settings = container(file);
-    let last = |key: &str| settings.iter().rfind(|(own, _)| own == key).map(|(_, value)| value);
-    let image = last("Image")?;
+    let settings = effective_settings(file);
+    let last_value = |key: &str| settings.iter().rfind(|(name, _)| name == key).map(|(_, value)| value);
+    let image = last_value("Image")?;
     let word = |text: &str| Text::decoded(text, image.span());
     let unit = path::file_name(name).strip_suffix(".container")?;
     let mut out = vec![word("podman"), word("run"), word("--name"), word(&format!("systemd-{unit}"))];
     let has_one_network = settings.iter().filter(|(key, _)| key == "Network" || key == "Pod").count() == 1;
     for (key, value) in &settings {
-        let mut add = |option: &str, value: Text| out.extend([Text::decoded(option, value.span()), value]);
-        let unknown = Text::hole(value.span());
-        match key.as_str() {
-            "Environment" => words(value.slice()).into_iter().for_each(|variable| add("--env", variable)),
-            "EnvironmentHost" => add("--env-file", unknown),
-            "Secret" if value.as_str().contains("type=env") => add("--env-file", unknown),
-            "Secret" => add("--volume", unknown),
-            "Network" if has_one_network && !value.as_str().ends_with(".container") => {
-                add("--network", value.clone())
-            }
-            "Network" | "Pod" => add("--network", unknown),
-            "PodmanArgs" => out.extend(words(value.slice())),
-            "Image" | "Exec" => {}
-            _ => match OPTIONS.iter().find(|(own, _)| own == key) {
-                Some((_, option)) => add(option, value.clone()),
-                // No rule reads it, but a plan compares it.
-                None => add(&format!("--{key}"), value.clone()),
-            },
-        }
+        push_options(&mut out, key, value, has_one_network);
     }
     out.push(image.clone());
-    out.extend(last("Exec").into_iter().flat_map(|command| words(command.slice())));
+    if let Some(command) = last_value("Exec") {
+        out.extend(split_words(command.slice()));
+    }
     Some(out)
 }
 
-/// The settings in the section `[Container]`. What systemd fills in is unknown.
-fn container(file: Slice<'_>) -> Vec<(String, Text)> {
-    let name = |line: &Slice<'_>| {
-        let name = line.as_str().trim().strip_prefix('[')?.strip_suffix(']')?;
-        Some((name == "Container", line.bounds()))
-    };
-    let heads: Vec<_> = file.split(b'\n').filter_map(|line| name(&line)).collect();
-    let ends = heads.iter().skip(1).map(|(_, head)| head.start).chain([file.as_str().len()]);
-    let sections = heads.iter().zip(ends).filter(|((is_it, _), _)| *is_it);
-    let all: Vec<_> =
-        sections.flat_map(|((_, head), end)| unit::settings(file.range(head.end..end))).collect();
-    // An empty value removes the earlier ones.
-    let (mut found, mut removed) = (Vec::new(), HashSet::default());
-    for (key, written) in all.into_iter().rev() {
+/// Appends the options of `podman run` for the setting `key=value`.
+fn push_options(out: &mut Vec<Text>, key: &str, value: &Text, has_one_network: bool) {
+    let mut add = |option: &str, value: Text| out.extend([Text::decoded(option, value.span()), value]);
+    let unknown = Text::hole(value.span());
+    match key {
+        "Environment" => {
+            for variable in split_words(value.slice()) {
+                add("--env", variable);
+            }
+        }
+        // The host and secrets supply variables and files whose content is unknown.
+        "EnvironmentHost" => add("--env-file", unknown),
+        "Secret" if value.as_str().contains("type=env") => add("--env-file", unknown),
+        "Secret" => add("--volume", unknown),
+        // `Network=other.container` shares the network stack of another container.
+        "Network" if has_one_network && !value.as_str().ends_with(".container") => {
+            add("--network", value.clone())
+        }
+        "Network" | "Pod" => add("--network", unknown),
+        "PodmanArgs" => out.extend(split_words(value.slice())),
+        "Image" | "Exec" => {}
+        _ => match OPTIONS.iter().find(|(name, _)| *name == key) {
+            Some((_, option)) => add(option, value.clone()),
+            // No rule reads any other key, but a plan compares them.
+            None => add(&format!("--{key}"), value.clone()),
+        },
+    }
+}
+
+/// Returns the settings in `[Container]` that are in effect. An empty value removes the earlier values of its key.
+fn effective_settings(file: Slice<'_>) -> Vec<(String, Text)> {
+    let (mut found, mut reset_keys) = (Vec::new(), HashSet::default());
+    for (key, written) in container_settings(file).into_iter().rev() {
         if written.as_str().is_empty() {
-            removed.insert(key);
-        } else if !removed.contains(&key) {
-            let mut value = Text::at(written.span());
-            unit::push(&mut value, written.slice());
-            found.push((key, value));
+            reset_keys.insert(key);
+        } else if !reset_keys.contains(&key) {
+            found.push((key, resolve_specifiers(&written)));
         }
     }
     found.reverse();
     found
 }
 
-/// Splits a value as systemd does: at spaces outside of quotes. `${NAME}` and most escapes are unknown.
-fn words(value: Slice<'_>) -> Vec<Text> {
-    let all = value.as_str();
+/// Returns the settings in all `[Container]` sections, as they are written.
+fn container_settings(file: Slice<'_>) -> Vec<(String, Text)> {
     let mut found = Vec::new();
-    let (mut word, mut quote): (Option<Text>, Option<char>) = (None, None);
+    // Where the current section starts, or `None` if its settings are skipped.
+    let mut section_start = None;
+    for line in file.split(b'\n') {
+        let Some(name) = unit::section_name(line.as_str()) else { continue };
+        if let Some(start) = section_start {
+            found.extend(unit::settings(file.range(start..line.bounds().start)));
+        }
+        section_start = (name == "Container").then_some(line.bounds().end);
+    }
+    if let Some(start) = section_start {
+        found.extend(unit::settings(file.range(start..file.as_str().len())));
+    }
+    found
+}
+
+/// Replaces each specifier, such as `%i`, with a hole, `%%` with `%`, and `$$` with `$`.
+fn resolve_specifiers(written: &Text) -> Text {
+    let (value, text) = (written.slice(), written.as_str());
+    let mut out = Text::at(written.span());
     let mut at = 0;
-    while let Some(rest) = all.get(at..)
+    while let Some(offset) = text.get(at..).and_then(|rest| rest.find(['%', '$'])) {
+        let start = at + offset;
+        out.push(value.range(at..start));
+        let next_char = text.get(start + 1..).and_then(|rest| rest.chars().next());
+        let end = start + 1 + next_char.map_or(0, char::len_utf8);
+        match text.get(start..end) {
+            Some("%%" | "$$") => out.push(value.range(start + 1..end)),
+            Some(other) if other.starts_with('$') => out.push(value.range(start..end)),
+            _ => out.push_hole(value.range(start..end).span()),
+        }
+        at = end;
+    }
+    out.push(value.range(at..text.len()));
+    out
+}
+
+/// Splits a value as systemd does: at spaces outside of quotes. `${NAME}` and most escapes become holes.
+fn split_words(value: Slice<'_>) -> Vec<Text> {
+    let mut found = Vec::new();
+    let mut word: Option<Text> = None;
+    let mut open_quote: Option<char> = None;
+    let mut at = 0;
+    while let Some(rest) = value.as_str().get(at..)
         && let Some(first) = rest.chars().next()
     {
-        let length = match first {
-            '\\' => 1 + rest.chars().nth(1).map_or(0, char::len_utf8),
-            '$' if rest.starts_with("${") => rest.find('}').map_or(rest.len(), |end| end + 1),
-            ' ' | '\t' | '"' | '\'' | '$' => 1,
-            _ => rest.find([' ', '\t', '"', '\'', '$', '\\']).unwrap_or(rest.len()),
-        };
-        let part = value.range(at..at + length);
+        let length = token_length(first, rest);
+        let token = value.range(at..at + length);
         at += length;
-        if quote.is_none() && matches!(first, ' ' | '\t') {
+        if open_quote.is_none() && matches!(first, ' ' | '\t') {
             found.extend(word.take());
             continue;
         }
-        let word = word.get_or_insert_with(|| Text::at(part.span()));
+        let word = word.get_or_insert_with(|| Text::at(token.span()));
         match first {
-            '"' | '\'' if quote.is_none_or(|open| open == first) => quote = quote.xor(Some(first)),
-            '\\' if part.as_str().ends_with(['"', '\'', '\\', ' ']) => word.push(part.range(1..length)),
-            '\\' | '$' if length > 1 => word.push_hole(part.span()),
-            _ => word.push(part),
+            '"' | '\'' if open_quote.is_none_or(|open| open == first) => {
+                open_quote = open_quote.xor(Some(first))
+            }
+            '\\' if token.as_str().ends_with(['"', '\'', '\\', ' ']) => word.push(token.range(1..length)),
+            '\\' | '$' if length > 1 => word.push_hole(token.span()),
+            _ => word.push(token),
         }
     }
     found.extend(word);
     found.into_iter().map(|word| word.clone().placed(word.span())).collect()
+}
+
+/// Returns the length of the token at the start of `rest`, whose first character is `first`. A token is an escape, a `${NAME}`, one
+/// special character, or a run of ordinary characters.
+fn token_length(first: char, rest: &str) -> usize {
+    match first {
+        '\\' => 1 + rest.chars().nth(1).map_or(0, char::len_utf8),
+        '$' if rest.starts_with("${") => rest.find('}').map_or(rest.len(), |end| end + 1),
+        ' ' | '\t' | '"' | '\'' | '$' => 1,
+        _ => rest.find([' ', '\t', '"', '\'', '$', '\\']).unwrap_or(rest.len()),
+    }
 }

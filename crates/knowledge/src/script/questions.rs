@@ -1,4 +1,4 @@
-//! What a script does with a name. Comments and messages never count.
+//! Queries about the programs, paths and variables that a script uses. Text in comments and messages is ignored.
 
 use super::{Command, LoopTest, Script, without_prose};
 use kraftlint_reading::comments;
@@ -8,98 +8,99 @@ use std::borrow::Cow;
 use std::ptr;
 
 impl Command {
-    /// Its words, without a message and without the commands that it starts, which are listed on their own.
+    /// Returns the words of the command, except those of the commands that it starts, which the script lists separately. A command that
+    /// only prints a message has none.
     pub fn own_words(&self) -> impl Iterator<Item = &Text> + Clone {
         let is_own = |at: &usize| !self.is_message && !self.passed_on.contains(at);
         self.words.iter().enumerate().filter(move |(at, _)| is_own(at)).map(|(_, word)| &word.text)
     }
 
-    /// Everything that it works with: its own words, variables, files and here-documents.
+    /// Returns everything that the command uses: its own words, its variables, the files that it writes, and its here-documents.
     pub fn operands(&self) -> impl Iterator<Item = &Text> + Clone {
         let assigned = self.assignments.iter().flat_map(|(name, value)| [name, value]);
         let read = if self.is_message { &[][..] } else { &self.reads };
         self.own_words().chain(assigned).chain(&self.writes).chain(read)
     }
 
-    /// Is `part` in anything that it works with?
+    /// Returns `true` if one of the command's [operands](Command::operands) contains `part`.
     pub fn mentions(&self, part: &str) -> bool {
-        self.operands().any(|text| has(text, part))
+        self.operands().any(|text| code_contains(text, part))
     }
 
-    /// Does a loop repeat it until it succeeds: `until COMMAND`, `while ! COMMAND`?
+    /// Returns `true` if a loop repeats the command until it succeeds: `until COMMAND`, `while ! COMMAND`.
     pub fn is_awaited(&self) -> bool {
         self.loop_test == Some(LoopTest::Failure)
     }
 
-    /// Is it inside `$(…)`?
+    /// Returns `true` if the command is inside `$(…)`.
     pub fn is_substituted(&self) -> bool {
         self.substitutions > 0
     }
 }
 
 impl Script {
-    /// Does one of its commands only show text to a person?
+    /// Returns `true` if a command only shows text to a person.
     pub fn has_messages(&self) -> bool {
         self.commands.iter().any(|command| command.is_message)
     }
 
-    /// The script without the commands that only show text to a person.
+    /// Returns the script without the commands that only show text to a person.
     #[must_use]
     pub fn without_messages(mut self) -> Script {
         self.commands.retain(|command| !command.is_message);
         self
     }
 
-    /// One of its commands, together with those that this one starts.
+    /// Returns `outer` and the commands that it starts. `outer` must be a reference into this script's `commands`.
     pub fn started_by<'s>(&'s self, outer: &'s Command) -> impl Iterator<Item = &'s Command> {
         let first = self.commands.partition_point(|command| ptr::from_ref(command) < ptr::from_ref(outer));
         self.commands.iter().skip(first).take_while(|command| outer.span.contains(command.span))
     }
 
-    /// The [own words](Command::own_words) of all commands.
+    /// Returns the [own words](Command::own_words) of all commands.
     pub fn own_words(&self) -> impl Iterator<Item = &Text> + Clone {
         self.commands.iter().flat_map(Command::own_words)
     }
 
-    /// Everything that its commands and loops work with.
+    /// Returns the [operands](Command::operands) of all commands, and the items of arrays, `for` and `case`.
     pub fn operands(&self) -> impl Iterator<Item = &Text> + Clone {
         self.commands.iter().flat_map(Command::operands).chain(&self.items)
     }
 
-    /// Is `part` in anything that it works with? For paths, keys and options, which any program may take.
+    /// Returns `true` if an operand contains `part`. Use this for paths, keys and options, which any program may take.
     pub fn mentions(&self, part: &str) -> bool {
-        self.operands().any(|text| has(text, part))
+        self.operands().any(|text| code_contains(text, part))
     }
 
-    /// The same for several.
+    /// Returns `true` if the script [mentions](Script::mentions) one of the `parts`.
     pub fn mentions_any(&self, parts: &[&str]) -> bool {
         parts.iter().any(|part| self.mentions(part))
     }
 
-    /// Does it run one of these programs, or pass it to another one such as `xargs`?
+    /// Returns `true` if the script runs one of the `programs`, or passes it to another program such as `xargs`.
     pub fn may_run(&self, programs: &[&str]) -> bool {
         self.own_words().any(|word| programs.contains(&path::file_name(word.as_str())))
     }
 
-    /// May it set this variable: itself, through `env`, or in a file that it writes?
+    /// Returns `true` if the script may set the variable `name`: directly, through `env`, or in a file that it writes.
     pub fn may_assign(&self, name: &str) -> bool {
-        let start = format!("{name}=");
+        let prefix = format!("{name}=");
         let mut assignments = self.commands.iter().flat_map(|command| &command.assignments);
         assignments.any(|(own, _)| own.as_str() == name)
-            || self.operands().any(|text| has_assignment(text, &start))
+            || self.operands().any(|text| has_assignment(text, &prefix))
     }
 
-    /// Does a command get the value of this variable?
+    /// Returns `true` if an operand contains `$name` or `${name`. A longer name with that prefix also matches.
     pub fn expands(&self, name: &str) -> bool {
         self.mentions(&format!("${name}")) || self.mentions(&format!("${{{name}"))
     }
 
-    /// Does it have a loop with `while` or `until`?
+    /// Returns `true` if the script has a `while` or `until` loop.
     pub fn has_conditional_loop(&self) -> bool {
         self.commands.iter().any(|command| command.loop_test.is_some())
     }
 
-    /// Does it have a loop such as `while true`?
+    /// Returns `true` if the script has a loop such as `while true` or `while sleep 1`.
     pub fn has_endless_loop(&self) -> bool {
         self.commands.iter().any(|command| {
             command.loop_test == Some(LoopTest::Success)
@@ -108,20 +109,25 @@ impl Script {
     }
 }
 
-fn has(operand: &Text, part: &str) -> bool {
+/// Returns `true` if `operand` contains `part` outside of comments and messages.
+fn code_contains(operand: &Text, part: &str) -> bool {
     operand.as_str().contains(part) && code(operand).contains(part)
 }
 
-/// `NAME=`, but not `OLD_NAME=`.
-fn has_assignment(operand: &Text, start: &str) -> bool {
-    if !operand.as_str().contains(start) {
+/// Returns `true` if `operand` contains `prefix`, such as `NAME=`, but not as the end of a longer name such as `OLD_NAME=`.
+fn has_assignment(operand: &Text, prefix: &str) -> bool {
+    if !operand.as_str().contains(prefix) {
         return false;
     }
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    code(operand).rsplit(start).skip(1).any(|before| !before.ends_with(is_in_name) || before.ends_with("\\n"))
+    // The `n` of an escaped line break is not part of the name: `A=1\nNAME=2`.
+    code(operand)
+        .rsplit(prefix)
+        .skip(1)
+        .any(|before| !before.ends_with(is_in_name) || before.ends_with("\\n"))
 }
 
-/// An operand with several lines is a file or a script, with comments and messages of its own.
+/// Returns `operand` without comments and messages. Only an operand with several lines, which is a file or a script, can have them.
 fn code(operand: &Text) -> Cow<'_, str> {
     match operand.as_str() {
         line if !line.contains('\n') => Cow::Borrowed(line),

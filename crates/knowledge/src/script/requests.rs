@@ -1,4 +1,4 @@
-//! Calls of `curl` that give a connector to a Connect worker.
+//! Finds the calls of `curl` that send a connector to a Kafka Connect worker.
 
 use super::wrapper::program;
 use super::{Command, Script};
@@ -6,20 +6,22 @@ use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::Text;
 
+/// The options of `curl` whose value is the body of the request.
+const BODY_OPTIONS: [&str; 4] = ["-d", "--data", "--data-raw", "--data-binary"];
+
 /// A request with a body, for `/connectors` or `/connectors/NAME/config`.
 #[derive(Debug, Clone)]
 pub struct ConnectRequest {
-    /// Its address.
     pub url: Text,
-    /// It is for the settings of one connector, not for the list of all.
+    /// The URL ends with `/connectors/NAME/config`, rather than with `/connectors`.
     pub is_for_config: bool,
-    /// `-X`; without it, `curl` sends POST.
+    /// The value of `-X`. Without that option, `curl` sends POST.
     pub method: Option<Text>,
     /// The value of `-d`: a text, or `@FILE`. Unknown if the script writes that file.
     pub body: Text,
-    /// Its envelope, if that text is a connector.
+    /// The shape of the body, if the body is the JSON of a connector.
     pub envelope: Option<ConnectorJsonShape>,
-    /// It certainly has no header `Content-Type`.
+    /// The request certainly has no `Content-Type` header.
     pub lacks_type: bool,
 }
 
@@ -28,12 +30,12 @@ pub struct ConnectRequest {
 pub struct ConnectorJsonShape {
     /// The settings are under `config`.
     pub is_wrapped: bool,
-    /// It has a `name` at the top.
+    /// The top-level object has a `name`.
     pub has_name: bool,
 }
 
 impl ConnectorJsonShape {
-    /// `None` if this is not a connector.
+    /// Returns the shape of `json`, or `None` if it is not the JSON of a connector.
     pub fn of(json: &str) -> Option<ConnectorJsonShape> {
         let body: serde_json::Value = serde_json::from_str(json).ok()?;
         body.get("config").unwrap_or(&body).get("connector.class")?;
@@ -45,69 +47,112 @@ impl ConnectorJsonShape {
 }
 
 impl Script {
-    /// Its requests that create or change a connector.
+    /// Returns the script's requests that create or change a connector.
     pub fn requests(&self) -> Vec<ConnectRequest> {
         // A function called `curl` may add any arguments.
         if self.functions.contains("curl") {
             return Vec::new();
         }
 
-        let mut all: Vec<ConnectRequest> = self.commands.iter().filter_map(request).collect();
-        let written: HashSet<&str> = self
+        let mut requests: Vec<ConnectRequest> = self.commands.iter().filter_map(connect_request).collect();
+        let written_files: HashSet<&str> = self
             .commands
             .iter()
             .flat_map(|command| &command.writes)
             .map(|file| path::file_name(file.as_str()))
             .collect();
 
-        for request in &mut all {
+        for request in &mut requests {
             if let Some(file) = request.body.as_str().strip_prefix('@')
-                && written.contains(path::file_name(file))
+                && written_files.contains(path::file_name(file))
             {
                 request.body = Text::hole(request.body.span());
             }
         }
-        all
+        requests
     }
 }
 
-fn request(command: &Command) -> Option<ConnectRequest> {
-    const BODY: [&str; 4] = ["-d", "--data", "--data-raw", "--data-binary"];
-    let (_, rest) = command.words.split_first().filter(|(first, _)| program(&first.text) == "curl")?;
-    let words = || rest.iter().map(|word| word.text.as_str());
-    let body = BODY.into_iter().find_map(|option| command.value(option))?;
-    let (url, is_for_config) = rest.iter().find_map(|word| {
-        let (_, path) = word
-            .text
-            .as_str()
-            .split_once("/connectors")
-            .filter(|(host, _)| !host.rsplit("://").next().unwrap_or(host).contains(['@', '{', '/']))?;
-        let is_for_config = path.ends_with("/config") && path.matches('/').count() == 2;
-        (is_for_config || matches!(path, "" | "/")).then(|| (word.text.clone(), is_for_config))
-    })?;
-    // A variable, a file with options or `--json` may add the header.
-    let may_have_type = |word: &str| {
-        word.to_ascii_lowercase().contains("content-type")
-            || ["-K", "--config", "--json", "@"].iter().any(|start| word.starts_with(start))
-    };
-    let others =
-        command.words.iter().zip(rest).filter(|(before, word)| {
-            !BODY.contains(&before.text.as_str()) && word.text.place() != url.place()
-        });
-    let lacks_type =
-        others.map(|(_, word)| word.text.known()).all(|word| word.is_some_and(|word| !may_have_type(word)));
-    let method = ["-X", "--request"].into_iter().find_map(|option| command.value(option));
-    // `-XPUT`, `-sX PUT`
-    let is_other_form = method.is_none() && words().any(|word| word.starts_with('-') && word.contains('X'));
-    let method =
-        if is_other_form { Some(Text::hole(command.span)) } else { method.map(|method| method.to_text()) };
-    let only_asks = words().any(|word| matches!(word, "-G" | "--get" | "GET" | "-XGET"));
-    (!only_asks).then(|| ConnectRequest {
-        url,
-        is_for_config,
-        method,
+fn connect_request(command: &Command) -> Option<ConnectRequest> {
+    let (first, arguments) = command.words.split_first()?;
+    if program(&first.text) != "curl" {
+        return None;
+    }
+    let body = BODY_OPTIONS.into_iter().find_map(|option| command.value(option))?;
+    let (url, endpoint) =
+        arguments.iter().find_map(|word| Some((&word.text, Endpoint::of(word.text.as_str())?)))?;
+    if arguments.iter().any(|word| matches!(word.text.as_str(), "-G" | "--get" | "GET" | "-XGET")) {
+        return None;
+    }
+    Some(ConnectRequest {
+        url: url.clone(),
+        is_for_config: endpoint == Endpoint::ConnectorConfig,
+        method: method(command),
         body: body.to_text(),
         envelope: ConnectorJsonShape::of(body.as_str()),
-        lacks_type,
+        lacks_type: !may_set_content_type(command, url),
     })
+}
+
+/// An endpoint of Connect's REST API that accepts a connector.
+#[derive(Debug, PartialEq, Eq)]
+enum Endpoint {
+    /// `/connectors`
+    Connectors,
+    /// `/connectors/NAME/config`
+    ConnectorConfig,
+}
+
+impl Endpoint {
+    fn of(url: &str) -> Option<Endpoint> {
+        let (origin, path) = url.split_once("/connectors")?;
+        // Only a host may come before the path. `@/connectors/a.json` names a file, and `{` starts a JSON body.
+        let host = origin.rsplit("://").next().unwrap_or(origin);
+        if host.contains(['@', '{', '/']) {
+            return None;
+        }
+        if path.ends_with("/config") && path.matches('/').count() == 2 {
+            return Some(Endpoint::ConnectorConfig);
+        }
+        matches!(path, "" | "/").then_some(Endpoint::Connectors)
+    }
+}
+
+/// Returns the HTTP method that a call of `curl` names.
+fn method(command: &Command) -> Option<Text> {
+    if let Some(method) = ["-X", "--request"].into_iter().find_map(|option| command.value(option)) {
+        return Some(method.to_text());
+    }
+    // Forms such as `-XPUT` and `-sX PUT` are not parsed, so the method is unknown.
+    let has_other_form = command.texts().skip(1).any(|word| word.starts_with('-') && word.contains('X'));
+    has_other_form.then(|| Text::hole(command.span))
+}
+
+/// Returns `true` if an argument of `curl`, other than the body and the `url`, may set the `Content-Type` header.
+fn may_set_content_type(command: &Command, url: &Text) -> bool {
+    for (previous, word) in command.words.iter().zip(command.words.iter().skip(1)) {
+        if BODY_OPTIONS.contains(&previous.text.as_str()) || word.text.place() == url.place() {
+            continue;
+        }
+        // A variable, a file with options or headers, or `--json` may add the header.
+        let Some(word) = word.text.known() else { return true };
+        if word.to_ascii_lowercase().contains("content-type")
+            || ["-K", "--config", "--json", "@"].iter().any(|start| word.starts_with(start))
+        {
+            return true;
+        }
+    }
+    false
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Endpoint;
+
+    #[test]
+    fn recognises_endpoints() {
+        assert_eq!(Endpoint::of("http://connect:8083/connectors/"), Some(Endpoint::Connectors));
+        assert_eq!(Endpoint::of("connect:8083/connectors/a/config"), Some(Endpoint::ConnectorConfig));
+        assert_eq!(Endpoint::of("connect:8083/connectors/a/restart"), None);
+    }
 }

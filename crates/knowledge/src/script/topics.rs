@@ -1,4 +1,4 @@
-//! The topics that scripts create in loops and functions, each with its own name and number of replicas.
+//! Resolves the name and the replication factor of each topic that a script creates in a loop or a function.
 //!
 //! ```text
 //! for t in orders:3:3 events:6:1; do
@@ -8,28 +8,40 @@
 //! ```
 
 use super::{Command, Script, ShellOptions, kafka_tools, parse};
-use kraftlint_reading::text::{Slice, Text};
+use kraftlint_reading::text::Slice;
 
-/// Replaces the commands that create topics with an unknown name or number of replicas by one for each topic, as far as the text shows them.
+/// Replaces the commands in `script` that create topics with one command for each topic, if a name or a replication factor is unknown.
+///
+/// The commands come from parsing `text` again, with loops and function calls unrolled.
 pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
-    let topic = kafka_tools::create_topic;
-    let has_hole = |text: Option<Text>| text.is_some_and(|text| text.slice().has_hole());
-    let is_open = |c: &Command| {
-        topic(c).is_some_and(|topic| has_hole(topic.replication_factor) || has_hole(topic.name))
-    };
-    // `topics --create orders`, where `topics` is a function that passes on what it gets.
-    let is_passed =
-        text.as_str().contains('@') && text.as_str().contains("$@") && text.as_str().contains("--create");
-    if shell.repeats || !is_passed && !script.commands.iter().any(is_open) {
+    if shell.repeats {
         return script;
     }
-    let repeated = parse::run(text, ShellOptions { repeats: true, ..shell }).commands;
-    let found: Vec<Command> = repeated.into_iter().filter(|c| topic(c).is_some()).collect();
-    if !found.is_empty() {
-        script.commands.retain(|c| topic(c).is_none());
-        script.commands.extend(found);
+    if !may_forward_create(text.as_str()) && !script.commands.iter().any(creates_unresolved_topic) {
+        return script;
+    }
+    let unrolled = parse::run(text, ShellOptions { repeats: true, ..shell }).commands;
+    let creations: Vec<Command> = unrolled.into_iter().filter(creates_topic).collect();
+    if !creations.is_empty() {
+        script.commands.retain(|command| !creates_topic(command));
+        script.commands.extend(creations);
     }
     script
+}
+
+/// Returns `true` if `text` may pass `--create` to a function that forwards its arguments with `"$@"`, as in `topics --create …`.
+fn may_forward_create(text: &str) -> bool {
+    text.contains('@') && text.contains("$@") && text.contains("--create")
+}
+
+fn creates_topic(command: &Command) -> bool {
+    kafka_tools::create_topic(command).is_some()
+}
+
+/// Returns `true` if `command` creates a topic whose name or replication factor is partly unknown.
+fn creates_unresolved_topic(command: &Command) -> bool {
+    let Some(topic) = kafka_tools::create_topic(command) else { return false };
+    [topic.replication_factor, topic.name].iter().flatten().any(|text| text.slice().has_hole())
 }
 
 #[cfg(test)]
@@ -37,8 +49,8 @@ mod tests {
     use crate::script::parse_script;
     use kraftlint_reading::source::FileId;
 
-    /// The name and the factor of each topic.
-    fn made(script: &str) -> String {
+    /// Returns `name=replication factor` for each topic that `script` creates.
+    fn created(script: &str) -> String {
         let topics = parse_script(FileId(0), script).created_topics();
         let show = |t: &crate::script::CreateTopic| {
             let text =
@@ -54,20 +66,20 @@ mod tests {
     #[test]
     fn repeats_loops() {
         let read = "IFS=: read -r name parts copies <<< \"$t\"";
-        assert_eq!(made(&format!("for t in a:1:1 'b:3:3'; do\n  {read}\n  {CREATE}\ndone\n")), "a=1 b=3");
+        assert_eq!(created(&format!("for t in a:1:1 'b:3:3'; do\n  {read}\n  {CREATE}\ndone\n")), "a=1 b=3");
         assert_eq!(
-            made(&format!("l=(a:1:2 \"b:1:3\")\nfor t in \"${{l[@]}}\"\ndo\n{read}; {CREATE}\ndone")),
+            created(&format!("l=(a:1:2 \"b:1:3\")\nfor t in \"${{l[@]}}\"\ndo\n{read}; {CREATE}\ndone")),
             "a=2 b=3"
         );
-        assert_eq!(made(&format!("L='a b'\ncopies=3\nfor name in $L; do {CREATE}; done")), "a=3 b=3");
+        assert_eq!(created(&format!("L='a b'\ncopies=3\nfor name in $L; do {CREATE}; done")), "a=3 b=3");
         assert_eq!(
-            made(&format!(
+            created(&format!(
                 "while IFS=, read -r name copies; do\n{CREATE}\ndone <<EOF\na,2\n\nb,3\nEOF\necho"
             )),
             "a=2 b=3"
         );
         assert_eq!(
-            made(&format!("for t in a:2 b:3; do name=${{t%%:*}} copies=${{t##*:}}\n{CREATE}; done")),
+            created(&format!("for t in a:2 b:3; do name=${{t%%:*}} copies=${{t##*:}}\n{CREATE}; done")),
             "a=2 b=3"
         );
     }
@@ -76,11 +88,11 @@ mod tests {
     fn repeats_functions() {
         let body = "local name=$1 copies=\"$2\"";
         assert_eq!(
-            made(&format!("create() {{\n  {body}\n  {CREATE}\n}}\ncreate a 1\ncreate \"b\" 3 || true\n")),
+            created(&format!("create() {{\n  {body}\n  {CREATE}\n}}\ncreate a 1\ncreate \"b\" 3 || true\n")),
             "a=1 b=3"
         );
         assert_eq!(
-            made(&format!("function create {{ {body}; {CREATE}; }}\nfor n in a b; do create $n 2; done")),
+            created(&format!("function create {{ {body}; {CREATE}; }}\nfor n in a b; do create $n 2; done")),
             "a=2 b=2"
         );
     }
@@ -89,9 +101,9 @@ mod tests {
     fn knows_defaults_and_parts() {
         let default = "local name=$1 copies=${2:-3}";
         let create = format!("create() {{\n{default}\n{CREATE}\n}}\ncreate a\ncreate b 1\n");
-        assert_eq!(made(&create), "a=3 b=1");
+        assert_eq!(created(&create), "a=3 b=1");
         let cut = "name=$(echo \"$t\" | cut -d: -f1)\ncopies=$(echo $t | cut -d ':' -f 2)";
-        assert_eq!(made(&format!("for t in a:2 b:3; do\n{cut}\n{CREATE}\ndone")), "a=2 b=3");
+        assert_eq!(created(&format!("for t in a:2 b:3; do\n{cut}\n{CREATE}\ndone")), "a=2 b=3");
     }
 
     /// Bash gives the same names and factors.
@@ -108,7 +120,7 @@ mod tests {
                 "b=1",
             ),
         ] {
-            assert_eq!(made(&script.replace("CREATE", CREATE)), topics, "{script}");
+            assert_eq!(created(&script.replace("CREATE", CREATE)), topics, "{script}");
         }
     }
 
@@ -116,12 +128,12 @@ mod tests {
     fn passes_arguments_on() {
         let script = "topics() {\n  docker exec k kafka-topics.sh --bootstrap-server k:9092 \"$@\"\n}\ntopics --list\n\
                       topics --create --topic a --replication-factor 3\n";
-        assert_eq!(made(script), "a=3");
+        assert_eq!(created(script), "a=3");
     }
 
     #[test]
     fn leaves_the_unknown() {
-        let unknown = made(&format!("for t in $(cat topics); do copies=${{t#*:}}; {CREATE}; done"));
+        let unknown = created(&format!("for t in $(cat topics); do copies=${{t#*:}}; {CREATE}; done"));
         assert!(unknown.contains('\u{fdd0}'), "{unknown}");
         for text in [
             "for t in a; do kafka-topics --create --replication-factor $x",
@@ -129,7 +141,7 @@ mod tests {
             "while read a; do kafka-topics --create --replication-factor $a; done <<",
             "é=$é; for é in é; do é",
         ] {
-            made(text);
+            created(text);
         }
     }
 }

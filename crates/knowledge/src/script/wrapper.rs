@@ -1,4 +1,4 @@
-//! Commands that start other commands: `sudo`, `ssh host "…"`, `docker exec`, `bash -c "…"`.
+//! Looks through commands that start other commands: `sudo`, `ssh host "…"`, `docker exec`, `bash -c "…"`.
 
 use super::run_options::run_options;
 use super::{Command, CommandInput, ShellWord};
@@ -7,17 +7,18 @@ use kraftlint_reading::source::{FileId, Span};
 use kraftlint_reading::text::Text;
 use std::ops::Range;
 
-/// The maximum number of words after `ssh host` that are read as a command.
+/// The maximum number of words after `ssh host` or `eval` that are read as a command.
 const MAX_JOINED: usize = 500;
 
-/// What a command starts.
+/// The command or script that a wrapper starts. `host` is the machine or container in which it runs, or `None` for the wrapper's own.
 pub(super) enum WrappedCommand {
     Nothing,
-    /// A script in a word, on another host or the same one.
+    /// A text that a shell parses, as in `bash -c "…"`.
     Script {
         text: Text,
         host: Option<Text>,
     },
+    /// A program and its arguments, as in `docker exec kafka ls /`.
     Words {
         words: Vec<ShellWord>,
         host: Option<Text>,
@@ -25,48 +26,47 @@ pub(super) enum WrappedCommand {
 }
 
 impl WrappedCommand {
-    /// Where it is among the words of the command that starts it.
+    /// Returns the range that the wrapped command takes up in `all`, the words of the wrapper.
     pub(super) fn among(&self, all: &[ShellWord]) -> Range<usize> {
         match self {
             WrappedCommand::Nothing => 0..0,
             WrappedCommand::Words { words, .. } => all.len().saturating_sub(words.len())..all.len(),
-            WrappedCommand::Script { text, .. } => match all
-                .iter()
-                .rposition(|word| word.text.as_str() == text.as_str())
-            {
-                Some(at) => at..at + 1,
-                None => all.iter().take_while(|word| !text.place().contains(word.span)).count()..all.len(),
-            },
+            WrappedCommand::Script { text, .. } => {
+                if let Some(at) = all.iter().rposition(|word| word.text.as_str() == text.as_str()) {
+                    return at..at + 1;
+                }
+                // The script was joined from several words: `ssh host ls /`.
+                all.iter().take_while(|word| !text.place().contains(word.span)).count()..all.len()
+            }
         }
     }
 }
 
-/// The part of a path after its last `/`.
+/// Returns the name of the program in `word`, without its folder.
 pub(super) fn program(word: &Text) -> &str {
     kraftlint_reading::source::path::file_name(word.as_str())
 }
 
-/// Is this the name of a shell?
 pub fn is_shell(program: &str) -> bool {
     matches!(program, "ash" | "bash" | "dash" | "ksh" | "sh" | "zsh")
 }
 
-/// The file that a command runs: `stop.sh` in `sudo bash -e stop.sh`, in `. stop.sh` and in `stop.sh --all`. It may be any program.
+/// Returns the file that a command runs, which may be any program: `stop.sh` in `sudo bash -e stop.sh`, `. stop.sh` and `stop.sh --all`.
 ///
-/// `None` for one that only starts other commands, such as `bash -c`. Those follow it in its script.
+/// Returns `None` for a command that only starts other commands, such as `bash -c`. The script lists these commands separately.
 pub fn called_script(command: &Command) -> Option<&Text> {
     if command.delegates {
         return None;
     }
     let (first, rest) = bare(&command.words).split_first()?;
     match program(&first.text) {
-        "." | "source" => options(rest, &[]).first().map(|file| &file.text),
-        name if is_shell(name) => ShellCall::new(rest).script(command.input.as_ref()),
+        "." | "source" => skip_options(rest, &[]).first().map(|file| &file.text),
+        name if is_shell(name) => ShellCall::new(rest).script_file(command.input.as_ref()),
         _ => Some(&first.text),
     }
 }
 
-/// The container, service or pod in which `exec` or `run` runs another command. For `docker run` without a name, it is the image.
+/// Returns the container, service or pod in which `exec` or `run` starts a command. For `docker run` without a name, returns the image.
 pub fn entered_container(command: &Command) -> Option<Text> {
     match inner(&command.words) {
         WrappedCommand::Words { host, .. } => host,
@@ -74,7 +74,7 @@ pub fn entered_container(command: &Command) -> Option<Text> {
     }
 }
 
-/// The script in `sh -c SCRIPT` or `bash -c SCRIPT`, if `words` are such a command.
+/// Returns the script in `sh -c SCRIPT` or `bash -c SCRIPT`, if `words` are such a command.
 pub fn inline_script(words: &[Text]) -> Option<Text> {
     let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), random_uuid: false };
     let words = Vec::from_iter(words.iter().map(word));
@@ -87,7 +87,7 @@ pub fn inline_script(words: &[Text]) -> Option<Text> {
 
 /// The arguments of a shell.
 struct ShellCall<'w> {
-    /// The options of one letter that it turns on.
+    /// The letters of the short options that are turned on.
     flags: String,
     /// The first word that is not an option, nor the value of one.
     operand: Option<&'w ShellWord>,
@@ -102,7 +102,7 @@ impl<'w> ShellCall<'w> {
                 long if long.starts_with("--") => {}
                 short if short.starts_with(['-', '+']) => {
                     flags.extend(short.strip_prefix('-'));
-                    // `-euo pipefail`, `-O extglob`
+                    // The next word is the name of a shell option: `-euo pipefail`, `-O extglob`.
                     if short.contains(['o', 'O']) {
                         words.next();
                     }
@@ -113,8 +113,9 @@ impl<'w> ShellCall<'w> {
         ShellCall { flags, operand: None }
     }
 
-    fn script(&self, input: Option<&'w CommandInput>) -> Option<&'w Text> {
-        // With `-n`, it only checks the syntax.
+    /// Returns the file that the shell runs: its operand, or the file on its standard input.
+    fn script_file(&self, input: Option<&'w CommandInput>) -> Option<&'w Text> {
+        // With `-c`, the operand is the script itself. With `-n`, the shell only checks the syntax.
         if self.flags.contains(['c', 'n']) {
             return None;
         }
@@ -126,44 +127,50 @@ impl<'w> ShellCall<'w> {
     }
 }
 
-/// `words` without commands that only start another one in the same place: `sudo`, `exec`, `env A=b` …
+/// Strips the leading wrappers that only start another command on the same host, such as `sudo`, `exec` and `env A=b`.
 pub fn bare(mut words: &[ShellWord]) -> &[ShellWord] {
-    while let Some((first, rest)) = words.split_first() {
-        let takes_value: &[&str] = match program(&first.text) {
-            "sudo" => &["-u", "--user", "-g", "--group", "-h", "-p", "-C", "-D", "-R", "-T", "-U"],
-            "doas" => &["-u", "-C"],
-            "runuser" if names_user(rest) => &["-u", "--user", "-g", "--group", "-G", "--supp-group"],
-            "command" if rest.first().is_some_and(|word| matches!(word.text.as_str(), "-v" | "-V")) => {
-                return words;
-            }
-            "nohup" | "exec" | "time" | "command" | "builtin" | "setsid" | "winpty" | "then" => &[],
-            "busybox" | "dumb-init" | "tini" => &[],
-            "env" => &["-u", "-C", "-S"],
-            "nice" => &["-n"],
-            "ionice" => &["-c", "-n", "-p"],
-            "stdbuf" => &["-e", "-i", "-o"],
-            "sshpass" => &["-P", "-d", "-f", "-p"],
-            "timeout" => &["-s", "-k"],
-            "gosu" | "su-exec" => &[],
-            _ => return words,
-        };
-        let skips = matches!(program(&first.text), "timeout" | "gosu" | "su-exec");
-        words = options(rest, takes_value);
-        while let Some((word, rest)) = words.split_first() {
-            if !is_assignment(word.text.as_str()) {
-                break;
-            }
+    while let Some((first, arguments)) = words.split_first() {
+        let name = program(&first.text);
+        let Some(takes_value) = wrapper_options(name, arguments) else { break };
+        words = skip_options(arguments, takes_value);
+        while let Some((word, rest)) = words.split_first()
+            && is_assignment(word.text.as_str())
+        {
             words = rest;
         }
-        if skips {
+        // These programs take an operand before the command: `timeout 10 …`, `gosu kafka …`.
+        if matches!(name, "timeout" | "gosu" | "su-exec") {
             words = words.get(1..).unwrap_or_default();
         }
     }
     words
 }
 
-/// `words` after the options at their start. The options in `takes_value` have their value in the next word.
-fn options<'w>(mut words: &'w [ShellWord], takes_value: &[&str]) -> &'w [ShellWord] {
+/// Returns the options of the wrapper `name` that take a value, or `None` if the program is not a wrapper that [`bare`] strips.
+fn wrapper_options(name: &str, arguments: &[ShellWord]) -> Option<&'static [&'static str]> {
+    Some(match name {
+        "sudo" => &["-u", "--user", "-g", "--group", "-h", "-p", "-C", "-D", "-R", "-T", "-U"],
+        "doas" => &["-u", "-C"],
+        "runuser" if names_user(arguments) => &["-u", "--user", "-g", "--group", "-G", "--supp-group"],
+        // `command -v java` only looks the program up.
+        "command" if arguments.first().is_some_and(|word| matches!(word.text.as_str(), "-v" | "-V")) => {
+            return None;
+        }
+        "nohup" | "exec" | "time" | "command" | "builtin" | "setsid" | "winpty" | "then" => &[],
+        "busybox" | "dumb-init" | "tini" => &[],
+        "env" => &["-u", "-C", "-S"],
+        "nice" => &["-n"],
+        "ionice" => &["-c", "-n", "-p"],
+        "stdbuf" => &["-e", "-i", "-o"],
+        "sshpass" => &["-P", "-d", "-f", "-p"],
+        "timeout" => &["-s", "-k"],
+        "gosu" | "su-exec" => &[],
+        _ => return None,
+    })
+}
+
+/// Strips the options at the start of `words`. The options in `takes_value` have their value in the next word.
+fn skip_options<'w>(mut words: &'w [ShellWord], takes_value: &[&str]) -> &'w [ShellWord] {
     while let Some((word, rest)) = words.split_first() {
         let option = word.text.as_str();
         if option == "--" {
@@ -178,7 +185,7 @@ fn options<'w>(mut words: &'w [ShellWord], takes_value: &[&str]) -> &'w [ShellWo
     words
 }
 
-/// `runuser -u kafka -- command`. Without `-u`, it starts a shell, as `su` does.
+/// Returns `true` if the arguments of `runuser` have `-u`, as in `runuser -u kafka -- command`. Otherwise it starts a shell, like `su`.
 fn names_user(rest: &[ShellWord]) -> bool {
     let mut options = rest.iter().map(|w| w.text.as_str()).take_while(|word| *word != "--");
     options.any(|word| word == "-u" || word.starts_with("--user"))
@@ -188,97 +195,116 @@ fn is_assignment(word: &str) -> bool {
     word.split_once('=').is_some_and(|(name, _)| is_name(name))
 }
 
+/// Returns `true` if `name` is a valid name for a shell variable.
 pub(super) fn is_name(name: &str) -> bool {
     !name.starts_with(|c: char| c.is_ascii_digit())
         && !name.is_empty()
         && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_')
 }
 
-pub(super) fn inner(words: &[ShellWord]) -> WrappedCommand {
-    let all = words;
-    let words = bare(words);
+/// Returns the command or script that the command in `all_words` starts.
+pub(super) fn inner(all_words: &[ShellWord]) -> WrappedCommand {
+    let words = bare(all_words);
     let Some((first, rest)) = words.split_first() else { return WrappedCommand::Nothing };
     match program(&first.text) {
-        "ssh" => {
-            let with_value = [
-                "-p", "-i", "-l", "-o", "-F", "-J", "-b", "-c", "-D", "-E", "-e", "-I", "-L", "-m", "-O",
-                "-Q", "-R", "-S", "-W", "-w", "-B", "-P",
-            ];
-            match options(rest, &with_value).split_first() {
-                Some((host, command)) if !command.is_empty() && command.len() <= MAX_JOINED => {
-                    // A user name before the host is not part of it.
-                    let name = host.text.slice();
-                    let name = name.rsplit_once(b'@').map_or(name, |(_, host)| host);
-                    WrappedCommand::Script { text: joined(options(command, &[])), host: Some(name.to_text()) }
-                }
-                _ => WrappedCommand::Nothing,
-            }
-        }
+        "ssh" => ssh_command(rest),
         name if is_shell(name) => {
             let call = ShellCall::new(rest);
-            if call.flags.contains('c') { script(call.operand) } else { WrappedCommand::Nothing }
+            if call.flags.contains('c') { local_script(call.operand) } else { WrappedCommand::Nothing }
         }
-        "su" | "runuser" => match rest.iter().position(|w| matches!(w.text.as_str(), "-c" | "--command")) {
-            Some(at) => script(rest.get(at + 1)),
-            None => WrappedCommand::Nothing,
-        },
+        "su" | "runuser" => {
+            match rest.iter().position(|word| matches!(word.text.as_str(), "-c" | "--command")) {
+                Some(at) => local_script(rest.get(at + 1)),
+                None => WrappedCommand::Nothing,
+            }
+        }
         "eval" if !rest.is_empty() && rest.len() <= MAX_JOINED => {
             WrappedCommand::Script { text: joined(rest), host: None }
         }
-        // Unlike that of Docker, this `create` only has a command behind `--`.
+        // Unlike `docker create`, `kubectl create` only has a command after `--`.
         "kubectl" | "oc" if !rest.iter().any(|word| matches!(word.text.as_str(), "exec" | "run" | "--")) => {
             WrappedCommand::Nothing
         }
         "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
             let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-            container(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))
+            container_command(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))
         }
-        // `$COMPOSE exec kafka …`
+        // The program is in an unknown variable: `$COMPOSE exec kafka …`.
         _ if first.text.slice().is_all_hole()
             && rest.first().is_some_and(|word| word.text.as_str() == "exec") =>
         {
-            container(rest)
+            container_command(rest)
         }
-        _ if words.len() < all.len() => WrappedCommand::Words { words: words.to_vec(), host: None },
+        _ if words.len() < all_words.len() => WrappedCommand::Words { words: words.to_vec(), host: None },
         _ => WrappedCommand::Nothing,
     }
 }
 
-/// Does this command run what it reads as a script? With the host, if it names one.
+/// Returns `Some` if the command runs its standard input as a script, as in `bash <<EOF`. The inner value is the host, for `ssh`.
 pub(super) fn reads_script(words: &[ShellWord]) -> Option<Option<Text>> {
     let (first, rest) = bare(words).split_first()?;
     let is_option = |word: &ShellWord| word.text.as_str().starts_with('-');
     match program(&first.text) {
         name if is_shell(name) => rest.iter().all(is_option).then_some(None),
-        // Without a command, the last word is the host.
+        // Without a command, the last word is the destination.
         "ssh" => {
-            let host = rest.last().filter(|word| !is_option(word))?.text.slice();
-            let name = host.rsplit_once(b'@').map_or(host, |(_, host)| host);
-            Some(Some(name.to_text()))
+            let destination = rest.last().filter(|word| !is_option(word))?;
+            Some(Some(ssh_host(destination)))
         }
         _ => None,
     }
 }
 
-fn script(word: Option<&ShellWord>) -> WrappedCommand {
-    word.map_or(WrappedCommand::Nothing, |w| WrappedCommand::Script { text: w.text.clone(), host: None })
+fn local_script(word: Option<&ShellWord>) -> WrappedCommand {
+    word.map_or(WrappedCommand::Nothing, |word| WrappedCommand::Script {
+        text: word.text.clone(),
+        host: None,
+    })
 }
 
-/// `docker exec NAME command`, `docker run IMAGE command` and similar.
-fn container(rest: &[ShellWord]) -> WrappedCommand {
-    let verb = rest.iter().position(|w| matches!(w.text.as_str(), "exec" | "run" | "create"));
-    let Some((verb, rest)) = verb.and_then(|at| rest.get(at..)?.split_first()) else {
+/// Returns the remote command in the `arguments` of `ssh`.
+fn ssh_command(arguments: &[ShellWord]) -> WrappedCommand {
+    const TAKES_VALUE: &[&str] = &[
+        "-p", "-i", "-l", "-o", "-F", "-J", "-b", "-c", "-D", "-E", "-e", "-I", "-L", "-m", "-O", "-Q", "-R",
+        "-S", "-W", "-w", "-B", "-P",
+    ];
+    match skip_options(arguments, TAKES_VALUE).split_first() {
+        Some((destination, command)) if !command.is_empty() && command.len() <= MAX_JOINED => {
+            WrappedCommand::Script {
+                text: joined(skip_options(command, &[])),
+                host: Some(ssh_host(destination)),
+            }
+        }
+        _ => WrappedCommand::Nothing,
+    }
+}
+
+/// Returns `host` for the destination `user@host`.
+fn ssh_host(destination: &ShellWord) -> Text {
+    let destination = destination.text.slice();
+    destination.rsplit_once(b'@').map_or(destination, |(_, host)| host).to_text()
+}
+
+/// Returns the command in `docker exec NAME command`, `docker run IMAGE command` or a similar call, given the `arguments` of the tool.
+fn container_command(arguments: &[ShellWord]) -> WrappedCommand {
+    let verb = arguments.iter().position(|word| matches!(word.text.as_str(), "exec" | "run" | "create"));
+    let Some((verb, rest)) = verb.and_then(|at| arguments.get(at..)?.split_first()) else {
         return WrappedCommand::Nothing;
     };
-    if verb.text.as_str() != "exec" {
-        return match run_options(rest) {
-            Some((run, words)) if !words.is_empty() => {
-                WrappedCommand::Words { words: words.to_vec(), host: run.name.or(run.image) }
-            }
-            _ => WrappedCommand::Nothing,
-        };
+    if verb.text.as_str() == "exec" {
+        return exec_command(rest);
     }
-    let with_value = [
+    match run_options(rest) {
+        Some((run, words)) if !words.is_empty() => {
+            WrappedCommand::Words { words: words.to_vec(), host: run.name.or(run.image) }
+        }
+        _ => WrappedCommand::Nothing,
+    }
+}
+
+/// Returns the command in the `arguments` of `docker exec` or `kubectl exec`.
+fn exec_command(arguments: &[ShellWord]) -> WrappedCommand {
+    const TAKES_VALUE: &[&str] = &[
         "-e",
         "--env",
         "-u",
@@ -293,17 +319,17 @@ fn container(rest: &[ShellWord]) -> WrappedCommand {
         "-c",
         "--container",
     ];
-    match options(rest, &with_value).split_first() {
-        Some((host, command)) if !command.is_empty() => {
-            // kubectl also takes its options behind the name of the pod.
-            let command = options(command, &with_value);
-            WrappedCommand::Words { words: command.to_vec(), host: Some(host.text.clone()) }
+    match skip_options(arguments, TAKES_VALUE).split_first() {
+        Some((container, command)) if !command.is_empty() => {
+            // kubectl also takes options after the name of the pod: `kubectl exec kafka-0 -n prod -- ls`.
+            let command = skip_options(command, TAKES_VALUE);
+            WrappedCommand::Words { words: command.to_vec(), host: Some(container.text.clone()) }
         }
         _ => WrappedCommand::Nothing,
     }
 }
 
-/// `words` joined by spaces, as ssh passes them on.
+/// Joins `words` with spaces, as `ssh` and `eval` do.
 fn joined(words: &[ShellWord]) -> Text {
     let place = words.iter().map(|w| w.span).reduce(Span::cover);
     let mut text = match (words, place) {

@@ -1,89 +1,102 @@
 //! The files that a script creates: by copying, downloading, redirecting output, or generating keys.
 
-use super::wrapper::program;
 use super::{Command, Script};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::{HOLE, Holes as _};
 
-/// The files that scripts create. The folder in which a script is started is unknown, so the end of a path decides.
+/// The options with which `openssl`, `keytool` and similar tools name a file that they may create.
+const KEY_FILE_OPTIONS: [&str; 10] = [
+    "-out",
+    "-keyout",
+    "-keystore",
+    "-destkeystore",
+    "-file",
+    "-outfile",
+    "-cert-file",
+    "-key-file",
+    "-CAserial",
+    "-f",
+];
+
+/// The files that scripts create. The working directory of a script is unknown, so most files are matched by the end of their path.
 #[derive(Debug, Default)]
 pub struct CreatedFiles {
-    /// Whole paths, for files of which only the name is known.
-    files: HashSet<String>,
-    /// Ends of paths, from two parts on. Those with holes are in `patterns`.
-    ends: HashSet<String>,
-    patterns: HashSet<String>,
-    /// Names that may be anywhere below a folder. They may have holes.
-    below: HashMap<String, HashSet<String>>,
-}
-
-/// What one script writes.
-#[derive(Default)]
-struct Writes {
-    /// Paths as written. Unknown parts are holes.
-    files: Vec<String>,
-    /// The last part of each folder that it enters or creates.
-    folders: Vec<String>,
+    /// The likely paths of files that a script names without a folder: next to the script, and in the parent folder.
+    paths: HashSet<String>,
+    /// The ends of paths, with at least two components: `conf/a.yml`.
+    suffixes: HashSet<String>,
+    /// The ends of paths that have holes: `tls/kafka$i.jks`.
+    suffix_patterns: HashSet<String>,
+    /// For each folder, the names of files that may be anywhere below it: `ca.crt` for `$D/ca.crt`. A name may have holes.
+    names_below: HashMap<String, HashSet<String>>,
 }
 
 impl CreatedFiles {
-    /// Adds what a script in `folder` creates.
+    /// Adds the files that a script in `folder` creates.
     pub fn add(&mut self, folder: &str, script: &Script) {
         let mut writes = Writes::default();
-        for command in script.commands.iter().filter(|c| !c.delegates && c.hosts.is_empty()) {
-            of_command(command, &mut writes);
+        for command in script.commands.iter().filter(|command| !command.delegates && command.hosts.is_empty())
+        {
+            writes.add_command(command);
         }
-        // What is outside the repository does not concern us.
-        for file in writes.files.iter().filter(|f| !f.starts_with('/')) {
+        // An absolute path is assumed to be outside the repository.
+        for file in writes.files.iter().filter(|file| !file.starts_with('/')) {
             self.add_file(folder, file, &writes.folders);
         }
     }
 
-    fn add_file(&mut self, folder: &str, file: &str, folders: &[String]) {
-        let parts: Vec<&str> = file.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
+    fn add_file(&mut self, script_folder: &str, file: &str, entered_folders: &[String]) {
+        let components: Vec<&str> = file.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
         let is_unknown = |part: &&str| *part == ".." || part.chars().all(|c| c == HOLE);
-        let from = parts.iter().rposition(is_unknown).map_or(0, |i| i + 1);
-        let above = path::parent(folder);
-        match parts.get(from..).unwrap_or_default() {
+        let first_known = components.iter().rposition(is_unknown).map_or(0, |i| i + 1);
+        let parent = path::parent(script_folder);
+        match components.get(first_known..).unwrap_or_default() {
             [] => {}
-            // It is created where the script is, or in a folder that it enters.
-            [name] if from == 0 && !name.has_hole() => {
-                self.files.extend([folder, above].map(|home| path::child(home, name)));
-                self.ends.extend(folders.iter().map(|home| format!("{home}/{name}")));
+            // A bare name is created next to the script, in the parent folder, or in a folder that the script enters.
+            [name] if first_known == 0 && !name.has_hole() => {
+                self.paths.extend([script_folder, parent].map(|folder| path::child(folder, name)));
+                self.suffixes.extend(entered_folders.iter().map(|folder| format!("{folder}/{name}")));
             }
             [name] => {
-                self.below.entry(above.to_owned()).or_default().insert((*name).to_owned());
+                self.names_below.entry(parent.to_owned()).or_default().insert((*name).to_owned());
             }
             known => {
-                let end = known.join("/");
-                let ends = if end.has_hole() { &mut self.patterns } else { &mut self.ends };
-                ends.insert(end);
+                let suffix = known.join("/");
+                let set = if suffix.has_hole() { &mut self.suffix_patterns } else { &mut self.suffixes };
+                set.insert(suffix);
             }
         }
     }
 
-    /// Does a script create `file`?
+    /// Returns `true` if a script may create `file`.
     pub fn has(&self, file: &str) -> bool {
+        let mut suffixes =
+            file.match_indices('/').map(|(i, _)| file.get(i + 1..).unwrap_or("")).chain([file]);
+        self.paths.contains(file)
+            || suffixes.any(|suffix| self.suffixes.contains(suffix))
+            || self.suffix_patterns.iter().any(|pattern| matches_suffix(pattern, file))
+            || self.has_name_in_ancestor(file)
+    }
+
+    /// Returns `true` if `names_below` has the name of `file` for one of the folders that contain the file.
+    fn has_name_in_ancestor(&self, file: &str) -> bool {
         let name = path::file_name(file);
-        let ends = file.match_indices('/').map(|(i, _)| file.get(i + 1..).unwrap_or("")).chain([file]);
-        let mut folders = path::upwards(path::parent(file));
-        self.files.contains(file)
-            || ends.into_iter().any(|end| self.ends.contains(end))
-            || self.patterns.iter().any(|pattern| ends_like(file, pattern))
-            || folders.any(|f| self.below.get(f).is_some_and(|names| names.iter().any(|n| fits(n, name))))
+        let patterns = path::upwards(path::parent(file)).filter_map(|folder| self.names_below.get(folder));
+        patterns.flatten().any(|pattern| matches_name(pattern, name))
     }
 }
 
-/// Does the path end with what `pattern` becomes when its holes are filled?
-fn ends_like(file: &str, pattern: &str) -> bool {
-    let mut parts = file.rsplit('/');
-    pattern.rsplit('/').all(|part| parts.next().is_some_and(|name| fits(part, name)))
+/// Returns `true` if the last components of `file` match those of `pattern`, which may have holes.
+fn matches_suffix(pattern: &str, file: &str) -> bool {
+    let mut components = file.rsplit('/');
+    pattern.rsplit('/').all(|part| components.next().is_some_and(|name| matches_name(part, name)))
 }
 
-/// Is `name` what `written` becomes when its holes are filled?
-fn fits(written: &str, name: &str) -> bool {
-    let Some((start, rest)) = written.split_once(HOLE) else { return written == name };
+/// Returns `true` if `name` matches `pattern`. Only the text before the first hole and after the last hole is compared, and with
+/// fewer than three such bytes, the pattern matches nothing.
+fn matches_name(pattern: &str, name: &str) -> bool {
+    let Some((start, rest)) = pattern.split_once(HOLE) else { return pattern == name };
     let end = rest.rsplit(HOLE).next().unwrap_or("");
     start.len() + end.len() > 2
         && name.len() > start.len() + end.len()
@@ -91,84 +104,97 @@ fn fits(written: &str, name: &str) -> bool {
         && name.ends_with(end)
 }
 
-fn of_command(command: &Command, found: &mut Writes) {
-    found.files.extend(command.writes.iter().map(|file| file.as_str().to_owned()));
-    let Some((first, rest)) = command.words.split_first() else { return };
-    let words = || rest.iter().map(|w| w.text.as_str());
-    let operands = || words().filter(|w| !w.starts_with('-'));
-    match program(&first.text) {
-        "cd" | "pushd" | "mkdir" => {
-            found.folders.extend(operands().map(|f| path::file_name(f.trim_end_matches('/')).to_owned()));
-        }
-        "touch" | "tee" => found.files.extend(operands().map(str::to_owned)),
-        "cp" | "mv" | "install" | "ln" => copied(&operands().collect::<Vec<_>>(), found),
-        "docker" | "podman" if words().next() == Some("cp") => {
-            copied(&operands().skip(1).collect::<Vec<_>>(), found);
-        }
-        "wget" => downloaded(
-            &words().collect::<Vec<_>>(),
-            &["-O", "--output-document"],
-            &["-P", "--directory-prefix"],
-            found,
-        ),
-        "curl" => downloaded(&words().collect::<Vec<_>>(), &["-o", "--output"], &["--output-dir"], found),
-        "openssl" | "keytool" | "mkcert" | "step" | "ssh-keygen" => {
-            const OPTIONS: [&str; 10] = [
-                "-out",
-                "-keyout",
-                "-keystore",
-                "-destkeystore",
-                "-file",
-                "-outfile",
-                "-cert-file",
-                "-key-file",
-                "-CAserial",
-                "-f",
-            ];
-            let words: Vec<&str> = words().collect();
-            let pairs = words.windows(2).filter_map(|pair| match pair {
-                [option, value] if OPTIONS.contains(option) => Some((*value).to_owned()),
-                _ => None,
-            });
-            found.files.extend(pairs);
-        }
-        _ => {}
-    }
+/// The files and folders that one script writes.
+#[derive(Default)]
+struct Writes {
+    /// The paths as they are written. Unknown parts are holes.
+    files: Vec<String>,
+    /// The last component of each folder that the script enters or creates.
+    folders: Vec<String>,
 }
 
-/// The last path is the copy, or the folder that it goes to.
-fn copied(paths: &[&str], found: &mut Writes) {
-    let Some((to, from)) = paths.split_last() else { return };
-    found.files.push((*to).to_owned());
-    found.files.extend(from.iter().map(|f| path_in(to, path::file_name(f.trim_end_matches('/')))));
-}
-
-/// A download goes to the file that an option names, or to a file with the last part of the address as its name.
-fn downloaded(words: &[&str], output: &[&str], folder: &[&str], found: &mut Writes) {
-    let value = |options: &[&str]| {
-        words.iter().enumerate().find_map(|(i, word)| {
-            options.iter().find_map(|option| {
-                if let Some(value) = word.strip_prefix(option) {
-                    let value = value.strip_prefix('=').unwrap_or(value);
-                    return if value.is_empty() { words.get(i + 1).copied() } else { Some(value) };
+impl Writes {
+    fn add_command(&mut self, command: &Command) {
+        self.files.extend(command.writes.iter().map(|file| file.as_str().to_owned()));
+        let arguments = || command.texts().skip(1);
+        let operands = || arguments().filter(|word| !word.starts_with('-'));
+        match command.program() {
+            "cd" | "pushd" | "mkdir" => {
+                self.folders.extend(operands().map(|folder| last_component(folder).to_owned()))
+            }
+            "touch" | "tee" => self.files.extend(operands().map(str::to_owned)),
+            "cp" | "mv" | "install" | "ln" => self.add_copy(&Vec::from_iter(operands())),
+            "docker" | "podman" if arguments().next() == Some("cp") => {
+                self.add_copy(&Vec::from_iter(operands().skip(1)));
+            }
+            "wget" => self.add_download(
+                &Vec::from_iter(arguments()),
+                &["-O", "--output-document"],
+                &["-P", "--directory-prefix"],
+            ),
+            "curl" => self.add_download(&Vec::from_iter(arguments()), &["-o", "--output"], &["--output-dir"]),
+            "openssl" | "keytool" | "mkcert" | "step" | "ssh-keygen" => {
+                for (option, value) in arguments().zip(arguments().skip(1)) {
+                    if KEY_FILE_OPTIONS.contains(&option) {
+                        self.files.push(value.to_owned());
+                    }
                 }
-                // Letters without a value may come before it: -sSLo FILE.
-                let letter = option.strip_prefix('-').filter(|o| o.len() == 1)?;
-                let is_group = word.starts_with('-') && !word.starts_with("--") && word.ends_with(letter);
-                if is_group { words.get(i + 1).copied() } else { None }
-            })
-        })
-    };
-
-    let folder = value(folder).unwrap_or("");
-    match value(output) {
-        Some(file) => found.files.push(path_in(folder, file)),
-        None => {
-            let addresses = words.iter().filter(|w| w.contains("://"));
-            let names = addresses.map(|a| path::file_name(a.split(['?', '#']).next().unwrap_or("")));
-            found.files.extend(names.map(|name| path_in(folder, name)));
+            }
+            _ => {}
         }
     }
+
+    /// Adds the result of copying. The last of the `paths` may be a file or a folder, so both readings are recorded.
+    fn add_copy(&mut self, paths: &[&str]) {
+        let Some((target, sources)) = paths.split_last() else { return };
+        self.files.push((*target).to_owned());
+        self.files.extend(sources.iter().map(|source| path_in(target, last_component(source))));
+    }
+
+    /// Adds a downloaded file. Its name is the value of one of the `file_options`, or else the last component of the URL.
+    fn add_download(&mut self, arguments: &[&str], file_options: &[&str], folder_options: &[&str]) {
+        let folder = option_value(arguments, folder_options).unwrap_or("");
+        if let Some(file) = option_value(arguments, file_options) {
+            self.files.push(path_in(folder, file));
+            return;
+        }
+        for url in arguments.iter().filter(|word| word.contains("://")) {
+            let without_query = url.split(['?', '#']).next().unwrap_or("");
+            self.files.push(path_in(folder, path::file_name(without_query)));
+        }
+    }
+}
+
+/// Returns the first value of one of the `options`, which may be in the same word or in the next.
+fn option_value<'w>(arguments: &[&'w str], options: &[&str]) -> Option<&'w str> {
+    for (i, word) in arguments.iter().enumerate() {
+        let next = arguments.get(i + 1).copied();
+        for option in options {
+            let value = match word.strip_prefix(option) {
+                Some(rest) => {
+                    let attached = rest.strip_prefix('=').unwrap_or(rest);
+                    if attached.is_empty() { next } else { Some(attached) }
+                }
+                None if is_group_ending_with(word, option) => next,
+                None => None,
+            };
+            if value.is_some() {
+                return value;
+            }
+        }
+    }
+    None
+}
+
+/// Returns `true` if `word` is a group of short options that ends with `option`, such as `-sSLo` for `-o`.
+fn is_group_ending_with(word: &str, option: &str) -> bool {
+    let Some(letter) = option.strip_prefix('-').filter(|letter| letter.len() == 1) else { return false };
+    word.starts_with('-') && !word.starts_with("--") && word.ends_with(letter)
+}
+
+/// Returns `conf` for `app/conf` and for `app/conf/`.
+fn last_component(path: &str) -> &str {
+    path::file_name(path.trim_end_matches('/'))
 }
 
 fn path_in(folder: &str, name: &str) -> String {
