@@ -6,24 +6,25 @@
 use super::ShellWord;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{HOLE, Holes as _, Slice, Text};
+use std::iter::Peekable;
+use std::slice;
 
-/// An option.
+/// An option that a tool accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ToolOption {
-    /// Its long name, without dashes.
+    /// The long name, without dashes.
     pub long: &'static str,
-    /// Its letter.
+    /// The short name, such as `c` for `-c`.
     pub letter: char,
-    /// It takes a value.
     pub takes_value: bool,
-    /// It belongs to a group of which only one option is allowed.
+    /// Whether the option belongs to the tool's mutually exclusive group.
     pub excludes: bool,
 }
 
 /// The options of a tool.
 #[derive(Debug, Clone, Copy)]
 pub struct ToolGrammar {
-    /// Its options; `help` ends the parsing.
+    /// The accepted options. Parsing ends at the one named `help`.
     pub options: &'static [&'static ToolOption],
     /// `@FILE` is replaced with the lines of that file.
     pub files: bool,
@@ -32,11 +33,11 @@ pub struct ToolGrammar {
 /// An option on the command line.
 #[derive(Debug, Clone)]
 pub struct GivenOption {
-    /// Its long name.
+    /// The long name, without dashes.
     pub option: &'static str,
-    /// The word that contains it.
+    /// The word that contains the option.
     pub word: Text,
-    /// Its value; always there if the option takes one.
+    /// Always `Some` if the option takes a value.
     pub value: Option<Text>,
     /// The value is the output of `kafka-storage random-uuid`.
     pub random: bool,
@@ -44,10 +45,10 @@ pub struct GivenOption {
     pub span: Span,
 }
 
-/// The result.
+/// The result of parsing a command line without an error.
 #[derive(Debug, Clone)]
 pub enum ParsedArguments {
-    /// These options, in order.
+    /// The options, in the order in which they are given.
     Given(Vec<GivenOption>),
     /// `--help`, before any error.
     Help,
@@ -55,23 +56,44 @@ pub enum ParsedArguments {
     Open,
 }
 
-/// Why the tool stops.
+/// The reason why a tool rejects its command line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UsageError {
     /// There is no such option.
     Unknown,
-    /// Several options start like this.
+    /// The word is a prefix of several options.
     Ambiguous,
     /// The option has no value.
     NoValue,
     /// The option does not take a value.
     UnwantedValue,
-    /// Another option on the command line excludes it.
+    /// An earlier option belongs to the same mutually exclusive group.
     Excluded,
     /// A word that is neither an option nor a value.
     Stray,
     /// An `@` at the start makes the word a file name, but there is no such file.
     NoFile,
+}
+
+/// The reason why parsing ends before the last word.
+enum Stop {
+    Help,
+    /// The rest of the command line depends on something unknown.
+    Open,
+    Error(Text, UsageError),
+}
+
+impl Stop {
+    fn error(word: &ShellWord, error: UsageError) -> Stop {
+        Stop::Error(word.text.clone(), error)
+    }
+}
+
+/// The options in one word, such as `--config=FILE` or `-gcFILE`.
+struct OptionGroup<'w> {
+    options: Vec<&'static ToolOption>,
+    /// The value inside the word, which belongs to the last option.
+    value: Option<Slice<'w>>,
 }
 
 impl ToolGrammar {
@@ -80,138 +102,162 @@ impl ToolGrammar {
     /// # Errors
     /// The word that the tool stops at, and why.
     pub fn read(&self, words: &[ShellWord]) -> Result<ParsedArguments, (Text, UsageError)> {
-        let mut given: Vec<GivenOption> = Vec::new();
-        let mut exclusive: Option<&ToolOption> = None;
-        let mut only_words = false;
+        match self.given_options(words) {
+            Ok(given) => Ok(ParsedArguments::Given(given)),
+            Err(Stop::Help) => Ok(ParsedArguments::Help),
+            Err(Stop::Open) => Ok(ParsedArguments::Open),
+            Err(Stop::Error(word, error)) => Err((word, error)),
+        }
+    }
+
+    fn given_options(&self, words: &[ShellWord]) -> Result<Vec<GivenOption>, Stop> {
+        let mut given = Vec::new();
+        let mut first_exclusive: Option<&ToolOption> = None;
+        let mut is_after_separator = false;
         let mut rest = words.iter().peekable();
         while let Some(word) = rest.next() {
             let text = word.text.as_str();
-            let wrong = |why| Err((word.text.clone(), why));
             // A word with several lines is an unclosed quote: the shell stops before it starts the tool.
             if text.starts_with(HOLE) || text.contains('\n') {
-                return Ok(ParsedArguments::Open);
+                return Err(Stop::Open);
             }
-            if let Some(file) = self.file(text) {
-                return if may_exist(file) { Ok(ParsedArguments::Open) } else { wrong(UsageError::NoFile) };
-            }
-            if text == "--" && !only_words {
-                only_words = true;
+            self.stop_at_argument_file(word)?;
+            if text == "--" && !is_after_separator {
+                is_after_separator = true;
                 continue;
             }
-            if only_words || !is_flag(text) {
-                return wrong(UsageError::Stray);
+            if is_after_separator || !is_flag(text) {
+                return Err(Stop::error(word, UsageError::Stray));
             }
 
-            let (flag, mut value) = match word.text.slice().split_once(b'=') {
-                Some((flag, value)) => (flag.as_str(), Some(value)),
-                None => (text, None),
-            };
-            let mut letters: Vec<&'static ToolOption> = Vec::new();
-            match self.resolve(flag) {
-                Err(()) => return wrong(UsageError::Ambiguous),
-                Ok(Some(option)) => letters.push(option),
-                Ok(None) if text.starts_with("--") => {
-                    return if flag.has_hole() {
-                        Ok(ParsedArguments::Open)
-                    } else {
-                        wrong(UsageError::Unknown)
-                    };
+            let group = self.options_in(word)?;
+            let last = group.options.len().saturating_sub(1);
+            for (index, option) in group.options.into_iter().enumerate() {
+                if option.excludes && **first_exclusive.get_or_insert(option) != *option {
+                    return Err(Stop::error(word, UsageError::Excluded));
                 }
-                Ok(None) => {
-                    value = None;
-                    for (at, letter) in text.char_indices().skip(1) {
-                        let Some(option) = self.options.iter().find(|o| o.letter == letter) else {
-                            return if letter == HOLE {
-                                Ok(ParsedArguments::Open)
-                            } else {
-                                wrong(UsageError::Unknown)
-                            };
-                        };
-                        letters.push(option);
-                        if option.takes_value {
-                            let behind = word.text.slice().range(at + letter.len_utf8()..text.len());
-                            value = Some(behind).filter(|b| !b.is_empty());
-                            break;
-                        }
-                        if option.long == "help" {
-                            return Ok(ParsedArguments::Help);
-                        }
-                    }
-                }
-            }
-
-            let last = letters.len().saturating_sub(1);
-            for (n, option) in letters.into_iter().enumerate() {
-                // In a group of short options, only the last one gets the value.
-                let value = if n == last { value } else { None };
-                if option.excludes && **exclusive.get_or_insert(option) != *option {
-                    return wrong(UsageError::Excluded);
-                }
-                if !option.takes_value && value.is_some() {
-                    return wrong(UsageError::UnwantedValue);
-                }
-                if option.long == "help" {
-                    return Ok(ParsedArguments::Help);
-                }
-
-                let mut found = GivenOption {
-                    option: option.long,
-                    word: word.text.clone(),
-                    value: value.map(Slice::to_text),
-                    random: word.random_uuid,
-                    span: word.span,
-                };
-                if option.takes_value && found.value.is_none() {
-                    let next = rest.next_if(|w| !is_flag(w.text.as_str()) && w.text.as_str() != "--");
-                    let Some(next) = next else { return wrong(UsageError::NoValue) };
-                    if let Some(file) = self.file(next.text.as_str()) {
-                        let absent = Err((next.text.clone(), UsageError::NoFile));
-                        return if may_exist(file) { Ok(ParsedArguments::Open) } else { absent };
-                    }
-                    if next.text.as_str().contains('\n') {
-                        return Ok(ParsedArguments::Open);
-                    }
-                    found.value = Some(next.text.clone());
-                    (found.random, found.span) = (next.random_uuid, word.span.cover(next.span));
-                }
-                given.push(found);
+                let attached_value = if index == last { group.value } else { None };
+                given.push(self.with_value(option, word, attached_value, &mut rest)?);
             }
         }
-        Ok(ParsedArguments::Given(given))
+        Ok(given)
     }
 
-    /// The file whose lines replace `text`.
-    fn file<'t>(&self, text: &'t str) -> Option<&'t str> {
-        let name = text.trim_start_matches('@');
-        (self.files && name.len() < text.len() && !name.is_empty()).then_some(name)
+    /// Splits a word that starts with a dash into its options and its value.
+    fn options_in<'w>(&self, word: &'w ShellWord) -> Result<OptionGroup<'w>, Stop> {
+        let text = word.text.as_str();
+        let (flag, value) = match word.text.slice().split_once(b'=') {
+            Some((flag, value)) => (flag.as_str(), Some(value)),
+            None => (text, None),
+        };
+        match self.resolve(flag) {
+            Err(error) => Err(Stop::error(word, error)),
+            Ok(Some(option)) => Ok(OptionGroup { options: vec![option], value }),
+            Ok(None) if !text.starts_with("--") => self.short_options_in(word),
+            Ok(None) if flag.has_hole() => Err(Stop::Open),
+            Ok(None) => Err(Stop::error(word, UsageError::Unknown)),
+        }
     }
 
-    /// The option called `flag`, which may be abbreviated; an error if it is ambiguous.
-    fn resolve(&self, flag: &str) -> Result<Option<&'static ToolOption>, ()> {
-        let names = |o: &ToolOption| flag == format!("--{}", o.long) || flag == format!("-{}", o.letter);
-        if let Some(exact) = self.options.iter().find(|o| names(o)) {
+    /// Reads combined letters such as `-gcFILE`. The first option that takes a value gets the rest of the word.
+    fn short_options_in<'w>(&self, word: &'w ShellWord) -> Result<OptionGroup<'w>, Stop> {
+        let text = word.text.as_str();
+        let mut options = Vec::new();
+        for (at, letter) in text.char_indices().skip(1) {
+            let Some(&option) = self.options.iter().find(|option| option.letter == letter) else {
+                return Err(if letter == HOLE { Stop::Open } else { Stop::error(word, UsageError::Unknown) });
+            };
+            options.push(option);
+            if option.takes_value {
+                let rest = word.text.slice().range(at + letter.len_utf8()..text.len());
+                return Ok(OptionGroup { options, value: Some(rest).filter(|rest| !rest.is_empty()) });
+            }
+            if option.long == "help" {
+                return Err(Stop::Help);
+            }
+        }
+        Ok(OptionGroup { options, value: None })
+    }
+
+    /// Pairs `option` with its value, which is either attached to `word` or taken from `rest`.
+    fn with_value(
+        &self,
+        option: &ToolOption,
+        word: &ShellWord,
+        attached_value: Option<Slice<'_>>,
+        rest: &mut Peekable<slice::Iter<'_, ShellWord>>,
+    ) -> Result<GivenOption, Stop> {
+        if !option.takes_value && attached_value.is_some() {
+            return Err(Stop::error(word, UsageError::UnwantedValue));
+        }
+        if option.long == "help" {
+            return Err(Stop::Help);
+        }
+        let given = GivenOption {
+            option: option.long,
+            word: word.text.clone(),
+            value: attached_value.map(Slice::to_text),
+            random: word.random_uuid,
+            span: word.span,
+        };
+        if !option.takes_value || given.value.is_some() {
+            return Ok(given);
+        }
+
+        let Some(next) = rest.next_if(|next| !is_flag(next.text.as_str()) && next.text.as_str() != "--")
+        else {
+            return Err(Stop::error(word, UsageError::NoValue));
+        };
+        self.stop_at_argument_file(next)?;
+        if next.text.as_str().contains('\n') {
+            return Err(Stop::Open);
+        }
+        Ok(GivenOption {
+            value: Some(next.text.clone()),
+            random: next.random_uuid,
+            span: word.span.cover(next.span),
+            ..given
+        })
+    }
+
+    /// Ends parsing if `word` is `@FILE`, which the tool replaces with the lines of that file.
+    fn stop_at_argument_file(&self, word: &ShellWord) -> Result<(), Stop> {
+        let text = word.text.as_str();
+        let file = text.trim_start_matches('@');
+        if !self.files || file.len() == text.len() || file.is_empty() {
+            return Ok(());
+        }
+        Err(if may_exist(file) { Stop::Open } else { Stop::error(word, UsageError::NoFile) })
+    }
+
+    /// Returns the option called `flag`, which may be abbreviated if that is unambiguous.
+    fn resolve(&self, flag: &str) -> Result<Option<&'static ToolOption>, UsageError> {
+        let is_exact = |option: &ToolOption| {
+            flag == format!("--{}", option.long) || flag == format!("-{}", option.letter)
+        };
+        if let Some(exact) = self.options.iter().find(|option| is_exact(option)) {
             return Ok(Some(exact));
         }
-        let begins = |o: &ToolOption| {
-            usize::from(format!("--{}", o.long).starts_with(flag))
-                + usize::from(format!("-{}", o.letter).starts_with(flag))
+        let matching_names = |option: &ToolOption| {
+            usize::from(format!("--{}", option.long).starts_with(flag))
+                + usize::from(format!("-{}", option.letter).starts_with(flag))
         };
-        let mut found = self.options.iter().filter(|o| begins(o) > 0);
-        match (found.next(), found.next()) {
+        let mut candidates = self.options.iter().filter(|option| matching_names(option) > 0);
+        match (candidates.next(), candidates.next()) {
             (None, _) => Ok(None),
-            (Some(only), None) if begins(only) == 1 => Ok(Some(only)),
-            _ => Err(()),
+            (Some(only), None) if matching_names(only) == 1 => Ok(Some(only)),
+            _ => Err(UsageError::Ambiguous),
         }
     }
 }
 
-/// Can there be a file of that name? A file with options would be in a folder or have an extension, and no one
-/// calls a file `host:9093:…` or `name=level`.
+/// Returns `true` if `name` is plausible for a file with options. Such a file is in a folder or has an extension, and is not called
+/// `host:9093:…` or `name=level`.
 fn may_exist(name: &str) -> bool {
     name.contains(['/', '.', HOLE]) && !name.contains([':', '='])
 }
 
-/// A word that starts with a dash, but is not only dashes or a negative number.
+/// Returns `true` for a word that starts with a dash, unless the word is only dashes or a negative number.
 fn is_flag(text: &str) -> bool {
     let Some(body) = text.strip_prefix('-') else { return false };
     let is_number = !body.is_empty() && body.bytes().all(|b| b.is_ascii_digit());

@@ -1,19 +1,19 @@
 //! The value of an expression in `$((…))`, with `+`, `-`, `*`, `/`, `%` and parentheses.
 
-/// This also limits how deep parentheses and signs are nested.
-const LONGEST: usize = 256;
+/// The maximum length of an expression, which also limits the recursion for parentheses and signs.
+const MAX_LENGTH: usize = 256;
 
-/// `variable` gives the value for a name.
+/// Evaluates `expression`, looking up names with `variable`. Returns `None` for other operators, unknown names and overflow.
 pub(super) fn evaluate(expression: &str, variable: &dyn Fn(&str) -> Option<i64>) -> Option<i64> {
-    if expression.len() > LONGEST || expression.contains("++") || expression.contains("--") {
+    if expression.len() > MAX_LENGTH || expression.contains("++") || expression.contains("--") {
         return None;
     }
-    let mut reader = Reader { rest: expression, variable };
-    let value = reader.sum()?;
-    reader.rest.trim().is_empty().then_some(value)
+    let mut evaluator = Evaluator { rest: expression, variable };
+    let value = evaluator.sum()?;
+    evaluator.rest.trim().is_empty().then_some(value)
 }
 
-/// A decimal number. With a 0 in front it would be octal, unless `10#` comes first.
+/// Parses a decimal number. Returns `None` for `010`, which the shell reads as octal, but accepts `10#010`.
 pub(super) fn number(word: &str) -> Option<i64> {
     if let Some(digits) = word.strip_prefix("10#") {
         return digits.parse().ok();
@@ -22,12 +22,13 @@ pub(super) fn number(word: &str) -> Option<i64> {
     (number == 0 || !word.trim_start_matches(['-', '+']).starts_with('0')).then_some(number)
 }
 
-struct Reader<'e> {
+/// A recursive descent parser that computes the value as it reads.
+struct Evaluator<'e> {
     rest: &'e str,
     variable: &'e dyn Fn(&str) -> Option<i64>,
 }
 
-impl Reader<'_> {
+impl Evaluator<'_> {
     fn sum(&mut self) -> Option<i64> {
         let mut value = self.product()?;
         loop {
@@ -69,11 +70,11 @@ impl Reader<'_> {
         }
     }
 
-    /// Takes the next character if it is one of these.
-    fn take(&mut self, signs: &str) -> Option<char> {
+    /// Skips white space, and consumes the next character if it is in `operators`.
+    fn take(&mut self, operators: &str) -> Option<char> {
         self.rest = self.rest.trim_start();
-        let sign = self.rest.chars().next().filter(|sign| signs.contains(*sign))?;
-        self.rest = self.rest.strip_prefix(sign)?;
-        Some(sign)
+        let operator = self.rest.chars().next().filter(|next| operators.contains(*next))?;
+        self.rest = self.rest.strip_prefix(operator)?;
+        Some(operator)
     }
 }

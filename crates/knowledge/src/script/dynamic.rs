@@ -1,4 +1,4 @@
-//! The settings of brokers that `kafka-configs` stores in the cluster. They win over those in files.
+//! Dynamic broker settings, which `kafka-configs` stores in the cluster. They override the settings in files.
 
 use super::kafka_tools::behind;
 use super::{Command, Script};
@@ -7,20 +7,19 @@ use kraftlint_reading::text::{Slice, Text};
 /// A setting that a command adds or deletes.
 #[derive(Debug, Clone)]
 pub struct DynamicSetting {
-    /// The id of its broker; `None` if it is for all of them.
+    /// The broker's id, or `None` for the default of all brokers.
     pub broker: Option<Text>,
-    /// Its key.
     pub key: Text,
-    /// `None` if it is deleted.
+    /// `None` if the setting is deleted.
     pub value: Option<Text>,
 }
 
-/// Those that `script` adds or deletes.
+/// Returns the dynamic broker settings that `script` adds or deletes.
 pub fn dynamic_settings(script: &Script) -> Vec<DynamicSetting> {
-    script.commands.iter().filter_map(altered).flatten().collect()
+    script.commands.iter().filter_map(altered_settings).flatten().collect()
 }
 
-fn altered(command: &Command) -> Option<Vec<DynamicSetting>> {
+fn altered_settings(command: &Command) -> Option<Vec<DynamicSetting>> {
     behind(command, "kafka-configs")?;
     let broker = match command.value("--entity-type").map(Slice::as_str) {
         Some("brokers") => command.value("--entity-name"),
@@ -38,12 +37,10 @@ fn altered(command: &Command) -> Option<Vec<DynamicSetting>> {
 
     let mut found = Vec::from_iter(items("--delete-config").map(|key| setting(key, None)));
     for (key, value) in items("--add-config").filter_map(|pair| pair.split_once(b'=')) {
-        // A list in brackets was cut at its first comma.
+        // The split at commas has truncated a list such as `key=[a,b]`, so its value is unknown.
         let is_list = value.as_str().starts_with('[');
-        found.push(setting(
-            key,
-            Some(if is_list { Text::hole(value.span()) } else { value.trim().to_text() }),
-        ));
+        let value = if is_list { Text::hole(value.span()) } else { value.trim().to_text() };
+        found.push(setting(key, Some(value)));
     }
     Some(found)
 }

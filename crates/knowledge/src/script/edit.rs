@@ -1,4 +1,4 @@
-//! The commands that may write or change a file, for when its exact content cannot be worked out.
+//! Lists the edits that a script may make to files, for use when their exact content cannot be worked out.
 
 use super::effect::{FileEffect, effects};
 use super::sed::{self, SedCall};
@@ -8,50 +8,51 @@ use kraftlint_reading::source::{Span, path};
 use kraftlint_reading::text::{HOLE, Text};
 use kraftlint_reading::words::ends_with_any;
 
+/// The maximum number of words that an edit keeps. A command has an edit for each file that it names, so the total could be quadratic.
+const MAX_WORDS: usize = 200;
+
 /// A file that a command writes or changes.
 #[derive(Debug, Clone)]
 pub struct ScriptEdit {
-    /// The file.
     pub file: Text,
-    /// The file that it is created from, if it is a different one.
+    /// The file whose content the command copies or filters. `None` for an edit in place.
     pub source: Option<Text>,
     /// False for a plain copy.
     pub changes: bool,
-    /// The command's words: what they mention may be different in the file.
+    /// The command's words. A setting that they mention may be changed.
     pub words: Vec<Text>,
-    /// The regular expressions for what it replaces.
+    /// The regular expressions of the command's `s/…/…/` substitutions.
     pub patterns: Vec<String>,
-    /// Which settings it may change.
     pub reach: AffectedSettings,
-    /// It adds to the end of the file.
+    /// Whether the command appends to the file.
     pub appends: bool,
     /// `sed … FILE > FILE`: the file is emptied before it is read.
     pub empties_its_source: bool,
     /// The command certainly writes, if it runs.
     pub is_evident: bool,
-    /// It may not run, or at another time.
+    /// The command may not run, or may run at another time than its position suggests.
     pub is_conditional: bool,
 }
 
 /// Which settings an edit may change.
 #[derive(Debug, Clone)]
 pub enum AffectedSettings {
-    /// Those that its words mention.
+    /// The settings that the command's words mention.
     Mentioned,
-    /// It writes these lines.
+    /// The settings in these lines, which the command writes.
     Lines(Text),
     /// The file or its source passes through these calls of `sed` and `envsubst`. A copy has none.
     Filters(Vec<Vec<Text>>),
-    /// Any of them.
+    /// Any setting.
     All,
-    /// It is a program that does not name the file.
+    /// No particular setting, as for an unknown program that does not name the file.
     Unseen,
 }
 
 impl ScriptEdit {
-    /// A change of `file` that concerns the settings which `words` mention.
+    /// Creates an edit of `file` that may change the settings which `words` mention.
     pub fn new(file: Text, words: Vec<Text>) -> ScriptEdit {
-        // `perl -pe` takes the same commands.
+        // All words are searched, whatever the program, because `perl -pe` has the same `s/…/…/` as `sed`.
         let patterns = words.iter().flat_map(sed::replaced).collect();
         ScriptEdit {
             file,
@@ -67,17 +68,17 @@ impl ScriptEdit {
         }
     }
 
-    /// The name of its program.
+    /// Returns the name of the command's program, without the folder.
     pub fn program(&self) -> &str {
         self.words.first().map_or("", program)
     }
 
-    /// Is it further down in the file of `place`?
+    /// Returns `true` if the edit comes after `place` in the same script file.
     pub fn follows(&self, place: Span) -> bool {
         self.file.place().file == place.file && self.file.place().start > place.start
     }
 
-    /// The lines with which it replaces all that was in the file.
+    /// Returns the new content of the file, if the edit overwrites the file with known lines.
     pub fn content(&self) -> Option<&Text> {
         match &self.reach {
             AffectedSettings::Lines(text) if !self.appends => Some(text),
@@ -85,23 +86,15 @@ impl ScriptEdit {
         }
     }
 
-    /// True if the command may change the value of `key` in the file: it contains the key, the value, or part
-    /// of the line to replace.
+    /// Returns `true` if the command may change the line `key=value`: it mentions the key or the value, or replaces a part of the line.
     pub fn speaks_of(&self, key: &str, value: &str) -> bool {
         let line = format!("{key}={value}");
-        let may_match = |pattern: &String| {
-            let pattern = pattern.trim_start_matches('^');
-            // The text before the first special character.
-            let start = pattern.split(['.', '*', '[', '\\', '(', '$', '|', HOLE]).next().unwrap_or(pattern);
-            // `^$1=.*` may replace any line.
-            pattern.starts_with(HOLE) && pattern.contains('=') || !start.is_empty() && line.contains(start)
-        };
         let mentions =
             |word: &Text| word.as_str().contains(key) || value.len() > 2 && word.as_str().contains(value);
-        self.words.iter().any(mentions) || self.patterns.iter().any(may_match)
+        self.words.iter().any(mentions) || self.patterns.iter().any(|pattern| may_match(pattern, &line))
     }
 
-    /// The files that `cat` joins, if there are several.
+    /// Returns the arguments of a `cat` that has several, and nothing for any other command.
     pub fn parts(&self) -> &[Text] {
         match self.words.split_first() {
             Some((first, parts)) if program(first) == "cat" && parts.len() > 1 => parts,
@@ -109,42 +102,44 @@ impl ScriptEdit {
         }
     }
 
-    /// Is the command `sed`?
     pub fn is_sed(&self) -> bool {
         self.program() == "sed"
+    }
+
+    fn is_copy_of(&self, file: &Text) -> bool {
+        !self.changes && self.source.as_ref().is_some_and(|source| source.as_str() == file.as_str())
     }
 }
 
 impl Script {
-    /// The property files that it writes or changes.
+    /// Returns the script's edits of property files, limited to commands that certainly write when they run.
     pub fn edits(&self) -> Vec<ScriptEdit> {
         let mut found = Vec::new();
-        // `sed … FILE > next && mv next FILE`
-        let mut passing: Option<ScriptEdit> = None;
-        for mut edit in all(&self.commands, |effect| effect.is_evident()) {
-            if let Some(before) = passing.take_if(|before| {
-                !edit.changes
-                    && edit.source.as_ref().is_some_and(|source| source.as_str() == before.file.as_str())
-            }) {
-                edit = ScriptEdit { file: edit.file, ..before };
+        // The last edit of another file, which may be copied to a property file next: `sed … FILE > next && mv next FILE`.
+        let mut intermediate: Option<ScriptEdit> = None;
+        for mut edit in edits_of(&self.commands, |effect| effect.is_evident()) {
+            if let Some(earlier) = intermediate.take_if(|earlier| edit.is_copy_of(&earlier.file)) {
+                edit = ScriptEdit { file: edit.file, ..earlier };
             }
             if edit.file.as_str().trim_end().ends_with(".properties") {
                 found.push(edit);
             } else if edit.changes {
-                passing = Some(edit);
+                intermediate = Some(edit);
             }
         }
         found
     }
 
-    /// The last file of each `sed -i`, or of any `sed` on YAML, with each pattern that is replaced there.
+    /// Returns each pattern that a `sed -i`, or any `sed` on a YAML file, replaces, paired with the last file of that call.
     pub fn replacements(&self) -> Vec<(&Text, String)> {
         let mut found = Vec::new();
         for command in self.commands.iter().filter(|command| command.program() == "sed") {
             let sed = SedCall::new(&command.arguments());
-            // A manifest goes on to kubectl through a pipe.
-            let counts = |file: &&&Text| sed.in_place || ends_with_any(file.as_str(), &[".yaml", ".yml"]);
-            let Some(file) = sed.files.last().filter(counts) else { continue };
+            let Some(file) = sed.files.last() else { continue };
+            // A manifest needs no `-i`, because it can be piped to kubectl.
+            if !sed.in_place && !ends_with_any(file.as_str(), &[".yaml", ".yml"]) {
+                continue;
+            }
             found.extend(
                 sed.scripts.iter().flat_map(|script| sed::replaced(script)).map(|pattern| (*file, pattern)),
             );
@@ -152,39 +147,47 @@ impl Script {
         found
     }
 
-    /// All that it may do to any file. Once Kafka has started for the last time, only what it certainly writes counts.
+    /// Returns every edit that the script may make to any file.
+    ///
+    /// From the last start of Kafka onwards, only certain writes to property files are included.
     pub fn possible_edits(&self) -> Vec<ScriptEdit> {
-        let starts = |command: &Command| programs::is_kafka_tool(command.program()) && starts_server(command);
-        let end = self.commands.iter().rposition(starts).unwrap_or(self.commands.len());
-        let (before, after) = self.commands.split_at(end);
-        all(before, |_| true)
-            .chain(
-                all(after, |effect| effect.is_evident())
-                    .filter(|edit| edit.file.as_str().ends_with(".properties")),
-            )
-            .collect()
+        let starts_kafka =
+            |command: &Command| programs::is_kafka_tool(command.program()) && starts_server(command);
+        let last_start = self.commands.iter().rposition(starts_kafka).unwrap_or(self.commands.len());
+        let (before, after) = self.commands.split_at(last_start);
+        let late_edits = edits_of(after, |effect| effect.is_evident())
+            .filter(|edit| edit.file.as_str().ends_with(".properties"));
+        edits_of(before, |_| true).chain(late_edits).collect()
     }
 }
 
-fn all(commands: &[Command], wanted: fn(&FileEffect<'_>) -> bool) -> impl Iterator<Item = ScriptEdit> {
-    (1..=commands.len()).filter_map(|end| commands.get(..end)).flat_map(move |commands| {
-        commands
-            .last()
-            .into_iter()
-            .flat_map(effects)
-            .filter(wanted)
-            .filter_map(|effect| edit(commands, effect))
+/// Returns `true` if the regular expression `pattern` may match `line`, judging by the pattern's literal prefix.
+fn may_match(pattern: &str, line: &str) -> bool {
+    let pattern = pattern.trim_start_matches('^');
+    // `^$1=.*` may replace any line.
+    if pattern.starts_with(HOLE) && pattern.contains('=') {
+        return true;
+    }
+    let prefix = pattern.split(['.', '*', '[', '\\', '(', '$', '|', HOLE]).next().unwrap_or(pattern);
+    !prefix.is_empty() && line.contains(prefix)
+}
+
+/// Returns an edit for each `wanted` effect of `commands`.
+fn edits_of(commands: &[Command], wanted: fn(&FileEffect<'_>) -> bool) -> impl Iterator<Item = ScriptEdit> {
+    // A command is passed along with the commands before it, whose output it may read through a pipe.
+    let prefixes = (1..=commands.len()).filter_map(|end| commands.get(..end));
+    prefixes.flat_map(move |prefix| {
+        let wanted_effects = prefix.last().into_iter().flat_map(effects).filter(wanted);
+        wanted_effects.filter_map(|effect| to_edit(prefix, effect))
     })
 }
 
-/// An effect of the last of `commands`.
-fn edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
-    /// A command has an edit for each file that it names, so they cannot all have all of its words.
-    const MOST_WORDS: usize = 200;
+/// Converts an `effect` of the last of `commands` to an edit.
+fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
     let command = commands.last()?;
     let is_evident = effect.is_evident();
     let words =
-        command.words.iter().take(if is_evident { MOST_WORDS } else { 2 }).map(|word| word.text.clone());
+        command.words.iter().take(if is_evident { MAX_WORDS } else { 2 }).map(|word| word.text.clone());
     let new = |file: Text, reach: AffectedSettings| ScriptEdit {
         reach,
         is_evident,
@@ -194,20 +197,15 @@ fn edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
 
     Some(match effect {
         FileEffect::Print { file, appends } => {
-            let (source, filters) = source(commands).unzip();
-            let reach = match filters {
-                Some(Some(filters)) if !appends => AffectedSettings::Filters(filters),
-                Some(_) => AffectedSettings::All,
-                None => SimulatedDisk::new(&[])
-                    .output(commands, &mut |_| None)
-                    .map_or(AffectedSettings::All, |file| AffectedSettings::Lines(file.text)),
-            };
+            let origin = output_origin(commands);
+            let source = origin.as_ref().map(|origin| origin.file);
+            let reach = reach_of_output(commands, origin, appends);
             let changes = appends || command.program() != "cat" || command.words.len() > 2;
-            let is_it = |source: &str| path::normalise(source) == path::normalise(file.as_str());
-            let empties_its_source = !appends && source.and_then(Text::known).is_some_and(is_it);
+            let is_target = |source: &str| path::normalise(source) == path::normalise(file.as_str());
+            let empties_its_source = !appends && source.and_then(Text::known).is_some_and(is_target);
             ScriptEdit { empties_its_source, source: source.cloned(), changes, appends, ..new(file, reach) }
         }
-        FileEffect::Sed(file) if command.words.len() > MOST_WORDS => new(file.clone(), AffectedSettings::All),
+        FileEffect::Sed(file) if command.words.len() > MAX_WORDS => new(file.clone(), AffectedSettings::All),
         FileEffect::Sed(file) => new(file.clone(), AffectedSettings::Filters(vec![words.clone().collect()])),
         FileEffect::Copy { source, file } => ScriptEdit {
             source: Some(source.clone()),
@@ -222,31 +220,61 @@ fn edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
     })
 }
 
-/// The file from which the last of `commands` makes its output, and the filters on the way if all are understood.
-fn source(commands: &[Command]) -> Option<(&Text, Option<Vec<Vec<Text>>>)> {
+/// Returns the settings that may change in a file which receives the output of the last of `commands`.
+fn reach_of_output(
+    commands: &[Command],
+    origin: Option<OutputOrigin<'_>>,
+    appends: bool,
+) -> AffectedSettings {
+    match origin {
+        Some(OutputOrigin { filters: Some(filters), .. }) if !appends => AffectedSettings::Filters(filters),
+        Some(_) => AffectedSettings::All,
+        None => SimulatedDisk::new(&[])
+            .output(commands, &mut |_| None)
+            .map_or(AffectedSettings::All, |file| AffectedSettings::Lines(file.text)),
+    }
+}
+
+/// The file from which a pipeline makes its output.
+struct OutputOrigin<'c> {
+    file: &'c Text,
+    /// The words of each `sed` and `envsubst` that the file passes through. `None` if anything else may change the content.
+    filters: Option<Vec<Vec<Text>>>,
+}
+
+/// Traces the output of the last of `commands` back through its pipeline to a file.
+fn output_origin(commands: &[Command]) -> Option<OutputOrigin<'_>> {
     let command = commands.last()?;
-    let (name, words) = (command.program(), command.arguments());
-    let files = match name {
-        "sed" => SedCall::new(&words).files,
-        "tee" | "tr" | "envsubst" => Vec::new(),
-        "curl" | "wget" => {
-            words.iter().copied().filter(|word| word.as_str().ends_with(".properties")).collect()
-        }
-        _ if !programs::is_filter(name) => return None,
-        _ if command.input.is_some() => Vec::new(),
-        _ => words.iter().copied().filter(|word| !word.as_str().starts_with('-')).collect(),
-    };
-    let (file, filters) = match (files.last(), &command.input) {
-        (Some(file), _) => (*file, (files.len() == 1).then(Vec::new)),
-        (None, Some(CommandInput::File(file))) => (file, Some(Vec::new())),
-        (None, Some(CommandInput::Pipe)) => source(before_pipe(commands)?)?,
+    let arguments = command.arguments();
+    let files = input_files(command, &arguments)?;
+    let input = match (files.last(), &command.input) {
+        (Some(&file), _) => OutputOrigin { file, filters: (files.len() == 1).then(Vec::new) },
+        (None, Some(CommandInput::File(file))) => OutputOrigin { file, filters: Some(Vec::new()) },
+        (None, Some(CommandInput::Pipe)) => output_origin(before_pipe(commands)?)?,
         _ => return None,
     };
-    let own = match name {
+    let added_filters = match command.program() {
         "sed" | "envsubst" => vec![command.words.iter().map(|word| word.text.clone()).collect()],
-        "cat" if words.len() == files.len() => Vec::new(),
+        "cat" if arguments.len() == files.len() => Vec::new(),
         "tee" | "curl" | "wget" => Vec::new(),
-        _ => return Some((file, None)),
+        _ => return Some(OutputOrigin { file: input.file, filters: None }),
     };
-    Some((file, filters.map(|filters| [filters, own].concat())))
+    Some(OutputOrigin {
+        file: input.file,
+        filters: input.filters.map(|filters| [filters, added_filters].concat()),
+    })
+}
+
+/// Returns the `arguments` that name input files or URLs, or `None` if `command` does not print a form of its input.
+fn input_files<'c>(command: &Command, arguments: &[&'c Text]) -> Option<Vec<&'c Text>> {
+    Some(match command.program() {
+        "sed" => SedCall::new(arguments).files,
+        "tee" | "tr" | "envsubst" => Vec::new(),
+        "curl" | "wget" => {
+            arguments.iter().copied().filter(|word| word.as_str().ends_with(".properties")).collect()
+        }
+        name if !programs::is_filter(name) => return None,
+        _ if command.input.is_some() => Vec::new(),
+        _ => arguments.iter().copied().filter(|word| !word.as_str().starts_with('-')).collect(),
+    })
 }

@@ -1,4 +1,7 @@
-//! What a command does to files. Whatever is not known to be understood or harmless spoils the files that it names, and may change others.
+//! Works out what a command does to files.
+//!
+//! A command that is neither understood nor harmless *spoils* the files that it names, which makes their content unknown. It may also
+//! change other files.
 
 use super::paths::{copy_of, holds_settings, is_backup, is_pattern};
 use super::sed::SedCall;
@@ -9,6 +12,7 @@ use kraftlint_reading::source::path;
 use kraftlint_reading::text::{HOLE, Text};
 use kraftlint_reading::words::{ends_with_any, starts_with_any};
 
+/// A way in which a command changes a file.
 pub(super) enum FileEffect<'c> {
     /// What the command prints goes to a file: `>`, `>>`, `tee`.
     Print { file: Text, appends: bool },
@@ -18,12 +22,12 @@ pub(super) enum FileEffect<'c> {
     Copy { source: &'c Text, file: Text },
     /// Anything may be in this file afterwards.
     Spoil(Text),
-    /// It may change files that it does not name.
+    /// The command may change files that it does not name.
     Unseen,
 }
 
 impl FileEffect<'_> {
-    /// The file that it changes; `None` if that may be any.
+    /// Returns the file that is changed, or `None` if that may be any file.
     pub(super) fn file(&self) -> Option<&Text> {
         match self {
             FileEffect::Print { file, .. } | FileEffect::Copy { file, .. } | FileEffect::Spoil(file) => {
@@ -34,194 +38,265 @@ impl FileEffect<'_> {
         }
     }
 
-    /// Does the command certainly write?
+    /// Returns `true` if the command certainly writes when it runs.
     pub(super) fn is_evident(&self) -> bool {
         !matches!(self, FileEffect::Spoil(_) | FileEffect::Unseen)
     }
 }
 
-/// The files that a command may write; `None` if that may be any.
+/// Returns the files that `command` may write, or `None` if it may write any file.
 pub fn written_by(command: &Command) -> Option<Vec<Text>> {
     effects(command).iter().map(|effect| effect.file().cloned()).collect()
 }
 
+/// Returns the effects of the redirections of `command`, followed by those of its program.
 pub(super) fn effects(command: &Command) -> Vec<FileEffect<'_>> {
     let mut found = Vec::new();
-    for (i, file) in command.writes.iter().enumerate().filter(|(_, file)| is_file(file)) {
-        found.push(match file.as_str().parse::<u8>() {
-            _ if command.output != Output::File(i) => FileEffect::Spoil(file.clone()),
-            // `>&3`
-            Ok(_) => FileEffect::Print { file: Text::hole(file.place()), appends: true },
-            Err(_) => FileEffect::Print { file: file.clone(), appends: command.appends },
+    for (index, file) in command.writes.iter().enumerate().filter(|(_, file)| is_file(file)) {
+        found.push(if command.output != Output::File(index) {
+            // The file gets something other than the standard output, as in `2> FILE`.
+            FileEffect::Spoil(file.clone())
+        } else if file.as_str().parse::<u8>().is_ok() {
+            // `>&3` writes to a file that was opened earlier.
+            FileEffect::Print { file: Text::hole(file.place()), appends: true }
+        } else {
+            FileEffect::Print { file: file.clone(), appends: command.appends }
         });
     }
     if !command.delegates && !command.words.is_empty() {
-        found.extend(of_program(command));
+        found.extend(Invocation::new(command).effects());
     }
     found
 }
 
-fn of_program(command: &Command) -> Vec<FileEffect<'_>> {
-    let (name, words) = (command.program(), command.arguments());
-    let (options, names) = options(name, &words);
-    let has = |wanted: &[&str]| words.iter().any(|word| wanted.contains(&program(word)));
-    let only_has =
-        |letters: &str| options.iter().all(|option| option.chars().skip(1).all(|c| letters.contains(c)));
-    let spoil = |file: &&Text| FileEffect::Spoil((*file).clone());
-    let is_harmless = |name: &str| command.unread.is_none() && programs::is_harmless(name);
+/// A command whose arguments are split into options and operands.
+struct Invocation<'c> {
+    command: &'c Command,
+    program: &'c str,
+    arguments: Vec<&'c Text>,
+    options: Vec<&'c str>,
+    operands: Vec<&'c Text>,
+}
 
-    match (name, names.as_slice()) {
-        ("sed", _) => {
-            let sed = SedCall::new(&words);
-            let mut effects = Vec::new();
-            if sed.in_place && !only_converts_scripts(&sed) {
-                effects.extend(sed.files.iter().copied().map(FileEffect::Sed));
+impl<'c> Invocation<'c> {
+    fn new(command: &'c Command) -> Self {
+        let (program, arguments) = (command.program(), command.arguments());
+        let (options, operands) = options(program, &arguments);
+        Invocation { command, program, arguments, options, operands }
+    }
+
+    /// Returns `true` if an argument, without its folder, is in `wanted`.
+    fn has_any(&self, wanted: &[&str]) -> bool {
+        self.arguments.iter().any(|word| wanted.contains(&program(word)))
+    }
+
+    /// Returns `true` if the options have no other letters than `letters`.
+    fn has_only_options(&self, letters: &str) -> bool {
+        self.options.iter().all(|option| option.chars().skip(1).all(|letter| letters.contains(letter)))
+    }
+
+    fn effects(&self) -> Vec<FileEffect<'c>> {
+        match (self.program, self.operands.as_slice()) {
+            ("sed", _) => sed_effects(&SedCall::new(&self.arguments)),
+            ("tee", files) if self.has_only_options("a") || self.options == ["--append"] => {
+                let appends = !self.options.is_empty();
+                let files = files.iter().copied().filter(|file| is_file(file));
+                files.map(|file| FileEffect::Print { file: file.clone(), appends }).collect()
             }
-            for script in &sed.scripts {
-                // The command `w FILE` writes to a file.
-                if script.as_str().contains("w ") {
-                    effects.extend(named_in(script));
-                }
+            // For `cp`, a target without an extension is taken to be a folder, but a link may have any name.
+            ("ln", &[source, target])
+                if !target.as_str().contains(['/', '.']) && !holds_settings(target.as_str()) =>
+            {
+                vec![FileEffect::Copy { source, file: target.clone() }]
             }
-            effects
+            ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target])
+                if !self.has_any(&["-t"]) =>
+            {
+                self.copy_effects(sources, target)
+            }
+            ("curl" | "wget", _) if let Some(copy) = download(self.command) => vec![copy],
+            // `rm config/*` is ignored: if it removed the property file, Kafka would not start at all.
+            ("rm", files) => {
+                let files = files.iter().copied().filter(|file| !file.as_str().ends_with([HOLE, '*']));
+                files.cloned().map(FileEffect::Spoil).collect()
+            }
+            ("find" | "xargs", _) if self.has_any(&["sed", "perl"]) => {
+                vec![FileEffect::Spoil(Text::decoded("*.properties", self.command.span))]
+            }
+            // A `read` without a variable pauses the script, and the user may edit any file in the meantime.
+            ("read", operands)
+                if !self.command.is_conditional
+                    && operands.last().is_none_or(|name| !is_name(name.as_str())) =>
+            {
+                vec![FileEffect::Unseen]
+            }
+            ("java", operands) if self.has_any(&["-jar"]) && !starts_server(self.command) => {
+                operands.iter().flat_map(|operand| spoil_named_in(operand)).collect()
+            }
+            _ if self.has_harmless_arguments() || self.runs_harmless_program() => Vec::new(),
+            _ => self.unknown_effects(),
         }
-        ("tee", _) if only_has("a") || options == ["--append"] => {
-            let print =
-                |file: &&Text| FileEffect::Print { file: (*file).clone(), appends: !options.is_empty() };
-            names.iter().filter(|file| is_file(file)).map(print).collect()
-        }
-        // The target may be a folder, but a link may have any name.
-        ("ln", [source, target])
-            if !target.as_str().contains(['/', '.']) && !holds_settings(target.as_str()) =>
-        {
-            vec![FileEffect::Copy { source, file: (*target).clone() }]
-        }
-        ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target]) if !has(&["-t"]) => {
-            let is_plain = only_has("DRafprsvz");
-            let copies = sources.iter().map(|source| match copy_of(source, target, sources.len() > 1) {
-                file if holds_settings(file.as_str()) && !is_backup(file.as_str()) => FileEffect::Unseen,
-                file if is_plain && !is_pattern(source.as_str()) => FileEffect::Copy { source, file },
-                file => FileEffect::Spoil(file),
+    }
+
+    fn copy_effects(&self, sources: &[&'c Text], target: &Text) -> Vec<FileEffect<'c>> {
+        let is_plain = self.has_only_options("DRafprsvz");
+        let mut effects = Vec::with_capacity(sources.len());
+        for &source in sources {
+            let file = copy_of(source, target, sources.len() > 1);
+            effects.push(if holds_settings(file.as_str()) && !is_backup(file.as_str()) {
+                // `cp -r conf /etc/kafka` may replace any file in that folder.
+                FileEffect::Unseen
+            } else if is_plain && !is_pattern(source.as_str()) {
+                FileEffect::Copy { source, file }
+            } else {
+                FileEffect::Spoil(file)
             });
-            copies.collect()
         }
-        ("curl" | "wget", _) if download(command).is_some() => Vec::from_iter(download(command)),
-        // If a pattern or a folder takes the file with it, Kafka does not start at all.
-        ("rm", _) => names.iter().filter(|file| !file.as_str().ends_with([HOLE, '*'])).map(spoil).collect(),
-        ("awk" | "gawk" | "sort", _)
-            if !options.iter().any(|option| option.trim_start_matches('-').starts_with(['i', 'o']))
-                && !words.iter().any(|word| word.as_str().contains('>')) =>
+        effects
+    }
+
+    /// Returns `true` if the program can change files, but is assumed not to change settings with these arguments.
+    fn has_harmless_arguments(&self) -> bool {
+        if self.operands.is_empty() && matches!(*self.options, ["--version" | "-version" | "-V" | "--help"]) {
+            return true;
+        }
+        match (self.program, self.operands.as_slice()) {
+            // `gawk -i inplace`, `sort -o FILE` and `awk '{ print > "FILE" }'` write files.
+            ("awk" | "gawk" | "sort", _) => {
+                !self.options.iter().any(|option| option.trim_start_matches('-').starts_with(['i', 'o']))
+                    && !self.arguments.iter().any(|word| word.as_str().contains('>'))
+            }
+            ("find", _) if !self.has_any(&["-exec", "-execdir", "-fprint", "-fprintf"]) => true,
+            ("find" | "xargs", operands) => {
+                operands.is_empty() || self.has_any(&["chmod", "chown", "kill", "rm"])
+            }
+            ("." | "source", [file]) => self.command.unread.is_none() && only_has_variables(file.as_str()),
+            ("node" | "perl" | "ruby", []) => self.options == ["-v"],
+            ("python" | "python3", _) => {
+                self.has_any(&["-m"]) && self.has_any(&["http.server", "pip", "venv"])
+            }
+            ("tar", _) => packs(self.command),
+            ("git", _) => self.has_any(&["clone", "rev-parse"]),
+            _ => false,
+        }
+    }
+
+    /// Returns `true` if the command runs a program that leaves settings alone. Kafka's tools are also recognised by their arguments.
+    fn runs_harmless_program(&self) -> bool {
+        let is_harmless = |name: &str| self.command.unread.is_none() && programs::is_harmless(name);
+        // `bash kafka-topics.sh …`
+        if super::is_shell(self.program)
+            && super::called_script(self.command).map(program).is_some_and(is_harmless)
         {
-            Vec::new()
+            return true;
         }
-        ("find" | "xargs", _) if has(&["sed", "perl"]) => {
-            vec![FileEffect::Spoil(Text::decoded("*.properties", command.span))]
+        is_harmless(self.program)
+            || starts_server(self.command)
+            || self.has_any(&["random-uuid", "--cluster-id", "--bootstrap-server"])
+            // `$STORAGE format …`
+            || self.program.ends_with(HOLE) && self.has_any(&["format"])
+            // `A[0]=b` is an assignment.
+            || self.program.contains("]=")
+    }
+
+    /// Returns the effects of a command that is not understood: every file that it names is spoiled, and others may change.
+    fn unknown_effects(&self) -> Vec<FileEffect<'c>> {
+        let mut effects = Vec::new();
+        for argument in self.arguments.iter().filter(|argument| !is_sentence(argument.as_str())) {
+            effects.extend(spoil_named_in(argument));
         }
-        ("find", _) if !has(&["-exec", "-execdir", "-fprint", "-fprintf"]) => Vec::new(),
-        ("find" | "xargs", _) if names.is_empty() || has(&["chmod", "chown", "kill", "rm"]) => Vec::new(),
-        // It waits while somebody edits the file.
-        ("read", _) if !command.is_conditional && names.last().is_none_or(|name| !is_name(name.as_str())) => {
-            vec![FileEffect::Unseen]
+        for &operand in &self.operands {
+            if operand.known().is_some_and(|name| !name.contains(".properties") && !is_pattern(name)) {
+                effects.push(FileEffect::Spoil(operand.clone()));
+            }
         }
-        ("." | "source", [file]) if command.unread.is_none() && only_has_variables(file.as_str()) => {
-            Vec::new()
+        let only_changes_named_files = programs::only_changes_what_it_names(self.program)
+            && !self.operands.iter().any(|operand| holds_settings(operand.as_str()));
+        if !only_changes_named_files {
+            effects.push(FileEffect::Unseen);
         }
-        (_, []) if matches!(*options, ["--version" | "-version" | "-V" | "--help"]) => Vec::new(),
-        ("node" | "perl" | "ruby", []) if options == ["-v"] => Vec::new(),
-        ("python" | "python3", _) if has(&["-m"]) && has(&["http.server", "pip", "venv"]) => Vec::new(),
-        ("java", _) if has(&["-jar"]) && !starts_server(command) => {
-            names.iter().flat_map(|name| named_in(name)).collect()
-        }
-        ("tar", _) if packs(command) => Vec::new(),
-        ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
-        _ if super::is_shell(name) && super::called_script(command).map(program).is_some_and(is_harmless) => {
-            Vec::new()
-        }
-        _ if is_harmless(name)
-            || starts_server(command)
-            || has(&["random-uuid", "--cluster-id", "--bootstrap-server"]) =>
-        {
-            Vec::new()
-        }
-        // `$STORAGE format …`, `A[0]=b`
-        _ if name.ends_with(HOLE) && has(&["format"]) || name.contains("]=") => Vec::new(),
-        _ => {
-            let is_bounded = programs::only_changes_what_it_names(name)
-                && !names.iter().any(|name| holds_settings(name.as_str()));
-            let others = names.iter().filter(|name| {
-                name.known().is_some_and(|name| !name.contains(".properties") && !is_pattern(name))
-            });
-            let is_message = |word: &str| {
-                word.contains(' ') && !word.contains(['(', '>', '"', '\'']) && !word.contains(" -")
-            };
-            let named = words
-                .iter()
-                .filter(|word| !is_message(word.as_str()))
-                .flat_map(|word| named_in(word))
-                .chain(others.map(spoil));
-            named.chain((!is_bounded).then_some(FileEffect::Unseen)).collect()
-        }
+        effects
     }
 }
 
-/// `sed -i 's/\r$//' start.sh`. The parser takes both kinds of line ends.
+/// Returns `true` if `word` looks like a message for a person, and not like code or a command line.
+fn is_sentence(word: &str) -> bool {
+    word.contains(' ') && !word.contains(['(', '>', '"', '\'']) && !word.contains(" -")
+}
+
+fn sed_effects<'c>(sed: &SedCall<'c>) -> Vec<FileEffect<'c>> {
+    let mut effects = Vec::new();
+    if sed.in_place && !only_converts_scripts(sed) {
+        effects.extend(sed.files.iter().copied().map(FileEffect::Sed));
+    }
+    for script in &sed.scripts {
+        // The command `w FILE` writes to a file.
+        if script.as_str().contains("w ") {
+            effects.extend(spoil_named_in(script));
+        }
+    }
+    effects
+}
+
+/// Returns `true` for a call such as `sed -i 's/\r$//' start.sh`, which can be ignored because the parser accepts both line endings.
 fn only_converts_scripts(sed: &SedCall<'_>) -> bool {
     let converts = |script: &Text| matches!(script.as_str().trim_end_matches('g'), r"s/\r$//" | r"s/\r//");
     matches!(*sed.scripts, [script] if converts(script))
         && sed.files.iter().all(|file| !file.as_str().contains(".prop"))
 }
 
-/// Does this call of `tar` make an archive?
+/// Returns `true` if a call of `tar` creates an archive.
 pub(super) fn packs(command: &Command) -> bool {
     let first = command.texts().nth(1).unwrap_or_default();
     first == "--create" || first.contains('c') && first.chars().all(|letter| "-Jacfjpvz".contains(letter))
 }
 
-/// The options of a program, and its other arguments.
+/// Splits the arguments of `program` into options and operands. Known options with a value, such as `install -m 644`, are dropped.
 pub(super) fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
-    let (mut options, mut names) = (Vec::new(), Vec::new());
+    let (mut options, mut operands) = (Vec::new(), Vec::new());
     let mut words = words.iter().copied();
     while let Some(word) = words.next() {
         match (program, word.as_str()) {
             ("install", "-m" | "-o" | "-g") | ("scp", "-i" | "-o" | "-P") => _ = words.next(),
             (_, "--") => {}
             (_, option) if option.starts_with('-') => options.push(option),
-            _ => names.push(word),
+            _ => operands.push(word),
         }
     }
-    (options, names)
+    (options, operands)
 }
 
-/// `curl -o FILE ADDRESS` for a property file, which may be one of the user's.
+/// Treats `curl -o FILE URL` or `wget -O FILE URL` as a copy if the URL names a property file, which may be one of the user's files.
 fn download(command: &Command) -> Option<FileEffect<'_>> {
     let words = command.arguments();
     let letter = if command.program() == "curl" { 'o' } else { 'O' };
     let is_output = |word: &str| {
         word.starts_with('-') && word.ends_with(letter) || matches!(word, "--output" | "--output-document")
     };
-    let at = words.iter().position(|word| is_output(word.as_str()))? + 1;
-    let (_, source) =
-        words.iter().enumerate().find(|(i, word)| *i != at && word.as_str().ends_with(".properties"))?;
-    Some(FileEffect::Copy { source, file: (*words.get(at)?).clone() })
+    let output_at = words.iter().position(|word| is_output(word.as_str()))? + 1;
+    let (_, source) = words
+        .iter()
+        .enumerate()
+        .find(|(i, word)| *i != output_at && word.as_str().ends_with(".properties"))?;
+    Some(FileEffect::Copy { source, file: (*words.get(output_at)?).clone() })
 }
 
 /// Spoils the property files in a word such as `of=FILE` or `open("FILE")`.
-fn named_in<'c>(word: &Text) -> impl Iterator<Item = FileEffect<'c>> {
+fn spoil_named_in<'c>(word: &Text) -> impl Iterator<Item = FileEffect<'c>> {
     let parts = word.as_str().split(|c: char| c.is_whitespace() || "=\"'()<>;".contains(c));
     let names = parts.filter(|part| part.ends_with(".properties"));
     names.map(|name| {
-        FileEffect::Spoil(Text::decoded(
-            if name.contains("://") { path::file_name(name) } else { name },
-            word.place(),
-        ))
+        let name = if name.contains("://") { path::file_name(name) } else { name };
+        FileEffect::Spoil(Text::decoded(name, word.place()))
     })
 }
 
-/// Not `2>&1` or `> /dev/null`.
+/// Returns `false` for a target that is a standard stream or a device, as in `2>&1` or `> /dev/null`.
 fn is_file(target: &Text) -> bool {
     !target.as_str().starts_with("/dev/") && !matches!(target.as_str(), "1" | "2" | "-")
 }
 
+/// Returns `true` if the name of a sourced `file` suggests that it only sets variables, as `.env` or `/etc/default/kafka` does.
 fn only_has_variables(file: &str) -> bool {
     ends_with_any(by_name::without_sh(file), &["env", "profile", "bashrc", "os-release", "bash-config"])
         || starts_with_any(file, &["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"])

@@ -7,17 +7,20 @@ use kraftlint_reading::words::ends_with_any;
 
 #[derive(Debug, Clone)]
 pub(super) struct InheritedVariables {
-    /// `None` is an unknown value.
+    /// The value of each variable, or `None` if the value is unknown.
     pub(super) values: HashMap<String, Option<Text>>,
-    /// There are no others, apart from those that [may be given](may_be_given).
+    /// Whether `values` lists every variable, apart from those that [the system may set](may_be_given).
     pub(super) is_whole: bool,
 }
 
 impl InheritedVariables {
-    /// The values that `envsubst` fills into a template. A variable that is not set is empty.
+    /// Returns the values that `envsubst` fills into `template`. A variable that is certainly not set is empty.
     pub(super) fn for_template(&self, template: &Text) -> HashMap<String, Option<Text>> {
         let mut values = self.values.clone();
-        for rest in template.as_str().split('$').skip(1).take_while(|_| self.is_whole) {
+        if !self.is_whole {
+            return values;
+        }
+        for rest in template.as_str().split('$').skip(1) {
             let name =
                 rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next();
             if let Some(name) = name.filter(|name| is_name(name) && !may_be_given(name)) {
@@ -28,11 +31,11 @@ impl InheritedVariables {
     }
 }
 
-/// Do images, shells or Kubernetes set a variable with such a name on their own?
+/// Returns `true` if an image, a shell or Kubernetes may set the variable `name`. Suffixes match too, as `HOME` does in `JAVA_HOME`.
 pub(super) fn may_be_given(name: &str) -> bool {
-    const OF_SYSTEM: [&str; 11] =
+    const SYSTEM_VARIABLES: [&str; 11] =
         ["HOME", "HOSTNAME", "LANG", "OSTYPE", "PATH", "PWD", "SHELL", "TERM", "UID", "USER", "VERSION"];
-    const OF_SHELL: [&str; 11] = [
+    const SHELL_VARIABLES: [&str; 11] = [
         "FUNCNAME",
         "IFS",
         "LINENO",
@@ -45,8 +48,10 @@ pub(super) fn may_be_given(name: &str) -> bool {
         "SECONDS",
         "SHLVL",
     ];
-    const OTHERS: [&str; 3] = ["_OPTS", "_SERVICE_HOST", "_SERVICE_PORT"];
+    const OTHER_SUFFIXES: [&str; 3] = ["_OPTS", "_SERVICE_HOST", "_SERVICE_PORT"];
     name == "_"
         || name.starts_with("BASH")
-        || [&OF_SYSTEM[..], &OF_SHELL, &OTHERS].iter().any(|ends| ends_with_any(name, ends))
+        || [&SYSTEM_VARIABLES[..], &SHELL_VARIABLES, &OTHER_SUFFIXES]
+            .iter()
+            .any(|suffixes| ends_with_any(name, suffixes))
 }

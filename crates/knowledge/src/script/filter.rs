@@ -1,4 +1,6 @@
-//! What `cut`, `awk` and the like print, for the usual ways to take a number from the name of a pod, or a key from that of a variable.
+//! Evaluates text filters such as `cut` and `awk` on a single line.
+//!
+//! This covers the usual ways to extract a number from the name of a pod, or a key from the name of a variable.
 
 use super::arithmetic;
 use super::pattern::CharacterClass;
@@ -7,13 +9,13 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use kraftlint_reading::text::Text;
 
-/// Enough for a few commands of `sed` on a name.
-const WORK_OF_SED: usize = 10_000;
+/// The work budget of `sed`, which is enough for a few commands on a name.
+const SED_BUDGET: usize = 10_000;
 
-/// `base64` breaks the line after this many bytes.
+/// The number of input bytes after which `base64` wraps its output.
 const BASE64_LINE: usize = 57;
 
-/// The output of a command that reads `input`, if it is known.
+/// Returns what `command` prints when it reads `input`, or `None` if that is unknown.
 pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
     let (program, arguments) = command.split_first()?;
     let words: Vec<&str> = arguments.iter().map(Text::known).collect::<Option<_>>()?;
@@ -31,14 +33,17 @@ pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
         "tr" => delete(&words, input).or_else(|| translate(&words, input)),
         "head" => Some(input.chars().take(byte_count(&words)?).collect()),
         "tail" => Some(input.get(input.len().saturating_sub(byte_count(&words)?)..)?.to_owned()),
-        "sed" => {
-            let sed = SedCall::new(&Vec::from_iter(arguments));
-            let mut work = WORK_OF_SED;
-            let output = sed.apply(&Text::decoded(input, program.span()), &mut work)?;
-            (sed.files.is_empty() && !sed.in_place).then(|| output.as_str().to_owned())
-        }
+        "sed" => run_sed(program, arguments, input),
         _ => None,
     }
+}
+
+/// Evaluates a `sed` that reads standard input and prints its result.
+fn run_sed(program: &Text, arguments: &[Text], input: &str) -> Option<String> {
+    let sed = SedCall::new(&Vec::from_iter(arguments));
+    let mut work = SED_BUDGET;
+    let output = sed.apply(&Text::decoded(input, program.span()), &mut work)?;
+    (sed.files.is_empty() && !sed.in_place).then(|| output.as_str().to_owned())
 }
 
 /// Removes an option from the words, and returns its value: `-d-` or `-d -`.
@@ -50,11 +55,12 @@ fn take_option<'w>(words: &mut Vec<&'w str>, name: &str) -> Option<&'w str> {
     }
 }
 
-/// `-c 2`
+/// Parses the arguments `-c N` of `head` or `tail`.
 fn byte_count(words: &[&str]) -> Option<usize> {
     words.concat().strip_prefix("-c").filter(|count| !count.starts_with('+'))?.parse().ok()
 }
 
+/// Evaluates a `cut` that selects one range of fields or characters, as in `cut -d- -f2` or `cut -c7-`.
 fn cut(mut words: Vec<&str>, line: &str) -> Option<String> {
     let delimiter = take_option(&mut words, "-d");
     let list = take_option(&mut words, if delimiter.is_some() { "-f" } else { "-c" })?;
@@ -67,29 +73,34 @@ fn cut(mut words: Vec<&str>, line: &str) -> Option<String> {
     let last = if last.is_empty() { usize::MAX } else { last.parse().ok()? };
     match delimiter {
         None => Some(line.chars().take(last).skip(skipped).collect()),
-        Some(sign) if sign.len() != 1 => None,
-        Some(sign) if !line.contains(sign) => Some(line.to_owned()),
-        Some(sign) => Some(Vec::from_iter(line.split(sign).take(last).skip(skipped)).join(sign)),
+        Some(delimiter) if delimiter.len() != 1 => None,
+        Some(delimiter) if !line.contains(delimiter) => Some(line.to_owned()),
+        Some(delimiter) => {
+            Some(Vec::from_iter(line.split(delimiter).take(last).skip(skipped)).join(delimiter))
+        }
     }
 }
 
-/// `-F- '{print $NF}'`, `-F- '{print $2 + 1}'`
+/// Evaluates an `awk` that prints one field, as in `awk -F- '{print $NF}'` or `awk -F- '{print $2 + 1}'`.
 fn awk(mut words: Vec<&str>, line: &str) -> Option<String> {
-    let sign = take_option(&mut words, "-F").filter(|sign| matches!(*sign, "-" | "." | "_" | ":" | ","))?;
+    let delimiter = take_option(&mut words, "-F")
+        .filter(|delimiter| matches!(*delimiter, "-" | "." | "_" | ":" | ","))?;
     let [program] = words.as_slice() else { return None };
     let statement = program.trim().strip_prefix('{')?.strip_suffix('}')?.trim();
     let printed = statement.strip_prefix("print")?.trim_end_matches(';');
 
     let field = |name: &str| match name.trim().strip_prefix('$')? {
-        "NF" => line.rsplit(sign).next(),
-        number => Some(line.split(sign).nth(number.parse::<usize>().ok()?.checked_sub(1)?).unwrap_or("")),
+        "NF" => line.rsplit(delimiter).next(),
+        number => {
+            Some(line.split(delimiter).nth(number.parse::<usize>().ok()?.checked_sub(1)?).unwrap_or(""))
+        }
     };
     let Some((name, added)) = printed.split_once('+') else { return field(printed).map(str::to_owned) };
     let sum = arithmetic::number(field(name)?)?.checked_add(arithmetic::number(added.trim())?)?;
     Some(i32::try_from(sum).ok()?.to_string())
 }
 
-/// `-o PATTERN`, if it matches once.
+/// Evaluates `grep -o PATTERN`, if the pattern matches exactly once.
 fn grep(arguments: &[Text], line: &str) -> Option<String> {
     let (pattern, options) = arguments.split_last()?;
     let letters: String =
@@ -112,21 +123,21 @@ fn grep(arguments: &[Text], line: &str) -> Option<String> {
     found.next().is_none().then(|| first.as_str().to_owned())
 }
 
-/// `tr A-Z_ a-z.`
+/// Evaluates `tr FROM TO`, as in `tr A-Z_ a-z.`
 fn translate(words: &[&str], input: &str) -> Option<String> {
     let [from, to] = *words else { return None };
     if from.len() > 1 && from.starts_with('-') {
         return None;
     }
     let (from, to) = (CharacterClass::parse(from)?.bytes(), CharacterClass::parse(to)?.bytes());
-    let new = |byte: u8| match from.iter().rposition(|own| *own == byte) {
+    let translated = |byte: u8| match from.iter().rposition(|listed| *listed == byte) {
         Some(at) => to.get(at).or(to.last()).copied(),
         None => Some(byte),
     };
-    input.bytes().map(|byte| new(byte).map(char::from)).collect()
+    input.bytes().map(|byte| translated(byte).map(char::from)).collect()
 }
 
-/// `tr -d SET`, `tr -dc SET`
+/// Evaluates `tr -d SET` or `tr -dc SET`.
 fn delete(words: &[&str], input: &str) -> Option<String> {
     let (set, options) = words.split_last()?;
     let keeps_set = match options {

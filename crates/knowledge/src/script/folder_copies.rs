@@ -9,20 +9,20 @@ use kraftlint_reading::text::HOLE;
 /// The entries of one folder, copied into another.
 #[derive(Debug, Clone)]
 pub struct FolderCopy {
-    /// A hole for an archive.
+    /// The folder that is copied from, or a hole for an archive.
     source: String,
     target: String,
-    /// The name of the entries, or a pattern for it.
+    /// The name of the copied entry, or a pattern such as `*`.
     entries: String,
     is_recursive: bool,
-    /// It runs, and overwrites what is there.
+    /// Whether the command always runs and overwrites existing files.
     pub is_certain: bool,
-    /// The command.
+    /// The span of the command.
     pub place: Span,
 }
 
 impl FolderCopy {
-    /// The file that it copies to `path`, if that file exists.
+    /// Returns the path of the file that would be copied to `path`. Whether that file exists is not checked.
     pub fn source_of(&self, path: &str) -> Option<String> {
         let below = match self.target.as_str() {
             "" => Some(path).filter(|path| !path.starts_with('/'))?,
@@ -36,7 +36,7 @@ impl FolderCopy {
     }
 }
 
-/// What a command may copy in this way. `resolve` gives the path for a name in its working directory.
+/// Returns the folder contents that `command` may copy. `resolve` gives the path for a name in the command's working directory.
 pub fn folder_copies(command: &Command, resolve: &dyn Fn(&str) -> String) -> Vec<FolderCopy> {
     if command.delegates || !command.hosts.is_empty() {
         return Vec::new();
@@ -47,7 +47,7 @@ pub fn folder_copies(command: &Command, resolve: &dyn Fn(&str) -> String) -> Vec
         "unzip" => vec![unpacked(command, &["-d"])],
         _ => Vec::new(),
     };
-    // `Disk` follows single files.
+    // Copies of single files are tracked by `SimulatedDisk`.
     copies.retain(|copy| copy.is_recursive || is_pattern(&copy.entries));
     for copy in &mut copies {
         (copy.source, copy.target) = (resolve(&copy.source), resolve(&copy.target));
@@ -55,7 +55,9 @@ pub fn folder_copies(command: &Command, resolve: &dyn Fn(&str) -> String) -> Vec
     copies
 }
 
-/// An archive counts for the folder itself. One that is unpacked further up, as in `/opt`, usually holds a program.
+/// Describes the extraction of an archive, which is assumed to add files only to the target folder itself.
+///
+/// An archive that is unpacked further up, as in `/opt`, usually holds a program and no settings.
 fn unpacked(command: &Command, target_options: &[&str]) -> FolderCopy {
     let target = target_options.iter().find_map(|option| command.value(option));
     FolderCopy {
@@ -68,10 +70,12 @@ fn unpacked(command: &Command, target_options: &[&str]) -> FolderCopy {
     }
 }
 
+/// Returns what a call of `cp`, `install`, `ln`, `mv` or `rsync` puts into its target.
 fn copied(command: &Command) -> Vec<FolderCopy> {
     let program = command.program();
     let (options, names) = options(program, &command.arguments());
     let named_target = ["-t", "--target-directory"].into_iter().find_map(|option| command.value(option));
+    // For rsync, `-t` preserves modification times.
     let target = named_target.filter(|_| program != "rsync").or(names.last().map(|name| name.slice()));
     let Some(target) = target.map(|target| target.as_str()) else { return Vec::new() };
 
@@ -90,12 +94,13 @@ fn copied(command: &Command) -> Vec<FolderCopy> {
     for source in names.iter().map(|name| name.as_str()).filter(|name| *name != target) {
         let trimmed = source.trim_end_matches('/');
         let name = path::file_name(trimmed);
+        // `cp -r src/. dst`, `cp -rT src dst` and `rsync -a src/ dst` copy the entries of `src`, not the folder itself.
         if name == "." || letters.contains('T') || program == "rsync" && source.ends_with('/') {
             copies.push(copy(source, "*"));
             continue;
         }
         let into_target = copy(trimmed.strip_suffix(name).unwrap_or_default(), name);
-        // If the target does not exist, the folder gets its name.
+        // If `new` does not exist, `cp -r old new` puts the entries of `old` directly into `new`.
         if into_target.is_recursive && !is_pattern(name) && !has_extension(name) && !target.ends_with('/') {
             copies.push(FolderCopy { is_certain: false, ..copy(source, "*") });
         }

@@ -5,14 +5,14 @@ use super::{Command, kafka_tools, programs};
 use kraftlint_reading::text::{Holes as _, Text};
 use kraftlint_reading::words::is_listed;
 
-/// These only read, wait or steer the shell.
-const READING: &str = "\
+/// Programs and builtins that only read, wait or control the shell.
+const READ_ONLY_PROGRAMS: &str = "\
     ( ) : [ [[ basename break cat cd continue cut date declare df dirname du echo env exit export expr false \
     free getent grep head hostname id local ls nc netstat nslookup pgrep printenv printf ps pwd read \
     readonly return seq set shift sleep ss stat tail test tr true ulimit umask uname unset uptime wait wc \
     which whoami";
 
-/// The folders in `rm -rf …` and `find … -delete`. Behind `xargs` they are unknown.
+/// Returns the folders that `rm -rf …` or `find … -delete` removes. `xargs rm -rf` has no operands, and gives one hole.
 pub fn removed_folders(command: &Command) -> Vec<Text> {
     let (options, operands): (Vec<&Text>, Vec<&Text>) =
         command.arguments().into_iter().partition(|word| word.as_str().starts_with('-'));
@@ -29,19 +29,21 @@ pub fn removed_folders(command: &Command) -> Vec<Text> {
     }
 }
 
-/// Does `rm -r` with this path or shell pattern delete all that is in `folder`? Both must be normalised, and `${NAME}` only matches itself.
+/// Returns `true` if `rm -r` with the path or shell pattern `pattern` deletes everything in `folder`.
+///
+/// Both must be normalised. The first `{a,b}` is expanded, and `${NAME}` only matches itself.
 pub fn removes_folder(pattern: &str, folder: &str) -> bool {
     let brace = pattern
         .match_indices('{')
         .map(|(at, _)| pattern.split_at(at))
         .find(|(start, _)| !start.ends_with('$'));
-    let Some((start, rest)) = brace else { return leads_to(pattern, folder) };
+    let Some((start, rest)) = brace else { return covers_folder(pattern, folder) };
     let Some((choices, end)) = rest.trim_start_matches('{').split_once('}') else { return false };
-    choices.split(',').any(|choice| leads_to(&format!("{start}{choice}{end}"), folder))
+    choices.split(',').any(|choice| covers_folder(&format!("{start}{choice}{end}"), folder))
 }
 
-/// Does the pattern match `folder`, all of its entries, or a folder above it?
-fn leads_to(pattern: &str, folder: &str) -> bool {
+/// Returns `true` if `pattern` matches `folder`, all of its entries, or a folder above it.
+fn covers_folder(pattern: &str, folder: &str) -> bool {
     let pattern = pattern.trim_end_matches("/*");
     if pattern.is_empty() || pattern.has_hole() || pattern.starts_with('/') != folder.starts_with('/') {
         return false;
@@ -53,7 +55,7 @@ fn leads_to(pattern: &str, folder: &str) -> bool {
     })
 }
 
-/// Can a program of this name delete, move or overwrite the files of a folder?
+/// Returns `true` if `program` can delete, move or overwrite the files of a folder.
 pub fn can_destroy(program: &str) -> bool {
     matches!(program, "dd" | "find" | "mv" | "rm" | "rsync" | "shred" | "truncate" | "unlink" | "wipefs")
         || program.starts_with("mkfs")
@@ -63,12 +65,12 @@ fn is_recursive(option: &str) -> bool {
     option == "--recursive" || (!option.starts_with("--") && option.contains(['r', 'R']))
 }
 
-/// Does it leave its machine as it is?
+/// Returns `true` if `command` changes nothing on the machine where it runs.
 pub fn only_reads(command: &Command) -> bool {
     is_reader(command) && command.writes.iter().all(is_stream)
 }
 
-/// Is it harmless, or does the model have its effect, as for an edit of the settings?
+/// Returns `true` if `command` is harmless, or if the model already includes its effect, as it does for an edit of a property file.
 pub fn is_understood(command: &Command) -> bool {
     if command.is_message
         || kafka_tools::server_start(command).is_some()
@@ -76,7 +78,7 @@ pub fn is_understood(command: &Command) -> bool {
     {
         return true;
     }
-    if !command.writes.iter().all(|file| is_stream(file) || is_settings(file.as_str())) {
+    if !command.writes.iter().all(|file| is_stream(file) || is_settings_file(file.as_str())) {
         return false;
     }
 
@@ -84,12 +86,13 @@ pub fn is_understood(command: &Command) -> bool {
     match command.program() {
         "mkdir" => true,
         "rm" | "rmdir" => operands.clone().next().is_some() && operands.all(is_lost_and_found),
-        "cp" | "tee" => operands.last().is_some_and(is_settings),
-        "sed" => !command.has_word_with("-i") || operands.last().is_some_and(is_settings),
+        "cp" | "tee" => operands.last().is_some_and(is_settings_file),
+        "sed" => !command.has_word_with("-i") || operands.last().is_some_and(is_settings_file),
         _ => is_reader(command),
     }
 }
 
+/// Returns `true` if the program of `command` changes nothing. Redirections are not considered.
 fn is_reader(command: &Command) -> bool {
     let asks_version =
         command.words.len() == 2 && (command.has_word("-version") || command.has_word("--version"));
@@ -98,14 +101,18 @@ fn is_reader(command: &Command) -> bool {
         && command.unread.is_none()
         && ["--describe", "--list", "describe", "random-uuid"].iter().any(|word| command.has_word(word));
 
-    command.words.is_empty() || command.delegates || asks_version || asks_kafka || is_listed(program, READING)
+    command.words.is_empty()
+        || command.delegates
+        || asks_version
+        || asks_kafka
+        || is_listed(program, READ_ONLY_PROGRAMS)
 }
 
 fn is_stream(file: &Text) -> bool {
     matches!(file.as_str(), "/dev/null" | "/dev/stderr" | "/dev/stdout")
 }
 
-fn is_settings(file: &str) -> bool {
+fn is_settings_file(file: &str) -> bool {
     file.ends_with(".properties") && !file.ends_with("meta.properties")
 }
 

@@ -10,57 +10,49 @@ use kraftlint_reading::text::{Slice, Text, VariableReference};
 pub struct HereDocument {
     /// Variables whose value is certain at that point are replaced as the shell does; all others are holes.
     pub text: Text,
-    /// It is added to the end of a file.
+    /// Whether the command appends the text to a file, with `>>` or `tee -a`.
     pub is_appended: bool,
-    /// The line before it, with its command.
+    /// The line that contains the `<<`.
     pub command: String,
 }
 
-/// Every here-document in a script.
+/// Returns every here-document in a script file.
 pub fn here_documents(file: FileId, source: &str) -> Vec<HereDocument> {
     here_documents_in(text_of(file, source).slice())
 }
 
-/// The same for a script that is inside another file.
+/// Returns every here-document in `script`, which may be embedded in another file.
 pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
     let lines: Vec<Slice<'_>> = script.split(b'\n').collect();
-    let mut expanded = None;
-    let mut out = Vec::new();
+    let mut parsed_documents = None;
+    let mut documents = Vec::new();
     let mut at = 0;
     while let Some(line) = lines.get(at) {
         at += 1;
-        let Some(start) = start(line.as_str()) else { continue };
-        let is_end = |line: &&Slice<'_>| {
-            let line = line.as_str().trim_end_matches('\r');
-            (if start.cuts_tabs { line.trim_start_matches('\t') } else { line }) == start.end
-        };
+        let Some(operator) = find_operator(line.as_str()) else { continue };
         let rest = lines.get(at..).unwrap_or_default();
-        // Without an end, it is something else.
-        let Some(length) = rest.iter().position(|line| is_end(&line)) else { continue };
+        // If the delimiter never follows, the `<<` is something else, such as the shift in `$((1 << bits))`.
+        let Some(length) = rest.iter().position(|line| operator.is_delimiter(line.as_str())) else {
+            continue;
+        };
         let mut text = Text::at(line.span());
-        for line in rest.iter().take(length) {
-            let tabs = line.as_str().len() - line.as_str().trim_start_matches('\t').len();
-            let line = if start.cuts_tabs { line.range(tabs..line.as_str().len()) } else { *line };
-            if start.is_literal {
-                text.push(line);
-            } else {
-                expand(line, &HashMap::default(), &mut text);
-            }
-            text.push_decoded("\n", line.span());
+        for body_line in rest.iter().take(length) {
+            operator.push_line(*body_line, &mut text);
         }
+        // Only the shell parser knows the values of variables. It indexes the documents by the offset of their first line.
         if text.known().is_none() {
             let offset = line.bounds().end + 1 - script.bounds().start;
-            let known = expanded.get_or_insert_with(|| parse::documents(script)).remove(&offset);
-            text = known.unwrap_or(text).placed(line.span());
+            let expanded = parsed_documents.get_or_insert_with(|| parse::documents(script)).remove(&offset);
+            text = expanded.unwrap_or(text).placed(line.span());
         }
         let is_appended = [">>", "tee -a"].iter().any(|sign| line.as_str().contains(sign));
-        out.push(HereDocument { text, is_appended, command: line.as_str().to_owned() });
+        documents.push(HereDocument { text, is_appended, command: line.as_str().to_owned() });
         at += length + 1;
     }
-    out
+    documents
 }
 
-/// What a script writes to the file `path`, if it does so with one `cat`.
+/// Returns the text that `script` writes to the file `path`, if it does so with one `cat`.
 pub fn written_to(script: Slice<'_>, path: &str) -> Option<Text> {
     let mut documents = here_documents_in(script);
     documents.retain(|document| document.command.split([' ', '>', '<', '"', '\'']).any(|part| part == path));
@@ -75,43 +67,64 @@ pub fn written_to(script: Slice<'_>, path: &str) -> Option<Text> {
     Some(only.text)
 }
 
-/// The beginning of a here-document.
-struct Start<'s> {
-    /// The line that ends it.
-    end: &'s str,
-    /// `<<-`: tabs at the start of a line do not count.
-    cuts_tabs: bool,
-    /// The word is quoted, so nothing is replaced.
+/// The operator that starts a here-document, such as `<<-'EOF'`.
+struct Operator<'s> {
+    /// The line that ends the here-document.
+    delimiter: &'s str,
+    /// `<<-`: leading tabs are removed from each line.
+    strips_tabs: bool,
+    /// The delimiter is quoted, so nothing is expanded.
     is_literal: bool,
 }
 
-/// From a line such as `cat > server.properties <<-'EOF'`.
-fn start(line: &str) -> Option<Start<'_>> {
+impl Operator<'_> {
+    fn is_delimiter(&self, line: &str) -> bool {
+        let line = line.trim_end_matches('\r');
+        let line = if self.strips_tabs { line.trim_start_matches('\t') } else { line };
+        line == self.delimiter
+    }
+
+    /// Appends one line of the here-document to `text`, with a hole for each variable that the shell would expand.
+    fn push_line(&self, line: Slice<'_>, text: &mut Text) {
+        let tabs = line.as_str().len() - line.as_str().trim_start_matches('\t').len();
+        let line = if self.strips_tabs { line.range(tabs..line.as_str().len()) } else { line };
+        if self.is_literal {
+            text.push(line);
+        } else {
+            expand(line, &HashMap::default(), text);
+        }
+        text.push_decoded("\n", line.span());
+    }
+}
+
+/// Finds the operator in a line such as `cat > server.properties <<-'EOF'`.
+fn find_operator(line: &str) -> Option<Operator<'_>> {
     let (before, rest) = line.split_once("<<")?;
     if rest.starts_with('<') || before.trim_start().starts_with('#') {
         return None;
     }
-    let cuts_tabs = rest.starts_with('-');
+    let strips_tabs = rest.starts_with('-');
     let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start();
     let quote = rest.chars().next().filter(|c| matches!(c, '\'' | '"' | '\\'));
     let rest = rest.trim_start_matches(['\'', '"', '\\']);
     let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && !"_-.".contains(c)).unwrap_or(rest.len());
-    let end =
-        rest.get(..length).filter(|end| end.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_'))?;
-    Some(Start { end, cuts_tabs, is_literal: quote.is_some() })
+    let delimiter =
+        rest.get(..length).filter(|word| word.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_'))?;
+    Some(Operator { delimiter, strips_tabs, is_literal: quote.is_some() })
 }
 
-/// Replaces `$NAME` and `${NAME}`; any other expansion is unknown.
+/// Appends `line` to `out`, replacing `$NAME` and `${NAME}` with their `known` values. Any other expansion becomes a hole.
 pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out: &mut Text) {
     let string = line.as_str();
     let mut from = 0;
     while let Some(sign) = string.get(from..).and_then(|rest| rest.find(['$', '`', '\\'])).map(|i| from + i) {
         out.push(line.range(from..sign));
         let rest = string.get(sign..).unwrap_or("");
-        let (length, name) = expansion(rest);
+        let (length, kind) = expansion(rest);
         let part = line.range(sign..sign + length);
-        match name {
-            Expansion::Text(skipped) => out.push(line.range(sign + skipped..sign + length)),
+        match kind {
+            Expansion::Literal => out.push(part),
+            Expansion::Escape => out.push(line.range(sign + 1..sign + length)),
             Expansion::Variable(name) => match known.get(name) {
                 Some(Some(value)) if out.as_str().len() <= super::sed::LONGEST => {
                     out.push_use(value.slice(), VariableReference { span: part.span(), name: name.into() })
@@ -126,20 +139,22 @@ pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out
 }
 
 enum Expansion<'s> {
-    /// Text, without this number of bytes at its start.
-    Text(usize),
+    /// A `$` or `\` without a special meaning.
+    Literal,
+    /// A backslash and the character that it escapes.
+    Escape,
     Variable(&'s str),
     Unknown,
 }
 
-/// What `rest`, which starts with `$`, `` ` `` or `\`, begins with, and its length.
+/// Returns the length and kind of the expansion at the start of `rest`, which begins with `$`, `` ` `` or `\`.
 fn expansion(rest: &str) -> (usize, Expansion<'_>) {
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let until = |sign: char| rest.get(1..).and_then(|r| r.find(sign)).map_or(rest.len(), |i| i + 2);
     if rest.starts_with('\\') {
         let next = rest.chars().nth(1);
         let is_escape = next.is_some_and(|c| matches!(c, '$' | '`' | '\\'));
-        return if is_escape { (2, Expansion::Text(1)) } else { (1, Expansion::Text(0)) };
+        return if is_escape { (2, Expansion::Escape) } else { (1, Expansion::Literal) };
     }
     if rest.starts_with('`') {
         return (until('`'), Expansion::Unknown);
@@ -155,7 +170,7 @@ fn expansion(rest: &str) -> (usize, Expansion<'_>) {
     let name = rest.get(1..).unwrap_or("");
     let length = name.find(|c| !is_name(c)).unwrap_or(name.len());
     match name.get(..length) {
-        Some("") | None => (1, Expansion::Text(0)),
+        Some("") | None => (1, Expansion::Literal),
         Some(name) => (1 + length, Expansion::Variable(name)),
     }
 }

@@ -1,87 +1,96 @@
 //! Certificates that a script makes with Java's keytool.
 
-use super::wrapper::program;
 use super::{Command, Script};
 use crate::certificate::CertificateNames;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 
-/// A certificate, and the key store that gets it.
+/// A certificate, and the key store that holds it.
 #[derive(Debug, Clone)]
 pub struct KeytoolCertificate {
     /// The key store's file.
     pub store: Text,
-    /// The names and addresses in it.
+    /// The names and addresses that the certificate is valid for.
     pub names: CertificateNames,
-    /// The command that signs it and keeps only its common name.
+    /// The `openssl` command, if any, that signs the certificate and keeps only its common name.
     pub signed_at: Option<Span>,
 }
 
 impl Script {
-    /// The certificates whose names are all known.
+    /// Returns the certificates that the script generates and whose names are all known.
     pub fn certificates(&self) -> Vec<KeytoolCertificate> {
-        let made =
-            self.commands.iter().filter(|c| is(c, "keytool") && (has(c, "-genkeypair") || has(c, "-genkey")));
-        if !self.commands.iter().any(|c| is(c, "openssl") || has(c, "-certreq") || has(c, "-gencert")) {
-            return made.filter_map(|command| certificate(command, None)).collect();
+        let generators = self.commands.iter().filter(|command| generates_key_pair(command));
+        if !self.commands.iter().any(may_involve_authority) {
+            return generators.filter_map(|command| certificate(command, None)).collect();
         }
-        // Any other authority decides about the names itself.
-        let signs = |c: &&Command| has(c, "-gencert") || is(c, "openssl") && (has(c, "-req") || has(c, "ca"));
-        let signing: Vec<&Command> = self.commands.iter().filter(signs).collect();
-        if !signing.iter().all(|command| drops_names(command)) {
+
+        let signers: Vec<&Command> = self.commands.iter().filter(|command| signs_request(command)).collect();
+        // With any other way of signing, the certificate authority decides which names the certificate has.
+        if !signers.iter().all(|command| drops_alternative_names(command)) {
             return Vec::new();
         }
-        let by_request: HashMap<&str, Span> =
-            signing.iter().filter_map(|c| Some((value(c, "-in")?, c.span))).collect();
-        let requests = self.commands.iter().filter(|c| has(c, "-certreq") && !has(c, "-dname"));
-        let by_store: HashMap<&str, Span> = requests
-            .filter_map(|c| Some((value(c, "-keystore")?, *by_request.get(value(c, "-file")?)?)))
-            .collect();
-        made.filter_map(|c| certificate(c, Some(*by_store.get(value(c, "-keystore")?)?))).collect()
+        let signer_by_store = signers_by_key_store(&self.commands, &signers);
+        let signed_certificate = |command| {
+            let signed_at = *signer_by_store.get(value(command, "-keystore")?)?;
+            certificate(command, Some(signed_at))
+        };
+        generators.filter_map(signed_certificate).collect()
     }
 }
 
-fn is(command: &Command, name: &str) -> bool {
-    command.words.first().is_some_and(|word| program(&word.text) == name)
+fn generates_key_pair(command: &Command) -> bool {
+    command.program() == "keytool" && (command.has_word("-genkeypair") || command.has_word("-genkey"))
 }
 
-fn has(command: &Command, option: &str) -> bool {
-    command.has_word(option)
+/// Returns `true` if `command` suggests that the script's certificates are not self-signed.
+fn may_involve_authority(command: &Command) -> bool {
+    command.program() == "openssl" || command.has_word("-certreq") || command.has_word("-gencert")
 }
 
-/// `openssl x509 -req` leaves out the alternative names of a request, unless an option says otherwise (seen with OpenSSL 3.0).
-fn drops_names(command: &Command) -> bool {
+fn signs_request(command: &Command) -> bool {
+    command.has_word("-gencert")
+        || command.program() == "openssl" && (command.has_word("-req") || command.has_word("ca"))
+}
+
+/// Maps each key store to the signer of its request, by following `keytool -certreq -file REQUEST` to `openssl x509 -in REQUEST`.
+fn signers_by_key_store<'c>(commands: &'c [Command], signers: &[&'c Command]) -> HashMap<&'c str, Span> {
+    let signer_by_request: HashMap<&str, Span> =
+        signers.iter().filter_map(|&signer| Some((value(signer, "-in")?, signer.span))).collect();
+    commands
+        .iter()
+        // A request with `-dname` has another subject than its key pair.
+        .filter(|command| command.has_word("-certreq") && !command.has_word("-dname"))
+        .filter_map(|request| {
+            Some((value(request, "-keystore")?, *signer_by_request.get(value(request, "-file")?)?))
+        })
+        .collect()
+}
+
+/// Returns `true` for an `openssl x509` that certainly omits the alternative names of the request that it signs.
+///
+/// OpenSSL 3.0 does so unless an option says otherwise.
+fn drops_alternative_names(command: &Command) -> bool {
     const WITH_VALUE: [&str; 8] =
         ["-CA", "-CAkey", "-CAserial", "-days", "-in", "-out", "-passin", "-set_serial"];
+    const CHANGING_NAMES: [&str; 3] = ["-extfile", "-copy_extensions", "-subj"];
     let words = || command.words.iter().map(|word| &word.text);
     let may_be_option =
         |(before, word): (&Text, &Text)| word.slice().is_all_hole() && !WITH_VALUE.contains(&before.as_str());
-    has(command, "x509")
-        && !["-extfile", "-copy_extensions", "-subj"]
-            .iter()
-            .any(|option| words().any(|word| word.as_str().starts_with(option)))
+    command.has_word("x509")
+        && !CHANGING_NAMES.iter().any(|option| words().any(|word| word.as_str().starts_with(option)))
         && !words().zip(words().skip(1)).any(may_be_option)
 }
 
+/// Returns the certificate that a `keytool -genkeypair` generates, if its key store and names are known.
 fn certificate(command: &Command, signed_at: Option<Span>) -> Option<KeytoolCertificate> {
     let store = values(command, "-keystore").next()?;
-    let mut entries: Vec<Slice<'_>> = Vec::new();
-    if signed_at.is_none() {
-        for extension in values(command, "-ext") {
-            let Some((kind, names)) = extension.slice().split_once(b'=') else { continue };
-            let kind = kind.as_str().to_ascii_lowercase();
-            if kind.starts_with("san") || kind.starts_with("subjectalternativename") {
-                entries.extend(names.split(b','));
-            }
-        }
-    }
-
+    let entries = if signed_at.is_none() { alternative_names(command) } else { Vec::new() };
     let subject = values(command, "-dname").flat_map(|name| name.slice().split(b','));
     let names = CertificateNames {
-        common: of_kind(subject, b'=', "cn"),
-        hosts: of_kind(entries.iter().copied(), b':', "dns"),
-        addresses: of_kind(entries.iter().copied(), b':', "ip"),
+        common: values_of_kind(subject, b'=', "cn"),
+        hosts: values_of_kind(entries.iter().copied(), b':', "dns"),
+        addresses: values_of_kind(entries.iter().copied(), b':', "ip"),
     };
 
     // Without -dname, keytool asks for the common name.
@@ -93,21 +102,34 @@ fn certificate(command: &Command, signed_at: Option<Span>) -> Option<KeytoolCert
     is_known.then(|| KeytoolCertificate { store: store.clone(), names, signed_at })
 }
 
-/// The values of entries such as `DNS:kafka` or `CN=kafka`.
-fn of_kind<'t>(entries: impl Iterator<Item = Slice<'t>>, sign: u8, kind: &str) -> Vec<Text> {
-    let pairs = entries.filter_map(|entry| entry.split_once(sign));
+/// Returns the entries of each `-ext SAN=DNS:kafka,IP:10.0.0.1`.
+fn alternative_names(command: &Command) -> Vec<Slice<'_>> {
+    let mut entries = Vec::new();
+    for extension in values(command, "-ext") {
+        let Some((kind, names)) = extension.slice().split_once(b'=') else { continue };
+        let kind = kind.as_str().to_ascii_lowercase();
+        if kind.starts_with("san") || kind.starts_with("subjectalternativename") {
+            entries.extend(names.split(b','));
+        }
+    }
+    entries
+}
+
+/// Returns the values of the `entries` of one kind, such as `kafka` for `DNS:kafka` or `CN=kafka`.
+fn values_of_kind<'t>(entries: impl Iterator<Item = Slice<'t>>, separator: u8, kind: &str) -> Vec<Text> {
+    let pairs = entries.filter_map(|entry| entry.split_once(separator));
     pairs
-        .filter(|(own, _)| own.as_str().trim().eq_ignore_ascii_case(kind))
+        .filter(|(label, _)| label.as_str().trim().eq_ignore_ascii_case(kind))
         .map(|(_, name)| name.trim().to_text())
         .collect()
 }
 
-/// The word after `option`, if it is known.
+/// Returns the word after the first `option`, if that word is known.
 fn value<'c>(command: &'c Command, option: &'c str) -> Option<&'c str> {
     values(command, option).next()?.known()
 }
 
-/// The words after each `option`.
+/// Returns the word after each `option`.
 fn values<'c>(command: &'c Command, option: &'c str) -> impl Iterator<Item = &'c Text> {
     let pairs = command.words.iter().zip(command.words.iter().skip(1));
     pairs.filter(move |(word, _)| word.text.as_str() == option).map(|(_, value)| &value.text)

@@ -1,35 +1,38 @@
-//! What `grep`, `cut` and the like leave of each line that `env` prints. The results keep their places.
+//! Applies filters such as `grep` and `cut` to the lines that `env` prints. The results keep their spans.
 
 use super::sed::{self, SedCall, SedCommands};
 use kraftlint_reading::text::Text;
 use regex::Regex;
 
-/// Enough for a few commands of `sed` on one line.
-const WORK_OF_SED: usize = 50_000;
+/// The work budget of `sed`, which is enough for a few commands on one line.
+const SED_BUDGET: usize = 50_000;
 
+/// A command of a pipeline that handles each line independently.
 pub(super) enum LineFilter<'w> {
-    /// `sort`. The order of variables is not defined, so nothing here depends on it.
+    /// `sort`, which is treated as passing all lines through, since the order of variables is undefined anyway.
     All,
     /// `cut -d= -f1`
     Names,
     Grep {
         pattern: Regex,
-        keeps: FilteredLines,
+        keeps: GrepOutput,
     },
     Sed(SedCommands<'w>),
     /// `sed -n 's/PATTERN//p'`
-    Without(Regex),
+    RemoveMatch(Regex),
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum FilteredLines {
+pub(super) enum GrepOutput {
     Matching,
-    Others,
-    /// `-o`
-    Match,
+    /// `grep -v`
+    NonMatching,
+    /// `grep -o`: only the matching parts.
+    MatchedParts,
 }
 
 impl<'w> LineFilter<'w> {
+    /// Parses the words of `command`. Returns `None` unless it is a supported filter.
     pub(super) fn of(command: &[&'w Text]) -> Option<LineFilter<'w>> {
         let words: Vec<&str> = command.iter().map(|word| word.known()).collect::<Option<_>>()?;
         let last = command.last()?;
@@ -43,17 +46,17 @@ impl<'w> LineFilter<'w> {
             ["sed", "-n", script] => {
                 let pattern =
                     script.strip_prefix("s/")?.strip_suffix("//p").filter(|text| !text.contains('/'))?;
-                sed::plain_regex(last.slice().range(2..2 + pattern.len()), false).map(LineFilter::Without)
+                sed::plain_regex(last.slice().range(2..2 + pattern.len()), false).map(LineFilter::RemoveMatch)
             }
             ["sed", ..] => {
-                let (sed, mut work) = (SedCall::new(command.get(1..)?), WORK_OF_SED);
+                let (sed, mut work) = (SedCall::new(command.get(1..)?), SED_BUDGET);
                 sed.steps(&mut work).filter(|_| sed.files.is_empty() && !sed.in_place).map(LineFilter::Sed)
             }
             _ => None,
         }
     }
 
-    /// What it prints for `lines`; `None` if that is unknown.
+    /// Returns what the filter prints for `lines`, or `None` if that is unknown.
     pub(super) fn apply(&mut self, lines: &[Text]) -> Option<Vec<Text>> {
         let mut printed = Vec::new();
         for line in lines {
@@ -64,25 +67,26 @@ impl<'w> LineFilter<'w> {
         (size(&printed) <= size(lines)).then_some(printed)
     }
 
+    /// Adds the output for one line to `out`. Returns `None` if the output is unknown.
     fn print(&mut self, line: &Text, out: &mut Vec<Text>) -> Option<()> {
         let (text, whole) = (line.as_str(), line.slice());
         match self {
             LineFilter::All => out.push(line.clone()),
             LineFilter::Names => out.push(whole.split(b'=').next()?.to_text()),
-            LineFilter::Grep { pattern, .. } | LineFilter::Without(pattern)
-                if whole.has_hole() && asks_for_value(pattern) =>
+            LineFilter::Grep { pattern, .. } | LineFilter::RemoveMatch(pattern)
+                if whole.has_hole() && depends_on_value(pattern) =>
             {
                 return None;
             }
             LineFilter::Grep { pattern, keeps } => match (*keeps, pattern.is_match(text)) {
-                (FilteredLines::Matching, true) | (FilteredLines::Others, false) => out.push(line.clone()),
-                (FilteredLines::Match, true) => {
+                (GrepOutput::Matching, true) | (GrepOutput::NonMatching, false) => out.push(line.clone()),
+                (GrepOutput::MatchedParts, true) => {
                     let found = pattern.find_iter(text).filter(|found| !found.is_empty());
                     out.extend(found.map(|found| whole.range(found.range()).to_text()));
                 }
                 _ => {}
             },
-            LineFilter::Without(pattern) => {
+            LineFilter::RemoveMatch(pattern) => {
                 if let Some(found) = pattern.find(text) {
                     let mut rest = whole.range(0..found.start()).to_text();
                     rest.push(whole.range(found.end()..text.len()));
@@ -90,7 +94,7 @@ impl<'w> LineFilter<'w> {
                 }
             }
             LineFilter::Sed(steps) => {
-                let (mut edited, mut work) = (Text::at(line.place()), WORK_OF_SED);
+                let (mut edited, mut work) = (Text::at(line.place()), SED_BUDGET);
                 steps.cycle(whole, false, true, &mut work, &mut edited)?;
                 let lines = edited.slice().split(b'\n').filter(|line| !line.is_empty());
                 out.extend(lines.map(|line| line.to_text()));
@@ -104,19 +108,19 @@ fn grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option<LineF
     let letters: String = options.iter().map(|word| word.strip_prefix('-')).collect::<Option<_>>()?;
     let is_extended = is_extended || letters.contains('E');
     let keeps = match letters.replace(['E', 'e'], "").as_str() {
-        "" => FilteredLines::Matching,
-        "v" => FilteredLines::Others,
-        "o" => FilteredLines::Match,
+        "" => GrepOutput::Matching,
+        "v" => GrepOutput::NonMatching,
+        "o" => GrepOutput::MatchedParts,
         _ => return None,
     };
     let pattern = match keeps {
-        FilteredLines::Match => sed::plain_regex(pattern.slice(), is_extended)?,
-        FilteredLines::Matching | FilteredLines::Others => sed::regex(pattern.slice(), '\n', is_extended)?,
+        GrepOutput::MatchedParts => sed::plain_regex(pattern.slice(), is_extended)?,
+        GrepOutput::Matching | GrepOutput::NonMatching => sed::regex(pattern.slice(), '\n', is_extended)?,
     };
     Some(LineFilter::Grep { pattern, keeps })
 }
 
-/// Does the pattern go on behind the `=`, as `=$` does?
-fn asks_for_value(pattern: &Regex) -> bool {
+/// Returns `true` if `pattern` continues after a `=`, as `=$` does, so that a match depends on the variable's value.
+fn depends_on_value(pattern: &Regex) -> bool {
     pattern.as_str().split('=').skip(1).any(|rest| !rest.is_empty() && !rest.starts_with([']', '|', ')']))
 }

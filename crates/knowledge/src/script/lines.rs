@@ -6,10 +6,10 @@ use kraftlint_reading::gap::{GapCause, InputGap};
 use kraftlint_reading::text::Text;
 use std::collections::BTreeSet;
 
-/// How many bytes are handled before all files count as unknown.
+/// The work budget for simulating edits, roughly in bytes. Once it is spent, the edited files are unknown.
 pub(super) const WORK: usize = 2_000_000;
 
-/// Says that a command changes `file`. `is_evident`: it certainly writes, if it runs.
+/// Returns the gap for a command that changes `file`. `is_evident` means that the command certainly writes if it runs.
 pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
     let why = match file.as_str() {
         name if is_evident && name.ends_with(".properties") => {
@@ -20,7 +20,7 @@ pub(super) fn changed(file: &Text, is_evident: bool) -> InputGap {
     InputGap::new(file.place(), GapCause::StartScript, why)
 }
 
-/// Those of `lines` that a call of `sed` or `envsubst` removes, and the lines that it adds.
+/// Returns the lines that the `sed` or `envsubst` call in `words` removes from `lines` or adds to them, or `None` if they are unknown.
 pub(super) fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut usize) -> Option<Vec<String>> {
     let (first, rest) = words.split_first()?;
     if program(first) == "envsubst" {
@@ -30,22 +30,24 @@ pub(super) fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut us
     let mut changed = Vec::new();
     for line in lines {
         let mut out = Text::at(first.span());
-        // Any of them may be the last.
+        // The order of the lines is unknown, so each is treated as the last line.
         steps.cycle(Text::decoded(line, first.span()).slice(), true, true, work, &mut out)?;
-        let mut new: Vec<&str> = out.as_str().lines().collect();
-        match new.iter().position(|new| new == line) {
-            Some(kept) => _ = new.remove(kept),
-            None => new.push(line),
+        let mut differences: Vec<&str> = out.as_str().lines().collect();
+        match differences.iter().position(|printed| printed == line) {
+            Some(kept) => _ = differences.remove(kept),
+            None => differences.push(line),
         }
-        changed.extend(new.into_iter().map(str::to_owned));
+        changed.extend(differences.into_iter().map(str::to_owned));
     }
     Some(changed)
 }
 
+/// Returns the key of a line in a property file, without backslashes.
 pub(super) fn key_of(line: &str) -> String {
     line.trim_start().split(['=', ':', ' ', '\t']).next().unwrap_or_default().replace('\\', "")
 }
 
+/// Returns `true` if `line` has the form `key=value`, with a key that is one word.
 pub(super) fn is_setting(line: &str) -> bool {
     line.split_once('=').is_some_and(|(key, _)| !key.trim().is_empty() && !key.trim().contains(' '))
 }

@@ -1,4 +1,4 @@
-//! The shell's patterns in `${NAME#…}`, `${NAME%…}` and `${NAME/…/…}`, for ASCII text.
+//! Matches ASCII text against shell patterns, as used in `case`, file names, `${NAME#…}`, `${NAME%…}` and `${NAME/…/…}`.
 
 use std::ops::RangeInclusive;
 
@@ -14,17 +14,17 @@ impl CharacterClass {
         }
         let (mut ranges, mut rest) = (Vec::new(), written.as_bytes());
         loop {
-            let (range, behind) = match rest {
-                [first, b'-', last, behind @ ..] => (*first..=*last, behind),
-                [only, behind @ ..] => (*only..=*only, behind),
+            let (range, remaining) = match rest {
+                [first, b'-', last, remaining @ ..] => (*first..=*last, remaining),
+                [only, remaining @ ..] => (*only..=*only, remaining),
                 [] => return Some(CharacterClass(ranges)),
             };
             ranges.push(range);
-            rest = behind;
+            rest = remaining;
         }
     }
 
-    /// Its characters, in the order in which they are written.
+    /// Returns the characters of the set, in the order in which they are written.
     pub(super) fn bytes(self) -> Vec<u8> {
         self.0.into_iter().flatten().collect()
     }
@@ -44,6 +44,17 @@ enum Part {
     NotIn(CharacterClass),
 }
 
+impl Part {
+    fn accepts(&self, byte: u8) -> bool {
+        match self {
+            Part::AnyText | Part::AnyByte => true,
+            Part::Byte(expected) => *expected == byte,
+            Part::In(class) => class.has(byte),
+            Part::NotIn(class) => !class.has(byte),
+        }
+    }
+}
+
 pub(super) struct ShellPattern(Vec<Part>);
 
 impl ShellPattern {
@@ -56,8 +67,8 @@ impl ShellPattern {
                 b'*' => Part::AnyText,
                 b'?' => Part::AnyByte,
                 b'[' => {
-                    let (inside, behind) = rest.split_once(']')?;
-                    rest = behind;
+                    let (inside, remaining) = rest.split_once(']')?;
+                    rest = remaining;
                     match inside.strip_prefix(['!', '^']) {
                         Some(excluded) => Part::NotIn(CharacterClass::parse(excluded)?),
                         None => Part::In(CharacterClass::parse(inside)?),
@@ -75,30 +86,29 @@ impl ShellPattern {
         self.prefixes(text).last() == Some(&text.len())
     }
 
-    /// The lengths of the beginnings of `text` that match, the shortest first.
+    /// Returns the lengths of the prefixes of `text` that match, shortest first.
     pub(super) fn prefixes(&self, text: &str) -> Vec<usize> {
-        lengths(self.0.iter(), text.as_bytes())
+        matching_lengths(self.0.iter(), text.as_bytes())
     }
 
-    /// The same for its ends.
+    /// Returns the lengths of the suffixes of `text` that match, shortest first.
     pub(super) fn suffixes(&self, text: &str) -> Vec<usize> {
-        lengths(self.0.iter().rev(), &Vec::from_iter(text.bytes().rev()))
+        matching_lengths(self.0.iter().rev(), &Vec::from_iter(text.bytes().rev()))
     }
 }
 
-fn lengths<'p>(parts: impl Iterator<Item = &'p Part>, text: &[u8]) -> Vec<usize> {
+/// Returns the lengths of the prefixes of `text` that match all `parts`, shortest first.
+fn matching_lengths<'p>(parts: impl Iterator<Item = &'p Part>, text: &[u8]) -> Vec<usize> {
     let mut ends = vec![0];
     for part in parts {
-        let fits = |byte: &u8| match part {
-            Part::AnyText | Part::AnyByte => true,
-            Part::Byte(own) => own == byte,
-            Part::In(class) => class.has(*byte),
-            Part::NotIn(class) => !class.has(*byte),
-        };
         ends = match (part, ends.first()) {
             (_, None) => break,
             (Part::AnyText, Some(first)) => (*first..=text.len()).collect(),
-            _ => ends.into_iter().filter(|end| text.get(*end).is_some_and(fits)).map(|end| end + 1).collect(),
+            _ => ends
+                .into_iter()
+                .filter(|end| text.get(*end).is_some_and(|byte| part.accepts(*byte)))
+                .map(|end| end + 1)
+                .collect(),
         };
     }
     ends

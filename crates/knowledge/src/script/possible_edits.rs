@@ -8,86 +8,78 @@ use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Holes as _, Text};
 use std::collections::BTreeSet;
 
-/// With more copies than this, all of a file is unknown.
-const MOST_COPIES: usize = 64;
+/// The number of copies of a file beyond which all of its settings are in doubt.
+const MAX_COPIES: usize = 64;
 
 /// The edits that may have changed a file.
-pub struct PossibleEdits<'e>(Vec<(&'e ScriptEdit, &'e AffectedSettings)>);
+pub struct PossibleEdits<'e>(Vec<TrackedEdit<'e>>);
+
+#[derive(Clone, Copy)]
+struct TrackedEdit<'e> {
+    edit: &'e ScriptEdit,
+    /// The settings of the tracked file that the edit may change, which can differ from [`ScriptEdit::reach`].
+    reach: &'e AffectedSettings,
+}
 
 impl<'e> PossibleEdits<'e> {
-    /// Follows the file whose path `is_it` through `edits`, and into its copies.
+    /// Follows a file through `edits`, and into its copies. `is_file` recognises the file's path.
     pub fn about(
-        is_it: impl Fn(&Text) -> bool,
+        is_file: impl Fn(&Text) -> bool,
         edits: impl IntoIterator<Item = &'e ScriptEdit>,
     ) -> PossibleEdits<'e> {
-        let (mut found, mut copies) = (Vec::new(), Vec::new());
-        // What happens to a temporary file only counts if it becomes a property file again.
-        let (mut pending, mut temporary) = (Vec::new(), HashSet::default());
+        let mut found = Vec::new();
+        let mut copies: Vec<&str> = Vec::new();
+        // The edits of temporary files are pending until one of these files is written back to the tracked file or a copy of it.
+        let mut temporary_files: HashSet<&str> = HashSet::default();
+        let mut pending = Vec::new();
         for edit in edits {
-            let is_own = |file: &Text| {
-                is_it(file)
-                    || !is_vague(file.as_str())
-                        && copies.iter().any(|copy: &&str| may_be_same(copy, file.as_str()))
+            let is_tracked = |file: &Text| {
+                is_file(file)
+                    || !is_vague(file.as_str()) && copies.iter().any(|copy| may_be_same(copy, file.as_str()))
             };
-            let name = edit.file.as_str();
+            let target = edit.file.as_str();
             let mut sources = edit.source.iter().chain(edit.parts());
-            let returns = sources.clone().any(|source| temporary.contains(source.as_str()));
-            let is_derived = returns || sources.any(is_own);
-            let replaces =
-                !edit.appends && (edit.source.is_some() || matches!(edit.reach, AffectedSettings::Lines(_)));
-            let reach = match &edit.reach {
-                _ if replaces && !is_derived || edit.empties_its_source => &AffectedSettings::All,
-                // Its own lines come last, so they count.
-                _ if is_derived
-                    && edit.program() == "cat"
-                    && edit.changes
-                    && !is_own(&edit.file)
-                    && edit.source.as_ref().is_some_and(is_own) =>
-                {
-                    &AffectedSettings::Unseen
+            let reads_temporary_file =
+                sources.clone().any(|source| temporary_files.contains(source.as_str()));
+            let is_derived = reads_temporary_file || sources.any(is_tracked);
+            let tracked_edit = TrackedEdit { edit, reach: effective_reach(edit, is_derived, is_tracked) };
+
+            let writes_tracked_file = is_tracked(&edit.file);
+            if writes_tracked_file
+                || is_derived && (target.ends_with(".properties") || edit.program() == "ln")
+            {
+                if copies.len() > MAX_COPIES {
+                    return PossibleEdits(vec![TrackedEdit { edit, reach: &AffectedSettings::All }]);
                 }
-                reach => reach,
-            };
-            if is_own(&edit.file) || is_derived && (name.ends_with(".properties") || edit.program() == "ln") {
-                if copies.len() > MOST_COPIES {
-                    return PossibleEdits(vec![(edit, &AffectedSettings::All)]);
+                if !writes_tracked_file {
+                    copies.push(target);
                 }
-                if !is_own(&edit.file) {
-                    copies.push(name);
-                }
-                if returns {
+                if reads_temporary_file {
                     found.append(&mut pending);
                 }
-                found.push((edit, reach));
+                found.push(tracked_edit);
                 continue;
             }
-            if is_derived || temporary.contains(name) {
-                temporary.insert(name);
-                pending.push((edit, reach));
+            if is_derived || temporary_files.contains(target) {
+                temporary_files.insert(target);
+                pending.push(tracked_edit);
             }
-            // It is far more likely to be a log, unless it gets settings.
-            if is_vague(name) {
-                match &edit.reach {
-                    AffectedSettings::Lines(text) if text.as_str().lines().any(is_setting) => {
-                        found.push((edit, &edit.reach))
-                    }
-                    AffectedSettings::Filters(_) | AffectedSettings::Unseen => {
-                        found.push((edit, &edit.reach))
-                    }
-                    AffectedSettings::All if is_derived || edit.program() == "{" => {
-                        found.push((edit, &AffectedSettings::Unseen))
-                    }
-                    _ => {}
-                }
+            if is_vague(target)
+                && let Some(reach) = reach_with_unknown_target(edit, is_derived)
+            {
+                found.push(TrackedEdit { edit, reach });
             }
         }
-        found.retain(|(_, reach)| !matches!(reach, AffectedSettings::Filters(filters) if filters.is_empty()));
-        // Only if the file is made again does it matter that it was removed.
-        while found.pop_if(|(edit, _)| edit.program() == "rm").is_some() {}
+        // A plain copy has no filters, and changes no setting.
+        found.retain(
+            |tracked| !matches!(tracked.reach, AffectedSettings::Filters(filters) if filters.is_empty()),
+        );
+        // Removing the file only matters if the file is written again afterwards.
+        while found.pop_if(|tracked| tracked.edit.program() == "rm").is_some() {}
         PossibleEdits(found)
     }
 
-    /// The same for the file at `path`.
+    /// Follows the file at `path` through `edits`, and into its copies.
     pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e ScriptEdit>) -> PossibleEdits<'e> {
         PossibleEdits::about(
             |file| {
@@ -99,7 +91,9 @@ impl<'e> PossibleEdits<'e> {
         )
     }
 
-    /// The same for the file that edit number `at` writes. Where a condition or a function has an edit says little about when it runs.
+    /// Follows the file that the edit at index `at` writes through the later `edits`.
+    ///
+    /// Earlier edits that append or use `sed -i` are included if they are in a branch or a function, because they may run later.
     pub fn after(
         edits: &'e [ScriptEdit],
         at: usize,
@@ -108,49 +102,48 @@ impl<'e> PossibleEdits<'e> {
         let Some((before, [origin, after @ ..])) = edits.split_at_checked(at) else {
             return PossibleEdits(Vec::new());
         };
-        let is_change = |edit: &&ScriptEdit| edit.appends || edit.is_sed() && edit.source.is_none();
-        let all = before.iter().filter(|edit| edit.is_conditional).filter(is_change).chain(after);
+        let is_in_place = |edit: &&ScriptEdit| edit.appends || edit.is_sed() && edit.source.is_none();
+        let candidates = before.iter().filter(|edit| edit.is_conditional).filter(is_in_place).chain(after);
         PossibleEdits::about_path(
             origin.file.as_str(),
-            all.filter(|edit| edit.file.place() != origin.file.place() && !is_other_file(edit)),
+            candidates.filter(|edit| edit.file.place() != origin.file.place() && !is_other_file(edit)),
         )
     }
 
-    /// The edit that leaves the most in doubt: its place, and what to say about it.
+    /// Returns the span of the edit that leaves the most in doubt, and a message about that edit.
     pub fn reason(&self) -> Option<(Span, String)> {
         let rank = |reach: &AffectedSettings| match reach {
             AffectedSettings::All => 0,
             AffectedSettings::Unseen => 2,
             _ => 1,
         };
-        let (edit, _) = self.0.iter().min_by_key(|(_, reach)| rank(reach))?;
+        let edit = self.0.iter().min_by_key(|tracked| rank(tracked.reach))?.edit;
         let gap = changed(&edit.file, edit.is_evident);
         Some((gap.span, gap.why))
     }
 
-    /// For each of the file's `settings`, whether it may have another value now, or none.
+    /// Returns, for each of the file's `settings`, whether the edits may have changed or removed it.
     pub fn concerns(&self, settings: &[(&str, &str)]) -> Vec<bool> {
-        let Some(keys) = self.keys(settings) else { return vec![true; settings.len()] };
-        let open: Vec<&String> = keys.iter().filter(|key| key.has_hole()).collect();
+        let Some(keys) = self.affected_keys(settings) else { return vec![true; settings.len()] };
+        let keys_with_holes: Vec<&String> = keys.iter().filter(|key| key.has_hole()).collect();
         settings
             .iter()
-            .map(|(key, _)| keys.contains(*key) || open.iter().any(|open| fits(open, key)))
+            .map(|(key, _)| keys.contains(*key) || keys_with_holes.iter().any(|written| fits(written, key)))
             .collect()
     }
 
-    /// The keys of the lines that may have come or gone. `None` for all.
-    fn keys(&self, settings: &[(&str, &str)]) -> Option<BTreeSet<String>> {
+    /// Returns the keys of the lines that may have been added or removed, or `None` if any key may be affected.
+    fn affected_keys(&self, settings: &[(&str, &str)]) -> Option<BTreeSet<String>> {
         // Every line that may be in the file.
         let mut lines: BTreeSet<String> =
             settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
         let (mut keys, mut work) = (BTreeSet::new(), WORK);
-        for (edit, reach) in &self.0 {
+        for TrackedEdit { edit, reach } in &self.0 {
             match reach {
                 AffectedSettings::All => return None,
                 AffectedSettings::Unseen => continue,
+                AffectedSettings::Lines(text) if ends_inside_key(text.as_str()) => return None,
                 AffectedSettings::Lines(text) => {
-                    // The next write may complete a key.
-                    text.as_str().rsplit('\n').next().filter(|rest| rest.is_empty() || rest.contains('='))?;
                     keys.extend(text.as_str().lines().map(key_of));
                     lines.extend(text.as_str().lines().map(str::to_owned));
                     continue;
@@ -164,15 +157,61 @@ impl<'e> PossibleEdits<'e> {
                 }
                 AffectedSettings::Mentioned => {}
             }
-            // A pattern may also match a comment, or a line with other spaces.
+            // `lines` lacks the file's comments and spacing, so a pattern may match more than was simulated.
             work = work.checked_sub(settings.len())?;
-            keys.extend(
-                settings
-                    .iter()
-                    .filter(|(key, value)| edit.speaks_of(key, value))
-                    .map(|(key, _)| (*key).to_owned()),
-            );
+            let mentioned = settings.iter().filter(|(key, value)| edit.speaks_of(key, value));
+            keys.extend(mentioned.map(|(key, _)| (*key).to_owned()));
         }
         Some(keys)
+    }
+}
+
+/// Returns the settings of the tracked file that `edit` may change. `is_derived` means that the edit reads that file's content.
+fn effective_reach(
+    edit: &ScriptEdit,
+    is_derived: bool,
+    is_tracked: impl Fn(&Text) -> bool,
+) -> &AffectedSettings {
+    let overwrites =
+        !edit.appends && (edit.source.is_some() || matches!(edit.reach, AffectedSettings::Lines(_)));
+    if overwrites && !is_derived || edit.empties_its_source {
+        return &AffectedSettings::All;
+    }
+    // In `cat defaults.properties FILE > merged.properties`, the lines of the tracked file come last, so they take effect.
+    let is_last_in_concatenation = is_derived
+        && edit.program() == "cat"
+        && edit.changes
+        && !is_tracked(&edit.file)
+        && edit.source.as_ref().is_some_and(is_tracked);
+    if is_last_in_concatenation { &AffectedSettings::Unseen } else { &edit.reach }
+}
+
+/// Returns the settings that an edit of an unknown file, as in `>> "$FILE"`, may change.
+///
+/// Returns `None` if nothing suggests that the file holds settings, because it is then far more likely to be a log.
+fn reach_with_unknown_target(edit: &ScriptEdit, is_derived: bool) -> Option<&AffectedSettings> {
+    match &edit.reach {
+        AffectedSettings::Lines(text) if text.as_str().lines().any(is_setting) => Some(&edit.reach),
+        AffectedSettings::Filters(_) | AffectedSettings::Unseen => Some(&edit.reach),
+        // The parser uses `{` for a redirected compound command whose output is unknown.
+        AffectedSettings::All if is_derived || edit.program() == "{" => Some(&AffectedSettings::Unseen),
+        _ => None,
+    }
+}
+
+/// Returns `true` if the last line of `text` has neither a `=` nor a line break, so that the next write may complete its key.
+fn ends_inside_key(text: &str) -> bool {
+    text.rsplit('\n').next().is_none_or(|last_line| !last_line.is_empty() && !last_line.contains('='))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ends_inside_key;
+
+    #[test]
+    fn finds_unfinished_keys() {
+        assert!(ends_inside_key("node.id=1\nlog."));
+        assert!(!ends_inside_key("node.id=1\n"));
+        assert!(!ends_inside_key("node.id="));
     }
 }

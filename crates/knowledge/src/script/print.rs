@@ -1,15 +1,13 @@
-//! What `echo` and `printf` print. `None` if that is unknown.
+//! Evaluates `echo` and `printf`.
 
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 
+/// Returns what `echo` prints for the arguments `words`, or `None` if that is unknown.
 pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
     let (mut has_escapes, mut ends_line) = (false, true);
     while let [option, rest @ ..] = words
-        && option
-            .as_str()
-            .strip_prefix('-')
-            .is_some_and(|rest| !rest.is_empty() && rest.chars().all(|c| "neE".contains(c)))
+        && is_echo_option(option.as_str())
     {
         if option.as_str().contains('E') {
             return None;
@@ -21,7 +19,7 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
 
     let mut out = Text::at(place);
     for (i, word) in words.iter().enumerate() {
-        // Without -e, it depends on the shell what a backslash means.
+        // Without `-e`, the meaning of a backslash depends on the shell.
         if !has_escapes && word.as_str().contains('\\') {
             return None;
         }
@@ -32,7 +30,14 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
     Some(out)
 }
 
-/// Only `%s` is known, and `%d` for a plain number. The format is used again as long as there are arguments.
+fn is_echo_option(word: &str) -> bool {
+    word.strip_prefix('-')
+        .is_some_and(|letters| !letters.is_empty() && letters.chars().all(|c| "neE".contains(c)))
+}
+
+/// Returns what `printf` prints for the arguments `words`, or `None` if that is unknown.
+///
+/// Only `%s` is supported, and `%d` for a plain number. The format is repeated as long as arguments remain.
 pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
     let (format, arguments) = words.split_first().filter(|(format, _)| !format.as_str().starts_with('-'))?;
     let mut arguments = arguments.iter();
@@ -41,10 +46,9 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
         let mut parts = format.slice().split(b'%');
         unescape(parts.next()?, &mut out)?;
         for part in parts {
-            let is_number = |text: &str| text.parse::<i64>().is_ok_and(|number| number.to_string() == text);
             match (part.as_str().chars().next()?, arguments.next()) {
                 ('s', None) => {}
-                ('d', argument) if !argument.is_some_and(|text| is_number(text.as_str())) => {
+                ('d', argument) if !argument.is_some_and(|text| is_plain_number(text.as_str())) => {
                     out.push_hole(part.span())
                 }
                 ('s' | 'd', Some(argument)) => out.push(argument.slice()),
@@ -58,7 +62,12 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
     }
 }
 
-/// Only `\n` is known.
+/// Returns `true` if `%d` prints `text` unchanged, which excludes `010` and `+1`.
+fn is_plain_number(text: &str) -> bool {
+    text.parse::<i64>().is_ok_and(|number| number.to_string() == text)
+}
+
+/// Appends `text` to `out`, replacing `\n` with a line break. Returns `None` for any other escape sequence.
 fn unescape(text: Slice<'_>, out: &mut Text) -> Option<()> {
     let mut parts = text.split(b'\\');
     out.push(parts.next()?);

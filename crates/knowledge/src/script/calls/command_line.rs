@@ -1,0 +1,145 @@
+//! Reads the addresses and client settings from the command line of a tool that connects to a broker.
+
+use super::BrokerToolCall;
+use crate::script::kafka_tools::behind_any;
+use crate::script::{Command, ShellWord};
+use kraftlint_reading::source::path;
+use kraftlint_reading::text::{Slice, Text};
+
+/// The options that tell a tool how to connect.
+struct ConnectionOptions {
+    /// The options that take the bootstrap addresses.
+    server_options: &'static [&'static str],
+    /// The option that takes a file with client settings.
+    file_option: &'static str,
+}
+
+fn connection_options(tool: &str) -> Option<ConnectionOptions> {
+    const SERVER: &[&str] = &["--bootstrap-server", "--bootstrap"];
+    let (server_options, file_option): (&[&str], &str) = match tool {
+        "cub" => (&["-b"], "--config"),
+        "kcat" | "kafkacat" => (&["-b"], "-F"),
+        "kafka-console-producer"
+        | "kafka-avro-console-producer"
+        | "kafka-json-schema-console-producer"
+        | "kafka-protobuf-console-producer" => {
+            (&["--bootstrap-server", "--broker-list"], "--producer.config")
+        }
+        "kafka-console-consumer"
+        | "kafka-console-share-consumer"
+        | "kafka-avro-console-consumer"
+        | "kafka-json-schema-console-consumer"
+        | "kafka-protobuf-console-consumer" => (SERVER, "--consumer.config"),
+        "kafka-cluster" => (SERVER, "--config"),
+        "kafka-acls"
+        | "kafka-broker-api-versions"
+        | "kafka-configs"
+        | "kafka-consumer-groups"
+        | "kafka-features"
+        | "kafka-get-offsets"
+        | "kafka-log-dirs"
+        | "kafka-metadata-quorum"
+        | "kafka-reassign-partitions"
+        | "kafka-share-groups"
+        | "kafka-topics" => (SERVER, "--command-config"),
+        _ => return None,
+    };
+    Some(ConnectionOptions { server_options, file_option })
+}
+
+/// Parses `command` if it calls a known tool with bootstrap addresses. The rest of the script is not considered.
+pub(super) fn parse_call(command: &Command) -> Option<BrokerToolCall> {
+    let (ConnectionOptions { server_options, file_option }, tool, words) =
+        behind_any(command, connection_options)?;
+    let (option, servers) = server_options.iter().find_map(|name| Some((*name, command.value(name)?)))?;
+    let task = words
+        .iter()
+        .map(|word| word.text.as_str())
+        .filter(|word| !word.ends_with(servers.as_str()))
+        .collect();
+
+    let properties = if command.is_conditional { None } else { properties(words, file_option) };
+    let is_console_tool = tool.text.as_str().contains("-console-");
+    let topic = if is_console_tool { command.value("--topic") } else { None };
+
+    Some(BrokerToolCall {
+        tool: path::file_name(tool.text.as_str()).to_owned(),
+        option,
+        servers: servers.to_text(),
+        task,
+        file_option,
+        is_plain: has_no_client_settings(words, file_option),
+        file: settings_file(command, words, file_option),
+        properties: properties.unwrap_or_default(),
+        is_written: false,
+        topic: topic.map(Slice::to_text),
+        registry: registry(&tool.text, words),
+        goes_on: words.iter().all(|word| word.text.as_str() != "-L"),
+        is_conditional: command.is_conditional,
+        span: command.span,
+    })
+}
+
+/// Returns `true` if none of `words` can be an option that passes client settings.
+fn has_no_client_settings(words: &[ShellWord], file_option: &str) -> bool {
+    const SETTINGS_PREFIXES: [&str; 6] = ["--command-", "--producer", "--consumer", "-X", "-c", "-s"];
+    // An unknown word is only harmless as the value of one of these options. Anywhere else, it may be an option with settings.
+    const WITH_VALUE: [&str; 3] = ["--topic", "--partitions", "--replication-factor"];
+
+    words.iter().enumerate().all(|(i, word)| match word.text.known() {
+        Some(word) => !SETTINGS_PREFIXES.iter().chain([&file_option]).any(|prefix| word.starts_with(prefix)),
+        None => words.get(i.wrapping_sub(1)).is_some_and(|before| WITH_VALUE.contains(&before.text.as_str())),
+    })
+}
+
+/// Returns the file with the settings of a Java client, if its path is known and no option adds other settings.
+fn settings_file(command: &Command, words: &[ShellWord], file_option: &str) -> Option<Text> {
+    // `--producer-property`, `--consumer-property` or `--command-property`
+    let sets_property = |word: &ShellWord| {
+        word.text.as_str().contains("er-property") || word.text.as_str().contains("d-property")
+    };
+    // The file of `kcat -F` has the settings of librdkafka.
+    if file_option == "-F" || words.iter().any(sets_property) {
+        return None;
+    }
+    let file = [file_option, "--command-config"].into_iter().find_map(|name| command.value(name))?;
+    (!file.has_hole()).then(|| file.to_text())
+}
+
+/// Returns the client settings on the command line, or `None` if the tool may get others too.
+fn properties(words: &[ShellWord], file_option: &str) -> Option<Vec<(Text, Text)>> {
+    const OPTIONS: [&str; 4] = ["-X", "--producer-property", "--consumer-property", "--command-property"];
+    let may_have_more = |word: &ShellWord| {
+        [file_option, "--command-config"].iter().any(|option| word.text.as_str().starts_with(option))
+            || word.text.slice().is_all_hole()
+            // `-Xkey=value`
+            || OPTIONS.iter().any(|option| word.text.as_str().strip_prefix(option).is_some_and(|rest| !rest.is_empty()))
+    };
+    if words.iter().any(may_have_more) {
+        return None;
+    }
+
+    let mut found = Vec::new();
+    for (option, property) in words.iter().zip(words.iter().skip(1)) {
+        if OPTIONS.contains(&option.text.as_str()) {
+            let (key, value) = property.text.slice().split_once(b'=')?;
+            found.push((key.to_text(), value.to_text()));
+        }
+    }
+    Some(found)
+}
+
+/// Returns the Schema Registry URL of one of Confluent's console tools, if it is known.
+///
+/// The tools' scripts add a default unless an argument contains `schema.registry.url`.
+fn registry(tool: &Text, words: &[ShellWord]) -> Option<Text> {
+    const USING_REGISTRY: [&str; 3] = ["avro-console-", "protobuf-console-", "schema-console-"];
+    if !USING_REGISTRY.iter().any(|kind| tool.as_str().contains(kind)) {
+        return None;
+    }
+    if let Some(word) = words.iter().find(|word| word.text.as_str().contains("schema.registry.url")) {
+        return Some(word.text.slice().rsplit_once(b'=')?.1.to_text());
+    }
+    let may_set_url = words.iter().any(|word| word.text.known().is_none_or(|word| word.contains("config")));
+    (!may_set_url).then(|| Text::decoded("http://localhost:8081", tool.span()))
+}

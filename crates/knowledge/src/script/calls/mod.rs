@@ -1,0 +1,190 @@
+//! Calls of the tools that connect to a broker: Kafka's own, Confluent's `cub kafka-ready`, and kcat.
+
+mod command_line;
+
+use super::{Command, Script};
+use command_line::parse_call;
+
+use kraftlint_reading::hash::HashMap;
+use kraftlint_reading::source::{Span, path};
+use kraftlint_reading::text::Text;
+
+/// A tool that is given the address of a broker.
+#[derive(Debug, Clone)]
+pub struct BrokerToolCall {
+    /// The tool, without its folder.
+    pub tool: String,
+    /// The option with the addresses.
+    pub option: &'static str,
+    /// The bootstrap addresses.
+    pub servers: Text,
+    /// The other arguments, concatenated. Calls with the same task may be alternative attempts, of which only one has to succeed.
+    pub task: String,
+    /// The option that takes a file with client settings, such as `--command-config`.
+    pub file_option: &'static str,
+    /// The file with client settings, if it is their only source and the script at most writes it once.
+    pub file: Option<Text>,
+    /// The settings on the command line, if the call has no file: `-X key=value`, `--producer-property key=value`.
+    pub properties: Vec<(Text, Text)>,
+    /// Whether the script itself writes `file`.
+    pub is_written: bool,
+    /// The topic that a console producer or consumer uses.
+    pub topic: Option<Text>,
+    /// The URL of the Schema Registry, if it is known. The default URL has the span of the tool's name.
+    pub registry: Option<Text>,
+    /// Whether the call certainly has no client settings, and so uses PLAINTEXT.
+    pub is_plain: bool,
+    /// Whether the tool connects to the advertised addresses after bootstrapping. `kcat -L` only prints them.
+    pub goes_on: bool,
+    /// Whether the call is in a branch, a loop or a function.
+    pub is_conditional: bool,
+    /// The whole command.
+    pub span: Span,
+}
+
+impl BrokerToolCall {
+    /// Returns `true` if the call creates, alters or deletes something in the cluster.
+    fn changes_cluster(&self) -> bool {
+        ["--create", "--alter", "--add", "--delete"].iter().any(|verb| self.task.contains(verb))
+    }
+}
+
+impl Command {
+    /// Returns `exec` or `run` if the command runs something in a service's container.
+    ///
+    /// Returns `None` for `docker run`, which may start any image.
+    pub fn docker_verb(&self) -> Option<&str> {
+        let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
+        let at = words.iter().position(|word| matches!(*word, "exec" | "run"))?;
+        let is_compose = words.get(..at)?.iter().any(|word| word.contains("compose"));
+        words.get(at).copied().filter(|verb| is_compose || *verb == "exec")
+    }
+}
+
+impl Script {
+    /// Returns each command that runs in a container or on another host, with the name of that place and the command that starts it.
+    pub fn docker_calls(&self) -> impl Iterator<Item = (&Command, &Text, &Command)> {
+        // A command such as `docker exec` is listed before the commands that it starts.
+        let mut outer: Option<&Command> = None;
+        self.commands.iter().filter_map(move |command| {
+            if outer.is_none_or(|outer| !outer.span.contains(command.span)) {
+                outer = if command.delegates { Some(command) } else { None };
+            }
+            if command.delegates {
+                return None;
+            }
+
+            let [container] = command.hosts.as_slice() else { return None };
+            Some((command, container, outer?))
+        })
+    }
+
+    /// Returns the calls of broker tools in the containers of services, each with the name of its container. Their `file` is `None`.
+    pub fn calls_in_containers(&self) -> Vec<(Text, BrokerToolCall)> {
+        let mut found = Vec::new();
+        for (command, container, docker) in self.docker_calls() {
+            let Some(call) = parse_call(command) else { continue };
+            if docker.docker_verb().is_none() {
+                continue;
+            }
+            // kcat, the tool with `-F`, also reads a default configuration file.
+            let is_plain = call.is_plain && call.file_option != "-F";
+            found.push((container.clone(), BrokerToolCall { file: None, is_plain, ..call }));
+        }
+        self.doubt_plaintext(found.iter_mut().map(|(_, call)| call));
+        found
+    }
+
+    /// Returns the calls of broker tools on the machine where the script itself runs.
+    pub fn calls(&self) -> Vec<BrokerToolCall> {
+        let has_remote_commands = self.commands.iter().any(|command| !command.hosts.is_empty());
+        // `$EXEC kafka-topics …` and `in_kafka kafka-topics …` may run anywhere.
+        let is_wrapped = |command: &Command| {
+            command.words.first().is_some_and(|word| {
+                word.text.slice().is_all_hole()
+                    || has_remote_commands && self.functions.contains(word.text.as_str())
+            })
+        };
+        let local = self.commands.iter().filter(|command| command.hosts.is_empty() && !is_wrapped(command));
+        let mut calls: Vec<BrokerToolCall> = local.filter_map(parse_call).collect();
+
+        forget_differing_settings(&mut calls);
+        self.check_settings_files(&mut calls);
+        if !calls.is_empty() {
+            self.doubt_plaintext(calls.iter_mut());
+        }
+        calls
+    }
+
+    /// Sets `is_written` if the script writes a call's `file` once, and clears `file` if the script does anything else with it.
+    fn check_settings_files(&self, calls: &mut [BrokerToolCall]) {
+        let mut commands_by_file: HashMap<String, Vec<&Command>> = HashMap::default();
+        for call in calls {
+            let Some(name) = call.file.as_ref().map(|file| path::file_name(file.as_str())) else { continue };
+            let commands = commands_by_file
+                .entry(name.to_owned())
+                .or_insert_with_key(|name| self.commands_touching(name));
+            match commands.as_slice() {
+                [] => {}
+                // `cat > client.properties <<EOF`
+                [only] if only.words.len() == 1 && !only.is_conditional => call.is_written = true,
+                _ => call.file = None,
+            }
+        }
+    }
+
+    /// Clears `is_plain` for most `calls` if the script uses client settings anywhere.
+    ///
+    /// Such a script may add the settings in a function, or test that a client without them is rejected.
+    fn doubt_plaintext<'c>(&self, calls: impl Iterator<Item = &'c mut BrokerToolCall>) {
+        if !self.commands.iter().any(mentions_client_settings) {
+            return;
+        }
+        for call in calls {
+            call.is_plain &= self.functions.is_empty()
+                && call.changes_cluster()
+                && (!call.is_conditional || call.task.contains("--create"));
+        }
+    }
+
+    /// Returns the commands, other than Kafka's tools, that may use a file called `name`.
+    fn commands_touching(&self, name: &str) -> Vec<&Command> {
+        let is_tool = |command: &Command| command.texts().any(|word| word.starts_with("--bootstrap"));
+        let may_name_file = |text: &str| text.contains(name) || text.contains("/*");
+        self.commands
+            .iter()
+            .filter(|command| {
+                !command.delegates && !is_tool(command) && words_and_targets(command).any(may_name_file)
+            })
+            .collect()
+    }
+}
+
+/// Drops the client settings that cannot be relied on because they differ between `calls`.
+///
+/// A script with several sets of credentials may choose one of them, or test that some are rejected.
+fn forget_differing_settings(calls: &mut [BrokerToolCall]) {
+    let file = |call: &BrokerToolCall| call.file.as_ref().map(|file| file.as_str().to_owned());
+    if calls.iter().any(|call| Some(file(call)) != calls.first().map(file)) {
+        for call in calls.iter_mut().filter(|call| call.is_conditional || !call.changes_cluster()) {
+            call.file = None;
+        }
+    }
+    let values =
+        |call: &BrokerToolCall| call.properties.iter().map(|(_, value)| value.as_str()).collect::<String>();
+    if calls.iter().any(|call| Some(values(call)) != calls.first().map(values)) {
+        for call in calls {
+            call.properties.clear();
+        }
+    }
+}
+
+/// Returns `true` if `command` mentions `--command-config`, `kcat.conf` or `kafkacat.conf`.
+fn mentions_client_settings(command: &Command) -> bool {
+    words_and_targets(command).any(|text| text.starts_with("--command-c") || text.ends_with("cat.conf"))
+}
+
+/// Returns the words of `command`, followed by the files that its output is redirected to.
+fn words_and_targets(command: &Command) -> impl Iterator<Item = &str> {
+    command.texts().chain(command.writes.iter().map(Text::as_str))
+}

@@ -1,0 +1,134 @@
+//! Calls of `kafka-storage format`.
+
+use super::arguments::{Argument, OptionSpec, has_unknown_option, parse_arguments};
+use super::behind;
+use crate::script::{Command, ShellWord};
+use kraftlint_reading::source::Span;
+use kraftlint_reading::text::Text;
+
+/// The cluster id that `kafka-storage format` is called with.
+#[derive(Debug, Clone)]
+pub enum FormatClusterId {
+    /// An id whose value is known.
+    Known(Text),
+    /// The output of `kafka-storage random-uuid`, which is different each time.
+    Random(Span),
+    /// An id whose value the script does not show.
+    Unknown(Span),
+}
+
+/// A call of `kafka-storage format`.
+#[derive(Debug, Clone)]
+pub struct FormatCall {
+    /// The span of the program's name.
+    pub tool: Span,
+    /// `-t`, `--cluster-id`.
+    pub cluster_id: Option<FormatClusterId>,
+    /// `-c`, `--config`: the properties file.
+    pub config: Option<Text>,
+    /// `-s`, `--standalone`.
+    pub standalone: Option<Span>,
+    /// `-I`, `--initial-controllers`.
+    pub initial_controllers: Option<Text>,
+    /// `-N`, `--no-initial-controllers`.
+    pub no_initial_controllers: Option<Span>,
+    /// `-g`, `--ignore-formatted`.
+    pub ignore_formatted: Option<Span>,
+    /// `-r`, `--release-version`.
+    pub release_version: Option<Text>,
+    /// The value of each `-S` or `--add-scram`.
+    pub add_scram: Vec<Text>,
+    /// The value of each `-f` or `--feature`.
+    pub features: Vec<Text>,
+    /// The script mentions `meta.properties`, so it may only format directories that are not formatted yet.
+    pub looks_for_meta: bool,
+    /// The folders that the script removes before the call. A long list is replaced with a hole.
+    pub removed: Vec<Text>,
+    /// The call always runs, no folder is removed before it, and the commands after it do not run if it fails.
+    pub is_final: bool,
+    /// The call may not run, or the script continues if it fails.
+    pub is_optional: bool,
+    /// The call runs several times, each time with a new random cluster id.
+    pub draws_again: bool,
+    /// Every word after `format`.
+    pub words: Vec<ShellWord>,
+    /// The outermost host or container in which the call runs, or `None` for the script's own host.
+    pub host: Option<Text>,
+    /// An argument is completely unknown and may be any option.
+    pub open: bool,
+    /// The whole command.
+    pub span: Span,
+}
+
+impl FormatCall {
+    /// Returns `true` if the call names the initial voters of a dynamic quorum.
+    pub fn makes_voters(&self) -> bool {
+        self.standalone.is_some() || self.initial_controllers.is_some()
+    }
+}
+
+const FORMAT_OPTIONS: &[OptionSpec] = &[
+    OptionSpec::with_value("cluster-id").short('t'),
+    OptionSpec::with_value("config").short('c'),
+    OptionSpec::flag("standalone").short('s'),
+    OptionSpec::with_value("initial-controllers").short('I'),
+    OptionSpec::flag("no-initial-controllers").short('N'),
+    OptionSpec::flag("ignore-formatted").short('g'),
+    OptionSpec::with_value("release-version").short('r'),
+    OptionSpec::with_value("add-scram").short('S'),
+    OptionSpec::with_value("feature").short('f'),
+    OptionSpec::flag("help").short('h'),
+];
+
+/// Parses `command` if it is a call of `kafka-storage format`.
+///
+/// The fields that depend on the rest of the script are left for [`Script::formats`](crate::script::Script::formats) to fill in.
+pub(in crate::script) fn format(command: &Command) -> Option<FormatCall> {
+    let (tool, rest) = behind(command, "kafka-storage")?;
+    let (verb, rest) = rest.split_first()?;
+    if verb.text.as_str() != "format" {
+        return None;
+    }
+    let mut found = FormatCall {
+        tool: tool.span,
+        cluster_id: None,
+        config: None,
+        standalone: None,
+        initial_controllers: None,
+        no_initial_controllers: None,
+        ignore_formatted: None,
+        release_version: None,
+        add_scram: Vec::new(),
+        features: Vec::new(),
+        looks_for_meta: false,
+        removed: Vec::new(),
+        is_final: false,
+        is_optional: false,
+        draws_again: false,
+        words: rest.to_vec(),
+        host: command.hosts.first().cloned(),
+        open: has_unknown_option(rest),
+        span: command.span,
+    };
+    for Argument { name, value, is_random, span } in parse_arguments(rest, FORMAT_OPTIONS) {
+        match (name, value) {
+            (Some("cluster-id"), Some(value)) => {
+                found.cluster_id = Some(match (is_random, value.known()) {
+                    (true, _) => FormatClusterId::Random(value.span()),
+                    (false, None) => FormatClusterId::Unknown(value.span()),
+                    (false, Some(_)) => FormatClusterId::Known(value),
+                });
+            }
+            (Some("config"), value) => found.config = value,
+            (Some("standalone"), _) => found.standalone = Some(span),
+            (Some("initial-controllers"), value) => found.initial_controllers = value,
+            (Some("no-initial-controllers"), _) => found.no_initial_controllers = Some(span),
+            (Some("ignore-formatted"), _) => found.ignore_formatted = Some(span),
+            (Some("release-version"), value) => found.release_version = value,
+            (Some("add-scram"), Some(value)) => found.add_scram.push(value),
+            (Some("feature"), Some(value)) => found.features.push(value),
+            _ => {}
+        }
+    }
+    Some(found)
+}
