@@ -27,7 +27,7 @@ impl OptionSpec {
 }
 
 /// An option with its value, or any other word.
-pub(super) struct Argument {
+pub(super) struct ToolArgument {
     /// The option's long name, or `None` if the word is not a known option.
     pub(super) name: Option<&'static str>,
     pub(super) value: Option<Text>,
@@ -37,12 +37,12 @@ pub(super) struct Argument {
 }
 
 /// Pairs the options in `words` with their values.
-pub(super) fn parse_arguments(words: &[ShellWord], specs: &[OptionSpec]) -> Vec<Argument> {
+pub(super) fn parse_arguments(words: &[ShellWord], specs: &[OptionSpec]) -> Vec<ToolArgument> {
     let mut arguments = Vec::new();
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
         let (option, value) = split_option(&word.text, specs);
-        let mut argument = Argument {
+        let mut argument = ToolArgument {
             name: option.map(|option| option.long),
             value,
             is_random: word.random_uuid,

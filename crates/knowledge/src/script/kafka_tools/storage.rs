@@ -1,6 +1,6 @@
 //! Calls of `kafka-storage format`.
 
-use super::arguments::{Argument, OptionSpec, has_unknown_option, parse_arguments};
+use super::arguments::{OptionSpec, ToolArgument, has_unknown_option, parse_arguments};
 use super::behind;
 use crate::script::{Command, ShellWord};
 use kraftlint_reading::source::Span;
@@ -110,7 +110,7 @@ pub(in crate::script) fn format(command: &Command) -> Option<FormatCall> {
         open: has_unknown_option(rest),
         span: command.span,
     };
-    for Argument { name, value, is_random, span } in parse_arguments(rest, FORMAT_OPTIONS) {
+    for ToolArgument { name, value, is_random, span } in parse_arguments(rest, FORMAT_OPTIONS) {
         match (name, value) {
             (Some("cluster-id"), Some(value)) => {
                 found.cluster_id = Some(match (is_random, value.known()) {

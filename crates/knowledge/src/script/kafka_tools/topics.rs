@@ -1,6 +1,6 @@
 //! Calls that create or delete a topic, or produce to one.
 
-use super::arguments::{Argument, OptionSpec, has_unknown_option, parse_arguments, split_key_value};
+use super::arguments::{OptionSpec, ToolArgument, has_unknown_option, parse_arguments, split_key_value};
 use super::{behind, behind_any};
 use crate::script::{Command, ShellWord};
 use kraftlint_reading::source::Span;
@@ -84,7 +84,7 @@ pub fn create_topic(command: &Command) -> Option<CreateTopic> {
         open: has_unknown_option(rest),
         span: command.span,
     };
-    for Argument { name, value, .. } in arguments {
+    for ToolArgument { name, value, .. } in arguments {
         match (name, value) {
             (Some("topic"), value) => found.name = value,
             (Some("partitions"), value) => found.partitions = value,
