@@ -1,57 +1,80 @@
-//! How the tool treats log directories with a `meta.properties`.
+//! Checks whether `kafka-storage format` can format the log directories, which may already have a `meta.properties`.
 //!
 //! Sources: `StorageTool.formatCommand` (up to 3.6, it only checks whether the file exists),
 //! `MetaPropertiesEnsemble`, `MetaProperties.Builder` (3.7 and later).
 
-use super::{FormatError, FormatErrorKind};
-use crate::kafka::version::KafkaRelease;
+use super::command::FormatCommand;
+use super::options::{CLUSTER_ID, FEATURE, IGNORE_FORMATTED, RELEASE_VERSION};
+use super::{FormatError, FormatErrorKind, StorageToolInput};
 use crate::kafka::{cluster_id, java};
-use kraftlint_reading::text::Text;
+use kraftlint_reading::text::{Slice, Text};
+
+/// 3.7-IV2, the first level of `metadata.version` that supports several log directories (JBOD).
+const FIRST_JBOD_LEVEL: i16 = 17;
+
+const WRONG_OWNER_HELP: &str = "The directory was formatted for another node or cluster. Point the node at its own directory, or correct \
+    the command. If the id on the disk is the wrong one, follow `kraftlint explain KL975`.";
 
 /// A log directory of a node.
 #[derive(Debug, Clone, Default)]
 pub struct LogDirectory<'n> {
     /// The path as written.
     pub path: &'n str,
-    /// Its `meta.properties`; `None` if kraftlint does not have one.
+    /// The directory's `meta.properties`; `None` if kraftlint has not seen one.
     pub meta: Option<StoredMetaProperties<'n>>,
 }
 
-/// A `meta.properties`.
+/// The properties in a `meta.properties` file, as written.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct StoredMetaProperties<'n> {
-    /// `version`.
     pub version: Option<&'n Text>,
-    /// `cluster.id`.
     pub cluster_id: Option<&'n Text>,
-    /// `node.id`.
+    /// The id of the node in version 1 of the file.
     pub node_id: Option<&'n Text>,
-    /// `broker.id`.
+    /// The id of the node in version 0 of the file.
     pub broker_id: Option<&'n Text>,
-    /// `directory.id`.
     pub directory_id: Option<&'n Text>,
 }
 
 impl LogDirectory<'_> {
-    pub(super) fn is_empty(&self) -> bool {
+    pub(super) fn is_unformatted(&self) -> bool {
         self.meta.is_none()
     }
 }
 
-/// The file as parsed by 3.7 and later.
-struct Read<'n> {
-    at: usize,
+/// A log directory that has a `meta.properties`.
+#[derive(Clone, Copy)]
+struct FormattedDirectory<'n> {
+    /// The index in [`StorageToolInput::directories`].
+    index: usize,
+    path: &'n str,
+}
+
+impl FormattedDirectory<'_> {
+    fn error(self, property: Option<&Text>, message: String, help: &'static str) -> FormatError {
+        FormatError::new(FormatErrorKind::Directory(self.index), property.map(Text::slice), message, help)
+    }
+}
+
+/// A `meta.properties` as parsed by 3.7 and later.
+struct ParsedMetaProperties<'n> {
+    directory: FormattedDirectory<'n>,
     cluster_id: Option<&'n Text>,
-    /// The value as text and as a number.
-    node_id: Option<(&'n Text, i32)>,
-    directory_id: Option<(&'n Text, u128)>,
+    node_id: Option<StoredId<'n, i32>>,
+    directory_id: Option<StoredId<'n, u128>>,
+}
+
+/// An id in a `meta.properties`, as written and as a number.
+#[derive(Clone, Copy)]
+struct StoredId<'n, N> {
+    text: &'n Text,
+    number: N,
 }
 
 impl<'n> StoredMetaProperties<'n> {
     /// # Errors
-    /// The property because of which the tool cannot read the file, if it is there.
-    fn read(&self, at: usize) -> Result<Read<'n>, Option<&'n Text>> {
-        let number = |text: &'n Text| text.as_str().parse::<i32>().map_err(|_| Some(text));
+    /// The value that the tool cannot parse, or `None` if a required property is missing.
+    fn parse(&self, directory: FormattedDirectory<'n>) -> Result<ParsedMetaProperties<'n>, Option<&'n Text>> {
         let version = match self.version {
             Some(text) => java::trim(text.as_str()).parse::<i32>().map_err(|_| Some(text))?,
             None => 0,
@@ -61,14 +84,22 @@ impl<'n> StoredMetaProperties<'n> {
             1 => Some(self.node_id.ok_or(None)?),
             _ => return Err(self.version),
         };
-        let node_id = node_id.map(|text| Ok::<_, Option<&'n Text>>((text, number(text)?))).transpose()?;
-        let directory_id = self
-            .directory_id
-            .map(|text| cluster_id::uuid(text.as_str()).map(|id| (text, id)).map_err(|_| Some(text)));
+        let node_id = match node_id {
+            Some(text) => {
+                Some(StoredId { text, number: text.as_str().parse::<i32>().map_err(|_| Some(text))? })
+            }
+            None => None,
+        };
         if version == 1 && self.cluster_id.is_none() {
             return Err(None);
         }
-        Ok(Read { at, cluster_id: self.cluster_id, node_id, directory_id: directory_id.transpose()? })
+        let directory_id = match self.directory_id {
+            Some(text) => {
+                Some(StoredId { text, number: cluster_id::uuid(text.as_str()).map_err(|_| Some(text))? })
+            }
+            None => None,
+        };
+        Ok(ParsedMetaProperties { directory, cluster_id: self.cluster_id, node_id, directory_id })
     }
 
     fn has_hole(&self) -> bool {
@@ -77,111 +108,136 @@ impl<'n> StoredMetaProperties<'n> {
     }
 }
 
-/// Reserved directory ids (`DirectoryId`): the first hundred numbers.
-fn is_reserved(id: u128) -> bool {
-    id < 100
+/// Rejects a broker with several log directories if `metadata_level` does not support them.
+pub(super) fn check_jbod_support(
+    command: &FormatCommand<'_>,
+    server: &StorageToolInput<'_>,
+    metadata_level: Option<i16>,
+) -> Option<FormatError> {
+    // Only 3.7.1 to 3.8.1 check this while formatting (KAFKA-16606).
+    if !command.is_since((3, 7, 1)) || command.is_since((3, 9, 0)) {
+        return None;
+    }
+    if metadata_level? >= FIRST_JBOD_LEVEL || server.log_dirs <= 1 || !server.roles?.broker {
+        return None;
+    }
+    Some(FormatError::new(
+        FormatErrorKind::Value,
+        command.value(&RELEASE_VERSION).or_else(|| command.value(&FEATURE)),
+        "multiple log directories need release version 3.7 or above",
+        "Raise --release-version to 3.7, or give the broker one log directory.",
+    ))
 }
 
-pub(super) fn faults(
-    directories: &[LogDirectory<'_>],
-    cluster_id: Option<&str>,
-    node_id: Option<i32>,
-    ignores: bool,
-    release: KafkaRelease,
-) -> Vec<FormatError> {
-    const OWN: &str = "The directory was formatted for another node or cluster. Point the node at its own directory, or correct the \
-                       command. If the id on the disk is the wrong one, follow `kraftlint explain KL975`.";
-    const IGNORE: &str = "Format once and keep the directory. To run the command on every startup, add --ignore-formatted, \
-         which skips formatted directories.";
-    let formatted = || directories.iter().enumerate().filter_map(|(i, d)| Some((i, d.meta.as_ref()?)));
-    let already = |at: usize, path: &str| {
-        let message = format!("the log directory {path} is already formatted");
-        FormatError::new(FormatErrorKind::Directory(at), None, message, IGNORE)
-    };
-    let path = |at: usize| directories.get(at).map_or("", |d| d.path);
-
-    if release.parts() < (3, 7, 0) {
-        return match formatted().next() {
-            Some((at, _)) if !ignores => vec![already(at, path(at))],
-            _ => Vec::new(),
-        };
+/// Returns the errors about log directories that already have a `meta.properties`.
+pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) -> Vec<FormatError> {
+    if !command.is_since((3, 7, 0)) {
+        let first = formatted_directories(&server.directories).next();
+        return first.and_then(|(directory, _)| already_formatted(command, directory)).into_iter().collect();
     }
-    if formatted().any(|(_, stored)| stored.has_hole()) {
+    if formatted_directories(&server.directories).any(|(_, stored)| stored.has_hole()) {
         return Vec::new();
     }
 
-    let (mut read, mut broken) = (Vec::new(), Vec::new());
-    for (at, stored) in formatted() {
-        match stored.read(at) {
-            Ok(meta) => read.push(meta),
-            Err(why) => broken.push((at, why)),
+    let mut parsed = Vec::new();
+    let mut unreadable = Vec::new();
+    for (directory, stored) in formatted_directories(&server.directories) {
+        match stored.parse(directory) {
+            Ok(meta) => parsed.push(meta),
+            Err(property) => unreadable.push((directory, property)),
         }
     }
 
-    let mut found = Vec::new();
-    let mut push = |at: usize, place: Option<&Text>, message: String, help| {
-        found.push(FormatError::new(FormatErrorKind::Directory(at), place.map(Text::slice), message, help));
-    };
-    let mut seen: Vec<(u128, usize)> = Vec::new();
-    for meta in &read {
-        if let (Some(stored), Some(wanted)) = (meta.cluster_id, cluster_id)
-            && stored.as_str() != wanted
-        {
-            let message = format!(
-                "the log directory {} belongs to cluster {stored}, but the command formats for {wanted}",
-                path(meta.at)
-            );
-            push(meta.at, Some(stored), message, OWN);
-        }
-        if let (Some((text, stored)), Some(wanted)) = (meta.node_id, node_id)
-            && stored != wanted
-        {
-            let message = format!(
-                "the log directory {} belongs to node {stored}, but this is node {wanted}",
-                path(meta.at)
-            );
-            push(meta.at, Some(text), message, OWN);
-        }
-        let Some((text, id)) = meta.directory_id else { continue };
-        if is_reserved(id) {
-            let message = format!("the directory.id of {} is a reserved id", path(meta.at));
-            push(
-                meta.at,
-                Some(text),
-                message,
-                "Remove directory.id; Kafka creates a new one when it next starts.",
-            );
-        }
-        if let Some((_, other)) = seen.iter().find(|(known, _)| *known == id) {
-            let message = format!(
-                "the log directories {} and {} have the same directory.id",
-                path(*other),
-                path(meta.at)
-            );
-            push(
-                meta.at,
-                Some(text),
-                message,
-                "One directory is a copy of the other. Remove directory.id from the copy; Kafka creates a new one when it next starts.",
-            );
-        }
-        seen.push((id, meta.at));
-    }
-    if !found.is_empty() {
-        return found;
+    let errors = check_ids(&parsed, command.value(&CLUSTER_ID).and_then(Slice::known), server.id);
+    if !errors.is_empty() {
+        return errors;
     }
 
-    // 3.7 stops at a file that it cannot read; later releases skip it if there is another directory.
-    let stops = release.parts() < (3, 8, 0) || read.is_empty() && broken.len() == directories.len();
-    if let (Some((at, why)), true) = (broken.first(), stops) {
-        let message = format!("the meta.properties of {} cannot be read", path(*at));
+    // 3.7 stops at a file that it cannot read; later releases only stop if every directory has such a file.
+    let stops_at_unreadable = !command.is_since((3, 8, 0)) || unreadable.len() == server.directories.len();
+    if stops_at_unreadable && let Some(&(directory, property)) = unreadable.first() {
+        let message = format!("the meta.properties of {} cannot be read", directory.path);
         let help = "Its version must be 0, or 1 with cluster.id and node.id. If it has a directory.id, that must be a base64 UUID.";
-        return vec![FormatError::new(FormatErrorKind::Directory(*at), why.map(Text::slice), message, help)];
+        return vec![directory.error(property, message, help)];
     }
-    match read.first() {
-        Some(meta) if !ignores => vec![already(meta.at, path(meta.at))],
-        _ => Vec::new(),
+    parsed.first().and_then(|meta| already_formatted(command, meta.directory)).into_iter().collect()
+}
+
+fn formatted_directories<'n>(
+    directories: &[LogDirectory<'n>],
+) -> impl Iterator<Item = (FormattedDirectory<'n>, StoredMetaProperties<'n>)> {
+    directories.iter().enumerate().filter_map(|(index, directory)| {
+        Some((FormattedDirectory { index, path: directory.path }, directory.meta?))
+    })
+}
+
+/// Returns the error for a formatted directory, unless the command has `--ignore-formatted`.
+fn already_formatted(command: &FormatCommand<'_>, directory: FormattedDirectory<'_>) -> Option<FormatError> {
+    if command.has(&IGNORE_FORMATTED) {
+        return None;
     }
+    let message = format!("the log directory {} is already formatted", directory.path);
+    let help = "Format once and keep the directory. To run the command on every startup, add --ignore-formatted, \
+                which skips formatted directories.";
+    Some(directory.error(None, message, help))
+}
+
+/// Checks that every directory belongs to this cluster and node, and has a valid and unique `directory.id`.
+fn check_ids(
+    parsed: &[ParsedMetaProperties<'_>],
+    cluster_id: Option<&str>,
+    node_id: Option<i32>,
+) -> Vec<FormatError> {
+    let mut errors = Vec::new();
+    let mut seen: Vec<(u128, &str)> = Vec::new();
+    for meta in parsed {
+        errors.extend(check_cluster_id(meta, cluster_id));
+        errors.extend(check_node_id(meta, node_id));
+
+        let Some(id) = meta.directory_id else { continue };
+        let path = meta.directory.path;
+        if is_reserved(id.number) {
+            let message = format!("the directory.id of {path} is a reserved id");
+            let help = "Remove directory.id; Kafka creates a new one when it next starts.";
+            errors.push(meta.directory.error(Some(id.text), message, help));
+        }
+        if let Some((_, other_path)) = seen.iter().find(|(number, _)| *number == id.number) {
+            let message = format!("the log directories {other_path} and {path} have the same directory.id");
+            let help = "One directory is a copy of the other. Remove directory.id from the copy; Kafka creates a new one when it \
+                        next starts.";
+            errors.push(meta.directory.error(Some(id.text), message, help));
+        }
+        seen.push((id.number, path));
+    }
+    errors
+}
+
+fn check_cluster_id(meta: &ParsedMetaProperties<'_>, expected: Option<&str>) -> Option<FormatError> {
+    let (stored, expected) = (meta.cluster_id?, expected?);
+    if stored.as_str() == expected {
+        return None;
+    }
+    let path = meta.directory.path;
+    let message = format!(
+        "the log directory {path} belongs to cluster {stored}, but the command formats for {expected}"
+    );
+    Some(meta.directory.error(Some(stored), message, WRONG_OWNER_HELP))
+}
+
+fn check_node_id(meta: &ParsedMetaProperties<'_>, expected: Option<i32>) -> Option<FormatError> {
+    let (stored, expected) = (meta.node_id?, expected?);
+    if stored.number == expected {
+        return None;
+    }
+    let path = meta.directory.path;
+    let message =
+        format!("the log directory {path} belongs to node {}, but this is node {expected}", stored.number);
+    Some(meta.directory.error(Some(stored.text), message, WRONG_OWNER_HELP))
+}
+
+/// Returns `true` for the first hundred directory ids, which `DirectoryId` reserves.
+fn is_reserved(id: u128) -> bool {
+    id < 100
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! `metadata.version` and the other features: which levels a release can format (catalog/levels.tsv).
+//! The levels of `metadata.version` and the other features that each release can format (`catalog/levels.tsv`).
 
 use std::collections::BTreeMap;
 
@@ -17,15 +17,15 @@ pub(super) const KRAFT: &str = "kraft.version";
 struct Level {
     feature: &'static str,
     level: i16,
-    /// The name of a `metadata.version`: `3.9-IV0`.
+    /// The name of a `metadata.version`, such as `3.9-IV0`. Empty for other features.
     name: &'static str,
     /// The first `metadata.version` for which this level is the default.
     since: i16,
-    /// The levels of other features that it requires.
+    /// The levels of other features that this level requires.
     needs: &'static [(&'static str, i16)],
-    /// The releases that have it, as bits.
+    /// The bit mask of the releases in which the level is stable.
     stable: u64,
-    /// The releases in which it is still in development.
+    /// The bit mask of the releases in which the level is still in development.
     unstable: u64,
 }
 
@@ -39,112 +39,127 @@ impl Level {
     }
 }
 
-fn of(feature: &str, release: KafkaRelease) -> impl Iterator<Item = &'static Level> {
+/// Returns the levels that `feature` has in `release`, stable or not.
+fn levels_of(feature: &str, release: KafkaRelease) -> impl Iterator<Item = &'static Level> {
     LEVELS.iter().filter(move |l| l.feature == feature && l.is_known(release))
 }
 
-/// The level of `metadata.version` called `text` (`3.9`, `3.9-IV0`, `3.9.1`), stable or not, as parsed by
+/// Returns the level of `metadata.version` called `text` (`3.9`, `3.9-IV0`, `3.9.1`), stable or not, as parsed by
 /// `MetadataVersion.fromVersionString`.
-pub(super) fn named(text: &str, release: KafkaRelease) -> Option<i16> {
+pub(super) fn parse_metadata_version(text: &str, release: KafkaRelease) -> Option<i16> {
     let mut parts: Vec<&str> = text.split('.').collect();
     // Java's split drops empty parts at the end.
-    while parts.last().is_some_and(|p| p.is_empty()) {
+    while parts.last().is_some_and(|part| part.is_empty()) {
         parts.pop();
     }
-    let key = match parts.as_slice() {
+    let name = match parts.as_slice() {
         [major, minor, _, ..] => format!("{major}.{minor}"),
         _ => text.to_owned(),
     };
-    if let Some(exact) = of(METADATA, release).find(|l| l.name == key) {
+    if let Some(exact) = levels_of(METADATA, release).find(|l| l.name == name) {
         return Some(exact.level);
     }
-    // A short name only matches a stable level.
-    of(METADATA, release)
-        .filter(|l| l.name.split_once("-IV").is_some_and(|(short, _)| short == key))
+    // A short name such as `3.9` only matches a stable level.
+    levels_of(METADATA, release)
+        .filter(|l| l.name.split_once("-IV").is_some_and(|(short, _)| short == name))
         .filter(|l| l.is_stable(release))
         .map(|l| l.level)
         .max()
 }
 
-/// Does the release have this level, including unstable ones if `unstable` is set?
-pub(super) fn has(feature: &str, level: i16, release: KafkaRelease, unstable: bool) -> bool {
-    of(feature, release).any(|l| l.level == level && (unstable || l.is_stable(release)))
+/// Returns the name of a level of `metadata.version`, such as `3.9-IV0`.
+pub(super) fn metadata_version_name(level: i16) -> Option<&'static str> {
+    LEVELS.iter().find(|l| l.feature == METADATA && l.level == level).map(|l| l.name)
 }
 
-/// Does the release have this feature?
-pub(super) fn knows(feature: &str, release: KafkaRelease) -> bool {
-    of(feature, release).next().is_some()
+/// Returns `true` if `release` has this level of `metadata.version`, stable or not.
+pub(super) fn has_metadata_level(level: i16, release: KafkaRelease) -> bool {
+    levels_of(METADATA, release).any(|l| l.level == level)
 }
 
-/// The highest level of a feature that is not in development. `None` if the release lacks the feature.
+pub(super) fn is_stable_metadata_level(level: i16, release: KafkaRelease) -> bool {
+    levels_of(METADATA, release).any(|l| l.level == level && l.is_stable(release))
+}
+
+pub(super) fn has_feature(feature: &str, release: KafkaRelease) -> bool {
+    levels_of(feature, release).next().is_some()
+}
+
+/// Returns the highest level of `feature` that is not in development, or `None` if `release` has no such level.
 pub(super) fn highest_stable(feature: &str, release: KafkaRelease) -> Option<i16> {
-    of(feature, release).filter(|l| l.is_stable(release)).map(|l| l.level).max()
+    levels_of(feature, release).filter(|l| l.is_stable(release)).map(|l| l.level).max()
 }
 
-/// Whether a name is one letter away from that of a feature. Two may make a new one, such as `state.version` of `share.version`.
+/// Returns `true` if `name` is one edit away from the name of a feature. A name that is two edits away may be a new feature,
+/// such as `state.version` next to `share.version`.
 pub(super) fn is_misspelt(name: &str) -> bool {
     LEVELS.iter().any(|l| spelling::distance(l.feature, name) == 1)
 }
 
-/// The default level of `metadata.version`. `None` up to 3.2.
-pub(super) fn default(release: KafkaRelease, unstable: bool) -> Option<i16> {
+/// Returns the default level of `metadata.version`, or `None` up to 3.2.
+pub(super) fn default_metadata_level(release: KafkaRelease, allows_unstable: bool) -> Option<i16> {
     // Unstable levels only change the default since 3.9.
-    let all = unstable && release.parts() >= (3, 9, 0);
-    of(METADATA, release).filter(|l| all || l.is_stable(release)).map(|l| l.level).max()
+    let includes_unstable = allows_unstable && release.parts() >= (3, 9, 0);
+    levels_of(METADATA, release).filter(|l| includes_unstable || l.is_stable(release)).map(|l| l.level).max()
 }
 
-/// The level of `feature` that matches a `metadata.version`.
-fn default_of(feature: &str, metadata: i16, release: KafkaRelease) -> i16 {
-    of(feature, release).take_while(|l| l.since <= metadata).last().map_or(0, |l| l.level)
+/// Returns the level that `feature` has by default with this level of `metadata.version`.
+fn default_level(feature: &str, metadata_level: i16, release: KafkaRelease) -> i16 {
+    levels_of(feature, release).take_while(|l| l.since <= metadata_level).last().map_or(0, |l| l.level)
 }
 
-/// A feature that cannot have its level.
+/// A feature level that a release cannot format.
 pub(super) struct UnavailableFeatureLevel {
     pub(super) feature: &'static str,
     pub(super) level: i16,
-    /// Another feature and the level that it would need; `None` if the release does not have the level.
+    /// Another feature and the level that it must reach; `None` if the release does not have `level`.
     pub(super) needs: Option<(&'static str, i16)>,
 }
 
-/// Checks the requested levels together with the defaults of the other features, as a release does.
+/// Checks the requested levels together with the defaults of the other features, as the tool of `release` does.
 ///
 /// # Errors
-/// The first feature that cannot have its level.
+/// The first feature whose level is not available.
 pub(super) fn check(
-    asked: &BTreeMap<&str, i16>,
-    metadata: i16,
+    requested: &BTreeMap<&str, i16>,
+    metadata_level: i16,
     is_dynamic: bool,
-    unstable: bool,
+    allows_unstable: bool,
     release: KafkaRelease,
 ) -> Result<(), UnavailableFeatureLevel> {
-    let mut levels: BTreeMap<&'static str, i16> = BTreeMap::new();
-    for level in LEVELS.iter().filter(|l| l.is_known(release) && l.feature != METADATA) {
-        let default = match level.feature {
-            KRAFT => i16::from(is_dynamic),
-            feature => default_of(feature, metadata, release),
+    let effective = effective_levels(requested, metadata_level, is_dynamic, release);
+    for (&feature, &level) in &effective {
+        if feature == METADATA {
+            continue;
+        }
+        let definition = levels_of(feature, release).find(|l| l.level == level);
+        let Some(definition) = definition.filter(|l| allows_unstable || l.is_stable(release)) else {
+            return Err(UnavailableFeatureLevel { feature, level, needs: None });
         };
-        levels.insert(level.feature, asked.get(level.feature).copied().unwrap_or(default));
-    }
-    levels.insert(METADATA, metadata);
-    for (feature, wanted) in levels.iter().filter(|(feature, _)| **feature != METADATA) {
-        let mut found = of(feature, release).filter(|l| l.level == *wanted);
-        let Some(level) = found.next().filter(|l| unstable || l.is_stable(release)) else {
-            return Err(UnavailableFeatureLevel { feature, level: *wanted, needs: None });
-        };
-        for (other, needed) in level.needs {
-            if levels.get(other).is_none_or(|has| has < needed) {
-                return Err(UnavailableFeatureLevel {
-                    feature,
-                    level: *wanted,
-                    needs: Some((other, *needed)),
-                });
+        for &(other, needed) in definition.needs {
+            if effective.get(other).is_none_or(|&actual| actual < needed) {
+                return Err(UnavailableFeatureLevel { feature, level, needs: Some((other, needed)) });
             }
         }
     }
     Ok(())
 }
 
-/// The name of a level of `metadata.version`.
-pub(super) fn name(level: i16) -> Option<&'static str> {
-    LEVELS.iter().find(|l| l.feature == METADATA && l.level == level).map(|l| l.name)
+/// Returns the requested level, or else the default, for every feature of `release`.
+fn effective_levels(
+    requested: &BTreeMap<&str, i16>,
+    metadata_level: i16,
+    is_dynamic: bool,
+    release: KafkaRelease,
+) -> BTreeMap<&'static str, i16> {
+    let mut levels = BTreeMap::new();
+    for level in LEVELS.iter().filter(|l| l.is_known(release) && l.feature != METADATA) {
+        let default = match level.feature {
+            KRAFT => i16::from(is_dynamic),
+            feature => default_level(feature, metadata_level, release),
+        };
+        levels.insert(level.feature, requested.get(level.feature).copied().unwrap_or(default));
+    }
+    levels.insert(METADATA, metadata_level);
+    levels
 }

@@ -1,4 +1,4 @@
-//! `--initial-controllers`: `id@host:port:directory`, separated by commas.
+//! Parses `--initial-controllers`, a comma-separated list of `id@host:port:directory-id`.
 //!
 //! Source: `DynamicVoters.parse`, `DynamicVoter.parse` (3.9 and later).
 
@@ -10,40 +10,40 @@ use kraftlint_reading::text::Slice;
 pub struct InitialController<'t> {
     /// The whole entry.
     pub entry: Slice<'t>,
-    /// Its node id; `None` when it is unknown.
+    /// The node id; `None` if it is unknown.
     pub id: Option<i32>,
-    /// Its host and port; `None` when a part of them is unknown.
+    /// The host and port; `None` if a part of them is unknown.
     pub address: Option<(&'t str, u16)>,
-    /// The id of its directory, as written.
+    /// The directory id, as written.
     pub directory: Slice<'t>,
 }
 
-/// Parses the list.
+/// Parses the value of `--initial-controllers`.
 ///
 /// # Errors
 /// The entry that the tool rejects, and why. Unknown parts are never rejected.
 pub fn initial_controllers(
     value: Slice<'_>,
 ) -> Result<Vec<InitialController<'_>>, (Slice<'_>, &'static str)> {
-    let mut found: Vec<InitialController<'_>> = Vec::new();
-    // Consecutive commas count as one.
+    let mut controllers: Vec<InitialController<'_>> = Vec::new();
+    // Consecutive commas are treated as one.
     for entry in value.trim().split(b',').filter(|e| !e.is_empty()).map(Slice::trim) {
-        let controller = one(entry).map_err(|why| (entry, why));
-        let controller = match controller {
+        let controller = match parse_entry(entry) {
+            Ok(controller) => controller,
             Err(_) if entry.has_hole() => {
                 InitialController { entry, id: None, address: None, directory: entry.range(0..0) }
             }
-            other => other?,
+            Err(why) => return Err((entry, why)),
         };
-        if controller.id.is_some() && found.iter().any(|c| c.id == controller.id) {
+        if controller.id.is_some() && controllers.iter().any(|c| c.id == controller.id) {
             return Err((entry, "its node id is in the list twice"));
         }
-        found.push(controller);
+        controllers.push(controller);
     }
-    if found.is_empty() { Err((value, "the list is empty")) } else { Ok(found) }
+    if controllers.is_empty() { Err((value, "the list is empty")) } else { Ok(controllers) }
 }
 
-fn one(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> {
+fn parse_entry(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> {
     let (id, rest) = entry.split_once(b'@').ok_or("it has no @ after the node id")?;
     let id = match id.known() {
         None => None,
@@ -56,17 +56,20 @@ fn one(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> {
         return Err("it has no host");
     }
     let text = rest.as_str();
-    let behind_host = if text.starts_with('[') {
+    // An IPv6 address, such as `[::1]`, contains colons.
+    let host_end = if text.starts_with('[') {
         text.find(']').ok_or("its `[` is never closed")? + 1
     } else {
         text.find(':').ok_or("it has no port")?
     };
-    let port = rest.range(behind_host..text.len());
-    if !port.as_str().starts_with(':') {
+    let after_host = rest.range(host_end..text.len());
+    if !after_host.as_str().starts_with(':') {
         return Err("it has no port after the host");
     }
-    let (port, directory) =
-        port.range(1..port.as_str().len()).split_once(b':').ok_or("it has no directory id after the port")?;
+    let (port, directory) = after_host
+        .range(1..after_host.as_str().len())
+        .split_once(b':')
+        .ok_or("it has no directory id after the port")?;
     if let Some(text) = port.known() {
         let port: Option<i32> = text.parse().ok();
         port.filter(|p| (0..=65535).contains(p)).ok_or("its port is not a number from 0 to 65535")?;
@@ -74,6 +77,6 @@ fn one(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> {
     if let Some(text) = directory.known() {
         cluster_id::canonical(text).map_err(|_| "its directory id is not a base64 UUID of 16 bytes")?;
     }
-    let address = rest.range(0..behind_host).known().zip(port.known().and_then(|port| port.parse().ok()));
+    let address = rest.range(0..host_end).known().zip(port.known().and_then(|port| port.parse().ok()));
     Ok(InitialController { entry, id, address, directory })
 }
