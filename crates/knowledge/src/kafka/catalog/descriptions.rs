@@ -2,11 +2,11 @@
 
 use super::ConfigScope;
 
-/// Scope, key and text on each line.
+/// Each line has a scope, a key and a description, separated by tabs.
 const TABLE: &str = include_str!("../../../catalog/descriptions.tsv");
 
-/// One sentence; `None` if Kafka does not document the key.
+/// Returns a one-sentence description of a key, or `None` if Kafka does not document the key.
 pub fn description(scope: ConfigScope, key: &str) -> Option<&'static str> {
-    let start = format!("{}\t{key}\t", scope.name());
-    TABLE.lines().find_map(|line| line.strip_prefix(&start))
+    let prefix = format!("{}\t{key}\t", scope.name());
+    TABLE.lines().find_map(|line| line.strip_prefix(&prefix))
 }

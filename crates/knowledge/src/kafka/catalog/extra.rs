@@ -2,34 +2,37 @@
 
 use super::{EXTRA_KEYS, EXTRA_PREFIXES, EXTRA_SUFFIXES, EXTRA_WHYS};
 
-/// Whether a key is `<mechanism>.` followed by a SASL setting, for all listeners or after the prefix of one.
+/// Returns `true` for a SASL setting with a mechanism in front, such as `plain.sasl.jaas.config`. A listener prefix must be
+/// removed first, with [`strip_listener_prefix`].
 pub fn is_of_mechanism(key: &str) -> bool {
     EXTRA_SUFFIXES.iter().any(|suffix| {
         key.strip_suffix(suffix).is_some_and(|mechanism| !mechanism.is_empty() && !mechanism.contains('.'))
     })
 }
 
-/// Whether a server may have this key although its `ConfigDef` does not include it: because a plugin reads it,
-/// it can only be set dynamically, or it overrides a setting for one listener or SASL mechanism. All listener
-/// overrides are allowed here; to check what they override, remove the prefix with [`strip_listener_prefix`]
-/// first.
+/// Returns `true` if a server may have this key although its `ConfigDef` does not include it: a plugin reads the key,
+/// it can only be set dynamically, or it overrides a setting for one listener or SASL mechanism.
+///
+/// All listener overrides are allowed here. To check what they override, remove the prefix with [`strip_listener_prefix`] first.
 pub fn is_extra(key: &str) -> bool {
     EXTRA_KEYS.binary_search(&key).is_ok()
         || EXTRA_PREFIXES.iter().any(|prefix| key.len() > prefix.len() && key.starts_with(prefix))
         || is_of_mechanism(key)
 }
 
-/// What reads a key that [`is_extra`], according to `catalog/extra.tsv`.
+/// Returns the explanation in `catalog/extra.tsv` for a key that [`is_extra`] accepts.
 pub fn why_extra(key: &str) -> Option<&'static str> {
-    let text = EXTRA_KEYS
+    let pattern = EXTRA_KEYS
         .iter()
-        .find(|text| **text == key)
-        .or_else(|| EXTRA_PREFIXES.iter().find(|text| key.len() > text.len() && key.starts_with(**text)))
-        .or_else(|| EXTRA_SUFFIXES.iter().find(|text| is_of_mechanism(key) && key.ends_with(**text)))?;
-    EXTRA_WHYS.iter().find(|(known, _)| known == text).map(|(_, why)| *why)
+        .find(|pattern| **pattern == key)
+        .or_else(|| {
+            EXTRA_PREFIXES.iter().find(|pattern| key.len() > pattern.len() && key.starts_with(**pattern))
+        })
+        .or_else(|| EXTRA_SUFFIXES.iter().find(|pattern| is_of_mechanism(key) && key.ends_with(**pattern)))?;
+    EXTRA_WHYS.iter().find(|(known, _)| known == pattern).map(|(_, why)| *why)
 }
 
-/// `listener.name.<listener>.<key>` as (listener, key). The listener's name ends at the first dot.
+/// Splits `listener.name.<listener>.<key>` into the listener and the key. The listener's name ends at the first dot.
 pub fn strip_listener_prefix(key: &str) -> Option<(&str, &str)> {
     let (listener, rest) = key.strip_prefix("listener.name.")?.split_once('.')?;
     (!listener.is_empty() && !rest.is_empty()).then_some((listener, rest))

@@ -11,31 +11,31 @@ use kraftlint_reading::words::starts_with_any;
 /// columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyChange {
-    /// The kind of program that reads it.
     pub scope: ConfigScope,
     /// The key, or a prefix that ends in a dot.
     pub key: &'static str,
-    /// What happened to it.
     pub kind: ChangeKind,
-    /// Bit i is for release i of [`RELEASES`]; 0 if the catalog of keys has the releases.
+    /// The releases that the change applies to: bit i is for release i of [`RELEASES`](super::RELEASES). 0 if the releases follow
+    /// from the key's definitions.
     pub releases: u64,
+    /// Keys separated by spaces. `=key` takes the same value, and `=` alone marks a new default that changes nothing.
     pub(super) instead: &'static str,
     /// The reason, as the second half of a sentence.
     pub why: &'static str,
 }
 
 impl KeyChange {
-    /// The keys to use now.
+    /// Returns the keys that replace this key, or that Kafka falls back to.
     pub fn instead(&self) -> impl Iterator<Item = &'static str> {
         self.instead.split_ascii_whitespace().map(|key| key.trim_start_matches('=')).filter(|k| !k.is_empty())
     }
 
-    /// The only key that takes exactly the same value.
+    /// Returns the key's new name, if the replacement takes exactly the same value.
     pub fn renamed(&self) -> Option<&'static str> {
         self.instead.strip_prefix('=').filter(|key| !key.is_empty())
     }
 
-    /// True for a new default that changes nothing.
+    /// Returns `true` for a new default that changes nothing.
     pub fn is_same(&self) -> bool {
         self.instead == "="
     }
@@ -48,42 +48,44 @@ pub enum ChangeKind {
     ZooKeeper,
     /// Still supported, but due to be removed.
     Deprecated,
-    /// The same, but only on nodes in KRaft mode.
+    /// Deprecated, but only on nodes in KRaft mode.
     DeprecatedInKraft,
     /// Removed.
     Gone,
-    /// Its default changed.
+    /// The default value changed.
     Default,
-    /// Other keys are used if it is not set.
+    /// Kafka falls back to other keys if the key is not set.
     Fallback,
 }
 
-/// The facts about this key, in the order of the table.
+/// Returns the changes to a key in the order of the table, followed by the first change to a prefix of the key.
 pub fn key_changes(scope: ConfigScope, key: &str) -> impl Iterator<Item = &'static KeyChange> {
-    static KNOWN: OnceLock<HashMap<&str, &[KeyChange]>> = OnceLock::new();
+    static INDEX: OnceLock<HashMap<&str, &[KeyChange]>> = OnceLock::new();
     let groups = || KEY_CHANGES.chunk_by(|a, b| a.key == b.key);
-    let known = KNOWN.get_or_init(|| groups().filter_map(|all| Some((all.first()?.key, all))).collect());
-    let own = known.get(key).copied().unwrap_or_default();
+    let index =
+        INDEX.get_or_init(|| groups().filter_map(|group| Some((group.first()?.key, group))).collect());
+    let of_key = index.get(key).copied().unwrap_or_default();
     let of_prefix = CHANGES_OF_PREFIXES
         .iter()
         .find(|change| change.scope == scope && starts_with_any(key, &[change.key]));
-    own.iter().filter(move |change| change.scope == scope).chain(of_prefix)
+    of_key.iter().filter(move |change| change.scope == scope).chain(of_prefix)
 }
 
-/// The releases in which this key is deprecated, according to the jars and [`key_changes`].
+/// Returns the bit mask of the releases in which a key is deprecated, according to the jars and [`key_changes`].
 pub fn deprecated_in(scope: ConfigScope, key: &str, in_kraft: bool) -> u64 {
-    let marked = defs(scope, key).iter().filter(|def| def.deprecated).map(|def| def.releases);
-    let told = key_changes(scope, key).filter(|change| match change.kind {
+    let from_jars = defs(scope, key).iter().filter(|def| def.deprecated).map(|def| def.releases);
+    let from_table = key_changes(scope, key).filter(|change| match change.kind {
         ChangeKind::Deprecated => true,
         ChangeKind::DeprecatedInKraft => in_kraft,
         _ => false,
     });
-    marked.chain(told.map(|change| change.releases)).fold(0, |all, mask| all | mask)
+    from_jars.chain(from_table.map(|change| change.releases)).fold(0, |all, mask| all | mask)
 }
 
-/// The releases in which a key of servers is not deprecated. `None` if there are none, or if anything else has happened to it.
+/// Returns the bit mask of the releases that know a server key and do not deprecate it. Returns `None` if there are no such
+/// releases, or if the key has any [`KeyChange`].
 pub fn unchanged_in(key: &str) -> Option<u64> {
-    let current = super::defs(ConfigScope::Server, key).iter().filter(|def| !def.deprecated);
+    let current = defs(ConfigScope::Server, key).iter().filter(|def| !def.deprecated);
     let releases = current.fold(0, |all, def| all | def.releases);
     (releases != 0 && key_changes(ConfigScope::Server, key).next().is_none()).then_some(releases)
 }
@@ -126,7 +128,7 @@ mod tests {
                 _ => assert_eq!(change.releases & !known, 0, "{}", change.key),
             }
         }
-        // It also covers every key that was removed.
+        // The table also covers every key that was removed.
         for scope in ConfigScope::ALL {
             for key in keys(scope).filter(|key| known_in(scope, key) & newest == 0) {
                 let internal = defs(scope, key).iter().all(|def| def.internal);

@@ -1,8 +1,11 @@
-//! A quick test whether two names can be alike. `build.rs` uses this file too, and stores the result for every key.
+//! A fingerprint that quickly rules out names that are not alike. `build.rs` also compiles this file, and stores the
+//! fingerprint of every key.
 
-/// Which letters a lower-cased name has, and how often: two bits a letter (once, twice or more), three for dots, two for
-/// digits, two for anything else. One edit of a text changes at most two bits, so texts whose bags differ in more than
-/// 2·d bits are more than d edits apart.
+/// Returns a bit set that counts the characters of a lower-case name.
+///
+/// Each letter has two bits (once, twice or more). The separators `.`, `_` and `-` share three bits, digits share two, and all
+/// other bytes share two. One edit changes at most two bits, so names whose bags differ in more than 2·d bits are more than
+/// d edits apart.
 pub(super) fn letter_bag(lower: &[u8]) -> u64 {
     let mut bag = 0_u64;
     for &byte in lower {

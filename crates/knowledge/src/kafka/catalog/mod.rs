@@ -26,7 +26,7 @@ use nearest::PreparedKey;
 
 include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
 
-/// A string in the tables. It is half the size of a `&str` and needs no relocation when the program starts.
+/// A string in the generated tables. It is half the size of a `&str` and needs no relocation when the binary starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TableStr {
     start: u32,
@@ -34,7 +34,6 @@ pub struct TableStr {
 }
 
 impl TableStr {
-    /// The string itself.
     pub fn get(self) -> &'static str {
         TEXTS.get(self.range()).unwrap_or("")
     }
@@ -45,7 +44,7 @@ impl TableStr {
     }
 }
 
-/// The ConfigDefs in the catalog.
+/// The Kafka configuration class (`ConfigDef`) that a key belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ConfigScope {
     /// `KafkaConfig`: brokers and controllers.
@@ -61,7 +60,7 @@ pub enum ConfigScope {
 }
 
 impl ConfigScope {
-    /// `server`, `topic`, `producer`, `consumer`, `admin`.
+    /// Returns the lower-case name that the catalog's files use, such as `server`.
     pub fn name(self) -> &'static str {
         match self {
             ConfigScope::Server => "server",
@@ -107,7 +106,7 @@ pub enum ConfigType {
 }
 
 impl ConfigType {
-    /// As Kafka writes it.
+    /// Returns the name that Kafka uses, such as `BOOLEAN`.
     pub fn name(self) -> &'static str {
         match self {
             ConfigType::Boolean => "BOOLEAN",
@@ -134,16 +133,16 @@ pub enum ConfigImportance {
 /// The value that Kafka uses if the key is not set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DefaultValue {
-    /// `NO_DEFAULT_VALUE`: Kafka rejects the configuration without it.
+    /// `NO_DEFAULT_VALUE`: Kafka rejects a configuration that lacks the key.
     Required,
     /// `null`.
     Null,
-    /// This string, as `ConfigDef.convertToString` formats it.
+    /// The default as `ConfigDef.convertToString` formats it.
     Value(TableStr),
 }
 
 impl DefaultValue {
-    /// The default as a string, if there is one that is not null.
+    /// Returns the default as a string, unless the key is required or defaults to null.
     pub fn value(self) -> Option<&'static str> {
         match self {
             DefaultValue::Value(text) => Some(text.get()),
@@ -157,76 +156,80 @@ impl DefaultValue {
 pub struct ConfigDef {
     /// The key, as Kafka spells it.
     pub name: TableStr,
-    /// The kind of program that reads it.
     pub scope: ConfigScope,
-    /// The type as which its value is parsed.
+    /// The type that Kafka parses the value as.
     pub ty: ConfigType,
-    /// The value if it is not set.
     pub default: DefaultValue,
     /// The validator's own description; empty if there is no validator. List validators of 4.2 or later end in
     /// "(no empty elements)" or "(not empty, no empty elements)"; "(undescribed)" is a validator without a
     /// description.
     pub validator: TableStr,
-    /// Its importance in Kafka's documentation.
+    /// The key's importance in Kafka's documentation.
     pub importance: ConfigImportance,
-    /// Accepted, but not in the documentation.
+    /// Whether Kafka accepts the key without documenting it.
     pub internal: bool,
-    /// Deprecated according to the jars: in the documentation, or because every constant that names the key is
-    /// `@Deprecated`.
+    /// Whether the jars mark the key as deprecated: in its documentation, or with `@Deprecated` on every constant that
+    /// names the key.
     pub deprecated: bool,
-    /// Bit i is for release i of [`RELEASES`].
+    /// The releases that have this definition. Bit i is for release i of [`RELEASES`].
     pub releases: u64,
 }
 
-/// The bit mask of all releases.
+/// Returns the bit mask of all releases.
 pub fn all_releases() -> u64 {
     u64::MAX >> (64 - RELEASES.len().clamp(1, 64))
 }
 
-/// The index of a release such as `3.9.1` in [`RELEASES`].
+/// Returns the index of a release such as `3.9.1` in [`RELEASES`].
 pub fn release_index(release: &str) -> Option<usize> {
     RELEASES.iter().position(|known| *known == release)
 }
 
-/// All distinct definitions of this key, oldest first.
+/// The definitions in one scope, by key.
+type DefsByKey = HashMap<&'static str, &'static [ConfigDef]>;
+
+/// Returns all distinct definitions of a key, oldest first.
 pub fn defs(scope: ConfigScope, name: &str) -> &'static [ConfigDef] {
-    static KNOWN: [OnceLock<HashMap<&str, &[ConfigDef]>>; ConfigScope::ALL.len()] =
+    static INDEXES: [OnceLock<DefsByKey>; ConfigScope::ALL.len()] =
         [const { OnceLock::new() }; ConfigScope::ALL.len()];
-    // Equal strings are stored once.
-    let groups = || scope.table().chunk_by(|a, b| a.name == b.name);
-    let index = || {
-        let mut index = HashMap::default();
-        index.reserve(groups().count());
-        index.extend(groups().filter_map(|group| Some((group.first()?.name.get(), group))));
-        index
-    };
-    let known = KNOWN.get(scope as usize).map(|known| known.get_or_init(index));
-    known.and_then(|known| known.get(name).copied()).unwrap_or_default()
+    let Some(index) = INDEXES.get(scope as usize) else { return &[] };
+    index.get_or_init(|| index_by_key(scope)).get(name).copied().unwrap_or_default()
 }
 
-/// The definition of this key in one release.
+fn index_by_key(scope: ConfigScope) -> DefsByKey {
+    let mut index = HashMap::default();
+    index.reserve(group_by_key(scope).count());
+    index.extend(group_by_key(scope).filter_map(|group| Some((group.first()?.name.get(), group))));
+    index
+}
+
+/// Splits the table of a scope into one slice of definitions for each key.
+fn group_by_key(scope: ConfigScope) -> impl Iterator<Item = &'static [ConfigDef]> {
+    // Equal strings are stored once, so comparing two `TableStr`s compares their texts.
+    scope.table().chunk_by(|a, b| a.name == b.name)
+}
+
+/// Returns the definition of a key in one release.
 pub fn def_at(scope: ConfigScope, name: &str, release_index: usize) -> Option<&'static ConfigDef> {
     let bit = 1_u64.checked_shl(u32::try_from(release_index).ok()?)?;
     defs(scope, name).iter().find(|def| def.releases & bit != 0)
 }
 
-/// The releases that know this key.
+/// Returns the bit mask of the releases that know a key.
 pub fn known_in(scope: ConfigScope, name: &str) -> u64 {
     defs(scope, name).iter().fold(0, |mask, def| mask | def.releases)
 }
 
-/// Every key of a scope, in any release, in byte order.
+/// Returns every key that a scope has in any release, in byte order.
 pub fn keys(scope: ConfigScope) -> impl Iterator<Item = &'static str> {
-    scope
-        .table()
-        .chunk_by(|a, b| a.name == b.name)
-        .filter_map(|group| group.first().map(|def| def.name.get()))
+    group_by_key(scope).filter_map(|group| group.first().map(|def| def.name.get()))
 }
 
-/// The server key with the default for a topic key, usually the same with `log.` before it (`TopicConfig`,
-/// `ServerTopicConfigSynonyms`).
+/// Returns the server key that sets the default for a topic key, such as `log.retention.ms` for `retention.ms`.
+///
+/// Sources: `TopicConfig`, `ServerTopicConfigSynonyms`.
 pub fn broker_default(topic: &str) -> Option<&'static str> {
-    let renamed = match topic {
+    let server_key = match topic {
         "max.message.bytes" => "message.max.bytes",
         "segment.ms" => "log.roll.ms",
         "segment.jitter.ms" => "log.roll.jitter.ms",
@@ -244,10 +247,9 @@ pub fn broker_default(topic: &str) -> Option<&'static str> {
         | "compression.lz4.level"
         | "compression.zstd.level"
         | "unclean.leader.election.enable" => topic,
-        _ => "",
+        _ => &format!("log.{topic}"),
     };
-    let wanted = if renamed.is_empty() { format!("log.{topic}") } else { renamed.to_owned() };
-    defs(ConfigScope::Server, &wanted).first().map(|def| def.name.get())
+    defs(ConfigScope::Server, server_key).first().map(|def| def.name.get())
 }
 
 /// A class in Kafka's own jars that a setting may name.
@@ -255,29 +257,29 @@ pub fn broker_default(topic: &str) -> Option<&'static str> {
 pub struct KafkaClass {
     name: TableStr,
     kinds: TableStr,
-    /// The releases whose jars contain it: bit i is for `RELEASES[i]`.
+    /// The releases whose jars contain the class: bit i is for `RELEASES[i]`.
     pub releases: u64,
 }
 
 impl KafkaClass {
-    /// Is it of one of these kinds, such as `principal-builder` or `assignor`? `oracle/kafka` has the names.
+    /// Returns `true` if the class is of this kind, such as `principal-builder` or `assignor`. `oracle/kafka` defines the kinds.
     pub fn is(&self, kind: &str) -> bool {
         self.kinds.get().split(',').any(|k| k == kind)
     }
 }
 
-/// The releases that can change this key of a server while they run.
+/// Returns the bit mask of the releases in which a server key can be changed without a restart.
 pub fn dynamic_in(key: &str) -> u64 {
     DYNAMIC.iter().find(|(name, _)| name.get() == key).map_or(0, |(_, releases)| *releases)
 }
 
-/// Kafka's own class with this name. If there is none, it may still be a plugin's class.
+/// Returns Kafka's own class with this name. A name that is not found may still be a plugin's class.
 pub fn class(name: &str) -> Option<&'static KafkaClass> {
     let at = CLASSES.binary_search_by(|class| class.name.get().cmp(name)).ok()?;
     CLASSES.get(at)
 }
 
-/// The names of all such classes.
+/// Returns the names of all classes in Kafka's own jars that a setting may name.
 pub fn classes() -> impl Iterator<Item = &'static str> {
     CLASSES.iter().map(|class| class.name.get())
 }
@@ -286,7 +288,7 @@ pub fn classes() -> impl Iterator<Item = &'static str> {
 pub(crate) mod tests {
     use super::*;
 
-    /// What `release` knows about a setting of the server.
+    /// Returns the definition of a server key in `release`.
     pub(crate) fn server(name: &str, release: &str) -> &'static ConfigDef {
         let index = release_index(release).unwrap_or_else(|| panic!("{release} is not in the catalog"));
         def_at(ConfigScope::Server, name, index).unwrap_or_else(|| panic!("{release} has no {name}"))

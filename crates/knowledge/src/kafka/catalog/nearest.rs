@@ -1,4 +1,4 @@
-//! The key that a mistyped one was probably meant to be.
+//! Finds the key that a misspelt key was probably meant to be.
 
 use std::cmp::Ordering;
 
@@ -7,17 +7,18 @@ use super::{ConfigScope, EXTRA_SUFFIXES, NAMES, TableStr, all_releases, defs, is
 use crate::spelling;
 use kraftlint_reading::sort::StableSort as _;
 
-/// A key, prepared for the search for similar ones.
+/// A key with the data that `build.rs` precomputes for the search for similar keys.
 pub(super) struct PreparedKey {
     pub(super) name: TableStr,
     pub(super) lower: TableStr,
     /// See [`letter_bag`].
     pub(super) bag: u64,
-    /// By scope, in the order of [`ConfigScope::ALL`].
+    /// The bit mask of the releases that know the key in each scope, in the order of [`ConfigScope::ALL`].
     pub(super) releases: [u64; 5],
 }
 
 impl PreparedKey {
+    /// Returns the first of `scopes` that has the key in one of `releases`.
     fn scope_among(&self, scopes: &[ConfigScope], releases: u64) -> Option<ConfigScope> {
         scopes
             .iter()
@@ -31,21 +32,22 @@ impl PreparedKey {
 pub struct NearestKey {
     /// The key, as Kafka spells it.
     pub key: &'static str,
-    /// Its scope: the first of the requested ones that has it.
+    /// The first of the requested scopes that has the key.
     pub scope: ConfigScope,
-    /// It only differs in upper and lower case.
+    /// Whether the misspelt name only differs from the key in letter case.
     pub only_case: bool,
 }
 
 /// Longer names are not misspellings of a key and can be skipped.
 const LONGEST_NAME: usize = 100;
-const MOST_TOKENS: usize = 16;
+/// Names with more words are not compared word by word.
+const MAX_WORDS: usize = 16;
 
-/// The key that `name` is probably a misspelling of, among those of `scopes` in `releases`; the first matching
-/// scope counts. It recognises three kinds of mistakes: letter case, a few wrong letters, and one word (between
-/// dots) that is missing, extra or in the wrong place. `None` if one of the scopes knows `name` in any release,
-/// if no key is close enough, or if several are equally close: a key of another program is not a misspelling. Nor is
-/// a key with another unit.
+/// Returns the key of `scopes` and `releases` that `name` is probably a misspelling of.
+///
+/// Three kinds of mistakes are recognised: letter case, a few wrong letters, and one word (between dots) that is missing,
+/// extra or in the wrong place. Returns `None` if one of the scopes knows `name` in any release, if no key is close enough,
+/// if the same mistake in the words fits several keys, or if the nearest key has another unit.
 pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<NearestKey> {
     if name.is_empty()
         || name.len() > LONGEST_NAME
@@ -61,164 +63,191 @@ pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<Near
             return Some(NearestKey { key: entry.name.get(), scope, only_case: true });
         }
     }
-    // The key that KAFKA_CFG_X becomes in images without that prefix. This mistake has its own finding.
+    // Images that do not use the prefix `KAFKA_CFG_` turn `KAFKA_CFG_NODE_ID` into `cfg.node.id`, which has its own finding.
     if lower.starts_with("cfg.") {
         return None;
     }
-    let typed = units::spelt_out(lower.replace(['_', '-'], "."));
+    let typed = units::with_canonical_unit(lower.replace(['_', '-'], "."));
     let bag = letter_bag(typed.as_bytes());
     by_letters(scopes, &typed, bag, releases)
         .or_else(|| by_words(scopes, &typed, bag, releases))
         .filter(|near| !units::differ(&typed, near.key))
 }
 
-/// Up to `most` keys, of any kind of program, that look like `name`, most similar first: those that [`nearest`]
-/// would return, those that differ in a few letters, and those that contain it.
+/// Returns up to `most` keys of any scope that look like `name`, most similar first: the key that [`nearest`] returns, then
+/// keys that differ in a few letters, then keys that contain `name`.
 pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
     if name.len() > LONGEST_NAME || !name.is_ascii() {
         return Vec::new();
     }
     let lower = name.to_ascii_lowercase().replace(['_', '-'], ".");
-    let near = nearest(&ConfigScope::ALL, name, all_releases()).map(|near| near.key);
-    let mut ranked: Vec<(usize, &'static str)> = NAMES
-        .iter()
-        .filter_map(|entry| {
-            let key = entry.name.get();
-            let distance = spelling::distance(&lower, entry.lower.get());
-            let holds = lower.len() >= 4 && entry.lower.get().contains(&lower);
-            let rank = if near == Some(key) {
-                0
-            } else if distance <= 1 + lower.len() / 5 {
-                distance
-            } else if holds {
-                LONGEST_NAME + distance
-            } else {
-                return None;
-            };
-            Some((rank, key))
-        })
-        .collect();
+    let nearest_key = nearest(&ConfigScope::ALL, name, all_releases()).map(|near| near.key);
+    let mut ranked: Vec<(usize, &'static str)> = Vec::new();
+    for entry in NAMES {
+        let key = entry.name.get();
+        let distance = spelling::distance(&lower, entry.lower.get());
+        let rank = if nearest_key == Some(key) {
+            0
+        } else if distance <= 1 + lower.len() / 5 {
+            distance
+        } else if lower.len() >= 4 && entry.lower.get().contains(&lower) {
+            LONGEST_NAME + distance
+        } else {
+            continue;
+        };
+        ranked.push((rank, key));
+    }
     ranked.order();
     ranked.into_iter().map(|(_, key)| key).take(most).collect()
 }
 
-/// The key with a SASL mechanism in front that `key` is probably a misspelling of.
+/// Returns the key with a SASL mechanism in front, such as `plain.sasl.jaas.config`, that `key` is probably a misspelling of.
 pub fn nearest_of_mechanism(key: &str) -> Option<String> {
     let (mechanism, rest) = key.split_once('.')?;
     if is_of_mechanism(key) || rest.len() > LONGEST_NAME {
         return None;
     }
     let typed = format!(".{rest}");
-    let distance = |suffix: &str| spelling::distance(&typed, suffix);
-    let near = EXTRA_SUFFIXES.iter().map(|suffix| (distance(suffix), *suffix)).min()?;
-    (near.0 <= 2).then(|| format!("{mechanism}{}", near.1))
+    let (distance, suffix) =
+        EXTRA_SUFFIXES.iter().map(|suffix| (spelling::distance(&typed, suffix), *suffix)).min()?;
+    (distance <= 2).then(|| format!("{mechanism}{suffix}"))
 }
 
+/// How far a name is from a key. The order is by the number of edits, and then prefers the same number of words.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct LetterDistance {
+    edits: usize,
+    changes_word_count: bool,
+}
+
+/// Returns the key that is the fewest edits away from `typed`, such as `num.partitions` for `num.partition`. Of equally near
+/// keys, the first in alphabetical order wins.
 fn by_letters(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
-    let limit = match typed.len() {
+    let max_edits = match typed.len() {
         0..8 => 1,
         8..=20 => 2,
         _ => 3,
     };
-    let words = typed.split('.').count();
-    let mut best: Option<(usize, bool, NearestKey)> = None;
+    let word_count = typed.split('.').count();
+    let mut best: Option<(LetterDistance, NearestKey)> = None;
     for entry in NAMES {
-        if usize::from(entry.lower.length).abs_diff(typed.len()) > limit
-            || (entry.bag ^ bag).count_ones() as usize > 2 * limit
+        // The length and the letter bag rule out most keys before the edit distance is computed.
+        if usize::from(entry.lower.length).abs_diff(typed.len()) > max_edits
+            || (entry.bag ^ bag).count_ones() as usize > 2 * max_edits
         {
             continue;
         }
         let Some(scope) = entry.scope_among(scopes, releases) else { continue };
-        let distance = spelling::distance(typed, entry.lower.get());
-        let other_words = entry.lower.get().split('.').count() != words;
-        if distance > limit || !same_words(typed, entry.lower.get(), words) {
+        let key = entry.lower.get();
+        let distance = LetterDistance {
+            edits: spelling::distance(typed, key),
+            changes_word_count: key.split('.').count() != word_count,
+        };
+        if distance.edits > max_edits {
             continue;
         }
-        if best.is_none_or(|(least, other, _)| (distance, other_words) < (least, other)) {
-            best =
-                Some((distance, other_words, NearestKey { key: entry.name.get(), scope, only_case: false }));
+        // If a dot is missing or extra, as in `brokerId`, the words cannot be compared in pairs.
+        if !distance.changes_word_count
+            && !typed.split('.').zip(key.split('.')).all(|(a, b)| is_similar_word(a, b))
+        {
+            continue;
+        }
+        if best.is_none_or(|(least, _)| distance < least) {
+            best = Some((distance, NearestKey { key: entry.name.get(), scope, only_case: false }));
         }
     }
-    best.map(|(_, _, nearest)| nearest)
+    best.map(|(_, nearest)| nearest)
 }
 
-/// Whether one of two names with the same number of words can be a misspelling of the other: each word must be
-/// mostly the same. `broker.ip` is not `broker.id`, and `x.min.y` is not `x.max.y`.
-fn same_words(typed: &str, key: &str, words: usize) -> bool {
-    if key.split('.').count() != words {
-        // There is a dot missing or extra, so only the letters count.
+/// Returns `true` if two words are equal, or so alike that one can be a misspelling of the other.
+fn is_similar_word(a: &str, b: &str) -> bool {
+    if a == b {
         return true;
     }
-    typed.split('.').zip(key.split('.')).all(|(a, b)| {
-        if a == b {
-            return true;
-        }
-        let longer = a.len().max(b.len());
-        let swapped = letter_bag(a.as_bytes()) == letter_bag(b.as_bytes());
-        let opposites = matches!((a, b), ("min", "max") | ("max", "min"));
-        !opposites && (longer > 2 || swapped || a.len() != b.len()) && 2 * spelling::distance(a, b) <= longer
-    })
+    // `transaction.min.timeout.ms` is not a misspelling of `transaction.max.timeout.ms`.
+    if matches!((a, b), ("min", "max") | ("max", "min")) {
+        return false;
+    }
+    let longer = a.len().max(b.len());
+    // In a very short word, a wrong letter makes another word: `broker.ip` is not a misspelling of `broker.id`.
+    if longer <= 2 && a.len() == b.len() && letter_bag(a.as_bytes()) != letter_bag(b.as_bytes()) {
+        return false;
+    }
+    2 * spelling::distance(a, b) <= longer
 }
 
+/// A mistake in the words of a key. Earlier variants take precedence over later ones.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum WordMistake {
+    /// `max.message.bytes` for `message.max.bytes`.
     Order,
+    /// `auto.create.topics` for `auto.create.topics.enable`.
     Missing,
+    /// `kafka.auto.create.topics.enable` for `auto.create.topics.enable`.
     Additional,
 }
 
-fn by_words(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
-    let mut buffer = [""; MOST_TOKENS];
-    let words = split_words(typed, &mut buffer)?;
-    let mut best: Option<(WordMistake, NearestKey)> = None;
-    let mut ambiguous = false;
-    for entry in NAMES {
-        let mistake = if entry.bag == bag && usize::from(entry.lower.length) == typed.len() {
-            WordMistake::Order
-        } else if usize::from(entry.lower.length) > typed.len() && bag & !entry.bag == 0 {
-            WordMistake::Missing
-        } else if usize::from(entry.lower.length) < typed.len() && entry.bag & !bag == 0 {
-            WordMistake::Additional
-        } else {
-            continue;
-        };
+impl WordMistake {
+    /// Returns the only mistake that can turn `key` into `typed`, going by their lengths and letter bags.
+    fn candidate(typed: &str, bag: u64, key: &PreparedKey) -> Option<WordMistake> {
+        match typed.len().cmp(&usize::from(key.lower.length)) {
+            Ordering::Equal if bag == key.bag => Some(WordMistake::Order),
+            Ordering::Less if bag & !key.bag == 0 => Some(WordMistake::Missing),
+            Ordering::Greater if key.bag & !bag == 0 => Some(WordMistake::Additional),
+            _ => None,
+        }
+    }
 
-        let Some(scope) = entry.scope_among(scopes, releases) else { continue };
-        let mut buffer = [""; MOST_TOKENS];
-        let Some(key) = split_words(entry.lower.get(), &mut buffer) else { continue };
-        let fits = match mistake {
-            WordMistake::Order => words.len() >= 3 && same_set(words, key),
-            // If only two of three words are there, the missing one must be the first or the last.
-            WordMistake::Missing => {
-                gap(words, key).is_some_and(|at| words.len() >= 3 || words.len() == 2 && (at == 0 || at == 2))
-            }
-            // An extra word at the start makes it another program's key (producer.…, connect.…), unless it is
-            // Kafka's own name.
+    /// Returns `true` if this mistake turns the words of `key` into the `typed` words.
+    fn explains(self, typed: &[&str], key: &[&str]) -> bool {
+        match self {
+            WordMistake::Order => typed.len() >= 3 && is_permutation(typed, key),
+            // If only two of three words are there, the missing one must be the first or the last, as in `quorum.voters`.
+            WordMistake::Missing => extra_word_position(typed, key)
+                .is_some_and(|at| typed.len() >= 3 || typed.len() == 2 && (at == 0 || at == 2)),
+            // An extra first word other than `kafka` marks another program's key, such as `producer.request.timeout.ms`.
             WordMistake::Additional => {
-                key.len() >= 3 && gap(key, words).is_some_and(|at| at > 0 || words.first() == Some(&"kafka"))
+                key.len() >= 3
+                    && extra_word_position(key, typed)
+                        .is_some_and(|at| at > 0 || typed.first() == Some(&"kafka"))
             }
-        };
-        if !fits {
+        }
+    }
+}
+
+/// Returns the key that `typed` differs from by a [`WordMistake`], unless the same kind of mistake fits several keys.
+fn by_words(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u64) -> Option<NearestKey> {
+    let mut buffer = [""; MAX_WORDS];
+    let typed_words = split_words(typed, &mut buffer)?;
+    let mut best: Option<(WordMistake, NearestKey)> = None;
+    let mut is_ambiguous = false;
+    for entry in NAMES {
+        let Some(mistake) = WordMistake::candidate(typed, bag, entry) else { continue };
+        let Some(scope) = entry.scope_among(scopes, releases) else { continue };
+        let mut buffer = [""; MAX_WORDS];
+        let Some(key_words) = split_words(entry.lower.get(), &mut buffer) else { continue };
+        if !mistake.explains(typed_words, key_words) {
             continue;
         }
 
         match best.map(|(least, _)| mistake.cmp(&least)) {
             None | Some(Ordering::Less) => {
                 best = Some((mistake, NearestKey { key: entry.name.get(), scope, only_case: false }));
-                ambiguous = false;
+                is_ambiguous = false;
             }
-            Some(Ordering::Equal) => ambiguous = true,
+            Some(Ordering::Equal) => is_ambiguous = true,
             Some(Ordering::Greater) => {}
         }
     }
 
-    if ambiguous {
+    if is_ambiguous {
         return None;
     }
     best.map(|(_, nearest)| nearest)
 }
 
-fn split_words<'b, 'a>(text: &'a str, buffer: &'b mut [&'a str; MOST_TOKENS]) -> Option<&'b [&'a str]> {
+/// Splits `text` at its dots without allocating. Returns `None` if the words do not fit into `buffer`.
+fn split_words<'b, 'a>(text: &'a str, buffer: &'b mut [&'a str; MAX_WORDS]) -> Option<&'b [&'a str]> {
     let mut count = 0;
     for word in text.split('.') {
         *buffer.get_mut(count)? = word;
@@ -227,13 +256,13 @@ fn split_words<'b, 'a>(text: &'a str, buffer: &'b mut [&'a str; MOST_TOKENS]) ->
     buffer.get(..count)
 }
 
-fn same_set(a: &[&str], b: &[&str]) -> bool {
+fn is_permutation(a: &[&str], b: &[&str]) -> bool {
     let count = |words: &[&str], word: &str| words.iter().filter(|other| **other == word).count();
     a.len() == b.len() && a.iter().all(|word| count(a, word) == count(b, word))
 }
 
-/// The position at which `long` has an additional word, if that is the only difference from `short`.
-fn gap(short: &[&str], long: &[&str]) -> Option<usize> {
+/// Returns the position at which `long` has an additional word, if that is the only difference from `short`.
+fn extra_word_position(short: &[&str], long: &[&str]) -> Option<usize> {
     if long.len() != short.len() + 1 {
         return None;
     }
