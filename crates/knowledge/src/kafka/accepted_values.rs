@@ -1,105 +1,101 @@
 //! Which values Kafka accepts for a key: `ConfigDef.parseType`, then the validator. The results were compared with
 //! those of real releases.
 
-use super::catalog::{self, ConfigDef, ConfigScope, ConfigType, RELEASES};
+use super::catalog::{self, ConfigDef, ConfigScope, ConfigType};
 use super::version::VersionSet;
 use super::{class, duration, java};
 use crate::version_number::major_minor;
 
-/// How the releases judge a value.
+/// Which releases accept a value for a key.
 #[derive(Debug, Default)]
 pub struct ValueAcceptance {
     /// The releases that know the key.
     pub known: VersionSet,
-    /// Those that refuse the value.
+    /// The releases that reject the value.
     pub refusing: VersionSet,
-    /// Those that refuse it whatever classes they have.
+    /// The releases that reject the value because of its type or the validator. Excludes wrong class names.
     malformed: VersionSet,
-    /// The reason, from the latest definition that refuses it.
+    /// The latest definition that rejects the value, and the reason.
     pub why: Option<(&'static ConfigDef, String)>,
-    /// Those for which the answer is unknown.
+    /// The releases for which it is unknown whether they accept the value.
     pub open: VersionSet,
 }
 
 impl ValueAcceptance {
-    /// Do all releases that know the key refuse the value? Names of classes do not count.
+    /// Returns `true` if every release that knows the key rejects the value, for a reason other than a wrong class name.
     pub fn is_malformed(&self) -> bool {
         !self.known.is_empty() && self.known == self.malformed
     }
 }
 
-/// Which of these releases accept `value` for this key.
+/// Returns which of `versions` accept `value` for this key.
 pub fn judge(scope: ConfigScope, key: &str, value: &str, versions: VersionSet) -> ValueAcceptance {
-    let mut judgement = ValueAcceptance::default();
+    let mut acceptance = ValueAcceptance::default();
     for def in catalog::defs(scope, key) {
         let releases = VersionSet::from_bits(def.releases).and(versions);
         if releases.is_empty() {
             continue;
         }
 
-        judgement.known = judgement.known.or(releases);
+        acceptance.known = acceptance.known.or(releases);
         let (refusing, reason) = match accepts(def, value) {
             ValueVerdict::Yes => continue,
             ValueVerdict::No(reason) => {
-                judgement.malformed = judgement.malformed.or(releases);
+                acceptance.malformed = acceptance.malformed.or(releases);
                 (releases, reason)
             }
             ValueVerdict::Unknown => {
-                let is_class = def.ty == ConfigType::Class;
-                if is_class && let Some(class) = catalog::class(value.trim()) {
-                    let lacking = releases.without(VersionSet::from_bits(class.releases));
-                    (lacking, "is a class that this release does not have".to_owned())
-                } else if is_class && !class::is_name(value.trim()) {
-                    (releases, "is not a class name".to_owned())
-                } else {
-                    judgement.open = judgement.open.or(releases);
+                let Some((refusing, reason)) = check_class(def, value, releases) else {
+                    acceptance.open = acceptance.open.or(releases);
                     continue;
-                }
+                };
+                (refusing, reason.to_owned())
             }
         };
 
         if !refusing.is_empty() {
-            judgement.refusing = judgement.refusing.or(refusing);
-            judgement.why = Some((def, reason));
+            acceptance.refusing = acceptance.refusing.or(refusing);
+            acceptance.why = Some((def, reason));
         }
     }
-    judgement
+    acceptance
+}
+
+/// Returns the subset of `releases` that cannot load the class named by `value`, and the reason. Returns `None` if the key does
+/// not take a class, or if the class may come from a plugin.
+fn check_class(def: &ConfigDef, value: &str, releases: VersionSet) -> Option<(VersionSet, &'static str)> {
+    if def.ty != ConfigType::Class {
+        return None;
+    }
+    let name = value.trim();
+    if let Some(class) = catalog::class(name) {
+        let lacking = releases.without(VersionSet::from_bits(class.releases));
+        return Some((lacking, "is a class that this release does not have"));
+    }
+    (!class::is_name(name)).then_some((releases, "is not a class name"))
 }
 
 /// Whether Kafka's parser and the key's validator accept a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ValueVerdict {
-    /// They do.
     Yes,
-    /// Why not, as a phrase that follows "the value".
+    /// The value is rejected. The reason is a phrase that follows "the value".
     No(String),
-    /// The text is not enough to decide: a class, or a validator without a description.
+    /// The text is not enough to decide, as with a class name or a validator without a description.
     Unknown,
 }
 
-/// Whether Kafka accepts `value` for this key: `ConfigDef.parseType`, then the validator.
+/// Returns whether Kafka accepts `value` for this definition of a key: `ConfigDef.parseType`, then the validator.
 pub fn accepts(def: &ConfigDef, value: &str) -> ValueVerdict {
-    // Java's trim removes everything up to and including the space.
     let value = java::trim(value);
     let number = match def.ty {
-        ConfigType::Boolean => {
-            return if value.eq_ignore_ascii_case("true") || value.eq_ignore_ascii_case("false") {
-                ValueVerdict::Yes
-            } else {
-                ValueVerdict::No("is not true or false".to_owned())
-            };
-        }
-        ConfigType::Int => whole_number(value, i64::from(i32::MIN), i64::from(i32::MAX), def.ty),
-        ConfigType::Short => whole_number(value, i64::from(i16::MIN), i64::from(i16::MAX), def.ty),
-        ConfigType::Long => whole_number(value, i64::MIN, i64::MAX, def.ty),
-        ConfigType::Double => double(value),
-        ConfigType::Class => {
-            return if value.is_empty() {
-                no("is empty, but must be a class")
-            } else {
-                ValueVerdict::Unknown
-            };
-        }
+        ConfigType::Int => parse_integer(value, i64::from(i32::MIN), i64::from(i32::MAX), def.ty),
+        ConfigType::Short => parse_integer(value, i64::from(i16::MIN), i64::from(i16::MAX), def.ty),
+        ConfigType::Long => parse_integer(value, i64::MIN, i64::MAX, def.ty),
+        ConfigType::Double => parse_double(value),
+        ConfigType::Boolean => return accepts_boolean(value),
+        ConfigType::Class if value.is_empty() => return no("is empty, but must be a class"),
+        ConfigType::Class => return ValueVerdict::Unknown,
         ConfigType::String | ConfigType::Password => return accepts_text(def, value),
         ConfigType::List => return accepts_list(def, value),
     };
@@ -113,9 +109,17 @@ fn no(reason: &str) -> ValueVerdict {
     ValueVerdict::No(reason.to_owned())
 }
 
-/// `Integer.parseInt` and similar: a sign and decimal digits. Returned as a double, which is how Kafka compares
-/// it.
-fn whole_number(text: &str, least: i64, most: i64, ty: ConfigType) -> Result<f64, ValueVerdict> {
+fn accepts_boolean(value: &str) -> ValueVerdict {
+    if value.eq_ignore_ascii_case("true") || value.eq_ignore_ascii_case("false") {
+        ValueVerdict::Yes
+    } else {
+        no("is not true or false")
+    }
+}
+
+/// Parses an optional sign and decimal digits, like `Integer.parseInt`. Returns a double, because Kafka's range validator
+/// compares doubles.
+fn parse_integer(text: &str, min: i64, max: i64, ty: ConfigType) -> Result<f64, ValueVerdict> {
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     if !digits.is_ascii() && digits.chars().all(char::is_numeric) {
         // Java also accepts digits of other scripts, if the file's encoding preserves them.
@@ -129,13 +133,13 @@ fn whole_number(text: &str, least: i64, most: i64, ty: ConfigType) -> Result<f64
         }));
     }
     match text.parse::<i64>() {
-        Ok(number) if (least..=most).contains(&number) => Ok(number as f64),
-        _ => Err(ValueVerdict::No(format!("is outside the range of type {} ({least} to {most})", ty.name()))),
+        Ok(number) if (min..=max).contains(&number) => Ok(number as f64),
+        _ => Err(ValueVerdict::No(format!("is outside the range of type {} ({min} to {max})", ty.name()))),
     }
 }
 
-/// `Double.parseDouble`.
-fn double(text: &str) -> Result<f64, ValueVerdict> {
+/// Parses a number like Java's `Double.parseDouble`.
+fn parse_double(text: &str) -> Result<f64, ValueVerdict> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     if unsigned == "NaN" {
         return Ok(f64::NAN);
@@ -144,7 +148,7 @@ fn double(text: &str) -> Result<f64, ValueVerdict> {
         return Ok(if text.starts_with('-') { f64::NEG_INFINITY } else { f64::INFINITY });
     }
     if let Some(hex) = unsigned.strip_prefix("0x").or_else(|| unsigned.strip_prefix("0X")) {
-        let number = hexadecimal(hex).ok_or_else(|| no("is not a number"))?;
+        let number = parse_hex_double(hex).ok_or_else(|| no("is not a number"))?;
         return Ok(if text.starts_with('-') { -number } else { number });
     }
     let number = text.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(text);
@@ -158,13 +162,13 @@ fn double(text: &str) -> Result<f64, ValueVerdict> {
         .map_err(|_| no(if text.is_empty() { "is empty, but must be a number" } else { "is not a number" }))
 }
 
-/// Does `Double.parseDouble` return a number other than NaN or infinity?
+/// Returns `true` if `Double.parseDouble` accepts `text` and returns neither NaN nor infinity.
 pub fn is_finite(text: &str) -> bool {
-    double(text).is_ok_and(f64::is_finite)
+    parse_double(text).is_ok_and(f64::is_finite)
 }
 
-/// `1.8p3` after `0x`: a hexadecimal fraction and a power of two, which is required.
-fn hexadecimal(text: &str) -> Option<f64> {
+/// Parses the part of a floating-point literal after `0x`, such as `1.8p3`: a hexadecimal fraction and a required power of two.
+fn parse_hex_double(text: &str) -> Option<f64> {
     let (digits, power) = text.split_once(['p', 'P'])?;
     let power = power.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(power);
     let digits_of_power = power.strip_prefix(['+', '-']).unwrap_or(power);
@@ -184,16 +188,16 @@ fn hexadecimal(text: &str) -> Option<f64> {
         unit /= 16.0;
         number += unit * f64::from(digit.to_digit(16)?);
     }
-    let most = if power.starts_with('-') { -5000 } else { 5000 };
-    Some(number * f64::powi(2.0, power.parse::<i32>().unwrap_or(most).clamp(-5000, 5000)))
+    // An exponent of ±5000 already overflows or underflows a double.
+    let saturated = if power.starts_with('-') { -5000 } else { 5000 };
+    Some(number * f64::powi(2.0, power.parse::<i32>().unwrap_or(saturated).clamp(-5000, 5000)))
 }
 
-/// `[1,...]`, `[0,...,100]`, `[1,...,9] or -1`.
 fn accepts_number(validator: &str, number: f64) -> ValueVerdict {
     if validator.is_empty() {
         return ValueVerdict::Yes;
     }
-    // RemoteLogManagerConfig 3.9 describes it in a sentence.
+    // In 3.9, the validator of keys such as `remote.log.manager.copier.thread.pool.size` describes itself in a sentence.
     if validator.starts_with("The default value of -1 means") {
         return if number == -1.0 || number >= 1.0 {
             ValueVerdict::Yes
@@ -201,35 +205,68 @@ fn accepts_number(validator: &str, number: f64) -> ValueVerdict {
             no("must be -1 or at least 1")
         };
     }
-    let Some((range, behind)) = validator.strip_prefix('[').and_then(|text| text.split_once(']')) else {
-        return ValueVerdict::Unknown;
-    };
-    let (least, most) = match range.as_bytes().windows(3).position(|part| part == b"...") {
-        Some(at) => {
-            let (least, most) = range.split_at(at);
-            (least.trim_end_matches(','), most.get(3..).unwrap_or_default().trim_start_matches(','))
+    match RangeValidator::parse(validator) {
+        Some(range) => range.accepts(number),
+        None => ValueVerdict::Unknown,
+    }
+}
+
+/// A validator for numbers, such as `[1,...]`, `[0,...,100]` or `[1,...,9] or -1`.
+struct RangeValidator<'a> {
+    min: Option<WrittenNumber<'a>>,
+    max: Option<WrittenNumber<'a>>,
+    /// A value that is allowed in addition to the range.
+    special: Option<WrittenNumber<'a>>,
+}
+
+/// A number in the description of a validator. Messages repeat the text as Kafka writes it.
+#[derive(Clone, Copy)]
+struct WrittenNumber<'a> {
+    text: &'a str,
+    value: f64,
+}
+
+impl<'a> WrittenNumber<'a> {
+    fn parse(text: &'a str) -> Option<WrittenNumber<'a>> {
+        Some(WrittenNumber { text, value: text.parse().ok()? })
+    }
+}
+
+impl<'a> RangeValidator<'a> {
+    fn parse(description: &'a str) -> Option<RangeValidator<'a>> {
+        let (range, suffix) = description.strip_prefix('[')?.split_once(']')?;
+        let (min, max) = range.split_once("...")?;
+        let (min, max) = (min.trim_end_matches(','), max.trim_start_matches(','));
+        Some(RangeValidator {
+            min: if min.is_empty() { None } else { Some(WrittenNumber::parse(min)?) },
+            max: if max.is_empty() { None } else { Some(WrittenNumber::parse(max)?) },
+            special: if suffix.is_empty() {
+                None
+            } else {
+                Some(WrittenNumber::parse(suffix.strip_prefix(" or ")?)?)
+            },
+        })
+    }
+
+    fn accepts(&self, number: f64) -> ValueVerdict {
+        let alternative = match self.special {
+            Some(special) if special.value == number => return ValueVerdict::Yes,
+            Some(special) => format!(", or {}", special.text),
+            None => String::new(),
+        };
+        // Both comparisons are false for NaN, so Kafka accepts NaN.
+        if let Some(min) = self.min
+            && number < min.value
+        {
+            return ValueVerdict::No(format!("must be at least {}{alternative}", min.text));
         }
-        None => return ValueVerdict::Unknown,
-    };
-    let bound = |text: &str| if text.is_empty() { Some(None) } else { text.parse::<f64>().ok().map(Some) };
-    let (Some(lower), Some(upper)) = (bound(least), bound(most)) else { return ValueVerdict::Unknown };
-    let also = match behind.strip_prefix(" or ").map(str::parse::<f64>) {
-        Some(Ok(also)) => Some(also),
-        None if behind.is_empty() => None,
-        _ => return ValueVerdict::Unknown,
-    };
-    if also == Some(number) {
-        return ValueVerdict::Yes;
+        if let Some(max) = self.max
+            && number > max.value
+        {
+            return ValueVerdict::No(format!("must be at most {}{alternative}", max.text));
+        }
+        ValueVerdict::Yes
     }
-    let or = if also.is_some() { format!(",{behind}") } else { String::new() };
-    // Both comparisons are false for NaN, so Kafka accepts it.
-    if lower.is_some_and(|lower| number < lower) {
-        return ValueVerdict::No(format!("must be at least {least}{or}"));
-    }
-    if upper.is_some_and(|upper| number > upper) {
-        return ValueVerdict::No(format!("must be at most {most}{or}"));
-    }
-    ValueVerdict::Yes
 }
 
 const NO_EMPTY_ELEMENTS: &str = "(no empty elements)";
@@ -238,14 +275,9 @@ const ANY_CASE: &str = "(case insensitive) ";
 
 fn accepts_text(def: &ConfigDef, value: &str) -> ValueVerdict {
     match def.validator.get() {
-        "" | "non-null string" => ValueVerdict::Yes,
-        "non-empty string" => {
-            if value.is_empty() {
-                no("is empty")
-            } else {
-                ValueVerdict::Yes
-            }
-        }
+        "non-empty string" if value.is_empty() => no("is empty"),
+        "" | "non-null string" | "non-empty string" => ValueVerdict::Yes,
+        // The validator of `inter.broker.protocol.version` lists every version since 0.8.0.
         validator if validator.starts_with("[0.8.0, ") => accepts_version(def, value),
         validator => match validator.strip_prefix(ANY_CASE) {
             Some(allowed) => one_of(allowed, value, str::eq_ignore_ascii_case),
@@ -255,27 +287,28 @@ fn accepts_text(def: &ConfigDef, value: &str) -> ValueVerdict {
 }
 
 fn accepts_list(def: &ConfigDef, value: &str) -> ValueVerdict {
-    let (allowed, strict) = match def.validator.get() {
-        // The name is the same in all releases, but these two also accept an empty list and check each element.
-        "non-empty list" => return ValueVerdict::Unknown,
-        "non-null string" => ("", false),
-        validator => match validator.strip_suffix(NOT_EMPTY) {
-            Some(_) if value.is_empty() => return no("is an empty list"),
-            Some(allowed) => (allowed.trim_end(), true),
-            None => match validator.strip_suffix(NO_EMPTY_ELEMENTS) {
-                Some(allowed) => (allowed.trim_end(), true),
-                None => (validator, false),
-            },
-        },
-    };
-    if value.is_empty() {
-        return ValueVerdict::Yes;
+    let validator = def.validator.get();
+    // Despite this description, `controller.quorum.voters` and `controller.quorum.bootstrap.servers` accept an empty list, and
+    // have their own check for each element.
+    if validator == "non-empty list" {
+        return ValueVerdict::Unknown;
     }
-    // Java's split at \s*,\s*, which keeps all empty elements.
+    if value.is_empty() {
+        return if validator.ends_with(NOT_EMPTY) { no("is an empty list") } else { ValueVerdict::Yes };
+    }
+    let without_suffix =
+        validator.strip_suffix(NOT_EMPTY).or_else(|| validator.strip_suffix(NO_EMPTY_ELEMENTS));
+    let rejects_empty_elements = without_suffix.is_some();
+    let allowed = match without_suffix {
+        Some(allowed) => allowed.trim_end(),
+        None if validator == "non-null string" => "",
+        None => validator,
+    };
+    // Kafka splits at `\s*,\s*` and keeps all empty elements.
     for element in
         value.split(',').map(|element| element.trim_matches([' ', '\t', '\n', '\x0b', '\x0c', '\r']))
     {
-        if strict && element.is_empty() {
+        if rejects_empty_elements && element.is_empty() {
             return no("has an empty element");
         }
         if !allowed.is_empty() {
@@ -288,7 +321,7 @@ fn accepts_list(def: &ConfigDef, value: &str) -> ValueVerdict {
     ValueVerdict::Yes
 }
 
-/// The words that a key takes, or none if it takes any text or a number.
+/// Returns the values that the key's validator lists. Empty if the key takes any text or a number.
 pub fn allowed_words(def: &ConfigDef) -> Vec<&'static str> {
     let validator = def.validator.get();
     let list = validator.trim_start_matches(ANY_CASE).strip_prefix('[').and_then(|rest| rest.split_once(']'));
@@ -298,7 +331,7 @@ pub fn allowed_words(def: &ConfigDef) -> Vec<&'static str> {
     }
 }
 
-/// `[a, b, c]`. An element with a colon (`by_duration:PnDTnHnMn.nS`) is a pattern.
+/// Checks `value` against a validator of the form `[a, b, c]`. An element with a colon, such as `by_duration:PnDTnHnMn.nS`, is a pattern.
 fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> ValueVerdict {
     let Some(elements) = allowed.strip_prefix('[').and_then(|text| text.strip_suffix(']')) else {
         return ValueVerdict::Unknown;
@@ -312,7 +345,7 @@ fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> ValueVerd
     let patterns = elements.split(", ").filter_map(|element| element.split_once(':'));
     for (start, _) in patterns {
         let Some(rest) = value.strip_prefix(start).and_then(|rest| rest.strip_prefix(':')) else { continue };
-        // The only existing pattern: `AutoOffsetResetStrategy`.
+        // The only pattern so far is that of `auto.offset.reset` (`AutoOffsetResetStrategy`).
         if start == "by_duration" {
             return if duration::is_not_negative(rest) {
                 ValueVerdict::Yes
@@ -332,36 +365,39 @@ fn accepts_version(def: &ConfigDef, value: &str) -> ValueVerdict {
     }
 }
 
-/// `MetadataVersion.fromVersionString` (`ApiVersion.apply` up to 3.2): of `3.4.1`, only `3.4` counts, of
-/// `0.10.2.1`, only `0.10.2`. A version may be named in full or without its `-IVn`, but the short form requires
-/// that it was released by then: 3.8 lists 3.9-IV0, which is still in development there, and does not know
-/// `3.9`. Returns the index among the versions of that release, oldest first.
+/// Returns the index of `value` among the versions that a key such as `inter.broker.protocol.version` accepts, oldest first.
+///
+/// A version may be named in full, or without its `-IVn` once it has been released: 3.8 lists `3.9-IV0`, which is still in
+/// development there, but does not know `3.9`.
+///
+/// Sources: `MetadataVersion.fromVersionString`, and `ApiVersion.apply` up to 3.2.
 pub fn version_rank(def: &ConfigDef, value: &str) -> Option<usize> {
-    let value = java::trim(value);
-    let significant = if value.starts_with("0.") { 3 } else { 2 };
-    // Java's split drops empty parts at the end; MetadataVersion only shortens versions that are longer than
-    // necessary.
-    let parts: Vec<&str> = value.trim_end_matches('.').split('.').collect();
-    let shortens = parts.len() > significant || !def.validator.get().contains("3.3-IV0");
-    let shortened = parts.get(..significant.min(parts.len())).map(|parts| parts.join("."));
-    let version = match shortened.as_deref() {
-        Some(shortened) if shortens => shortened,
-        _ => value,
-    };
-
-    let newest =
-        63_u32.checked_sub(def.releases.leading_zeros()).and_then(|index| RELEASES.get(index as usize));
-    let released = || major_minor(version) <= newest.and_then(|release| major_minor(release));
+    let version = significant_version(def, java::trim(value));
+    let newest = VersionSet::from_bits(def.releases).newest();
+    let is_released = || major_minor(&version) <= newest.and_then(|release| major_minor(release.name()));
     let elements = def.validator.get().trim_start_matches('[').trim_end_matches(']').split(", ");
     let mut found = None;
     for (rank, element) in elements.enumerate() {
         let (short, _) = element.split_once("-IV").unwrap_or((element, ""));
-        // If there are several, the last one counts.
-        if element == version || short == version && released() {
+        // A short name means the last of its versions: `3.3` is `3.3-IV3`.
+        if element == version || short == version && is_released() {
             found = Some(rank);
         }
     }
     found
+}
+
+/// Returns the part of a version that Kafka looks up: `3.4` of `3.4.1`, and `0.10.2` of `0.10.2.1`.
+fn significant_version(def: &ConfigDef, value: &str) -> String {
+    let significant = if value.starts_with("0.") { 3 } else { 2 };
+    // Java's split drops empty parts at the end.
+    let mut parts: Vec<&str> = value.trim_end_matches('.').split('.').collect();
+    // Since 3.3, a version without extra parts is looked up as written, so `3.0.` is only valid up to 3.2.
+    if parts.len() <= significant && def.validator.get().contains("3.3-IV0") {
+        return value.to_owned();
+    }
+    parts.truncate(significant);
+    parts.join(".")
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@
 use super::catalog::{NUMBERS, RELEASES};
 use crate::version_number;
 
-/// The numbers of a version: major, minor and patch. Such a release need not exist.
+/// The major, minor and patch number of a version, which need not have been released.
 pub type VersionNumbers = (u32, u32, u32);
 
 /// A released Kafka version, by its index in [`RELEASES`] (oldest first).
@@ -15,22 +15,22 @@ pub type VersionNumbers = (u32, u32, u32);
 pub struct KafkaRelease(u8);
 
 impl KafkaRelease {
-    /// The release called exactly `name` (`3.9.1`), if Kafka published it.
+    /// Returns the release called exactly `name` (`3.9.1`), if Kafka published it.
     pub fn named(name: &str) -> Option<KafkaRelease> {
         RELEASES.iter().position(|r| *r == name).and_then(|i| u8::try_from(i).ok()).map(KafkaRelease)
     }
 
-    /// Its index in [`RELEASES`].
+    /// Returns the release's index in [`RELEASES`].
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
 
-    /// The version as Kafka writes it: `3.9.1`.
+    /// Returns the version as Kafka writes it, such as `3.9.1`.
     pub fn name(self) -> &'static str {
         RELEASES.get(self.index()).copied().unwrap_or("")
     }
 
-    /// Major, minor and patch number.
+    /// Returns the major, minor and patch number.
     pub fn parts(self) -> VersionNumbers {
         NUMBERS.get(self.index()).copied().unwrap_or_default()
     }
@@ -44,28 +44,28 @@ impl VersionSet {
     /// No release: the node runs something that is not a supported Kafka.
     pub const NONE: VersionSet = VersionSet(0);
 
-    /// Every supported release: the version is unknown.
+    /// Returns every supported release, which stands for an unknown version.
     pub fn all() -> VersionSet {
         VersionSet(low_bits(RELEASES.len()))
     }
 
-    /// The set from a bit mask, where bit i is for `RELEASES[i]`.
+    /// Creates a set from a bit mask, where bit i is for `RELEASES[i]`.
     pub fn from_bits(bits: u64) -> VersionSet {
         VersionSet(bits & Self::all().0)
     }
 
-    /// The bit mask, where bit i is for `RELEASES[i]`.
+    /// Returns the bit mask, where bit i is for `RELEASES[i]`.
     pub fn bits(self) -> u64 {
         self.0
     }
 
-    /// All patch releases of `major.minor`.
+    /// Returns all patch releases of `major.minor`.
     pub fn minor(major: u32, minor: u32) -> VersionSet {
         Self::matching(|v| v.0 == major && v.1 == minor)
     }
 
-    /// The releases that a user's version stands for: `3.9.1` is one release, `3.9` all of its patches, `4` all
-    /// of its minor versions. An unknown patch counts as the latest known one of its series. Empty if no
+    /// Returns the releases that a user's version stands for: `3.9.1` is one release, `3.9` all of its patches, `4` all
+    /// of its minor versions. An unknown patch is treated as the latest known patch of its series. The set is empty if no
     /// supported release matches.
     pub fn parse(text: &str) -> VersionSet {
         let text = text.trim();
@@ -85,7 +85,7 @@ impl VersionSet {
         }
     }
 
-    /// `V` or `V1..V2`, including both ends with all of their patches.
+    /// Parses a version, or a range such as `3.0..3.2`, which includes both ends with all of their patches.
     pub fn parse_range(text: &str) -> VersionSet {
         let Some((from, to)) = text.split_once("..") else { return Self::parse(text) };
         let (from, to) = (Self::parse(from), Self::parse(to));
@@ -96,23 +96,23 @@ impl VersionSet {
         VersionSet(low_bits(last as usize) & !low_bits(first as usize))
     }
 
-    /// `from` and every later release. `from` is major, minor, patch.
+    /// Returns `from` and every later release.
     #[inline]
     pub fn since(from: VersionNumbers) -> VersionSet {
         VersionSet(Self::all().0 & !Self::before(from).0)
     }
 
-    /// Every release before `end`.
+    /// Returns every release before `end`.
     #[inline]
     pub fn before(end: VersionNumbers) -> VersionSet {
-        // In this form, the compiler knows the answer for a release in the code.
+        // Comparing integers instead of tuples lets the compiler compute the result if `end` is a constant.
         let rank = |(major, minor, patch): VersionNumbers| {
             u128::from(major) << 64 | u128::from(minor) << 32 | u128::from(patch)
         };
         VersionSet(low_bits(NUMBERS.partition_point(|known| rank(*known) < rank(end))))
     }
 
-    /// The releases from `from` up to, but not including, `end`.
+    /// Returns the releases from `from` up to, but not including, `end`.
     #[inline]
     pub fn between(from: VersionNumbers, end: VersionNumbers) -> VersionSet {
         Self::before(end).without(Self::before(from))
@@ -122,42 +122,41 @@ impl VersionSet {
         Self::all().iter().filter(|release| wanted(release.parts())).collect()
     }
 
-    /// Releases in both sets.
+    /// Returns the intersection of the two sets.
     pub fn and(self, other: VersionSet) -> VersionSet {
         VersionSet(self.0 & other.0)
     }
 
-    /// Releases in either set.
+    /// Returns the union of the two sets.
     pub fn or(self, other: VersionSet) -> VersionSet {
         VersionSet(self.0 | other.0)
     }
 
-    /// Releases of this set that are not in `other`.
+    /// Returns the releases of this set that are not in `other`.
     pub fn without(self, other: VersionSet) -> VersionSet {
         VersionSet(self.0 & !other.0)
     }
 
-    /// True if every release of this set is in `other`. The empty set is in every set.
+    /// Returns `true` if every release of this set is in `other`. The empty set is in every set.
     pub fn within(self, other: VersionSet) -> bool {
         self.0 & !other.0 == 0
     }
 
-    /// True if there is a release in both.
+    /// Returns `true` if the two sets have a release in common.
     pub fn meets(self, other: VersionSet) -> bool {
         self.0 & other.0 != 0
     }
 
-    /// True if the set is empty.
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// True if there is exactly one release.
+    /// Returns `true` if the set has exactly one release.
     pub fn is_single(self) -> bool {
         self.0.count_ones() == 1
     }
 
-    /// The releases, oldest first.
+    /// Returns the releases, oldest first.
     pub fn iter(self) -> impl Iterator<Item = KafkaRelease> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
@@ -167,47 +166,35 @@ impl VersionSet {
         })
     }
 
-    /// The newest release.
     pub fn newest(self) -> Option<KafkaRelease> {
         self.iter().last()
     }
 
-    /// The oldest release.
     pub fn oldest(self) -> Option<KafkaRelease> {
         self.iter().next()
     }
 
-    /// For display: `3.9.1`, `3.0–3.7, 3.9.1–3.9.2`, `4.2 and later`.
+    /// Formats the set for messages, such as `3.9.1`, `3.0–3.7, 3.9.1–3.9.2` or `4.2 and later`.
     pub fn describe(self) -> String {
-        let mut runs: Vec<(usize, usize)> = Vec::new();
+        let mut text = String::new();
+        for range in self.consecutive_ranges() {
+            if !text.is_empty() {
+                text.push_str(", ");
+            }
+            range.describe(&mut text);
+        }
+        text
+    }
+
+    fn consecutive_ranges(self) -> Vec<ConsecutiveReleases> {
+        let mut ranges: Vec<ConsecutiveReleases> = Vec::new();
         for release in self.iter() {
-            match runs.last_mut() {
-                Some((_, end)) if *end + 1 == release.index() => *end = release.index(),
-                _ => runs.push((release.index(), release.index())),
+            match ranges.last_mut() {
+                Some(range) if range.last.index() + 1 == release.index() => range.last = release,
+                _ => ranges.push(ConsecutiveReleases { first: release, last: release }),
             }
         }
-        let mut out = String::new();
-        for (start, end) in runs {
-            if !out.is_empty() {
-                out.push_str(", ");
-            }
-            let (first, last) = (at(start), at(end));
-            if start == end {
-                out.push_str(first);
-            } else if end + 1 == RELEASES.len() {
-                out.push_str(&short_start(start));
-                out.push_str(" and later");
-            } else {
-                let (first, short) = (short_start(start), short_end(end));
-                out.push_str(&first);
-                if first != short {
-                    out.push('–');
-                    // Not `3.5.1–3.5`.
-                    out.push_str(if first.starts_with(&format!("{short}.")) { last } else { &short });
-                }
-            }
-        }
-        out
+        ranges
     }
 }
 
@@ -223,36 +210,85 @@ impl FromIterator<KafkaRelease> for VersionSet {
     }
 }
 
+/// All releases from `first` to `last`, inclusive.
+struct ConsecutiveReleases {
+    first: KafkaRelease,
+    last: KafkaRelease,
+}
+
+impl ConsecutiveReleases {
+    /// Appends a description, such as `3.0–3.7`, to `text`.
+    fn describe(&self, text: &mut String) {
+        if self.first == self.last {
+            text.push_str(self.first.name());
+            return;
+        }
+        let start = self.short_start();
+        text.push_str(start);
+        if self.last.index() + 1 == RELEASES.len() {
+            text.push_str(" and later");
+            return;
+        }
+        let end = self.short_end();
+        if start == end {
+            return;
+        }
+        text.push('–');
+        // Write `3.5.1–3.5.2` instead of `3.5.1–3.5`.
+        text.push_str(if start.starts_with(&format!("{end}.")) { self.last.name() } else { &end });
+    }
+
+    /// Returns `3.9` if the first release is 3.9.0, and the full name for a later patch.
+    fn short_start(&self) -> &'static str {
+        let name = self.first.name();
+        name.strip_suffix(".0").unwrap_or(name)
+    }
+
+    /// Returns `3.7` if the last release is the last patch of 3.7, and otherwise the full name.
+    fn short_end(&self) -> String {
+        let (major, minor, _) = self.last.parts();
+        match NUMBERS.get(self.last.index() + 1) {
+            Some(&(next_major, next_minor, _)) if (next_major, next_minor) != (major, minor) => {
+                format!("{major}.{minor}")
+            }
+            _ => self.last.name().to_owned(),
+        }
+    }
+}
+
 /// The releases that a version stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NamedReleases {
     /// The matching releases in the catalog.
     pub versions: VersionSet,
-    /// It is older than the catalog. In that case, `versions` has the first release, which reads settings like
-    /// the last 2.x release.
+    /// Whether the version is older than the catalog. In that case, `versions` has the catalog's first release, which reads
+    /// settings like the last 2.x release.
     pub early: bool,
 }
 
 impl NamedReleases {
-    /// A release before 3.0.
+    /// Stands for any release before 3.0.
     pub fn early() -> NamedReleases {
         NamedReleases { versions: KafkaRelease(0).into(), early: true }
     }
 
-    /// Releases of the catalog.
+    /// Stands for `versions`, which are in the catalog.
     pub fn of(versions: VersionSet) -> NamedReleases {
         NamedReleases { versions, early: false }
     }
 
-    /// Parses `3.9.1`, `3.9` or `2.8.1`. A later series of the newest major version counts as the newest release. `None` for a
-    /// major version alone, and for any other series that is not in the catalog: Confluent Platform has such numbers, too.
+    /// Parses `3.9.1`, `3.9` or `2.8.1`. A later series of the newest major version is treated as the newest release.
+    ///
+    /// Returns `None` for a major version alone, and for any other series that is not in the catalog, since such a number may be
+    /// a version of Confluent Platform.
     pub fn parse(number: &str) -> Option<NamedReleases> {
         match version_number::major_minor(number)? {
             (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(NamedReleases::early()),
             (major, _) if VersionSet::all().newest()?.parts().0 < major => None,
             (major, minor) => {
-                let known = Some(VersionSet::parse(number)).filter(|v| !v.is_empty());
-                known.or_else(|| stand_in_for(major, minor).map(VersionSet::from)).map(NamedReleases::of)
+                let known = VersionSet::parse(number);
+                let versions = if known.is_empty() { stand_in_for(major, minor)?.into() } else { known };
+                Some(NamedReleases::of(versions))
             }
         }
     }
@@ -269,8 +305,8 @@ impl NamedReleases {
     }
 
     /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
-    /// numbers are independent. Only 7.9.0 is known to have the faults of 3.9.0
-    /// (confluentinc/kafka-images#373); those from 7.9.2 on are newer than 3.9.1.
+    /// numbers are independent. Only 7.9.0 is known to have the bugs of 3.9.0
+    /// (confluentinc/kafka-images#373); 7.9.2 and later are treated as 3.9.1 or later.
     pub fn parse_confluent(number: &str) -> Option<NamedReleases> {
         let mut numbers = version_number::parts(number);
         let (major, minor) = (numbers.next()??, numbers.next()??);
@@ -285,17 +321,20 @@ impl NamedReleases {
             (8, minor) => VersionSet::minor(4, minor),
             _ => VersionSet::NONE,
         };
-        let newer = || stand_in_for(major.checked_sub(CONFLUENT_AHEAD)?, minor).map(VersionSet::from);
-        Some(kafka).filter(|v| !v.is_empty()).or_else(newer).map(NamedReleases::of)
+        if !kafka.is_empty() {
+            return Some(NamedReleases::of(kafka));
+        }
+        let newest = stand_in_for(major.checked_sub(CONFLUENT_AHEAD)?, minor)?;
+        Some(NamedReleases::of(newest.into()))
     }
 }
 
-/// Confluent Platform 8 has Kafka 4.
+/// How far the major version of Confluent Platform is ahead of Kafka's: Confluent Platform 8 contains Kafka 4.
 pub(super) const CONFLUENT_AHEAD: u32 = 4;
 
-/// The newest release of the catalog, for a series that may have come after it.
+/// Returns the newest release of the catalog if `major.minor` is a plausible later Kafka series.
 pub(super) fn stand_in_for(major: u32, minor: u32) -> Option<KafkaRelease> {
-    // A higher number is the version of something else.
+    // A number such as `4.2027` is the version of something else.
     const MOST_MINORS: u32 = 20;
     let newest = VersionSet::all().newest()?;
     let (last_major, last_minor, _) = newest.parts();
@@ -303,31 +342,15 @@ pub(super) fn stand_in_for(major: u32, minor: u32) -> Option<KafkaRelease> {
         .then_some(newest)
 }
 
+/// Returns a mask with the lowest `n` bits set.
 fn low_bits(n: usize) -> u64 {
     if n >= 64 { u64::MAX } else { (1u64 << n) - 1 }
 }
 
-fn at(index: usize) -> &'static str {
-    RELEASES.get(index).copied().unwrap_or("")
-}
-
-/// `3.9` for 3.9.0 (a range that starts there includes the first patch), otherwise the full name.
-fn short_start(index: usize) -> String {
-    let name = at(index);
-    name.strip_suffix(".0").unwrap_or(name).to_owned()
-}
-
-/// `3.7` if `index` is the last patch of its minor version, otherwise the full name.
-fn short_end(index: usize) -> String {
-    match (NUMBERS.get(index), NUMBERS.get(index + 1)) {
-        (Some(a), Some(b)) if (a.0, a.1) != (b.0, b.1) => format!("{}.{}", a.0, a.1),
-        _ => at(index).to_owned(),
-    }
-}
-
-/// The releases with which people run KRaft, as of late 2026. It was a preview until 3.3, and clusters with a
-/// preview could not be upgraded (KIP-833); the images of Confluent and Bitnami added it even later. Anyone who
-/// runs a preview says so in a tag or a path.
+/// Returns the releases that a node in KRaft mode is assumed to run, unless a tag or a path names an earlier release.
+///
+/// KRaft was a preview before 3.3, and preview clusters could not be upgraded (KIP-833). The images of Confluent and Bitnami
+/// added KRaft even later.
 pub fn with_kraft() -> VersionSet {
     VersionSet::since((3, 3, 0))
 }
