@@ -59,8 +59,8 @@ const fn known(name: &'static str, declaration: Declaration, for_kafka_4: &'stat
 }
 
 const fn kafka_python(file: &'static str) -> ClientLibrary {
-    let library = known("kafka-python", declared(file, "kafka-python", &["=="]), &[2, 0, 2]);
-    ClientLibrary { gives_up: "NoBrokersAvailable", ..library }
+    let defaults = known("kafka-python", declared(file, "kafka-python", &["=="]), &[2, 0, 2]);
+    ClientLibrary { gives_up: "NoBrokersAvailable", ..defaults }
 }
 
 const fn on_librdkafka(name: &'static str, declaration: Declaration) -> ClientLibrary {
@@ -68,8 +68,8 @@ const fn on_librdkafka(name: &'static str, declaration: Declaration) -> ClientLi
 }
 
 const fn aiokafka(file: &'static str) -> ClientLibrary {
-    let library = known("aiokafka", declared(file, "aiokafka", &["=="]), &[]);
-    ClientLibrary { gives_up: "KafkaConnectionError: Unable to bootstrap", ..library }
+    let defaults = known("aiokafka", declared(file, "aiokafka", &["=="]), &[]);
+    ClientLibrary { gives_up: "KafkaConnectionError: Unable to bootstrap", ..defaults }
 }
 
 /// The name of Spring Boot in [`LIBRARIES`].
