@@ -12,17 +12,24 @@ use crate::hash::HashSet;
 /// The byte order mark, as it is in a decoded text.
 pub const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-/// How the text of a file is saved.
+/// The encoding of a file on disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FileEncoding {
-    /// With or without a byte order mark.
+    /// UTF-8, with or without a byte order mark.
     Utf8,
-    /// Little-endian with a byte order mark, as Windows PowerShell writes it.
+    /// Little-endian UTF-16 with a byte order mark, as Windows PowerShell writes it.
     Utf16Le,
-    /// Big-endian with a byte order mark.
+    /// Big-endian UTF-16 with a byte order mark.
     Utf16Be,
     /// Anything else, such as Latin-1 or a binary file. The valid parts are read as UTF-8, and each other byte as a [`stand_in`].
     InvalidUtf8,
+}
+
+impl FileEncoding {
+    /// Returns `true` for UTF-16 in either byte order.
+    pub fn is_utf16(self) -> bool {
+        matches!(self, FileEncoding::Utf16Le | FileEncoding::Utf16Be)
+    }
 }
 
 /// The text of a file, and its encoding. Two contents are equal exactly if their files have the same bytes.
@@ -35,7 +42,7 @@ pub struct FileContent {
 }
 
 impl FileContent {
-    /// Decodes a file. No byte is lost: [`FileContent::to_disk`] returns the same bytes.
+    /// Decodes a file. No byte is lost: [`FileContent::to_disk_bytes`] returns the same bytes.
     pub fn decode(bytes: &[u8]) -> FileContent {
         let declared = Encoding::for_bom(bytes).map_or(UTF_8, |(encoding, _)| encoding);
         let (text, encoding) = match declared.decode_without_bom_handling_and_without_replacement(bytes) {
@@ -47,33 +54,34 @@ impl FileContent {
         FileContent { text: ArcStr::from(&*text), encoding }
     }
 
-    /// The content of a UTF-8 file with this text.
+    /// Returns the content of a UTF-8 file with this text.
     pub fn utf8(text: impl Into<ArcStr>) -> FileContent {
         FileContent { text: text.into(), encoding: FileEncoding::Utf8 }
     }
 
-    /// Another text in the same encoding.
+    /// Returns a content with the given `text` and the same encoding.
     #[must_use]
     pub fn with_text(&self, text: &str) -> FileContent {
         FileContent { text: text.into(), encoding: self.encoding }
     }
 
-    /// The whole text. Spans are offsets into it.
+    /// Returns the whole text. Spans are offsets into it.
     pub fn as_str(&self) -> &str {
         &self.text
     }
 
-    /// The whole text in UTF-8, whatever the encoding of the file is.
+    /// Returns the whole text in UTF-8, whatever the encoding of the file is.
     pub fn bytes(&self) -> &[u8] {
         self.text.as_bytes()
     }
 
-    /// The text without a byte order mark.
+    /// Returns the text without a byte order mark.
     pub fn body(&self) -> &str {
         without_mark(&self.text)
     }
 
-    /// The text with spaces in place of a byte order mark, so that all offsets stay the same.
+    /// Returns the text with spaces in place of a byte order mark, so that all offsets stay the same.
+    // RENAME with_blanked_byte_order_mark
     pub fn with_blank_mark(&self) -> Cow<'_, str> {
         match self.mark_len() {
             0 => self.as_str().into(),
@@ -81,17 +89,19 @@ impl FileContent {
         }
     }
 
-    /// The length of the byte order mark in the text; 0 if there is none.
+    /// Returns the length of the byte order mark in the text, or 0 if there is none.
+    // RENAME byte_order_mark_len
     pub fn mark_len(&self) -> usize {
         self.text.len() - self.body().len()
     }
 
-    /// How the file is saved.
+    /// Returns the encoding of the file on disk.
     pub fn encoding(&self) -> FileEncoding {
         self.encoding
     }
 
-    /// The first byte that is not valid UTF-8.
+    /// Returns the range of the [`stand_in`] for the first byte that is not valid UTF-8.
+    // RENAME first_invalid_byte
     pub fn first_invalid(&self) -> Option<Range<usize>> {
         if self.encoding != FileEncoding::InvalidUtf8 {
             return None;
@@ -101,21 +111,23 @@ impl FileContent {
 
     /// Returns `true` if every other byte at the start is NUL, as in UTF-16 without a byte order mark. No reader
     /// understands such a text.
+    // RENAME looks_like_unmarked_utf16
     pub fn is_full_of_nuls(&self) -> bool {
         matches!(self.bytes(), [1..=0x7f, 0, 1..=0x7f, 0, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..])
     }
 
-    /// Returns `true` for an archive, a key store or an encrypted file.
+    /// Returns `true` if the file has both invalid UTF-8 and a NUL byte, as an archive, a key store or an encrypted file does.
     pub fn is_binary(&self) -> bool {
         self.encoding == FileEncoding::InvalidUtf8 && self.text.contains('\0')
     }
 
-    /// The bytes of the file.
+    /// Returns the bytes of the file in its original encoding.
+    // RENAME to_disk_bytes
     pub fn to_disk(&self) -> Vec<u8> {
         self.encode(&self.text).unwrap_or_default()
     }
 
-    /// The bytes that save `text` in this file; `None` if its encoding lacks one of the characters.
+    /// Encodes `text` like this file. Returns `None` if the encoding lacks one of the characters.
     pub fn encode(&self, text: &str) -> Option<Vec<u8>> {
         match self.encoding {
             FileEncoding::Utf8 => Some(text.into()),
@@ -125,29 +137,26 @@ impl FileContent {
         }
     }
 
-    /// A character that the file already has in UTF-8 stays UTF-8. Any other is saved as Latin-1.
+    /// Encodes `text` for a file that is not valid UTF-8.
+    ///
+    /// A character that the file already has in UTF-8 stays UTF-8. Any other character is saved as Latin-1.
     fn encode_mixed(&self, text: &str) -> Option<Vec<u8>> {
-        let in_utf8: HashSet<char> =
+        let utf8_characters: HashSet<char> =
             self.text.chars().filter(|c| !c.is_ascii() && !stand_in::is(*c)).collect();
         let mut bytes = Vec::with_capacity(text.len());
         for c in text.chars() {
-            match in_utf8.contains(&c) {
-                true => bytes.extend(c.encode_utf8(&mut [0; 4]).bytes()),
-                false => bytes.push(u8::try_from(stand_in::letter(c)).ok()?),
+            if utf8_characters.contains(&c) {
+                bytes.extend(c.encode_utf8(&mut [0; 4]).bytes());
+            } else {
+                bytes.push(u8::try_from(stand_in::letter(c)).ok()?);
             }
         }
         Some(bytes)
     }
 }
 
-impl FileEncoding {
-    /// Returns `true` for either byte order.
-    pub fn is_utf16(self) -> bool {
-        matches!(self, FileEncoding::Utf16Le | FileEncoding::Utf16Be)
-    }
-}
-
-/// `text` without the byte order mark at its start.
+/// Returns `text` without the byte order mark at its start.
+// RENAME without_byte_order_mark
 pub fn without_mark(text: &str) -> &str {
     text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text)
 }

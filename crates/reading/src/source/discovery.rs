@@ -1,6 +1,18 @@
-//! Decides from a file's name whether to read it. What it really is depends on its contents.
+//! Guesses the role of a file from its name or its first lines, which decides whether kraftlint reads it.
+//!
+//! What the file really is depends on its contents, and is decided later.
 
-use super::path;
+use super::{BYTE_ORDER_MARK, path};
+
+const ROLE_BY_EXTENSION: [(&str, Role); 7] = [
+    ("yml", Role::Yaml),
+    ("yaml", Role::Yaml),
+    ("properties", Role::Properties),
+    ("sh", Role::Script),
+    ("bash", Role::Script),
+    ("service", Role::Script),
+    ("container", Role::Script),
+];
 
 /// What a file may be, by its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -21,25 +33,40 @@ pub enum Role {
 /// A file that discovery found.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Candidate {
-    /// Its normalised path.
+    /// The normalised path.
     pub path: String,
-    /// Its role, by its name.
+    /// The role that the file name suggests.
     pub role: Role,
-    /// True if the user named this file.
+    /// Whether the user named this file, as opposed to a folder that contains it.
     pub named: bool,
 }
 
-/// The role of `path` by its name, in any letter case; `None` if kraftlint does not use such files.
+impl Candidate {
+    /// Returns the candidate for a file that the user has named. Such a file is read whatever its name is.
+    pub(super) fn named_by_user(path: &str) -> Candidate {
+        let role = match role_of(path) {
+            Some(Role::Lookalike) | None => role_of_named(path, b""),
+            Some(role) => role,
+        };
+        Candidate { path: path.to_owned(), role, named: true }
+    }
+
+    /// Returns the candidate for a file that was found in a folder, or `None` if its name gives no reason to read it.
+    pub(super) fn found_in_folder(path: &str) -> Option<Candidate> {
+        match role_of(path)? {
+            Role::Dotenv => None,
+            role => Some(Candidate { path: path.to_owned(), role, named: false }),
+        }
+    }
+
+    /// Returns the candidate for a file that is either `root` itself or below it.
+    pub(super) fn within_root(path: &str, root: &str) -> Option<Candidate> {
+        if path == root { Some(Candidate::named_by_user(path)) } else { Candidate::found_in_folder(path) }
+    }
+}
+
+/// Returns the role that the name of `path` suggests, or `None` if kraftlint does not use such files.
 pub fn role_of(path: &str) -> Option<Role> {
-    const EXTENSIONS: [(&str, Role); 7] = [
-        ("yml", Role::Yaml),
-        ("yaml", Role::Yaml),
-        ("properties", Role::Properties),
-        ("sh", Role::Script),
-        ("bash", Role::Script),
-        ("service", Role::Script),
-        ("container", Role::Script),
-    ];
     let name = path::file_name(path);
     if name == ".env" {
         return Some(Role::Dotenv);
@@ -50,73 +77,104 @@ pub fn role_of(path: &str) -> Option<Role> {
     if is_user_data(name) {
         return Some(Role::Yaml);
     }
+
     let (stem, extension) = name.rsplit_once('.')?;
-    let known = EXTENSIONS.iter().find(|(known, _)| extension.eq_ignore_ascii_case(known));
-    known.map(|(_, role)| *role).or_else(|| is_lookalike(stem, extension).then_some(Role::Lookalike))
+    for (known_extension, role) in &ROLE_BY_EXTENSION {
+        if extension.eq_ignore_ascii_case(known_extension) {
+            return Some(*role);
+        }
+    }
+    is_lookalike(stem, extension).then_some(Role::Lookalike)
 }
 
-/// Is this a file for make, by its name?
+/// Returns the role of a file that the user has named, which is always read.
+///
+/// An inner extension counts too, so `compose.yml.txt` is YAML. If the name tells nothing, `text` decides, and the default is properties.
+// RENAME role_of_named_file
+pub fn role_of_named(path: &str, text: &[u8]) -> Role {
+    match role_of(path) {
+        Some(_) if is_user_data(path) && skip_byte_order_mark(text).starts_with(b"#!") => Role::Script,
+        Some(Role::Lookalike) | None if is_cloud_config(text) => Role::Yaml,
+        Some(Role::Lookalike) | None => {
+            role_of_inner_extension(path).or_else(|| role_of_text(text)).unwrap_or(Role::Properties)
+        }
+        Some(role) => role,
+    }
+}
+
+/// Returns the role that the shebang or the first top-level line of `text` suggests, or `None` if that line could be anything.
+pub fn role_of_text(text: &[u8]) -> Option<Role> {
+    let text = String::from_utf8_lossy(skip_byte_order_mark(text));
+    if text.starts_with("#!") {
+        return Some(Role::Script);
+    }
+
+    let line = text.lines().map(str::trim_end).find(|line| is_top_level_content(line))?;
+    let is_key_character = |c: char| c.is_alphanumeric() || matches!(c, '.' | '_' | '-');
+    let (key, rest) = line.split_at(line.find(|c| !is_key_character(c)).unwrap_or(line.len()));
+    match rest.trim_start().chars().next()? {
+        '=' => Some(Role::Properties),
+        // Properties may use a colon too, as in `node.id: 1`, and Compose has no top-level keys with dots.
+        ':' if key.contains('.') => Some(Role::Properties),
+        ':' | '{' => Some(Role::Yaml),
+        _ => None,
+    }
+}
+
+/// Returns `true` if `path` has the name of a makefile.
 pub fn is_makefile(path: &str) -> bool {
     let name = path::file_name(path);
     matches!(name, "Makefile" | "makefile" | "GNUmakefile") || name.ends_with(".mk")
 }
 
-/// Is this what cloud-init gets, by its name? It is YAML or a script.
+/// Returns `true` if `path` has the name of cloud-init's user data, which is either YAML or a script.
 pub fn is_user_data(path: &str) -> bool {
     let name = path::file_name(path);
     let name = name.strip_suffix(".txt").unwrap_or(name);
     matches!(name, "user-data" | "user_data" | "userdata" | "cloud-config" | "cloud-init")
 }
 
-/// The same by its first line.
+/// Returns `true` if `text` starts with the header of a cloud-init configuration.
 pub fn is_cloud_config(text: &[u8]) -> bool {
-    after_mark(text).starts_with(b"#cloud-config")
+    skip_byte_order_mark(text).starts_with(b"#cloud-config")
 }
 
-fn after_mark(text: &[u8]) -> &[u8] {
-    text.strip_prefix(super::BYTE_ORDER_MARK.as_bytes()).unwrap_or(text)
+fn skip_byte_order_mark(text: &[u8]) -> &[u8] {
+    text.strip_prefix(BYTE_ORDER_MARK.as_bytes()).unwrap_or(text)
 }
 
-/// Only few files have such a name, so the other texts of a repository remain unread.
+/// Returns `true` unless `line` is blank, indented, a comment or YAML's document separator.
+fn is_top_level_content(line: &str) -> bool {
+    !line.is_empty() && !line.starts_with(['#', '!', ' ', '\t']) && line != "---"
+}
+
+/// Returns `true` for a name that may belong to a server's properties or to a cloud-init template, such as `broker1.conf`.
+///
+/// The test is narrow, so that the other text files of a repository remain unread.
 fn is_lookalike(stem: &str, extension: &str) -> bool {
     let stem = stem.to_ascii_lowercase();
-    let starts = |all: &[&str]| all.iter().any(|start| stem.starts_with(start));
-    let is_plain = ["conf", "cfg", "config", "txt"].iter().any(|e| extension.eq_ignore_ascii_case(e));
-    // Their first line says whether they are for cloud-init.
+    let stem_starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| stem.starts_with(prefix));
     let is_template = matches!(extension, "tpl" | "tmpl");
-    if extension == "tftpl" || (is_template || extension == "cfg") && starts(&["cloud", "user"]) {
+
+    // The first line of `init.tftpl` or `user-data.tpl` later shows whether the file is for cloud-init.
+    let is_named_like_user_data =
+        (is_template || extension == "cfg") && stem_starts_with_any(&["cloud", "user"]);
+    if extension == "tftpl" || is_named_like_user_data {
         return true;
     }
-    starts(&["server", "broker", "controller", "kafka", "kraft"])
-        && (is_plain
-            || is_template
-            || stem.contains(".properties")
-            || extension == "j2" && !stem.contains('.'))
-}
-
-pub(super) fn candidate(path: &str, named: bool) -> Option<Candidate> {
-    let role = match role_of(path) {
-        Some(Role::Dotenv) if !named => return None,
-        Some(Role::Lookalike) | None if named => role_of_named(path, b""),
-        role => role?,
-    };
-    Some(Candidate { path: path.to_owned(), role, named })
-}
-
-/// A file that the user names is always read: `compose.yml.txt` as YAML. If no part of the name says what it is, its text decides, or else
-/// it is read as the most common kind.
-pub fn role_of_named(path: &str, text: &[u8]) -> Role {
-    match role_of(path) {
-        Some(_) if is_user_data(path) && after_mark(text).starts_with(b"#!") => Role::Script,
-        Some(Role::Lookalike) | None if is_cloud_config(text) => Role::Yaml,
-        Some(Role::Lookalike) | None => {
-            inner_role(path).or_else(|| role_of_text(text)).unwrap_or(Role::Properties)
-        }
-        Some(role) => role,
+    if !stem_starts_with_any(&["server", "broker", "controller", "kafka", "kraft"]) {
+        return false;
     }
+
+    let has_generic_extension =
+        ["conf", "cfg", "config", "txt"].iter().any(|generic| extension.eq_ignore_ascii_case(generic));
+    // `kraft-server.j2` may render to properties, but `kafka.service.j2` does not.
+    let is_jinja_of_unknown_type = extension == "j2" && !stem.contains('.');
+    has_generic_extension || is_template || stem.contains(".properties") || is_jinja_of_unknown_type
 }
 
-fn inner_role(path: &str) -> Option<Role> {
+/// Strips extensions until the name has a role, such as YAML for `compose.yml.txt`.
+fn role_of_inner_extension(path: &str) -> Option<Role> {
     let mut name = path::file_name(path);
     while let Some((stem, _)) = name.rsplit_once('.') {
         name = stem;
@@ -125,26 +183,6 @@ fn inner_role(path: &str) -> Option<Role> {
         }
     }
     None
-}
-
-/// What a text is, by its first line that says something; `None` if that could be anything.
-pub fn role_of_text(text: &[u8]) -> Option<Role> {
-    let text = String::from_utf8_lossy(after_mark(text));
-    if text.starts_with("#!") {
-        return Some(Role::Script);
-    }
-    let mut lines = text.lines().map(str::trim_end);
-    let first = lines.find(|l| !l.is_empty() && !l.starts_with(['#', '!', ' ', '\t']) && *l != "---")?;
-    let end =
-        first.find(|c: char| !c.is_alphanumeric() && !matches!(c, '.' | '_' | '-')).unwrap_or(first.len());
-    let (key, rest) = first.split_at(end);
-    match rest.trim_start().chars().next()? {
-        '=' => Some(Role::Properties),
-        // Properties may have a colon too, and Compose has no keys with dots.
-        ':' if key.contains('.') => Some(Role::Properties),
-        ':' | '{' => Some(Role::Yaml),
-        _ => None,
-    }
 }
 
 #[cfg(test)]
@@ -170,13 +208,14 @@ mod tests {
         ] {
             assert_eq!(role_of(name), role, "{name}");
         }
-        let named = |name| candidate(name, true).map(|c| c.role);
-        assert_eq!(named("compose.yml.txt"), Some(Role::Yaml));
-        assert_eq!(named("broker1.conf"), Some(Role::Properties));
-        assert_eq!(named("settings"), Some(Role::Properties));
-        assert_eq!(named(".env"), Some(Role::Dotenv));
-        assert_eq!(candidate(".env", false), None);
+        let named = |name| Candidate::named_by_user(name).role;
+        assert_eq!(named("compose.yml.txt"), Role::Yaml);
+        assert_eq!(named("broker1.conf"), Role::Properties);
+        assert_eq!(named("settings"), Role::Properties);
+        assert_eq!(named(".env"), Role::Dotenv);
+        assert_eq!(Candidate::found_in_folder(".env"), None);
     }
+
     #[test]
     fn tells_roles_by_text() {
         for (text, role) in [

@@ -1,78 +1,103 @@
 //! Files and folders that the user excludes from discovery.
 
+use super::glob::EntryType;
 use super::{Glob, NearestByFolder, path};
 
-/// Patterns, each with the folder that it is relative to. A file that is named, or that another file refers to, is read all the same.
+/// The user's exclude patterns. An excluded file is still read if the user names it, or if another file refers to it.
 #[derive(Debug, Clone, Default)]
 pub struct ExcludePatterns {
-    /// The working directory, absolute.
+    /// The working directory, as an absolute path.
     working_directory: String,
-    patterns: Vec<(String, Glob)>,
-    /// Single folders, absolute.
+    patterns: Vec<AnchoredGlob>,
+    /// Folders that are excluded by their absolute path.
     folders: Vec<String>,
-    /// The patterns of the folders that have their own.
-    nested: NearestByFolder<Vec<(String, Glob)>>,
+    /// The patterns that replace `patterns` inside certain folders.
+    nested: NearestByFolder<Vec<AnchoredGlob>>,
 }
 
-/// Inside of `folders`, only the patterns of `own` count. Whether such a folder itself is skipped is still decided above it.
-pub fn exclude_within(all: &mut ExcludePatterns, folders: &[String], own: ExcludePatterns) {
-    all.nested.add(folders, own.patterns);
-}
-
-/// Does it have a pattern, in any folder?
-pub fn excludes_something(all: &ExcludePatterns) -> bool {
-    !all.patterns.is_empty() || all.nested.values().iter().any(|patterns| !patterns.is_empty())
+/// A pattern, and the absolute path of the folder to which it is relative.
+#[derive(Debug, Clone)]
+struct AnchoredGlob {
+    folder: String,
+    glob: Glob,
 }
 
 impl ExcludePatterns {
-    /// Nothing yet. `working_directory` is absolute.
+    /// Creates an empty set of patterns. `working_directory` must be absolute.
     pub fn new(working_directory: &str) -> ExcludePatterns {
-        let nested = NearestByFolder::new(working_directory);
         ExcludePatterns {
             working_directory: working_directory.to_owned(),
-            nested,
+            nested: NearestByFolder::new(working_directory),
             ..ExcludePatterns::default()
         }
     }
 
-    /// Adds patterns that are relative to `folder`, which is absolute.
+    /// Adds patterns that are relative to `folder`, which must be absolute.
     pub fn add(&mut self, folder: &str, patterns: impl IntoIterator<Item = Glob>) {
-        self.patterns.extend(patterns.into_iter().map(|glob| (folder.to_owned(), glob)));
+        self.patterns
+            .extend(patterns.into_iter().map(|glob| AnchoredGlob { folder: folder.to_owned(), glob }));
     }
 
-    /// Adds one folder.
+    /// Excludes one folder by its path.
     pub fn add_folder(&mut self, folder: &str) {
-        self.folders.push(path::join(&self.working_directory, folder));
+        self.folders.push(self.absolute(folder));
     }
 
-    /// Does a pattern match this very file or folder, found below `root`? Outside of its folder, a pattern is relative to `root`.
-    pub(super) fn matches(&self, root: &str, name: &str, is_dir: bool) -> bool {
-        if is_dir && self.folders.iter().any(|folder| *folder == path::join(&self.working_directory, name)) {
+    /// Returns `true` if the file or folder `name`, found below `root`, is itself excluded. Its parent folders are not tested.
+    pub(super) fn matches_entry(&self, root: &str, name: &str, entry_type: EntryType) -> bool {
+        if entry_type == EntryType::Folder && self.folders.iter().any(|folder| *folder == self.absolute(name))
+        {
             return true;
         }
+
         let patterns = self.nested.at(path::parent(name)).unwrap_or(&self.patterns);
-        patterns.iter().any(|(folder, glob)| {
-            let seen = path::relative(&path::join(&self.working_directory, name), folder);
-            if seen.starts_with("..") || path::is_absolute(&seen) {
-                glob.fits(below(root, name), is_dir)
-            } else {
-                glob.fits(&seen, is_dir)
-            }
+        patterns.iter().any(|AnchoredGlob { folder, glob }| {
+            let from_folder = path::relative(&self.absolute(name), folder);
+            // For a path outside its folder, as in `kraftlint ../other`, a pattern is relative to `root`.
+            let is_outside_folder = from_folder.starts_with("..") || path::is_absolute(&from_folder);
+            let relative_name = if is_outside_folder { strip_root(root, name) } else { &from_folder };
+            glob.matches_entry(relative_name, entry_type)
         })
     }
 
-    /// Does a pattern match the file `name`, or a folder between `root` and it?
+    /// Returns `true` if a pattern matches the file `name`, or a folder between `root` and that file.
     pub(super) fn covers(&self, root: &str, name: &str) -> bool {
-        let start = name.len() - below(root, name).len();
-        let slashes = name.match_indices('/').map(|(at, _)| at).filter(|at| *at >= start);
-        !(self.patterns.is_empty() && self.nested.values().is_empty())
-            && (self.matches(root, name, false)
-                || slashes.filter_map(|at| name.get(..at)).any(|folder| self.matches(root, folder, true)))
+        if self.patterns.is_empty() && self.nested.values().is_empty() {
+            return false;
+        }
+        if self.matches_entry(root, name, EntryType::File) {
+            return true;
+        }
+
+        let root_length = name.len() - strip_root(root, name).len();
+        let folder_ends =
+            name.match_indices('/').map(|(slash, _)| slash).filter(|slash| *slash >= root_length);
+        folder_ends
+            .filter_map(|end| name.get(..end))
+            .any(|folder| self.matches_entry(root, folder, EntryType::Folder))
+    }
+
+    fn absolute(&self, name: &str) -> String {
+        path::join(&self.working_directory, name)
     }
 }
 
-/// `name` as seen from `root`.
-fn below<'n>(root: &str, name: &'n str) -> &'n str {
+/// Makes the patterns of `nested` the only ones that apply inside `folders`.
+///
+/// Whether one of `folders` is itself skipped is still decided by the patterns above it.
+// RENAME add_nested_excludes
+pub fn exclude_within(excluded: &mut ExcludePatterns, folders: &[String], nested: ExcludePatterns) {
+    excluded.nested.add(folders, nested.patterns);
+}
+
+/// Returns `true` if `excluded` has at least one pattern, for any folder.
+// RENAME has_exclude_patterns
+pub fn excludes_something(excluded: &ExcludePatterns) -> bool {
+    !excluded.patterns.is_empty() || excluded.nested.values().iter().any(|patterns| !patterns.is_empty())
+}
+
+/// Returns the part of `name` that follows `root`.
+fn strip_root<'n>(root: &str, name: &'n str) -> &'n str {
     name.strip_prefix(root).unwrap_or(name).trim_start_matches('/')
 }
 
@@ -89,11 +114,11 @@ mod tests {
         assert!(covers("", "old/a/compose.yml") && covers("/w/repo", "/w/repo/deploy/old/compose.yml"));
         assert!(covers("", "host3/compose.yml") && !covers("", "host2/compose.yml"));
         assert!(covers("..", "../x/a.bak.yml") && !covers("..", "../old/compose.yml"));
-        // Elsewhere, they are relative to the PATH.
+        // Outside their folder, patterns are relative to the root.
         assert!(
             covers("/other", "/other/host3/compose.yml") && covers("../../x", "../../x/host3/compose.yml")
         );
-        // Who names a folder wants it read.
+        // A folder that the user names is read even if a pattern matches it.
         assert!(!covers("old", "old/compose.yml"));
     }
 }

@@ -7,97 +7,107 @@ use std::path::{Path, PathBuf};
 
 use gix_glob::pattern::Case;
 
-use super::git_command::{git, is_true, line, records};
+use super::git_command::{is_true_value, run_git, split_records, to_trimmed_text};
 use super::{fs, native};
 use crate::words::contains_any;
 
 /// Where git keeps the data of a work tree.
 pub(super) struct GitFolders {
-    own: PathBuf,
-    /// What a linked work tree shares with the main one. For any other work tree, it is its own folder.
+    /// The git directory of this work tree, usually `.git`.
+    git_dir: PathBuf,
+    /// The git directory that a linked work tree shares with the main one. For any other work tree, this equals `git_dir`.
     pub(super) common: PathBuf,
 }
 
 impl GitFolders {
-    /// `None` unless `top` is the top of a work tree.
+    /// Returns the git directories of the work tree at `top`, or `None` if that folder has no `.git`.
     pub(super) fn of_work_tree(top: &Path) -> Option<GitFolders> {
-        let dot_git = Some(top.join(".git")).filter(|dot_git| fs::exists(dot_git))?;
+        let dot_git = top.join(".git");
+        if !fs::exists(&dot_git) {
+            return None;
+        }
+
         // In a linked work tree and in a submodule, `.git` is a file that names the folder.
-        let own = match line(&fs::read_regular(&dot_git)).strip_prefix("gitdir: ") {
+        let git_dir = match to_trimmed_text(&fs::read_regular(&dot_git)).strip_prefix("gitdir: ") {
             Some(folder) => top.join(folder),
             None => dot_git,
         };
-        let common = own.join(line(&fs::read_regular(&own.join("commondir"))));
-        Some(GitFolders { own, common })
+        let common = git_dir.join(to_trimmed_text(&fs::read_regular(&git_dir.join("commondir"))));
+        Some(GitFolders { git_dir, common })
     }
 }
 
 /// The settings of one work tree.
 pub(super) struct GitConfig {
+    /// The value of `core.excludesFile`, or its default.
     pub(super) global_ignore_file: Option<PathBuf>,
+    /// Whether patterns match in any letter case, from `core.ignoreCase`.
     pub(super) case: Case,
 }
 
 impl GitConfig {
+    /// Reads the settings of the work tree whose top-level folder is `top`.
     pub(super) fn read(top: &Path, folders: &GitFolders) -> GitConfig {
-        let mut config = GitConfig { global_ignore_file: user_file("ignore"), case: Case::Sensitive };
-        // Starting git takes a good part of the time of a small check.
-        if !config_files(top, folders).any(|file| may_have_settings(&file)) {
+        let mut config = GitConfig { global_ignore_file: user_config_file("ignore"), case: Case::Sensitive };
+        // Starting git takes a large share of the time of a small check, so it is avoided if the defaults apply.
+        if !config_files(top, folders).any(|file| may_change_ignore_settings(&file)) {
             return config;
         }
 
         let arguments = ["config", "-z", "--get-regexp", r"^core\.(excludesfile|ignorecase)$"];
-        let settings = git(&native::from_system(top), &arguments).unwrap_or_default();
-        for setting in records(&settings) {
+        let settings = run_git(&native::from_system(top), &arguments).unwrap_or_default();
+        for setting in split_records(&settings) {
             // A key without a value means `true`.
             match setting.split_once('\n').unwrap_or((setting, "true")) {
                 ("core.ignorecase", value) => {
-                    config.case = if is_true(value) { Case::Fold } else { Case::Sensitive };
+                    config.case = if is_true_value(value) { Case::Fold } else { Case::Sensitive };
                 }
-                (_, file) => config.global_ignore_file = resolve(top, file),
+                (_, file) => config.global_ignore_file = resolve_configured_path(top, file),
             }
         }
         config
     }
 }
 
-/// The files from which git takes its settings, without those that they include.
+/// Returns the files from which git takes its settings, without the files that they include.
 fn config_files(top: &Path, folders: &GitFolders) -> impl Iterator<Item = PathBuf> {
-    let named_by = |name| variable(name).map(|file| top.join(file));
+    let file_from_variable = |name| path_variable(name).map(|file| top.join(file));
     let files = [
-        named_by("GIT_CONFIG_SYSTEM").or(Some("/etc/gitconfig".into())),
-        named_by("GIT_CONFIG_GLOBAL").or_else(|| Some(home()?.join(".gitconfig"))),
-        user_file("config"),
+        file_from_variable("GIT_CONFIG_SYSTEM").or(Some("/etc/gitconfig".into())),
+        file_from_variable("GIT_CONFIG_GLOBAL").or_else(|| Some(home()?.join(".gitconfig"))),
+        user_config_file("config"),
         Some(folders.common.join("config")),
-        Some(folders.own.join("config.worktree")),
+        Some(folders.git_dir.join("config.worktree")),
     ];
     files.into_iter().flatten()
 }
 
-fn may_have_settings(config_file: &Path) -> bool {
-    let text = line(&fs::read_regular(config_file)).to_ascii_lowercase();
+/// Returns `true` if `config_file` mentions one of the two settings, or includes another file.
+fn may_change_ignore_settings(config_file: &Path) -> bool {
+    let text = to_trimmed_text(&fs::read_regular(config_file)).to_ascii_lowercase();
     contains_any(&text, &["excludesfile", "ignorecase", "[include"])
 }
 
-/// The file that a setting names. git reads it from the top of the work tree.
-fn resolve(top: &Path, file: &str) -> Option<PathBuf> {
+/// Resolves the path in a setting as git does: `~/` is the home folder, and a relative path starts at the top of the work tree.
+fn resolve_configured_path(top: &Path, file: &str) -> Option<PathBuf> {
     match file.strip_prefix("~/") {
         Some(in_home) => Some(home()?.join(in_home)),
         None => Some(top.join(file)),
     }
 }
 
-/// One of the user's files in `~/.config/git`, or wherever `XDG_CONFIG_HOME` moves that folder.
-fn user_file(name: &str) -> Option<PathBuf> {
-    let config_home = variable("XDG_CONFIG_HOME").or_else(|| Some(home()?.join(".config")))?;
+/// Returns the path of the file `name` in `~/.config/git`, or wherever `XDG_CONFIG_HOME` moves that folder.
+fn user_config_file(name: &str) -> Option<PathBuf> {
+    let config_home = path_variable("XDG_CONFIG_HOME").or_else(|| Some(home()?.join(".config")))?;
     Some(config_home.join("git").join(name))
 }
 
-/// git prefers `HOME` on Windows, too.
+/// Returns the user's home folder. git prefers `HOME` on Windows, too.
 fn home() -> Option<PathBuf> {
-    variable("HOME").or_else(|| variable("USERPROFILE"))
+    path_variable("HOME").or_else(|| path_variable("USERPROFILE"))
 }
 
-fn variable(name: &str) -> Option<PathBuf> {
+/// Returns the path in the environment variable `name`, unless it is unset or empty.
+fn path_variable(name: &str) -> Option<PathBuf> {
     env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from)
 }

@@ -7,7 +7,7 @@ use gix_glob::Pattern;
 use gix_glob::pattern::Case;
 use gix_glob::wildmatch::Mode;
 
-/// One pattern.
+/// A pattern for paths, in the syntax of `.gitignore`.
 #[derive(Debug, Clone)]
 pub struct Glob {
     pattern: Pattern,
@@ -18,85 +18,54 @@ impl Glob {
     /// Parses a pattern.
     ///
     /// # Errors
-    /// Why it is not valid, in one line.
+    /// Why the pattern is not valid, in one line.
     pub fn new(pattern: &str) -> Result<Glob, String> {
-        classes(pattern)?;
-        // Excludes comments, blank lines and negations.
+        check_character_classes(pattern)?;
         match gix_ignore::parse(pattern.as_bytes(), false).next() {
             Some((pattern, _, _)) if !pattern.is_negative() => Ok(Glob { pattern, ignores_case: false }),
+            // The pattern is blank, a comment such as `# x`, or a negation such as `!a`.
             _ => Err("it matches nothing".to_owned()),
         }
     }
 
-    /// A pattern to which `Ä` and `ä` are one letter. git's own way only knows ASCII.
-    pub(super) fn in_any_case(pattern: &str) -> Result<Glob, String> {
+    /// Parses a pattern that ignores letter case, including `Ä` and `ä`. git's own case folding only covers ASCII.
+    pub(super) fn case_insensitive(pattern: &str) -> Result<Glob, String> {
         Ok(Glob { ignores_case: true, ..Glob::new(&pattern.to_lowercase())? })
     }
 
-    /// Does it match this very file or folder?
-    pub(super) fn fits(&self, path: &str, is_dir: bool) -> bool {
-        if self.ignores_case {
-            return fits(&self.pattern, &path.to_lowercase(), is_dir, Case::Sensitive);
-        }
-        fits(&self.pattern, path, is_dir, Case::Sensitive)
-    }
-
-    /// Does it match the file at `path`, or a folder that contains it? Absolute paths and paths that lead
-    /// upwards never match.
+    /// Returns `true` if the pattern matches the file at `path`, or a folder that contains it.
+    ///
+    /// Absolute paths and paths that start with `..` never match.
     pub fn matches(&self, path: &str) -> bool {
+        if super::path::is_absolute(path) || path.starts_with("..") {
+            return false;
+        }
         let mut parents = path.match_indices('/').filter_map(|(slash, _)| path.get(..slash));
-        !super::path::is_absolute(path)
-            && !path.starts_with("..")
-            && (self.fits(path, false) || parents.any(|parent| self.fits(parent, true)))
+        self.matches_entry(path, EntryType::File)
+            || parents.any(|parent| self.matches_entry(parent, EntryType::Folder))
     }
-}
 
-/// `/prod` for `./prod`. People write that for the folder that they are in, but to git it matches nothing.
-pub fn without_dot(pattern: &str) -> &str {
-    pattern.strip_prefix('.').filter(|rest| rest.starts_with('/') && rest.len() > 1).unwrap_or(pattern)
-}
-
-/// Checks the `[…]` of a pattern: git silently accepts an invalid one, which matches nothing.
-fn classes(pattern: &str) -> Result<(), String> {
-    let mut rest = pattern.chars();
-    while let Some(c) = rest.next() {
-        match c {
-            '\\' => _ = rest.next(),
-            '[' => class(&mut rest)?,
-            _ => {}
+    /// Returns `true` if the pattern matches `path` itself. Its parent folders are not tested.
+    pub(super) fn matches_entry(&self, path: &str, entry_type: EntryType) -> bool {
+        if self.ignores_case {
+            return pattern_matches(&self.pattern, &path.to_lowercase(), entry_type, Case::Sensitive);
         }
-    }
-    Ok(())
-}
-
-/// Reads from after a `[` to its `]`.
-fn class(rest: &mut Chars<'_>) -> Result<(), String> {
-    let open = || "a `[` has no `]`".to_owned();
-    let mut next = || match rest.next() {
-        Some('\\') => rest.next().map(|c| (c, true)),
-        c => c.map(|c| (c, false)),
-    };
-    let (mut last, _) = next().ok_or_else(open)?;
-    if matches!(last, '!' | '^') {
-        (last, _) = next().ok_or_else(open)?;
-    }
-    // A `]` at the start belongs to the class.
-    loop {
-        match next().ok_or_else(open)? {
-            (']', false) => return Ok(()),
-            ('-', false) => match next().ok_or_else(open)? {
-                (']', false) => return Ok(()),
-                (end, _) if end < last => return Err(format!("the range `{last}-{end}` is backwards")),
-                (end, _) => last = end,
-            },
-            (c, _) => last = c,
-        }
+        pattern_matches(&self.pattern, path, entry_type, Case::Sensitive)
     }
 }
 
-/// Does `pattern` match this file or folder itself? `path` is relative to the folder of the pattern.
-pub(super) fn fits(pattern: &Pattern, path: &str, is_dir: bool, case: Case) -> bool {
+/// Whether a path is matched as a file or as a folder. A pattern that ends with `/` only matches folders.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EntryType {
+    /// Anything but a folder, including a link to one.
+    File,
+    Folder,
+}
+
+/// Returns `true` if `pattern` matches `path` itself, which is relative to the folder of the pattern.
+pub(super) fn pattern_matches(pattern: &Pattern, path: &str, entry_type: EntryType, case: Case) -> bool {
     let name_start = memchr::memrchr(b'/', path.as_bytes()).map(|slash| slash + 1);
+    let is_dir = entry_type == EntryType::Folder;
     pattern.matches_repo_relative_path(
         path.into(),
         name_start,
@@ -104,6 +73,73 @@ pub(super) fn fits(pattern: &Pattern, path: &str, is_dir: bool, case: Case) -> b
         case,
         Mode::NO_MATCH_SLASH_LITERAL,
     )
+}
+
+/// Turns the pattern `./prod` into `/prod`. Users write `./` for the current folder, but to git such a pattern matches nothing.
+// RENAME without_dot_before_slash
+pub fn without_dot(pattern: &str) -> &str {
+    match pattern.strip_prefix('.') {
+        Some(rest) if rest.starts_with('/') && rest.len() > 1 => rest,
+        _ => pattern,
+    }
+}
+
+/// Validates each `[…]` in `pattern`. git silently accepts an invalid class, which then matches nothing.
+fn check_character_classes(pattern: &str) -> Result<(), String> {
+    let mut rest = pattern.chars();
+    while let Some(c) = rest.next() {
+        match c {
+            '\\' => _ = rest.next(),
+            '[' => check_class(&mut rest)?,
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Validates one character class, consuming `rest` from after the `[` through the `]`.
+fn check_class(rest: &mut Chars<'_>) -> Result<(), String> {
+    // The first member may be `]`, which then does not close the class.
+    let mut previous = next_in_class(rest)?.value;
+    if matches!(previous, '!' | '^') {
+        previous = next_in_class(rest)?.value;
+    }
+
+    loop {
+        let mut current = next_in_class(rest)?;
+        let is_range = current.is_unescaped('-');
+        if is_range {
+            current = next_in_class(rest)?;
+        }
+        if current.is_unescaped(']') {
+            return Ok(());
+        }
+        if is_range && current.value < previous {
+            return Err(format!("the range `{previous}-{}` is backwards", current.value));
+        }
+        previous = current.value;
+    }
+}
+
+/// A character inside `[…]`.
+struct ClassCharacter {
+    value: char,
+    is_escaped: bool,
+}
+
+impl ClassCharacter {
+    fn is_unescaped(&self, expected: char) -> bool {
+        !self.is_escaped && self.value == expected
+    }
+}
+
+/// Reads the next character of a class, with its backslash if it has one. Fails at the end of the pattern.
+fn next_in_class(rest: &mut Chars<'_>) -> Result<ClassCharacter, String> {
+    let first = rest.next();
+    let is_escaped = first == Some('\\');
+    let value = if is_escaped { rest.next() } else { first };
+    let value = value.ok_or("a `[` has no `]`")?;
+    Ok(ClassCharacter { value, is_escaped })
 }
 
 #[cfg(test)]

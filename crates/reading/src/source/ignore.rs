@@ -1,92 +1,33 @@
-//! Decides what the patterns of ignore files say about a path. [`super::ignore_files`] reads them from the disk.
+//! Decides whether the patterns of ignore files match a path. [`super::ignore_files`] reads the patterns from the disk.
 
 use std::sync::Arc;
 
 use gix_glob::Pattern;
 use gix_glob::pattern::Case;
 
-use super::{glob, path};
+use super::glob::{EntryType, pattern_matches};
+use super::path;
 
-/// The ignore files of one folder. In each list, the last matching pattern decides.
-#[derive(Debug, Default)]
-pub(super) struct FolderIgnoreFiles {
-    pub(super) path: String,
-    /// From `.ignore`.
-    pub(super) own: Vec<Pattern>,
-    /// From `.gitignore`. At the top of a work tree, those of `info/exclude` come first.
-    pub(super) git: Vec<Pattern>,
-    /// At the top of a work tree, those of the user's global file.
-    pub(super) global: Vec<Pattern>,
-    /// Set at the top of a work tree: how git compares names in it.
-    pub(super) work_tree: Option<Case>,
-}
+/// A file name that only a catch-all pattern such as `*` matches.
+pub(super) const UNLIKELY_FILE_NAME: &str = "\u{1}\u{2}\u{3}\u{4}";
 
-impl FolderIgnoreFiles {
-    /// The part of a path that is below this folder. `None` for the folder itself and for those above it.
-    fn below<'p>(&self, path: &'p str) -> Option<&'p str> {
-        let rest = path.get(self.path.len()..)?;
-        Some(rest.trim_start_matches('/')).filter(|rest| !rest.is_empty())
-    }
-}
-
-/// A folder that the user has named although git ignores it (see [`super::named_folders`]).
-#[derive(Debug)]
-pub(super) struct IgnoredRoot {
-    /// Its real path.
-    pub(super) folder: String,
-    /// Patterns such as `rendered/*` hide all of its files. If they spare some, the others are unwanted.
-    pub(super) is_all_hidden: bool,
-}
-
-impl IgnoredRoot {
-    /// Whether a `pattern` of the folder `above` hides all files of this root, and so does not count.
-    fn overrules(&self, pattern: &Pattern, above: &str, case: Case) -> bool {
-        if !self.is_all_hidden || pattern.is_negative() || !path::is_below(&self.folder, above) {
-            return false;
-        }
-        let any_file = path::relative(&path::child(&self.folder, ANY_NAME), above);
-        glob::fits(pattern, &any_file, false, case)
-    }
-}
-
-/// A file name that only a pattern for all names matches.
-pub(super) const ANY_NAME: &str = "\u{1}\u{2}\u{3}\u{4}";
-
-/// The patterns of an ignore file.
-pub(super) fn patterns(bytes: &[u8]) -> Vec<Pattern> {
-    gix_ignore::parse(bytes, false).map(|(pattern, _, _)| pattern).collect()
-}
-
-/// What the ignore files say about a file or folder.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum IgnoreStatus {
-    No,
-    /// By the user's global file, unless git tracks it. Those patterns were not written for this repository, so they prove nothing
-    /// about it, such as that a folder has the output of a build.
-    ByUser,
-    /// By `.gitignore` or `info/exclude`, unless git tracks it.
-    ByRepository,
-    /// By `.ignore`.
-    Always,
-}
-
-/// The ignore files of a folder and of those above it.
+/// The ignore files of a folder and of the folders above it.
 #[derive(Clone)]
 pub(super) struct IgnoreRules<'r> {
-    /// The outermost comes first.
+    /// The ignore files of each folder, outermost first.
     folders: Vec<Arc<FolderIgnoreFiles>>,
     ignored_root: Option<&'r IgnoredRoot>,
 }
 
 impl<'r> IgnoreRules<'r> {
-    /// Takes folders from `upwards` until one is the top of a work tree.
+    /// Collects folders from `innermost_first`, up to and including the first that is the top of a work tree.
     pub(super) fn new(
-        upwards: impl Iterator<Item = Arc<FolderIgnoreFiles>>,
+        innermost_first: impl Iterator<Item = Arc<FolderIgnoreFiles>>,
         ignored_root: Option<&'r IgnoredRoot>,
     ) -> IgnoreRules<'r> {
         let mut folders = Vec::new();
-        for folder in upwards {
-            let is_top = folder.work_tree.is_some();
+        for folder in innermost_first {
+            let is_top = folder.is_top_of_work_tree();
             folders.push(folder);
             if is_top {
                 break;
@@ -96,58 +37,136 @@ impl<'r> IgnoreRules<'r> {
         IgnoreRules { folders, ignored_root }
     }
 
-    /// Adds the ignore files of a folder below all others.
+    /// Adds the ignore files of a new innermost folder.
     pub(super) fn enter(&mut self, folder: Arc<FolderIgnoreFiles>) {
         self.folders.push(folder);
     }
 
-    /// How git compares names in the innermost work tree.
+    /// Returns how git compares names in the innermost work tree.
     pub(super) fn case(&self) -> Case {
-        self.folders.iter().rev().find_map(|folder| folder.work_tree).unwrap_or_default()
+        self.folders.iter().rev().find_map(|folder| folder.work_tree_case).unwrap_or_default()
     }
 
-    /// What the patterns say about this very file or folder. The nearest match decides, and `.ignore` takes precedence over git's files.
-    pub(super) fn judge(&self, path: &str, is_dir: bool) -> IgnoreStatus {
-        let own_match = self.folders.iter().rev().find_map(|folder| {
-            let below = folder.below(path)?;
-            folder.own.iter().rfind(|pattern| glob::fits(pattern, below, is_dir, Case::Sensitive))
+    /// Returns the status of `path` itself, without testing its parent folders.
+    ///
+    /// The match in the nearest folder decides, and `.ignore` takes precedence over git's files.
+    pub(super) fn status(&self, path: &str, entry_type: EntryType) -> IgnoreStatus {
+        let dot_ignore_match = self.folders.iter().rev().find_map(|folder| {
+            let relative_path = folder.relative_path(path)?;
+            let mut patterns = folder.dot_ignore_patterns.iter();
+            patterns.rfind(|pattern| pattern_matches(pattern, relative_path, entry_type, Case::Sensitive))
         });
-        match own_match {
-            Some(pattern) if !pattern.is_negative() => IgnoreStatus::Always,
-            Some(_) => IgnoreStatus::No,
-            None => self.judge_as_git(path, is_dir),
+        match dot_ignore_match {
+            Some(pattern) if pattern.is_negative() => IgnoreStatus::NotIgnored,
+            Some(_) => IgnoreStatus::ByDotIgnore,
+            None => self.git_status(path, entry_type),
         }
     }
 
-    /// Whether git's patterns hide `file`, or a folder that contains it. The ignored root and the folders above it do not count.
-    pub(super) fn git_hides(&self, file: &str) -> IgnoreStatus {
-        let is_named = |path: &str| self.ignored_root.is_some_and(|root| path::is_below(&root.folder, path));
-        let paths = path::upwards(file).filter(|path| !is_named(path));
-        paths.map(|path| self.judge_as_git(path, path != file)).max().unwrap_or(IgnoreStatus::No)
+    /// Returns the strongest status that git's patterns give to `file` or to a folder that contains it.
+    ///
+    /// The ignored root and the folders above it are not tested.
+    pub(super) fn git_status_with_parents(&self, file: &str) -> IgnoreStatus {
+        let mut strongest = IgnoreStatus::NotIgnored;
+        for path in path::upwards(file) {
+            if self.ignored_root.is_some_and(|root| path::is_below(&root.real_path, path)) {
+                continue;
+            }
+            let entry_type = if path == file { EntryType::File } else { EntryType::Folder };
+            strongest = strongest.max(self.git_status(path, entry_type));
+        }
+        strongest
     }
 
-    fn judge_as_git(&self, path: &str, is_dir: bool) -> IgnoreStatus {
+    /// Returns the status that git's patterns give to `path` itself.
+    fn git_status(&self, path: &str, entry_type: EntryType) -> IgnoreStatus {
         let case = self.case();
         for folder in self.folders.iter().rev() {
-            let Some(below) = folder.below(path) else { continue };
+            let Some(relative_path) = folder.relative_path(path) else { continue };
             let applies = |pattern: &&Pattern| {
-                glob::fits(pattern, below, is_dir, case)
+                pattern_matches(pattern, relative_path, entry_type, case)
                     && !self.ignored_root.is_some_and(|root| root.overrules(pattern, &folder.path, case))
             };
-            for (patterns, ignored) in
-                [(&folder.git, IgnoreStatus::ByRepository), (&folder.global, IgnoreStatus::ByUser)]
-            {
+            for (patterns, status) in [
+                (&folder.repository_patterns, IgnoreStatus::ByRepository),
+                (&folder.user_patterns, IgnoreStatus::ByUser),
+            ] {
                 if let Some(pattern) = patterns.iter().rfind(applies) {
-                    return if pattern.is_negative() { IgnoreStatus::No } else { ignored };
+                    return if pattern.is_negative() { IgnoreStatus::NotIgnored } else { status };
                 }
             }
-            // A submodule has its own patterns.
-            if folder.work_tree.is_some() {
+
+            // The patterns of a project do not apply inside its submodules.
+            if folder.is_top_of_work_tree() {
                 break;
             }
         }
-        IgnoreStatus::No
+        IgnoreStatus::NotIgnored
     }
+}
+
+/// Which ignore file hides a file or folder, ordered from the weakest to the strongest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum IgnoreStatus {
+    NotIgnored,
+    /// The user's global ignore file hides the path, unless git tracks it. Those patterns were not written for this repository, so
+    /// they prove nothing about it, such as that a folder holds build output.
+    ByUser,
+    /// `.gitignore` or `info/exclude` hides the path, unless git tracks it.
+    ByRepository,
+    /// `.ignore` hides the path, even if git tracks it.
+    ByDotIgnore,
+}
+
+/// The ignore files of one folder. In each list, the last matching pattern decides.
+#[derive(Debug, Default)]
+pub(super) struct FolderIgnoreFiles {
+    pub(super) path: String,
+    /// The patterns of `.ignore`.
+    pub(super) dot_ignore_patterns: Vec<Pattern>,
+    /// The patterns of `.gitignore`. At the top of a work tree, the patterns of `info/exclude` precede them.
+    pub(super) repository_patterns: Vec<Pattern>,
+    /// The patterns of the user's global ignore file. Only set at the top of a work tree.
+    pub(super) user_patterns: Vec<Pattern>,
+    /// How git compares names in the work tree. `None` unless this folder is the top of one.
+    pub(super) work_tree_case: Option<Case>,
+}
+
+impl FolderIgnoreFiles {
+    fn is_top_of_work_tree(&self) -> bool {
+        self.work_tree_case.is_some()
+    }
+
+    /// Returns the part of `path` that is below this folder, or `None` for the folder itself and for the folders above it.
+    fn relative_path<'p>(&self, path: &'p str) -> Option<&'p str> {
+        let rest = path.get(self.path.len()..)?.trim_start_matches('/');
+        if rest.is_empty() { None } else { Some(rest) }
+    }
+}
+
+/// A folder that the user has named although git ignores it, such as `rendered/`.
+#[derive(Debug)]
+pub(super) struct IgnoredRoot {
+    pub(super) real_path: String,
+    /// Whether catch-all patterns such as `rendered/*` hide every file in the folder, and so must be disregarded.
+    /// If the repository makes exceptions for some files, the other files are taken to be unwanted.
+    pub(super) is_all_hidden: bool,
+}
+
+impl IgnoredRoot {
+    /// Returns `true` if `pattern`, from an ignore file in `pattern_folder`, must be disregarded because it hides this whole root.
+    fn overrules(&self, pattern: &Pattern, pattern_folder: &str, case: Case) -> bool {
+        if !self.is_all_hidden || pattern.is_negative() || !path::is_below(&self.real_path, pattern_folder) {
+            return false;
+        }
+        let any_file = path::relative(&path::child(&self.real_path, UNLIKELY_FILE_NAME), pattern_folder);
+        pattern_matches(pattern, &any_file, EntryType::File, case)
+    }
+}
+
+/// Parses the contents of an ignore file.
+pub(super) fn parse_patterns(bytes: &[u8]) -> Vec<Pattern> {
+    gix_ignore::parse(bytes, false).map(|(pattern, _, _)| pattern).collect()
 }
 
 #[cfg(test)]

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::discovery::{self, Candidate};
-use super::{Files, Kind, ReadError, path};
+use super::files::DiscoveredFiles;
+use super::{Candidate, Files, Kind, ReadError, path};
 
-/// A folder tree in memory: path → bytes.
+/// A folder tree in memory, stored as a map from paths to bytes.
 #[derive(Debug, Default, Clone)]
 pub struct MemoryFiles {
     files: BTreeMap<String, Vec<u8>>,
@@ -18,12 +18,12 @@ impl MemoryFiles {
         self.files.insert(path::normalise(name), bytes.into());
     }
 
-    /// Takes away the right to execute `name`.
+    /// Marks the file `name` as not executable. By default, every file is executable.
     pub fn forbid_execution(&mut self, name: &str) {
         self.not_executable.insert(path::normalise(name));
     }
 
-    /// Every path with its bytes, in path order.
+    /// Returns every path with its bytes, in path order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &[u8])> {
         self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice()))
     }
@@ -45,22 +45,22 @@ impl Files for MemoryFiles {
         if self.files.contains_key(name) {
             return Kind::File;
         }
-        let below = if name.is_empty() || name == "." { String::new() } else { format!("{name}/") };
-        if self.files.keys().any(|k| k.starts_with(&below)) { Kind::Directory } else { Kind::Missing }
+        let prefix = if name.is_empty() || name == "." { String::new() } else { format!("{name}/") };
+        if self.files.keys().any(|file| file.starts_with(&prefix)) { Kind::Directory } else { Kind::Missing }
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
         self.files.keys().filter(|name| wanted(path::file_name(name))).cloned().collect()
     }
 
-    fn discover(&self, root: &str) -> (Vec<Candidate>, Vec<(String, ReadError)>) {
+    fn discover(&self, root: &str) -> DiscoveredFiles {
         let root = path::normalise(root);
-        let found = self
+        let candidates = self
             .files
             .keys()
             .filter(|name| path::is_below(name, &root))
-            .filter_map(|name| discovery::candidate(name, *name == root))
+            .filter_map(|name| Candidate::within_root(name, &root))
             .collect();
-        (found, Vec::new())
+        (candidates, Vec::new())
     }
 }

@@ -1,68 +1,89 @@
-//! Where a path becomes [ours](super::path): from the user, from the system and from an editor. Outside Windows, little changes.
+//! Converts paths from the user, the operating system and editors into kraftlint's [own form](super::path), and back into URIs.
+//!
+//! Outside Windows, these conversions change little.
 
 use std::path::Path;
 
+use super::names::system_path;
 use super::path::{self, is_windows};
 use super::{Glob, fs};
 use crate::sort::StableSort as _;
 
-/// A path or a pattern with `/`. It asks nothing of the disk.
+/// Converts a Windows path or pattern to forward slashes, without accessing the disk. On other systems, `text` is unchanged.
 pub fn with_slashes(text: &str) -> String {
     if !is_windows() {
         return text.to_owned();
     }
-    let text = text.replace('\\', "/");
-    let plain = match text.strip_prefix("//?/") {
-        Some(rest) => rest.strip_prefix("UNC/").map_or_else(|| rest.to_owned(), |share| format!("//{share}")),
-        None => text,
-    };
-    if path::root(&plain).len() > 1 { path::normalise(&plain) } else { plain }
+
+    let converted = without_verbatim_prefix(text.replace('\\', "/"));
+    let starts_with_drive_or_share = path::root(&converted).len() > 1;
+    if starts_with_drive_or_share { path::normalise(&converted) } else { converted }
 }
 
-/// A path that the system has resolved.
-pub fn from_system(real: &Path) -> String {
-    with_slashes(&real.to_string_lossy())
+/// Turns `//?/C:/a` into `C:/a`, and `//?/UNC/server/share` into `//server/share`.
+fn without_verbatim_prefix(path: String) -> String {
+    let Some(rest) = path.strip_prefix("//?/") else { return path };
+    match rest.strip_prefix("UNC/") {
+        Some(share) => format!("//{share}"),
+        None => rest.to_owned(),
+    }
 }
 
-/// A path that the user has typed.
+/// Converts a path that the operating system has resolved.
+pub fn from_system(real_path: &Path) -> String {
+    with_slashes(&real_path.to_string_lossy())
+}
+
+/// Converts a path that the user has typed.
 pub fn from_user(typed: &str) -> String {
     let name = with_slashes(typed);
     if !cfg!(windows) {
         return name;
     }
-    // To Wine, a path that starts with `/` is one of Linux.
-    let real = |name: &str| fs::canonicalize(name.replace('/', "\\")).or_else(|_| fs::canonicalize(name));
-    respelt(name, &|name| Some(from_system(&real(name).ok()?)))
+
+    // Backslashes are tried first, because Wine takes a path that starts with `/` for a Linux path.
+    let canonicalize =
+        |name: &str| fs::canonicalize(name.replace('/', "\\")).or_else(|_| fs::canonicalize(name));
+    with_real_spelling(name, &|name| Some(from_system(&canonicalize(name).ok()?)))
 }
 
-/// Windows takes any case, short names such as `PROGRA~1`, `\k` and `C:k`. But patterns and baselines only know the `real` name.
-fn respelt(name: String, real: &dyn Fn(&str) -> Option<String>) -> String {
-    let (Some(whole), Some(here)) = (real(&name), real(".")) else {
-        // A new file may be in a folder that exists.
+/// Returns `name` as it is spelt on the disk. `resolve` returns the real, absolute path of an existing file.
+///
+/// Windows accepts any letter case, short names such as `PROGRA~1`, `\k` and `C:k`, but patterns and baselines only know the real name.
+fn with_real_spelling(name: String, resolve: &dyn Fn(&str) -> Option<String>) -> String {
+    let (Some(real_path), Some(working_directory)) = (resolve(&name), resolve(".")) else {
+        // The file does not exist yet, but its folder may.
         let folder = path::parent(&name);
-        let is_top = folder.is_empty() || folder == name;
-        return if is_top {
-            name
-        } else {
-            path::child(&respelt(folder.to_owned(), real), path::file_name(&name))
-        };
+        if folder.is_empty() || folder == name {
+            return name;
+        }
+        return path::child(&with_real_spelling(folder.to_owned(), resolve), path::file_name(&name));
     };
-    if path::is_absolute(&name) || name.as_bytes().get(1) == Some(&b':') {
-        return whole;
+    let starts_with_drive = name.as_bytes().get(1) == Some(&b':');
+    if path::is_absolute(&name) || starts_with_drive {
+        return real_path;
     }
 
-    let (seen, typed) = (path::relative(&whole, &here), path::normalise(&name));
-    if seen != typed && seen.to_lowercase() == typed.to_lowercase() { seen } else { name }
+    // In a relative path, only the letter case is corrected, so a path through a link stays as it was typed.
+    let real_relative = path::relative(&real_path, &working_directory);
+    let typed = path::normalise(&name);
+    let differs_only_in_case = real_relative != typed && real_relative.to_lowercase() == typed.to_lowercase();
+    if differs_only_in_case { real_relative } else { name }
 }
 
-/// The path of a `file:` URI with these decoded parts. Links stay, because the editor must recognise its files.
-pub fn from_uri(host: &str, rest: &str) -> String {
-    let with_drive = rest.strip_prefix('/').filter(|rest| path::root(rest).ends_with(":/"));
-    let is_share = is_windows() && !matches!(host, "" | "localhost");
-    with_slashes(&if is_share { format!("//{host}{rest}") } else { with_drive.unwrap_or(rest).to_owned() })
+/// Returns the path of a `file:` URI, given its decoded host and path. Links are not resolved, because the editor must recognise its files.
+pub fn from_uri(host: &str, uri_path: &str) -> String {
+    if is_windows() && !matches!(host, "" | "localhost") {
+        return with_slashes(&format!("//{host}{uri_path}"));
+    }
+    match uri_path.strip_prefix('/') {
+        // `file:///C:/a` has a slash before the drive.
+        Some(rest) if path::root(rest).ends_with(":/") => with_slashes(rest),
+        _ => with_slashes(uri_path),
+    }
 }
 
-/// The start of the URI of one of our paths, and the rest, which must be escaped. A relative path stays relative.
+/// Splits the URI of `name` into a prefix such as `file://`, and the rest, which the caller must escape. A relative path has no prefix.
 pub fn to_uri(name: &str) -> (String, &str) {
     match path::root(name) {
         "" => (String::new(), name),
@@ -72,7 +93,10 @@ pub fn to_uri(name: &str) -> (String, &str) {
     }
 }
 
-/// The paths that a typed one stands for. The shells of Windows leave `*` and `?` to the program.
+/// Returns the paths that match the `*` and `?` in a typed path, because the shells of Windows leave wildcards to the program.
+///
+/// On other systems, and for a path without wildcards, the result is `name` itself.
+// RENAME expand_wildcards
 pub fn expand(name: &str) -> Vec<String> {
     if !is_windows() || !name.contains(['*', '?']) || name == path::root(name) {
         return vec![name.to_owned()];
@@ -80,37 +104,46 @@ pub fn expand(name: &str) -> Vec<String> {
 
     let name = name.trim_end_matches('/');
     let pattern = format!("/{}", path::file_name(name).replace('[', r"\["));
-    let Ok(glob) = Glob::in_any_case(&pattern) else { return Vec::new() };
-    let mut found = Vec::new();
+    let Ok(glob) = Glob::case_insensitive(&pattern) else { return Vec::new() };
+
+    let mut matches = Vec::new();
     for folder in expand(path::parent(name)) {
-        for entry in fs::read_dir(super::names::local(&folder)).into_iter().flatten().flatten() {
-            let own = entry.file_name().to_string_lossy().into_owned();
-            let is_hidden = own.starts_with('.') && !pattern.starts_with("/.");
-            if !is_hidden && glob.matches(&own) {
-                found.push(path::child(&folder, &own));
+        for entry in fs::read_dir(system_path(&folder)).into_iter().flatten().flatten() {
+            let entry_name = entry.file_name().to_string_lossy().into_owned();
+            // As in a Unix shell, `*` does not match a leading dot.
+            let is_hidden = entry_name.starts_with('.') && !pattern.starts_with("/.");
+            if !is_hidden && glob.matches(&entry_name) {
+                matches.push(path::child(&folder, &entry_name));
             }
         }
     }
-    found.order();
-    found
+    matches.order();
+    matches
 }
 
-/// A pattern that the user has typed `here`, and the folder to which it is relative. On Windows it may be a whole
-/// path, in any case. Patterns in files keep their case, because all systems share them.
+/// Parses a pattern that the user has typed, and returns it with the folder to which it is relative.
+///
+/// On Windows, the pattern may start with a drive or a share, and ignores letter case. Patterns in settings files keep their case,
+/// because all systems share them.
 ///
 /// # Errors
-/// Why it is not valid, in one line.
-pub fn typed_glob<'a>(pattern: &'a str, here: &'a str) -> Result<(&'a str, Glob), String> {
+/// Why the pattern is not valid, in one line.
+// RENAME glob_from_user
+pub fn typed_glob<'a>(pattern: &'a str, working_directory: &'a str) -> Result<(&'a str, Glob), String> {
     let root = path::root(pattern);
-    let (folder, rest) = match pattern.strip_prefix(root.trim_end_matches('/')) {
-        Some(rest) if root.len() > 1 => (root, rest),
-        _ => (here, super::without_dot(pattern)),
+    let starts_with_drive_or_share = root.len() > 1;
+    let (folder, relative_pattern) = match pattern.strip_prefix(root.trim_end_matches('/')) {
+        Some(rest) if starts_with_drive_or_share => (root, rest),
+        _ => (working_directory, super::without_dot(pattern)),
     };
-    Ok((folder, if is_windows() { Glob::in_any_case(rest) } else { Glob::new(rest) }?))
+
+    let glob =
+        if is_windows() { Glob::case_insensitive(relative_pattern)? } else { Glob::new(relative_pattern)? };
+    Ok((folder, glob))
 }
 
-/// The share or device that a path is on. Even a look at it makes Windows connect to its server.
-pub(super) fn share(name: &str) -> Option<String> {
+/// Returns the Windows share or device that `name` is on, such as `//server/share`. Any access to it connects to the server.
+pub(super) fn network_share(name: &str) -> Option<String> {
     let is_remote = is_windows() && matches!(name.as_bytes(), [b'/' | b'\\', b'/' | b'\\', ..]);
     is_remote.then(|| path::root(&with_slashes(name)).to_owned())
 }
@@ -136,7 +169,8 @@ mod tests {
             "." => Some("C:/p".to_owned()),
             _ => name.ends_with(['k', 'K']).then(|| "C:/p/k".to_owned()),
         };
-        let names = ["K", "K/new", "C:k", "/P/K", "link", "."].map(|name| respelt(name.to_owned(), &real));
+        let names =
+            ["K", "K/new", "C:k", "/P/K", "link", "."].map(|name| with_real_spelling(name.to_owned(), &real));
         assert_eq!(names, ["k", "k/new", "C:/p/k", "C:/p/k", "link", "."]);
     }
 
@@ -156,9 +190,9 @@ mod tests {
 
     #[test]
     fn a_typed_pattern_fits_as_a_typed_path_does() {
-        let excludes = |typed: &str, here: &str| {
-            let (pattern, mut excluded) = (with_slashes(typed), ExcludePatterns::new(here));
-            let (folder, glob) = typed_glob(&pattern, here).unwrap();
+        let excludes = |typed: &str, working_directory: &str| {
+            let (pattern, mut excluded) = (with_slashes(typed), ExcludePatterns::new(working_directory));
+            let (folder, glob) = typed_glob(&pattern, working_directory).unwrap();
             excluded.add(folder, [glob]);
             excluded.covers("", "k/host3/compose.yml")
         };

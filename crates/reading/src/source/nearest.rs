@@ -1,16 +1,16 @@
-//! Values that count for a folder and all below it, unless a folder further down has its own.
+//! Looks up the value of the nearest folder above a path.
 
 use super::path;
 use crate::hash::HashMap;
 
-/// See the module's documentation. Without any value, a lookup costs nothing.
+/// Values that each apply to a folder and everything below it, unless a deeper folder has a value of its own.
 #[derive(Debug, Clone)]
 pub struct NearestByFolder<T> {
-    /// Absolute.
+    /// The working directory, as an absolute path.
     working_directory: String,
     values: Vec<T>,
-    /// The number of its value for each folder, which is absolute.
-    folders: HashMap<String, usize>,
+    /// The index into `values` for each folder, by its absolute path.
+    index_by_folder: HashMap<String, usize>,
 }
 
 impl<T> Default for NearestByFolder<T> {
@@ -20,60 +20,67 @@ impl<T> Default for NearestByFolder<T> {
 }
 
 impl<T> NearestByFolder<T> {
-    /// No values yet. `working_directory` is absolute.
+    /// Creates an empty table. `working_directory` must be absolute.
     pub fn new(working_directory: &str) -> NearestByFolder<T> {
         let working_directory = working_directory.to_owned();
-        NearestByFolder { working_directory, values: Vec::new(), folders: HashMap::default() }
+        NearestByFolder { working_directory, values: Vec::new(), index_by_folder: HashMap::default() }
     }
 
-    /// Lets `value` count for these folders or files.
+    /// Makes `value` apply to each of `folders`, which may also be files.
     pub fn add(&mut self, folders: &[String], value: T) {
         for folder in folders {
-            self.folders.insert(path::join(&self.working_directory, folder), self.values.len());
+            self.index_by_folder.insert(path::join(&self.working_directory, folder), self.values.len());
         }
         self.values.push(value);
     }
 
-    /// All values, in the order in which they were added.
+    /// Returns all values, in the order in which they were added.
     pub fn values(&self) -> &[T] {
         &self.values
     }
 
-    /// The same, to change them.
+    /// Returns all values for modification.
     pub fn values_mut(&mut self) -> &mut [T] {
         &mut self.values
     }
 
-    /// Other values for the same folders.
+    /// Returns a table for the same folders, with `convert` applied to each value.
     pub fn map<'n, U>(&'n self, convert: impl Fn(&'n T) -> U) -> NearestByFolder<U> {
         NearestByFolder {
             working_directory: self.working_directory.clone(),
             values: self.values.iter().map(convert).collect(),
-            folders: self.folders.clone(),
+            index_by_folder: self.index_by_folder.clone(),
         }
     }
 
-    /// The value for a file or folder.
+    /// Returns the value that applies to a file or folder.
+    // RENAME for_path
     pub fn at(&self, name: &str) -> Option<&T> {
         self.among([name])
     }
 
-    /// The value for something with several places: that of the first, unless a later one has a value from further down.
-    pub fn among<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> Option<&T> {
+    /// Returns the value that applies to something with several `paths`, such as a cluster.
+    ///
+    /// The first path that has a value decides, unless a later path gets its value from a folder inside that of the first.
+    // RENAME for_paths
+    pub fn among<'p>(&self, paths: impl IntoIterator<Item = &'p str>) -> Option<&T> {
         if self.values.is_empty() {
             return None;
         }
 
-        let mut best: Option<(&String, &usize)> = None;
-        for place in places {
-            let whole = path::join(&self.working_directory, place);
-            let found = path::upwards(&whole).find_map(|folder| self.folders.get_key_value(folder));
-            let Some((folder, _)) = found else { continue };
-            if best.is_none_or(|(known, _)| path::is_below(folder, known)) {
-                best = found;
+        let mut deepest: Option<(&String, &usize)> = None;
+        for name in paths {
+            let absolute = path::join(&self.working_directory, name);
+            let nearest =
+                path::upwards(&absolute).find_map(|folder| self.index_by_folder.get_key_value(folder));
+            let Some((folder, _)) = nearest else { continue };
+            if deepest.is_none_or(|(deepest_folder, _)| path::is_below(folder, deepest_folder)) {
+                deepest = nearest;
             }
         }
-        self.values.get(*best?.1)
+
+        let (_, index) = deepest?;
+        self.values.get(*index)
     }
 }
 

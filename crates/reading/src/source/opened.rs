@@ -1,8 +1,9 @@
 //! The files that a run has read from the disk, so that it does not write its report over one of them.
 
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
+use super::locking::locked;
 use crate::hash::HashSet;
 
 /// The paths of the files that were read. Clones share them, because a run may use several [`super::DiskFiles`].
@@ -11,11 +12,11 @@ pub struct OpenedPaths(Arc<Mutex<HashSet<PathBuf>>>);
 
 impl OpenedPaths {
     pub(super) fn add(&self, path: PathBuf) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
+        locked(&self.0).insert(path);
     }
 
-    /// The paths so far, in no particular order.
+    /// Returns the paths that were read so far, in no particular order.
     pub fn paths(&self) -> Vec<PathBuf> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+        locked(&self.0).iter().cloned().collect()
     }
 }

@@ -1,84 +1,85 @@
-//! [`Files`] with changes in memory: to see their effect before they are written, and for what an editor has not saved.
+//! [`Files`] with changes in memory, such as fixes that are not written yet, or an editor's unsaved buffers.
 
+use super::files::DiscoveredFiles;
+use super::{Candidate, Files, Kind, ReadError, SIZE_LIMIT, path};
 use crate::hash::HashMap;
 use crate::sort::StableSort as _;
 
-use super::discovery::candidate;
-use super::{Candidate, Files, Kind, ReadError, SIZE_LIMIT, path};
-
-/// Other files with changes on top.
+/// Wraps other [`Files`], and replaces or adds the contents of some files.
 pub struct OverlayFiles<'a> {
-    under: &'a dyn Files,
+    base: &'a dyn Files,
+    /// The new contents, by path.
     changed: HashMap<String, Vec<u8>>,
-    /// Those of `changed` that do not exist without the change.
-    new: Vec<String>,
+    /// The sorted paths in `changed` that do not exist in `base`.
+    added: Vec<String>,
 }
 
 impl<'a> OverlayFiles<'a> {
-    /// `under`, with the contents of the files in `changed` replaced. Those that do not exist there are added.
-    pub fn new(under: &'a dyn Files, changed: HashMap<String, Vec<u8>>) -> OverlayFiles<'a> {
-        let mut new: Vec<String> =
-            changed.keys().filter(|name| under.kind(name) == Kind::Missing).cloned().collect();
-        new.order();
-        OverlayFiles { under, changed, new }
+    /// Puts the `changed` contents on top of `base`. Files that do not exist in `base` are added.
+    pub fn new(base: &'a dyn Files, changed: HashMap<String, Vec<u8>>) -> OverlayFiles<'a> {
+        let mut added: Vec<String> =
+            changed.keys().filter(|name| base.kind(name) == Kind::Missing).cloned().collect();
+        added.order();
+        OverlayFiles { base, changed, added }
     }
 }
 
 impl Files for OverlayFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, ReadError> {
-        let size = |bytes: &Vec<u8>| u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-        match self.changed.get(name) {
-            Some(bytes) if size(bytes) > SIZE_LIMIT => Err(ReadError::TooLarge(size(bytes))),
-            Some(bytes) => Ok(bytes.clone()),
-            None => self.under.read(name),
+        let Some(bytes) = self.changed.get(name) else { return self.base.read(name) };
+        let size = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
+        if size > SIZE_LIMIT {
+            return Err(ReadError::TooLarge(size));
         }
+        Ok(bytes.clone())
     }
 
     fn is_executable(&self, name: &str) -> bool {
-        self.under.is_executable(name)
+        self.base.is_executable(name)
     }
 
     fn kind(&self, name: &str) -> Kind {
-        if self.new.iter().any(|new| new == name) { Kind::File } else { self.under.kind(name) }
+        if self.added.iter().any(|added| added == name) { Kind::File } else { self.base.kind(name) }
     }
 
-    fn discover(&self, root: &str) -> (Vec<Candidate>, Vec<(String, ReadError)>) {
-        let (mut found, failed) = self.under.discover(root);
+    fn discover(&self, root: &str) -> DiscoveredFiles {
+        let (mut candidates, failed) = self.base.discover(root);
         let root = path::normalise(root);
-        for name in self.new.iter().filter(|name| path::is_below(name, &root)) {
-            let is_known = found.iter().any(|known| known.path == *name);
-            if !is_known && !self.under.is_ignored(name) {
-                found.extend(candidate(name, *name == root));
+        for name in self.added.iter().filter(|name| path::is_below(name, &root)) {
+            let is_discovered = candidates.iter().any(|candidate| candidate.path == *name);
+            if !is_discovered && !self.base.is_ignored(name) {
+                candidates.extend(Candidate::within_root(name, &root));
             }
         }
-        if !self.new.is_empty() {
-            found.order();
+        if !self.added.is_empty() {
+            candidates.order();
         }
-        (found, failed)
+        (candidates, failed)
     }
 
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
-        let mut listed = self.under.listed(wanted);
-        let new = self.new.iter().filter(|name| wanted(path::file_name(name)));
-        let before = listed.len();
-        listed.extend(new.cloned());
-        if listed.len() > before {
+        let mut listed = self.base.listed(wanted);
+        let added = self.added.iter().filter(|name| wanted(path::file_name(name)));
+        let base_count = listed.len();
+        listed.extend(added.cloned());
+        if listed.len() > base_count {
             listed.order();
         }
         listed
     }
 
     fn lacks(&self, folder: &str, names: &[&str]) -> bool {
-        let is_one = |new: &String| path::parent(new) == folder && names.contains(&path::file_name(new));
-        !self.new.iter().any(is_one) && self.under.lacks(folder, names)
+        let is_asked_for =
+            |file: &String| path::parent(file) == folder && names.contains(&path::file_name(file));
+        !self.added.iter().any(is_asked_for) && self.base.lacks(folder, names)
     }
 
     fn target(&self, path: &str) -> Option<String> {
-        self.under.target(path)
+        self.base.target(path)
     }
 
     fn is_ignored(&self, path: &str) -> bool {
-        self.under.is_ignored(path)
+        self.base.is_ignored(path)
     }
 }
 

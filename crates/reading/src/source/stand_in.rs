@@ -8,56 +8,61 @@ use std::borrow::Cow;
 /// The stand-in for a byte is this code point plus the byte.
 const BASE: u32 = 0x1_0600;
 
-/// The length of a stand-in in a text.
+/// The length of a stand-in in UTF-8, in bytes.
 pub const LEN: usize = 4;
 
-/// `bytes` as text, with a stand-in for each invalid byte.
+/// Decodes `bytes` as UTF-8, with a stand-in for each invalid byte.
 pub(super) fn decode(bytes: &[u8]) -> String {
-    let stand_in = |byte: u8| char::from_u32(BASE + u32::from(byte));
+    let to_stand_in = |byte: u8| char::from_u32(BASE + u32::from(byte));
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
         for c in chunk.valid().chars() {
-            match is(c) {
-                // The real letter would be saved as one byte.
-                true => text.extend(c.encode_utf8(&mut [0; LEN]).bytes().filter_map(stand_in)),
-                false => text.push(c),
+            if is(c) {
+                // A real Linear A sign would be saved as one byte, so each of its four bytes gets a stand-in.
+                text.extend(c.encode_utf8(&mut [0; LEN]).bytes().filter_map(to_stand_in));
+            } else {
+                text.push(c);
             }
         }
-        text.extend(chunk.invalid().iter().copied().filter_map(stand_in));
+        text.extend(chunk.invalid().iter().copied().filter_map(to_stand_in));
     }
     text
 }
 
-/// The byte that `c` stands for, if it is a stand-in.
+/// Returns the byte that `c` stands for, or `None` if `c` is not a stand-in.
+// RENAME original_byte
 pub fn byte(c: char) -> Option<u8> {
     u8::try_from(u32::from(c).checked_sub(BASE)?).ok().filter(|byte| !byte.is_ascii())
 }
 
 /// Returns `true` if `c` is a stand-in.
+// RENAME is_stand_in
 pub fn is(c: char) -> bool {
     byte(c).is_some()
 }
 
-/// The Latin-1 character for a stand-in; any other character stays.
+/// Returns the Latin-1 character for the byte of a stand-in. Any other character is returned unchanged.
+// RENAME char_for_display
 pub fn letter(c: char) -> char {
     byte(c).map_or(c, char::from)
 }
 
-/// `text` with the [`letter`] for each stand-in.
+/// Returns `text` with each stand-in replaced by the Latin-1 character for its byte.
+// RENAME text_for_display
 pub fn shown(text: &str) -> Cow<'_, str> {
     if text.is_ascii() || !text.contains(is) { text.into() } else { text.chars().map(letter).collect() }
 }
 
-/// `text` as Java reads it from a property file: each byte on disk is one Latin-1 character.
+/// Returns `text` as Java reads it from a property file: each byte on disk is one Latin-1 character.
 pub fn as_latin1(text: &str) -> String {
-    let mut read = String::with_capacity(text.len());
+    let mut latin1 = String::with_capacity(text.len());
     for c in text.chars() {
         match byte(c) {
-            Some(byte) => read.push(char::from(byte)),
-            None => read.extend(c.encode_utf8(&mut [0; 4]).bytes().map(char::from)),
+            Some(byte) => latin1.push(char::from(byte)),
+            None => latin1.extend(c.encode_utf8(&mut [0; 4]).bytes().map(char::from)),
         }
     }
-    read
+    latin1
 }
 
 #[cfg(test)]

@@ -1,72 +1,79 @@
-//! The folder that `--state` names. It is the same for both revisions of a change.
+//! Reads the folder that `--state` names, which holds the saved output of Kafka's tools. Both revisions of a change use the same folder.
 
 use std::fs;
 
 use super::content::FileContent;
-use super::names::local;
-use super::path;
-use super::roots::read_error;
+use super::names::system_path;
+use super::{ReadError, path};
 use crate::sort::StableSort as _;
 
-/// The most that its files may have together, in MiB. That is enough for a million partitions.
-const LIMIT: u64 = 256;
+const MIB: u64 = 1 << 20;
 
-/// The saved outputs of one cluster.
+/// The maximum total size of the files, which is enough for a million partitions.
+const MAX_TOTAL_MIB: u64 = 256;
+
+/// The saved output of Kafka's tools for one cluster.
 #[derive(Debug, Clone)]
 pub struct StateFolder {
-    /// Its path for display.
+    /// The path of the folder, for display.
     pub path: String,
-    /// The name of its cluster, if the user gives one.
+    /// The name of the cluster, if the user has given one.
     pub cluster: Option<String>,
     /// The path and the contents of each file.
     pub files: Vec<(String, FileContent)>,
 }
 
 impl StateFolder {
-    /// Reads the files directly in the folder at `place`, or else that one file.
+    /// Reads the files directly in the folder `location`. If `location` is a file, reads only that file.
     ///
     /// # Errors
-    /// With a sentence, if there is nothing to read, or too much.
-    pub fn read(place: &str, cluster: Option<&str>) -> Result<StateFolder, String> {
-        let mut names = if local(place).is_file() { vec![path::normalise(place)] } else { files_in(place)? };
+    /// A message for the user, if there are no files, if they are too large, or if one cannot be read.
+    pub fn read(location: &str, cluster: Option<&str>) -> Result<StateFolder, String> {
+        let is_single_file = system_path(location).is_file();
+        let mut names = if is_single_file { vec![path::normalise(location)] } else { list_files(location)? };
         if names.is_empty() {
             return Err(format!(
-                "{place} has no files; `kraftlint state` prints the commands that save them"
+                "{location} has no files; `kraftlint state` prints the commands that save them"
             ));
         }
         names.order();
 
-        let size: u64 = names.iter().filter_map(|name| Some(local(name).metadata().ok()?.len())).sum();
-        if size > LIMIT << 20 {
-            return Err(format!(
-                "{place} has {} MiB; kraftlint reads at most {LIMIT}",
-                size.div_ceil(1 << 20)
-            ));
+        let total_size: u64 =
+            names.iter().filter_map(|name| Some(system_path(name).metadata().ok()?.len())).sum();
+        if total_size > MAX_TOTAL_MIB * MIB {
+            let total_mib = total_size.div_ceil(MIB);
+            return Err(format!("{location} has {total_mib} MiB; kraftlint reads at most {MAX_TOTAL_MIB}"));
         }
 
         let mut files = Vec::new();
         for name in names {
-            let bytes = fs::read(local(&name)).map_err(|error| format!("{name}: {}", read_error(&error)))?;
+            let bytes = fs::read(system_path(&name))
+                .map_err(|error| format!("{name}: {}", ReadError::from_io(error)))?;
             files.push((name, FileContent::decode(&bytes)));
         }
-        Ok(StateFolder { path: place.to_owned(), cluster: cluster.map(str::to_owned), files })
+        Ok(StateFolder { path: location.to_owned(), cluster: cluster.map(str::to_owned), files })
     }
 }
 
-fn files_in(folder: &str) -> Result<Vec<String>, String> {
-    let failed = |error| format!("{folder}: {}", read_error(&error));
-    let real = local(folder).canonicalize().map_err(failed)?;
+/// Returns the paths of the files in `folder`, without hidden files and subfolders. Fails on a pipe, or on a link that leads outside.
+fn list_files(folder: &str) -> Result<Vec<String>, String> {
+    let describe_error = |error| format!("{folder}: {}", ReadError::from_io(error));
+    let real_folder = system_path(folder).canonicalize().map_err(describe_error)?;
 
     let mut names = Vec::new();
-    for entry in fs::read_dir(&real).map_err(failed)? {
-        let entry = entry.map_err(failed)?;
+    for entry in fs::read_dir(&real_folder).map_err(describe_error)? {
+        let entry = entry.map_err(describe_error)?;
         let name = entry.file_name().to_string_lossy().into_owned();
         if name.starts_with('.') || entry.path().is_dir() {
             continue;
         }
 
         let name = path::join(folder, &name);
-        if !entry.path().canonicalize().is_ok_and(|target| target.is_file() && target.starts_with(&real)) {
+        if !entry
+            .path()
+            .canonicalize()
+            .is_ok_and(|target| target.is_file() && target.starts_with(&real_folder))
+        {
             return Err(format!("{name} is not a regular file inside {folder}"));
         }
         names.push(name);

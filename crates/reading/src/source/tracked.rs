@@ -1,85 +1,97 @@
-//! The files that git tracks. They are the user's, whatever its ignore files say.
+//! Finds out which files git tracks. Discovery reads a tracked file even if a `.gitignore` matches it.
 //!
-//! git is asked once for each work tree, and only after a pattern has matched. Without an answer, nothing counts as tracked,
-//! and discovery names the files that it has skipped.
+//! git is asked once for each work tree, and only after a pattern has matched. If git fails, no file is treated as tracked,
+//! and discovery reports the files that it has skipped.
 
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use gix_glob::pattern::Case;
 
-use super::git_command::{command, output, records};
-use super::names::local;
-use super::{ReadError, fs, path};
+use super::git_command::{command_in, run_command, split_records};
+use super::locking::locked;
+use super::names::path_exists;
+use super::{ReadError, path};
 use crate::hash::HashMap;
 use crate::sort::distinct;
 
-/// The index of the work tree around each folder that was asked for.
+/// A cache that maps the real path of a folder to the index of the work tree around it.
 #[derive(Debug, Default)]
 pub(super) struct TrackedFiles(Mutex<HashMap<String, Arc<Index>>>);
 
-#[derive(Debug, Default)]
-struct Index {
-    top: String,
-    /// They start at the top, and are sorted.
-    files: Vec<String>,
-    /// The same in lower case, for `core.ignoreCase`.
-    folded: OnceLock<Vec<String>>,
-    /// git is missing, or refuses the repository.
-    has_failed: bool,
-}
-
-/// Why discovery has skipped a file that git may track.
-pub fn may_be_tracked() -> ReadError {
-    ReadError::Other(
-        "git ignores this file unless it tracks it, and git is missing or refuses the repository".to_owned(),
-    )
-}
-
 impl TrackedFiles {
-    /// Does git track the file at this real path, or anything in this folder?
-    pub(super) fn has(&self, real: &str, case: Case) -> bool {
-        let index = self.index_around(path::parent(real));
-        let Some(below) = real.strip_prefix(&index.top) else { return false };
-        let below = below.trim_start_matches('/');
+    /// Returns `true` if git tracks the file at `real_path`, or any file in the folder at that path.
+    pub(super) fn is_tracked(&self, real_path: &str, case: Case) -> bool {
+        let index = self.index_around(path::parent(real_path));
+        let Some(relative_path) = real_path.strip_prefix(&index.top) else { return false };
+        let relative_path = relative_path.trim_start_matches('/');
         if case == Case::Sensitive {
-            return path::all_below(&index.files, below).next().is_some();
+            return path::all_below(&index.files, relative_path).next().is_some();
         }
-        let fold = || distinct(index.files.iter().map(|file| file.to_ascii_lowercase()));
-        path::all_below(index.folded.get_or_init(fold), &below.to_ascii_lowercase()).next().is_some()
+        path::all_below(index.lowercase_files(), &relative_path.to_ascii_lowercase()).next().is_some()
     }
 
-    /// Is this real path in a work tree about which git gives no answer?
-    pub(super) fn is_unknown(&self, real: &str) -> bool {
-        self.index_around(path::parent(real)).has_failed
+    /// Returns `true` if `real_path` is in a work tree whose files git has failed to list.
+    pub(super) fn is_tracking_unknown(&self, real_path: &str) -> bool {
+        self.index_around(path::parent(real_path)).has_failed
     }
 
+    /// Returns the index of the work tree that contains `folder`. Outside a work tree, the index is empty.
     fn index_around(&self, folder: &str) -> Arc<Index> {
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_top = |folder: &str| fs::exists(local(&path::child(folder, ".git")));
+        let mut cache = locked(&self.0);
+        let is_top = |folder: &str| path_exists(&path::child(folder, ".git"));
 
-        let index = match path::upwards(folder).find(|above| known.contains_key(*above) || is_top(above)) {
+        let index = match path::upwards(folder).find(|above| cache.contains_key(*above) || is_top(above)) {
             Some(above) => {
-                Arc::clone(known.entry(above.to_owned()).or_insert_with(|| Arc::new(Index::at(above))))
+                Arc::clone(cache.entry(above.to_owned()).or_insert_with(|| Arc::new(Index::read(above))))
             }
             None => Arc::default(),
         };
-        known.insert(folder.to_owned(), Arc::clone(&index));
+        cache.insert(folder.to_owned(), Arc::clone(&index));
         index
     }
 }
 
+/// The tracked files of one work tree.
+#[derive(Debug, Default)]
+struct Index {
+    /// The real path of the top-level folder.
+    top: String,
+    /// The sorted paths, relative to `top`.
+    files: Vec<String>,
+    /// `files` in lower case, for `core.ignoreCase`.
+    lowercase_files: OnceLock<Vec<String>>,
+    /// Whether git is missing, or refuses the repository.
+    has_failed: bool,
+}
+
 impl Index {
-    fn at(top: &str) -> Index {
+    fn read(top: &str) -> Index {
         if cfg!(target_family = "wasm") {
             return Index::default();
         }
         // To expand a sparse index, an older git would fetch trees, with a program that the repository's settings name.
-        let mut git = command(top);
+        let mut git = command_in(top);
         git.env("GIT_ALLOW_PROTOCOL", "");
 
-        let Ok(list) = output(git, &["ls-files", "-z"]) else {
+        let Ok(output) = run_command(git, &["ls-files", "-z"]) else {
             return Index { has_failed: true, ..Index::default() };
         };
-        Index { top: top.to_owned(), files: records(&list).map(str::to_owned).collect(), ..Index::default() }
+        Index {
+            top: top.to_owned(),
+            files: split_records(&output).map(str::to_owned).collect(),
+            ..Index::default()
+        }
     }
+
+    fn lowercase_files(&self) -> &[String] {
+        self.lowercase_files.get_or_init(|| distinct(self.files.iter().map(|file| file.to_ascii_lowercase())))
+    }
+}
+
+/// Returns the error with which discovery reports an ignored file when git cannot say whether it tracks that file.
+// RENAME tracking_unknown_error
+pub fn may_be_tracked() -> ReadError {
+    ReadError::Other(
+        "git ignores this file unless it tracks it, and git is missing or refuses the repository".to_owned(),
+    )
 }

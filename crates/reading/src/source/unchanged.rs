@@ -1,10 +1,10 @@
-//! The source files that are the same in the revisions of a run. What a search has learnt in one holds for the other.
+//! The source code files that are identical in both revisions of a run, so that a fruitless search in one need not be repeated.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::hash::HashMap;
 
-/// By their names. Each has a mark for "it has nothing that matters".
+/// The names of the unchanged files. The flag of a file is set once a search has found nothing relevant in it.
 #[derive(Debug, Default)]
 pub struct UnchangedFiles(HashMap<String, AtomicBool>);
 
@@ -15,20 +15,21 @@ impl FromIterator<String> for UnchangedFiles {
 }
 
 impl UnchangedFiles {
-    /// Is it one of them?
+    /// Returns `true` if the file `name` is the same in both revisions.
+    // RENAME contains
     pub fn has(&self, name: &str) -> bool {
         self.0.contains_key(name)
     }
 
-    /// Records that a search has found nothing in this file, if it is one of them.
+    /// Records that a search has found nothing relevant in the file `name`. Does nothing if the file has changed.
     pub fn rule_out(&self, name: &str) {
-        if let Some(mark) = self.0.get(name) {
-            mark.store(true, Ordering::Relaxed);
+        if let Some(is_ruled_out) = self.0.get(name) {
+            is_ruled_out.store(true, Ordering::Relaxed);
         }
     }
 
-    /// Was that recorded?
+    /// Returns `true` if the file `name` is unchanged, and a search has already found nothing relevant in it.
     pub fn is_ruled_out(&self, name: &str) -> bool {
-        self.0.get(name).is_some_and(|mark| mark.load(Ordering::Relaxed))
+        self.0.get(name).is_some_and(|is_ruled_out| is_ruled_out.load(Ordering::Relaxed))
     }
 }

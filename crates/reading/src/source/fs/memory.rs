@@ -1,4 +1,4 @@
-//! A disk in memory, without links.
+//! A file system in memory, without links, that replaces `std::fs` in the browser. Apart from [`mount`], the public items mirror `std::fs`.
 
 #![expect(clippy::len_without_is_empty, reason = "the items are those of `std::fs`")]
 
@@ -14,16 +14,17 @@ use crate::source::path;
 
 const WORKING_DIRECTORY: &str = "/playground";
 
-/// By absolute path.
+/// The mounted files. All paths are absolute.
 #[derive(Default)]
 struct Disk {
     files: HashMap<String, Rc<[u8]>>,
+    /// The paths of the entries in each folder.
     folders: HashMap<String, BTreeSet<String>>,
 }
 
 thread_local!(static DISK: RefCell<Disk> = RefCell::default());
 
-/// Makes these the only files.
+/// Replaces the contents of the file system with `files`, given as paths with their bytes.
 pub fn mount<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) {
     let mut disk = Disk::default();
     disk.folders.entry(WORKING_DIRECTORY.to_owned()).or_default();
@@ -66,6 +67,7 @@ pub fn read_dir(name: impl AsRef<Path>) -> io::Result<impl Iterator<Item = io::R
     Ok(entries.ok_or(ErrorKind::NotFound)?.into_iter().map(DirEntry).map(Ok))
 }
 
+/// An entry of a folder, identified by its absolute path.
 pub struct DirEntry(String);
 
 impl DirEntry {
@@ -101,7 +103,7 @@ pub type FileType = Metadata;
 
 #[derive(Debug, Clone, Copy)]
 pub struct Metadata {
-    /// A folder has none.
+    /// The size of a file in bytes, or `None` for a folder.
     length: Option<u64>,
 }
 

@@ -12,22 +12,22 @@ use std::path::Path;
 #[cfg(target_family = "wasm")]
 pub use memory::{metadata as symlink_metadata, *};
 
-/// Is there anything at `path`, following links?
+/// Returns `true` if anything exists at `path`, following links.
 pub fn exists(path: impl AsRef<Path>) -> bool {
     metadata(path).is_ok()
 }
 
-/// Is it a folder?
+/// Returns `true` if `path` is a folder, following links.
 pub fn is_dir(path: impl AsRef<Path>) -> bool {
-    metadata(path).is_ok_and(|found| found.file_type().is_dir())
+    metadata(path).is_ok_and(|metadata| metadata.file_type().is_dir())
 }
 
-/// Is it a regular file?
+/// Returns `true` if `path` is a regular file, following links.
 pub fn is_file(path: impl AsRef<Path>) -> bool {
-    metadata(path).is_ok_and(|found| found.file_type().is_file())
+    metadata(path).is_ok_and(|metadata| metadata.file_type().is_file())
 }
 
-/// The bytes of a regular file. Empty if it is anything else, too large or unreadable.
+/// Returns the bytes of a regular file. The result is empty if `path` is anything else, too large or unreadable.
 pub(super) fn read_regular(path: &Path) -> Vec<u8> {
     match metadata(path) {
         Ok(file) if file.is_file() && file.len() <= super::SIZE_LIMIT => read(path).unwrap_or_default(),
@@ -35,13 +35,14 @@ pub(super) fn read_regular(path: &Path) -> Vec<u8> {
     }
 }
 
-/// The same for two paths that lead to one file, through whatever links.
+/// Returns a key that is equal for all paths that lead to the same file, or `None` if the file cannot be accessed.
+// RENAME file_identity
 pub fn identity(path: &str) -> Option<String> {
     #[cfg(unix)]
     {
         use std::os::unix::fs::MetadataExt as _;
-        metadata(path).ok().map(|m| format!("{}:{}", m.dev(), m.ino()))
+        metadata(path).ok().map(|file| format!("{}:{}", file.dev(), file.ino()))
     }
     #[cfg(not(unix))]
-    canonicalize(path).ok().map(|p| p.to_string_lossy().into_owned())
+    canonicalize(path).ok().map(|real_path| real_path.to_string_lossy().into_owned())
 }

@@ -1,19 +1,21 @@
-//! The line ends that git converts: a commit has LF where the disk has CRLF.
+//! Undoes git's conversion of line ends, by which a commit has LF where the file on the disk has CRLF.
 
 use memchr::{memchr2, memmem};
 
-/// Could git have stored a file that is `today` on the disk with other line ends? It leaves binary files alone.
-pub(super) fn differ(stored: &[u8], today: &[u8]) -> bool {
-    memmem::find(today, b"\r\n").is_some() && memchr2(b'\r', 0, stored).is_none()
+/// Returns `true` if git may have converted the file: `on_disk` has CRLF, while `stored` has no CR.
+///
+/// A NUL byte in `stored` marks a binary file, which git does not convert.
+pub(super) fn may_be_converted(stored: &[u8], on_disk: &[u8]) -> bool {
+    memmem::find(on_disk, b"\r\n").is_some() && memchr2(b'\r', 0, stored).is_none()
 }
 
-/// The `stored` text with the line ends that the file has `today`.
-pub(super) fn like(stored: &[u8], today: Vec<u8>) -> Vec<u8> {
-    // An unchanged file may mix both kinds.
-    if lines(stored).eq(lines(&today)) {
-        return today;
+/// Returns the `stored` text with CRLF line ends, or `on_disk` itself if the two only differ in their line ends.
+pub(super) fn restore_crlf(stored: &[u8], on_disk: Vec<u8>) -> Vec<u8> {
+    // An unchanged file may mix LF and CRLF, and must not look changed.
+    if lines(stored).eq(lines(&on_disk)) {
+        return on_disk;
     }
-    Vec::from_iter(lines(stored)).join(b"\r\n".as_slice())
+    lines(stored).collect::<Vec<_>>().join(b"\r\n".as_slice())
 }
 
 fn lines(text: &[u8]) -> impl Iterator<Item = &[u8]> {

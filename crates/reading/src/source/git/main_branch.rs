@@ -1,15 +1,19 @@
-//! The branch into which others are merged.
+//! Finds the main branch of a repository.
 
-use crate::source::git_command::{git, line};
+use crate::source::git_command::{run_git, to_trimmed_text};
 
-/// The most likely first.
-const NAMES: [&str; 5] = ["origin/HEAD", "origin/main", "origin/master", "main", "master"];
+/// The names that the main branch may have, the most likely first.
+const MAIN_BRANCH_NAMES: [&str; 5] = ["origin/HEAD", "origin/main", "origin/master", "main", "master"];
 
-/// The main branch of the repository around `folder`, if it lacks commits that `HEAD` has.
+/// Returns the name of the main branch of the repository around `folder`, if `HEAD` has commits that this branch lacks.
+// RENAME main_branch_behind_head
 pub fn main_branch_without_head(folder: &str) -> Option<String> {
-    let ask = |arguments: &[&str]| git(folder, arguments).ok().map(|answer| line(&answer));
-    let branch =
-        NAMES.iter().find_map(|name| ask(&["rev-parse", "--verify", "--quiet", "--abbrev-ref", name]))?;
-    let shared = ask(&["merge-base", "--end-of-options", &branch, "HEAD"])?;
-    (shared != ask(&["rev-parse", "HEAD"])?).then_some(branch)
+    let ask_git = |arguments: &[&str]| run_git(folder, arguments).ok().map(|output| to_trimmed_text(&output));
+    let branch = MAIN_BRANCH_NAMES
+        .iter()
+        .find_map(|name| ask_git(&["rev-parse", "--verify", "--quiet", "--abbrev-ref", name]))?;
+
+    let merge_base = ask_git(&["merge-base", "--end-of-options", &branch, "HEAD"])?;
+    let head = ask_git(&["rev-parse", "HEAD"])?;
+    (merge_base != head).then_some(branch)
 }

@@ -1,9 +1,9 @@
 //! The files at an earlier revision, read with the `git` program, to find out what is new since then.
 //!
-//! Only objects in this clone are used: nothing is fetched, and no hooks or filters run. `tree` is the
-//! commit, `work_tree` is what git knows of today's files, and `files` puts both together.
+//! Only objects in this clone are used: nothing is fetched, and no hooks or filters run. `tree` reads the
+//! commit, `work_tree` asks git about the current files, and `files` combines the two.
 //!
-//! A *path* starts at the top of the work tree, and a *name* at the working directory.
+//! In this module, a *path* is relative to the top-level folder of the work tree, and a *name* is relative to the working directory.
 
 mod files;
 mod line_ends;
@@ -12,7 +12,9 @@ mod moves;
 mod next_commit;
 mod objects;
 mod range;
+mod repository;
 mod revision;
+mod shallow;
 pub mod sparse;
 mod tree;
 mod work_tree;

@@ -1,39 +1,39 @@
-//! A range of commits, such as the one that is being pushed.
+//! Finds the commits to compare with when a range of commits is pushed.
 
-use super::revision::is_shallow;
-use crate::source::git_command::{git, line};
+use super::revision::resolve_commit;
+use super::shallow::is_shallow;
+use crate::source::git_command::{run_git, to_trimmed_text};
 
-/// The hash of the merge base of `from` and `to`, in the repository of the working directory.
+/// Returns the hash of the merge base of `from` and `to`, in the repository of the working directory.
 ///
 /// # Errors
-/// Why the checked-out files cannot show what that range changes, as a clause.
+/// A clause that explains why the checked-out files cannot show what the range changes.
+// RENAME merge_base_of_range
 pub fn start_of_range(from: &str, to: &str) -> Result<String, &'static str> {
-    let head = commit("HEAD");
-    if head.is_none() || commit(to) != head {
+    let head = resolve_commit(".", "HEAD");
+    if head.is_none() || resolve_commit(".", to) != head {
         return Err("they do not end at HEAD; check out their last commit, and run the hook again");
     }
 
-    match git(".", &["merge-base", "--end-of-options", from, "HEAD"]) {
-        Ok(base) => Ok(line(&base)),
+    match run_git(".", &["merge-base", "--end-of-options", from, "HEAD"]) {
+        Ok(base) => Ok(to_trimmed_text(&base)),
         Err(_) if is_shallow(".") => Err("this clone is shallow; run `git fetch --unshallow` first"),
         Err(_) => Err("the two revisions have no common commit"),
     }
 }
 
-/// The last commit that `HEAD` has from the main branch of `remote`, if `HEAD` has gained it since `base`, by a merge or a rebase.
+/// Returns the newest commit that `HEAD` shares with the main branch of `remote`, if a merge or a rebase has brought it in since `base`.
 ///
-/// `None` if the main branch already has `HEAD` itself, which is then being pushed to another branch.
+/// Returns `None` if the main branch already contains `HEAD` itself, which is then being pushed to another branch.
+// RENAME newly_merged_main_commit
 pub fn newer_commit_of_main(remote: &str, base: &str) -> Option<String> {
     let names = ["HEAD", "main", "master"].map(|branch| format!("refs/remotes/{remote}/{branch}"));
-    let main = names.iter().find_map(|name| commit(name))?;
-    let shared = line(&git(".", &["merge-base", &main, "HEAD"]).ok()?);
+    let main = names.iter().find_map(|name| resolve_commit(".", name))?;
+    let merge_base = to_trimmed_text(&run_git(".", &["merge-base", &main, "HEAD"]).ok()?);
 
-    let was_in_base = git(".", &["merge-base", "--is-ancestor", &shared, base]).is_ok();
-    (!was_in_base && commit("HEAD")? != shared).then_some(shared)
-}
-
-fn commit(name: &str) -> Option<String> {
-    let wanted = format!("{name}^{{commit}}");
-    let hash = git(".", &["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]).ok()?;
-    Some(line(&hash))
+    let was_in_base = run_git(".", &["merge-base", "--is-ancestor", &merge_base, base]).is_ok();
+    if was_in_base || resolve_commit(".", "HEAD")? == merge_base {
+        return None;
+    }
+    Some(merge_base)
 }

@@ -1,77 +1,97 @@
-//! Which commit of which repository the user means.
+//! Resolves a revision that the user has typed, such as `HEAD~1` or `main...`, to a commit and its work tree.
 
-use crate::source::git_command::{git, line};
-use crate::source::native;
-use crate::source::path;
+use super::shallow::{fetch_advice, is_shallow};
+use crate::source::git_command::{run_git, to_trimmed_text};
+use crate::source::{native, path};
 
 /// A commit, and the work tree to compare it with.
 #[derive(Debug)]
 pub(super) struct GitRevision {
-    /// The top of the work tree, as an absolute real path.
+    /// The top-level folder of the work tree, as an absolute real path.
     pub(super) top: String,
-    /// `None` for `HEAD` before the first commit.
+    /// The hash of the commit, or `None` for `HEAD` before the first commit.
     pub(super) commit: Option<String>,
-    /// It is `HEAD` or a merge base, so the branch has all of its commits.
-    is_in_branch: bool,
+    /// Whether the user asked for `HEAD` or a merge base, which the current branch is certain to contain.
+    is_in_current_branch: bool,
 }
 
 impl GitRevision {
-    /// The revision `name` of the repository that has `folder`.
+    /// Resolves the revision `name` in the repository that contains `folder`.
     ///
-    /// As for git, it is one of the project around a submodule if the user works `here` in that project.
-    pub(super) fn named(name: &str, folder: &str, here: &str) -> Result<GitRevision, String> {
-        let top = top_of(folder)?;
-        if !path::is_below(here, &top)
-            && let Some(project) = project_around(&top, here)
-            && let Ok(revision) = GitRevision::of(project, name)
+    /// If `folder` is in a submodule while `working_directory` is in its superproject, the superproject is tried first.
+    pub(super) fn resolve(name: &str, folder: &str, working_directory: &str) -> Result<GitRevision, String> {
+        let top = top_of_work_tree(folder)?;
+        if !path::is_below(working_directory, &top)
+            && let Some(superproject) = superproject_containing(&top, working_directory)
+            && let Ok(revision) = GitRevision::resolve_in(superproject, name)
         {
             return Ok(revision);
         }
-        GitRevision::of(top, name)
+        GitRevision::resolve_in(top, name)
     }
 
-    fn of(top: String, name: &str) -> Result<GitRevision, String> {
-        let branch = name.strip_suffix("...").or_else(|| name.strip_suffix("...HEAD"));
-        let commit = match branch {
-            Some(branch) => merge_base(&top, branch)?,
-            None => commit(&top, name)?,
+    fn resolve_in(top: String, name: &str) -> Result<GitRevision, String> {
+        let merge_base_branch = name.strip_suffix("...").or_else(|| name.strip_suffix("...HEAD"));
+        let commit = match merge_base_branch {
+            Some(branch) => require_merge_base(&top, branch)?,
+            None => require_commit(&top, name)?,
         };
-        Ok(GitRevision { top, commit, is_in_branch: branch.is_some() || name == "HEAD" })
+        Ok(GitRevision { top, commit, is_in_current_branch: merge_base_branch.is_some() || name == "HEAD" })
     }
 
-    /// Does it have commits that the current branch lacks?
+    /// Returns `true` if the revision has commits that the current branch lacks.
+    ///
+    /// Returns `false` if that is unknown because the two have no common commit, as in a shallow clone.
     pub(super) fn is_ahead(&self) -> bool {
         let Some(commit) = &self.commit else { return false };
-        // Without a common commit, as in a shallow clone, that is unknown.
-        !self.is_in_branch && fork_point(&self.top, commit).is_some_and(|base| base != *commit)
+        !self.is_in_current_branch && fork_point(&self.top, commit).is_some_and(|base| base != *commit)
     }
 }
 
-/// The top of the work tree that contains `folder`, as an absolute real path.
-pub(super) fn top_of(folder: &str) -> Result<String, String> {
-    let top = git(folder, &["rev-parse", "--show-toplevel"])
-        .map_err(|e| format!("{}: {e}", if folder.is_empty() { "." } else { folder }))?;
-    real(&line(&top))
+/// Returns the top-level folder of the work tree that contains `folder`, as an absolute real path.
+pub(super) fn top_of_work_tree(folder: &str) -> Result<String, String> {
+    let top = run_git(folder, &["rev-parse", "--show-toplevel"])
+        .map_err(|error| format!("{}: {error}", if folder.is_empty() { "." } else { folder }))?;
+    real_path(&to_trimmed_text(&top))
 }
 
-/// The absolute path of `folder`, without links.
-pub(super) fn real(folder: &str) -> Result<String, String> {
-    let real = std::fs::canonicalize(folder).map_err(|e| e.to_string())?;
-    Ok(native::from_system(&real))
+/// Returns the absolute path of `folder`, with all links resolved.
+pub(super) fn real_path(folder: &str) -> Result<String, String> {
+    let resolved = std::fs::canonicalize(folder).map_err(|error| error.to_string())?;
+    Ok(native::from_system(&resolved))
 }
 
-/// The nearest project that has both the submodule at `top` and the folder `here`.
-fn project_around(top: &str, here: &str) -> Option<String> {
-    path::folders_above(top).find(|above| std::path::Path::new(above).join(".gitmodules").exists())?;
-    let project = git(top, &["rev-parse", "--show-superproject-working-tree"]).ok()?;
-    let project = real(&line(&project)).ok().filter(|project| project.len() < top.len())?;
-    if path::is_below(here, &project) { Some(project) } else { project_around(&project, here) }
+/// Returns the hash of the commit `name` in the repository around `folder`, if git can resolve it.
+pub(super) fn resolve_commit(folder: &str, name: &str) -> Option<String> {
+    let commit = format!("{name}^{{commit}}");
+    let hash = run_git(folder, &["rev-parse", "--verify", "--quiet", "--end-of-options", &commit]).ok()?;
+    Some(to_trimmed_text(&hash))
 }
 
-fn commit(top: &str, name: &str) -> Result<Option<String>, String> {
-    let wanted = format!("{name}^{{commit}}");
-    if let Ok(commit) = git(top, &["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]) {
-        return Ok(Some(line(&commit)));
+/// Returns the nearest superproject of the submodule at `top` that also contains `working_directory`.
+fn superproject_containing(top: &str, working_directory: &str) -> Option<String> {
+    let may_be_submodule =
+        path::folders_above(top).any(|above| std::path::Path::new(above).join(".gitmodules").exists());
+    if !may_be_submodule {
+        return None;
+    }
+
+    let output = run_git(top, &["rev-parse", "--show-superproject-working-tree"]).ok()?;
+    let superproject = real_path(&to_trimmed_text(&output)).ok()?;
+    // Each step must lead upwards, so that the recursion ends.
+    if superproject.len() >= top.len() {
+        return None;
+    }
+    if path::is_below(working_directory, &superproject) {
+        return Some(superproject);
+    }
+    superproject_containing(&superproject, working_directory)
+}
+
+/// Returns the hash of the commit `name`, or `None` for `HEAD` before the first commit. Fails with advice if there is no such commit.
+fn require_commit(top: &str, name: &str) -> Result<Option<String>, String> {
+    if let Some(hash) = resolve_commit(top, name) {
+        return Ok(Some(hash));
     }
 
     let is_unborn = is_unborn(top);
@@ -83,52 +103,21 @@ fn commit(top: &str, name: &str) -> Result<Option<String>, String> {
             "name one revision, or a merge base such as `main...`, not a range: the other side is the files \
              as they are now"
         }
-        _ if is_shallow(top) => &format!("this clone is shallow, so {}", how_to_fetch(name)),
+        _ if is_shallow(top) => &format!("this clone is shallow, so {}", fetch_advice(name)),
         _ => "name a commit, a branch or a tag, such as HEAD~1 or origin/main",
     };
     Err(format!("this clone has no revision `{name}`; {hint}"))
 }
 
-/// What gets this very revision into a shallow clone. Any other one would hide a part of the change.
-fn how_to_fetch(name: &str) -> String {
-    let (start, way_back) = name.split_at(name.find(['~', '^']).unwrap_or(name.len()));
-    let is_short_hash = start.len() < 40 && start.chars().all(|c| c.is_ascii_hexdigit());
-    let is_plain = start.starts_with(char::is_alphanumeric)
-        && start.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
-
-    match generations(way_back) {
-        Some(back) if matches!(start, "HEAD" | "@") => format!("run `git fetch --deepen={back}` first"),
-        Some(back) if is_plain && !is_short_hash && !start.ends_with("HEAD") => {
-            let remote = start.trim_start_matches("refs/remotes/").trim_start_matches("origin/");
-            let depth = back + 1;
-            format!(
-                "run `git fetch --depth={depth} origin {remote}`, and then use `--since FETCH_HEAD{way_back}`"
-            )
-        }
-        _ => "run `git fetch --unshallow` first".to_owned(),
-    }
-}
-
-/// How many commits an ending such as `~3` or `^2^` goes back.
-fn generations(way_back: &str) -> Option<u64> {
-    let numbers = way_back.split(['~', '^']).skip(1);
-    let mut count = 0;
-    for (sign, number) in way_back.matches(['~', '^']).zip(numbers) {
-        let number: u32 = if number.is_empty() { 1 } else { number.parse().ok()? };
-        // After `^`, the number chooses one of the parents.
-        count += u64::from(if sign == "~" { number } else { 1 });
-    }
-    Some(count)
-}
-
-/// Does git confirm that the branch has no commit yet? A git that only fails must not make all files look new.
+/// Returns `true` if git confirms that the current branch has no commit yet. A mere failure of git must not make all files look new.
 fn is_unborn(top: &str) -> bool {
-    let Ok(branch) = git(top, &["symbolic-ref", "--quiet", "HEAD"]) else { return false };
-    git(top, &["for-each-ref", &line(&branch)]).is_ok_and(|found| found.is_empty())
+    let Ok(branch) = run_git(top, &["symbolic-ref", "--quiet", "HEAD"]) else { return false };
+    run_git(top, &["for-each-ref", &to_trimmed_text(&branch)]).is_ok_and(|refs| refs.is_empty())
 }
 
-fn merge_base(top: &str, branch: &str) -> Result<Option<String>, String> {
-    let Some(commit) = commit(top, branch)? else { return Ok(None) };
+/// Returns the merge base of `branch` and `HEAD`, or `None` before the first commit. Fails with advice if there is no merge base.
+fn require_merge_base(top: &str, branch: &str) -> Result<Option<String>, String> {
+    let Some(commit) = require_commit(top, branch)? else { return Ok(None) };
     if let Some(base) = fork_point(top, &commit) {
         return Ok(Some(base));
     }
@@ -141,14 +130,10 @@ fn merge_base(top: &str, branch: &str) -> Result<Option<String>, String> {
     Err(format!("`{branch}` and HEAD have no common commit; {hint}"))
 }
 
-/// The last commit that the current branch shares with `commit`.
+/// Returns the last commit that the current branch shares with `commit`.
 fn fork_point(top: &str, commit: &str) -> Option<String> {
     // During a merge, the files already have the changes of the other side.
-    let merging = git(top, &["merge-base", commit, "HEAD", "MERGE_HEAD"]);
-    let base = merging.or_else(|_| git(top, &["merge-base", commit, "HEAD"]));
-    Some(line(&base.ok()?))
-}
-
-pub(super) fn is_shallow(top: &str) -> bool {
-    git(top, &["rev-parse", "--is-shallow-repository"]).is_ok_and(|is| line(&is) == "true")
+    let base_during_merge = run_git(top, &["merge-base", commit, "HEAD", "MERGE_HEAD"]);
+    let base = base_during_merge.or_else(|_| run_git(top, &["merge-base", commit, "HEAD"]));
+    Some(to_trimmed_text(&base.ok()?))
 }
