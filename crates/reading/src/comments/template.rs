@@ -1,68 +1,89 @@
-//! Comments for kraftlint in a Jinja template. They must leave the rendered bytes as they are, or a handler restarts Kafka.
+//! Finds and writes directives, such as `{# kraftlint: ignore[KL101] #}`, in Jinja templates.
 //!
-//! Source: `oracle/ansible/handlers`.
+//! A new directive must not change the rendered bytes, or an Ansible handler would restart Kafka. `oracle/ansible/handlers` records
+//! how Ansible behaves.
 
 use crate::by_name;
-use crate::comment_signs::{CommentSigns, JINJA, split};
-use crate::source::without_mark;
-use crate::source::{File, FileId, Span, TemplateOptions};
+use crate::comment_signs::{self, CommentSigns, JINJA};
+use crate::source::{File, FileId, Span, TemplateOptions, without_mark};
 
-/// Takes its line end with it, and the indent of the next line.
-const TRIMMING: CommentSigns = CommentSigns { close: "-#}", ..JINJA };
+/// The delimiters of a comment that removes the whitespace after it: its line break, and the indentation of the next line.
+const TRIMMING_COMMENT: CommentSigns = CommentSigns { close: "-#}", ..JINJA };
 
-const TAGS: [(&str, &str); 3] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}")];
+/// The opening and closing delimiters of Jinja's expressions, statements and comments.
+const TAG_DELIMITERS: [(&str, &str); 3] = [("{{", "}}"), ("{%", "%}"), ("{#", "#}")];
 
-/// Does Jinja fill it in?
+/// Returns `true` if an Ansible task renders `file`, or if it has the extension of a Jinja template.
 pub fn is_jinja(file: &File) -> bool {
     file.template.is_some() || matches!(by_name::extension(file.name()), "j2" | "jinja" | "jinja2")
 }
 
-/// The `{# … #}` comments for kraftlint. They only count on a line of their own.
+/// Returns the `{# … #}` directives of a Jinja template. Only those on a line of their own count.
 pub fn find(id: FileId, file: &File) -> Vec<Span> {
-    let (mut found, mut at) = (Vec::new(), 0);
     if !is_jinja(file) {
-        return found;
+        return Vec::new();
     }
+
+    let mut directives = Vec::new();
+    let mut line_start = 0;
     for line in file.as_str().split_inclusive('\n') {
         let text = without_mark(line).trim_ascii();
-        if split(text).is_some_and(|(signs, _)| signs == JINJA) {
-            let end = at + line.trim_ascii_end().len();
-            found.push(Span::new(id, end - text.len()..end));
+        if comment_signs::split(text).is_some_and(|(signs, _)| signs == JINJA) {
+            let end = line_start + line.trim_ascii_end().len();
+            directives.push(Span::new(id, end - text.len()..end));
         }
-        at += line.len();
+        line_start += line.len();
     }
-    found
+    directives
 }
 
-/// A comment that says `text`, to go above the line that starts at the byte `at`. `None` if any would change the result.
-pub fn line_above(file: &File, at: usize, text: &str) -> Option<String> {
-    let (before, after) = (file.text(0..at), file.text(at..file.bytes().len()));
-    let line = after.lines().next().unwrap_or_default();
-    let indent = line.strip_suffix(line.trim_start())?;
-    let options = options(file, &before);
+/// Returns a line with a comment that contains `text`, to insert at the byte offset `line_start`. The line has no line break.
+///
+/// Returns `None` if a comment there could change the rendered output.
+// RENAME comment_line_above
+pub fn line_above(file: &File, line_start: usize, text: &str) -> Option<String> {
+    let before = file.text(0..line_start);
+    let after = file.text(line_start..file.bytes().len());
+    let next_line = after.lines().next().unwrap_or_default();
+    let indent = next_line.strip_suffix(next_line.trim_start())?;
+    let options = effective_options(file, &before);
 
-    let trims_backwards = ["{{-", "{%-", "{#-"].iter().any(|tag| after.trim_start().starts_with(tag));
-    if options.has_other_signs || trims_backwards || ends_in_tag(&before) || keeps_carriage_returns(file) {
+    // A tag such as `{{-` would only remove the whitespace back to the new comment.
+    let next_tag_trims = ["{{-", "{%-", "{#-"].iter().any(|tag| after.trim_start().starts_with(tag));
+    if options.has_other_signs
+        || next_tag_trims
+        || ends_in_tag_or_raw_block(&before)
+        || keeps_carriage_returns(file)
+    {
         return None;
     }
 
-    if ["-}}", "-%}", "-#}"].iter().any(|tag| before.trim_end().ends_with(tag)) {
-        return Some(format!("{indent}{}", TRIMMING.around(text)?));
+    // A tag such as `-%}` removes all whitespace up to the next line's text, so the comment must do the same.
+    let previous_tag_trims = ["-}}", "-%}", "-#}"].iter().any(|tag| before.trim_end().ends_with(tag));
+    if previous_tag_trims {
+        return Some(format!("{indent}{}", TRIMMING_COMMENT.around(text)?));
     }
+
+    // `trim_blocks` removes the line break after the comment. The comment is not indented, because Jinja would print the indentation.
     if !options.keeps_line_ends {
-        // Jinja would print an indent.
         return JINJA.around(text);
     }
 
-    // The indent of the comment takes the place of the one that it trims.
-    let loses_space = line == indent || (options.strips_indents && !indent.is_empty());
-    if loses_space { None } else { Some(format!("{indent}{}", TRIMMING.around(text)?)) }
+    // The comment's own indentation replaces the indentation that it trims. That fails if the next line is blank, which would be
+    // trimmed entirely, or if `lstrip_blocks` removes the comment's indentation.
+    let is_next_line_blank = next_line == indent;
+    if is_next_line_blank || (options.strips_indents && !indent.is_empty()) {
+        return None;
+    }
+    Some(format!("{indent}{}", TRIMMING_COMMENT.around(text)?))
 }
 
-/// Those of its task, and of a first line such as `#jinja2: trim_blocks: False`.
-fn options(file: &File, start: &str) -> TemplateOptions {
-    let header = start.strip_prefix("#jinja2:").and_then(|rest| rest.lines().next());
+/// Returns the options of the task that renders `file`, combined with those of a header such as `#jinja2: trim_blocks: False` at the
+/// start of `text`.
+fn effective_options(file: &File, text: &str) -> TemplateOptions {
+    let header = text.strip_prefix("#jinja2:").and_then(|rest| rest.lines().next());
     let header = header.unwrap_or_default().replace(' ', "");
+
     let mut options = file.template.unwrap_or_default();
     options.keeps_line_ends |= header.contains("trim_blocks") && !header.contains("trim_blocks:True");
     options.strips_indents |= header.contains("lstrip_blocks") && !header.contains("lstrip_blocks:False");
@@ -70,16 +91,26 @@ fn options(file: &File, start: &str) -> TemplateOptions {
     options
 }
 
-/// Also between `{% raw %}` and its end.
-fn ends_in_tag(text: &str) -> bool {
-    let statements = text.rsplit("{%").filter_map(|tag| Some(tag.split_once("%}")?.0));
-    let mut words = statements.map(|statement| statement.trim_matches(['-', '+', ' ']));
-    words.find(|word| matches!(*word, "raw" | "endraw")) == Some("raw")
-        || TAGS.iter().any(|(open, close)| text.rfind(open) > text.rfind(close))
+/// Returns `true` if `text` ends inside a Jinja tag, or between `{% raw %}` and `{% endraw %}`.
+fn ends_in_tag_or_raw_block(text: &str) -> bool {
+    ends_in_raw_block(text) || TAG_DELIMITERS.iter().any(|(open, close)| text.rfind(open) > text.rfind(close))
 }
 
-/// Ansible only changes the line ends of a file that has a tag.
+fn ends_in_raw_block(text: &str) -> bool {
+    for after_delimiter in text.rsplit("{%") {
+        let Some((statement, _)) = after_delimiter.split_once("%}") else { continue };
+        match statement.trim_matches(['-', '+', ' ']) {
+            "raw" => return true,
+            "endraw" => return false,
+            _ => {}
+        }
+    }
+    false
+}
+
+/// Returns `true` if `file` has carriage returns but no tag. Ansible only converts the line breaks of a file that has a tag, so a first
+/// comment would change them.
 fn keeps_carriage_returns(file: &File) -> bool {
     let text = file.text(0..file.bytes().len());
-    text.contains('\r') && !TAGS.iter().any(|(open, _)| text.contains(open))
+    text.contains('\r') && !TAG_DELIMITERS.iter().any(|(open, _)| text.contains(open))
 }
