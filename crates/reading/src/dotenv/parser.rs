@@ -1,218 +1,274 @@
-//! Parses the usual format, statement by statement.
+//! Parses Compose's default format for env files, statement by statement.
+//!
+//! This is a port of `dotenv/parser.go` in compose-go v2.16.2, including its quirks. For example, the next statement may start on the same
+//! line as a closing quote.
 
-use super::{Dotenv, DotenvEntry, DotenvProblem, DotenvProblemKind, DotenvQuote, RawValue};
+use std::ops::Range;
+
+use super::document::{Dotenv, DotenvEntry, DotenvProblem, DotenvProblemKind, DotenvQuote, RawValue};
 use crate::source::{Span, stand_in};
 use crate::text::{FileGrammar, Slice, Text, ValueEncoding};
 
-/// What the parser considers a space: not a line end, and only two Unicode characters.
-fn is_blank(c: char) -> bool {
-    matches!(c, '\t' | '\x0b' | '\x0c' | '\r' | ' ' | '\u{85}' | '\u{a0}')
+/// Adds the entries, comments and problems in `source` to `dotenv`.
+pub(super) fn parse_statements(source: &Text, dotenv: &mut Dotenv) {
+    let mut parser = DotenvParser { source, position: 0, dotenv };
+    parser.skip_whitespace_and_comments();
+    while !parser.rest().is_empty() {
+        parser.parse_statement();
+        parser.skip_whitespace_and_comments();
+    }
 }
 
-pub(super) struct DotenvParser<'a> {
-    pub(super) source: &'a Text,
-    pub(super) at: usize,
-    pub(super) found: Dotenv,
+struct ParsedName {
+    /// The range of the name, which may end in whitespace.
+    range: Range<usize>,
+    /// Whether a value follows. It does not if the name is alone on its line.
+    has_value: bool,
+}
+
+struct ParsedValue {
+    value: RawValue,
+    /// The offset after the value, including its closing quote.
+    end: usize,
+}
+
+/// The state of the parser. All offsets and ranges refer to `source`.
+struct DotenvParser<'a> {
+    source: &'a Text,
+    position: usize,
+    dotenv: &'a mut Dotenv,
 }
 
 impl<'a> DotenvParser<'a> {
-    fn rest(&self) -> &'a str {
-        self.source.as_str().get(self.at..).unwrap_or("")
+    /// Parses a statement such as `export NAME=value`, and records its entry or its problems.
+    fn parse_statement(&mut self) {
+        let start = self.position;
+        if let Some(after_keyword) = self.rest().strip_prefix("export")
+            && after_keyword.starts_with(['\t', '\n', '\x0c', '\r', ' '])
+        {
+            self.position += "export".len();
+            self.skip_blanks();
+            if self.rest().is_empty() {
+                self.report(start..start + "export".len(), DotenvProblemKind::NoName);
+                return;
+            }
+        }
+
+        let Some(ParsedName { range, has_value }) = self.parse_name() else { return };
+        let name = self.slice(range.clone()).as_str().trim_end();
+        let name_range = range.start..range.start + name.len();
+        let has_space_in_name = name.contains(' ');
+        if has_space_in_name {
+            self.report(name_range.clone(), DotenvProblemKind::BlankInKey { key: name.to_owned() });
+        }
+
+        // The value of an invalid name is parsed too, to find the start of the next statement.
+        let (value, end) = if has_value {
+            let Some(ParsedValue { value, end }) = self.parse_value(name) else { return };
+            (Some(value), end)
+        } else {
+            (None, name_range.end)
+        };
+        if !has_space_in_name {
+            let entry =
+                DotenvEntry { key: self.unquoted_text(name_range), value, line: self.span(start..end) };
+            self.dotenv.entries.push(entry);
+        }
     }
 
-    fn slice(&self, from: usize, to: usize) -> Slice<'a> {
-        self.source.slice().range(from..to)
+    /// Parses a name and the separator after it. For an invalid character, reports it, skips the line and returns `None`.
+    fn parse_name(&mut self) -> Option<ParsedName> {
+        let start = self.position;
+        let Some((length, next)) = self.rest().char_indices().find(|(_, c)| !is_name_char(*c)) else {
+            // The file ends without a separator or a line break. compose-go then uses an empty name, and reads the text as its value.
+            let name = self.rest().trim_end().to_owned();
+            self.report(start..start + name.len(), DotenvProblemKind::NoLineEnd { name });
+            return Some(ParsedName { range: start..start, has_value: true });
+        };
+
+        let end = start + length;
+        if !matches!(next, '=' | ':' | '\n') {
+            self.report(end..end + next.len_utf8(), DotenvProblemKind::BadCharacter(next));
+            self.position = self.line_end(end);
+            return None;
+        }
+        self.position = end + 1;
+        Some(ParsedName { range: start..end, has_value: next != '\n' })
     }
 
-    fn span(&self, from: usize, to: usize) -> Span {
-        self.slice(from, to).span()
+    /// Parses the value of the variable `name`. For an unclosed quote, reports it, skips the line and returns `None`.
+    fn parse_value(&mut self, name: &str) -> Option<ParsedValue> {
+        self.skip_blanks();
+        let Some(quote @ ('\'' | '"')) = self.rest().chars().next() else {
+            return Some(self.parse_unquoted_value());
+        };
+
+        let start = self.position;
+        let Some(parsed) = self.decode_quoted_value(start, quote) else {
+            self.report(start..start + 1, DotenvProblemKind::Unterminated { key: name.to_owned() });
+            self.position = self.line_end(start);
+            return None;
+        };
+        self.position = parsed.end;
+        Some(parsed)
     }
 
-    fn problem(&mut self, from: usize, to: usize, kind: DotenvProblemKind) {
-        self.found.problems.push(DotenvProblem { span: self.span(from, to), kind });
+    /// Parses the rest of the line as a value and an optional comment.
+    fn parse_unquoted_value(&mut self) -> ParsedValue {
+        let start = self.position;
+        let line_end = self.line_end(start);
+        let mut value = self.slice(start..line_end).as_str();
+
+        // A comment needs a space between the value and its `#`, so `A=b#c` and `A= #c` have none.
+        if let Some((before_comment, _)) = value.split_once(" #") {
+            self.add_comment(start + before_comment.len() + 1..line_end);
+            value = before_comment;
+        }
+
+        let end = start + value.trim_end().len();
+        self.position = (line_end + 1).min(self.source.as_str().len());
+        ParsedValue {
+            value: RawValue { text: self.unquoted_text(start..end), quote: DotenvQuote::Plain },
+            end,
+        }
     }
 
-    /// The end of the line that contains `from`.
-    fn line_end(&self, from: usize) -> usize {
-        let rest = self.source.as_str().get(from..).unwrap_or("");
-        from + rest.find('\n').unwrap_or(rest.len())
+    /// Decodes the value whose opening `quote` is at `start`. Returns `None` if the quote is never closed.
+    fn decode_quoted_value(&self, start: usize, quote: char) -> Option<ParsedValue> {
+        let (grammar, quote_kind) = match quote {
+            '"' => (FileGrammar::EnvDouble, DotenvQuote::Double),
+            _ => (FileGrammar::EnvSingle, DotenvQuote::Single),
+        };
+        let mut text = Text::at(self.span(start..start));
+        let (mut literal_start, mut position) = (start + 1, start + 1);
+        loop {
+            position += self.text_from(position).find([quote, '\\'])?;
+            let rest = self.text_from(position);
+            if rest.starts_with(quote) {
+                break;
+            }
+
+            let escape = parse_escape(rest, quote);
+            let escape_end = position + escape.length;
+            if let Some(replacement) = escape.replacement {
+                self.push_literal(literal_start..position, grammar, &mut text);
+                text.push_decoded(&replacement, self.span(position..escape_end));
+                literal_start = escape_end;
+            }
+            position = escape_end;
+        }
+        self.push_literal(literal_start..position, grammar, &mut text);
+
+        let end = position + 1;
+        Some(ParsedValue {
+            value: RawValue { text: text.placed(self.span(start..end)), quote: quote_kind },
+            end,
+        })
+    }
+
+    /// Copies `range` to `text`, and records the `grammar` that an edit of that part must follow.
+    fn push_literal(&self, range: Range<usize>, grammar: FileGrammar, text: &mut Text) {
+        if !range.is_empty() {
+            text.push_slice(self.slice(range), |encoding| ValueEncoding { base: grammar, ..encoding });
+        }
+    }
+
+    /// Returns the name or the unquoted value in `range`.
+    fn unquoted_text(&self, range: Range<usize>) -> Text {
+        let slice = self.slice(range);
+        let mut text = Text::at(slice.span());
+        text.push_slice(slice, |encoding| ValueEncoding { base: FileGrammar::EnvPlain, ..encoding });
+        text
+    }
+
+    /// Advances to the next statement or to the end of the file, and records the comments on the way.
+    fn skip_whitespace_and_comments(&mut self) {
+        loop {
+            self.position += self.rest().len() - self.rest().trim_start().len();
+            if !self.rest().starts_with('#') {
+                return;
+            }
+            let end = self.line_end(self.position);
+            self.add_comment(self.position..end);
+            self.position = end;
+        }
     }
 
     fn skip_blanks(&mut self) {
-        self.at += self.rest().len() - self.rest().trim_start_matches(is_blank).len();
+        self.position += self.rest().len() - self.rest().trim_start_matches(is_blank).len();
     }
 
-    fn comment(&mut self, from: usize, end: usize) {
-        let length = self.slice(from, end).as_str().trim_end().len();
-        self.found.comments.push(self.span(from, from + length));
+    /// Records the comment in `range`, without trailing whitespace.
+    fn add_comment(&mut self, range: Range<usize>) {
+        let start = range.start;
+        let length = self.slice(range).as_str().trim_end().len();
+        self.dotenv.comments.push(self.span(start..start + length));
     }
 
-    /// Goes to the next statement; false at the end of the file.
-    pub(super) fn statement_start(&mut self) -> bool {
-        loop {
-            self.at += self.rest().len() - self.rest().trim_start().len();
-            if !self.rest().starts_with('#') {
-                return !self.rest().is_empty();
-            }
-            let end = self.line_end(self.at);
-            self.comment(self.at, end);
-            self.at = end;
-        }
+    fn report(&mut self, range: Range<usize>, kind: DotenvProblemKind) {
+        self.dotenv.problems.push(DotenvProblem { span: self.span(range), kind });
     }
 
-    pub(super) fn statement(&mut self) {
-        let start = self.at;
-        if let Some(behind) = self.rest().strip_prefix("export")
-            && behind.starts_with(['\t', '\n', '\x0c', '\r', ' '])
-        {
-            self.at += "export".len();
-            self.skip_blanks();
-            if self.rest().is_empty() {
-                self.problem(start, start + "export".len(), DotenvProblemKind::NoName);
-                return;
-            }
-        }
-        let name_start = self.at;
-        let end = self.rest().char_indices().find(|(_, c)| {
-            let fine = is_blank(*c) || c.is_alphanumeric() || matches!(c, '_' | '.' | '-' | '[' | ']');
-            !fine || stand_in::is(*c)
-        });
-        let (name_end, inherits) = match end {
-            None => {
-                // compose-go looks for a separator, finds none, and so uses an empty name.
-                let name = self.rest().trim_end().to_owned();
-                self.problem(name_start, name_start + name.len(), DotenvProblemKind::NoLineEnd { name });
-                (name_start, false)
-            }
-            Some((length, c @ ('=' | ':' | '\n'))) => {
-                self.at = name_start + length + 1;
-                (name_start + length, c == '\n')
-            }
-            Some((length, c)) => {
-                let at = name_start + length;
-                self.problem(at, at + c.len_utf8(), DotenvProblemKind::BadCharacter(c));
-                self.at = self.line_end(at);
-                return;
-            }
-        };
-        let name = self.slice(name_start, name_end).as_str().trim_end();
-        let name_end = name_start + name.len();
-        let refused = name.contains(' ');
-        if refused {
-            self.problem(name_start, name_end, DotenvProblemKind::BlankInKey { key: name.to_owned() });
-        }
-        let (value, end) = if inherits {
-            (None, name_end)
-        } else {
-            self.skip_blanks();
-            match self.value(name) {
-                Some((value, end)) => (Some(value), end),
-                None => return,
-            }
-        };
-        if !refused {
-            let plain = |e| ValueEncoding { base: FileGrammar::EnvPlain, ..e };
-            let mut key = Text::at(self.span(name_start, name_end));
-            key.push_slice(self.slice(name_start, name_end), plain);
-            self.found.entries.push(DotenvEntry { key, value, line: self.span(start, end) });
-        }
+    /// Returns the end of the line that contains `offset`, before its `\n`.
+    fn line_end(&self, offset: usize) -> usize {
+        let rest = self.text_from(offset);
+        offset + rest.find('\n').unwrap_or(rest.len())
     }
 
-    /// The value that starts here, and where it ends.
-    fn value(&mut self, name: &str) -> Option<(RawValue, usize)> {
-        match self.rest().chars().next() {
-            Some(quote @ ('\'' | '"')) => self.quoted(name, quote),
-            _ => Some(self.plain()),
-        }
+    fn rest(&self) -> &'a str {
+        self.text_from(self.position)
     }
 
-    fn plain(&mut self) -> (RawValue, usize) {
-        let start = self.at;
-        let line_end = self.line_end(start);
-        let line = self.slice(start, line_end).as_str();
-        let cut = line.find(" #");
-        if let Some(cut) = cut {
-            self.comment(start + cut + 1, line_end);
-        }
-        let value = line.get(..cut.unwrap_or(line.len())).unwrap_or(line).trim_end();
-        let end = start + value.len();
-        let mut text = Text::at(self.span(start, end));
-        text.push_slice(self.slice(start, end), |e| ValueEncoding { base: FileGrammar::EnvPlain, ..e });
-        self.at = (line_end + 1).min(self.source.as_str().len());
-        (RawValue { text, quote: DotenvQuote::Plain }, end)
+    fn text_from(&self, offset: usize) -> &'a str {
+        self.source.as_str().get(offset..).unwrap_or("")
     }
 
-    fn quoted(&mut self, name: &str, quote: char) -> Option<(RawValue, usize)> {
-        let start = self.at;
-        let base = if quote == '"' { FileGrammar::EnvDouble } else { FileGrammar::EnvSingle };
-        let mut pieces =
-            Pieces { parser: self, base, text: Text::at(self.span(start, start)), run: start + 1 };
-        let mut at = start + 1;
-        let close = loop {
-            let rest = pieces.parser.source.as_str().get(at..).unwrap_or("");
-            let Some(next) = rest.find([quote, '\\']) else { break None };
-            let (at_next, rest) = (at + next, rest.get(next..).unwrap_or(""));
-            if rest.starts_with(quote) {
-                break Some(at_next);
-            }
-            let (length, decoded) = escape(rest, quote);
-            if let Some(decoded) = decoded {
-                pieces.decoded(at_next, at_next + length, &decoded);
-            }
-            at = at_next + length;
-        };
-        let Some(close) = close else {
-            self.problem(start, start + 1, DotenvProblemKind::Unterminated { key: name.to_owned() });
-            self.at = self.line_end(start);
-            return None;
-        };
-        pieces.flush(close);
-        let text = pieces.text.placed(self.span(start, close + 1));
-        self.at = close + 1;
-        let quote = if quote == '"' { DotenvQuote::Double } else { DotenvQuote::Single };
-        Some((RawValue { text, quote }, close + 1))
+    fn slice(&self, range: Range<usize>) -> Slice<'a> {
+        self.source.slice().range(range)
+    }
+
+    fn span(&self, range: Range<usize>) -> Span {
+        self.slice(range).span()
     }
 }
 
-/// A quoted value under construction.
-struct Pieces<'p, 'a> {
-    parser: &'p DotenvParser<'a>,
-    base: FileGrammar,
-    text: Text,
-    /// The start of the unchanged part that has not been copied yet.
-    run: usize,
+/// Returns `true` for the characters that compose-go treats as spaces within a line.
+fn is_blank(character: char) -> bool {
+    matches!(character, '\t' | '\x0b' | '\x0c' | '\r' | ' ' | '\u{85}' | '\u{a0}')
 }
 
-impl Pieces<'_, '_> {
-    fn flush(&mut self, end: usize) {
-        if self.run < end {
-            let base = self.base;
-            self.text.push_slice(self.parser.slice(self.run, end), |e| ValueEncoding { base, ..e });
-        }
-    }
-
-    fn decoded(&mut self, from: usize, to: usize, string: &str) {
-        self.flush(from);
-        self.text.push_decoded(string, self.parser.span(from, to));
-        self.run = to;
-    }
+/// Returns `true` if `character` does not end a name. A stand-in for a byte that is not UTF-8 always ends it.
+fn is_name_char(character: char) -> bool {
+    let is_allowed = is_blank(character)
+        || character.is_alphanumeric()
+        || matches!(character, '_' | '.' | '-' | '[' | ']');
+    is_allowed && !stand_in::is(character)
 }
 
-/// The escape at the start of `rest`: its length and, if it differs, its replacement.
+/// A backslash sequence in a quoted value.
+struct Escape {
+    /// The length of the sequence in bytes, including the backslash.
+    length: usize,
+    /// The decoded text, or `None` if the sequence is kept as it is written.
+    replacement: Option<String>,
+}
+
+/// Parses the backslash sequence at the start of `text`, which is inside a value in `quote`.
 ///
-/// compose-go removes the backslashes of quotes first and resolves other escapes afterwards. What it leaves
-/// after the first step cannot combine with what follows, so one pass gives the same result.
-fn escape(rest: &str, quote: char) -> (usize, Option<String>) {
-    let mut behind = rest.chars().skip(1);
-    let Some(c) = behind.next() else { return (1, None) };
-    let length = 1 + c.len_utf8();
-    if c == quote {
-        return (length, Some(quote.into()));
+/// compose-go first unescapes quotes, and resolves the other escapes in a second pass. The output of the first pass cannot combine with
+/// the text after it, so a single pass gives the same result.
+fn parse_escape(text: &str, quote: char) -> Escape {
+    let mut characters = text.chars().skip(1);
+    let Some(escaped) = characters.next() else { return Escape { length: 1, replacement: None } };
+    let length = 1 + escaped.len_utf8();
+    if escaped == quote {
+        return Escape { length, replacement: Some(quote.into()) };
     }
     if quote == '\'' {
-        return (length, None);
+        return Escape { length, replacement: None };
     }
-    let decoded = match c {
+
+    let replacement = match escaped {
         'a' => "\x07",
         'b' => "\x08",
         'f' => "\x0c",
@@ -221,17 +277,21 @@ fn escape(rest: &str, quote: char) -> (usize, Option<String>) {
         't' => "\t",
         'v' => "\x0b",
         '\\' => "\\",
-        // Interpolation turns it into one `$`.
+        // Interpolation later turns `$$` into one `$`.
         '$' => "$$",
         '0' => {
-            // Three octal digits after the zero, with a value that fits in a byte; otherwise compose-go only
-            // drops the zero.
-            let digits: String = behind.take(3).take_while(char::is_ascii_digit).collect();
-            let byte = if digits.len() == 3 { u8::from_str_radix(&digits, 8).ok() } else { None };
-            let decoded = byte.map_or_else(|| format!("\\{digits}"), |b| char::from(b).into());
-            return (length + digits.len(), Some(decoded));
+            let digits: String = characters.take(3).take_while(char::is_ascii_digit).collect();
+            return Escape { length: length + digits.len(), replacement: Some(decode_octal(&digits)) };
         }
-        _ => return (length, None),
+        _ => return Escape { length, replacement: None },
     };
-    (length, Some(decoded.to_owned()))
+    Escape { length, replacement: Some(replacement.to_owned()) }
+}
+
+/// Decodes the `digits` after `\0`. Three octal digits that fit in a byte give a character. Otherwise compose-go only drops the zero.
+fn decode_octal(digits: &str) -> String {
+    match u8::from_str_radix(digits, 8) {
+        Ok(byte) if digits.len() == 3 => char::from(byte).into(),
+        _ => format!("\\{digits}"),
+    }
 }
