@@ -1,132 +1,39 @@
-//! What the outputs of one cluster say.
+//! The facts that the saved output of Kafka's tools gives about a cluster: its quorum, brokers, topics and partitions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::flaw::StateFlaw;
 use crate::source::Span;
 
-/// The state of one cluster.
+/// The state of one cluster, combined from all files with saved output.
 #[derive(Debug, Default)]
 pub struct ClusterState {
     /// The id of the cluster.
     pub cluster_id: Option<StateValue>,
-    /// Who votes, and who only follows.
+    /// The voters and observers of the metadata quorum.
     pub quorum: Option<QuorumState>,
     /// The finalized level of each feature, such as `metadata.version`.
     pub features: BTreeMap<String, StateValue>,
-    /// The nodes whose settings were saved, by id. A stopped one is missing.
+    /// The nodes whose settings were saved, by id. A node that was stopped is missing.
     pub brokers: BTreeMap<i32, BrokerState>,
-    /// The dynamic settings for all brokers.
+    /// The cluster-wide dynamic settings, which apply to all brokers.
+    // RENAME dynamic_defaults
     pub defaults: BTreeMap<String, StateValue>,
-    /// The output has its own section for those, so there are no others.
+    /// Whether the output has the section with the cluster-wide dynamic settings, so that all of them are known.
     pub has_all_defaults: bool,
     /// The topics by name.
     pub topics: BTreeMap<String, TopicState>,
-    /// There are topics, and nothing shows that one of them or a partition is missing.
+    /// Whether `kafka-topics` has described topics, and nothing indicates that a topic or a partition is missing.
     pub has_all_partitions: bool,
-    /// The values of `message.max.bytes` on the brokers that run, from the outputs or else from their files.
-    /// A topic that shows one of these probably has no limit of its own.
+    /// The values of `message.max.bytes` on the running brokers, from the saved output or else from their files.
+    /// A topic that shows one of these values probably has no limit of its own.
     pub inherited_limits: BTreeSet<i64>,
-    /// What could not be used.
+    /// The problems that make a file, or a part of it, unusable.
     pub flaws: Vec<StateFlaw>,
 }
 
-/// A value in an output.
-#[derive(Debug, Clone)]
-pub struct StateValue {
-    /// `None` for a secret, and for a key that Kafka does not define.
-    pub text: Option<String>,
-    /// Its place.
-    pub span: Span,
-}
-
-/// A number in an output.
-#[derive(Debug, Clone, Copy)]
-pub struct StateNumber {
-    /// The number.
-    pub value: i64,
-    /// Its place.
-    pub span: Span,
-}
-
-/// The answer of `kafka-metadata-quorum`.
-#[derive(Debug)]
-pub struct QuorumState {
-    /// The id of the active controller.
-    pub leader: Option<i32>,
-    /// The voters by id.
-    pub voters: BTreeMap<i32, VoterState>,
-    /// The brokers, and the controllers that do not vote. One that has stopped stays here for a while.
-    pub observers: BTreeMap<i32, Span>,
-    /// The place that introduces the voters.
-    pub span: Span,
-}
-
-/// A controller that votes.
-#[derive(Debug)]
-pub struct VoterState {
-    /// The place of its id.
-    pub span: Span,
-    /// Each `host:port` that the leader has for it. The tools print them from 3.9 on.
-    pub addresses: Vec<StateValue>,
-}
-
-/// The settings of one node.
-#[derive(Debug)]
-pub struct BrokerState {
-    /// The place of its id.
-    pub span: Span,
-    /// What its file had when it started, spelled as it was there.
-    pub from_file: BTreeMap<String, StateValue>,
-    /// The dynamic settings for it alone.
-    pub dynamic: BTreeMap<String, StateValue>,
-    /// The keys in the output, each with the place of all that follows it.
-    pub listed: BTreeMap<String, Span>,
-    /// The output was made with `--all`.
-    pub lists_all: bool,
-}
-
-/// One topic.
-#[derive(Debug)]
-pub struct TopicState {
-    /// The place of its name.
-    pub span: Span,
-    /// What `kafka-topics` shows: its own values, and those of one broker that are not Kafka's defaults.
-    pub in_effect: Option<TopicSettings>,
-    /// What `kafka-configs` shows: only its own values.
-    pub own: Option<TopicSettings>,
-    /// How many partitions it has.
-    pub count: Option<StateNumber>,
-    /// Those that are in the output.
-    pub partitions: Vec<PartitionState>,
-}
-
-/// The settings of a topic that rules ask for.
-#[derive(Debug, Default, Clone, Copy)]
-pub struct TopicSettings {
-    /// `max.message.bytes`.
-    pub max_bytes: Option<StateNumber>,
-    /// `min.insync.replicas`.
-    pub min_in_sync: Option<StateNumber>,
-}
-
-/// One partition of a topic.
-#[derive(Debug)]
-pub struct PartitionState {
-    /// Its number.
-    pub number: u32,
-    /// The ids of the brokers that should have it.
-    pub replicas: Vec<i32>,
-    /// Those that are in sync. Empty if it has no leader.
-    pub in_sync: Vec<i32>,
-    /// The place of the replicas.
-    pub replicas_span: Span,
-    /// The place of those in sync.
-    pub in_sync_span: Span,
-}
-
 impl ClusterState {
-    /// Is nothing known?
+    /// Returns `true` if the output gave no facts about the cluster.
     pub fn is_empty(&self) -> bool {
         self.cluster_id.is_none()
             && self.quorum.is_none()
@@ -136,24 +43,29 @@ impl ClusterState {
             && !self.has_all_defaults
     }
 
-    /// The dynamic value that wins over the file of the broker with this id.
+    /// Returns the dynamic value of `key` that overrides the file of the broker with this `id`: its own value, or else the cluster's.
+    // RENAME dynamic_value
     pub fn dynamic(&self, id: Option<i32>, key: &str) -> Option<&StateValue> {
-        let own = id.and_then(|id| self.brokers.get(&id)?.dynamic.get(key));
-        own.or(self.defaults.get(key))
+        let broker_value = id.and_then(|id| self.brokers.get(&id)?.dynamic.get(key));
+        broker_value.or(self.defaults.get(key))
     }
 
-    /// Would the output show such a value, if there were one?
+    /// Returns `true` if the output would show a dynamic value of `key` for the broker with this `id`, if one were set.
+    // RENAME would_show_dynamic_value
     pub fn shows_dynamic(&self, id: Option<i32>, key: &str) -> bool {
         let broker = id.and_then(|id| self.brokers.get(&id));
         broker.is_some_and(|broker| self.has_all_defaults || broker.listed.contains_key(key))
     }
 
-    /// Every partition, with the name of its topic.
+    /// Yields every partition with the name of its topic.
     pub fn partitions(&self) -> impl Iterator<Item = (&str, &PartitionState)> {
-        self.topics.iter().flat_map(|(name, topic)| topic.partitions.iter().map(|one| (name.as_str(), one)))
+        self.topics
+            .iter()
+            .flat_map(|(name, topic)| topic.partitions.iter().map(|partition| (name.as_str(), partition)))
     }
 
-    /// The ids of the nodes that were running, each with a place that shows it.
+    /// Returns the ids of the nodes that were running, each with the location of the evidence: saved settings, or an in-sync replica.
+    // RENAME running_nodes
     pub fn running(&self) -> BTreeMap<i32, Span> {
         let mut ids = BTreeMap::from_iter(self.brokers.iter().map(|(id, broker)| (*id, broker.span)));
         for (_, partition) in self.partitions() {
@@ -164,7 +76,8 @@ impl ClusterState {
         ids
     }
 
-    /// The same with all that the quorum knows, which may have stopped.
+    /// Returns the [running nodes](Self::running_nodes), and also the quorum's voters and observers, which may have stopped.
+    // RENAME all_nodes
     pub fn members(&self) -> BTreeMap<i32, Span> {
         let mut ids = BTreeMap::new();
         if let Some(quorum) = &self.quorum {
@@ -175,49 +88,155 @@ impl ClusterState {
         ids
     }
 
-    pub(super) fn topic(&mut self, name: &str, span: Span) -> &mut TopicState {
-        let new = TopicState { span, in_effect: None, own: None, count: None, partitions: Vec::new() };
-        self.topics.entry(name.to_owned()).or_insert(new)
+    /// Returns the topic `name`, and adds it with the location `span` if it is new.
+    pub(super) fn topic_or_insert(&mut self, name: &str, span: Span) -> &mut TopicState {
+        let empty_topic =
+            TopicState { span, in_effect: None, own: None, count: None, partitions: Vec::new() };
+        self.topics.entry(name.to_owned()).or_insert(empty_topic)
     }
 }
 
+/// A value in the saved output.
+#[derive(Debug, Clone)]
+pub struct StateValue {
+    /// The text, or `None` if Kafka hides it, as it does for secrets and for keys that it does not define.
+    pub text: Option<String>,
+    /// The location of the value.
+    pub span: Span,
+}
+
 impl StateValue {
-    /// Its text, unless it is hidden.
+    /// Returns the text, unless Kafka hides it.
     pub fn known(&self) -> Option<&str> {
         self.text.as_deref()
     }
 
-    /// The value as a number.
+    /// Returns the value as a number, if it is one.
     pub fn number(&self) -> Option<StateNumber> {
         Some(StateNumber { value: self.known()?.parse().ok()?, span: self.span })
     }
 }
 
+/// A number in the saved output.
+#[derive(Debug, Clone, Copy)]
+pub struct StateNumber {
+    /// The parsed number.
+    pub value: i64,
+    /// The location of the number.
+    pub span: Span,
+}
+
+/// The status of the quorum, from `kafka-metadata-quorum describe --status`.
+#[derive(Debug)]
+pub struct QuorumState {
+    /// The id of the active controller.
+    pub leader: Option<i32>,
+    /// The voters by id.
+    pub voters: BTreeMap<i32, VoterState>,
+    /// The location of each observer's id. Observers are the brokers, and the controllers that do not vote.
+    /// A node that has stopped is still listed for a while.
+    pub observers: BTreeMap<i32, Span>,
+    /// The location of the label `CurrentVoters`.
+    pub span: Span,
+}
+
+/// A controller that votes.
+#[derive(Debug)]
+pub struct VoterState {
+    /// The location of the voter's id.
+    pub span: Span,
+    /// Each `host:port` that the leader has for the voter. Only Kafka 3.9 and later print them.
+    pub addresses: Vec<StateValue>,
+}
+
+/// The settings of one node, from `kafka-configs --describe`.
+#[derive(Debug)]
+pub struct BrokerState {
+    /// The location of the node's id in the heading.
+    pub span: Span,
+    /// The settings that the node's file had at startup, with their keys spelled as in that file.
+    // RENAME static_settings
+    pub from_file: BTreeMap<String, StateValue>,
+    /// The dynamic settings that apply only to this node.
+    // RENAME dynamic_settings
+    pub dynamic: BTreeMap<String, StateValue>,
+    /// The key of each entry in the output, with the location of the text after its `=`.
+    // RENAME listed_keys
+    pub listed: BTreeMap<String, Span>,
+    /// Whether the output was made with `--all`, which also lists the settings that are not dynamic.
+    // RENAME lists_all_settings
+    pub lists_all: bool,
+}
+
 impl BrokerState {
-    /// The listeners under which others know it.
+    /// Returns `advertised.listeners` from the node's file, or `listeners` if the file does not set that.
+    // RENAME advertised_listeners
     pub fn advertised(&self) -> Option<&str> {
         self.from_file.get("advertised.listeners").or(self.from_file.get("listeners"))?.known()
     }
 }
 
+/// The settings and partitions of one topic.
+#[derive(Debug)]
+pub struct TopicState {
+    /// The location of the topic's name.
+    pub span: Span,
+    /// The settings from `kafka-topics`: the topic's overrides, and the values of one broker that differ from Kafka's defaults.
+    pub in_effect: Option<TopicSettings>,
+    /// The settings from `kafka-configs`, which are only those set on the topic itself.
+    // RENAME overrides
+    pub own: Option<TopicSettings>,
+    /// The number of partitions that `kafka-topics` reports.
+    // RENAME partition_count
+    pub count: Option<StateNumber>,
+    /// The partitions that the output lists.
+    pub partitions: Vec<PartitionState>,
+}
+
 impl TopicState {
-    /// Its `min.insync.replicas`, unless that is Kafka's default.
+    /// Returns the topic's `min.insync.replicas`, if the output shows it. The output omits Kafka's default.
     pub fn min_in_sync(&self) -> Option<StateNumber> {
         self.own.iter().chain(&self.in_effect).find_map(|settings| settings.min_in_sync)
     }
 
-    /// The first partition with the fewest replicas.
+    /// Returns the first partition with the fewest replicas.
+    // RENAME least_replicated_partition
     pub fn weakest(&self) -> Option<&PartitionState> {
         self.partitions.iter().min_by_key(|partition| partition.replicas.len())
     }
 }
 
+/// The settings of a topic that rules need.
+#[derive(Debug, Default, Clone, Copy)]
+pub struct TopicSettings {
+    /// The value of `max.message.bytes`.
+    pub max_bytes: Option<StateNumber>,
+    /// The value of `min.insync.replicas`.
+    pub min_in_sync: Option<StateNumber>,
+}
+
 impl TopicSettings {
-    pub(super) fn field(&mut self, key: &str) -> Option<&mut Option<StateNumber>> {
+    /// Returns the field for the topic setting `key`, or `None` if that setting is not kept.
+    pub(super) fn field_mut(&mut self, key: &str) -> Option<&mut Option<StateNumber>> {
         match key {
             "max.message.bytes" => Some(&mut self.max_bytes),
             "min.insync.replicas" => Some(&mut self.min_in_sync),
             _ => None,
         }
     }
+}
+
+/// One partition of a topic.
+#[derive(Debug)]
+pub struct PartitionState {
+    /// The number of the partition within its topic.
+    pub number: u32,
+    /// The ids of the brokers that are assigned a replica.
+    pub replicas: Vec<i32>,
+    /// The ids of the brokers whose replicas are in sync. The list is empty if the partition has no leader.
+    pub in_sync: Vec<i32>,
+    /// The location of the list after `Replicas:`.
+    pub replicas_span: Span,
+    /// The location of the list after `Isr:`.
+    pub in_sync_span: Span,
 }

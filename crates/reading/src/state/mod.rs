@@ -1,4 +1,4 @@
-//! The saved output of Kafka's own tools: a snapshot of a running cluster, as `--state` reads it.
+//! Parses the saved output of Kafka's command-line tools, which `--state` reads as a snapshot of a running cluster.
 //!
 //! The output has no date, and omits what its user was not authorised to see. So anything that is missing from it is unknown.
 //!
@@ -7,9 +7,9 @@
 mod configs;
 mod facts;
 mod flaw;
-mod line;
 mod output;
 mod quorum;
+mod slice;
 mod topics;
 
 pub use facts::{

@@ -1,159 +1,196 @@
-//! Goes through the files line by line. Each line shows which tool has printed it, so names do not matter,
-//! and one file may have several outputs, prompts and log lines.
+//! Reads files with saved output line by line, and passes each line to the parser for its tool.
+//!
+//! Each line shows which tool printed it, so file names do not matter. One file may contain several outputs, prompts and log lines.
 
 use super::configs::{self, ConfigsSection};
 use super::facts::ClusterState;
-use super::flaw::{self, CUT, EMPTY, FOREIGN, NUL_BYTES};
-use super::line::OutputLine;
+use super::flaw::{self, EMPTY, NUL_BYTES, StateFlaw, TRUNCATED, TruncatedOutput, UNRECOGNISED};
+use super::slice::OutputSlice;
 use super::{quorum, topics};
 use crate::hash::HashSet;
-use crate::source::without_mark;
-use crate::source::{FileId, Sources, Span};
+use crate::source::{FileId, Sources, Span, without_mark};
 
-/// An error that is further from the start is not looked for.
-const MOST_OTHER_LINES: usize = 10_000;
+/// How many unrecognised lines of a file are searched for an error message.
+const MAX_UNRECOGNISED_LINES: usize = 10_000;
 
-/// Reads the outputs of one cluster.
+/// Parses the `files` with the saved output for one cluster.
 pub fn parse(sources: &Sources, files: &[FileId]) -> ClusterState {
     let mut state = ClusterState::default();
-    for file in files {
-        if sources.file(*file).content().is_full_of_nuls() {
-            state.flaws.push(NUL_BYTES.at(Span::new(*file, 0..0)));
+    for &file in files {
+        let source = sources.file(file);
+        if source.content().is_full_of_nuls() {
+            state.flaws.push(NUL_BYTES.flaw_at(Span::new(file, 0..0)));
             continue;
         }
-        let text = sources.file(*file).as_str();
-        Output::new(OutputLine { text, file: *file, start: 0 }, &mut state).read();
+        FileParser::new(OutputSlice { text: source.as_str(), file, start: 0 }, &mut state).parse();
     }
-    configs::finish(&mut state);
-    topics::finish(&mut state);
+    configs::check_brokers(&mut state);
+    topics::check_partitions(&mut state);
 
-    // The first flaw of a file explains its others.
-    let mut flawed = HashSet::default();
-    state.flaws.retain(|flaw| flawed.insert(flaw.span.file));
+    // Keep only the first flaw of each file, which explains the others.
+    let mut flawed_files = HashSet::default();
+    state.flaws.retain(|flaw| flawed_files.insert(flaw.span.file));
     state
 }
 
-/// One file while it is read.
-struct Output<'t> {
-    whole: OutputLine<'t>,
+/// Adds the facts in one file to a [`ClusterState`].
+struct FileParser<'t> {
+    content: OutputSlice<'t>,
     state: &'t mut ClusterState,
+    /// The section that the latest heading of `kafka-configs` has opened.
     section: Option<ConfigsSection<'t>>,
+    /// The value of the latest `LeaderId` line.
     leader: Option<i32>,
-    /// The status of the quorum has begun here, and its last line is still to come.
-    open_status: Option<Span>,
-    has_answer: bool,
-    cut: Option<Span>,
-    others: Vec<(&'t str, Span)>,
+    /// The first line of a quorum status whose last line has not been read yet.
+    unfinished_status: Option<Span>,
+    /// Whether the file has a line with a tool's results, as opposed to prompts, logs and errors.
+    has_results: bool,
+    /// The label of the first line that is truncated.
+    first_truncation: Option<Span>,
+    unrecognised_lines: Vec<(&'t str, Span)>,
 }
 
-impl<'t> Output<'t> {
-    fn new(whole: OutputLine<'t>, state: &'t mut ClusterState) -> Output<'t> {
-        Output {
-            whole,
+impl<'t> FileParser<'t> {
+    fn new(content: OutputSlice<'t>, state: &'t mut ClusterState) -> FileParser<'t> {
+        FileParser {
+            content,
             state,
             section: None,
             leader: None,
-            open_status: None,
-            has_answer: false,
-            cut: None,
-            others: Vec::new(),
+            unfinished_status: None,
+            has_results: false,
+            first_truncation: None,
+            unrecognised_lines: Vec::new(),
         }
     }
 
-    fn read(mut self) {
-        let lines = self.whole.text.split(['\n', '\r']).map(|line| without_mark(line).trim_end());
+    fn parse(mut self) {
+        let lines = self.content.text.split(['\n', '\r']).map(|line| without_mark(line).trim_end());
         let mut lines = lines.filter(|line| !line.is_empty()).peekable();
 
-        while let Some(text) = lines.next() {
-            let line = self.whole.part(text.trim_start());
+        while let Some(indented_line) = lines.next() {
+            let line = self.content.subslice(indented_line.trim_start());
             let result = match self.section {
-                Some(section) if configs::starts_entry(text) => {
-                    self.entry(line, configs::last_line(text, &mut lines), section)
+                Some(section) if configs::starts_entry(indented_line) => {
+                    configs::advance_to_last_line(indented_line, &mut lines)
+                        .and_then(|last_line| self.parse_config_entry(line, last_line, section))
                 }
-                _ => self.line(line),
+                _ => self.parse_line(line),
             };
-            if result.is_none() {
-                self.cut.get_or_insert(line.take_while(|c| !matches!(c, ':' | '=')).span());
+            if result.is_err() {
+                let label = line.take_while(|c| !matches!(c, ':' | '='));
+                self.first_truncation.get_or_insert(label.span());
             }
         }
-        self.finish();
+
+        if let Some(flaw) = self.find_flaw() {
+            self.state.flaws.push(flaw);
+            self.distrust_last_section();
+        }
     }
 
-    fn entry(
+    /// Parses the entry of `kafka-configs` that reaches from `first_line` to `last_line`.
+    fn parse_config_entry(
         &mut self,
-        first: OutputLine<'t>,
-        last: Option<&'t str>,
+        first_line: OutputSlice<'t>,
+        last_line: &'t str,
         section: ConfigsSection<'t>,
-    ) -> Option<()> {
-        let span = first.span().cover(self.whole.part(last?.trim_start()).span());
-        configs::entry(self.whole.part(self.whole.text.get(span.range())?), section, self.state)
+    ) -> Result<(), TruncatedOutput> {
+        let span = first_line.span().cover(self.content.subslice(last_line.trim_start()).span());
+        let entry = self.content.text.get(span.range()).ok_or(TruncatedOutput)?;
+        configs::record_entry(self.content.subslice(entry), section, self.state)
     }
 
-    /// `None` if the line is cut short.
-    fn line(&mut self, line: OutputLine<'t>) -> Option<()> {
-        let result = match line.text.split_once(':').map_or("", |(label, _)| label) {
-            "Topic" => topics::read(line, self.state),
-            "Feature" => self.feature(line),
-            "Cluster ID" => quorum::cluster_id(line, self.state),
-            "ClusterId" => {
-                self.open_status = Some(line.span());
-                self.not_last(line).and_then(|line| quorum::cluster_id(line, self.state))
-            }
+    /// Parses a line according to the label before its first colon.
+    fn parse_line(&mut self, line: OutputSlice<'t>) -> Result<(), TruncatedOutput> {
+        let label = line.text.split_once(':').map_or("", |(label, _)| label);
+        let result = match label {
+            "Topic" => topics::record_line(line, self.state),
+            "Feature" => self.record_feature(line),
+            // `kafka-cluster cluster-id` prints this label.
+            "Cluster ID" => quorum::record_cluster_id(line, self.state),
+            "ClusterId" => self.start_quorum_status(line),
             "LeaderId" => {
-                self.leader = line.field(":").and_then(|id| id.text.parse().ok());
-                Some(())
+                self.leader = line.word_after(":").and_then(|id| id.text.parse().ok());
+                Ok(())
             }
-            "CurrentVoters" => quorum::voters(line, self.leader, self.state),
+            "CurrentVoters" => quorum::record_voters(line, self.leader, self.state),
             "CurrentObservers" | "Observers" => {
-                self.open_status = None;
-                quorum::observers(line, self.state)
+                self.unfinished_status = None;
+                quorum::record_observers(line, self.state)
             }
             _ => {
-                self.heading_or_other(line);
-                return Some(());
+                self.parse_unlabelled_line(line);
+                return Ok(());
             }
         };
-        self.has_answer = true;
+        self.has_results = true;
         result
     }
 
-    /// Half an id looks like another id.
-    fn not_last(&self, line: OutputLine<'t>) -> Option<OutputLine<'t>> {
-        (line.span().end < self.whole.span().end).then_some(line)
+    /// Parses the `ClusterId` line, with which the status of the quorum starts.
+    fn start_quorum_status(&mut self, line: OutputSlice<'t>) -> Result<(), TruncatedOutput> {
+        self.unfinished_status = Some(line.span());
+
+        // If the file ends here, the id may be truncated, and would look like the id of another cluster.
+        if line.span().end >= self.content.span().end {
+            return Err(TruncatedOutput);
+        }
+        quorum::record_cluster_id(line, self.state)
     }
 
-    fn feature(&mut self, line: OutputLine<'t>) -> Option<()> {
-        let (name, level) = (line.field("Feature:")?, line.field("FinalizedVersionLevel:")?);
-        line.after("Epoch")?;
-        self.state.features.insert(name.text.to_owned(), level.value());
-        Some(())
+    /// Records the finalized level in a line of `kafka-features describe`.
+    fn record_feature(&mut self, line: OutputSlice<'t>) -> Result<(), TruncatedOutput> {
+        let name = line.word_after("Feature:").ok_or(TruncatedOutput)?;
+        let level = line.word_after("FinalizedVersionLevel:").ok_or(TruncatedOutput)?;
+        // The epoch follows the level, and so shows that the level is complete.
+        if !line.text.contains("Epoch") {
+            return Err(TruncatedOutput);
+        }
+
+        self.state.features.insert(name.text.to_owned(), level.to_value());
+        Ok(())
     }
 
-    fn heading_or_other(&mut self, line: OutputLine<'t>) {
-        if let Some(section) = configs::heading(line, self.state) {
+    /// Opens a section if `line` is a heading of `kafka-configs`, or else keeps the line as a possible error message.
+    fn parse_unlabelled_line(&mut self, line: OutputSlice<'t>) {
+        if let Some(section) = configs::open_section(line, self.state) {
             self.section = Some(section);
-            self.has_answer |= !matches!(section, ConfigsSection::Other);
-        } else if self.others.len() < MOST_OTHER_LINES {
-            self.others.push((line.text, line.span()));
+            self.has_results |= !matches!(section, ConfigsSection::Other);
+        } else if self.unrecognised_lines.len() < MAX_UNRECOGNISED_LINES {
+            self.unrecognised_lines.push((line.text, line.span()));
         }
     }
 
-    fn finish(self) {
-        let failure = flaw::failure(&self.others, self.has_answer);
-        let cut = self.cut.or(self.open_status).map(|span| CUT.at(span));
-        let start = Span::new(self.whole.file, 0..0);
-
-        let flaw = match failure.or(cut) {
-            Some(flaw) => flaw,
-            None if self.has_answer => return,
-            None if self.others.is_empty() => EMPTY.at(start),
-            None => FOREIGN.at(start),
+    /// Returns what is wrong with the file, once all its lines have been read.
+    fn find_flaw(&self) -> Option<StateFlaw> {
+        let failure = if self.has_results {
+            flaw::find_failure_beside_results(&self.unrecognised_lines)
+        } else {
+            flaw::find_failure_without_results(&self.unrecognised_lines)
         };
-        self.state.flaws.push(flaw);
+        if failure.is_some() {
+            return failure;
+        }
 
-        // The tool prints a heading before it asks, so the last one says nothing.
+        if let Some(span) = self.first_truncation.or(self.unfinished_status) {
+            return Some(TRUNCATED.flaw_at(span));
+        }
+        if self.has_results {
+            return None;
+        }
+        let cause = if self.unrecognised_lines.is_empty() { EMPTY } else { UNRECOGNISED };
+        Some(cause.flaw_at(Span::new(self.content.file, 0..0)))
+    }
+
+    /// Stops treating the last section of a flawed file as complete.
+    ///
+    /// `kafka-configs` prints a heading before it sends the request, so the section may lack entries because that request failed.
+    fn distrust_last_section(&mut self) {
         match self.section {
-            Some(ConfigsSection::Topic(name)) => self.state.topic(name.text, name.span()).own = None,
+            Some(ConfigsSection::Topic(name)) => {
+                self.state.topic_or_insert(name.text, name.span()).own = None
+            }
             Some(ConfigsSection::Defaults) => self.state.has_all_defaults = false,
             _ => {}
         }

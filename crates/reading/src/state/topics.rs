@@ -1,76 +1,88 @@
-//! The output of `kafka-topics --describe`: a line for each topic, and one for each of its partitions.
+//! Parses the output of `kafka-topics --describe`, which has a line for each topic and one for each of its partitions.
 
 use super::facts::{ClusterState, PartitionState, TopicSettings};
-use super::flaw::{CUT, LACKS_TOPIC, MIXED};
-use super::line::OutputLine;
+use super::flaw::{CONTRADICTION, TOPIC_NOT_DESCRIBED, TRUNCATED, TruncatedOutput};
+use super::slice::OutputSlice;
 use crate::sort::StableSort as _;
 
-/// `None` if the line is cut short.
-pub(super) fn read(line: OutputLine<'_>, state: &mut ClusterState) -> Option<()> {
-    let name = line.field("Topic:")?;
-    if let Some(number) = line.field("Partition:") {
-        let partition = partition(number, line)?;
-        state.topic(name.text, name.span()).partitions.push(partition);
-        return Some(());
+/// Records the topic or the partition that `line` describes.
+pub(super) fn record_line(line: OutputSlice<'_>, state: &mut ClusterState) -> Result<(), TruncatedOutput> {
+    let name = line.word_after("Topic:").ok_or(TruncatedOutput)?;
+    if let Some(number) = line.word_after("Partition:") {
+        let partition = parse_partition(number, line).ok_or(TruncatedOutput)?;
+        state.topic_or_insert(name.text, name.span()).partitions.push(partition);
+        return Ok(());
     }
 
-    let count = line.field("PartitionCount:")?.number()?;
-    let settings = settings(line.after("Configs:")?);
-    let topic = state.topic(name.text, name.span());
+    let partition_count =
+        line.word_after("PartitionCount:").and_then(OutputSlice::parse_number).ok_or(TruncatedOutput)?;
+    let settings = parse_settings(line.after("Configs:").ok_or(TruncatedOutput)?);
+
+    let topic = state.topic_or_insert(name.text, name.span());
     topic.span = name.span();
-    topic.count = Some(count);
+    topic.count = Some(partition_count);
     topic.in_effect = Some(settings);
-    Some(())
+    Ok(())
 }
 
-fn partition(number: OutputLine<'_>, line: OutputLine<'_>) -> Option<PartitionState> {
-    let is_in_list = |c: char| c.is_ascii_digit() || c == ',';
-    let replicas = line.after("Replicas:")?.take_while(is_in_list);
-    let in_sync = line.after("Isr:")?.take_while(is_in_list);
+/// Parses a line such as `Topic: orders Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2`, whose partition has this `number`.
+fn parse_partition(number: OutputSlice<'_>, line: OutputSlice<'_>) -> Option<PartitionState> {
+    let is_list_char = |c: char| c.is_ascii_digit() || c == ',';
+    let replicas = line.after("Replicas:")?.take_while(is_list_char);
+    let in_sync = line.after("Isr:")?.take_while(is_list_char);
 
-    // Up to 3.9, a partition without a leader keeps its last replica in that list.
-    let has_leader = line.field("Leader:")?.text.parse::<u32>().is_ok();
+    // Up to Kafka 3.9, a partition without a leader still lists its last replica under `Isr`.
+    let has_leader = line.word_after("Leader:")?.text.parse::<u32>().is_ok();
     Some(PartitionState {
         number: number.text.parse().ok()?,
-        replicas: ids(replicas)?,
-        in_sync: if has_leader { ids(in_sync)? } else { Vec::new() },
+        replicas: parse_broker_ids(replicas)?,
+        in_sync: if has_leader { parse_broker_ids(in_sync)? } else { Vec::new() },
         replicas_span: replicas.span(),
         in_sync_span: in_sync.span(),
     })
 }
 
-fn ids(list: OutputLine<'_>) -> Option<Vec<i32>> {
+/// Parses a list such as `1,2,3`. Returns `None` if an item is not a number.
+fn parse_broker_ids(list: OutputSlice<'_>) -> Option<Vec<i32>> {
     list.text.split(',').map(|id| id.parse().ok()).collect()
 }
 
-/// Values may have commas too, but not the numbers that are wanted here.
-fn settings(list: OutputLine<'_>) -> TopicSettings {
+/// Parses a list such as `min.insync.replicas=2,cleanup.policy=compact,delete`.
+///
+/// Splitting at commas cuts some values short, but not the numbers that are kept.
+fn parse_settings(list: OutputSlice<'_>) -> TopicSettings {
     let mut settings = TopicSettings::default();
     for (key, value) in list.text.split([',', ' ', '\t']).filter_map(|pair| pair.split_once('=')) {
-        if let Some(field) = settings.field(key) {
-            *field = list.part(value).number();
+        if let Some(field) = settings.field_mut(key) {
+            *field = list.subslice(value).parse_number();
         }
     }
     settings
 }
 
-/// Once all files are read: does each topic have each of its partitions, and only once?
-pub(super) fn finish(state: &mut ClusterState) {
-    let Some(file) = state.topics.values().find_map(|topic| Some(topic.count?.span.file)) else { return };
+/// Sorts and deduplicates the partitions of each topic, and records a flaw if their number differs from the topic's `PartitionCount`.
+///
+/// Call this after all files have been read. It does nothing if `kafka-topics` has described no topic.
+pub(super) fn check_partitions(state: &mut ClusterState) {
+    let Some(first_count) = state.topics.values().find_map(|topic| topic.count) else { return };
 
-    let earlier = state.flaws.len();
+    let earlier_flaw_count = state.flaws.len();
     for topic in state.topics.values_mut() {
         topic.partitions.order_by_key(|partition| partition.number);
-        topic.partitions.dedup_by(|one, other| one.number == other.number && one.replicas == other.replicas);
+        topic.partitions.dedup_by(|a, b| a.number == b.number && a.replicas == b.replicas);
 
-        let found = i64::try_from(topic.partitions.len()).unwrap_or(i64::MAX);
+        let listed_count = i64::try_from(topic.partitions.len()).unwrap_or(i64::MAX);
         match topic.count {
-            None => state.flaws.push(LACKS_TOPIC.at(topic.span)),
-            Some(count) if found < count.value => state.flaws.push(CUT.at(count.span)),
-            Some(count) if found > count.value => state.flaws.push(MIXED.at(count.span)),
+            None => state.flaws.push(TOPIC_NOT_DESCRIBED.flaw_at(topic.span)),
+            Some(count) if listed_count < count.value => state.flaws.push(TRUNCATED.flaw_at(count.span)),
+            Some(count) if listed_count > count.value => state.flaws.push(CONTRADICTION.flaw_at(count.span)),
             Some(_) => {}
         }
     }
+
+    // Any flaw in the file with the topics may mean that whole topics are missing.
+    let topics_file = first_count.span.file;
+    let all_counts_match = state.flaws.len() == earlier_flaw_count;
     state.has_all_partitions =
-        state.flaws.len() == earlier && state.flaws.iter().all(|flaw| flaw.span.file != file);
+        all_counts_match && state.flaws.iter().all(|flaw| flaw.span.file != topics_file);
 }
