@@ -1,135 +1,154 @@
-//! Limits on the work that one reader may do in a run. A few lines of input can expand to any number of hosts, pods or loop iterations.
+//! Limits the work that one reader may do in a run. A few lines of input can expand to any number of hosts, pods or loop iterations.
 //!
 //! A budget counts work, not time, so the same input always reaches a limit at the same place.
 //!
-//! One huge project cannot use up a budget alone: half of Ansible's budgets is shared equally among the inventories, and up to 10 pods
-//! of a set, or hosts with env files, are always read.
+//! The work is done in *parts*, such as one part for each Ansible inventory. [`Budget::shared_by`] reserves a share for each part, so
+//! that one huge part cannot starve the others.
 
 use std::cell::Cell;
 
 use crate::gap::{GapCause, InputGap};
 use crate::source::Span;
 
-/// Which limit was met, in words for the user. "It" is what was not read.
+/// A clause that tells the user which limit was reached, such as "it would exceed the limit of 256 MiB per run".
 pub type BudgetLimit = &'static str;
 
-/// Tells the user `what` was not checked at `span`, and why.
-pub fn beyond(limit: BudgetLimit, span: Span, what: &str) -> InputGap {
-    InputGap::new(span, GapCause::OverLimit, format!("{what}: {limit}"))
+/// Creates the gap for input at `span` that exceeds `limit`. `skipped` is a clause that says what was not checked.
+// RENAME over_limit_gap
+pub fn beyond(limit: BudgetLimit, span: Span, skipped: &str) -> InputGap {
+    InputGap::new(span, GapCause::OverLimit, format!("{skipped}: {limit}"))
 }
 
-/// One step takes about as long as one part of an expression does.
-const STEPS: usize = 40_000_000;
+/// The steps in a budget. One step takes about as long as evaluating one node of an expression.
+const MAX_STEPS: usize = 40_000_000;
 const TOO_MANY_STEPS: BudgetLimit = "it would exceed the limit of 40 million steps per run";
 
-/// An estimate of the memory that stays in use.
-const BYTES: usize = 256 << 20;
+/// The steps in a budget for speculative work.
+const MAX_STEPS_FOR_GUESSES: usize = MAX_STEPS / 20;
+
+/// The bytes in a budget. Readers charge an estimate of the memory that stays in use.
+const MAX_BYTES: usize = 256 << 20;
 const TOO_MANY_BYTES: BudgetLimit = "it would exceed the limit of 256 MiB per run";
 
-/// What is left for one reader.
+/// The steps and the memory that one reader may still use.
 #[derive(Debug)]
 pub struct Budget {
     steps: Account,
     bytes: Account,
     /// The first limit that made a value of the current part unknown.
-    noted: Cell<Option<BudgetLimit>>,
-    /// The limit that ended the current part.
-    stopped: Cell<Option<BudgetLimit>>,
+    noted_limit: Cell<Option<BudgetLimit>>,
+    /// The limit that stopped the current part.
+    stopping_limit: Cell<Option<BudgetLimit>>,
 }
 
 impl Default for Budget {
-    /// One of which the first to come may take all.
+    /// Creates a budget without reserved shares, so that the first part may use all of it.
     fn default() -> Budget {
         Budget::shared_by(0)
     }
 }
 
 impl Budget {
-    /// One for this many calls of [`Budget::part`]. Half of it is set aside for them in equal shares, so that
-    /// no part can leave the later ones with nothing.
-    pub fn shared_by(parts: usize) -> Budget {
-        let (steps, bytes) = (Account::new(STEPS, parts), Account::new(BYTES, parts));
-        Budget { steps, bytes, noted: Cell::default(), stopped: Cell::default() }
+    /// Creates a budget for `part_count` calls of [`Budget::run_part`].
+    ///
+    /// Half of the budget is reserved for the parts in equal shares, so that no part can leave the later ones with nothing.
+    pub fn shared_by(part_count: usize) -> Budget {
+        Budget {
+            steps: Account::new(MAX_STEPS, part_count),
+            bytes: Account::new(MAX_BYTES, part_count),
+            noted_limit: Cell::default(),
+            stopping_limit: Cell::default(),
+        }
     }
 
-    /// A small one, for an attempt that may well lead to nothing.
+    /// Creates a budget with fewer steps, for speculative work that may lead to nothing.
     pub fn for_guesses() -> Budget {
-        Budget { steps: Account::new(STEPS / 20, 0), ..Budget::default() }
+        Budget { steps: Account::new(MAX_STEPS_FOR_GUESSES, 0), ..Budget::default() }
     }
 
-    /// Does one part of the work, such as an inventory, and also returns the limit that it has noted.
-    /// A part that was stopped has no result, because findings about half of a cluster would be false.
+    /// Runs one part of the work, and returns its result with the first limit that it passed to [`Budget::note_limit`].
+    ///
+    /// If a limit stopped the part, returns only that limit, because findings about half of a cluster would be false.
+    // RENAME run_part
     pub fn part<T>(&self, work: impl FnOnce() -> T) -> Result<(T, Option<BudgetLimit>), BudgetLimit> {
         self.steps.release_share();
         self.bytes.release_share();
 
         let result = work();
 
-        let noted = self.noted.take();
-        match self.stopped.take() {
+        let noted_limit = self.noted_limit.take();
+        match self.stopping_limit.take() {
             Some(limit) => Err(limit),
-            None => Ok((result, noted)),
+            None => Ok((result, noted_limit)),
         }
     }
 
-    /// Takes some steps, and says whether the part may go on.
+    /// Charges `steps` to the budget, and returns `true` if the current part may continue.
+    // RENAME spend_steps
     pub fn spend(&self, steps: usize) -> bool {
-        self.take(&self.steps, steps, TOO_MANY_STEPS)
+        self.charge(&self.steps, steps, TOO_MANY_STEPS)
     }
 
-    /// Takes some memory, and says whether the part may go on.
+    /// Charges `bytes` of memory to the budget, and returns `true` if the current part may continue.
+    // RENAME spend_bytes
     pub fn keep(&self, bytes: usize) -> bool {
-        self.take(&self.bytes, bytes, TOO_MANY_BYTES)
+        self.charge(&self.bytes, bytes, TOO_MANY_BYTES)
     }
 
-    /// Returns memory that was only needed for a while.
+    /// Refunds memory that is no longer in use.
+    // RENAME refund_bytes
     pub fn give_back(&self, bytes: usize) {
-        self.bytes.left.set(self.bytes.left.get() + bytes);
+        self.bytes.available.set(self.bytes.available.get() + bytes);
     }
 
-    /// Records that a value is unknown because of `limit`. The part goes on.
+    /// Records that a value is unknown because of `limit`, without stopping the current part. Only the first limit is kept.
+    // RENAME note_limit
     pub fn note(&self, limit: BudgetLimit) {
-        self.noted.set(self.noted.get().or(Some(limit)));
+        self.noted_limit.set(self.noted_limit.get().or(Some(limit)));
     }
 
-    /// Ends the part because of `limit`.
+    /// Stops the current part because of `limit`, so that all its further charges fail. Only the first limit is kept.
     pub fn stop(&self, limit: BudgetLimit) {
-        self.stopped.set(self.stopped.get().or(Some(limit)));
+        self.stopping_limit.set(self.stopping_limit.get().or(Some(limit)));
     }
 
-    fn take(&self, account: &Account, amount: usize, limit: BudgetLimit) -> bool {
-        if self.stopped.get().is_some() {
+    /// Takes `amount` from `account`, or stops the current part with `limit` if too little is available.
+    fn charge(&self, account: &Account, amount: usize, limit: BudgetLimit) -> bool {
+        if self.stopping_limit.get().is_some() {
             return false;
         }
-        let Some(left) = account.left.get().checked_sub(amount) else {
+        let Some(remaining) = account.available.get().checked_sub(amount) else {
             self.stop(limit);
             return false;
         };
-        account.left.set(left);
+        account.available.set(remaining);
         true
     }
 }
 
-/// Steps or bytes.
+/// The balance of one resource: steps or bytes.
 #[derive(Debug)]
 struct Account {
-    left: Cell<usize>,
-    /// What is set aside for the parts that have not begun, and for each of them.
+    /// The amount that the current part may use.
+    available: Cell<usize>,
+    /// The total that is reserved for the parts that have not started.
     reserved: Cell<usize>,
+    /// The amount that is reserved for each part.
     share: usize,
 }
 
 impl Account {
-    fn new(total: usize, parts: usize) -> Account {
-        let share = (total / 2).checked_div(parts).unwrap_or(0);
-        let reserved = share * parts;
-        Account { left: Cell::new(total - reserved), reserved: Cell::new(reserved), share }
+    fn new(total: usize, part_count: usize) -> Account {
+        let share = (total / 2).checked_div(part_count).unwrap_or(0);
+        let reserved = share * part_count;
+        Account { available: Cell::new(total - reserved), reserved: Cell::new(reserved), share }
     }
 
+    /// Makes the reserved share of one part available.
     fn release_share(&self) {
         let share = self.share.min(self.reserved.get());
         self.reserved.set(self.reserved.get() - share);
-        self.left.set(self.left.get() + share);
+        self.available.set(self.available.get() + share);
     }
 }
 
@@ -141,15 +160,15 @@ mod tests {
     fn a_part_leaves_the_shares_of_later_ones() {
         let budget = Budget::shared_by(2);
 
-        assert_eq!(budget.part(|| while budget.spend(STEPS / 100) {}), Err(TOO_MANY_STEPS));
-        assert_eq!(budget.part(|| budget.spend(STEPS / 4)), Ok((true, None)));
+        assert_eq!(budget.part(|| while budget.spend(MAX_STEPS / 100) {}), Err(TOO_MANY_STEPS));
+        assert_eq!(budget.part(|| budget.spend(MAX_STEPS / 4)), Ok((true, None)));
     }
 
     #[test]
     fn an_only_part_may_take_all() {
         let budget = Budget::shared_by(1);
 
-        assert_eq!(budget.part(|| budget.keep(BYTES)), Ok((true, None)));
+        assert_eq!(budget.part(|| budget.keep(MAX_BYTES)), Ok((true, None)));
         assert_eq!(budget.part(|| budget.keep(1)), Err(TOO_MANY_BYTES));
     }
 }

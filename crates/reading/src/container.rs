@@ -1,63 +1,68 @@
-//! The parts of a container that every platform has: variables, ports, mounts and commands.
+//! The parts of a container that are the same on every platform: variables, options, ports, mounts and commands.
 
 use crate::source::{Span, path};
 use crate::text::Text;
 
-/// One variable of a container.
+/// An environment variable of a container.
 #[derive(Debug, Clone)]
 pub struct Variable {
-    /// Its name.
+    /// The name of the variable.
     pub name: Text,
-    /// Its value; `None` for a null entry that no `.env` fills. The variable is then not set in the container,
+    /// The value, or `None` for a null entry that no `.env` fills. The variable is then not set in the container,
     /// and the image's default is removed.
     pub value: Option<Text>,
-    /// True when an `env_file` set it, false for `environment`.
+    /// Whether an `env_file` set the variable, as opposed to `environment`.
+    // RENAME is_from_env_file
     pub from_file: bool,
-    /// True for a list entry (`- K=V`): quotes are then part of the value, and repeating a name is allowed.
+    /// Whether the variable is written as `- K=V`. Quotes are then part of the value, and a name may be repeated.
+    // RENAME is_list_entry
     pub listed: bool,
-    /// The complete values that it overrides, nearest first.
+    /// The locations of the values that this definition overrides, nearest first.
     pub overrides: Vec<Span>,
 }
 
 impl Variable {
-    /// One that is set once, in the file that defines the container.
+    /// Creates a variable that is set once, in the file that defines the container.
     pub fn new(name: Text, value: Option<Text>) -> Variable {
         Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
     }
 }
 
-/// An option of a container that no rule judges. It is kept to compare two revisions, or to word a help.
+/// A container option that no rule checks. It is kept to compare two revisions, or to write help text.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct OtherOption {
-    /// `ulimits.nofile.soft` or `--cpus`. The items of a list all have the same.
+    /// The name, such as `ulimits.nofile.soft` or `--cpus`. All items of a list have the same name.
     pub name: String,
-    /// Its value.
+    /// The value of the option.
     pub value: Text,
-    /// The path of the file that the value names, if the container gets its content.
+    /// The path of the file that the value names, if the container receives that file's content.
     pub file: Option<String>,
 }
 
-/// The name of an [`OtherOption`] starts with this if it only says how something is written.
-pub const FORM_OF: &str = "form of ";
-
-/// The name of an [`OtherOption`] that names an env file. The container only gets the variables, so a plan does not compare it.
-pub const VARIABLES_FROM: &str = "variables from";
-
-/// The option for an env file whose path is `written` in `folder`.
-pub fn env_file_option(written: &Text, folder: &str) -> OtherOption {
-    let file = written.known().map(|known| crate::source::path::join(folder, known));
-    OtherOption { file, ..OtherOption::new(VARIABLES_FROM, written.clone()) }
-}
-
 impl OtherOption {
-    /// One that names no file.
+    /// Creates an option whose value does not name a file.
     pub fn new(name: impl Into<String>, value: Text) -> OtherOption {
         OtherOption { name: name.into(), value, file: None }
     }
 }
 
-/// A range of ports, both ends included.
+/// The name prefix of an [`OtherOption`] that records how an entry is written, which only affects the hash of a Compose service.
+// RENAME FORM_OPTION_PREFIX
+pub const FORM_OF: &str = "form of ";
+
+/// The name of an [`OtherOption`] that refers to an env file. The container only receives the variables, so a plan does not
+/// compare this option.
+// RENAME ENV_FILE_OPTION_NAME
+pub const VARIABLES_FROM: &str = "variables from";
+
+/// Creates the option for the env file at `written_path`, which is relative to `folder`.
+pub fn env_file_option(written_path: &Text, folder: &str) -> OtherOption {
+    let file = written_path.known().map(|relative| path::join(folder, relative));
+    OtherOption { file, ..OtherOption::new(VARIABLES_FROM, written_path.clone()) }
+}
+
+/// An inclusive range of ports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PortRange {
     /// The first port.
@@ -66,158 +71,169 @@ pub struct PortRange {
     pub end: u16,
 }
 
-/// One entry of `ports`.
+impl PortRange {
+    /// Returns `true` if `port` is in the range.
+    pub fn covers(self, port: u16) -> bool {
+        self.start <= port && port <= self.end
+    }
+
+    /// Returns the number of ports in the range.
+    pub fn count(self) -> usize {
+        usize::from(self.end.saturating_sub(self.start)) + 1
+    }
+}
+
+/// An entry of `ports`, such as `127.0.0.1:19092:9092`.
 #[derive(Debug, Clone)]
 pub struct PortMapping {
-    /// The whole entry.
+    /// The text of the whole entry.
     pub text: Text,
-    /// Host address, when one is named.
+    /// The host address, if the entry names one.
     pub host_ip: Option<String>,
-    /// There may be a host address, but it is unknown.
+    /// Whether the entry may have a host address whose value is unknown.
     pub host_ip_unknown: bool,
-    /// The port on the host; `None` or 0 if the engine chooses one, `None` if it is unknown. A range as long as
-    /// that of `target` is mapped one to one; a range for a single target means any one of its ports.
+    /// The port on the host. It is `None` or 0 if the container engine chooses one, and `None` if it is unknown.
+    ///
+    /// A range of the same length as `target` is mapped one to one. With a single target, the engine picks one port of the range.
     pub published: Option<PortRange>,
-    /// There is a port on the host, but it is unknown.
+    /// Whether the entry has a host port whose value is unknown.
     pub published_unknown: bool,
-    /// Port in the container. An entry with a range of up to 65 ports has become one entry for each.
+    /// The port in the container. An entry with a range of up to 65 ports is expanded into one entry for each port.
     pub target: PortRange,
-    /// `tcp` unless named.
+    /// The protocol, which defaults to `tcp`.
     pub protocol: String,
-    /// What only the long form can express.
+    /// The fields as they are written, if the entry uses the long form.
+    // RENAME long_form
     pub long: Option<Box<LongPort>>,
 }
 
-/// What the long form of a port says, unchecked as Compose leaves it.
+impl PortMapping {
+    /// Returns `true` if the entry is known to publish `host_port`.
+    pub fn publishes(&self, host_port: u16) -> bool {
+        self.published.is_some_and(|published| published.covers(host_port))
+    }
+
+    /// Returns the container port that `host_port` is forwarded to, if the entry publishes it. Ranges are mapped one to one.
+    // RENAME container_port_for
+    pub fn target_of(&self, host_port: u16) -> Option<u16> {
+        let published = self.published.filter(|published| published.covers(host_port))?;
+        if self.target.start == self.target.end {
+            return Some(self.target.start);
+        }
+
+        let offset = host_port - published.start;
+        self.target.start.checked_add(offset).filter(|port| *port <= self.target.end)
+    }
+}
+
+/// The fields of a `ports` entry in the long form. They are not validated, because Compose does not validate them either.
 #[derive(Debug, Clone)]
 pub struct LongPort {
-    /// `target`, though it may be no port.
+    /// The value of `target`, which may be outside the range of port numbers.
     pub target: i64,
-    /// `published` as it is written.
+    /// The value of `published`, as it is written.
     pub published: Option<Text>,
-    /// `mode`.
+    /// The value of `mode`, such as `host`.
     pub mode: Option<Text>,
 }
 
-/// Something mounted into a container.
+/// A file, folder or volume that is mounted into a container.
 #[derive(Debug, Clone)]
 pub struct Mount {
-    /// Path in the container, as written.
+    /// The path in the container, as it is written.
     pub target: Text,
-    /// What is mounted.
+    /// Where the mounted content comes from.
     pub source: MountSource,
-    /// Which field the mount is from, and its type.
+    /// The field that defines the mount.
     pub kind: MountKind,
-    /// The container cannot write to it.
+    /// Whether the container is prevented from writing to the mount.
     pub read_only: bool,
 }
 
-/// Types of mounts.
+impl Mount {
+    /// Returns the path in the container, without trailing slashes.
+    pub fn path(&self) -> &str {
+        self.target.as_str().trim_end_matches('/')
+    }
+
+    /// Returns `container_path` relative to the mount's path. The result is empty for the mount's path itself, and for a path that does
+    /// not start with it.
+    // RENAME relative_path
+    pub fn below<'f>(&self, container_path: &'f str) -> &'f str {
+        container_path.strip_prefix(self.path()).unwrap_or("").trim_start_matches('/')
+    }
+
+    /// Returns the host's path for `container_path`, if this is a bind mount with a known source.
+    // RENAME host_path
+    pub fn on_host(&self, container_path: &str) -> Option<String> {
+        let MountSource::Bind(_, Some(source)) = &self.source else { return None };
+        Some(path::join(source, self.below(container_path)))
+    }
+
+    /// Returns the resolved source of a bind mount that is written as a relative path, such as `./config`.
+    ///
+    /// An absolute path refers to the machine that runs the container, whose files are unknown.
+    // RENAME source_in_project
+    pub fn beside(&self) -> Option<&str> {
+        match &self.source {
+            MountSource::Bind(written, Some(source)) if !path::is_absolute(written.as_str()) => Some(source),
+            _ => None,
+        }
+    }
+}
+
+/// The field of a service that defines a mount.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MountKind {
     /// An entry of `configs`.
     Config,
     /// An entry of `tmpfs`.
     Tmpfs,
-    /// An entry of `volumes` of this type; `None` when the type is not known.
+    /// An entry of `volumes` with its type, such as `bind`, or `None` if the type is unknown.
     Volume(Option<&'static str>),
 }
 
-/// What is mounted.
+/// Where the content of a mount comes from.
 #[derive(Debug, Clone)]
 pub enum MountSource {
-    /// A path on the host: as written, and relative to the working directory if it is known.
+    /// A path on the host, first as it is written and then, if known, relative to the working directory.
     Bind(Text, Option<String>),
     /// A named volume.
     Volume(Text),
     /// A volume without a name.
     Anonymous,
-    /// The source of another type of volume: an image or a pipe.
+    /// The name of another kind of source, such as an image, a pipe or a Kubernetes `hostPath` volume.
     Named(Text),
-    /// `configs.x.content`: the text itself.
+    /// Inline text, as in `configs.x.content`.
     Content(Text),
     /// A source such as `${DATA}`, which may be a path on the host or the name of a volume.
     Variable(Text),
-    /// Unknown: an external config, a tmpfs or a hole.
+    /// Any other source, such as an external config, a tmpfs or an unknown value.
     Other,
 }
 
-/// Options of a container of which it only matters whether they are set.
+/// The options of a container for which it only matters whether they are set.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ContainerSwitches {
-    /// `group_add`: its user is in more groups.
+    /// Whether `group_add` puts the container's user into further groups.
+    // RENAME has_extra_groups
     pub has_more_groups: bool,
-    /// One of its `secrets` has a `target`, which can be any path.
+    /// Whether an entry of `secrets` has a `target`, which can be any path.
+    // RENAME has_secret_with_target
     pub places_secrets: bool,
-    /// A `tmpfs` has options that may give it to another user.
+    /// Whether a `tmpfs` may have `uid=` or `mode=`, which can give another user access to it.
+    // RENAME has_tmpfs_access_options
     pub gives_tmpfs: bool,
-    /// `--rm`: it is removed when it ends.
+    /// Whether `--rm` removes the container when it exits.
+    // RENAME is_removed_on_exit
     pub is_removed: bool,
 }
 
-/// Words of a command.
+/// A command, split into words.
 #[derive(Debug, Clone)]
 pub struct CommandWords {
-    /// The words, as the container gets them.
+    /// The words, as the container receives them.
     pub words: Vec<Text>,
-    /// The whole value.
+    /// The location of the whole command.
     pub span: Span,
-}
-
-impl Mount {
-    /// Its path in the container, without a slash at the end.
-    pub fn path(&self) -> &str {
-        self.target.as_str().trim_end_matches('/')
-    }
-
-    /// The part of `file` below its path; empty for that path itself.
-    pub fn below<'f>(&self, file: &'f str) -> &'f str {
-        file.strip_prefix(self.path()).unwrap_or("").trim_start_matches('/')
-    }
-
-    /// Where the host has a `file` that this mount provides, if that is known.
-    pub fn on_host(&self, file: &str) -> Option<String> {
-        let MountSource::Bind(_, Some(source)) = &self.source else { return None };
-        Some(path::join(source, self.below(file)))
-    }
-
-    /// The file or folder that it takes from beside the project. An absolute path is on a host, about which the files say nothing.
-    pub fn beside(&self) -> Option<&str> {
-        match &self.source {
-            MountSource::Bind(written, Some(source))
-                if !crate::source::path::is_absolute(written.as_str()) =>
-            {
-                Some(source)
-            }
-            _ => None,
-        }
-    }
-}
-
-impl PortRange {
-    /// True when `port` is in the range.
-    pub fn covers(self, port: u16) -> bool {
-        self.start <= port && port <= self.end
-    }
-
-    /// How many ports are in it.
-    pub fn count(self) -> usize {
-        usize::from(self.end.saturating_sub(self.start)) + 1
-    }
-}
-
-impl PortMapping {
-    /// True when `port` of the host is surely published by this entry.
-    pub fn publishes(&self, port: u16) -> bool {
-        self.published.is_some_and(|p| p.covers(port))
-    }
-
-    /// The container's port behind `port` of the host: ranges of equal length map one to one.
-    pub fn target_of(&self, port: u16) -> Option<u16> {
-        let published = self.published.filter(|p| p.covers(port))?;
-        if self.target.start == self.target.end {
-            return Some(self.target.start);
-        }
-        self.target.start.checked_add(port - published.start).filter(|t| *t <= self.target.end)
-    }
 }

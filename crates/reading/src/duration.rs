@@ -1,8 +1,11 @@
 //! Parses durations as Compose does (`str2duration.ParseDuration`): Go's syntax, plus days and weeks.
 
-/// The seconds that `text` stands for, such as 90 for `1m30s`. All spellings of one duration give the same number.
+/// Parses a duration into seconds, such as 90 for `1m30s`. Returns `None` if `text` is not a duration.
+///
+/// Each term is rounded to whole nanoseconds, so that `1.1s` and `1s100ms` give exactly the same number.
 pub fn seconds(text: &str) -> Option<f64> {
     let mut rest = text.strip_prefix(['+', '-']).unwrap_or(text);
+    // Only zero needs no unit.
     if rest == "0" {
         return Some(0.0);
     }
@@ -19,6 +22,7 @@ pub fn seconds(text: &str) -> Option<f64> {
         }
         rest = after_unit;
     }
+
     let sign = if text.starts_with('-') { -1.0 } else { 1.0 };
     Some(sign * nanoseconds / 1e9)
 }
@@ -26,6 +30,7 @@ pub fn seconds(text: &str) -> Option<f64> {
 fn nanoseconds_in(unit: &str) -> Option<f64> {
     Some(match unit {
         "ns" => 1.0,
+        // Go accepts both the micro sign (U+00B5) and the Greek letter mu (U+03BC).
         "us" | "µs" | "μs" => 1e3,
         "ms" => 1e6,
         "s" => 1e9,

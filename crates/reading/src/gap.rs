@@ -2,18 +2,54 @@
 
 use crate::source::{ReadError, Span};
 
-/// Something that kraftlint could not read.
+/// A piece of input that kraftlint could not read, such as a missing env file.
 #[derive(Debug, Clone)]
 pub struct InputGap {
-    /// The place that refers to it.
+    /// The location that refers to the unread input.
     pub span: Span,
-    /// What is in the way. Code decides by this, and never by `why`.
+    /// Why the input was not read. Code must branch on this field, never on `reason`.
     pub cause: GapCause,
-    /// The details for a hint and for JSON, as a clause: `env file a.env could not be read: it does not exist`.
+    /// A clause for hints and JSON output, such as `env file a.env could not be read: it does not exist`.
+    // RENAME reason
     pub why: String,
 }
 
-/// Why there is a [`InputGap`].
+impl InputGap {
+    /// Creates a gap at `span`.
+    pub fn new(span: Span, cause: GapCause, reason: impl Into<String>) -> InputGap {
+        InputGap { span, cause, why: reason.into() }
+    }
+
+    /// Creates the gap for a template that nothing fills in.
+    pub fn unfilled_template(span: Span) -> InputGap {
+        let reason = "kraftlint could not fill in the placeholders of this template";
+        InputGap::new(span, GapCause::UnfilledTemplate, reason)
+    }
+
+    /// Creates the gap for a mount of the file `source`, which does not exist.
+    pub fn missing_mount(span: Span, source: &str) -> InputGap {
+        let reason = format!("the container mounts {source}, which does not exist");
+        InputGap::new(span, GapCause::MissingMount(source.to_owned()), reason)
+    }
+
+    /// Returns `true` if the unread input is an env file or an `envFrom` source, which can only contain variables.
+    pub fn only_hides_variables(&self) -> bool {
+        matches!(
+            self.cause,
+            GapCause::UnreadEnvFile
+                | GapCause::OutsideEnvFile
+                | GapCause::MissingEnvFile(_)
+                | GapCause::UnreadEnvFrom
+        )
+    }
+
+    /// Returns `true` if whole compose files were not read. Those files may define any service.
+    pub fn hides_compose_files(&self) -> bool {
+        matches!(self.cause, GapCause::OutsideFolder | GapCause::TooManyFiles | GapCause::TooManyStarts)
+    }
+}
+
+/// The cause of an [`InputGap`].
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum GapCause {
     /// An env file was not read.
@@ -42,58 +78,24 @@ pub enum GapCause {
     CpAnsible,
     /// The file only has a part of the node's configuration.
     PartialFile,
-    /// Some settings come from another place outside the files.
+    /// Some settings come from a source that no other variant covers, such as the defaults of an operator.
     Elsewhere,
     /// `include` or `extends` names a file outside the folder being checked.
     OutsideFolder,
     /// The compose file at this path may include the project, but is outside the folder being checked.
     UnreadIncluder(String),
-    /// Compose files are beyond a limit on `include` or `extends`.
+    /// The Compose files exceed a limit on `include` or `extends`.
     TooManyFiles,
     /// A compose file is started in more ways than the budget allows.
     TooManyStarts,
-    /// The input is beyond any other limit.
+    /// The input exceeds any other limit.
     OverLimit,
 }
 
 impl GapCause {
-    /// Returns the cause for a file that a compose file names, and that could not be read for this `reason`.
-    pub(crate) fn of_unreadable(reason: &ReadError) -> GapCause {
-        if *reason == ReadError::Outside { GapCause::OutsideFolder } else { GapCause::Elsewhere }
-    }
-}
-
-impl InputGap {
-    /// Creates a gap at `span`.
-    pub fn new(span: Span, cause: GapCause, why: impl Into<String>) -> InputGap {
-        InputGap { span, cause, why: why.into() }
-    }
-
-    /// Creates the gap for a template that nothing fills in.
-    pub fn unfilled_template(span: Span) -> InputGap {
-        let why = "kraftlint could not fill in the placeholders of this template";
-        InputGap::new(span, GapCause::UnfilledTemplate, why)
-    }
-
-    /// Creates the gap for a mount of the file `source`, which does not exist.
-    pub fn missing_mount(span: Span, source: &str) -> InputGap {
-        let why = format!("the container mounts {source}, which does not exist");
-        InputGap::new(span, GapCause::MissingMount(source.to_owned()), why)
-    }
-
-    /// Returns `true` for an env file or its like in Kubernetes, which has variables, but no mounts, ports or services.
-    pub fn only_hides_variables(&self) -> bool {
-        matches!(
-            self.cause,
-            GapCause::UnreadEnvFile
-                | GapCause::OutsideEnvFile
-                | GapCause::MissingEnvFile(_)
-                | GapCause::UnreadEnvFrom
-        )
-    }
-
-    /// Returns `true` if whole compose files were not read. Any service may be in those.
-    pub fn hides_compose_files(&self) -> bool {
-        matches!(self.cause, GapCause::OutsideFolder | GapCause::TooManyFiles | GapCause::TooManyStarts)
+    /// Returns the cause for a file that a compose file refers to, and whose reading failed with `error`.
+    // RENAME from_read_error
+    pub(crate) fn of_unreadable(error: &ReadError) -> GapCause {
+        if *error == ReadError::Outside { GapCause::OutsideFolder } else { GapCause::Elsewhere }
     }
 }

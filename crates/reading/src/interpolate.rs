@@ -1,66 +1,67 @@
-//! Replaces variables in a string as Compose does: `$X`, `${X:-word}` and similar.
+//! Replaces variable references such as `$X` and `${X:-word}` in a string, as Compose does.
 //!
-//! The grammar is that of compose-go v2.16.2 (`template/template.go`), including its quirks, so that kraftlint
-//! reports exactly what Compose rejects: if the braces of `${…}` do not balance, it extends to the last `}` of
-//! its line; one byte after each `{` is skipped when braces are counted; and two non-ASCII letters count as
-//! name characters, because Go folds case with Unicode's tables.
-//!
+//! This follows compose-go v2.16.2 (`template/template.go`), including its quirks, so that kraftlint reports exactly what Compose rejects.
 //! The caller decides which variables exist. This module only sees scalars, not YAML.
 
+use std::ops::Range;
+
+use crate::interpolation_syntax::{
+    ReferenceOperator, ReferenceOperatorKind, find_closing_brace, name_length,
+};
 use crate::source::Span;
 use crate::text::{HOLE, Slice, Text, ValueEncoding, VariableReference};
 
-/// The maximum nesting of words. Anything deeper is left unknown; no one writes it by hand.
+/// The maximum nesting of references, as in `${A:-${B:-…}}`. Deeper words become holes.
 const MAX_DEPTH: u32 = 64;
 
 /// What is known about a variable.
 #[derive(Debug, Clone, Copy)]
 pub enum VariableValue<'v> {
-    /// It has this value, which may be empty or have holes.
+    /// The variable has this value, which may be empty or have holes.
     Set(&'v Text),
-    /// It has no value.
+    /// The variable has no value.
     Unset,
-    /// It may have a value.
+    /// The variable may or may not have a value.
     Unknown,
 }
 
 /// What a variable without a value or default is replaced with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UnsetReplacement {
-    /// An empty string, as in Compose: all variables are known.
+    /// An empty string, as in Compose. Use this if all variables are known.
     Empty,
-    /// A hole: the `.env` that sets it is often missing.
+    /// A hole, because the `.env` file that sets the variable may be missing.
     Hole,
 }
 
-/// A problem in a string.
+/// A problem with a variable reference.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InterpolationProblem {
-    /// The faulty `${…}`.
+    /// The location of the reference.
     pub span: Span,
-    /// What is wrong with it.
+    /// What is wrong with the reference.
     pub kind: InterpolationProblemKind,
 }
 
-/// See [`InterpolationProblem`].
+/// The kinds of [`InterpolationProblem`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InterpolationProblemKind {
-    /// Compose rejects the string: there is no name after `${`, an invalid operator after the name, or no `}`
-    /// on the line. A literal `$` is written `$$`.
+    /// `${` is followed by no name, by an invalid operator, or by no `}` on its line. Compose rejects the string.
     Invalid,
     /// A variable without a value is used without a default. Compose warns and uses an empty string.
     Unset {
-        /// The variable.
+        /// The name of the variable.
         name: String,
     },
-    /// `${X:?…}` or `${X?…}` without a value. Compose rejects it; with [`UnsetReplacement::Hole`], a value may come from
-    /// elsewhere unless `empty`.
+    /// The variable in `${X:?…}` or `${X?…}` has no value. Compose rejects the string.
+    ///
+    /// With [`UnsetReplacement::Hole`], a value may still come from elsewhere, unless `empty` is `true`.
     Required {
-        /// The variable.
+        /// The name of the variable.
         name: String,
-        /// The author's message, which may be empty.
+        /// The message after the `?`, which may be empty.
         message: String,
-        /// The variable is set to an empty string.
+        /// Whether the variable is set to an empty string, as opposed to unset.
         empty: bool,
     },
 }
@@ -68,290 +69,290 @@ pub enum InterpolationProblemKind {
 /// A string with its variables replaced.
 #[derive(Debug, Clone)]
 pub struct InterpolatedText {
-    /// The result, with a hole for what Compose would reject.
+    /// The result, with a hole for each reference that Compose would reject.
     pub text: Text,
     /// The problems, in text order.
     pub problems: Vec<InterpolationProblem>,
 }
 
 impl InterpolatedText {
-    /// True if Compose rejects the string, with [`UnsetReplacement::Empty`].
+    /// Returns `true` if Compose rejects the string, provided that it was interpolated with [`UnsetReplacement::Empty`].
     pub fn is_refused(&self) -> bool {
-        self.problems.iter().any(|p| !matches!(p.kind, InterpolationProblemKind::Unset { .. }))
+        self.problems.iter().any(|problem| !matches!(problem.kind, InterpolationProblemKind::Unset { .. }))
     }
 }
 
-/// True if each `$` of `text` starts a `${NAME}` that `is_set`, so [`interpolate`] will not find a problem;
-/// false if it must be called.
-pub(crate) fn is_settled(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
-    text.split('$').skip(1).all(|part| {
-        let name = part.strip_prefix('{').and_then(|rest| rest.split_once('}')).map_or("", |p| p.0);
-        let is_name = name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_');
-        is_name && !name.starts_with(|c: char| c.is_ascii_digit()) && is_set(name)
-    })
-}
-
-/// Replaces the variables of `text` with their values from `lookup`.
+/// Replaces the variables in `text` with their values from `lookup`.
 ///
-/// Existing text keeps its place, and so does the word of a default. A variable's value has the place of the
-/// variable and records the use; a hole has the place of the `${…}`.
+/// Literal text and defaults keep their locations. An inserted value points to the variable's definition and records the reference.
+/// A hole points to the reference.
 pub fn interpolate<'v>(
     text: Slice<'_>,
     lookup: &dyn Fn(&str) -> VariableValue<'v>,
     unset: UnsetReplacement,
 ) -> InterpolatedText {
-    let whole = text.bounds() == (0..text.text().as_str().len());
-    let mut out = Text::at(if whole { text.text().place() } else { text.span() });
-    let mut run = Interpolator { source: text, lookup, unset, unused: 0, problems: Vec::new() };
-    run.template(0, text.as_str().len(), 0, &mut out);
-    InterpolatedText { text: out, problems: run.problems }
+    let is_whole_text = text.bounds() == (0..text.text().as_str().len());
+    let mut output = Text::at(if is_whole_text { text.text().place() } else { text.span() });
+
+    let mut interpolator =
+        Interpolator { source: text, lookup, unset, unused_words: 0, problems: Vec::new() };
+    interpolator.expand(0..text.as_str().len(), 0, &mut output);
+    InterpolatedText { text: output, problems: interpolator.problems }
 }
 
-/// The effect of an operator, without its colon.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Operator {
-    /// `-`
-    Default,
-    /// `+`
-    Alternative,
-    /// `?`
-    Required,
+/// Returns `true` if each `$` in `text` starts a simple `${NAME}` whose variable is set.
+///
+/// [`interpolate`] finds no problem in such a text, so a caller that only looks for problems can skip it.
+// RENAME has_only_set_variables
+pub(crate) fn is_settled(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
+    text.split('$').skip(1).all(|after_dollar| {
+        let braced = after_dollar.strip_prefix('{').and_then(|rest| rest.split_once('}'));
+        let name = braced.map_or("", |(name, _)| name);
+        let has_only_name_chars = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+        has_only_name_chars && !name.starts_with(|c: char| c.is_ascii_digit()) && is_set(name)
+    })
 }
 
-/// Whether the operator treats the variable as set.
+/// The state of a variable, as an operator sees it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Presence {
-    Here,
-    /// It is set but empty, and the operator has a colon.
+    Present,
+    /// The variable is set to an empty string, and the operator has a colon.
     Empty,
     Unset,
     Unknown,
 }
 
-struct Interpolator<'a, 'v> {
-    source: Slice<'a>,
-    lookup: &'a dyn Fn(&str) -> VariableValue<'v>,
-    unset: UnsetReplacement,
-    /// The number of enclosing words that are not used; problems in them do not count.
-    unused: u32,
-    problems: Vec<InterpolationProblem>,
+impl Presence {
+    fn new(value: VariableValue<'_>, operator: ReferenceOperator) -> Presence {
+        match value {
+            VariableValue::Unset => Presence::Unset,
+            VariableValue::Unknown => Presence::Unknown,
+            VariableValue::Set(_) if !operator.has_colon => Presence::Present,
+            VariableValue::Set(text) if text.as_str().is_empty() => Presence::Empty,
+            // A value that consists of holes may be empty.
+            VariableValue::Set(text) if text.as_str().chars().all(|c| c == HOLE) => Presence::Unknown,
+            VariableValue::Set(_) => Presence::Present,
+        }
+    }
 }
 
-/// The rest of a line: where it ends, and its last `}`. Cached, so that many `${` on one line need only one
-/// search.
+/// The offsets of the end of a line and of its last `}`. They are cached, so that many `${` on one line need only one search.
 #[derive(Clone, Copy)]
-struct Line {
+struct LineBounds {
     end: usize,
     last_brace: Option<usize>,
 }
 
-impl<'v> Interpolator<'_, 'v> {
-    fn str(&self, from: usize, to: usize) -> &str {
-        self.source.as_str().get(from..to).unwrap_or("")
+/// The state of one call of [`interpolate`]. All offsets and ranges refer to `source`.
+struct Interpolator<'a, 'v> {
+    source: Slice<'a>,
+    lookup: &'a dyn Fn(&str) -> VariableValue<'v>,
+    unset: UnsetReplacement,
+    /// The number of enclosing words that do not take effect, such as the default of a set variable. Problems in them are not reported.
+    unused_words: u32,
+    problems: Vec<InterpolationProblem>,
+}
+
+impl Interpolator<'_, '_> {
+    /// Appends the text in `range` to `output`, with its variables replaced.
+    fn expand(&mut self, range: Range<usize>, depth: u32, output: &mut Text) {
+        if depth > MAX_DEPTH {
+            output.push_hole(self.span(range));
+            return;
+        }
+
+        let Range { start, end } = range;
+        let (mut literal_start, mut position) = (start, start);
+        let mut line = LineBounds { end: start, last_brace: None };
+        while let Some(offset) = self.text(position..end).find('$') {
+            let dollar = position + offset;
+            position = dollar + 1;
+            let rest = self.text(position..end);
+            let name_end = position + name_length(rest);
+
+            if rest.starts_with('$') {
+                self.push_literal(literal_start..dollar, output);
+                position += 1;
+                output.push_decoded("$", self.span(dollar..position));
+            } else if rest.starts_with('{') {
+                self.push_literal(literal_start..dollar, output);
+                if dollar >= line.end {
+                    line = self.first_line_bounds(dollar..end);
+                }
+                position = self.expand_braced(dollar..end, line, depth, output);
+            } else if name_end > position {
+                self.push_literal(literal_start..dollar, output);
+                self.expand_variable(self.reference(dollar..name_end, position..name_end), output);
+                position = name_end;
+            } else {
+                // Any other `$`, as in `$1`, is literal text.
+                continue;
+            }
+            literal_start = position;
+        }
+        self.push_literal(literal_start..end, output);
     }
 
-    fn span(&self, from: usize, to: usize) -> Span {
-        self.source.range(from..to).span()
+    /// Expands the `${…}` at the start of `range`, and returns the offset after it.
+    fn expand_braced(
+        &mut self,
+        range: Range<usize>,
+        line: LineBounds,
+        depth: u32,
+        output: &mut Text,
+    ) -> usize {
+        let dollar = range.start;
+        let name_start = dollar + "${".len();
+        let name_end = name_start + name_length(self.text(name_start..range.end));
+        if name_end == name_start {
+            return self.skip_invalid(dollar, name_end, line, output);
+        }
+
+        let after_name = self.text(name_end..range.end);
+        if after_name.starts_with('}') {
+            let end = name_end + 1;
+            self.expand_variable(self.reference(dollar..end, name_start..name_end), output);
+            return end;
+        }
+
+        let Some(operator) = ReferenceOperator::parse(after_name) else {
+            return self.skip_invalid(dollar, name_end, line, output);
+        };
+        let word_start = name_end + operator.length();
+        let Some(last_brace) = line.last_brace.filter(|brace| *brace >= word_start) else {
+            return self.skip_invalid(dollar, name_end, line, output);
+        };
+
+        // If the braces do not balance, compose-go extends the reference to the last `}` of the line.
+        let balanced = find_closing_brace(self.text(dollar..last_brace + 1));
+        let closing_brace = balanced.map_or(last_brace, |offset| dollar + offset);
+        let reference = self.reference(dollar..closing_brace + 1, name_start..name_end);
+        self.apply_operator(reference, operator, word_start..closing_brace, depth, output);
+        closing_brace + 1
     }
 
-    fn literal(&self, from: usize, to: usize, out: &mut Text) {
-        if from < to {
-            out.push_slice(self.source.range(from..to), |e| ValueEncoding { dollar: true, ..e });
+    /// Reports an invalid `${…`, replaces it with a hole, and returns the offset after it.
+    ///
+    /// The hole reaches to the next `}` on the line, or to `name_end` if there is none.
+    fn skip_invalid(&mut self, dollar: usize, name_end: usize, line: LineBounds, output: &mut Text) -> usize {
+        let end = if let Some(last_brace) = line.last_brace
+            && last_brace > dollar
+            && let Some(offset) = self.text(dollar..last_brace + 1).find('}')
+        {
+            dollar + offset + 1
+        } else {
+            name_end
+        };
+
+        let span = self.span(dollar..end);
+        // An unknown part could make the reference valid.
+        if !self.text(dollar..end).contains(HOLE) {
+            self.report(span, InterpolationProblemKind::Invalid);
+        }
+        output.push_hole(span);
+        end
+    }
+
+    /// Expands `$X` or `${X}`.
+    fn expand_variable(&mut self, reference: VariableReference, output: &mut Text) {
+        match (self.lookup)(&reference.name) {
+            VariableValue::Set(text) => output.push_use(text.slice(), reference),
+            VariableValue::Unknown => output.push_hole(reference.span),
+            VariableValue::Unset => {
+                if self.unset == UnsetReplacement::Hole {
+                    output.push_hole(reference.span);
+                }
+                self.report(reference.span, InterpolationProblemKind::Unset { name: reference.name.into() });
+            }
         }
     }
 
-    fn problem(&mut self, span: Span, kind: InterpolationProblemKind) {
-        if self.unused == 0 {
+    /// Expands a reference with an operator, such as `${X:-word}`.
+    fn apply_operator(
+        &mut self,
+        reference: VariableReference,
+        operator: ReferenceOperator,
+        word: Range<usize>,
+        depth: u32,
+        output: &mut Text,
+    ) {
+        use ReferenceOperatorKind::{Alternative, Default, Required};
+
+        let value = (self.lookup)(&reference.name);
+        let presence = Presence::new(value, operator);
+        match (operator.kind, presence) {
+            (Default, Presence::Empty | Presence::Unset) | (Alternative, Presence::Present) => {
+                self.expand(word, depth + 1, output);
+            }
+            (Required, Presence::Empty | Presence::Unset) => {
+                let message = self.expand_separately(word, depth + 1);
+                output.push_hole(reference.span);
+                let kind = InterpolationProblemKind::Required {
+                    name: reference.name.into(),
+                    message: message.as_str().to_owned(),
+                    empty: presence == Presence::Empty,
+                };
+                self.report(reference.span, kind);
+            }
+            (Default | Required, Presence::Present) => {
+                self.expand_unused(word, depth + 1);
+                if let VariableValue::Set(text) = value {
+                    output.push_use(text.slice(), reference);
+                }
+            }
+            (Alternative, Presence::Empty | Presence::Unset) => self.expand_unused(word, depth + 1),
+            (_, Presence::Unknown) => {
+                self.expand_unused(word, depth + 1);
+                output.push_hole(reference.span);
+            }
+        }
+    }
+
+    /// Expands a word that does not take effect, and discards the result and the problems. `lookup` still sees the word's variables.
+    fn expand_unused(&mut self, word: Range<usize>, depth: u32) {
+        self.unused_words += 1;
+        self.expand_separately(word, depth);
+        self.unused_words -= 1;
+    }
+
+    fn expand_separately(&mut self, word: Range<usize>, depth: u32) -> Text {
+        let mut output = Text::at(self.span(word.clone()));
+        self.expand(word, depth, &mut output);
+        output
+    }
+
+    /// Copies `range` to `output`, and records that an edit of that text must write `$` as `$$`.
+    fn push_literal(&self, range: Range<usize>, output: &mut Text) {
+        if !range.is_empty() {
+            output
+                .push_slice(self.source.range(range), |encoding| ValueEncoding { dollar: true, ..encoding });
+        }
+    }
+
+    fn report(&mut self, span: Span, kind: InterpolationProblemKind) {
+        if self.unused_words == 0 {
             self.problems.push(InterpolationProblem { span, kind });
         }
     }
 
-    /// Replaces the variables in `from..to` of the source.
-    fn template(&mut self, from: usize, to: usize, depth: u32, out: &mut Text) {
-        if depth > MAX_DEPTH {
-            out.push_hole(self.span(from, to));
-            return;
-        }
-        let (mut done, mut at) = (from, from);
-        let mut line = Line { end: from, last_brace: None };
-        while let Some(found) = self.str(at, to).find('$') {
-            let dollar = at + found;
-            at = dollar + 1;
-            match self.str(at, to).chars().next() {
-                Some('$') => {
-                    self.literal(done, dollar, out);
-                    at += 1;
-                    out.push_decoded("$", self.span(dollar, at));
-                    done = at;
-                }
-                Some('{') => {
-                    self.literal(done, dollar, out);
-                    at = self.braced(dollar, to, &mut line, depth, out);
-                    done = at;
-                }
-                _ => {
-                    let end = self.name_end(at, to);
-                    if end > at {
-                        self.literal(done, dollar, out);
-                        self.plain(dollar..end, at..end, out);
-                        at = end;
-                        done = end;
-                    }
-                }
-            }
-        }
-        self.literal(done, to, out);
+    fn first_line_bounds(&self, range: Range<usize>) -> LineBounds {
+        let start = range.start;
+        let text = self.text(range);
+        let line = text.split_once('\n').map_or(text, |(line, _)| line);
+        LineBounds { end: start + line.len(), last_brace: line.rfind('}').map(|offset| start + offset) }
     }
 
-    /// Where the name that starts at `from` ends; `from` if there is none.
-    fn name_end(&self, from: usize, to: usize) -> usize {
-        let name = self.str(from, to);
-        let is_letter = |c: char| c.is_ascii_alphabetic() || matches!(c, '_' | '\u{17f}' | '\u{212a}');
-        if !name.starts_with(is_letter) {
-            return from;
-        }
-        from + name.find(|c: char| !is_letter(c) && !c.is_ascii_digit()).unwrap_or(name.len())
+    fn reference(&self, whole: Range<usize>, name: Range<usize>) -> VariableReference {
+        VariableReference { span: self.span(whole), name: self.text(name).into() }
     }
 
-    /// `${…` at `dollar`. Returns where to continue.
-    fn braced(&mut self, dollar: usize, to: usize, line: &mut Line, depth: u32, out: &mut Text) -> usize {
-        let name_start = dollar + 2;
-        let name_end = self.name_end(name_start, to);
-        if dollar >= line.end {
-            let rest = self.str(dollar, to);
-            let rest = rest.split_once('\n').map_or(rest, |(line, _)| line);
-            *line = Line { end: dollar + rest.len(), last_brace: rest.rfind('}').map(|i| dollar + i) };
-        }
-        let tail = self.str(name_end, to);
-        if name_end > name_start && tail.starts_with('}') {
-            let end = name_end + 1;
-            self.plain(dollar..end, name_start..name_end, out);
-            return end;
-        }
-        let (colon, tail) = tail.strip_prefix(':').map_or((false, tail), |t| (true, t));
-        let operator = match tail.chars().next() {
-            Some('-') => Some(Operator::Default),
-            Some('+') => Some(Operator::Alternative),
-            Some('?') => Some(Operator::Required),
-            _ => None,
-        };
-        let word = name_end + usize::from(colon) + 1;
-        match (operator, line.last_brace.filter(|last| *last >= word)) {
-            (Some(operator), Some(last)) if name_end > name_start => {
-                let close = self.closing_brace(dollar, last).unwrap_or(last);
-                let usage = VariableReference {
-                    span: self.span(dollar, close + 1),
-                    name: self.str(name_start, name_end).into(),
-                };
-                self.operation(usage, (operator, colon), word..close, depth, out);
-                close + 1
-            }
-            _ => self.invalid(dollar, name_end, *line, out),
-        }
+    fn text(&self, range: Range<usize>) -> &str {
+        self.source.as_str().get(range).unwrap_or("")
     }
 
-    /// The `}` that closes the first `{` after `from`, as compose-go counts (`getFirstBraceClosingIndex`).
-    fn closing_brace(&self, from: usize, last: usize) -> Option<usize> {
-        let mut open = 0i64;
-        let mut bytes = self.str(from, last + 1).bytes().enumerate();
-        while let Some((i, byte)) = bytes.next() {
-            match byte {
-                b'}' => {
-                    open -= 1;
-                    if open == 0 {
-                        return Some(from + i);
-                    }
-                }
-                b'{' => {
-                    open += 1;
-                    bytes.next();
-                }
-                _ => {}
-            }
-        }
-        None
-    }
-
-    fn invalid(&mut self, dollar: usize, name_end: usize, line: Line, out: &mut Text) -> usize {
-        let shown = line.last_brace.filter(|last| *last > dollar).and_then(|last| {
-            let found = self.str(dollar, last + 1).find('}')?;
-            Some(dollar + found + 1)
-        });
-        let end = shown.unwrap_or(name_end);
-        let span = self.span(dollar, end);
-        // An unknown part may make it valid.
-        if !self.str(dollar, end).contains(HOLE) {
-            self.problem(span, InterpolationProblemKind::Invalid);
-        }
-        out.push_hole(span);
-        end
-    }
-
-    /// `$X` or `${X}`.
-    fn plain(&mut self, all: std::ops::Range<usize>, name: std::ops::Range<usize>, out: &mut Text) {
-        let usage = VariableReference {
-            span: self.span(all.start, all.end),
-            name: self.str(name.start, name.end).into(),
-        };
-        match (self.lookup)(&usage.name) {
-            VariableValue::Set(text) => out.push_use(text.slice(), usage),
-            VariableValue::Unknown => out.push_hole(usage.span),
-            VariableValue::Unset => {
-                if self.unset == UnsetReplacement::Hole {
-                    out.push_hole(usage.span);
-                }
-                self.problem(usage.span, InterpolationProblemKind::Unset { name: usage.name.into() });
-            }
-        }
-    }
-
-    /// `${X` operator `word}`.
-    fn operation(
-        &mut self,
-        usage: VariableReference,
-        (operator, colon): (Operator, bool),
-        word: std::ops::Range<usize>,
-        depth: u32,
-        out: &mut Text,
-    ) {
-        let value = (self.lookup)(&usage.name);
-        let presence = match value {
-            VariableValue::Unset => Presence::Unset,
-            VariableValue::Unknown => Presence::Unknown,
-            VariableValue::Set(text) if colon && text.as_str().is_empty() => Presence::Empty,
-            // A value of only holes may be empty.
-            VariableValue::Set(text) if colon && text.as_str().chars().all(|c| c == HOLE) => {
-                Presence::Unknown
-            }
-            VariableValue::Set(_) => Presence::Here,
-        };
-        let absent = matches!(presence, Presence::Empty | Presence::Unset);
-        let takes_word = match operator {
-            Operator::Alternative => presence == Presence::Here,
-            Operator::Default | Operator::Required => absent,
-        };
-        if !takes_word || operator == Operator::Required {
-            let mut aside = Text::at(self.span(word.start, word.end));
-            self.unused += u32::from(!takes_word);
-            self.template(word.start, word.end, depth + 1, &mut aside);
-            self.unused -= u32::from(!takes_word);
-            match (operator, presence, value) {
-                (_, Presence::Unknown, _) => out.push_hole(usage.span),
-                (Operator::Alternative, ..) => {}
-                (_, Presence::Here, VariableValue::Set(text)) => out.push_use(text.slice(), usage),
-                _ => {
-                    out.push_hole(usage.span);
-                    let kind = InterpolationProblemKind::Required {
-                        name: usage.name.into(),
-                        message: aside.as_str().to_owned(),
-                        empty: presence == Presence::Empty,
-                    };
-                    self.problem(usage.span, kind);
-                }
-            }
-        } else {
-            self.template(word.start, word.end, depth + 1, out);
-        }
+    fn span(&self, range: Range<usize>) -> Span {
+        self.source.range(range).span()
     }
 }
 
@@ -381,7 +382,7 @@ mod tests {
         interpolate(text(input).slice(), &lookup, unset)
     }
 
-    /// compose-go's result for `input`; `None` if it rejected it.
+    /// Checks each recorded case in `lines` against compose-go's result.
     fn replay(lines: &str) {
         let mut count = 0;
         for line in lines.lines() {
@@ -410,12 +411,12 @@ mod tests {
     }
 
     #[test]
-    fn says_what_compose_go_says() {
+    fn agrees_with_compose_go() {
         replay(include_str!("../../../testcases/oracle/interpolation.jsonl"));
     }
 
     #[test]
-    fn every_part_keeps_its_place() {
+    fn every_part_keeps_its_location() {
         let got = run("a${X}b$$${U:-d$Y}", &[("X", "value"), ("Y", "y")], UnsetReplacement::Empty).text;
         assert_eq!(got.as_str(), "avalueb$dy");
         let at = |range| got.slice().range(range).spans();
@@ -454,7 +455,7 @@ mod tests {
     }
 
     #[test]
-    fn problems_point() {
+    fn problems_point_to_their_references() {
         let got =
             run("x${1} ${U} ${U:?say $S} ${E:-${N:?}}", &[("S", "so"), ("E", "")], UnsetReplacement::Empty);
         let all: Vec<_> = got.problems.iter().map(|p| (p.span.range(), &p.kind)).collect();

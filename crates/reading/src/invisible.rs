@@ -1,10 +1,11 @@
-//! Invisible characters, which Java, Compose and shells treat as letters. They get into files when someone
-//! copies a line from a web page or a document, and they make a key a different one.
+//! Recognises invisible characters, which Java, Compose and shells treat like letters.
 //!
-//! kraftlint reads the text as it was meant, without them; the finding explains what the programs do with it.
+//! They get into files when someone copies a line from a web page or a document, and they turn a key into a different key.
+//! kraftlint reads the text without them, as it was intended, and reports what the real programs do with it.
 
-/// The name of an invisible character; `None` for visible ones, spaces and control characters. The joiners
-/// U+200C and U+200D are part of words in some languages, and of many emoji.
+/// Returns the name of an invisible character, or `None` for visible characters, ordinary spaces and control characters.
+///
+/// The joiners U+200C and U+200D are not listed, because they are part of words in some languages, and of many emoji.
 pub fn name(character: char) -> Option<&'static str> {
     Some(match character {
         '\u{a0}' => "no-break space",
@@ -20,26 +21,32 @@ pub fn name(character: char) -> Option<&'static str> {
     })
 }
 
-/// What to write instead: a space if it looks like one, otherwise nothing.
+/// Returns the text to write in place of an invisible character: a space for whitespace, and otherwise nothing.
 pub fn replacement(character: char) -> &'static str {
     if character.is_whitespace() { " " } else { "" }
 }
 
-/// `no-break space (U+00A0)`
+/// Describes a character for a message, such as `no-break space (U+00A0)`.
 pub fn describe(character: char) -> String {
     format!("{} (U+{:04X})", name(character).unwrap_or("character"), u32::from(character))
 }
 
-/// The word that `text` looks like, and its first invisible character; `None` if it has none, or if other
-/// characters are not ASCII.
+/// Returns `text` trimmed and without its invisible characters, together with the first of those characters.
+///
+/// Returns `None` if `text` has no invisible character, or if the remaining text is empty or not ASCII.
+// RENAME intended_word
 pub fn meant(text: &str) -> Option<(String, char)> {
     if text.is_ascii() {
         return None;
     }
-    let first = text.chars().find(|c| name(*c).is_some())?;
-    let meant: String = text.chars().filter(|c| name(*c).is_none()).collect();
-    let meant = meant.trim();
-    (meant.is_ascii() && !meant.is_empty()).then(|| (meant.to_owned(), first))
+
+    let first_invisible = text.chars().find(|c| name(*c).is_some())?;
+    let visible: String = text.chars().filter(|c| name(*c).is_none()).collect();
+    let word = visible.trim();
+    if !word.is_ascii() || word.is_empty() {
+        return None;
+    }
+    Some((word.to_owned(), first_invisible))
 }
 
 #[cfg(test)]
@@ -47,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tells_what_is_meant() {
+    fn finds_the_intended_word() {
         assert_eq!(meant("\u{a0} \u{200b}node.id"), Some(("node.id".to_owned(), '\u{a0}')));
         for plain in ["node.id", "caf\u{e9}\u{a0}", "\u{a0}", ""] {
             assert_eq!(meant(plain), None, "{plain:?}");

@@ -22,6 +22,7 @@ pub mod fluent_bit;
 pub mod gap;
 pub mod hash;
 pub mod interpolate;
+mod interpolation_syntax;
 pub mod invisible;
 pub mod jinja;
 pub mod json_object;

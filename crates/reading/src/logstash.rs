@@ -1,196 +1,228 @@
-//! Logstash pipelines as a flat list of the settings of their plugins: `input.kafka.0.bootstrap_servers`.
+//! Parses a Logstash pipeline into a flat list of plugin settings, with keys such as `input.kafka.0.bootstrap_servers`.
 //!
-//! Conditions do not matter: the settings in all their branches are listed. Whatever cannot be parsed is left out.
+//! Conditions are not evaluated, so the settings of all branches are listed. Text that cannot be parsed is skipped.
 
 use crate::hash::HashMap;
 use crate::text::{Slice, Text};
 
-/// The key and the value of each setting in `source`.
+/// Returns the key and the value of each plugin setting in `source`.
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
-    let mut reader = PipelineParser { source, at: 0, found: Vec::new(), counts: HashMap::default() };
-    while reader.skip_blanks().is_some() {
-        match (reader.word(), reader.skip_blanks()) {
-            (Some(section), Some('{')) => {
-                reader.at += 1;
-                reader.plugins(section.as_str());
-            }
-            _ => reader.step(),
+    let mut parser =
+        PipelineParser { source, position: 0, settings: Vec::new(), plugin_counts: HashMap::default() };
+    while parser.skip_trivia().is_some() {
+        let name = parser.parse_word();
+        let next = parser.skip_trivia();
+        if let (Some(section), Some('{')) = (name, next) {
+            parser.position += 1;
+            parser.parse_section(section.as_str());
+        } else {
+            parser.skip_char();
         }
     }
-    reader.found
+    parser.settings
 }
 
-/// Is this text a pipeline?
+/// Returns `true` if `text` looks like a pipeline: it contains `=>`, and a line opens a section such as `input {`.
+// RENAME is_pipeline
 pub fn is_it(text: &str) -> bool {
-    text.contains("=>")
-        && ["input", "output", "filter"].iter().any(|section| {
-            text.lines().any(|line| {
-                line.trim_start().strip_prefix(section).is_some_and(|rest| rest.trim_start().starts_with('{'))
-            })
-        })
+    let has_section = |section: &str| text.lines().any(|line| opens_section(line, section));
+    text.contains("=>") && ["input", "output", "filter"].into_iter().any(has_section)
+}
+
+fn opens_section(line: &str, section: &str) -> bool {
+    line.trim_start().strip_prefix(section).is_some_and(|rest| rest.trim_start().starts_with('{'))
 }
 
 struct PipelineParser<'s> {
     source: Slice<'s>,
-    at: usize,
-    found: Vec<(Text, Text)>,
-    /// How many plugins of each kind there are.
-    counts: HashMap<String, u32>,
+    /// The byte offset of the next character in `source`.
+    position: usize,
+    settings: Vec<(Text, Text)>,
+    /// The number of plugins parsed so far, by section and name, such as `input.kafka`.
+    plugin_counts: HashMap<String, u32>,
 }
 
 impl<'s> PipelineParser<'s> {
-    fn rest(&self) -> &'s str {
-        self.source.as_str().get(self.at..).unwrap_or("")
-    }
-
-    fn step(&mut self) {
-        self.at += self.rest().chars().next().map_or(0, char::len_utf8);
-    }
-
-    /// Skips spaces, commas and comments. Returns the next character.
-    fn skip_blanks(&mut self) -> Option<char> {
-        loop {
-            let rest = self.rest();
-            let text = rest.trim_start_matches(|c: char| c.is_whitespace() || c == ',');
-            self.at += rest.len() - text.len();
-            if !text.starts_with('#') {
-                return text.chars().next();
+    /// Parses the plugins of a section, up to and including its closing brace.
+    fn parse_section(&mut self, section: &str) {
+        let mut open_branches = 0u32;
+        while let Some(next) = self.skip_trivia() {
+            if next == '}' {
+                self.position += 1;
+                if open_branches == 0 {
+                    return;
+                }
+                open_branches -= 1;
+                continue;
             }
-            self.at += text.find('\n').unwrap_or(text.len());
+
+            let Some(name) = self.parse_word() else {
+                self.skip_char();
+                continue;
+            };
+            if matches!(name.as_str(), "if" | "else") {
+                self.skip_condition();
+                open_branches += 1;
+            } else if self.skip_trivia() == Some('{') {
+                self.position += 1;
+                let path = self.next_plugin_path(section, name);
+                self.parse_plugin(&path);
+            }
         }
     }
 
-    /// A name, number or quoted string, without its quotes.
-    fn word(&mut self) -> Option<Slice<'s>> {
-        let (start, rest) = (self.at, self.rest());
-        let first = rest.chars().next()?;
-        if matches!(first, '"' | '\'') {
-            let mut is_escaped = false;
-            let end = rest.char_indices().skip(1).find_map(|(i, c)| {
-                let is_end = c == first && !is_escaped;
-                is_escaped = c == '\\' && !is_escaped;
-                is_end.then_some(i)
-            })?;
-            self.at += end + 1;
+    /// Counts a plugin and returns its path, such as `output.kafka.1` for the second Kafka output.
+    fn next_plugin_path(&mut self, section: &str, name: Slice<'_>) -> String {
+        let kind = format!("{section}.{name}");
+        let count = self.plugin_counts.entry(kind.clone()).or_default();
+        let index = *count;
+        *count += 1;
+        format!("{kind}.{index}")
+    }
+
+    /// Parses the `key => value` pairs of a plugin, up to and including its closing brace. Pairs whose value is a hash are skipped.
+    fn parse_plugin(&mut self, path: &str) {
+        while let Some(next) = self.skip_trivia() {
+            if next == '}' {
+                self.position += 1;
+                return;
+            }
+
+            let Some(key) = self.parse_word() else {
+                self.skip_char();
+                continue;
+            };
+            self.skip_trivia();
+            if !self.rest().starts_with("=>") {
+                continue;
+            }
+            self.position += "=>".len();
+
+            let value = match self.skip_trivia() {
+                Some('[') => Some(self.parse_list()),
+                Some('{') => {
+                    self.skip_block();
+                    continue;
+                }
+                _ => self.parse_word().map(Slice::to_text),
+            };
+            // A codec can have options of its own: `codec => json { … }`.
+            if self.skip_trivia() == Some('{') {
+                self.skip_block();
+            }
+            if let Some(value) = value {
+                self.settings.push((Text::decoded(format!("{path}.{key}"), key.span()), value));
+            }
+        }
+    }
+
+    /// Parses a list such as `["a", "b"]` into the single value `a,b`.
+    fn parse_list(&mut self) -> Text {
+        let start = self.position;
+        self.position += 1;
+
+        let mut items = Vec::new();
+        while let Some(next) = self.skip_trivia() {
+            if let Some(item) = self.parse_word() {
+                items.push(item);
+                continue;
+            }
+            self.skip_char();
+            if next == ']' {
+                break;
+            }
+        }
+
+        let mut list = Text::at(self.source.range(start..self.position).span());
+        for (index, item) in items.into_iter().enumerate() {
+            if index > 0 {
+                list.push_decoded(",", item.span());
+            }
+            list.push(item);
+        }
+        list
+    }
+
+    /// Parses a name, a number or a quoted string, and returns it without quotes. Does not advance if there is none.
+    fn parse_word(&mut self) -> Option<Slice<'s>> {
+        let (start, rest) = (self.position, self.rest());
+        if let quote @ ('"' | '\'') = rest.chars().next()? {
+            let end = find_closing_quote(rest, quote)?;
+            self.position += end + 1;
             return Some(self.source.range(start + 1..start + end));
         }
-        let length =
-            rest.find(|c: char| !(c.is_alphanumeric() || "_-.:/@%$".contains(c))).unwrap_or(rest.len());
-        self.at += length;
-        (length > 0).then(|| self.source.range(start..start + length))
+
+        let is_word_char = |c: char| c.is_alphanumeric() || "_-.:/@%$".contains(c);
+        let length = rest.find(|c| !is_word_char(c)).unwrap_or(rest.len());
+        if length == 0 {
+            return None;
+        }
+        self.position += length;
+        Some(self.source.range(start..start + length))
     }
 
-    /// Skips to the end of what a bracket opens.
-    fn skip_nested(&mut self) {
+    /// Skips the condition after `if` or `else`, and the `{` that opens the branch.
+    fn skip_condition(&mut self) {
+        while self.skip_trivia().is_some_and(|next| next != '{') {
+            if self.parse_word().is_none() {
+                self.skip_char();
+            }
+        }
+        self.skip_char();
+    }
+
+    /// Skips from an opening bracket to just after the bracket that closes it.
+    fn skip_block(&mut self) {
         let mut depth = 0u32;
-        while let Some(c) = self.skip_blanks() {
-            match c {
+        while let Some(next) = self.skip_trivia() {
+            // Brackets inside a string do not count.
+            if matches!(next, '"' | '\'') && self.parse_word().is_some() {
+                continue;
+            }
+            match next {
                 '{' | '[' => depth += 1,
                 '}' | ']' => depth = depth.saturating_sub(1),
-                '"' | '\'' if self.word().is_some() => continue,
                 _ => {}
             }
-            self.step();
+            self.skip_char();
             if depth == 0 {
                 return;
             }
         }
     }
 
-    /// The plugins of a section, or of a branch in it, up to its end.
-    fn plugins(&mut self, section: &str) {
-        // Branches that are open.
-        let mut depth = 0u32;
-        while let Some(c) = self.skip_blanks() {
-            if c == '}' {
-                self.at += 1;
-                if depth == 0 {
-                    return;
-                }
-                depth -= 1;
-                continue;
+    /// Skips whitespace, commas and comments, and returns the next character without consuming it.
+    fn skip_trivia(&mut self) -> Option<char> {
+        loop {
+            let rest = self.rest();
+            let trimmed = rest.trim_start_matches(|c: char| c.is_whitespace() || c == ',');
+            self.position += rest.len() - trimmed.len();
+            if !trimmed.starts_with('#') {
+                return trimmed.chars().next();
             }
-            let Some(name) = self.word() else {
-                self.step();
-                continue;
-            };
-            if matches!(name.as_str(), "if" | "else") {
-                while self.skip_blanks().is_some_and(|c| c != '{') {
-                    if self.word().is_none() {
-                        self.step();
-                    }
-                }
-                self.step();
-                depth += 1;
-            } else if self.skip_blanks() == Some('{') {
-                self.at += 1;
-                let kind = format!("{section}.{name}");
-                let count = self.counts.entry(kind.clone()).or_default();
-                *count += 1;
-                let path = format!("{kind}.{}", *count - 1);
-                self.plugin(&path);
-            }
+            self.position += trimmed.find('\n').unwrap_or(trimmed.len());
         }
     }
 
-    /// The settings of a plugin, up to its end.
-    fn plugin(&mut self, path: &str) {
-        while let Some(c) = self.skip_blanks() {
-            if c == '}' {
-                self.at += 1;
-                return;
-            }
-            let Some(key) = self.word() else {
-                self.step();
-                continue;
-            };
-            self.skip_blanks();
-            if !self.rest().starts_with("=>") {
-                continue;
-            }
-            self.at += 2;
-            let value = match self.skip_blanks() {
-                Some('[') => self.list(),
-                Some('{') => {
-                    self.skip_nested();
-                    continue;
-                }
-                _ => self.word().map(Slice::to_text),
-            };
-            // `codec => json { … }`
-            if self.skip_blanks() == Some('{') {
-                self.skip_nested();
-            }
-            let Some(value) = value else { continue };
-            self.found.push((Text::decoded(format!("{path}.{key}"), key.span()), value));
-        }
+    fn skip_char(&mut self) {
+        self.position += self.rest().chars().next().map_or(0, char::len_utf8);
     }
 
-    /// A list as one value with commas.
-    fn list(&mut self) -> Option<Text> {
-        let start = self.at;
-        self.at += 1;
-        let mut items = Vec::new();
-        while let Some(c) = self.skip_blanks() {
-            match self.word() {
-                Some(item) => items.push(item),
-                None => {
-                    self.step();
-                    if c == ']' {
-                        break;
-                    }
-                }
-            }
-        }
-        let mut list = Text::at(self.source.range(start..self.at).span());
-        for (i, item) in items.into_iter().enumerate() {
-            if i > 0 {
-                list.push_decoded(",", item.span());
-            }
-            list.push(item);
-        }
-        Some(list)
+    fn rest(&self) -> &'s str {
+        self.source.as_str().get(self.position..).unwrap_or("")
     }
+}
+
+/// Returns the offset of the unescaped `quote` that closes the string at the start of `text`.
+fn find_closing_quote(text: &str, quote: char) -> Option<usize> {
+    let mut is_escaped = false;
+    for (offset, character) in text.char_indices().skip(1) {
+        if character == quote && !is_escaped {
+            return Some(offset);
+        }
+        is_escaped = character == '\\' && !is_escaped;
+    }
+    None
 }
 
 #[cfg(test)]
@@ -223,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn ends_whatever_the_text() {
+    fn terminates_on_malformed_input() {
         for text in
             ["input { kafka { a =>", "input {{{", "}}]]\"", "input { kafka { a => [ \"x }", "é { é => é }"]
         {

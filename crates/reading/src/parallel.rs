@@ -1,4 +1,4 @@
-//! Processes a list on all cores, if the list is long enough to be worth it.
+//! Processes a slice on all cores, if it is long enough to be worth the threads.
 
 use std::num::NonZero;
 use std::panic::resume_unwind;
@@ -6,29 +6,36 @@ use std::sync::LazyLock;
 use std::thread;
 
 /// For fewer items, starting threads would take longer than it saves.
-const FEWEST_FOR_THREADS: usize = 64;
+const MIN_ITEMS_FOR_THREADS: usize = 64;
 
-/// The result of `work` for each item, in the same order.
+/// The number of cores. It is cached, because the query reads several files on Linux.
+static CORES: LazyLock<usize> = LazyLock::new(|| thread::available_parallelism().map_or(1, NonZero::get));
+
+/// Returns the result of `work` for each item, in the order of the items.
 pub fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    in_parts(items, |part| part.iter().map(&work).collect())
+    in_parts(items, |chunk| chunk.iter().map(&work).collect())
 }
 
-/// Gives each core a part of the items, and joins the results in the same order.
+/// Calls `work` on one chunk of the items for each core, and concatenates the results in the order of the chunks.
+// RENAME map_chunks
 pub fn in_parts<T: Sync, R: Send>(items: &[T], work: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
-    // Asking reads several files on Linux.
-    static CORES: LazyLock<usize> = LazyLock::new(|| thread::available_parallelism().map_or(1, NonZero::get));
-    let cores = if items.len() < FEWEST_FOR_THREADS { 1 } else { *CORES };
+    let cores = if items.len() < MIN_ITEMS_FOR_THREADS { 1 } else { *CORES };
     if cores == 1 {
         return work(items);
     }
+
     let work = &work;
     thread::scope(|scope| {
-        let mut parts = items.chunks(items.len().div_ceil(cores));
-        let own = parts.next().unwrap_or_default();
-        let threads: Vec<_> = parts.map(|part| scope.spawn(move || work(part))).collect();
-        let mut all = work(own);
-        all.extend(threads.into_iter().flat_map(|t| t.join().unwrap_or_else(|panic| resume_unwind(panic))));
-        all
+        let mut chunks = items.chunks(items.len().div_ceil(cores));
+        let first_chunk = chunks.next().unwrap_or_default();
+        let workers: Vec<_> = chunks.map(|chunk| scope.spawn(move || work(chunk))).collect();
+
+        // The calling thread processes the first chunk itself.
+        let mut results = work(first_chunk);
+        for worker in workers {
+            results.extend(worker.join().unwrap_or_else(|panic| resume_unwind(panic)));
+        }
+        results
     })
 }
 

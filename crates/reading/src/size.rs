@@ -1,35 +1,48 @@
 //! Parses memory sizes, such as `512m` and `1Gi`.
 
-/// Whose way of writing a size applies.
+/// Sizes of this many bytes or more are treated as invalid.
+const SIZE_LIMIT: f64 = 1e18;
+
+/// The convention for the units of a size.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SizeNotation {
-    /// Each unit is 1024 times the one before, in upper or lower case. Java counts in the same way.
+    /// Each unit is 1024 times the one before, in upper or lower case. Java's options use the same factors.
     Docker,
     /// `Gi` is 1024 `Mi`, but `G` is 1000 `M`, and `m` is a thousandth (apimachinery `resource.ParseQuantity`).
     Kubernetes,
 }
 
 impl SizeNotation {
-    /// The bytes that `text` stands for; `None` if it is not a size, or a negative one.
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number from 0 on")]
+    /// Parses `text` into a number of bytes. Returns `None` if it is not a size, or is negative or too large.
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "a non-negative whole number"
+    )]
+    // RENAME parse_bytes
     pub fn bytes(self, text: &str) -> Option<u64> {
         let size = match self {
-            SizeNotation::Docker => docker(text.trim()),
-            SizeNotation::Kubernetes => kubernetes(text.trim()),
+            SizeNotation::Docker => docker(text.trim())?,
+            SizeNotation::Kubernetes => parse_kubernetes_size(text.trim())?,
         };
-        size.filter(|size| (0.0..1e18).contains(size)).map(|size| size as u64)
+        if (0.0..SIZE_LIMIT).contains(&size) { Some(size as u64) } else { None }
     }
 }
 
-/// A size in bytes, such as `1.5g` (docker/go-units `RAMInBytes`).
+/// Parses a size such as `1.5g` into bytes, like `RAMInBytes` in docker/go-units.
+// RENAME parse_docker_size
 pub(crate) fn docker(text: &str) -> Option<f64> {
-    if let Ok(n) = text.parse::<i32>() {
-        return Some(n.into());
+    // Only a plain integer may be negative, as in `memswap_limit: -1`.
+    if let Ok(bytes) = text.parse::<i32>() {
+        return Some(bytes.into());
     }
-    let last = text.rfind(|c: char| c.is_ascii_digit() || c == '.' || c == ' ')?;
-    let (number, unit) = text.split_at(last + 1);
-    let number: f64 = number.strip_suffix(' ').unwrap_or(number).parse().ok().filter(|n| *n >= 0.0)?;
-    let factor = match unit.to_ascii_lowercase().as_str() {
+
+    let unit_start = text.rfind(|c: char| c.is_ascii_digit() || c == '.' || c == ' ')? + 1;
+    let (number, unit) = text.split_at(unit_start);
+    let number = number.strip_suffix(' ').unwrap_or(number);
+    let number: f64 = number.parse().ok().filter(|number| *number >= 0.0)?;
+
+    let exponent = match unit.to_ascii_lowercase().as_str() {
         "" | "b" => 0,
         "k" | "kb" | "kib" => 1,
         "m" | "mb" | "mib" => 2,
@@ -38,19 +51,32 @@ pub(crate) fn docker(text: &str) -> Option<f64> {
         "p" | "pb" | "pib" => 5,
         _ => return None,
     };
-    Some((number * 1024f64.powi(factor)).trunc())
+    Some((number * 1024f64.powi(exponent)).trunc())
 }
 
-fn kubernetes(text: &str) -> Option<f64> {
-    let (number, unit) = text.split_at(text.rfind(|c: char| c.is_ascii_digit() || c == '.')? + 1);
-    let power = |units: [&str; 6]| (1..).zip(units).find_map(|(power, name)| (name == unit).then_some(power));
-    let factor = match (unit, power(["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"])) {
-        ("", _) => 1.0,
-        ("m", _) => 0.001,
-        (_, Some(power)) => 1024f64.powi(power),
-        _ => 1000f64.powi(power(["k", "M", "G", "T", "P", "E"])?),
-    };
+/// Parses a quantity such as `1Gi` into bytes, rounded up.
+fn parse_kubernetes_size(text: &str) -> Option<f64> {
+    let unit_start = text.rfind(|c: char| c.is_ascii_digit() || c == '.')? + 1;
+    let (number, unit) = text.split_at(unit_start);
+    let factor = kubernetes_unit_factor(unit)?;
     Some((number.parse::<f64>().ok()? * factor).ceil())
+}
+
+fn kubernetes_unit_factor(unit: &str) -> Option<f64> {
+    const BINARY_UNITS: [&str; 6] = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
+    const DECIMAL_UNITS: [&str; 6] = ["k", "M", "G", "T", "P", "E"];
+
+    match unit {
+        "" => return Some(1.0),
+        "m" => return Some(0.001),
+        _ => {}
+    }
+    for (base, units) in [(1024f64, BINARY_UNITS), (1000f64, DECIMAL_UNITS)] {
+        if let Some((exponent, _)) = (1..).zip(units).find(|(_, name)| *name == unit) {
+            return Some(base.powi(exponent));
+        }
+    }
+    None
 }
 
 #[cfg(test)]
@@ -58,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_compose_accepts() {
+    fn accepts_the_sizes_that_compose_accepts() {
         for good in ["1g", "512m", "1.5 GB", "10kib", "-1", "5b", "7"] {
             assert!(docker(good).is_some(), "{good}");
         }
@@ -68,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_text_in_both_units() {
+    fn the_notations_differ_in_their_units() {
         for (text, docker, kubernetes) in [
             ("512m", Some(512 << 20), Some(1)),
             ("1.5g", Some(1536 << 20), None),

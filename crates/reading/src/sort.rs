@@ -1,11 +1,11 @@
-//! Sorting and grouping that are quick to compile.
+//! Sorting, grouping by key, and grouping with disjoint sets, written to keep the binary small and quick to compile.
 //!
-//! Each call of the standard sort with a closure adds 7 KB of machine code, and each kind of `BTreeMap` 9 KB. These functions share one
-//! copy of the standard sort, which only moves the positions of the items.
+//! Each call of the standard sort with a closure adds 7 KB of machine code, and each instantiation of `BTreeMap` 9 KB. The functions
+//! here share one copy of the standard sort, which sorts the indices of the items.
 
 use std::cmp::Ordering;
 
-/// Like `sort`, `sort_by` and `sort_by_key`. Equal items keep their order.
+/// Replacements for `sort`, `sort_by` and `sort_by_key`. Equal items keep their order.
 pub trait StableSort<T> {
     /// Sorts with a function that compares two items.
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
@@ -15,7 +15,7 @@ pub trait StableSort<T> {
         self.order_by(|a, b| key(a).cmp(&key(b)));
     }
 
-    /// Sorts by the items themselves.
+    /// Sorts the items in their natural order.
     fn order(&mut self)
     where
         T: Ord,
@@ -24,43 +24,44 @@ pub trait StableSort<T> {
     }
 }
 
-#[expect(clippy::indexing_slicing, reason = "all positions are below the length")]
+#[expect(clippy::indexing_slicing, reason = "all indices are below the length")]
 impl<T> StableSort<T> for [T] {
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
-        if let Some(positions) = sorted_positions(self.len(), &|a, b| compare(&self[a], &self[b])) {
-            arrange(positions, &mut |a, b| self.swap(a, b));
+        if let Some(indices) = sorted_indices(self.len(), &|a, b| compare(&self[a], &self[b])) {
+            apply_permutation(indices, &mut |a, b| self.swap(a, b));
         }
     }
 }
 
-/// For each place, the position of the item that belongs there. `None` if the items are sorted already.
-fn sorted_positions(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Option<Vec<usize>> {
-    if (1..length).all(|at| compare(at - 1, at).is_le()) {
+/// Returns the indices `0..length` sorted by `compare`, or `None` if they are already in order.
+fn sorted_indices(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Option<Vec<usize>> {
+    if (1..length).all(|index| compare(index - 1, index).is_le()) {
         return None;
     }
 
-    let mut positions = Vec::from_iter(0..length);
-    positions.sort_by(|a, b| compare(*a, *b));
-    Some(positions)
+    let mut indices = Vec::from_iter(0..length);
+    indices.sort_by(|a, b| compare(*a, *b));
+    Some(indices)
 }
 
-/// Moves each item to its place, with at most one swap for each.
-#[expect(clippy::indexing_slicing, reason = "all positions are below the length")]
-fn arrange(mut positions: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
-    for start in 0..positions.len() {
-        let mut place = start;
+/// Moves the item at index `sources[i]` to index `i`, with at most one swap for each item.
+#[expect(clippy::indexing_slicing, reason = "all indices are below the length")]
+fn apply_permutation(mut sources: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+    for cycle_start in 0..sources.len() {
+        let mut target = cycle_start;
         loop {
-            let source = std::mem::replace(&mut positions[place], place);
-            if source == start {
+            // A finished index points to itself, so that its cycle is not followed again.
+            let source = std::mem::replace(&mut sources[target], target);
+            if source == cycle_start {
                 break;
             }
-            swap(place, source);
-            place = source;
+            swap(target, source);
+            target = source;
         }
     }
 }
 
-/// The items in order, each once.
+/// Returns the items sorted and without duplicates.
 pub fn distinct<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut items = Vec::from_iter(items);
     items.order();
@@ -68,7 +69,7 @@ pub fn distinct<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     items
 }
 
-/// Collects values by key. The groups come out in the order of their keys, and their values in the order in which they were added.
+/// Collects values by key. Iteration yields the groups in key order, and the values of each group in insertion order.
 pub struct Groups<K, V>(Vec<(K, V)>);
 
 impl<K, V> Default for Groups<K, V> {
@@ -83,7 +84,7 @@ impl<K: Ord, V> Groups<K, V> {
         self.0.push((key, value));
     }
 
-    /// The groups without their keys.
+    /// Returns the groups in key order, without their keys.
     pub fn into_values(self) -> impl Iterator<Item = Vec<V>> {
         self.into_iter().map(|(_, values)| values)
     }
@@ -99,7 +100,7 @@ impl<K: Ord, V> IntoIterator for Groups<K, V> {
         let mut groups: Vec<Self::Item> = Vec::new();
         for (key, value) in self.0 {
             match groups.last_mut() {
-                Some((last, values)) if *last == key => values.push(value),
+                Some((last_key, values)) if *last_key == key => values.push(value),
                 _ => groups.push((key, vec![value])),
             }
         }
@@ -107,48 +108,51 @@ impl<K: Ord, V> IntoIterator for Groups<K, V> {
     }
 }
 
-/// Disjoint sets of 0..n.
+/// A union-find structure, which partitions the numbers `0..count` into sets.
 #[derive(Debug)]
 pub struct DisjointSets {
-    parent: Vec<usize>,
+    /// The parent of each number. The smallest number of a set is its root, and its own parent.
+    parents: Vec<usize>,
 }
 
 impl DisjointSets {
-    /// Each number in a set of its own.
-    pub fn new(n: usize) -> DisjointSets {
-        DisjointSets { parent: (0..n).collect() }
+    /// Puts each of the numbers `0..count` in a set of its own.
+    pub fn new(count: usize) -> DisjointSets {
+        DisjointSets { parents: (0..count).collect() }
     }
 
-    /// The smallest number in the set of `i`.
-    pub fn find(&mut self, mut i: usize) -> usize {
-        while let Some(&p) = self.parent.get(i) {
-            if p == i {
+    /// Returns the smallest number in the set that contains `member`.
+    pub fn find(&mut self, mut member: usize) -> usize {
+        while let Some(&parent) = self.parents.get(member) {
+            if parent == member {
                 break;
             }
-            let grand = self.parent.get(p).copied().unwrap_or(p);
-            if let Some(slot) = self.parent.get_mut(i) {
-                *slot = grand;
+
+            // Path halving shortens later searches.
+            let grandparent = self.parents.get(parent).copied().unwrap_or(parent);
+            if let Some(slot) = self.parents.get_mut(member) {
+                *slot = grandparent;
             }
-            i = grand;
+            member = grandparent;
         }
-        i
+        member
     }
 
-    /// Makes one set of two.
+    /// Merges the sets that contain `a` and `b`.
     pub fn join(&mut self, a: usize, b: usize) {
-        let (a, b) = (self.find(a), self.find(b));
-        if let Some(slot) = self.parent.get_mut(a.max(b)) {
-            *slot = a.min(b);
+        let (root_a, root_b) = (self.find(a), self.find(b));
+        if let Some(slot) = self.parents.get_mut(root_a.max(root_b)) {
+            *slot = root_a.min(root_b);
         }
     }
 
-    /// All sets.
+    /// Returns all sets, ordered by their smallest number. Each set is in ascending order.
     pub fn sets(&mut self) -> Vec<Vec<usize>> {
-        let mut out = Groups::default();
-        for i in 0..self.parent.len() {
-            out.add(self.find(i), i);
+        let mut by_root = Groups::default();
+        for member in 0..self.parents.len() {
+            by_root.add(self.find(member), member);
         }
-        out.into_values().collect()
+        by_root.into_values().collect()
     }
 }
 

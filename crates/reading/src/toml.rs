@@ -1,71 +1,83 @@
-//! TOML as a flat list of settings, with the keys on the path joined by dots: `inputs.kafka_consumer.0.brokers`.
+//! Parses TOML into a flat list of settings, with dotted keys such as `inputs.kafka_consumer.0.brokers`.
 //!
-//! Whatever cannot be parsed is left out. A list of plain values becomes one value with commas.
+//! Text that cannot be parsed is skipped. An array without tables becomes one comma-separated value.
 
-use crate::text::{Slice, Text};
 use std::ops::Range;
+
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-/// The key and the value of each setting in `source`.
+use crate::text::{Slice, Text};
+
+/// Returns the key and the value of each setting in `source`.
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
-    let mut collector = SettingCollector { source, found: Vec::new() };
-    let (table, _) = DeTable::parse_recoverable(source.as_str());
-    collector.table("", table.get_ref());
-    collector.found
+    let mut collector = SettingCollector { source, settings: Vec::new() };
+    let (table, _errors) = DeTable::parse_recoverable(source.as_str());
+    collector.add_table("", table.get_ref());
+    collector.settings
 }
 
 struct SettingCollector<'s> {
     source: Slice<'s>,
-    found: Vec<(Text, Text)>,
+    settings: Vec<(Text, Text)>,
 }
 
 impl SettingCollector<'_> {
-    fn table(&mut self, above: &str, table: &DeTable<'_>) {
+    fn add_table(&mut self, path: &str, table: &DeTable<'_>) {
         for (key, value) in table {
-            self.value(join(above, key.get_ref()), key.span(), value);
+            self.add_value(child_path(path, key.get_ref()), key.span(), value);
         }
     }
 
-    fn value(&mut self, path: String, key: Range<usize>, value: &Spanned<DeValue<'_>>) {
+    /// Adds `value` as the setting `path`, or its members if it is a table or an array with tables.
+    fn add_value(&mut self, path: String, key_range: Range<usize>, value: &Spanned<DeValue<'_>>) {
         let text = match value.get_ref() {
-            DeValue::Table(table) => return self.table(&path, table),
+            DeValue::Table(table) => {
+                self.add_table(&path, table);
+                return;
+            }
             DeValue::Array(items) if items.iter().any(|item| item.get_ref().is_table()) => {
-                for (i, item) in items.iter().enumerate() {
-                    self.value(join(&path, &i.to_string()), key.clone(), item);
+                for (index, item) in items.iter().enumerate() {
+                    self.add_value(child_path(&path, &index.to_string()), key_range.clone(), item);
                 }
                 return;
             }
-            DeValue::Array(items) => {
-                let mut list = Text::at(self.source.range(value.span()).span());
-                for (i, item) in items.iter().enumerate() {
-                    let item = self.plain(item);
-                    if i > 0 {
-                        list.push_decoded(",", item.place());
-                    }
-                    list.push(item.slice());
-                }
-                list
-            }
-            _ => self.plain(value),
+            DeValue::Array(items) => self.join_with_commas(items, value.span()),
+            _ => self.unquoted_text(value),
         };
-        self.found.push((Text::decoded(path, self.source.range(key).span()), text));
+        self.settings.push((Text::decoded(path, self.source.range(key_range).span()), text));
     }
 
-    /// A value that is not a table or a list, without its quotes.
-    fn plain(&self, value: &Spanned<DeValue<'_>>) -> Text {
+    fn join_with_commas(&self, items: &[Spanned<DeValue<'_>>], array_range: Range<usize>) -> Text {
+        let mut list = Text::at(self.source.range(array_range).span());
+        for (index, item) in items.iter().enumerate() {
+            let item = self.unquoted_text(item);
+            if index > 0 {
+                list.push_decoded(",", item.place());
+            }
+            list.push(item.slice());
+        }
+        list
+    }
+
+    /// Returns the content of a string, or any other value as it is written.
+    fn unquoted_text(&self, value: &Spanned<DeValue<'_>>) -> Text {
         let written = self.source.range(value.span());
         let DeValue::String(string) = value.get_ref() else { return written.to_text() };
-        let inner = written.range(1..written.as_str().len().saturating_sub(1));
-        match inner.as_str() == string.as_ref() {
-            true => inner.to_text(),
-            false => Text::decoded(string.as_ref(), written.span()),
+
+        let between_quotes = written.range(1..written.as_str().len().saturating_sub(1));
+        if between_quotes.as_str() == string.as_ref() {
+            between_quotes.to_text()
+        } else {
+            // With escapes or triple quotes, the characters have no exact locations.
+            Text::decoded(string.as_ref(), written.span())
         }
     }
 }
 
-fn join(above: &str, key: &str) -> String {
-    if above.is_empty() { key.to_owned() } else { format!("{above}.{key}") }
+/// Appends `key` to the dotted path `parent`, which is empty for the root table.
+fn child_path(parent: &str, key: &str) -> String {
+    if parent.is_empty() { key.to_owned() } else { format!("{parent}.{key}") }
 }
 
 #[cfg(test)]

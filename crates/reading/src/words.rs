@@ -1,69 +1,78 @@
-//! Fast comparisons of a short string with a list of words.
+//! Fast searches for words in a string, and a filter that rules out words before a long text is searched.
 //!
-//! The methods of `str` call `memcmp` for each word and position. Nearly all words already differ in one byte, which is much quicker to
-//! test.
+//! The methods of `str` call `memcmp` for each word and position. Nearly all words already differ in the first byte that is compared,
+//! so testing that byte first is much faster.
 
-/// Does `text` start with one of `words`? None of them may be empty.
+/// Returns `true` if `text` starts with one of `words`. The words must not be empty.
 pub fn starts_with_any(text: &str, words: &[&str]) -> bool {
     let first = text.as_bytes().first();
     words.iter().any(|word| word.as_bytes().first() == first && text.starts_with(word))
 }
 
-/// Does it end with one?
+/// Returns `true` if `text` ends with one of `words`. The words must not be empty.
 pub fn ends_with_any(text: &str, words: &[&str]) -> bool {
     let last = text.as_bytes().last();
     words.iter().any(|word| word.as_bytes().last() == last && text.ends_with(word))
 }
 
-/// Does it contain one?
+/// Returns `true` if `text` contains one of `words`. The words must not be empty.
 pub fn contains_any(text: &str, words: &[&str]) -> bool {
-    // From here on, `str` searches with vectors.
-    const LONG: usize = 64;
-    if text.len() >= LONG {
+    // From this length on, `str::contains` searches with SIMD instructions.
+    const MIN_LENGTH_FOR_SIMD: usize = 64;
+    if text.len() >= MIN_LENGTH_FOR_SIMD {
         return words.iter().any(|word| text.contains(word));
     }
 
     words.iter().any(|word| {
         let word = word.as_bytes();
-        text.as_bytes().windows(word.len().max(1)).any(|part| part.first() == word.first() && part == word)
+        let mut windows = text.as_bytes().windows(word.len().max(1));
+        windows.any(|window| window.first() == word.first() && window == word)
     })
 }
 
-/// Is `word` in `list`, which has a space between its words?
+/// Returns `true` if `word` is an item of the space-separated `list`.
 pub fn is_listed(word: &str, list: &str) -> bool {
-    list.contains(word) && list.split(' ').any(|known| known == word)
+    // `contains` rules out most words faster than splitting the list does.
+    list.contains(word) && list.split(' ').any(|item| item == word)
 }
 
-/// Which groups of three bytes a text has. One pass over it then rules out most words without a search.
-#[derive(Debug)]
-pub struct TrigramFilter(Box<[u8; SLOTS / 8]>);
+/// The number of bits in a [`TrigramFilter`], and so the number of distinct hashes.
+const FILTER_BITS: usize = 1 << 12;
 
-const SLOTS: usize = 1 << 12;
+/// A bit set with the hashes of all three-byte sequences in a text. It rules out most words without searching the text.
+#[derive(Debug)]
+pub struct TrigramFilter(Box<[u8; FILTER_BITS / 8]>);
 
 impl TrigramFilter {
-    /// Those of `text`.
+    /// Builds the filter for `text`.
+    // RENAME new
     pub fn of(text: &[u8]) -> TrigramFilter {
-        let mut seen = Box::new([0; SLOTS / 8]);
-        for slot in slots(text) {
-            if let Some(bits) = seen.get_mut(slot / 8) {
-                *bits |= 1 << (slot % 8);
+        let mut bits = Box::new([0; FILTER_BITS / 8]);
+        for hash in rolling_hashes(text) {
+            if let Some(byte) = bits.get_mut(hash / 8) {
+                *byte |= 1 << (hash % 8);
             }
         }
-        TrigramFilter(seen)
+        TrigramFilter(bits)
     }
 
-    /// False if the text cannot contain `word`.
+    /// Returns `false` if the text certainly does not contain `word`.
+    // RENAME may_contain
     pub fn allow(&self, word: &str) -> bool {
-        let is_seen = |slot: usize| self.0.get(slot / 8).is_some_and(|bits| bits & (1 << (slot % 8)) != 0);
-        slots(word.as_bytes()).skip(2).all(is_seen)
+        // The first two hashes cover fewer than three bytes.
+        rolling_hashes(word.as_bytes()).skip(2).all(|hash| self.has_hash(hash))
+    }
+
+    fn has_hash(&self, hash: usize) -> bool {
+        self.0.get(hash / 8).is_some_and(|byte| byte & (1 << (hash % 8)) != 0)
     }
 }
 
-/// A hash of each byte and the two before it; earlier ones are shifted out.
-fn slots(text: &[u8]) -> impl Iterator<Item = usize> {
-    text.iter().scan(0, |slot, byte| {
-        *slot = ((*slot << 4) ^ usize::from(*byte)) % SLOTS;
-        Some(*slot)
+/// Yields a hash of each byte and the two before it. Each step shifts the 12-bit hash by 4 bits, which drops the earlier bytes.
+fn rolling_hashes(text: &[u8]) -> impl Iterator<Item = usize> {
+    text.iter().scan(0, |hash, byte| {
+        *hash = ((*hash << 4) ^ usize::from(*byte)) % FILTER_BITS;
+        Some(*hash)
     })
 }
 
