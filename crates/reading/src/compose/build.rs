@@ -1,4 +1,4 @@
-//! `build`: how a service's image is built.
+//! The `build` field of a service, which says how its image is built.
 
 use super::field::Field;
 use super::merged_files::RawService;
@@ -10,71 +10,95 @@ use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-pub(super) fn read(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<ServiceBuild> {
-    let mut found: Option<ServiceBuild> = None;
-    for layer in raw.of(Field::Build).filter(|l| l.drops.is_none()) {
-        let values = state.values(layer.at.file, layer.at.scope);
+/// Merges the `build` values of a service, with later ones overriding earlier ones. Returns `None` if the service is not built.
+pub(super) fn read(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<ServiceBuild> {
+    let mut build: Option<ServiceBuild> = None;
+    for layer in service.of(Field::Build).filter(|layer| layer.drops.is_none()) {
+        let values = loader.values(layer.at.file, layer.at.scope);
         let node = layer.at.node;
-        let tree = values.tree();
-        if !tree.is_mapping(node) {
-            if let Some(text) = values.string(node) {
-                found.get_or_insert_default().folder = context(state, &values, &text);
-            }
-            continue;
-        }
-        let get = |key: &str| tree.get(node, key).map(|e| e.value);
-        let here = || ServiceBuild {
-            folder: Some(path::normalise(&values.scope.folder)),
-            ..ServiceBuild::default()
-        };
-        let build = found.get_or_insert_with(here);
-        if let Some(text) = get("context").and_then(|n| values.string(n)) {
-            build.folder = context(state, &values, &text);
-        }
-        let text = |key: &str, old: &mut Option<Text>| {
-            if let Some(text) = get(key).and_then(|n| values.text(n)) {
-                *old = Some(text);
-            }
-        };
-        text("dockerfile", &mut build.dockerfile);
-        text("dockerfile_inline", &mut build.inline);
-        text("target", &mut build.target);
-        if let Some(args) = get("args") {
-            for (name, value) in arguments(&values, args) {
-                build.args.retain(|(old, _)| old.as_str() != name.as_str());
-                build.args.push((name, value));
-            }
+
+        if values.tree().is_mapping(node) {
+            // Without a `context`, Compose builds the folder in which relative paths start.
+            let build = build.get_or_insert_with(|| ServiceBuild {
+                folder: Some(path::normalise(&values.scope.folder)),
+                ..ServiceBuild::default()
+            });
+            merge_mapping(loader, &values, node, build);
+        } else if let Some(context) = values.string(node) {
+            // `build: ./app` is short for `build: {context: ./app}`.
+            build.get_or_insert_default().folder = context_folder(loader, &values, &context);
         }
     }
-    found
+    build
 }
 
-/// The folder that is built; `None` if it is remote or unknown.
-fn context(state: &mut ProjectLoader<'_, '_>, values: &InterpolatedFile, text: &Text) -> Option<String> {
-    let Some(known) = text.known() else { return values.below_working_directory(text) };
-    if known.contains("://") || known.starts_with("git@") {
+/// Overrides the settings in `build` with those that `mapping` has.
+fn merge_mapping(
+    loader: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    mapping: NodeId,
+    build: &mut ServiceBuild,
+) {
+    let get = |key: &str| values.tree().get(mapping, key).map(|entry| entry.value);
+
+    if let Some(context) = get("context").and_then(|node| values.string(node)) {
+        build.folder = context_folder(loader, values, &context);
+    }
+
+    for (key, setting) in [
+        ("dockerfile", &mut build.dockerfile),
+        ("dockerfile_inline", &mut build.inline),
+        ("target", &mut build.target),
+    ] {
+        if let Some(text) = get(key).and_then(|node| values.text(node)) {
+            *setting = Some(text);
+        }
+    }
+
+    if let Some(args) = get("args") {
+        for (name, value) in build_arguments(values, args) {
+            build.args.retain(|(earlier_name, _)| earlier_name.as_str() != name.as_str());
+            build.args.push((name, value));
+        }
+    }
+}
+
+/// Returns the folder that a build context names, or `None` if the context is remote or unknown.
+fn context_folder(
+    loader: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    context: &Text,
+) -> Option<String> {
+    // `$PWD/app` can be resolved although the value of the variable is unknown.
+    let Some(written) = context.known() else { return values.below_working_directory(context) };
+    if written.contains("://") || written.starts_with("git@") {
         return None;
     }
-    let joined = path::join(&values.scope.folder, known);
-    Some(windows_paths::follow(state, text, joined, windows_paths::PathUse::Reference))
+
+    let folder = path::join(&values.scope.folder, written);
+    Some(windows_paths::follow(loader, context, folder, windows_paths::PathUse::Reference))
 }
 
-/// A mapping, or a list of `NAME=value`.
-fn arguments(values: &InterpolatedFile, node: NodeId) -> Vec<(Text, Option<Text>)> {
+/// Returns the names and values in `build.args`, which is a mapping or a list of `NAME=value`. A name may have no value.
+fn build_arguments(values: &InterpolatedFile, args: NodeId) -> Vec<(Text, Option<Text>)> {
     let tree = values.tree();
-    if tree.is_mapping(node) {
-        let entries = tree.entries(node).into_iter();
-        let pair = |key, value| {
-            let value = if values.is_null(value) { None } else { values.text(value) };
-            Some((tree.text(key)?, value))
-        };
-        return entries.filter_map(|e| pair(e.key, e.value)).collect();
+    let mut arguments = Vec::new();
+
+    if tree.is_mapping(args) {
+        for entry in tree.entries(args) {
+            let value = if values.is_null(entry.value) { None } else { values.text(entry.value) };
+            if let Some(name) = tree.text(entry.key) {
+                arguments.push((name, value));
+            }
+        }
+        return arguments;
     }
-    let texts = tree.items(node).iter().filter_map(|item| values.text(*item));
-    texts
-        .map(|text| match text.slice().split_once(b'=') {
+
+    for text in tree.items(args).iter().filter_map(|item| values.text(*item)) {
+        arguments.push(match text.slice().split_once(b'=') {
             Some((name, value)) => (name.to_text(), Some(value.to_text())),
             None => (text, None),
-        })
-        .collect()
+        });
+    }
+    arguments
 }

@@ -1,5 +1,6 @@
-//! Settings of a service that cannot be used together (compose-go `loader/validate.go`). Only enabled services
-//! are checked. For the form of single fields, see `forms`.
+//! Finds settings of a service that conflict with each other or are incomplete (compose-go `loader/validate.go`).
+//!
+//! Compose only rejects these in enabled services. The form of each single field is checked in `forms`.
 
 use super::field::Field;
 use super::merged_files::RawService;
@@ -11,102 +12,172 @@ use crate::source::Span;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-/// The conflicts and their places.
-pub(super) fn find(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
-    let mut found = Vec::new();
-    let (mut scale, mut replicas) = (None, None);
-    let (mut dockerfile, mut inline, mut test) = (None, None, None);
-    let wanted = |f: Field| {
-        matches!(f, Field::Scale | Field::Deploy | Field::Build)
-            || matches!(f.name(), "healthcheck" | "develop")
-    };
-    for layer in raw.layers.iter().filter(|l| l.drops.is_none() && wanted(l.field)) {
-        let values = state.values(layer.at.file, layer.at.scope);
-        let node = layer.at.node;
-        let get = |key: &str| values.tree().get(node, key).map(|e| e.value);
-        let text = |node: Option<NodeId>| node.filter(|n| !values.is_null(*n)).and_then(|n| values.text(n));
-        match layer.field {
-            Field::Scale => scale = text(Some(node)).or(scale),
-            Field::Deploy => replicas = text(get("replicas")).or(replicas),
+/// The location of a conflict, and the message for it.
+type Conflict = (Span, String);
+
+/// Returns the conflicts among the settings of a service.
+// RENAME find_conflicts
+pub(super) fn find(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Conflict> {
+    let mut conflicts = Vec::new();
+    let mut settings = MergedSettings::default();
+
+    for layer in service.layers.iter().filter(|layer| layer.drops.is_none() && can_conflict(layer.field)) {
+        let values = loader.values(layer.at.file, layer.at.scope);
+        if layer.field.name() == "develop" {
+            conflicts.extend(check_watch_targets(&values, layer.at.node));
+        } else {
+            settings.merge(&values, layer.field, layer.at.node);
+        }
+    }
+
+    conflicts.extend(DUPLICATED_LIMITS.iter().find_map(|limit| limit.check(loader, service)));
+    conflicts.extend(settings.check_scale());
+    conflicts.extend(settings.check_dockerfile());
+    conflicts.extend(settings.check_health_test());
+    conflicts
+}
+
+fn can_conflict(field: Field) -> bool {
+    matches!(field, Field::Scale | Field::Deploy | Field::Build)
+        || matches!(field.name(), "healthcheck" | "develop")
+}
+
+/// The last value of each setting that is checked after all layers are merged.
+#[derive(Default)]
+struct MergedSettings {
+    scale: Option<Text>,
+    replicas: Option<Text>,
+    dockerfile: Option<Text>,
+    dockerfile_inline: Option<Text>,
+    /// The first item of `healthcheck.test`, such as `CMD`.
+    health_test_type: Option<Text>,
+}
+
+impl MergedSettings {
+    /// Overrides the settings that one layer of `field` sets.
+    fn merge(&mut self, values: &InterpolatedFile, field: Field, node: NodeId) {
+        let get = |key: &str| values.tree().get(node, key).map(|entry| entry.value);
+        match field {
+            Field::Scale => override_setting(&mut self.scale, values, Some(node)),
+            Field::Deploy => override_setting(&mut self.replicas, values, get("replicas")),
             Field::Build => {
-                dockerfile = text(get("dockerfile")).or(dockerfile);
-                inline = text(get("dockerfile_inline")).or(inline);
+                override_setting(&mut self.dockerfile, values, get("dockerfile"));
+                override_setting(&mut self.dockerfile_inline, values, get("dockerfile_inline"));
             }
-            field if field.name() == "develop" => {
-                let watch = get("watch").map(|n| values.tree().items(n)).unwrap_or_default();
-                found.extend(
-                    watch
-                        .iter()
-                        .find(|n| !has_target(&values, **n))
-                        .map(|n| (values.span(*n), "this `develop.watch` entry needs a `target`".to_owned())),
-                );
-            }
-            _ => {
-                if let Some(node) = get("test") {
-                    test = values.tree().items(node).first().and_then(|n| values.string(*n));
+            Field::Healthcheck => {
+                if let Some(test) = get("test") {
+                    self.health_test_type =
+                        values.tree().items(test).first().and_then(|item| values.string(*item));
                 }
             }
+            _ => {}
         }
     }
-    found.extend(limits(state, raw));
-    let number = |t: &Option<Text>| t.as_ref().and_then(|t| scalar::atoi(t.known()?));
-    if let (Some(a), Some(b), Some(text)) = (number(&scale), number(&replicas), &scale)
-        && a != b
-    {
-        found.push((text.span(), "`scale` and `deploy.replicas` differ".to_owned()));
+
+    fn check_scale(&self) -> Option<Conflict> {
+        let (scale, replicas) = (self.scale.as_ref()?, self.replicas.as_ref()?);
+        if scalar::atoi(scale.known()?)? == scalar::atoi(replicas.known()?)? {
+            return None;
+        }
+        Some((scale.span(), "`scale` and `deploy.replicas` differ".to_owned()))
     }
-    if let (Some(a), Some(b)) = (&dockerfile, &inline)
-        && !a.as_str().is_empty()
-        && !b.as_str().is_empty()
-    {
-        found.push((b.span(), "`dockerfile` and `dockerfile_inline` cannot be used together".to_owned()));
+
+    fn check_dockerfile(&self) -> Option<Conflict> {
+        let (dockerfile, inline) = (self.dockerfile.as_ref()?, self.dockerfile_inline.as_ref()?);
+        if dockerfile.as_str().is_empty() || inline.as_str().is_empty() {
+            return None;
+        }
+        Some((inline.span(), "`dockerfile` and `dockerfile_inline` cannot be used together".to_owned()))
     }
-    if let Some(text) = test
-        && text.known().is_some_and(|t| !matches!(t, "CMD" | "CMD-SHELL" | "NONE"))
-    {
+
+    fn check_health_test(&self) -> Option<Conflict> {
+        let test_type = self.health_test_type.as_ref()?;
+        if matches!(test_type.known()?, "CMD" | "CMD-SHELL" | "NONE") {
+            return None;
+        }
         let message = "the `test` of a health check must start with `CMD`, `CMD-SHELL` or `NONE`";
-        found.push((text.span(), message.to_owned()));
+        Some((test_type.span(), message.to_owned()))
     }
-    found
 }
 
-/// True for a `watch` entry that has a target or does not need one (`loader/validate.go`).
-fn has_target(values: &InterpolatedFile, watch: NodeId) -> bool {
-    let get = |key: &str| values.tree().get(watch, key).and_then(|e| values.text(e.value));
-    get("target").is_some_and(|t| !t.as_str().is_empty())
-        || get("action").is_some_and(|a| !a.known().is_some_and(|a| !matches!(a, "rebuild" | "restart")))
+/// Replaces `setting` with the scalar at `node`. A missing or null value keeps the earlier one.
+fn override_setting(setting: &mut Option<Text>, values: &InterpolatedFile, node: Option<NodeId>) {
+    if let Some(node) = node
+        && !values.is_null(node)
+        && let Some(text) = values.text(node)
+    {
+        *setting = Some(text);
+    }
 }
 
-/// Limits that are set in two ways must agree; a limit missing from `deploy` counts as zero.
-fn limits(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
-    const PAIRS: [(&str, &str, &str); 4] = [
-        ("cpus", "limits", "cpus"),
-        ("mem_limit", "limits", "memory"),
-        ("mem_reservation", "reservations", "memory"),
-        ("pids_limit", "limits", "pids"),
-    ];
-    for (own, section, key) in PAIRS {
-        let Some(layer) = raw.named(own).next_back() else { continue };
-        let values = state.values(layer.at.file, layer.at.scope);
-        let number = |text: Text| match own {
-            "cpus" => text.known()?.parse::<f64>().ok(),
-            _ => size::docker(text.known()?),
-        };
-        let Some(text) = values.text(layer.at.node) else { continue };
-        let Some(mine) = number(text.clone()).filter(|n| *n != 0.0) else { continue };
-        let (mut other, mut has_section) = (Some(0.0), false);
-        for layer in raw.of(Field::Deploy).filter(|l| l.drops.is_none()) {
-            let values = state.values(layer.at.file, layer.at.scope);
+/// Returns a conflict for the first entry of `develop.watch` that needs a `target` but has none.
+fn check_watch_targets(values: &InterpolatedFile, develop: NodeId) -> Option<Conflict> {
+    let tree = values.tree();
+    let triggers = tree.items(tree.get(develop, "watch")?.value);
+    let trigger = triggers.iter().find(|trigger| lacks_required_target(values, **trigger))?;
+    Some((values.span(*trigger), "this `develop.watch` entry needs a `target`".to_owned()))
+}
+
+fn lacks_required_target(values: &InterpolatedFile, trigger: NodeId) -> bool {
+    let get = |key: &str| values.tree().get(trigger, key).and_then(|entry| values.text(entry.value));
+    if get("target").is_some_and(|target| !target.as_str().is_empty()) {
+        return false;
+    }
+
+    let Some(action) = get("action") else { return true };
+    action.known().is_some_and(|action| !matches!(action, "rebuild" | "restart"))
+}
+
+/// A resource limit that can be set both in a `field` of the service and in `deploy.resources.<section>.<key>`.
+struct DuplicatedLimit {
+    field: &'static str,
+    section: &'static str,
+    key: &'static str,
+}
+
+const DUPLICATED_LIMITS: [DuplicatedLimit; 4] = [
+    DuplicatedLimit { field: "cpus", section: "limits", key: "cpus" },
+    DuplicatedLimit { field: "mem_limit", section: "limits", key: "memory" },
+    DuplicatedLimit { field: "mem_reservation", section: "reservations", key: "memory" },
+    DuplicatedLimit { field: "pids_limit", section: "limits", key: "pids" },
+];
+
+impl DuplicatedLimit {
+    /// Returns a conflict if the field is not zero and differs from its counterpart in `deploy`.
+    fn check(&self, loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<Conflict> {
+        let Self { field, section, key } = self;
+        let layer = service.named(field).next_back()?;
+        let text = loader.values(layer.at.file, layer.at.scope).text(layer.at.node)?;
+        let amount = self.parse_amount(&text)?;
+
+        if amount == 0.0 || amount == self.amount_in_deploy(loader, service)? {
+            return None;
+        }
+        Some((text.span(), format!("`{field}` and `deploy.resources.{section}.{key}` differ")))
+    }
+
+    /// Returns the limit in `deploy`, which is zero if the section exists without the key. Returns `None` if there is no such
+    /// section, or if the value cannot be parsed.
+    fn amount_in_deploy(&self, loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<f64> {
+        let mut amount = Some(0.0);
+        let mut has_section = false;
+
+        for layer in service.of(Field::Deploy).filter(|layer| layer.drops.is_none()) {
+            let values = loader.values(layer.at.file, layer.at.scope);
             let tree = values.tree();
-            let resources = tree.get(layer.at.node, "resources").and_then(|e| tree.get(e.value, section));
-            has_section |= resources.is_some();
-            if let Some(entry) = resources.and_then(|e| tree.get(e.value, key)) {
-                other = values.text(entry.value).and_then(number);
+            let Some(resources) = tree.get(layer.at.node, "resources") else { continue };
+            let Some(section) = tree.get(resources.value, self.section) else { continue };
+
+            has_section = true;
+            if let Some(entry) = tree.get(section.value, self.key) {
+                amount = values.text(entry.value).and_then(|text| self.parse_amount(&text));
             }
         }
-        if has_section && other.is_some_and(|o| o != mine) {
-            return Some((text.span(), format!("`{own}` and `deploy.resources.{section}.{key}` differ")));
-        }
+        if has_section { amount } else { None }
     }
-    None
+
+    fn parse_amount(&self, text: &Text) -> Option<f64> {
+        let written = text.known()?;
+        if self.field == "cpus" { written.parse().ok() } else { size::docker(written) }
+    }
 }

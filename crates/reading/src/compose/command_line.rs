@@ -1,7 +1,7 @@
-//! The command line of `docker compose`: its own options, and the verb after them.
+//! Parses the command lines of `docker compose` and `docker stack deploy` into their options and their verb, such as `up`.
 
 /// The options before the verb that take a value (docker/compose `cmd/compose/compose.go`).
-const WITH_VALUE: [&str; 10] = [
+const GLOBAL_OPTIONS_WITH_VALUE: [&str; 10] = [
     "-f",
     "--file",
     "-p",
@@ -14,65 +14,85 @@ const WITH_VALUE: [&str; 10] = [
     "--parallel",
 ];
 
-/// A call of `docker compose`, as words.
+/// The number of words that may precede `stack deploy`, as `docker --context prod` does.
+const MAX_WORDS_BEFORE_STACK: usize = 3;
+
+/// The options of a `docker compose` or `docker stack deploy` command, and the position of its verb.
 #[derive(Debug)]
 pub struct CommandLine<'w> {
+    /// The name and value of each option that has a value.
     options: Vec<(&'w str, &'w str)>,
-    /// The position of the word after the options, such as `up`.
+    /// The index of the verb among the words. It is out of range if the command has no verb.
+    // RENAME verb_index
     pub verb: usize,
-    /// It is a `docker stack deploy`.
+    /// Whether the command is `docker stack deploy`.
     pub(super) is_stack: bool,
 }
 
-/// Reads `docker stack deploy` or its alias `docker stack up`, whose options come after the verb.
-pub fn stack_deploy_line<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
-    let verb = words.windows(2).take(4).position(|pair| matches!(pair, ["stack", "deploy" | "up"]))? + 1;
-    let mut options = Vec::new();
-    let mut rest = words.iter().skip(verb + 1).take_while(|word| !matches!(**word, "deploy" | "up"));
-    while let Some(word) = rest.next() {
-        let list = match *word {
-            "-c" | "--compose-file" => rest.next().copied(),
-            _ => ["--compose-file=", "-c=", "-c"].iter().find_map(|option| word.strip_prefix(option)),
-        };
-        options.extend(list.into_iter().flat_map(|list| list.split(',')).map(|file| ("-f", file)));
-    }
-    (!options.is_empty()).then_some(CommandLine { options, verb, is_stack: true })
-}
-
 impl<'w> CommandLine<'w> {
-    /// Reads a command. `None` if it runs another program.
+    /// Parses a command such as `docker compose -f a.yml up`. Returns `None` if neither of the first two words names Compose.
+    // RENAME parse
     pub fn of(words: &[&'w str]) -> Option<CommandLine<'w>> {
-        let program = words.iter().take(2).position(|word| is_program(word))?;
+        let program = words.iter().take(2).position(|word| is_compose_program(word))?;
         Some(CommandLine::from_options(words, program + 1))
     }
 
-    /// Reads the options that start at the word `first`.
-    pub(super) fn from_options(words: &[&'w str], first: usize) -> CommandLine<'w> {
-        let mut line = CommandLine { options: Vec::new(), verb: first, is_stack: false };
-        while let Some(option) = words.get(line.verb).filter(|word| word.starts_with('-')) {
-            let takes_next = WITH_VALUE.contains(option);
-            if takes_next && let Some(value) = words.get(line.verb + 1) {
-                line.options.push((*option, *value));
-            } else if let Some(pair) = option.split_once('=') {
-                line.options.push(pair);
+    /// Parses the options that start at the index `first_option`. The first word after them is the verb.
+    pub(super) fn from_options(words: &[&'w str], first_option: usize) -> CommandLine<'w> {
+        let mut options = Vec::new();
+        let mut index = first_option;
+
+        while let Some(option) = words.get(index).filter(|word| word.starts_with('-')) {
+            let takes_value = GLOBAL_OPTIONS_WITH_VALUE.contains(option);
+            if takes_value && let Some(value) = words.get(index + 1) {
+                options.push((*option, *value));
+            } else if let Some(name_and_value) = option.split_once('=') {
+                options.push(name_and_value);
             }
-            line.verb += 1 + usize::from(takes_next);
+            index += if takes_value { 2 } else { 1 };
         }
-        line
+        CommandLine { options, verb: index, is_stack: false }
     }
 
-    /// The values of an option.
+    /// Returns the value of each occurrence of `option`.
     pub fn values(&self, option: &str) -> impl Iterator<Item = &'w str> {
         self.options.iter().filter(move |(name, _)| *name == option).map(|(_, value)| *value)
     }
 
-    /// The compose files that it names.
+    /// Returns the compose files that the command names.
     pub fn files(&self) -> impl Iterator<Item = &'w str> {
         self.options.iter().filter(|(name, _)| matches!(*name, "-f" | "--file")).map(|(_, value)| *value)
     }
 }
 
-/// Is it the word before the options of Compose?
-pub(super) fn is_program(word: &str) -> bool {
+/// Parses `docker stack deploy` or its alias `docker stack up`. Returns `None` for other commands, and if no compose file is named.
+///
+/// The options come after the verb here. Each file in `-c a.yml,b.yml` is recorded as a `-f` option.
+// RENAME parse_stack_deploy
+pub fn stack_deploy_line<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
+    let mut pairs = words.windows(2).take(MAX_WORDS_BEFORE_STACK + 1);
+    let verb = pairs.position(|pair| matches!(pair, ["stack", "deploy" | "up"]))? + 1;
+
+    // A line of a guide may hold several commands, so another verb ends the arguments.
+    let mut arguments = words.iter().skip(verb + 1).take_while(|word| !matches!(**word, "deploy" | "up"));
+    let mut options = Vec::new();
+    while let Some(word) = arguments.next() {
+        let file_list = match *word {
+            "-c" | "--compose-file" => arguments.next().copied(),
+            _ => ["--compose-file=", "-c=", "-c"].iter().find_map(|option| word.strip_prefix(option)),
+        };
+        if let Some(file_list) = file_list {
+            options.extend(file_list.split(',').map(|file| ("-f", file)));
+        }
+    }
+
+    if options.is_empty() {
+        return None;
+    }
+    Some(CommandLine { options, verb, is_stack: true })
+}
+
+/// Returns `true` for the word that precedes the options of Compose, such as `compose` or `/usr/bin/docker-compose`.
+pub(super) fn is_compose_program(word: &str) -> bool {
     word == "compose" || word.ends_with("docker-compose") || word.ends_with("podman-compose")
 }

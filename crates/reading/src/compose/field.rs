@@ -1,42 +1,41 @@
-//! The fields of a service.
+//! The fields that a Compose service can have, such as `image` and `ports`.
 
-/// Declares the fields that have a variant of their own, each with its name.
+/// Declares [`Field`] with a variant for each `Variant = "key"`, and the conversions between fields and keys.
 macro_rules! fields {
     ($($variant:ident = $name:literal,)*) => {
-        /// A field of a service. Those that kraftlint uses have a variant of their own.
+        /// The keys of the fields that have a variant of their own.
+        const FIELDS_WITH_VARIANT: &[&str] = &[$($name),*];
+
+        /// A field of a service. The fields that kraftlint uses most have a variant of their own.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
         pub(super) enum Field {
             $($variant,)*
             /// Another field that Compose knows, by its index in [`OTHER_FIELDS`].
             Other(u8),
-            /// A key that starts with `x-`: it has no effect, but its values must be mergeable.
+            /// A key that starts with `x-`. It has no effect, but its values in different files must be mergeable.
             Extension,
         }
 
         impl Field {
-            /// The field of that name; `None` if Compose does not know it.
+            /// Returns the field whose key is `name`, or `None` if Compose does not know the key.
             pub(super) fn named(name: &str) -> Option<Field> {
                 Some(match name {
-                    // Its old name; the new one overrides it (`loader/aliases.go`).
+                    // This is the old name of `develop` (compose-go `loader/aliases.go`).
                     "x-develop" => return Field::named("develop"),
                     $($name => Field::$variant,)*
                     name if name.starts_with("x-") => Field::Extension,
-                    _ => Field::Other(u8::try_from(OTHER_FIELDS.binary_search(&name).ok()?).ok()?),
+                    _ => {
+                        let index = OTHER_FIELDS.binary_search(&name).ok()?;
+                        Field::Other(u8::try_from(index).ok()?)
+                    }
                 })
             }
 
-            /// The message for a key that names no field.
-            pub(super) fn not_valid(key: &str) -> String {
-                let is_meant = |name: &&str| key.len() > 3 && (name.starts_with(key) || key.strip_suffix('s') == Some(name));
-                let meant = [$($name),*].into_iter().find(is_meant).map(|name| format!("; did you mean `{name}`?"));
-                format!("`{key}` is not a valid key for a service{}", meant.unwrap_or_default())
-            }
-
-            /// The field's name.
+            /// Returns the key of the field, or `x-` for any extension.
             pub(super) fn name(self) -> &'static str {
                 match self {
                     $(Field::$variant => $name,)*
-                    Field::Other(at) => OTHER_FIELDS.get(usize::from(at)).copied().unwrap_or(""),
+                    Field::Other(index) => OTHER_FIELDS.get(usize::from(index)).copied().unwrap_or(""),
                     Field::Extension => "x-",
                 }
             }
@@ -71,8 +70,26 @@ fields! {
     Volumes = "volumes",
 }
 
+/// A shorter key is too ambiguous to be taken for the start of a field.
+const MIN_KEY_LENGTH_FOR_SUGGESTION: usize = 4;
+
 impl Field {
-    /// True if only the last place counts, so earlier ones can be dropped.
+    /// Returns the message for a `key` that is not a field. It suggests a field for an abbreviation or a plural, such as `images`.
+    pub(super) fn unknown_key_message(key: &str) -> String {
+        let message = format!("`{key}` is not a valid key for a service");
+        if key.len() < MIN_KEY_LENGTH_FOR_SUGGESTION {
+            return message;
+        }
+
+        let singular = key.strip_suffix('s');
+        match FIELDS_WITH_VARIANT.iter().find(|name| name.starts_with(key) || singular == Some(**name)) {
+            Some(name) => format!("{message}; did you mean `{name}`?"),
+            None => message,
+        }
+    }
+
+    /// Returns `true` if a later value of the field replaces an earlier one, so that the earlier layer can be dropped.
+    // RENAME is_replaced_on_merge
     pub(super) fn is_replaced(self) -> bool {
         matches!(
             self,
@@ -81,7 +98,7 @@ impl Field {
     }
 }
 
-/// The other fields of a service that compose-go v2.16.2 knows (`schema/compose-spec.json`), sorted.
+/// The other fields of a service that compose-go v2.16.2 knows (`schema/compose-spec.json`), sorted for binary search.
 pub(super) const OTHER_FIELDS: [&str; 70] = [
     "annotations",
     "attach",

@@ -1,4 +1,4 @@
-//! The files of projects: each is read once per run, and parsed once for each folder that needs it.
+//! Caches the compose files and env files of projects, and records what each file was used for.
 
 use std::rc::Rc;
 
@@ -8,18 +8,20 @@ use crate::dotenv::{self, Dotenv};
 use crate::hash::HashSet;
 use crate::source::{self, FileId, Files, ReadError, Sources, Span};
 
-/// See the module's documentation.
+/// Reads each file once per run, and keeps its parsed form. A YAML tree can be dropped to save memory.
 pub(super) struct ComposeFileCache<'a> {
     files: &'a dyn Files,
     pub(super) sources: &'a mut Sources,
     view: ProjectView,
-    /// By file.
-    parsed: Vec<Option<Rc<ParsedComposeFile>>>,
-    /// By file, in the usual format and in the raw one.
-    dotenvs: [Vec<Option<Rc<Dotenv>>>; 2],
-    seen: HashSet<(FileId, &'static str)>,
+    compose_files: ParsedFiles<ParsedComposeFile>,
+    env_files: ParsedFiles<Dotenv>,
+    raw_env_files: ParsedFiles<Dotenv>,
+    /// The entries of `file_uses`, to detect duplicates.
+    recorded_uses: HashSet<(FileId, &'static str)>,
+    /// Each file with what it was read as, such as `"env file"`, in the order of first use.
+    // RENAME file_uses
     pub(super) used: Vec<(FileId, &'static str)>,
-    /// Comments with instructions for kraftlint.
+    /// The comments that may be directives for kraftlint.
     pub(super) comments: Vec<Span>,
 }
 
@@ -33,32 +35,33 @@ impl<'a> ComposeFileCache<'a> {
             files,
             sources,
             view,
-            parsed: Vec::new(),
-            dotenvs: Default::default(),
-            seen: HashSet::default(),
+            compose_files: ParsedFiles::new(),
+            env_files: ParsedFiles::new(),
+            raw_env_files: ParsedFiles::new(),
+            recorded_uses: HashSet::default(),
             used: Vec::new(),
             comments: Vec::new(),
         }
     }
 
-    /// Frees the memory of a file's tree; it is parsed again if needed.
+    /// Frees the YAML tree of a file. The file is parsed again if it is needed later.
+    // RENAME drop_tree
     pub(super) fn forget(&mut self, file: FileId) {
-        if let Some(slot) = self.parsed.get_mut(file.0 as usize) {
-            *slot = None;
-        }
+        self.compose_files.remove(file);
     }
 
-    /// True for a folder.
+    /// Returns `true` if `path` is a folder. The empty path is the working directory.
     pub(super) fn is_folder(&self, path: &str) -> bool {
         self.files.kind(if path.is_empty() { "." } else { path }) == source::Kind::Directory
     }
 
-    /// True for a file or a folder.
+    /// Returns `true` if `path` is a file or a folder.
+    // RENAME exists
     pub(super) fn is_there(&self, path: &str) -> bool {
         matches!(self.files.kind(path), source::Kind::File | source::Kind::Directory)
     }
 
-    /// The file at `path`, read if it was not yet.
+    /// Returns the id of the file at `path`, and reads the file on first use.
     pub(super) fn open(&mut self, path: &str) -> Result<FileId, ReadError> {
         if let Some(file) = self.sources.find(path) {
             return Ok(file);
@@ -66,53 +69,74 @@ impl<'a> ComposeFileCache<'a> {
         Ok(self.sources.add(path, self.files.read(path)?))
     }
 
-    /// The file as YAML.
+    /// Returns a file parsed as a compose file.
     pub(super) fn yaml(&mut self, file: FileId) -> Rc<ParsedComposeFile> {
-        if let Some(Some(known)) = self.parsed.get(file.0 as usize) {
-            return Rc::clone(known);
+        if let Some(cached) = self.compose_files.get(file) {
+            return cached;
         }
+
         let source = self.sources.file(file);
         let mut parsed = ParsedComposeFile::new(file, source.content(), source.may_have_directive());
-        // Compose does not support templates.
+        // Only the rules make allowances for templates. Compose itself does not support them.
         parsed.has_template &= self.view == ProjectView::Rules;
-        let parsed = Rc::new(parsed);
         self.comments.extend(parsed.tree.comments());
-        if self.parsed.len() < self.sources.len() {
-            self.parsed.resize(self.sources.len(), None);
-        }
-        if let Some(slot) = self.parsed.get_mut(file.0 as usize) {
-            *slot = Some(Rc::clone(&parsed));
-        }
-        parsed
+        self.compose_files.insert(file, parsed)
     }
 
-    /// The file as a `.env`, or in the raw format.
-    pub(super) fn dotenv(&mut self, file: FileId, raw: bool) -> Rc<Dotenv> {
-        let [usual, in_raw] = &mut self.dotenvs;
-        let of_format = if raw { in_raw } else { usual };
-        if of_format.len() < self.sources.len() {
-            of_format.resize(self.sources.len(), None);
+    /// Returns a file parsed as an env file. With `is_raw`, its values are taken as they are written, including quotes.
+    pub(super) fn dotenv(&mut self, file: FileId, is_raw: bool) -> Rc<Dotenv> {
+        let cache = if is_raw { &mut self.raw_env_files } else { &mut self.env_files };
+        if let Some(cached) = cache.get(file) {
+            return cached;
         }
-        let slot = of_format.get_mut(file.0 as usize);
-        if let Some(Some(known)) = slot {
-            return Rc::clone(known);
-        }
+
         let source = self.sources.file(file);
-        let parse = if raw { dotenv::parse_raw } else { dotenv::parse };
-        let parsed = Rc::new(parse(file, source.content()));
+        let parse = if is_raw { dotenv::parse_raw } else { dotenv::parse };
+        let parsed = parse(file, source.content());
         if source.may_have_directive() {
             self.comments.extend(&parsed.comments);
         }
-        if let Some(slot) = slot {
+        cache.insert(file, parsed)
+    }
+
+    /// Records that a file was read in a `role`, such as `"compose file"`.
+    // RENAME record_use
+    pub(super) fn note(&mut self, file: FileId, role: &'static str) {
+        if self.recorded_uses.insert((file, role)) {
+            self.used.push((file, role));
+        }
+    }
+}
+
+/// The parsed form of files, indexed by [`FileId`].
+struct ParsedFiles<T>(Vec<Option<Rc<T>>>);
+
+impl<T> ParsedFiles<T> {
+    fn new() -> ParsedFiles<T> {
+        ParsedFiles(Vec::new())
+    }
+
+    fn get(&self, file: FileId) -> Option<Rc<T>> {
+        self.0.get(file.0 as usize)?.clone()
+    }
+
+    /// Stores the parsed form of `file`, and returns a shared reference to it.
+    fn insert(&mut self, file: FileId, parsed: T) -> Rc<T> {
+        let index = file.0 as usize;
+        if self.0.len() <= index {
+            self.0.resize(index + 1, None);
+        }
+
+        let parsed = Rc::new(parsed);
+        if let Some(slot) = self.0.get_mut(index) {
             *slot = Some(Rc::clone(&parsed));
         }
         parsed
     }
 
-    /// Records what a file was read as.
-    pub(super) fn note(&mut self, file: FileId, what: &'static str) {
-        if self.seen.insert((file, what)) {
-            self.used.push((file, what));
+    fn remove(&mut self, file: FileId) {
+        if let Some(slot) = self.0.get_mut(file.0 as usize) {
+            *slot = None;
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The state while all projects are found, and how each of them is loaded.
+//! The state that is shared while the Compose projects of a repository are found and loaded.
 
 use std::rc::Rc;
 
@@ -10,22 +10,31 @@ use super::start::{ComposeStart, StartEvidence};
 use crate::hash::HashSet;
 use crate::source::{FileId, Files, Sources, path};
 
+/// Loads projects, and caches the files and variables that they share.
 pub(super) struct ProjectFinder<'a> {
     pub(super) store: ComposeFileCache<'a>,
     pub(super) files: &'a dyn Files,
     pub(super) options: &'a Options,
     view: ProjectView,
-    /// The files that the user or a `.env` names.
+    /// The compose files that the user or a `.env` names.
+    // RENAME named_files
     pub(super) named: HashSet<FileId>,
-    /// The last variables, and the place that they are for: the projects of a folder share them.
-    variables: Option<(Option<Place>, Rc<ProjectVariables>)>,
-    /// Candidates that are not compose files, and why, as a noun phrase.
+    /// The variables that were read last. The projects of a folder are loaded one after another, and usually share them.
+    cached_variables: Option<(VariableSource, Rc<ProjectVariables>)>,
+    /// The candidates that are not used as compose files, each with the reason.
     pub(super) skipped: Vec<(FileId, String)>,
 }
 
-/// Where the variables of a project come from: its folder, the folder where Compose is started, and the env
-/// files. `None` if there is no `.env`.
-type Place = (String, Option<String>, Vec<String>);
+/// The inputs that determine the variables of a project.
+enum VariableSource {
+    /// The project has no env file, so its variables do not depend on its folder.
+    NoEnvFile,
+    EnvFiles {
+        project_folder: String,
+        start_folder: Option<String>,
+        env_files: Vec<String>,
+    },
+}
 
 impl<'a> ProjectFinder<'a> {
     pub(super) fn new(
@@ -34,63 +43,88 @@ impl<'a> ProjectFinder<'a> {
         options: &'a Options,
         view: ProjectView,
     ) -> ProjectFinder<'a> {
-        let store = ComposeFileCache::new(files, sources, view);
-
         ProjectFinder {
-            store,
+            store: ComposeFileCache::new(files, sources, view),
             files,
             options,
             view,
             named: HashSet::default(),
-            variables: None,
+            cached_variables: None,
             skipped: Vec::new(),
         }
     }
 
     pub(super) fn load(&mut self, spec: &ProjectSpec) -> LoadedProject {
-        let given = self.variables(spec);
-        load(&mut self.store, self.options, self.view, spec, &given)
+        let variables = self.project_variables(spec);
+        load(&mut self.store, self.options, self.view, spec, &variables)
     }
 
-    /// Loads a project whose files the user or a `.env` names.
-    pub(super) fn load_chosen(&mut self, spec: &ProjectSpec, basis: StartEvidence) -> LoadedProject {
+    /// Loads a project whose files the user or a `.env` names, and records that it is started with these files.
+    pub(super) fn load_chosen(&mut self, spec: &ProjectSpec, evidence: StartEvidence) -> LoadedProject {
         let mut loaded = self.load(spec);
-        let (env_files, profiles) = (spec.env_files.clone(), spec.profiles.clone());
         loaded.starts.all.push(ComposeStart {
-            env_files,
-            profiles,
-            ..ComposeStart::of(&loaded.project, basis)
+            env_files: spec.env_files.clone(),
+            profiles: spec.profiles.clone(),
+            ..ComposeStart::of(&loaded.project, evidence)
         });
         loaded
     }
 
-    /// The variables of a project.
-    fn variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
-        if !spec.variables.is_empty() || !spec.unknown_variables.is_empty() || spec.skips_dotenv {
-            return Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec));
+    /// Returns the variables of a project, reusing those of the previous project if they have the same source.
+    fn project_variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
+        let depends_on_command =
+            !spec.variables.is_empty() || !spec.unknown_variables.is_empty() || spec.skips_dotenv;
+        if depends_on_command {
+            return self.read_project_variables(spec);
         }
-        let is_bare = spec.home.is_none()
-            && spec.env_files.is_empty()
-            && self.files.lacks(&spec.folder, &[".env"])
-            && !self.options.run.dotenv_examples.contains_key(&spec.folder);
-        if let Some((place, known)) = &self.variables {
-            let is_same = place.as_ref().map_or(is_bare, |(folder, home, env_files)| {
-                !is_bare && (folder, home, env_files) == (&spec.folder, &spec.home, &spec.env_files)
-            });
-            if is_same {
-                return Rc::clone(known);
+
+        let has_env_file = self.may_have_env_file(spec);
+        if let Some((source, variables)) = &self.cached_variables {
+            let has_same_source = match source {
+                VariableSource::NoEnvFile => !has_env_file,
+                VariableSource::EnvFiles { project_folder, start_folder, env_files } => {
+                    has_env_file
+                        && *project_folder == spec.folder
+                        && *start_folder == spec.home
+                        && *env_files == spec.env_files
+                }
+            };
+            if has_same_source {
+                return Rc::clone(variables);
             }
         }
-        let read = Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec));
-        let place = (spec.folder.clone(), spec.home.clone(), spec.env_files.clone());
-        self.variables = Some(((!is_bare).then_some(place), Rc::clone(&read)));
-        read
+
+        let variables = self.read_project_variables(spec);
+        let source = if has_env_file {
+            VariableSource::EnvFiles {
+                project_folder: spec.folder.clone(),
+                start_folder: spec.home.clone(),
+                env_files: spec.env_files.clone(),
+            }
+        } else {
+            VariableSource::NoEnvFile
+        };
+        self.cached_variables = Some((source, Rc::clone(&variables)));
+        variables
     }
 
-    /// A project made of files given by path.
+    fn read_project_variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
+        Rc::new(project_env_files::of_project(&mut self.store, self.options, self.view, spec))
+    }
+
+    /// Returns `true` if the project may get variables from a `.env`, from an example of one, or from `--env-file`.
+    fn may_have_env_file(&self, spec: &ProjectSpec) -> bool {
+        spec.home.is_some()
+            || !spec.env_files.is_empty()
+            || !self.files.lacks(&spec.folder, &[".env"])
+            || self.options.run.dotenv_examples.contains_key(&spec.folder)
+    }
+
+    /// Opens the compose files at `paths`, and returns the specification of a project in the folder of the first one.
+    // RENAME spec_from_paths
     pub(super) fn named(
         &mut self,
-        files: &[String],
+        paths: &[String],
         env_files: &[String],
         profiles: &[String],
     ) -> ProjectSpec {
@@ -99,36 +133,45 @@ impl<'a> ProjectFinder<'a> {
             profiles: profiles.to_vec(),
             ..ProjectSpec::default()
         };
-        for (i, file) in files.iter().enumerate() {
-            let name = path::normalise(file);
-            if i == 0 {
-                spec.folder = path::parent(&name).to_owned();
+        for (index, written) in paths.iter().enumerate() {
+            let normalised = path::normalise(written);
+            if index == 0 {
+                spec.folder = path::parent(&normalised).to_owned();
             }
-            match self.store.open(&name) {
-                Ok(id) => spec.files.push(id),
-                Err(reason) => spec.unreadable.push((name, reason)),
+            match self.store.open(&normalised) {
+                Ok(file) => spec.files.push(file),
+                Err(reason) => spec.unreadable.push((normalised, reason)),
             }
         }
         spec
     }
 
-    /// The files of `COMPOSE_FILE`, which `--env` or the folder's `.env` may set.
+    /// Returns the paths in `COMPOSE_FILE`, if `--env` or the `.env` in `folder` sets that variable.
+    // RENAME compose_file_paths_in_folder
     pub(super) fn compose_file(&mut self, folder: &str) -> Option<Vec<String>> {
         self.compose_file_of(&ProjectSpec { folder: folder.to_owned(), ..ProjectSpec::default() })
     }
 
-    /// The same with the env files of `spec`.
+    /// Returns the paths in `COMPOSE_FILE`, if the variables of the project in `spec` include it.
+    // RENAME compose_file_paths
     pub(super) fn compose_file_of(&mut self, spec: &ProjectSpec) -> Option<Vec<String>> {
-        let given = self.variables(spec);
-        let variables = &given.variables;
-        let separator = variables.known("COMPOSE_PATH_SEPARATOR").filter(|s| !s.is_empty());
-        // An empty part means the folder itself, which Compose rejects. For the rules, it is ignored.
-        let is_compose = self.view == ProjectView::Compose;
-        let list = variables.known("COMPOSE_FILE").filter(|l| is_compose || !l.is_empty())?;
-        // Windows has a different separator.
-        let usual = if !is_compose && list.contains(';') { ";" } else { ":" };
-        let separator = separator.unwrap_or(usual);
-        let parts = list.split(separator).filter(|f| is_compose || !f.is_empty());
-        Some(parts.map(|f| path::join(&spec.folder, f)).collect())
+        let project_variables = self.project_variables(spec);
+        let variables = &project_variables.variables;
+        let list = variables.known("COMPOSE_FILE")?;
+
+        // To Compose, an empty path means the folder itself, which it rejects. For the rules, empty paths are ignored.
+        let is_lenient = self.view == ProjectView::Rules;
+        if is_lenient && list.is_empty() {
+            return None;
+        }
+
+        let separator = match variables.known("COMPOSE_PATH_SEPARATOR") {
+            Some(separator) if !separator.is_empty() => separator,
+            // `a.yml;b.yml` is written for Windows.
+            _ if is_lenient && list.contains(';') => ";",
+            _ => ":",
+        };
+        let paths = list.split(separator).filter(|written| !is_lenient || !written.is_empty());
+        Some(paths.map(|written| path::join(&spec.folder, written)).collect())
     }
 }

@@ -1,4 +1,6 @@
-//! The compose files above a project that include it. They may not be loaded, but they may declare what the project lacks.
+//! Looks for compose files in parent folders that include a project.
+//!
+//! Such a file may declare what the project lacks, even if it is not among the files that are checked.
 
 use super::commands::with_holes;
 use super::consistency::UndeclaredItem;
@@ -8,36 +10,39 @@ use crate::source::{Files, ReadError, Sources, path};
 use crate::text::{Holes as _, fits};
 use crate::yaml::{self, NodeId, YamlTree};
 
-/// With more files than this in one project, the rest may declare anything.
-const MOST_FILES: usize = 1000;
+/// The maximum number of files that are read for one including project. Any further file is assumed to declare anything.
+const MAX_FILES: usize = 1000;
 
-/// What the compose files above a project say about something that it lacks.
+/// The top-level sections that declare items.
+const SECTIONS: [&str; 6] = ["configs", "models", "networks", "secrets", "services", "volumes"];
+
+/// The result of looking for an item in the projects of parent folders.
 pub(super) enum IncluderLookup {
-    /// No file above includes the project and declares it.
-    Nothing,
-    /// A file includes the project, and may declare it.
+    /// No project both includes the file and declares the item.
+    NotDeclared,
+    /// A project includes the file, and either declares the item or could not be read completely.
     MayDeclare,
-    /// This file is outside of what may be read, so it may or may not include the project.
+    /// The compose file at this path is outside of what may be read, so it is unknown what it includes.
     Unread(String),
 }
 
-/// Reads the project of each folder once.
+/// A cache of the projects in parent folders, each of which is read on first use.
 pub(super) struct Includers<'f> {
     files: &'f dyn Files,
     by_folder: HashMap<String, Includer>,
 }
 
-/// The project that Compose finds in one folder, with all that it includes.
+/// The project that Compose finds in one folder, with all files that it includes.
 #[derive(Default)]
 struct Includer {
-    /// The paths of its files. Those with a variable have holes.
+    /// The paths of the files. A variable in a path is replaced by a hole.
     paths: HashSet<String>,
-    /// Each top-level section with a key in it.
+    /// The section and name of each declared item, such as `("networks", "kafka")`.
     declared: HashSet<(&'static str, String)>,
-    /// One of its files could not be read or parsed.
+    /// Whether one of the files could not be read or parsed.
     is_incomplete: bool,
-    /// Its main file, if that is outside of what may be read.
-    unread: Option<String>,
+    /// The path of a default compose file that is outside of what may be read.
+    unread_file: Option<String>,
 }
 
 impl<'f> Includers<'f> {
@@ -45,45 +50,48 @@ impl<'f> Includers<'f> {
         Includers { files, by_folder: HashMap::default() }
     }
 
-    /// Looks for a declaration of `need` in the projects above the compose file `own`.
-    pub(super) fn look_for(&mut self, need: &UndeclaredItem, own: &str) -> IncluderLookup {
-        let Some((section, name)) = section_and_name(need) else { return IncluderLookup::Nothing };
-        for folder in path::folders_above(own).skip(1) {
+    /// Looks for a project that includes `compose_file` and declares `item`, starting at the parent of the file's folder.
+    pub(super) fn find_declaration(&mut self, item: &UndeclaredItem, compose_file: &str) -> IncluderLookup {
+        let Some((section, name)) = section_and_name(item) else { return IncluderLookup::NotDeclared };
+        for folder in path::folders_above(compose_file).skip(1) {
             let includer =
                 self.by_folder.entry(folder.to_owned()).or_insert_with(|| Includer::read(self.files, folder));
-            if let Some(file) = &includer.unread {
+            if let Some(file) = &includer.unread_file {
                 return IncluderLookup::Unread(file.clone());
             }
+
             let may_declare =
                 includer.is_incomplete || includer.declared.contains(&(section, name.to_owned()));
-            if may_declare && includer.includes(own) {
+            if may_declare && includer.includes(compose_file) {
                 return IncluderLookup::MayDeclare;
             }
         }
-        IncluderLookup::Nothing
+        IncluderLookup::NotDeclared
     }
 }
 
 impl Includer {
+    /// Reads the default compose files in `folder`, and follows their includes.
     fn read(files: &dyn Files, folder: &str) -> Includer {
         let mut includer = Includer::default();
-        let mut open = Vec::new();
+        let mut pending = Vec::new();
         for name in default_files().map(|name| path::child(folder, name)) {
             match files.read(&name) {
-                Ok(_) => open.push(name),
-                Err(ReadError::Outside) => return Includer { unread: Some(name), ..includer },
+                Ok(_) => pending.push(name),
+                Err(ReadError::Outside) => return Includer { unread_file: Some(name), ..includer },
                 Err(_) => {}
             }
         }
 
-        while let Some(name) = open.pop() {
+        while let Some(name) = pending.pop() {
             if !includer.paths.insert(name.clone()) {
                 continue;
             }
-            let is_readable = !name.has_hole() && includer.paths.len() <= MOST_FILES;
-            match is_readable.then(|| files.read(&name)) {
-                Some(Ok(bytes)) => open.extend(includer.add_file(&name, bytes)),
-                _ => includer.is_incomplete = true,
+            let is_readable = !name.has_hole() && includer.paths.len() <= MAX_FILES;
+            if is_readable && let Ok(bytes) = files.read(&name) {
+                pending.extend(includer.add_file(&name, bytes));
+            } else {
+                includer.is_incomplete = true;
             }
         }
         includer
@@ -93,13 +101,15 @@ impl Includer {
     fn add_file(&mut self, name: &str, bytes: Vec<u8>) -> Vec<String> {
         let mut sources = Sources::default();
         let file = sources.add(name, bytes);
-        let tree = yaml::parse(file, sources.file(file).content(), false);
+        let with_comments = false;
+        let tree = yaml::parse(file, sources.file(file).content(), with_comments);
         self.is_incomplete |= !tree.problems().is_empty();
 
         let mut included = Vec::new();
         for root in tree.documents() {
             for section in SECTIONS {
-                let entries = tree.get(*root, section).map(|one| tree.entries(one.value)).unwrap_or_default();
+                let entries =
+                    tree.get(*root, section).map(|entry| tree.entries(entry.value)).unwrap_or_default();
                 let keys = entries.iter().filter_map(|entry| tree.str(entry.key));
                 self.declared.extend(keys.map(|key| (section, key.to_owned())));
             }
@@ -110,17 +120,16 @@ impl Includer {
         included
     }
 
+    /// Returns `true` if `file` is one of the project's files, or matches a path that has a variable.
     fn includes(&self, file: &str) -> bool {
         self.paths.contains(file)
             || self.paths.iter().any(|pattern| pattern.has_hole() && fits(pattern, file))
     }
 }
 
-const SECTIONS: [&str; 6] = ["configs", "models", "networks", "secrets", "services", "volumes"];
-
-/// Where a compose file would declare what is needed. No other file can give a service its image.
-fn section_and_name(need: &UndeclaredItem) -> Option<(&'static str, &str)> {
-    Some(match need {
+/// Returns the top-level section and the name under which `item` would be declared. An image has no such declaration.
+fn section_and_name(item: &UndeclaredItem) -> Option<(&'static str, &str)> {
+    Some(match item {
         UndeclaredItem::Image(_) => return None,
         UndeclaredItem::Config(name) => ("configs", name),
         UndeclaredItem::Model(name) => ("models", name),
@@ -131,7 +140,7 @@ fn section_and_name(need: &UndeclaredItem) -> Option<(&'static str, &str)> {
     })
 }
 
-/// The paths below `include`, as they are written.
+/// Returns the paths in the `include` of a document, as they are written.
 fn included_paths(tree: &YamlTree, root: NodeId) -> Vec<&str> {
     let Some(include) = tree.get(root, "include") else { return Vec::new() };
     let mut paths = Vec::new();

@@ -1,0 +1,11 @@
+//! Compose commands such as `docker compose -f a.yml -f b.yml up`, and the search for them in the files of a repository.
+
+mod command;
+mod conventions;
+mod placeholders;
+mod text_search;
+
+pub use command::{ComposeCommand, PlainAssignment};
+pub(super) use conventions::{StartConventions, find};
+pub(super) use placeholders::with_holes;
+pub use text_search::sets_project_directory;

@@ -1,0 +1,225 @@
+//! Finds what the services of a project use but the project does not declare (compose-go `loader/validate.go`).
+//!
+//! These uses are not reported here, because another file may complete the project.
+
+use super::dependencies::{dependency_names, network_owner};
+use crate::compose::merged_files::{MergedFiles, RawTop};
+use crate::compose::named::NamedItems;
+use crate::compose::project::ComposeService;
+use crate::compose::service::ServiceWithReferences;
+use crate::hash::{HashMap, HashSet};
+use crate::source::Span;
+use crate::text::Text;
+
+/// Something that one compose file may lack and another may provide. Each variant holds a name.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(in crate::compose) enum UndeclaredItem {
+    /// The `image` or `build` of the service with this name.
+    Image(String),
+    Network(String),
+    Service(String),
+    Volume(String),
+    Config(String),
+    Secret(String),
+    Model(String),
+}
+
+impl UndeclaredItem {
+    /// Returns `true` if lacking this item shows that a file is a fragment, which is only meant to be used together with others.
+    pub(in crate::compose) fn implies_fragment(&self) -> bool {
+        matches!(self, UndeclaredItem::Image(_) | UndeclaredItem::Network(_))
+    }
+}
+
+/// A place where a service uses an item that its project lacks.
+#[derive(Debug, Clone)]
+pub(in crate::compose) struct UndeclaredUse {
+    pub(in crate::compose) item: UndeclaredItem,
+    pub(in crate::compose) span: Span,
+    /// The name of the service that uses the item.
+    pub(in crate::compose) service: String,
+    /// The message to report if no other file provides the item.
+    pub(in crate::compose) message: String,
+    /// The location of the service's name if the use is in another file, as it is for a field inherited through `extends`.
+    // RENAME extending_service
+    pub(in crate::compose) extending: Option<Span>,
+}
+
+impl UndeclaredUse {
+    fn new(service: &ComposeService, item: UndeclaredItem, span: Span, message: String) -> UndeclaredUse {
+        let name_span = service.name.span();
+        let extending = if name_span.file == span.file { None } else { Some(name_span) };
+        UndeclaredUse { item, span, service: service.name.as_str().to_owned(), message, extending }
+    }
+}
+
+/// A variant of [`UndeclaredItem`], used as a function.
+type ItemVariant = fn(String) -> UndeclaredItem;
+
+/// Returns the networks, volumes, configs, secrets and models that a project declares, and so can provide to other files.
+// RENAME declared_resources
+pub(in crate::compose) fn declared(merged: &MergedFiles) -> Vec<UndeclaredItem> {
+    let sections: [(&NamedItems<RawTop>, ItemVariant); 5] = [
+        (&merged.networks, UndeclaredItem::Network),
+        (&merged.volumes, UndeclaredItem::Volume),
+        (&merged.configs, UndeclaredItem::Config),
+        (&merged.secrets, UndeclaredItem::Secret),
+        (&merged.models, UndeclaredItem::Model),
+    ];
+
+    let mut items = Vec::new();
+    for (section, variant) in sections {
+        items.extend(section.iter().map(|(name, _)| variant(name.to_owned())));
+    }
+    items
+}
+
+/// Returns each use of an undeclared item by an enabled service. Compose does not check disabled services.
+// RENAME find_undeclared_uses
+pub(in crate::compose) fn lacks(
+    merged: &MergedFiles,
+    services: &[ServiceWithReferences],
+) -> Vec<UndeclaredUse> {
+    let declarations = Declarations::new(merged, services);
+
+    let mut uses = Vec::new();
+    for references in services.iter().filter(|references| references.is_on) {
+        uses.extend(missing_image(references));
+        declarations.check_networks(references, &mut uses);
+        declarations.check_resources(references, &mut uses);
+        declarations.check_build_contexts(references, &mut uses);
+        declarations.check_dependencies(&references.service, &mut uses);
+    }
+    uses
+}
+
+fn missing_image(references: &ServiceWithReferences) -> Option<UndeclaredUse> {
+    let service = &references.service;
+    let has_image = service.image.as_ref().is_some_and(|image| !image.as_str().is_empty());
+    // A service with a `provider` needs no image, and a base that could not be read may have one.
+    if has_image || service.build.is_some() || references.provider || references.is_cut {
+        return None;
+    }
+
+    let name = service.name.as_str();
+    let message = format!("the service `{name}` has neither `image` nor `build`");
+    Some(UndeclaredUse::new(service, UndeclaredItem::Image(name.to_owned()), service.name.span(), message))
+}
+
+/// What a project declares. Each `check_` method appends the uses of other items to `uses`.
+struct Declarations<'p> {
+    merged: &'p MergedFiles,
+    is_enabled_by_service: HashMap<&'p str, bool>,
+    services_with_build: HashSet<&'p str>,
+    has_default_network: bool,
+}
+
+impl<'p> Declarations<'p> {
+    fn new(merged: &'p MergedFiles, services: &'p [ServiceWithReferences]) -> Declarations<'p> {
+        // The services are only indexed if one of them refers to another.
+        let indexed = if services.iter().any(refers_to_service) { services } else { &[] };
+        let with_build = indexed.iter().filter(|references| references.service.build.is_some());
+
+        Declarations {
+            merged,
+            is_enabled_by_service: indexed
+                .iter()
+                .map(|references| (references.service.name.as_str(), references.is_on))
+                .collect(),
+            services_with_build: with_build.map(|references| references.service.name.as_str()).collect(),
+            has_default_network: merged.networks.has("default") || services.iter().any(is_on_default_network),
+        }
+    }
+
+    fn check_networks(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
+        for network in &references.networks {
+            let Some(name) = network.known() else { continue };
+            if self.merged.networks.has(name) || (name == "default" && self.has_default_network) {
+                continue;
+            }
+
+            let item = UndeclaredItem::Network(name.to_owned());
+            let message = format!("the network `{name}` is not declared");
+            uses.push(UndeclaredUse::new(&references.service, item, network.span(), message));
+        }
+    }
+
+    fn check_resources(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
+        let sections: [(&str, &[Text], &NamedItems<RawTop>, ItemVariant); 4] = [
+            ("volume", &references.volumes, &self.merged.volumes, UndeclaredItem::Volume),
+            ("config", &references.configs, &self.merged.configs, UndeclaredItem::Config),
+            ("secret", &references.secrets, &self.merged.secrets, UndeclaredItem::Secret),
+            ("model", &references.models, &self.merged.models, UndeclaredItem::Model),
+        ];
+
+        for (kind, used_names, section, variant) in sections {
+            for used_name in used_names {
+                if let Some(name) = used_name.known()
+                    && !section.has(name)
+                {
+                    let message = format!("the {kind} `{name}` is not declared");
+                    uses.push(UndeclaredUse::new(
+                        &references.service,
+                        variant(name.to_owned()),
+                        used_name.span(),
+                        message,
+                    ));
+                }
+            }
+        }
+    }
+
+    /// Checks that each service whose image is used as a build context exists and is built.
+    fn check_build_contexts(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
+        for context in &references.contexts {
+            let Some(name) = context.known() else { continue };
+            let message = if !self.is_enabled_by_service.contains_key(name) {
+                format!("the service `{name}` does not exist")
+            } else if !self.services_with_build.contains(name) {
+                format!("the service `{name}` has no `build`, so no other build can use it")
+            } else {
+                continue;
+            };
+
+            let item = UndeclaredItem::Service(name.to_owned());
+            uses.push(UndeclaredUse::new(&references.service, item, context.span(), message));
+        }
+    }
+
+    fn check_dependencies(&self, service: &ComposeService, uses: &mut Vec<UndeclaredUse>) {
+        for dependency in dependency_names(service) {
+            let Some(name) = dependency.known() else { continue };
+            let message = match self.is_enabled_by_service.get(name) {
+                None => format!("the service `{name}` does not exist"),
+                Some(false) if !is_optional_dependency(service, name) => {
+                    format!("the service `{name}` is disabled by its profiles")
+                }
+                Some(_) => continue,
+            };
+
+            let item = UndeclaredItem::Service(name.to_owned());
+            uses.push(UndeclaredUse::new(service, item, dependency.span(), message));
+        }
+    }
+}
+
+fn refers_to_service(references: &ServiceWithReferences) -> bool {
+    !references.contexts.is_empty() || dependency_names(&references.service).next().is_some()
+}
+
+/// Returns `true` if the service is attached to the network `default`, which Compose then declares (`loader/normalize.go`).
+fn is_on_default_network(references: &ServiceWithReferences) -> bool {
+    if references.provider || references.service.network_mode.is_some() {
+        return false;
+    }
+    references.networks.is_empty() || references.networks.iter().any(|network| network.as_str() == "default")
+}
+
+/// Returns `true` if `depends_on` lists `name` with `required: false`, and `service` does not share the network stack of `name`.
+fn is_optional_dependency(service: &ComposeService, name: &str) -> bool {
+    let is_marked_optional = service
+        .depends_on
+        .iter()
+        .any(|dependency| dependency.service.as_str() == name && !dependency.required);
+    is_marked_optional && network_owner(service).is_none_or(|owner| owner.as_str() != name)
+}
