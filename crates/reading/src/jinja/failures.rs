@@ -1,4 +1,4 @@
-//! What makes Ansible stop in a template. The evaluator goes on with a hole.
+//! The errors at which Ansible stops rendering a template. The evaluator records them, and continues with unknown values.
 
 use minijinja::machinery::ast::{BinOpKind, Expr};
 
@@ -9,45 +9,48 @@ use crate::source::Span;
 const STRICT_FILTERS: [&str; 9] =
     ["bool", "first", "int", "join", "length", "lower", "replace", "string", "trim"];
 
-/// Ansible stops at the first one anyway.
-const MOST: usize = 16;
+/// The maximum number of recorded undefined variables. A few are enough, since Ansible stops at the first.
+const MAX_UNDEFINED_VARIABLES: usize = 16;
 
-/// All that one evaluator has met.
+/// The errors that one evaluator has encountered.
 #[derive(Debug, Default)]
 pub struct JinjaFailures {
-    /// The first syntax error, and what is wrong there.
+    /// The place and message of the first syntax error.
+    // RENAME syntax_error
     pub syntax: Option<(Span, &'static str)>,
     /// The variables that are needed, but not defined.
+    // RENAME undefined_variables
     pub missing: Vec<UndefinedVariable>,
 }
 
-/// A variable that is not defined.
+impl JinjaFailures {
+    /// Adds the failures of another evaluator.
+    pub fn append(&mut self, other: JinjaFailures) {
+        self.syntax = self.syntax.or(other.syntax);
+        self.record_undefined(other.missing);
+    }
+
+    pub(super) fn record_undefined(&mut self, variables: impl IntoIterator<Item = UndefinedVariable>) {
+        self.missing.extend(variables);
+        self.missing.truncate(MAX_UNDEFINED_VARIABLES);
+    }
+}
+
+/// A use of a variable that is not defined.
 #[derive(Debug, Clone)]
 pub struct UndefinedVariable {
-    /// The host in whose `hostvars` it was looked for.
+    /// The host in whose `hostvars` the variable was looked up, or `None` for a variable of the task.
     pub host: Option<usize>,
-    /// Its name.
+    /// The name of the variable.
     pub name: String,
-    /// The expression that asks for it.
+    /// The innermost expression that uses the variable.
     pub place: Option<Span>,
 }
 
-impl JinjaFailures {
-    /// Adds those of another evaluator.
-    pub fn append(&mut self, other: JinjaFailures) {
-        self.syntax = self.syntax.or(other.syntax);
-        self.miss(other.missing);
-    }
-
-    pub(super) fn miss(&mut self, more: impl IntoIterator<Item = UndefinedVariable>) {
-        self.missing.extend(more);
-        self.missing.truncate(MOST);
-    }
-}
-
-/// Does an expression with this result still lack the variables that its parts lack? Any other may have
-/// dealt with them, as `default` and `is defined` do.
-pub(super) fn passes_on(expression: &Expr<'_>, result: &JinjaValue) -> bool {
+/// Returns `true` if an undefined variable in an operand makes `expression` fail too, given that it evaluated to `result`.
+///
+/// Any other expression may have handled the undefined value, as `default` and `is defined` do.
+pub(super) fn propagates_undefined(expression: &Expr<'_>, result: &JinjaValue) -> bool {
     let is_strict = match expression {
         Expr::Var(_) => true,
         Expr::BinOp(binary) => !matches!(binary.op, BinOpKind::In | BinOpKind::ScAnd | BinOpKind::ScOr),

@@ -1,52 +1,60 @@
-//! The operators, filters and methods whose result can be far larger than what they get. It is estimated
-//! before it is made, in the unit of [`JinjaValue::size`]. All others are only measured afterwards.
+//! Estimates the size of results that can be far larger than their inputs, such as `'x' * 1000000000`, before they are computed.
+//!
+//! Sizes are in the units of [`JinjaValue::size`]. The estimate for any other operation is 0, since its result can safely be
+//! measured afterwards.
 
 use minijinja::machinery::ast::BinOpKind;
 
-use super::library::JinjaArguments;
+use super::arguments::JinjaArguments;
+use super::traced::TEXT_BYTES_PER_UNIT;
 use super::value::JinjaValue;
 
-/// The largest result of an operator; 0 if it cannot grow much.
-pub(super) fn of_operator(op: BinOpKind, left: &JinjaValue, right: &JinjaValue) -> usize {
+/// Estimates the size of the result of a binary operator.
+pub(super) fn estimate_operator_result(op: BinOpKind, left: &JinjaValue, right: &JinjaValue) -> usize {
     match op {
-        BinOpKind::Mul => repeated(left, right).max(repeated(right, left)),
-        BinOpKind::Rem => formatted(left.source(), right.size()),
+        BinOpKind::Mul => repeated_size(left, right).max(repeated_size(right, left)),
+        BinOpKind::Rem => formatted_size(left.source(), right.size()),
         _ => 0,
     }
 }
 
-/// The same for a filter or a method.
-pub(super) fn of_call(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>) -> usize {
+/// Estimates the size of the result of the filter or method `name`.
+pub(super) fn estimate_call_result(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>) -> usize {
     match name {
-        "format" => formatted(value.source(), arguments.size()),
+        "format" => formatted_size(value.source(), arguments.size()),
         "join" => value.items().map_or(0, |items| items.len()).saturating_mul(arguments.size()),
         "product" | "replace" | "regex_replace" => value.size().saturating_mul(arguments.size()),
         _ => 0,
     }
 }
 
-fn repeated(value: &JinjaValue, times: &JinjaValue) -> usize {
+/// Returns the size of `value * times` for a string or a list.
+fn repeated_size(value: &JinjaValue, times: &JinjaValue) -> usize {
     let times = times.as_integer().and_then(|times| usize::try_from(times).ok()).unwrap_or(0);
     match value {
-        JinjaValue::Text(text) => text.as_str().len().saturating_mul(times) / 16,
+        JinjaValue::Text(text) => text.as_str().len().saturating_mul(times) / TEXT_BYTES_PER_UNIT,
         JinjaValue::List(_) => value.size().saturating_mul(times),
         _ => 0,
     }
 }
 
-/// Each field of `pattern` may print all arguments, and pad them: `%9s`, `%(name).9f`, `{0:>9}`.
-fn formatted(pattern: &str, size_of_arguments: usize) -> usize {
-    let old_style = pattern.split('%').skip(1).filter_map(|field| {
-        let named = field.strip_prefix('(').and_then(|rest| rest.split_once(')'));
-        named.map_or(field, |(_, rest)| rest).split(char::is_alphabetic).next()
-    });
-    let new_style = pattern.split('{').skip(1).filter_map(|field| field.split('}').next());
+/// Estimates the size of a formatted string. Each field of `pattern` may print all arguments, and pad them to its width.
+fn formatted_size(pattern: &str, arguments_size: usize) -> usize {
+    let percent_fields = pattern.split('%').skip(1).filter_map(percent_field);
+    let brace_fields = pattern.split('{').skip(1).filter_map(|rest| rest.split('}').next());
 
     let mut size = 0_usize;
-    for field in old_style.chain(new_style) {
+    for field in percent_fields.chain(brace_fields) {
         let numbers = field.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok());
         let width: usize = numbers.max().unwrap_or(0);
-        size = size.saturating_add(size_of_arguments).saturating_add(width / 16);
+        size = size.saturating_add(arguments_size).saturating_add(width / TEXT_BYTES_PER_UNIT);
     }
     size
+}
+
+/// Returns the flags, width and precision in the text after a `%`: `9` for `%9s`, and `.9` for `%(name).9f`.
+fn percent_field(after_percent: &str) -> Option<&str> {
+    let named = after_percent.strip_prefix('(').and_then(|rest| rest.split_once(')'));
+    let after_name = named.map_or(after_percent, |(_, rest)| rest);
+    after_name.split(char::is_alphabetic).next()
 }

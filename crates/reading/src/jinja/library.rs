@@ -1,24 +1,22 @@
-//! What minijinja computes: operators, filters, tests and methods. They only get values that are completely known.
+//! Delegates operators, filters, tests and methods to minijinja, and converts values in both directions.
+//!
+//! minijinja has no holes, so each function returns `None` if an input is not completely known, as well as if minijinja fails.
 
 use std::sync::LazyLock;
 
 use minijinja::machinery::ast::{BinOp, BinOpKind, Const, Expr, Spanned};
-use minijinja::machinery::{self, Token};
-use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Kwargs, ValueKind};
-use minijinja::{Environment, State, Value as Plain};
+use minijinja::{Environment, State, Value as LibraryValue};
 
+use super::arguments::JinjaArguments;
 use super::value::JinjaValue;
 use crate::hash::HashMap;
 use crate::source::Span;
 
 static ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(Environment::new);
 
-/// It takes about as long to hand one item to minijinja as these steps do.
-pub(super) const STEPS_OF_ITEM: usize = 2;
-
-/// Those that give the same result as Jinja's own.
-const FILTERS: [&str; 15] = [
+/// The filters for which minijinja gives the same result as Jinja2.
+const COMPATIBLE_FILTERS: [&str; 15] = [
     "abs",
     "capitalize",
     "float",
@@ -36,193 +34,177 @@ const FILTERS: [&str; 15] = [
     "upper",
 ];
 
-/// The arguments of a call.
-#[derive(Default, Clone)]
-pub(super) struct JinjaArguments<'t> {
-    pub(super) listed: Vec<JinjaValue>,
-    pub(super) named: Vec<(&'t str, JinjaValue)>,
-}
-
-impl<'t> JinjaArguments<'t> {
-    /// The one at this position, or with this name.
-    pub(super) fn get(&self, position: usize, name: &str) -> Option<&JinjaValue> {
-        self.listed.get(position).or_else(|| self.named(name))
-    }
-
-    pub(super) fn named(&self, name: &str) -> Option<&JinjaValue> {
-        self.named.iter().find(|(own, _)| *own == name).map(|(_, value)| value)
-    }
-
-    /// Without the first `count` of the listed ones.
-    pub(super) fn after(&self, count: usize) -> JinjaArguments<'t> {
-        JinjaArguments {
-            listed: self.listed.iter().skip(count).cloned().collect(),
-            named: self.named.clone(),
-        }
-    }
-
-    /// The [`JinjaValue::size`] of all of them.
-    pub(super) fn size(&self) -> usize {
-        self.listed.iter().chain(self.named.iter().map(|(_, value)| value)).map(JinjaValue::size).sum()
-    }
-
-    pub(super) fn is_empty(&self) -> bool {
-        self.listed.is_empty() && self.named.is_empty()
-    }
-}
-
-/// `left + right`, `left < right` and so on.
-pub(super) fn operator(
+/// Returns `left + right`, `left < right` and so on.
+pub(super) fn apply_operator(
     op: BinOpKind,
     left: &JinjaValue,
     right: &JinjaValue,
     place: Span,
 ) -> Option<JinjaValue> {
+    // In Python, `'%s:%d' % (host, port)` formats a string.
     if let (BinOpKind::Rem, JinjaValue::Text(_)) = (op, left) {
-        return filter(
+        return apply_filter(
             "format",
             left,
-            &JinjaArguments { listed: right.listed().to_vec(), named: Vec::new() },
+            &JinjaArguments::from_positional(right.listed().to_vec()),
             place,
         );
     }
-    let constant = |value| {
-        let value = Places::default().plain(value)?;
-        Some(Expr::Const(Spanned::new(Const { value }, Default::default())))
-    };
-    let operation = BinOp { op, left: constant(left)?, right: constant(right)? };
-    Places::default().value(&Expr::BinOp(Spanned::new(operation, Default::default())).as_const()?, place)
+
+    // minijinja computes the result by folding an expression with two constants.
+    let operation = BinOp { op, left: constant_node(left)?, right: constant_node(right)? };
+    let result = Expr::BinOp(Spanned::new(operation, Default::default())).as_const()?;
+    convert_constant(&result, place)
 }
 
-pub(super) fn filter(
+fn constant_node(value: &JinjaValue) -> Option<Expr<'static>> {
+    let value = Converter::default().export(value)?;
+    Some(Expr::Const(Spanned::new(Const { value }, Default::default())))
+}
+
+/// Returns `value | name(arguments)`, if `name` is one of the [`COMPATIBLE_FILTERS`].
+pub(super) fn apply_filter(
     name: &str,
     value: &JinjaValue,
     arguments: &JinjaArguments<'_>,
     place: Span,
 ) -> Option<JinjaValue> {
-    if !FILTERS.contains(&name) {
+    if !COMPATIBLE_FILTERS.contains(&name) {
         return None;
     }
-    call(value, arguments, place, |state, all| state.apply_filter(name, all).ok())
+    call(value, arguments, place, |state, inputs| state.apply_filter(name, inputs).ok())
 }
 
-pub(super) fn test(
+/// Returns the result of `value is name(arguments)`.
+pub(super) fn apply_test(
     name: &str,
     value: &JinjaValue,
     arguments: &JinjaArguments<'_>,
     place: Span,
 ) -> Option<bool> {
-    call(value, arguments, place, |state, all| state.perform_test(name, all).ok().map(Plain::from))?.truth()
+    let result = call(value, arguments, place, |state, inputs| {
+        state.perform_test(name, inputs).ok().map(LibraryValue::from)
+    })?;
+    result.truth()
 }
 
-pub(super) fn method(
+/// Returns `value.name(arguments)` for a Python method, such as `split`.
+pub(super) fn call_method(
     name: &str,
     value: &JinjaValue,
     arguments: &JinjaArguments<'_>,
     place: Span,
 ) -> Option<JinjaValue> {
-    call(value, arguments, place, |state, all| {
-        let (own, rest) = all.split_first()?;
-        minijinja_contrib::pycompat::unknown_method_callback(state, own, name, rest).ok()
+    call(value, arguments, place, |state, inputs| {
+        let (receiver, arguments) = inputs.split_first()?;
+        minijinja_contrib::pycompat::unknown_method_callback(state, receiver, name, arguments).ok()
     })
 }
 
+/// Converts one of minijinja's values, such as a literal in a template, and gives all scalars in it `place`.
+pub(super) fn convert_constant(constant: &LibraryValue, place: Span) -> Option<JinjaValue> {
+    Converter::default().import(constant, place)
+}
+
+/// Calls `function` with `value` followed by `arguments`, and converts its result back.
 fn call(
     value: &JinjaValue,
     arguments: &JinjaArguments<'_>,
     place: Span,
-    run: impl FnOnce(&mut State<'_, '_>, &[Plain]) -> Option<Plain>,
+    function: impl FnOnce(&mut State<'_, '_>, &[LibraryValue]) -> Option<LibraryValue>,
 ) -> Option<JinjaValue> {
-    let mut places = Places::default();
-    let mut all = vec![places.plain(value)?];
-    for argument in &arguments.listed {
-        all.push(Places::default().plain(argument)?);
+    let mut converter = Converter::default();
+    let mut inputs = vec![converter.export(value)?];
+
+    // Only the scalars in `value` get their places back, so each argument has a converter of its own.
+    let export_argument = |argument| Converter::default().export(argument);
+    for argument in &arguments.positional {
+        inputs.push(export_argument(argument)?);
     }
-    if !arguments.named.is_empty() {
-        let named =
-            arguments.named.iter().map(|(name, value)| Some((*name, Places::default().plain(value)?)));
-        all.push(named.collect::<Option<Kwargs>>()?.into());
+    if !arguments.keywords.is_empty() {
+        let keywords =
+            arguments.keywords.iter().map(|(name, argument)| Some((*name, export_argument(argument)?)));
+        inputs.push(keywords.collect::<Option<Kwargs>>()?.into());
     }
-    places.value(&run(&mut ENVIRONMENT.empty_state(), &all)?, place)
+
+    let result = function(&mut ENVIRONMENT.empty_state(), &inputs)?;
+    converter.import(&result, place)
 }
 
-/// The places of the scalars that go into a call, by their text in lower case. One that comes out again gets its place back, unless
-/// several have that text.
+/// Converts values to minijinja and back, and restores the places that minijinja's values cannot hold.
+///
+/// A scalar in the result gets the place of the exported scalar with the same text, so that `sort` or `upper` keeps the places.
 #[derive(Default)]
-struct Places(HashMap<String, Option<Span>>);
+struct Converter {
+    /// The place of each exported scalar, by its text in lower case. It is `None` if that text has several places.
+    places_by_text: HashMap<String, Option<Span>>,
+}
 
-impl Places {
-    fn plain(&mut self, value: &JinjaValue) -> Option<Plain> {
-        let plain = match value {
-            JinjaValue::Null => Plain::from(()),
-            JinjaValue::Bool(truth, _) => Plain::from(*truth),
-            JinjaValue::Integer(number, _) => Plain::from(*number),
-            JinjaValue::Float(number, _) => Plain::from(*number),
-            JinjaValue::Text(text) => Plain::from(text.known()?),
+impl Converter {
+    /// Converts `value` for minijinja, and remembers the places of its scalars.
+    fn export(&mut self, value: &JinjaValue) -> Option<LibraryValue> {
+        let exported = match value {
+            JinjaValue::Null => LibraryValue::from(()),
+            JinjaValue::Bool(truth, _) => LibraryValue::from(*truth),
+            JinjaValue::Integer(number, _) => LibraryValue::from(*number),
+            JinjaValue::Float(number, _) => LibraryValue::from(*number),
+            JinjaValue::Text(text) => LibraryValue::from(text.known()?),
             JinjaValue::List(_) => {
-                value.listed().iter().map(|item| self.plain(item)).collect::<Option<Vec<_>>>()?.into()
+                let mut items = Vec::new();
+                for item in value.listed() {
+                    items.push(self.export(item)?);
+                }
+                LibraryValue::from(items)
             }
             JinjaValue::Map(_) => {
-                let entries =
-                    value.entries().map(|(key, value)| Some((self.plain(key)?, self.plain(value)?)));
-                Plain::from_pairs(entries.collect::<Option<Vec<_>>>()?)
+                let mut entries = Vec::new();
+                for (key, item) in value.entries() {
+                    entries.push((self.export(key)?, self.export(item)?));
+                }
+                LibraryValue::from_pairs(entries)
             }
             _ => return None,
         };
+
         if let Some(place) = value.place() {
-            let known = self.0.entry(plain.to_string().to_lowercase()).or_insert(Some(place));
-            *known = known.filter(|known| *known == place);
+            let remembered = self.places_by_text.entry(lowercase_text(&exported)).or_insert(Some(place));
+            if *remembered != Some(place) {
+                *remembered = None;
+            }
         }
-        Some(plain)
+        Some(exported)
     }
 
-    fn value(&self, plain: &Plain, call: Span) -> Option<JinjaValue> {
-        let place = || self.0.get(&plain.to_string().to_lowercase()).copied().flatten().unwrap_or(call);
-        Some(match plain.kind() {
+    /// Converts a result of minijinja. Scalars without a remembered place get `call_place`.
+    fn import(&self, value: &LibraryValue, call_place: Span) -> Option<JinjaValue> {
+        let place =
+            || self.places_by_text.get(&lowercase_text(value)).copied().flatten().unwrap_or(call_place);
+        Some(match value.kind() {
             ValueKind::None => JinjaValue::Null,
-            ValueKind::Bool => JinjaValue::Bool(plain.is_true(), place()),
-            ValueKind::Number if plain.is_integer() => JinjaValue::Integer(plain.as_i64()?, place()),
-            ValueKind::Number => JinjaValue::Float(f64::try_from(plain.clone()).ok()?, place()),
-            ValueKind::String => JinjaValue::string(plain.as_str()?, place()),
-            ValueKind::Seq | ValueKind::Iterable => JinjaValue::list(
-                plain.try_iter().ok()?.map(|item| self.value(&item, call)).collect::<Option<Vec<_>>>()?,
-            ),
+            ValueKind::Bool => JinjaValue::Bool(value.is_true(), place()),
+            ValueKind::Number if value.is_integer() => JinjaValue::Integer(value.as_i64()?, place()),
+            ValueKind::Number => JinjaValue::Float(f64::try_from(value.clone()).ok()?, place()),
+            ValueKind::String => JinjaValue::string(value.as_str()?, place()),
+            ValueKind::Seq | ValueKind::Iterable => {
+                let mut items = Vec::new();
+                for item in value.try_iter().ok()? {
+                    items.push(self.import(&item, call_place)?);
+                }
+                JinjaValue::list(items)
+            }
             ValueKind::Map => {
-                let entry = |key: Plain| {
-                    Some((self.value(&key, call)?, self.value(&plain.get_item(&key).ok()?, call)?))
-                };
-                JinjaValue::map(plain.try_iter().ok()?.map(entry).collect::<Option<Vec<_>>>()?)
+                let mut entries = Vec::new();
+                for key in value.try_iter().ok()? {
+                    let item = value.get_item(&key).ok()?;
+                    entries.push((self.import(&key, call_place)?, self.import(&item, call_place)?));
+                }
+                JinjaValue::map(entries)
             }
             _ => return None,
         })
     }
 }
 
-/// A number, a string or a truth value in a template.
-pub(super) fn constant(plain: &Plain, place: Span) -> Option<JinjaValue> {
-    Places::default().value(plain, place)
-}
-
-/// Can minijinja parse it without running out of stack? It has no limit of its own for chains such as `1 + 1 + …` and `elif`.
-pub(super) fn is_shallow(source: &str, is_expression: bool, syntax: &SyntaxConfig) -> bool {
-    const MAX_TOKENS_OF_TAG: usize = 1000;
-    const MAX_BRANCHES: usize = 200;
-    const MAX_BRACKETS: usize = 24;
-    let (mut tokens, mut branches, mut brackets) = (0, 0, 0_usize);
-    source.len() < 2 * MAX_BRACKETS
-        || machinery::tokenize(source, is_expression, syntax.clone()).map_while(Result::ok).all(
-            |(token, _)| {
-                match token {
-                    Token::VariableStart | Token::BlockStart => tokens = 0,
-                    Token::Ident("elif") => branches += 1,
-                    Token::ParenOpen | Token::BracketOpen | Token::BraceOpen => brackets += 1,
-                    Token::ParenClose | Token::BracketClose | Token::BraceClose => {
-                        brackets = brackets.saturating_sub(1)
-                    }
-                    _ => {}
-                }
-                tokens += 1;
-                tokens <= MAX_TOKENS_OF_TAG && branches <= MAX_BRANCHES && brackets <= MAX_BRACKETS
-            },
-        )
+fn lowercase_text(scalar: &LibraryValue) -> String {
+    scalar.to_string().to_lowercase()
 }

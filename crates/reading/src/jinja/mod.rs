@@ -1,27 +1,48 @@
-//! Jinja templates: without their variables ([`render`]), or with them, as Ansible fills them in ([`JinjaEvaluator`]).
+//! Reads Jinja templates, either without their variables ([`parse_skeleton`]) or with them, as Ansible renders them ([`JinjaEvaluator`]).
 //!
-//! minijinja parses a template, and does all operators and most filters on known values. Its virtual machine can neither go on after an
-//! unknown condition nor tell where a value is from, so the evaluator walks the syntax tree itself. Whatever it cannot work out is unknown.
+//! minijinja parses a template, and computes most operators and many filters on known values. Its virtual machine can neither continue
+//! after an unknown condition nor track where a value is from, so the evaluator walks the syntax tree itself. Whatever the evaluator
+//! cannot compute is unknown.
 
-mod certain;
+mod access;
+mod arguments;
+mod assignments;
+mod calls;
+mod collection_filters;
 mod evaluator;
 mod expressions;
 mod failures;
 mod filters;
 mod growth;
+mod header;
 mod library;
-mod lists;
+mod limits;
+mod loops;
+mod operators;
+mod output;
+mod parser_input;
+mod predicates;
+mod printing;
+mod regex_filters;
+mod scalar_filters;
+mod scope;
+mod skeleton;
+mod spans;
 mod stand_in;
+mod stand_in_operations;
 mod statements;
 mod syntax_errors;
+mod tags;
 mod traced;
 mod value;
 
-pub use certain::{
+pub use evaluator::JinjaEvaluator;
+pub use failures::{JinjaFailures, UndefinedVariable};
+pub use output::RenderedTemplate;
+pub use scope::JinjaScope;
+pub use skeleton::{
     TemplateSkeleton, TemplateSyntax, has_tags, is_for_terraform, is_template, render, with_holes,
 };
-pub use evaluator::{JinjaEvaluator, JinjaScope, RenderedTemplate};
-pub use failures::{JinjaFailures, UndefinedVariable};
 pub use stand_in::{StandIn, StandInKind, draws};
 pub use traced::{ANY_LINES, TracedText};
 pub use value::JinjaValue;

@@ -1,178 +1,108 @@
-//! Stand-ins for unknown strings, so that they can be compared without their values.
+//! Stand-ins, which are symbols for unknown strings such as a random cluster id. They show whether two unknown strings are equal.
 //!
-//! A stand-in is a name followed by a hole. It moves through templates like any string with a hole, and
-//! whatever looks at it is unknown, apart from the operations here.
+//! In a text, a stand-in is a generated name followed by a hole. It passes through templates like any other string with a hole.
 
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use minijinja::machinery::ast::BinOpKind;
-
-use super::library::JinjaArguments;
 use super::value::JinjaValue;
 use crate::source::Span;
-use crate::text::{HOLE, Holes as _};
+use crate::text::HOLE;
+use crate::words::contains_any;
 
-const PREFIX: &str = "StandIn";
+/// The name of a stand-in is this prefix, one digit for the kind, and the hash in hexadecimal.
+const NAME_PREFIX: &str = "StandIn";
+const HASH_DIGITS: usize = 16;
 
-/// That of a cluster id, for playbooks that check it.
-const LENGTH: usize = 22;
-
-/// Two hosts may draw the same number from a smaller range.
-const MIN_RANDOM_RANGE: i64 = 1000;
-
-/// Equal stand-ins have equal values. Whether others differ depends on their kinds.
+/// A symbol for an unknown string. Equal stand-ins have equal values; whether different ones may be equal depends on their kinds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct StandIn {
-    /// How the value comes about.
+    /// Where the value comes from.
     pub kind: StandInKind,
+    /// The hash of the inputs that determine the value.
     number: u64,
 }
 
-/// How an unknown value comes about.
+/// Where an unknown value comes from. A text with several stand-ins gets the greatest of their kinds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StandInKind {
-    /// A fact that differs from machine to machine, although a part of it may not.
+    /// An Ansible fact that differs from machine to machine, although a part of it may not.
     Fact,
-    /// A hash of known values or of such facts.
+    /// A hash of known values or of facts.
     Hashed,
-    /// It comes from outside, such as a vault, and may equal any other value.
+    /// A value from outside the files, such as a vault, which may equal any other value.
     Given,
-    /// It is random, so it equals no other value.
+    /// A random value, which equals no other value.
     Drawn,
 }
 
-use StandInKind::{Drawn, Fact, Given, Hashed};
-
-impl fmt::Display for StandIn {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{PREFIX}{}{:016x}", self.kind as u8, self.number)
-    }
+impl StandInKind {
+    /// All kinds, indexed by the digit in a stand-in's name.
+    const ALL: [StandInKind; 4] = [Self::Fact, Self::Hashed, Self::Given, Self::Drawn];
 }
 
 impl StandIn {
-    /// The one for a value that depends on nothing but `inputs`.
+    /// Returns the stand-in for a value that depends on nothing but `inputs`.
     pub fn new(kind: StandInKind, inputs: impl Hash) -> StandIn {
         let mut hasher = DefaultHasher::new();
         inputs.hash(&mut hasher);
         StandIn { kind, number: hasher.finish() }
     }
 
-    /// As a string that is made at `place`.
+    /// Returns the stand-in as a string value at `place`.
+    // RENAME to_value
     pub fn at(self, place: Span) -> JinjaValue {
         JinjaValue::string(format!("{self}{HOLE}"), place)
     }
 
-    /// The stand-ins in a text, each with the position of its hole.
+    /// Returns the stand-ins in `text`, each with the offset after its name, where its hole is.
+    // RENAME find_all
     pub fn all_in(text: &str) -> impl Iterator<Item = (StandIn, usize)> {
-        text.match_indices(PREFIX).filter_map(|(start, _)| {
-            let at = start + PREFIX.len();
-            let kind = *[Fact, Hashed, Given, Drawn].get(text.get(at..=at)?.parse::<usize>().ok()?)?;
-            let number = u64::from_str_radix(text.get(at + 1..at + 17)?, 16).ok()?;
-            Some((StandIn { kind, number }, at + 17))
+        text.match_indices(NAME_PREFIX).filter_map(|(name_start, _)| {
+            let kind_start = name_start + NAME_PREFIX.len();
+            let hash_start = kind_start + 1;
+            let name_end = hash_start + HASH_DIGITS;
+
+            let kind_digit: usize = text.get(kind_start..hash_start)?.parse().ok()?;
+            let kind = *StandInKind::ALL.get(kind_digit)?;
+            let number = u64::from_str_radix(text.get(hash_start..name_end)?, 16).ok()?;
+            Some((StandIn { kind, number }, name_end))
         })
     }
 
-    /// The one for a whole text, if it has stand-ins and no other holes.
+    /// Returns one stand-in for the whole of `text`, or `None` if the text has no stand-ins or has other holes.
+    // RENAME for_whole_text
     pub fn of(text: &str) -> Option<StandIn> {
-        let all = Vec::from_iter(StandIn::all_in(text));
-        let mut holes = text.match_indices(HOLE);
-        if holes.any(|(hole, _)| all.binary_search_by_key(&hole, |(_, own)| *own).is_err()) {
-            return None;
+        let stand_ins = Vec::from_iter(StandIn::all_in(text));
+        for (hole, _) in text.match_indices(HOLE) {
+            if stand_ins.binary_search_by_key(&hole, |(_, name_end)| *name_end).is_err() {
+                return None;
+            }
         }
 
-        let names = text.trim().replace(HOLE, "");
-        match *all {
-            [(only, _)] if only.to_string() == names => Some(only),
-            _ => Some(StandIn::new(all.iter().map(|(one, _)| one.kind).max()?, names)),
+        let without_holes = text.trim().replace(HOLE, "");
+        if let [(only, _)] = *stand_ins
+            && only.to_string() == without_holes
+        {
+            return Some(only);
         }
+        let kind = stand_ins.iter().map(|(stand_in, _)| stand_in.kind).max()?;
+        Some(StandIn::new(kind, without_holes))
     }
 }
 
-/// Does this command print a random string?
+impl fmt::Display for StandIn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{NAME_PREFIX}{}{:0HASH_DIGITS$x}", self.kind as u8, self.number)
+    }
+}
+
+/// Returns `true` if the shell `command` prints a random string, as `kafka-storage.sh random-uuid` does.
+// RENAME prints_random_string
 pub fn draws(command: &str) -> bool {
-    let is_hash = ["--md5", "--sha1", "uuidgen -"].iter().any(|option| command.contains(option));
-    let programs = ["random-uuid", "uuidgen", "kernel/random/uuid", "/dev/urandom", "openssl rand", "uuid4("];
-    !is_hash && programs.iter().any(|program| command.contains(program))
-}
-
-/// The result of a filter or a method that cannot be computed. `drawn` was not used before.
-pub(super) fn filter(
-    name: &str,
-    value: &JinjaValue,
-    arguments: &JinjaArguments<'_>,
-    drawn: StandIn,
-    place: Span,
-) -> Option<JinjaValue> {
-    let name = name.rsplit('.').next()?;
-    match name {
-        "random" if value.as_integer()? >= MIN_RANDOM_RANGE => match arguments.named("seed") {
-            Some(seed) => Some(hashed(name, seed, arguments, place)?.at(place)),
-            None => Some(drawn.at(place)),
-        },
-        "to_uuid" | "hash" | "md5" | "sha1" | "checksum" => {
-            Some(hashed(name, value, arguments, place)?.at(place))
-        }
-        "length" => StandIn::of(value.source()).and(Some(JinjaValue::count(LENGTH, place))),
-        "quote" | "strip" | "rstrip" => StandIn::of(value.source()).and(Some(value.clone())),
-        "b64encode" | "b64decode" | "lower" | "upper" | "replace" | "regex_replace" | "truncate" => {
-            reshaped(value)
-        }
-        _ => None,
-    }
-}
-
-fn hashed(name: &str, value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> Option<StandIn> {
-    let inputs = inputs(value, arguments, place);
-    let kind = if inputs.has_hole() { StandIn::of(&inputs)?.kind.max(Hashed) } else { Hashed };
-    Some(StandIn::new(kind, (name, inputs)))
-}
-
-fn inputs(value: &JinjaValue, arguments: &JinjaArguments<'_>, place: Span) -> String {
-    let named = arguments.named.iter().map(|(_, value)| value);
-    let all = [value].into_iter().chain(&arguments.listed).chain(named);
-    JinjaValue::list(all.cloned()).json(place).as_str().to_owned()
-}
-
-/// A part or another spelling of a stand-in, which is as random as the whole.
-pub(super) fn reshaped(value: &JinjaValue) -> Option<JinjaValue> {
-    let whole = StandIn::of(value.source())?;
-    // Of a longer text or of a host name, only a common part may be left.
-    if whole.kind == Fact || !value.source().starts_with(&whole.to_string()) {
-        return Some(StandIn::new(Given, whole).at(value.place()?));
-    }
-    Some(value.clone())
-}
-
-/// The result of `lookup`, which runs again each time that its variable is used.
-pub(super) fn lookup(arguments: &JinjaArguments<'_>, drawn: StandIn, place: Span) -> Option<JinjaValue> {
-    let plugin = arguments.listed.first()?.as_str()?.rsplit('.').next()?;
-    let term = arguments.listed.get(1).map_or("", JinjaValue::source);
-    let inputs = inputs(&JinjaValue::Null, arguments, place);
-
-    let result = match plugin {
-        _ if inputs.contains("seed") || arguments.named("seed").is_some() => return None,
-        "random_string" => drawn,
-        "pipe" if draws(term) && !term.contains(['>', ';', '&']) && !term.contains("||") => drawn,
-        "password" if term.starts_with("/dev/null") => drawn,
-        _ if inputs.has_hole() && StandIn::of(&inputs).is_none() => return None,
-        "password" | "env" | "file" | "ini" | "hashi_vault" | "aws_ssm" | "aws_secret" => {
-            StandIn::new(Given, inputs)
-        }
-        _ => return None,
-    };
-    Some(result.at(place))
-}
-
-/// A stand-in is not empty.
-pub(super) fn comparison(
-    op: BinOpKind,
-    left: &JinjaValue,
-    right: &JinjaValue,
-    place: Span,
-) -> Option<JinjaValue> {
-    let is_known = matches!(op, BinOpKind::Eq | BinOpKind::Ne)
-        && right.as_str() == Some("")
-        && StandIn::of(left.source()).is_some();
-    is_known.then_some(JinjaValue::Bool(matches!(op, BinOpKind::Ne), place))
+    const RANDOM_SOURCES: [&str; 6] =
+        ["random-uuid", "uuidgen", "kernel/random/uuid", "/dev/urandom", "openssl rand", "uuid4("];
+    // With options such as `--md5`, `uuidgen` hashes a name.
+    let may_be_hash = contains_any(command, &["--md5", "--sha1", "uuidgen -"]);
+    !may_be_hash && contains_any(command, &RANDOM_SOURCES)
 }

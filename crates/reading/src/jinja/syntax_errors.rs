@@ -1,75 +1,124 @@
-//! The syntax errors at which Jinja2 certainly stops. That minijinja stops is no proof: it knows less.
+//! Finds the syntax errors at which Jinja2 certainly stops, and explains them.
+//!
+//! A parse error from minijinja proves nothing, because minijinja also rejects some valid templates.
 
 use std::ops::Range;
+use std::str::CharIndices;
 
-/// Words that people write in place of `elif`, `endif` and `endfor`.
-const FOREIGN_TAGS: [&str; 6] = ["done", "elseif", "elsif", "end", "fi", "foreach"];
+/// The length of each opening and closing delimiter, such as `{{` or `%}`.
+const DELIMITER_LENGTH: usize = 2;
 
-/// Operators of other languages, and what to write.
-const FOREIGN_SIGNS: [(&str, &str); 3] = [
+/// Keywords of other languages that people write in place of `elif`, `endif`, `for` and `endfor`.
+const FOREIGN_KEYWORDS: [&str; 6] = ["done", "elseif", "elsif", "end", "fi", "foreach"];
+
+/// Symbols that are invalid inside a tag, each with its error message.
+const INVALID_SYMBOLS: [(&str, &str); 3] = [
     ("{{", "there is a `{{` inside a tag; write the name of the variable without braces"),
     ("&&", "write `and` in place of `&&`"),
     ("||", "write `or` in place of `||`"),
 ];
 
+/// A syntax error in a template.
 pub(super) struct JinjaSyntaxError {
-    /// The start of the tag.
+    /// The opening delimiter of the faulty tag.
     pub(super) range: Range<usize>,
-    pub(super) why: &'static str,
+    pub(super) message: &'static str,
 }
 
-/// An `if` or a `for` that has not ended yet.
-struct Block<'t> {
-    word: &'t str,
-    start: usize,
+impl JinjaSyntaxError {
+    fn new(tag_start: usize, message: &'static str) -> JinjaSyntaxError {
+        JinjaSyntaxError { range: tag_start..tag_start + DELIMITER_LENGTH, message }
+    }
 }
 
-/// The first one in a template with the usual marks.
-pub(super) fn first(source: &str) -> Option<JinjaSyntaxError> {
-    let fault = |start: usize, why| Some(JinjaSyntaxError { range: start..start + 2, why });
-    let (mut blocks, mut from) = (Vec::new(), 0);
-    while let Some(start) = source.get(from..)?.find('{').map(|at| from + at) {
-        let inside = source.get(start + 2..).unwrap_or_default();
-        let length = match source.get(start..start + 2) {
-            Some("{#") => inside.find("#}").ok_or("this `{#` starts a comment, which no `#}` closes"),
-            Some("{{") => length_of_code(inside, "}}"),
-            Some("{%") if first_word(inside) == "raw" => Ok(inside.find("endraw")?),
-            Some("{%") => statement(inside, start, &mut blocks),
-            _ => {
-                from = start + 1;
-                continue;
-            }
-        };
-        match length {
-            Ok(length) => from = start + length + "{{}}".len(),
-            Err(why) => return fault(start, why),
+/// An `if` or a `for` that has not been closed yet.
+struct OpenBlock<'t> {
+    keyword: &'t str,
+    tag_start: usize,
+}
+
+/// The two kinds of tags that contain code.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CodeTag {
+    /// `{{ … }}`
+    Expression,
+    /// `{% … %}`
+    Statement,
+}
+
+impl CodeTag {
+    fn closing_delimiter(self) -> &'static str {
+        match self {
+            CodeTag::Expression => "}}",
+            CodeTag::Statement => "%}",
         }
     }
 
-    match blocks.pop()? {
-        Block { word: "if", start } => fault(start, "this `if` has no `{% endif %}`"),
-        Block { start, .. } => fault(start, "this `for` has no `{% endfor %}`"),
+    fn unclosed_message(self) -> &'static str {
+        match self {
+            CodeTag::Expression => "this tag must end with `}}`",
+            CodeTag::Statement => "this tag must end with `%}`",
+        }
     }
 }
 
-fn first_word(inside: &str) -> &str {
-    let code = inside.trim_start_matches(['-', '+']).trim_start();
+/// Returns the first syntax error in a template that uses the default delimiters.
+pub(super) fn find_syntax_error(source: &str) -> Option<JinjaSyntaxError> {
+    let mut open_blocks = Vec::new();
+    let mut position = 0;
+    while let Some(distance) = source.get(position..)?.find('{') {
+        let tag_start = position + distance;
+        let code_start = tag_start + DELIMITER_LENGTH;
+        let code = source.get(code_start..).unwrap_or_default();
+        let code_length = match source.get(tag_start..code_start) {
+            Some("{#") => code.find("#}").ok_or("this `{#` starts a comment, which no `#}` closes"),
+            Some("{{") => scan_code(code, CodeTag::Expression),
+            // Anything is allowed up to `{% endraw %}`.
+            Some("{%") if first_word(code) == "raw" => Ok(code.find("endraw")?),
+            Some("{%") => scan_statement(code, tag_start, &mut open_blocks),
+            _ => {
+                position = tag_start + 1;
+                continue;
+            }
+        };
+        match code_length {
+            Ok(length) => position = code_start + length + DELIMITER_LENGTH,
+            Err(message) => return Some(JinjaSyntaxError::new(tag_start, message)),
+        }
+    }
+
+    let unclosed = open_blocks.pop()?;
+    let message = match unclosed.keyword {
+        "if" => "this `if` has no `{% endif %}`",
+        _ => "this `for` has no `{% endfor %}`",
+    };
+    Some(JinjaSyntaxError::new(unclosed.tag_start, message))
+}
+
+/// Returns the first identifier in a tag, after white space control such as the `-` of `{%-`.
+fn first_word(code: &str) -> &str {
+    let code = code.trim_start_matches(['-', '+']).trim_start();
     code.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default()
 }
 
-/// Opens or closes a block, and gives the length of the statement.
-fn statement<'t>(inside: &'t str, start: usize, blocks: &mut Vec<Block<'t>>) -> Result<usize, &'static str> {
-    let length = length_of_code(inside, "%}")?;
-    let word = first_word(inside);
-    let next = inside.split_once(word).map_or("", |(_, rest)| first_word(rest));
-    match (word, blocks.last().map(|block| block.word)) {
-        ("if" | "for", _) => blocks.push(Block { word, start }),
-        ("endif", Some("if")) | ("endfor", Some("for")) => _ = blocks.pop(),
+/// Like [`scan_code`] for a statement, but also checks its keyword and updates `open_blocks`.
+fn scan_statement<'t>(
+    code: &'t str,
+    tag_start: usize,
+    open_blocks: &mut Vec<OpenBlock<'t>>,
+) -> Result<usize, &'static str> {
+    let length = scan_code(code, CodeTag::Statement)?;
+    let keyword = first_word(code);
+    let second_word = code.split_once(keyword).map_or("", |(_, rest)| first_word(rest));
+
+    match (keyword, open_blocks.last().map(|block| block.keyword)) {
+        ("if" | "for", _) => open_blocks.push(OpenBlock { keyword, tag_start }),
+        ("endif", Some("if")) | ("endfor", Some("for")) => _ = open_blocks.pop(),
         ("endif", Some(_)) => return Err("a `for` is still open here, and needs `{% endfor %}`"),
         ("endfor", Some(_)) => return Err("an `if` is still open here, and needs `{% endif %}`"),
         ("endif" | "endfor" | "else" | "elif", None) => return Err("no `if` or `for` is open here"),
-        ("else", _) if next == "if" => return Err("write `elif` in place of `else if`"),
-        _ if FOREIGN_TAGS.contains(&word) => {
+        ("else", _) if second_word == "if" => return Err("write `elif` in place of `else if`"),
+        _ if FOREIGN_KEYWORDS.contains(&keyword) => {
             return Err("there is no such tag; Jinja has `if`, `elif`, `endif`, `for` and `endfor`");
         }
         _ => {}
@@ -77,51 +126,66 @@ fn statement<'t>(inside: &'t str, start: usize, blocks: &mut Vec<Block<'t>>) -> 
     Ok(length)
 }
 
-/// The length of what is in a tag, which ends with `close` outside of quotes and brackets.
-fn length_of_code(inside: &str, close: &str) -> Result<usize, &'static str> {
-    let unclosed = if close == "}}" { "this tag must end with `}}`" } else { "this tag must end with `%}`" };
-    let is_condition = close == "%}" && matches!(first_word(inside), "if" | "elif");
-    let (mut brackets, mut last) = (Vec::new(), None);
-    let mut signs = inside.char_indices();
-    while let Some((at, sign)) = signs.next() {
-        let rest = inside.get(at..).unwrap_or_default();
-        if brackets.is_empty() && rest.starts_with(close) {
-            let is_cut = matches!(last, None | Some('|' | '~' | '.'));
-            return if is_cut { Err("the expression in this tag is not complete") } else { Ok(at) };
+/// Returns the offset of the tag's closing delimiter, or an error message. `code` is all text after the opening delimiter.
+///
+/// A delimiter inside quotes or brackets does not close the tag.
+fn scan_code(code: &str, tag: CodeTag) -> Result<usize, &'static str> {
+    let is_condition = tag == CodeTag::Statement && matches!(first_word(code), "if" | "elif");
+    let mut expected_brackets = Vec::new();
+    let mut last_non_blank = None;
+    let mut characters = code.char_indices();
+    while let Some((offset, character)) = characters.next() {
+        let (before, rest) = code.split_at_checked(offset).unwrap_or_default();
+        if expected_brackets.is_empty() && rest.starts_with(tag.closing_delimiter()) {
+            let is_incomplete = matches!(last_non_blank, None | Some('|' | '~' | '.'));
+            return if is_incomplete {
+                Err("the expression in this tag is not complete")
+            } else {
+                Ok(offset)
+            };
         }
-        if let Some((_, why)) = FOREIGN_SIGNS.iter().find(|(foreign, _)| rest.starts_with(foreign)) {
-            let is_on_next_line = inside.get(..at).is_some_and(|before| before.contains('\n'));
-            return Err(if is_on_next_line && sign == '{' { unclosed } else { why });
+        if let Some((_, message)) = INVALID_SYMBOLS.iter().find(|(symbol, _)| rest.starts_with(symbol)) {
+            // A `{{` on a later line is most likely the next tag, which means that this tag lacks its end.
+            let starts_next_tag = character == '{' && before.contains('\n');
+            return Err(if starts_next_tag { tag.unclosed_message() } else { message });
         }
 
-        let compares = rest.starts_with("==") || matches!(last, Some('=' | '!' | '<' | '>'));
-        match sign {
-            '"' | '\'' => skip_string(&mut signs, sign).ok_or("a quote in this tag is never closed")?,
-            '(' => brackets.push(')'),
-            '[' => brackets.push(']'),
-            '{' => brackets.push('}'),
-            '}' if brackets.is_empty() => return Err(unclosed),
-            ')' | ']' | '}' if brackets.pop() != Some(sign) => {
+        let is_comparison = rest.starts_with("==") || matches!(last_non_blank, Some('=' | '!' | '<' | '>'));
+        match character {
+            '"' | '\'' => {
+                skip_string(&mut characters, character).ok_or("a quote in this tag is never closed")?
+            }
+            '(' => expected_brackets.push(')'),
+            '[' => expected_brackets.push(']'),
+            '{' => expected_brackets.push('}'),
+            '}' if expected_brackets.is_empty() => return Err(tag.unclosed_message()),
+            ')' | ']' | '}' if expected_brackets.pop() != Some(character) => {
                 return Err("the brackets or quotes in this tag do not match");
             }
-            '=' if is_condition && brackets.is_empty() && !compares => return Err("write `==` to compare"),
+            // Inside brackets, `=` is valid, as in `{% if f(a=1) %}`.
+            '=' if is_condition && expected_brackets.is_empty() && !is_comparison => {
+                return Err("write `==` to compare");
+            }
             _ => {}
         }
-        if !sign.is_whitespace() {
-            last = Some(sign);
+        if !character.is_whitespace() {
+            last_non_blank = Some(character);
         }
     }
-    Err(unclosed)
+    Err(tag.unclosed_message())
 }
 
-fn skip_string(signs: &mut std::str::CharIndices<'_>, quote: char) -> Option<()> {
-    loop {
-        match signs.next()?.1 {
-            '\\' => _ = signs.next(),
-            sign if sign == quote => return Some(()),
-            _ => {}
+/// Advances `characters` past the closing `quote` of a string. Returns `None` if the string is never closed.
+fn skip_string(characters: &mut CharIndices<'_>, quote: char) -> Option<()> {
+    while let Some((_, character)) = characters.next() {
+        if character == quote {
+            return Some(());
+        }
+        if character == '\\' {
+            characters.next();
         }
     }
+    None
 }
 
 #[cfg(test)]
@@ -143,19 +207,19 @@ mod tests {
             "{% if a = 1 %}{% endif %}",
             "{% if a && b %}{% endif %}",
         ] {
-            assert!(super::first(template).is_some(), "{template}");
+            assert!(super::find_syntax_error(template).is_some(), "{template}");
         }
     }
 
     #[test]
-    fn leaves_what_it_accepts() {
+    fn accepts_what_jinja2_accepts() {
         for template in [
             "{% if a: %}{% else: %}{% endif %}",
             "{{ {'a': {'b': '}}'}} }} {ä} {",
             "{% raw %}{{ a }{% endraw %}{# {{ #}",
             "{%- if a >= f(b=1) % 2 -%}{%- else -%}if{% endif %}",
         ] {
-            assert!(super::first(template).is_none(), "{template}");
+            assert!(super::find_syntax_error(template).is_none(), "{template}");
         }
     }
 }

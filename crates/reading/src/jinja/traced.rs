@@ -1,4 +1,4 @@
-//! A string that a template has made, with the place of each part.
+//! Strings that templates produce, traced back to the places in the user's files that their parts come from.
 
 use std::ops::Range;
 
@@ -6,62 +6,81 @@ use crate::source::render::RenderedOrigin;
 use crate::source::{FileId, Sources, Span};
 use crate::text::{HOLE, Holes as _, Slice, Text};
 
-/// Stands for the result of a statement that could not be followed. Unlike one hole, it may be several entries of a list, or several lines.
+/// Two holes, which stand for the output of code that could not be evaluated.
+///
+/// Unlike a single hole, they may be several entries of a list, or several lines.
 pub const ANY_LINES: &str = "\u{fdd0}\u{fdd0}";
 
-/// Unlike the pieces of a `Text`, its parts may be inside each other: a variable is made of other variables.
+/// The number of bytes of text that count as one unit when the size of a value is measured.
+pub(super) const TEXT_BYTES_PER_UNIT: usize = 16;
+
+/// A string that knows where each of its parts was written.
+///
+/// Unlike the pieces of a [`Text`], the parts may be nested, because a variable can be made of other variables.
 #[derive(Debug, Clone)]
 pub struct TracedText {
     string: String,
     place: Span,
-    /// Each comes before those inside it.
+    /// The parts, each before those that are nested in it.
     parts: Vec<Part>,
 }
 
+/// A range of a [`TracedText`] and its origin.
 #[derive(Debug, Clone)]
 struct Part {
     range: Range<usize>,
+    /// Where the text was written, such as the definition of a variable.
     source: Span,
+    /// The expression that inserted the text, such as `{{ port }}`, unless `source` is inside that expression.
     through: Option<Span>,
 }
 
+impl Part {
+    /// Returns the part with `new_offset` applied to both ends of its range.
+    fn moved(&self, new_offset: impl Fn(usize) -> usize) -> Part {
+        Part { range: new_offset(self.range.start)..new_offset(self.range.end), ..*self }
+    }
+}
+
 impl TracedText {
-    /// A string that is written or computed at `place`.
+    /// Creates a string that is written or computed at `place`.
     pub fn new(string: impl Into<String>, place: Span) -> TracedText {
         TracedText { string: string.into(), place, parts: Vec::new() }
     }
 
-    /// An unknown string.
+    /// Creates an unknown string.
     pub fn hole(place: Span) -> TracedText {
         TracedText::new(HOLE, place)
     }
 
-    /// The string, with [`HOLE`] for each unknown part.
+    /// Returns the string, with [`HOLE`] for each unknown part.
     pub fn as_str(&self) -> &str {
         &self.string
     }
 
-    /// The string, if all of it is known.
+    /// Returns the string, unless it has a hole.
     pub fn known(&self) -> Option<&str> {
-        Some(self.as_str()).filter(|string| !string.has_hole())
+        if self.as_str().has_hole() { None } else { Some(self.as_str()) }
     }
 
-    /// The place of the whole.
+    /// Returns the place of the whole string.
     pub fn place(&self) -> Span {
         self.place
     }
 
-    /// The places of the whole and of all parts.
+    /// Returns the places of all parts, followed by the place of the whole string.
+    // RENAME source_places
     pub fn sources(&self) -> impl Iterator<Item = Span> {
         self.parts.iter().map(|part| part.source).chain([self.place])
     }
 
-    /// What it costs to copy it.
+    /// Returns the cost of copying the string, in the units of `JinjaValue::size`.
     pub(super) fn size(&self) -> usize {
-        1 + self.string.len() / 16 + self.parts.len()
+        1 + self.string.len() / TEXT_BYTES_PER_UNIT + self.parts.len()
     }
 
-    /// About the memory that it takes.
+    /// Returns the approximate memory that the string takes.
+    // RENAME estimated_bytes
     pub fn bytes(&self) -> usize {
         self.string.len() + self.parts.len() * size_of::<Part>()
     }
@@ -71,101 +90,109 @@ impl TracedText {
         self.string.push_str(string);
     }
 
-    /// Appends the plain text of a template. Like Jinja, it drops the carriage returns.
+    /// Appends the literal text of a template, with one part for each line. Like Jinja, it converts `\r\n` to `\n`.
     pub(super) fn push_lines(&mut self, text: Slice<'_>) {
         let mut start = 0;
         for line in text.as_str().split_inclusive('\n') {
             let content = text.range(start..start + line.trim_end_matches(['\r', '\n']).len());
             self.push(&TracedText::new(content.as_str(), content.span()), None);
-            self.push_str(if line.ends_with('\n') { "\n" } else { "" });
+            if line.ends_with('\n') {
+                self.push_str("\n");
+            }
             start += line.len();
         }
     }
 
-    /// Appends `other`, which the expression at `through` has put here.
+    /// Appends `other` as a new part, in which its own parts are nested. `through` is the expression that inserts `other`.
     pub fn push(&mut self, other: &TracedText, through: Option<Span>) {
         let whole = Part { range: 0..other.string.len(), source: other.place, through: None };
         let shift = self.string.len();
-        let parts = [&whole].into_iter().chain(&other.parts).filter(|part| !part.range.is_empty());
+        let parts = std::iter::once(&whole).chain(&other.parts).filter(|part| !part.range.is_empty());
         self.parts.extend(parts.map(|part| Part {
-            range: part.range.start + shift..part.range.end + shift,
-            source: part.source,
-            through: through.or(part.through).filter(|through| !through.contains(part.source)),
+            through: through.or(part.through).filter(|expression| !expression.contains(part.source)),
+            ..part.moved(|offset| offset + shift)
         }));
         self.push_str(&other.string);
     }
 
-    /// Appends the parts of `other`, which is no unit of its own.
+    /// Appends `other` and its parts. Unlike [`TracedText::push`], this adds no part for the whole of `other`.
     pub fn extend(&mut self, other: TracedText) {
         let shift = self.string.len();
-        let moved = |part: Part| Part { range: part.range.start + shift..part.range.end + shift, ..part };
-        self.parts.extend(other.parts.into_iter().map(moved));
+        self.parts.extend(other.parts.iter().map(|part| part.moved(|offset| offset + shift)));
         self.push_str(&other.string);
     }
 
-    /// The bytes in `range`.
+    /// Returns the bytes in `range`, with the parts cut to that range.
     pub fn slice(&self, range: Range<usize>) -> TracedText {
-        let cut = |at: usize| at.clamp(range.start, range.end) - range.start;
-        let parts =
-            self.parts.iter().map(|part| Part { range: cut(part.range.start)..cut(part.range.end), ..*part });
-        TracedText {
-            string: self.string.get(range.clone()).unwrap_or_default().to_owned(),
-            place: self.place,
-            parts: parts.filter(|part| !part.range.is_empty()).collect(),
-        }
+        let parts = self.moved_parts(|offset| offset.clamp(range.start, range.end) - range.start);
+        let string = self.string.get(range).unwrap_or_default().to_owned();
+        TracedText { string, place: self.place, parts }
     }
 
-    /// Puts `new` in the place of each of the `ranges`, which are sorted and do not overlap.
-    pub fn replace(&self, ranges: &[Range<usize>], new: &str) -> TracedText {
-        let (mut string, mut ends, mut from) = (String::new(), Vec::new(), 0);
+    /// Returns a copy in which each of the `ranges` is replaced with `replacement`. The ranges must be sorted and must not overlap.
+    pub fn replace(&self, ranges: &[Range<usize>], replacement: &str) -> TracedText {
+        let mut string = String::new();
+        let mut replacement_ends = Vec::new();
+        let mut copied_until = 0;
         for range in ranges {
-            string.extend([self.string.get(from..range.start).unwrap_or_default(), new]);
-            ends.push(string.len());
-            from = range.end;
+            string.push_str(self.string.get(copied_until..range.start).unwrap_or_default());
+            string.push_str(replacement);
+            replacement_ends.push(string.len());
+            copied_until = range.end;
         }
-        string.push_str(self.string.get(from..).unwrap_or_default());
-        let moved = |at: usize| {
-            let before = ranges.partition_point(|range| range.start < at).checked_sub(1);
-            before.and_then(|i| Some(ends.get(i)? + at.saturating_sub(ranges.get(i)?.end))).unwrap_or(at)
-        };
-        let parts = self
-            .parts
-            .iter()
-            .map(|part| Part { range: moved(part.range.start)..moved(part.range.end), ..*part });
-        TracedText { string, place: self.place, parts: parts.filter(|part| !part.range.is_empty()).collect() }
+        string.push_str(self.string.get(copied_until..).unwrap_or_default());
+
+        // An offset keeps its distance from the last replacement before it. One inside a range moves to the replacement's end.
+        let parts = self.moved_parts(|offset| {
+            let earlier_ranges = ranges.partition_point(|range| range.start < offset);
+            if let Some(last) = earlier_ranges.checked_sub(1)
+                && let (Some(range), Some(new_end)) = (ranges.get(last), replacement_ends.get(last))
+            {
+                return new_end + offset.saturating_sub(range.end);
+            }
+            offset
+        });
+        TracedText { string, place: self.place, parts }
     }
 
-    /// The same string, with the innermost place of each part.
+    /// Returns the parts with `new_offset` applied to their ranges, without those that become empty.
+    fn moved_parts(&self, new_offset: impl Fn(usize) -> usize) -> Vec<Part> {
+        self.parts.iter().map(|part| part.moved(&new_offset)).filter(|part| !part.range.is_empty()).collect()
+    }
+
+    /// Converts the string to a [`Text`], in which each byte has the place of the innermost part that contains it.
     pub fn to_text(&self) -> Text {
-        let mut places = vec![self.place; self.string.len()];
+        let mut place_by_byte = vec![self.place; self.string.len()];
         for part in &self.parts {
-            places.get_mut(part.range.clone()).unwrap_or_default().fill(part.source);
+            place_by_byte.get_mut(part.range.clone()).unwrap_or_default().fill(part.source);
         }
 
-        let (mut text, mut start) = (Text::at(self.place), 0);
-        for run in places.chunk_by(Span::eq) {
+        let mut text = Text::at(self.place);
+        let mut start = 0;
+        for run in place_by_byte.chunk_by(Span::eq) {
             let place = run.first().copied().unwrap_or(self.place);
             let string = self.string.get(start..start + run.len()).unwrap_or_default();
-            for (number, known) in string.split(HOLE).enumerate() {
-                if number > 0 {
+            for (index, between_holes) in string.split(HOLE).enumerate() {
+                if index > 0 {
                     text.push_hole(place);
                 }
-                text.push_decoded(known, place);
+                text.push_decoded(between_holes, place);
             }
             start += run.len();
         }
         text
     }
 
-    /// Adds it to `sources` as a file that was rendered from the one with its place.
+    /// Adds the string to `sources` as a file that was rendered from the file of its place, and returns the new file.
+    // RENAME add_as_rendered_file
     pub fn to_file(&self, sources: &mut Sources) -> FileId {
         let file = sources.add_rendered(self.place.file, &self.string);
-        let origin = |part: &Part| RenderedOrigin {
+        let origins = self.parts.iter().map(|part| RenderedOrigin {
             rendered: Span::new(file, part.range.clone()),
             source: part.source,
             through: part.through,
-        };
-        sources.set_origins(file, None, self.parts.iter().map(origin).collect());
+        });
+        sources.set_origins(file, None, origins.collect());
         file
     }
 }

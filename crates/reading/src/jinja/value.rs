@@ -1,33 +1,34 @@
-//! The values of variables and expressions. Each scalar knows its place.
+//! The values of Jinja variables and expressions. Each scalar records its place in the user's files.
 
 use std::borrow::Cow;
 use std::rc::Rc;
 
 use indexmap::IndexMap;
 
-use super::traced::TracedText;
+use super::traced::{TEXT_BYTES_PER_UNIT, TracedText};
 use crate::source::Span;
 use crate::text::{HOLE, Text};
+use crate::words::contains_any;
 
-/// About the memory that one unit of [`JinjaValue::size`] takes.
-pub(super) const BYTES_OF_UNIT: usize = 32;
+/// The approximate memory that one unit of [`JinjaValue::size`] takes.
+pub(super) const MEMORY_BYTES_PER_UNIT: usize = 32;
 
-/// A copy costs nearly nothing.
+/// The value of a variable or expression. Cloning is cheap, because strings and collections are reference-counted.
 #[derive(Debug, Clone)]
 pub enum JinjaValue {
-    /// Anything, or nothing at all.
+    /// A value that could not be determined, and that may even be undefined.
     Unknown,
-    /// No variable or key has this name.
+    /// The value of a variable or key that does not exist.
     Undefined,
-    /// The result of `a if false`: it prints as nothing. Whether it is defined depends on the release of Ansible.
+    /// The result of `a if false`, which prints nothing. Whether it is defined depends on the release of Ansible.
     Omitted,
-    /// `none`
+    /// Jinja's `none`.
     Null,
     /// `true` or `false`.
     Bool(bool, Span),
     /// A whole number.
     Integer(i64, Span),
-    /// Any other number.
+    /// A floating-point number.
     Float(f64, Span),
     /// A string, which may have holes.
     Text(Rc<TracedText>),
@@ -35,41 +36,44 @@ pub enum JinjaValue {
     List(Rc<JinjaCollection<Vec<JinjaValue>>>),
     /// A dictionary.
     Map(Rc<JinjaCollection<Entries>>),
-    /// The variables of the host with this number, as in `hostvars`.
+    /// The variables of the host with this index, as in `hostvars[name]`.
     Host(usize),
-    /// A string with tags, which is filled in when it is used.
+    /// A string with tags, which is rendered when it is used.
     Template(Rc<Text>),
 }
 
-/// Keys and values, by the name of the key.
+/// The key and value of each entry, in insertion order and indexed by [`JinjaValue::dictionary_key`].
 type Entries = IndexMap<String, (JinjaValue, JinjaValue), foldhash::fast::RandomState>;
 
-/// The contents of a list or a dictionary.
+/// The contents of a list or a dictionary, with their cached metrics.
 #[derive(Debug)]
 pub struct JinjaCollection<T> {
     contents: T,
-    measure: Measure,
+    metrics: Metrics,
 }
 
+/// Totals over a value and everything in it. Collections cache them, so that no query has to traverse a value.
 #[derive(Debug, Clone, Copy, Default)]
-struct Measure {
+struct Metrics {
+    /// See [`JinjaValue::size`].
     size: usize,
+    /// See [`JinjaValue::depth`].
     depth: usize,
     has_templates: bool,
     has_undefined: bool,
 }
 
-impl Measure {
-    /// That of a list of `values`.
-    fn around<'v>(values: impl Iterator<Item = &'v JinjaValue>) -> Measure {
-        let mut all = Measure { size: 1, depth: 1, ..Measure::default() };
-        for one in values.map(JinjaValue::measure) {
-            all.size = all.size.saturating_add(one.size);
-            all.depth = all.depth.max(one.depth + 1);
-            all.has_templates |= one.has_templates;
-            all.has_undefined |= one.has_undefined;
+impl Metrics {
+    /// Returns the metrics of a collection that contains `items`.
+    fn for_collection<'v>(items: impl Iterator<Item = &'v JinjaValue>) -> Metrics {
+        let mut total = Metrics { size: 1, depth: 1, ..Metrics::default() };
+        for item in items.map(JinjaValue::metrics) {
+            total.size = total.size.saturating_add(item.size);
+            total.depth = total.depth.max(item.depth + 1);
+            total.has_templates |= item.has_templates;
+            total.has_undefined |= item.has_undefined;
         }
-        all
+        total
     }
 }
 
@@ -80,78 +84,89 @@ impl From<TracedText> for JinjaValue {
 }
 
 impl JinjaValue {
-    /// A string at `place`.
+    /// Creates a string that is written or computed at `place`.
     pub fn string(string: impl Into<String>, place: Span) -> JinjaValue {
         TracedText::new(string, place).into()
     }
 
-    /// A string in a file of variables or tasks, which may be a template.
+    /// Wraps a string from a file of variables or tasks. A string with a tag becomes a template.
+    // RENAME string_or_template
     pub fn written(text: Text) -> JinjaValue {
-        match ["{{", "{%", "{#"].iter().any(|tag| text.as_str().contains(tag)) {
-            true => JinjaValue::Template(Rc::new(text)),
-            false => JinjaValue::string(text.as_str(), text.span()),
+        if contains_any(text.as_str(), &["{{", "{%", "{#"]) {
+            JinjaValue::Template(Rc::new(text))
+        } else {
+            JinjaValue::string(text.as_str(), text.span())
         }
     }
 
-    /// A list.
+    /// Creates a list.
     pub fn list(items: impl IntoIterator<Item = JinjaValue>) -> JinjaValue {
         let contents = Vec::from_iter(items);
-        let measure = Measure::around(contents.iter());
-        JinjaValue::List(Rc::new(JinjaCollection { contents, measure }))
+        let metrics = Metrics::for_collection(contents.iter());
+        JinjaValue::List(Rc::new(JinjaCollection { contents, metrics }))
     }
 
-    /// A dictionary. Of two entries with one key, the later one counts.
+    /// Creates a dictionary, or an unknown value if a key is unknown. Of two entries with the same key, the later one wins.
     pub fn map(entries: impl IntoIterator<Item = (JinjaValue, JinjaValue)>) -> JinjaValue {
-        let named = entries.into_iter().map(|entry| Some((entry.0.key()?.into_owned(), entry)));
-        let Some(contents) = named.collect::<Option<Entries>>() else { return JinjaValue::Unknown };
-        let mut measure = Measure::around(contents.values().map(|(_, value)| value));
-        measure.size = measure.size.saturating_add(contents.keys().map(|key| 1 + key.len() / 16).sum());
-        JinjaValue::Map(Rc::new(JinjaCollection { contents, measure }))
+        let mut contents = Entries::default();
+        for (key, value) in entries {
+            let Some(name) = key.dictionary_key().map(Cow::into_owned) else { return JinjaValue::Unknown };
+            contents.insert(name, (key, value));
+        }
+
+        let mut metrics = Metrics::for_collection(contents.values().map(|(_, value)| value));
+        let keys_size = contents.keys().map(|key| 1 + key.len() / TEXT_BYTES_PER_UNIT).sum();
+        metrics.size = metrics.size.saturating_add(keys_size);
+        JinjaValue::Map(Rc::new(JinjaCollection { contents, metrics }))
     }
 
-    /// A truth value, or an unknown one.
-    pub(super) fn of_truth(truth: Option<bool>, place: Span) -> JinjaValue {
-        truth.map_or(JinjaValue::Unknown, |truth| JinjaValue::Bool(truth, place))
+    /// Creates the list `[first, second]`.
+    pub(super) fn pair(first: &JinjaValue, second: &JinjaValue) -> JinjaValue {
+        JinjaValue::list([first.clone(), second.clone()])
     }
 
-    /// A number of things.
+    /// Creates an integer from a length or an index.
+    // RENAME from_count
     pub fn count(count: usize, place: Span) -> JinjaValue {
         i64::try_from(count).map_or(JinjaValue::Unknown, |count| JinjaValue::Integer(count, place))
     }
 
-    fn measure(&self) -> Measure {
+    fn metrics(&self) -> Metrics {
         match self {
-            JinjaValue::List(list) => list.measure,
-            JinjaValue::Map(map) => map.measure,
-            JinjaValue::Text(text) => Measure { size: text.size(), ..Measure::default() },
-            JinjaValue::Template(text) => {
-                Measure { size: 1 + text.as_str().len() / 16, has_templates: true, ..Measure::default() }
-            }
-            _ => Measure {
+            JinjaValue::List(list) => list.metrics,
+            JinjaValue::Map(map) => map.metrics,
+            JinjaValue::Text(text) => Metrics { size: text.size(), ..Metrics::default() },
+            JinjaValue::Template(text) => Metrics {
+                size: 1 + text.as_str().len() / TEXT_BYTES_PER_UNIT,
+                has_templates: true,
+                ..Metrics::default()
+            },
+            _ => Metrics {
                 size: 1,
                 has_undefined: matches!(self, JinjaValue::Undefined),
-                ..Measure::default()
+                ..Metrics::default()
             },
         }
     }
 
-    /// What it takes to go through all of it. Each scalar counts as one, and so do 16 bytes of text.
+    /// Returns the cost of traversing the value, in units: one for each nested value, and one for every 16 bytes of text.
     pub fn size(&self) -> usize {
-        self.measure().size
+        self.metrics().size
     }
 
-    /// About the memory that it takes if it shares none with other values.
+    /// Returns the approximate memory that the value takes if it shares none with other values.
+    // RENAME estimated_bytes
     pub fn bytes(&self) -> usize {
-        self.size().saturating_mul(BYTES_OF_UNIT)
+        self.size().saturating_mul(MEMORY_BYTES_PER_UNIT)
     }
 
-    /// How many lists and dictionaries are inside each other.
+    /// Returns how deeply lists and dictionaries are nested in the value. A scalar has the depth 0.
     pub(super) fn depth(&self) -> usize {
-        self.measure().depth
+        self.metrics().depth
     }
 
-    /// Was it just made? A copy of another value takes no memory.
-    pub(super) fn is_new(&self) -> bool {
+    /// Returns `true` for a string or collection to which nothing else refers, which means that it was just created.
+    pub(super) fn is_unshared(&self) -> bool {
         match self {
             JinjaValue::Text(text) => Rc::strong_count(text) == 1,
             JinjaValue::List(list) => Rc::strong_count(list) == 1,
@@ -160,16 +175,20 @@ impl JinjaValue {
         }
     }
 
+    /// Returns `true` if the value is or contains a template that has not been rendered.
     pub(super) fn has_templates(&self) -> bool {
-        self.measure().has_templates
+        self.metrics().has_templates
     }
 
+    /// Returns `true` if the value is or contains an undefined value.
     pub(super) fn has_undefined(&self) -> bool {
-        self.measure().has_undefined
+        self.metrics().has_undefined
     }
 
-    /// Its name as a key. That of a number differs from that of a string.
-    pub(super) fn key(&self) -> Option<Cow<'_, str>> {
+    /// Returns the name under which a dictionary stores this key, or `None` unless it is an integer, a boolean or a known string.
+    ///
+    /// As in Python, `1` and `true` are the same key, and `'1'` is another. A leading NUL sets numbers apart from strings.
+    pub(super) fn dictionary_key(&self) -> Option<Cow<'_, str>> {
         match self {
             JinjaValue::Integer(number, _) => Some(format!("\0{number}").into()),
             JinjaValue::Bool(truth, _) => Some(format!("\0{}", u8::from(*truth)).into()),
@@ -177,12 +196,13 @@ impl JinjaValue {
         }
     }
 
-    /// The string, if it is a known one.
+    /// Returns the string, if the value is a string without holes.
     pub fn as_str(&self) -> Option<&str> {
         if let JinjaValue::Text(text) = self { text.known() } else { None }
     }
 
-    /// The string as it is written, with its tags and holes. Empty for other values.
+    /// Returns a string or template with its tags and holes, and an empty string for any other value.
+    // RENAME raw_text
     pub fn source(&self) -> &str {
         match self {
             JinjaValue::Text(text) => text.as_str(),
@@ -191,12 +211,12 @@ impl JinjaValue {
         }
     }
 
-    /// The whole number, if it is one.
+    /// Returns the number, if the value is an integer.
     pub fn as_integer(&self) -> Option<i64> {
         if let JinjaValue::Integer(number, _) = self { Some(*number) } else { None }
     }
 
-    /// The place of a scalar.
+    /// Returns the place of a boolean, number, string or template.
     pub fn place(&self) -> Option<Span> {
         match self {
             JinjaValue::Bool(_, place) | JinjaValue::Integer(_, place) | JinjaValue::Float(_, place) => {
@@ -208,7 +228,8 @@ impl JinjaValue {
         }
     }
 
-    /// The items of a list; for any other value but `none`, the value itself.
+    /// Returns the items of a list, nothing for `none`, and the value itself for anything else.
+    // RENAME as_list
     pub fn listed(&self) -> &[JinjaValue] {
         match self {
             JinjaValue::List(list) => &list.contents,
@@ -217,18 +238,24 @@ impl JinjaValue {
         }
     }
 
-    /// The keys and values of a dictionary; none for other values.
+    /// Returns the keys and values of a dictionary, and nothing for any other value.
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = &(JinjaValue, JinjaValue)> {
         let map = if let JinjaValue::Map(map) = self { Some(map) } else { None };
         map.into_iter().flat_map(|map| map.contents.values())
     }
 
-    /// The value of a key in a dictionary.
+    /// Returns the entries of a dictionary as a list of `[key, value]` pairs, as Python's `items()` does.
+    pub(super) fn entries_as_pairs(&self) -> JinjaValue {
+        JinjaValue::list(self.entries().map(|(key, value)| JinjaValue::pair(key, value)))
+    }
+
+    /// Returns the value of `key`, if this is a dictionary that has the key.
     pub fn get(&self, key: &str) -> Option<&JinjaValue> {
         if let JinjaValue::Map(map) = self { map.contents.get(key).map(|(_, value)| value) } else { None }
     }
 
-    /// What a loop over it gets, if that is known.
+    /// Returns what a loop iterates over: the items of a list, or the keys of a dictionary.
+    // RENAME loop_items
     pub fn items(&self) -> Option<Cow<'_, [JinjaValue]>> {
         match self {
             JinjaValue::List(list) => Some(Cow::Borrowed(&list.contents)),
@@ -237,26 +264,43 @@ impl JinjaValue {
         }
     }
 
-    /// This dictionary with the entries of `other`. With `deep`, dictionaries in both are combined, too.
-    pub fn combine(&self, other: &JinjaValue, deep: bool) -> JinjaValue {
+    /// Returns this dictionary with the entries of `other` added, or an unknown value unless both are dictionaries.
+    ///
+    /// The entries of `other` win. If `is_recursive` is set, nested dictionaries with the same key are combined too.
+    pub fn combine(&self, other: &JinjaValue, is_recursive: bool) -> JinjaValue {
         let (JinjaValue::Map(_), JinjaValue::Map(_)) = (self, other) else { return JinjaValue::Unknown };
-        let later = other.entries().map(|(key, new)| match key.key().and_then(|key| self.get(&key)) {
-            Some(old @ (JinjaValue::Map(_) | JinjaValue::Unknown))
-                if deep && matches!(new, JinjaValue::Map(_)) =>
-            {
-                (key.clone(), old.combine(new, deep))
-            }
-            _ => (key.clone(), new.clone()),
+        let added = other.entries().map(|(key, new)| {
+            let old = key.dictionary_key().and_then(|name| self.get(&name));
+            let value = match (old, new) {
+                // An unknown value may be a dictionary, so combining with it gives an unknown value.
+                (Some(old @ (JinjaValue::Map(_) | JinjaValue::Unknown)), JinjaValue::Map(_))
+                    if is_recursive =>
+                {
+                    old.combine(new, is_recursive)
+                }
+                _ => new.clone(),
+            };
+            (key.clone(), value)
         });
-        JinjaValue::map(self.entries().cloned().chain(later))
+        JinjaValue::map(self.entries().cloned().chain(added))
     }
 
-    /// Is it a string of which nothing is known? It may also stand for a value of another type.
-    pub(super) fn is_all_hole(&self) -> bool {
+    /// Like [`JinjaValue::combine`] without recursion, which is what Python's `update` does.
+    pub(super) fn updated_with(&self, other: &JinjaValue) -> JinjaValue {
+        self.combine(other, false)
+    }
+
+    /// Returns `true` for a string that consists only of holes. Such a string may also stand for a value of another type.
+    fn is_all_hole(&self) -> bool {
         !self.source().is_empty() && self.source().chars().all(|c| c == HOLE)
     }
 
-    /// Whether it is defined, if that is known.
+    /// Returns `true` if the value is certainly defined, and is not a string that consists only of holes.
+    pub(super) fn has_known_type(&self) -> bool {
+        self.is_defined() == Some(true) && !self.is_all_hole()
+    }
+
+    /// Returns whether the value is defined, or `None` if that is unknown.
     pub fn is_defined(&self) -> Option<bool> {
         match self {
             JinjaValue::Unknown | JinjaValue::Omitted => None,
@@ -264,7 +308,8 @@ impl JinjaValue {
         }
     }
 
-    /// Whether a condition takes it as true, if that is known.
+    /// Returns whether a condition treats the value as true, or `None` if that is unknown.
+    // RENAME truthiness
     pub fn truth(&self) -> Option<bool> {
         match self {
             JinjaValue::Unknown | JinjaValue::Undefined | JinjaValue::Template(_) => None,
@@ -272,98 +317,11 @@ impl JinjaValue {
             JinjaValue::Bool(truth, _) => Some(*truth),
             JinjaValue::Integer(number, _) => Some(*number != 0),
             JinjaValue::Float(number, _) => Some(*number != 0.0),
-            JinjaValue::Text(text) => (!self.is_all_hole()).then(|| !text.as_str().is_empty()),
+            JinjaValue::Text(_) if self.is_all_hole() => None,
+            JinjaValue::Text(text) => Some(!text.as_str().is_empty()),
             JinjaValue::List(list) => Some(!list.contents.is_empty()),
             JinjaValue::Map(map) => Some(!map.contents.is_empty()),
             JinjaValue::Host(_) => Some(true),
-        }
-    }
-
-    /// What Python's `str` makes of it. `place` is that of the expression.
-    pub fn text(&self, place: Span) -> Cow<'_, TracedText> {
-        match self {
-            JinjaValue::Text(text) => Cow::Borrowed(text),
-            JinjaValue::Omitted => Cow::Owned(TracedText::new("", place)),
-            other => {
-                let place = other.place().unwrap_or(place);
-                Cow::Owned(
-                    other
-                        .python()
-                        .map_or_else(|| TracedText::hole(place), |text| TracedText::new(text, place)),
-                )
-            }
-        }
-    }
-
-    /// Python's `repr`, unless that needs escapes or an exponent.
-    fn python(&self) -> Option<String> {
-        let joined = |parts: Option<Vec<String>>| Some(parts?.join(", "));
-        Some(match self {
-            JinjaValue::Null => "None".to_owned(),
-            JinjaValue::Bool(truth, _) => if *truth { "True" } else { "False" }.to_owned(),
-            JinjaValue::Integer(number, _) => number.to_string(),
-            JinjaValue::Float(number, _) => {
-                Some(format!("{number:?}")).filter(|text| !text.contains(['e', 'N', 'i']))?
-            }
-            JinjaValue::Text(text) => {
-                format!("'{}'", text.known().filter(|text| !text.contains(['\'', '\\', '\n', '\t']))?)
-            }
-            JinjaValue::List(_) => {
-                format!("[{}]", joined(self.listed().iter().map(JinjaValue::python).collect())?)
-            }
-            JinjaValue::Map(_) => {
-                let entry = |(key, value): &(JinjaValue, JinjaValue)| {
-                    Some(format!("{}: {}", key.python()?, value.python()?))
-                };
-                format!("{{{}}}", joined(self.entries().map(entry).collect())?)
-            }
-            _ => return None,
-        })
-    }
-
-    /// It as JSON, which is also YAML. Unknown values become strings with a hole.
-    pub fn json(&self, place: Span) -> TracedText {
-        let mut out = TracedText::new("", place);
-        self.write_json(&mut out);
-        out
-    }
-
-    fn write_json(&self, out: &mut TracedText) {
-        let place = out.place();
-        match self {
-            JinjaValue::Null => out.push_str("null"),
-            JinjaValue::Bool(truth, own) => out.push(&TracedText::new(truth.to_string(), *own), None),
-            JinjaValue::Integer(..) | JinjaValue::Float(..) => out.push(&self.text(place), None),
-            JinjaValue::List(_) => {
-                out.push_str("[");
-                for (at, item) in self.listed().iter().enumerate() {
-                    out.push_str(if at == 0 { "" } else { ", " });
-                    item.write_json(out);
-                }
-                out.push_str("]");
-            }
-            JinjaValue::Map(_) => {
-                out.push_str("{");
-                for (at, (key, value)) in self.entries().enumerate() {
-                    out.push_str(if at == 0 { "" } else { ", " });
-                    JinjaValue::from(key.text(place).into_owned()).write_json(out);
-                    out.push_str(": ");
-                    value.write_json(out);
-                }
-                out.push_str("}");
-            }
-            _ => {
-                let mut text = self.text(place).into_owned();
-                for (sign, escape) in
-                    [('\\', "\\\\"), ('"', "\\\""), ('\n', "\\n"), ('\r', "\\r"), ('\t', "\\t")]
-                {
-                    let signs = Vec::from_iter(text.as_str().match_indices(sign).map(|(at, _)| at..at + 1));
-                    text = text.replace(&signs, escape);
-                }
-                out.push_str("\"");
-                out.push(&text, None);
-                out.push_str("\"");
-            }
         }
     }
 }
