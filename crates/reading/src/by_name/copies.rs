@@ -1,58 +1,48 @@
-//! Backups, copies, samples and variants of another file.
+//! Recognises backups, copies and samples of other files by their names.
+
+use std::ops::Range;
 
 use super::formats::{extension, is_program, is_template};
-use super::purposes::is_stage;
-use super::{is_among, letters, words};
+use super::{is_any_of, without_number, words};
 use crate::source::path;
 
 /// Words for a file that is kept, but not used.
-const BACKUP: [&str; 24] = [
+pub(super) const BACKUP_WORDS: [&str; 24] = [
     "bak", "bk", "bkp", "back", "backup", "backups", "old", "orig", "origin", "original", "save", "saved",
     "archive", "previous", "prev", "before", "disabled", "unused", "example", "sample", "dist", "rpmnew",
     "rpmsave", "tmp",
 ];
 
-/// These mean nothing else, while `/tmp` and `dist/` have files in use, too.
-const RETIRED: [&str; 9] =
+/// Words that mark a whole path as unused. Unlike [`BACKUP_WORDS`], they exclude `tmp` and `dist`, which also hold files in use.
+const RETIRED_WORDS: [&str; 9] =
     ["archive", "archived", "backup", "backups", "bak", "bkp", "deprecated", "old", "orig"];
 
-/// What file managers add.
-const COPY: [&str; 5] = ["copy", "kopie", "copie", "copia", "副本"];
+/// The words that file managers add to the name of a copy, in several languages.
+const COPY_WORDS: [&str; 5] = ["copy", "kopie", "copie", "copia", "副本"];
 
 /// Words for a file that is only there to be copied.
+// RENAME SAMPLE_WORDS
 pub const SAMPLE: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
 
-/// Words for one of several ways to set up the same node: its security, its quorum, its platform, and its age.
-const VARIANT: [&[&str]; 5] = [
-    &["ssl", "tls", "mtls", "plaintext", "secure"],
-    &["sasl", "scram", "plain", "kerberos", "oauth", "acl", "auth"],
-    &["single", "standalone", "zk", "zookeeper", "migration"],
-    &["docker", "windows", "linux", "mac", "debug"],
-    &["base", "default", "template", "new", "after"],
-];
-
-/// What people number, apart from machines.
-pub(super) const SERIES: [&str; 18] = [
-    "v", "version", "step", "phase", "lesson", "lab", "chapter", "ch", "day", "week", "part", "module",
-    "exercise", "task", "demo", "scenario", "case", "cluster",
-];
-
-/// The name of a file that was made from another one.
+/// What the name of a copy, such as `server.properties.bak`, says about it.
 #[derive(Debug)]
 pub struct CopyName {
-    /// The path of that file, which need not exist.
+    /// The path of the file that was copied, which need not exist.
     pub original: String,
-    /// `server.properties.bak` is not meant to run, while `server (1).properties` may be for another host.
+    /// Whether the copy is not meant to run. `server.properties.bak` is a backup, while `server (1).properties` may be for another host.
     pub is_backup: bool,
 }
 
-/// `server.properties` and `.2` for `server.properties.2`.
+/// Splits a path after `.properties`, `.yml` or `.yaml` if more text follows: `server.properties.2` gives `server.properties` and `.2`.
+// RENAME split_after_extension
 pub fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
     let name = path::file_name(file);
     for (dot, _) in name.match_indices('.') {
         for extension in [".properties", ".yml", ".yaml"] {
-            let Some((own, suffix)) = name.get(dot..)?.split_at_checked(extension.len()) else { continue };
-            if own.eq_ignore_ascii_case(extension) && !suffix.is_empty() {
+            let Some((candidate, suffix)) = name.get(dot..)?.split_at_checked(extension.len()) else {
+                continue;
+            };
+            if candidate.eq_ignore_ascii_case(extension) && !suffix.is_empty() {
                 return Some((file.strip_suffix(suffix)?, suffix));
             }
         }
@@ -60,7 +50,8 @@ pub fn split_at_suffix(file: &str) -> Option<(&str, &str)> {
     None
 }
 
-/// Recognises the names that file managers, browsers, editors and people give to copies.
+/// Parses the names that file managers, browsers, editors and people give to copies. Returns `None` for any other name.
+// RENAME parse_copy_name
 pub fn copy(file: &str) -> Option<CopyName> {
     if let Some((original, suffix)) = split_at_suffix(file) {
         let is_backup = suffix.ends_with('~') || suffix == ".default" || is_of_backup(suffix);
@@ -68,39 +59,40 @@ pub fn copy(file: &str) -> Option<CopyName> {
     }
 
     let (stem, extension) = path::file_name(file).rsplit_once('.')?;
-    let backed_up = original_of_backup(stem, extension);
-    let original = backed_up.or_else(|| original_of_copy(stem))?;
-    let original = path::child(path::parent(file), &format!("{original}.{extension}"));
-    Some(CopyName { original, is_backup: backed_up.is_some() })
+    let backed_up_stem = original_of_backup(stem, extension);
+    let original_stem = backed_up_stem.or_else(|| original_of_copy(stem))?;
+    let original = path::child(path::parent(file), &format!("{original_stem}.{extension}"));
+    Some(CopyName { original, is_backup: backed_up_stem.is_some() })
 }
 
-/// `server` for `server_old`, `server-20250301` and `example.server`.
+/// Returns the original stem of a backup: `server` for `server_old`, `server-20250301` and `example.server`.
 fn original_of_backup<'n>(stem: &'n str, extension: &str) -> Option<&'n str> {
-    let mut cuts = stem.match_indices(['.', '-', '_']).filter_map(|(at, _)| stem.split_at_checked(at));
-    if let Some((original, _)) = cuts.find(|(_, rest)| words(rest).next().is_some_and(is_date)) {
+    let mut splits =
+        stem.match_indices(['.', '-', '_']).filter_map(|(offset, _)| stem.split_at_checked(offset));
+    if let Some((original, _)) = splits.find(|(_, rest)| words(rest).next().is_some_and(is_date)) {
         return Some(original);
     }
 
-    // `compose.example.yml` is often the one that people start.
+    // Fewer words mark a backup in other formats, because people often start a file such as `compose.example.yml`.
     if !extension.eq_ignore_ascii_case("properties") {
-        return before_word(stem, &["bak", "backup", "old", "orig"]);
+        return strip_last_word(stem, &["bak", "backup", "old", "orig"]);
     }
     match stem.split_once(['.', '-', '_']) {
         Some(("example" | "sample" | "original" | "origin", rest)) => Some(rest),
-        _ => before_word(stem, &BACKUP),
+        _ => strip_last_word(stem, &BACKUP_WORDS),
     }
 }
 
-/// `server` for `server (1)`, `server - Copy (2)` and `Copy of server`.
+/// Returns the original stem of a copy: `server` for `server (1)`, `server - Copy (2)` and `Copy of server`.
 pub fn original_of_copy(stem: &str) -> Option<&str> {
-    for start in ["copy of ", "kopie von ", "copie de "] {
-        if let Some((own, rest)) = stem.split_at_checked(start.len())
-            && own.eq_ignore_ascii_case(start)
+    for prefix in ["copy of ", "kopie von ", "copie de "] {
+        if let Some((candidate, rest)) = stem.split_at_checked(prefix.len())
+            && candidate.eq_ignore_ascii_case(prefix)
         {
             return Some(rest);
         }
     }
-    if let Some(original) = before_word(stem, &COPY) {
+    if let Some(original) = strip_last_word(stem, &COPY_WORDS) {
         return Some(original);
     }
 
@@ -108,31 +100,33 @@ pub fn original_of_copy(stem: &str) -> Option<&str> {
     number.parse::<u32>().ok().map(|_| original.trim_end())
 }
 
-/// What comes before the last word, if that is one of `words`. A number may follow it.
-fn before_word<'n>(stem: &'n str, words: &[&str]) -> Option<&'n str> {
-    const BETWEEN: [char; 5] = [' ', '-', '_', '.', '('];
-    let bare = stem.trim_end_matches(|c: char| c.is_ascii_digit() || " ()".contains(c));
-    let (before, last) = bare.rsplit_once(BETWEEN)?;
-    is_among(last, words).then(|| before.trim_end_matches(BETWEEN))
+/// Returns `stem` without its last word, if that word is one of `candidates`. A number may follow it, as in `server copy 2`.
+fn strip_last_word<'n>(stem: &'n str, candidates: &[&str]) -> Option<&'n str> {
+    const SEPARATORS: [char; 5] = [' ', '-', '_', '.', '('];
+    let unnumbered = stem.trim_end_matches(|c: char| c.is_ascii_digit() || " ()".contains(c));
+    let (before, last_word) = unnumbered.rsplit_once(SEPARATORS)?;
+    if is_any_of(last_word, candidates) { Some(before.trim_end_matches(SEPARATORS)) } else { None }
 }
 
-/// Has the name a word for a backup, or a date?
+/// Returns `true` if `name` contains a word for a backup, or a date.
+// RENAME is_backup_name
 pub fn is_of_backup(name: &str) -> bool {
-    words(name).any(|word| is_among(letters(word), &BACKUP) || is_date(word))
+    words(name).any(|word| is_any_of(without_number(word), &BACKUP_WORDS) || is_date(word))
 }
 
-/// Does the path say that its file is no longer used?
+/// Returns `true` if a word in `path`, such as `archive` or `old`, says that the file is no longer used.
 pub fn is_retired(path: &str) -> bool {
-    words(path).any(|word| RETIRED.contains(&letters(word)))
+    words(path).any(|word| RETIRED_WORDS.contains(&without_number(word)))
 }
 
-/// Is the file only there to be copied or read?
+/// Returns `true` if the name suggests that the file is only there to be copied or read, as `.env.example` does.
 pub fn is_sample(file: &str) -> bool {
     words(path::file_name(file))
         .any(|word| SAMPLE.contains(&word) || matches!(word, "j2" | "md" | "bak" | "old"))
 }
 
-/// Is it a sample, a backup or a note?
+/// Returns `true` for a sample, a backup or a text note. Source code, SQL and templates are excluded.
+// RENAME is_sample_backup_or_note
 pub fn is_spare(file: &str) -> bool {
     if is_program(file) || is_template(file) {
         return false;
@@ -142,69 +136,29 @@ pub fn is_spare(file: &str) -> bool {
         || matches!(extension(file), "txt" | "rst" | "adoc")
 }
 
-/// The words of a path that name a stage, a variant, a backup or a lesson. Files that differ in them are alternatives.
-pub fn variant(file: &str) -> Vec<String> {
-    let file = file.to_ascii_lowercase().replace("docker-compose", "compose");
-    let mut words = words(&file).peekable();
-
-    let mut found = Vec::new();
-    while let Some(word) = words.next() {
-        let bare = letters(word);
-        if is_stage(bare) || VARIANT.iter().any(|kind| kind.contains(&bare)) || BACKUP.contains(&bare) {
-            found.push(bare.to_owned());
-        } else if SERIES.contains(&bare) {
-            let number = words.next_if(|next| bare == word && (next.len() == 1 || letters(next).is_empty()));
-            found.push([word, number.unwrap_or_default()].concat());
-        }
-    }
-    found
-}
-
-/// Whether two file names suggest one node for different networks or releases, as `server` and `server-external` or
-/// `kafka-3.9` and `kafka-4.0` do. Such files advertise different hosts, although only one of them runs.
-pub fn are_alternatives(a: &str, b: &str) -> bool {
-    const NETWORKS: [&str; 11] =
-        ["internal", "external", "public", "private", "lan", "wan", "nat", "vpn", "remote", "ip", "dns"];
-    let differs_in_network =
-        words(a).find(|word| is_among(word, &NETWORKS)) != words(b).find(|word| is_among(word, &NETWORKS));
-    differs_in_network || release(a).zip(release(b)).is_some_and(|(own, other)| own != other)
-}
-
-/// The `3.9` in `kafka-3.9.properties`. An IP address has four numbers.
-fn release(name: &str) -> Option<&str> {
-    let mut numbers =
-        name.split(|c: char| !c.is_ascii_digit() && c != '.').map(|part| part.trim_matches('.'));
-    numbers.find(|part| part.find('.') == Some(1) && part.matches('.').count() <= 2)
-}
-
-/// Do two paths only differ in numbers, like `hadoop102` and `hadoop103`, or `server` and `server (1)`?
-pub fn differ_in_number(a: &str, b: &str) -> bool {
-    let is_letter = |c: &char| c.is_alphabetic() || *c == '/';
-    a != b && a.chars().filter(is_letter).eq(b.chars().filter(is_letter)) && variant(a) == variant(b)
-}
-
-/// The first number in the name of a file.
-pub fn number(file: &str) -> Option<u32> {
-    path::file_name(file).split(|c: char| !c.is_ascii_digit()).find_map(|digits| digits.parse().ok())
-}
-
-/// `20250301`, or the year of `2025-03-01`. A node may have the id 2001.
+/// Returns `true` for a number that looks like a date, such as `20250301`, or like the year of `2025-03-01`.
 fn is_date(word: &str) -> bool {
-    letters(word).is_empty()
-        && (word.len() >= 6 || word.parse().is_ok_and(|year: u32| (2020..2050).contains(&year)))
+    /// The length of `250301`.
+    const MIN_DATE_DIGITS: usize = 6;
+    /// The range is narrow because a number such as 2001 may be a node id.
+    const PLAUSIBLE_YEARS: Range<u32> = 2020..2050;
+
+    let is_number = without_number(word).is_empty();
+    is_number
+        && (word.len() >= MIN_DATE_DIGITS || word.parse().is_ok_and(|year| PLAUSIBLE_YEARS.contains(&year)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn read(file: &str) -> Option<(String, bool)> {
+    fn parse(file: &str) -> Option<(String, bool)> {
         copy(file).map(|copy| (copy.original, copy.is_backup))
     }
 
     #[test]
     fn knows_the_names_of_copies() {
-        let of_server = |is_backup| Some(("server.properties".to_owned(), is_backup));
+        let copy_of_server = |is_backup| Some(("server.properties".to_owned(), is_backup));
         for stem in [
             "server copy",
             "server copy 2",
@@ -215,7 +169,7 @@ mod tests {
             "Copy of server",
             "server - Kopie",
         ] {
-            assert_eq!(read(&format!("{stem}.properties")), of_server(false), "{stem}");
+            assert_eq!(parse(&format!("{stem}.properties")), copy_of_server(false), "{stem}");
         }
         for stem in [
             "server.bak",
@@ -225,25 +179,16 @@ mod tests {
             "example.server",
             "server_2025-03-01",
         ] {
-            assert_eq!(read(&format!("{stem}.properties")), of_server(true), "{stem}");
+            assert_eq!(parse(&format!("{stem}.properties")), copy_of_server(true), "{stem}");
         }
         for stem in ["server", "server1", "server 1", "server-1", "gold", "old", "copy", "threshold", ""] {
-            assert_eq!(read(&format!("{stem}.properties")), None, "{stem}");
+            assert_eq!(parse(&format!("{stem}.properties")), None, "{stem}");
         }
         for suffix in [".2", ".node3", "-oslo", ".10.0.0.201", ".txt"] {
-            assert_eq!(read(&format!("server.properties{suffix}")), of_server(false), "{suffix}");
+            assert_eq!(parse(&format!("server.properties{suffix}")), copy_of_server(false), "{suffix}");
         }
         for suffix in [".bak", ".BAK2", "~", ".2025-03-01", ".20250301", "_old", ".dpkg-dist"] {
-            assert_eq!(read(&format!("server.properties{suffix}")), of_server(true), "{suffix}");
+            assert_eq!(parse(&format!("server.properties{suffix}")), copy_of_server(true), "{suffix}");
         }
-    }
-
-    #[test]
-    fn tells_machines_from_lessons() {
-        assert!(differ_in_number("hadoop102/server.properties", "hadoop103/server.properties"));
-        assert!(differ_in_number("prod-1.properties", "prod-2.properties"));
-        assert!(!differ_in_number("lesson-1/server.properties", "lesson-2/server.properties"));
-        assert!(!differ_in_number("server-v1.properties", "server-v2.properties"));
-        assert!(!differ_in_number("dev1.properties", "prod1.properties"));
     }
 }

@@ -1,25 +1,32 @@
-//! Lists of file extensions. Each was chosen for one question, so similar lists differ on purpose.
+//! Lists of file extensions. Each list answers one question, so similar lists differ on purpose.
 
-/// Files that people write by hand, unlike keys and other files that are generated on a host.
+/// The extensions of files that people write by hand, unlike keys and other files that are generated on a host.
+// RENAME HANDWRITTEN_EXTENSIONS
 pub const HANDWRITTEN: [&str; 8] =
     [".properties", ".conf", ".cfg", ".xml", ".yml", ".yaml", ".sh", ".config"];
 
-/// The endings that are left out when a node or client is named after its file.
+/// The extensions that are removed when a node or client is named after its file.
+// RENAME EXTENSIONS_OMITTED_FROM_NAMES
 pub const LEFT_OUT_OF_NAMES: [&str; 4] = [".properties", ".yml", ".yaml", ".json"];
 
-/// Files that may have settings in the form `key=value`.
+/// The extensions of files that may have settings in the form `key=value`.
+// RENAME KEY_VALUE_EXTENSIONS
 pub const PLAIN_SETTINGS: [&str; 4] = [".properties", ".conf", ".config", ".cfg"];
 
-/// The settings of proxies such as nginx and HAProxy.
+/// The extensions of the configuration files of proxies such as nginx and HAProxy.
+// RENAME PROXY_EXTENSIONS
 pub const PROXY_SETTINGS: [&str; 2] = [".conf", ".cfg"];
 
-/// The settings of proxies, and JAAS files.
+/// The extensions of proxy configuration files and of JAAS files.
+// RENAME PROXY_OR_JAAS_EXTENSIONS
 pub const PROXY_OR_JAAS_SETTINGS: [&str; 4] = [".conf", ".config", ".cfg", ".jaas"];
 
-/// The source code of JVM and .NET programs, and their start scripts.
+/// The extensions of the source code and start scripts of JVM and .NET programs.
+// RENAME FRAMEWORK_CODE_EXTENSIONS
 pub const FRAMEWORK_CODE: [&str; 4] = [".java", ".kt", ".cs", ".sh"];
 
-/// The text files of an Ansible role that may have settings.
+/// The extensions of the text files in an Ansible role that may have settings.
+// RENAME ANSIBLE_TEXT_EXTENSIONS
 pub const ANSIBLE_TEXTS: [&str; 4] = [".j2", ".yml", ".yaml", ".properties"];
 
 /// The extensions of the settings of Spring and similar frameworks, without the dot.
@@ -47,6 +54,6 @@ pub const SETTINGS_FORMATS: [&str; 14] = [
     "config",
     "hcl",
     "alloy",
-    // Flink, ClickHouse, ksqlDB.
+    // Flink, ClickHouse and ksqlDB configure their Kafka clients in SQL.
     "sql",
 ];

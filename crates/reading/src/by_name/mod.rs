@@ -6,27 +6,40 @@
 //! A name proves nothing. It may break a tie or make a finding less certain, and the help text or `--show-files` then says so.
 
 mod copies;
+mod deployment_files;
 mod endings;
+mod foreign;
 mod formats;
 mod hosts;
 mod purposes;
+mod scripts;
+mod stages;
 mod tools;
+mod variants;
 
 pub use copies::*;
+pub use deployment_files::*;
 pub use endings::*;
+pub use foreign::*;
 pub use formats::*;
 pub use hosts::*;
 pub use purposes::*;
+pub use scripts::*;
+pub use stages::*;
 pub use tools::*;
+pub use variants::*;
 
+/// Splits a name or path at every character that is neither a letter nor a digit.
 fn words(name: &str) -> impl Iterator<Item = &str> {
     name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
 }
 
-fn letters(word: &str) -> &str {
+/// Removes the digits at the end of `word`, so that `node1` becomes `node`.
+fn without_number(word: &str) -> &str {
     word.trim_end_matches(|c: char| c.is_ascii_digit())
 }
 
-fn is_among(word: &str, known: &[&str]) -> bool {
-    known.iter().any(|one| one.eq_ignore_ascii_case(word))
+/// Returns `true` if `word` equals one of `candidates`, ignoring ASCII case.
+fn is_any_of(word: &str, candidates: &[&str]) -> bool {
+    candidates.iter().any(|candidate| candidate.eq_ignore_ascii_case(word))
 }

@@ -1,8 +1,8 @@
-//! The names that tools and conventions give to files.
+//! The file names that tools and conventions prescribe, and functions that recognise and find such files.
 
 use crate::source::{Files, Kind, path};
 
-/// The file that a build uses if it names none.
+/// The Dockerfile that a build uses by default.
 pub const DOCKERFILE: &str = "Dockerfile";
 
 /// The names under which Docker and Podman look for the recipe of an image.
@@ -12,16 +12,16 @@ pub const DOCKERFILES: [&str; 3] = [DOCKERFILE, "dockerfile", "Containerfile"];
 pub const COMPOSE_FILES: [&str; 4] =
     ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
-/// A folder with one of these has a program that is built by itself.
+/// The build files that mark a folder as the root of a separately built program.
 pub const BUILD_FILES: [&str; 7] =
     ["pom.xml", "build.gradle", "build.gradle.kts", "package.json", "go.mod", "Cargo.toml", "pyproject.toml"];
 
-/// Whether a file of this name makes its folder a project: one of [`BUILD_FILES`], or a project of .NET.
+/// Returns `true` if a file with this name makes its folder a project: one of [`BUILD_FILES`], or a .NET project file.
 pub fn is_project_file(name: &str) -> bool {
     BUILD_FILES.contains(&name) || name.ends_with(".csproj") || name.ends_with(".fsproj")
 }
 
-/// Whether a source file of this name shows that its project is a program, and not a library.
+/// Returns `true` for a source file such as `main.go`, which shows that its project is a program and not a library.
 pub fn is_entry_point(name: &str) -> bool {
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
     matches!(stem, "Program" | "Main" | "main" | "__main__") || stem.ends_with("Application")
@@ -42,13 +42,13 @@ pub const DEPENDENCY_FILES: [&str; 8] = [
 /// The names under which Kustomize looks for its file, in that order.
 pub const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
-/// The files for a node that come with Kafka.
+/// The sample node configurations that ship with Kafka.
 pub const KAFKA_SAMPLES: [&str; 3] = ["broker.properties", "controller.properties", "server.properties"];
 
-/// Usual names for the settings of a node, besides `server.properties`.
+/// Common names for a node's configuration, besides `server.properties`.
 pub const NODE_FILES: [&str; 3] = ["kafka.properties", "broker.properties", "controller.properties"];
 
-/// Usual names for the JAAS file of a client.
+/// Common names for a client's JAAS file.
 pub const CLIENT_JAAS_FILES: [&str; 8] = [
     "kafka_client_jaas.conf",
     "client_jaas.conf",
@@ -61,9 +61,10 @@ pub const CLIENT_JAAS_FILES: [&str; 8] = [
 ];
 
 /// The files with which direnv and mise set variables for every command in a folder.
+// RENAME FOLDER_VARIABLE_FILES
 pub const FOLDER_VARIABLES: [&str; 3] = [".envrc", ".mise.toml", "mise.toml"];
 
-/// The code next to one of these files is for Pulumi, the AWS CDK or Chef.
+/// The files that mark a folder as a project of Pulumi, the AWS or Terraform CDK, or Chef.
 pub const PROVISIONING_PROJECTS: [&str; 4] = ["Pulumi.yaml", "cdk.json", "cdktf.json", "Berksfile"];
 
 /// JSON files that may define commands, besides `package.json`.
@@ -82,7 +83,7 @@ pub const SPRING_BOOTSTRAP_FILES: [&str; 3] = ["bootstrap.yml", "bootstrap.yaml"
 pub const APPLICATION_SETTINGS: [&str; 4] =
     ["application.yml", "application.yaml", "application.properties", "appsettings.json"];
 
-/// Usual names for the settings of a program without a framework.
+/// Common names for the settings of a program without a framework.
 pub const GENERAL_SETTINGS: [&str; 8] = [
     "config.yaml",
     "config.yml",
@@ -95,6 +96,7 @@ pub const GENERAL_SETTINGS: [&str; 8] = [
 ];
 
 /// The files in which programs usually keep the address of their brokers.
+// RENAME BROKER_ADDRESS_FILES
 pub const ADDRESS_FILES: [&str; 12] = [
     ".env",
     "appsettings.json",
@@ -110,7 +112,7 @@ pub const ADDRESS_FILES: [&str; 12] = [
     "src/main/resources/application.yml",
 ];
 
-/// The settings of an application that runs on the machine of a developer. `.env.local` overrides `.env`.
+/// The settings files of an application that runs on a developer's machine. `.env.local` overrides `.env`.
 pub const LOCAL_SETTINGS: [&str; 14] = [
     ".env",
     ".env.local",
@@ -120,7 +122,7 @@ pub const LOCAL_SETTINGS: [&str; 14] = [
     "config.json",
     "config.yaml",
     "config.yml",
-    // Those of node-config.
+    // The remaining names are those that the npm package `config` reads.
     "default.json",
     "default.yaml",
     "default.yml",
@@ -129,7 +131,7 @@ pub const LOCAL_SETTINGS: [&str; 14] = [
     "development.yml",
 ];
 
-/// The path of the first file in `folder` that has one of these `names`.
+/// Returns the path of the first of `names` that exists as a file in `folder`.
 pub fn find_in(files: &dyn Files, folder: &str, names: &[&str]) -> Option<String> {
     if files.lacks(folder, names) {
         return None;
@@ -137,10 +139,15 @@ pub fn find_in(files: &dyn Files, folder: &str, names: &[&str]) -> Option<String
     names.iter().map(|name| path::child(folder, name)).find(|file| files.kind(file) == Kind::File)
 }
 
-/// What a file of this name is for, if it is a Dockerfile: `dev` for `Dockerfile.dev`; empty for `Dockerfile` and `kafka.Dockerfile`.
+/// Returns the variant in the name of a Dockerfile, such as `dev` for `Dockerfile.dev`, or `None` for any other file.
+///
+/// The variant of `Dockerfile` and `kafka.Dockerfile` is empty.
 pub fn dockerfile_variant(name: &str) -> Option<&str> {
-    match name.split_once(['.', '-', '_']) {
-        Some((start, variant)) if DOCKERFILES.contains(&start) => Some(variant),
-        _ => name.rsplit('.').next().filter(|end| DOCKERFILES.contains(end)).map(|_| ""),
+    if let Some((prefix, variant)) = name.split_once(['.', '-', '_'])
+        && DOCKERFILES.contains(&prefix)
+    {
+        return Some(variant);
     }
+    let last_part = name.rsplit('.').next()?;
+    if DOCKERFILES.contains(&last_part) { Some("") } else { None }
 }

@@ -1,0 +1,73 @@
+//! Recognises the files that may deploy or configure something, such as Terraform code or Ansible variables.
+
+use super::formats::{extension, is_env_file, is_template};
+use crate::source::path;
+use crate::words::contains_any;
+
+/// Returns `true` for a Helm values file or a file with Ansible variables.
+// RENAME is_variables_file
+pub fn has_variables(file: &str) -> bool {
+    path::file_name(file).contains("values") || has_ansible_variables(file)
+}
+
+/// Returns `true` if the file is in a folder in which Ansible looks for variables, or in a direct subfolder of one.
+pub fn has_ansible_variables(file: &str) -> bool {
+    let mut folders = path::parent(file).rsplit('/').take(2);
+    folders.any(|folder| matches!(folder, "defaults" | "group_vars" | "host_vars" | "vars"))
+}
+
+/// Returns `true` for the input of a deployment tool, such as Terraform or Nomad, that kraftlint does not evaluate.
+pub fn is_for_provisioning(file: &str) -> bool {
+    let (name, extension) = (path::file_name(file), extension(file));
+    let is_for_machines =
+        matches!(extension, "tf" | "tfvars" | "tftpl" | "bicep" | "nix" | "pp" | "sls" | "bu");
+    let is_for_workloads = matches!(extension, "hcl" | "nomad" | "jsonnet" | "libsonnet" | "cue");
+    let has_tasks = matches!(name, "Vagrantfile" | "Jenkinsfile" | "Justfile" | "justfile" | "Tiltfile");
+    let is_script = matches!(name, "bootstrap" | "deploy" | "install" | "provision" | "setup");
+    is_for_machines || is_for_workloads || has_tasks || is_script
+}
+
+/// Returns `true` for a file that an unsupported tool may deploy: the input of a provisioning tool, or a template.
+// RENAME is_for_unsupported_tool
+pub fn is_for_other_tool(file: &str) -> bool {
+    if extension(file) != "json" {
+        // `.env.template` is a sample to copy, and not the input of a tool.
+        return (is_template(file) && !is_env_file(file)) || is_for_provisioning(file);
+    }
+
+    // Most JSON files are data, so the name has to suggest a deployment.
+    let name = path::file_name(file).to_ascii_lowercase();
+    contains_any(&name, &["kafka", "kraft", "broker", "statefulset", "deployment", "manifest"])
+        || contains_any(&name, &["task", "stack", "template", "packer", "cloudformation"])
+}
+
+/// Returns `true` for a general-purpose format, such as YAML or shell, in which a file may or may not deploy something.
+// RENAME has_general_purpose_format
+pub fn has_general_format(file: &str) -> bool {
+    matches!(
+        extension(file),
+        "" | "sh" | "bash" | "service" | "conf" | "ini" | "json" | "properties" | "yaml" | "yml"
+    )
+}
+
+/// Returns `true` if a lower-case path has a part that is typical for Ansible, Helm and similar deployment tools.
+// RENAME has_deployment_path
+pub fn is_among_deployers(file: &str) -> bool {
+    contains_any(file, &["defaults/", "hosts", "inventor", "roles/", "templates/", "vars"])
+        || contains_any(file, &["hiera", "kafka", "kustomization", "overlays/", "pulumi", "values"])
+}
+
+/// Returns `true` if the file may have the settings of a client or a topic.
+pub fn may_have_settings(file: &str) -> bool {
+    const SETTINGS_WORDS: [&str; 10] =
+        ["connect", "source", "sink", "topic", "settings", "conf", "produc", "kafka", "client", "app."];
+    let has_settings_word =
+        || file.rsplit('/').take(2).any(|part| contains_any(&part.to_ascii_lowercase(), &SETTINGS_WORDS));
+
+    match extension(file) {
+        "toml" | "conf" | "cfg" | "ini" | "config" => true,
+        // Most JSON and XML files are data, so the name of the file or its folder has to suggest settings.
+        "json" | "xml" if has_settings_word() => true,
+        _ => is_env_file(file) || is_for_other_tool(file),
+    }
+}
