@@ -1,38 +1,33 @@
-//! Reads a file as YAML, in several tries if needed.
+//! Parses a file into a [`YamlTree`], and retries where the parser is stricter than Compose's YAML library, go-yaml.
 
-use std::borrow::Cow;
-use std::ops::Range;
-
-use super::load::{HiddenKind, HiddenSource, TreeBuilder, odd_characters};
-use super::{YamlProblem, YamlTree, check};
-use crate::hash::HashMap;
-use crate::sort::StableSort as _;
-use crate::source::{FileContent, FileId, Span};
-use arcstr::ArcStr;
 use granit_parser::Parser;
 
-/// How many bytes [`load`] may read again in total when it retries.
-const READ_AGAIN: usize = 16 * 1024 * 1024;
+use super::builder::{ParseAttempt, TreeBuilder};
+use super::patches::{PatchKind, PatchedSource};
+use super::problem::YamlProblem;
+use super::{YamlTree, check};
+use crate::sort::StableSort as _;
+use crate::source::{FileContent, FileId, Span};
 
-/// The number of events that the parser produces for `source`, or `None` if it finds an error. This is the cost
-/// of parsing alone, for the benchmark, which needs the parser as it is compiled here.
-pub fn count_events(source: &str) -> Option<usize> {
-    Parser::new_from_str(source).try_fold(0, |n: usize, event| event.ok().map(|_| n + 1))
-}
+/// Roughly how many bytes all retries for one file may parse together.
+const RETRY_BUDGET_BYTES: usize = 16 * 1024 * 1024;
+/// The number of retries that even the largest file gets.
+const MIN_RETRIES: usize = 2;
+const MAX_RETRIES: usize = 256;
 
-/// Parses `source`, which should be text, as YAML. It never fails: see [`YamlTree::problems`]. Looking for comments
-/// takes time even if there are none, so [`YamlTree::comments`] only has them `with_comments`.
+/// Parses `source` as YAML. This never fails: errors are recorded in [`YamlTree::problems`].
+///
+/// [`YamlTree::comments`] is only filled if `with_comments` is set, because looking for comments takes time even
+/// if there are none.
 pub fn parse(file: FileId, source: &FileContent, with_comments: bool) -> YamlTree {
-    if source.is_full_of_nuls() {
-        return refused(file, 0..0, "it contains NUL bytes; probably UTF-16 without a byte order mark", true);
-    }
-    if source.is_binary() {
-        // The callers that stand for libyaml report the encoding themselves.
-        return refused(file, source.first_invalid().unwrap_or_default(), "this is not UTF-8 text", false);
+    if let Some(problem) = encoding_problem(file, source) {
+        return YamlTree { problems: vec![problem], ..YamlTree::empty(file, "".into()) };
     }
 
-    let mut tree = empty(file, source.text.clone());
-    load(&source.text, with_comments, &mut tree);
+    let mut tree = YamlTree::empty(file, source.text.clone());
+    build_with_retries(&mut tree, &source.text, with_comments);
+    check::documents::check_leading_end_marker(&mut tree);
+
     let mut problems = std::mem::take(&mut tree.problems);
     problems.order_by_key(|problem| tree.place(problem).start as usize);
     tree.problems = problems;
@@ -40,55 +35,52 @@ pub fn parse(file: FileId, source: &FileContent, with_comments: bool) -> YamlTre
     tree
 }
 
-fn refused(file: FileId, place: Range<usize>, message: &str, stops_libyaml: bool) -> YamlTree {
-    let problem = YamlProblem::Syntax {
-        span: Span::new(file, place),
-        message: message.to_owned(),
-        inside: None,
-        stops_libyaml,
-    };
-    YamlTree { problems: vec![problem], ..empty(file, "".into()) }
+/// Returns the number of events that the parser produces for `source`, or `None` if it finds an error.
+///
+/// The benchmark uses this to measure the parser alone, as it is compiled in this package.
+pub fn count_events(source: &str) -> Option<usize> {
+    Parser::new_from_str(source).try_fold(0, |count: usize, event| event.ok().map(|_| count + 1))
 }
 
-fn empty(file: FileId, source: ArcStr) -> YamlTree {
-    YamlTree {
-        file,
-        nodes: Vec::with_capacity(source.len() / 10),
-        items: Vec::with_capacity(16),
-        pairs: Vec::with_capacity(source.len() / 20),
-        is_ascii: source.is_ascii(),
-        has_braces: std::sync::OnceLock::new(),
-        source,
-        decoded: String::new(),
-        properties: Vec::new(),
-        sorted: HashMap::default(),
-        documents: Vec::new(),
-        problems: Vec::new(),
-        comments: Vec::new(),
+/// Returns the syntax error for a file that is not text, and so cannot be parsed at all.
+fn encoding_problem(file: FileId, source: &FileContent) -> Option<YamlProblem> {
+    if source.is_full_of_nuls() {
+        return Some(YamlProblem::Syntax {
+            span: Span::new(file, 0..0),
+            message: "it contains NUL bytes; probably UTF-16 without a byte order mark".to_owned(),
+            inside: None,
+            stops_libyaml: true,
+        });
     }
+    if source.is_binary() {
+        let first_invalid = source.first_invalid().unwrap_or_default();
+        return Some(YamlProblem::Syntax {
+            span: Span::new(file, first_invalid),
+            message: "this is not UTF-8 text".to_owned(),
+            inside: None,
+            // The callers that emulate libyaml report an invalid encoding themselves.
+            stops_libyaml: false,
+        });
+    }
+    None
 }
 
-/// The parser is stricter than go-yaml about a few things that occur in real files. When it stops at one of
-/// them, it starts again with a harmless replacement of the same length. All spans stay valid, and strings are
-/// decoded from the real source.
-fn load(source: &str, with_comments: bool, tree: &mut YamlTree) {
-    let is_ascii = tree.is_ascii;
-    let mut seen = odd_characters(source, is_ascii);
-    let has_odd = matches!(seen, Cow::Owned(_));
-    let mut hidden: Vec<HiddenSource> = Vec::new();
-    let mut again = (READ_AGAIN / source.len().max(1) + 2).min(256);
-    while let Some(next) =
-        TreeBuilder::new(source, is_ascii, has_odd, &hidden, tree).run(&seen, with_comments, again > 0)
-    {
-        again = again.saturating_sub(1);
-        let mut bytes = seen.into_owned().into_bytes();
-        next.hide(bytes.get_mut(next.range.clone()).unwrap_or_default());
-        // Only single-byte characters were replaced by others, or whole comments.
-        seen = Cow::Owned(String::from_utf8(bytes).unwrap_or_default());
-        hidden.push(next);
-        *tree = empty(tree.file, tree.source.clone());
+/// Fills `tree` from `source`. Whenever the parser stops at something that go-yaml accepts, such as `"it\'s"`,
+/// that part is patched and parsing starts over.
+fn build_with_retries(tree: &mut YamlTree, source: &str, with_comments: bool) {
+    let mut input = PatchedSource::new(source, tree.is_ascii);
+    let mut retries_left = (RETRY_BUDGET_BYTES / source.len().max(1) + MIN_RETRIES).min(MAX_RETRIES);
+    loop {
+        let attempt = ParseAttempt { input: &input, with_comments, may_retry: retries_left > 0 };
+        let Err(patch) = TreeBuilder::new(source, attempt, tree).build() else { break };
+        retries_left = retries_left.saturating_sub(1);
+        input.apply(patch);
+        *tree = YamlTree::empty(tree.file, tree.source.clone());
     }
-    let comments = hidden.into_iter().filter(|h| with_comments && h.what == HiddenKind::Comment);
-    tree.comments.extend(comments.map(|h| Span::new(tree.file, h.range)));
-    check::leading_end(tree, source);
+
+    if with_comments {
+        // The parser never saw the comments that were patched out.
+        let comments = input.patches.into_iter().filter(|patch| patch.kind == PatchKind::UnseparatedComment);
+        tree.comments.extend(comments.map(|patch| Span::new(tree.file, patch.range)));
+    }
 }

@@ -1,34 +1,39 @@
-//! Properties that hold for generated files.
+//! Property tests that parse generated YAML, check the invariants of the tree, and compare it with `serde_yaml`.
 
 use proptest::prelude::*;
 
+use super::invariants::assert_invariants;
 use super::*;
 
-/// Is the tree the same as the oracle's? The oracle resolves types that we leave open, and stops where we
-/// continue.
-fn same(tree: &YamlTree, id: NodeId, other: &serde_yaml::Value) -> bool {
+/// Returns `true` if the node `id` has the same structure and strings as the value that `serde_yaml` has read.
+///
+/// The tree keeps null, booleans and numbers as text, so these only need to be plain or tagged scalars.
+fn matches_serde_yaml(tree: &YamlTree, id: NodeId, expected: &serde_yaml::Value) -> bool {
     use serde_yaml::Value;
     let Some(id) = tree.resolve(id) else { return false };
-    match (tree.kind(id), other) {
-        (_, Value::Tagged(tagged)) => same(tree, id, &tagged.value),
-        (YamlKind::Scalar(text), Value::String(other)) => text == other,
+    match (tree.kind(id), expected) {
+        (_, Value::Tagged(tagged)) => matches_serde_yaml(tree, id, &tagged.value),
+        (YamlKind::Scalar(text), Value::String(expected)) => text == expected,
         (YamlKind::Scalar(_), Value::Null | Value::Bool(_) | Value::Number(_)) => {
             tree.style(id) == Some(YamlStyle::Plain) || tree.tag(id).is_some()
         }
-        (YamlKind::Sequence(items), Value::Sequence(others)) => {
-            items.len() == others.len() && items.iter().zip(others).all(|(a, b)| same(tree, *a, b))
+        (YamlKind::Sequence(items), Value::Sequence(expected)) => {
+            items.len() == expected.len()
+                && items.iter().zip(expected).all(|(a, b)| matches_serde_yaml(tree, *a, b))
         }
-        (YamlKind::Mapping(pairs), Value::Mapping(others)) => {
-            let pair = |((k, v), (a, b)): (&(NodeId, NodeId), (&Value, &Value))| {
-                same(tree, *k, a) && same(tree, *v, b)
-            };
-            pairs.len() == others.len() && pairs.iter().zip(others).all(pair)
+        (YamlKind::Mapping(pairs), Value::Mapping(expected)) => {
+            let pair_matches =
+                |((key, value), (expected_key, expected_value)): (&(NodeId, NodeId), (&Value, &Value))| {
+                    matches_serde_yaml(tree, *key, expected_key)
+                        && matches_serde_yaml(tree, *value, expected_value)
+                };
+            pairs.len() == expected.len() && pairs.iter().zip(expected).all(pair_matches)
         }
         _ => false,
     }
 }
 
-/// A tree under construction: scalars as written, with lines that still need indentation.
+/// A generated YAML value. A scalar is stored as it will be written, but without the indentation of its later lines.
 #[derive(Debug, Clone)]
 enum Sample {
     Scalar(String),
@@ -60,7 +65,8 @@ impl Sample {
     }
 }
 
-fn sample() -> impl Strategy<Value = String> {
+/// Generates a block mapping with nested collections and scalars of every style.
+fn structured_yaml() -> impl Strategy<Value = String> {
     let scalar = prop_oneof![
         "[a-z][a-z0-9é:#]{0,3}( [a-z中]{1,3}|\n[a-z]{1,3}|\n\n[a-z]{1,3}){0,4}",
         "'([a-zé#: ]|''|\n){0,10}'",
@@ -77,16 +83,17 @@ fn sample() -> impl Strategy<Value = String> {
         ]
     });
     (proptest::collection::vec(("k[0-9]", tree), 1..4), any::<bool>(), any::<bool>()).prop_map(
-        |(pairs, crlf, cut)| {
+        |(pairs, use_crlf, omit_final_newline)| {
             let mut out = "k: &k v".to_owned();
             Sample::Map(pairs).write(0, &mut out);
-            out.push_str(if cut { "" } else { "\n" });
-            if crlf { out.replace('\n', "\r\n") } else { out }
+            out.push_str(if omit_final_newline { "" } else { "\n" });
+            if use_crlf { out.replace('\n', "\r\n") } else { out }
         },
     )
 }
 
-fn soup() -> impl Strategy<Value = String> {
+/// Generates a random sequence of YAML tokens, which is usually invalid.
+fn random_tokens() -> impl Strategy<Value = String> {
     let tokens = [
         "a", "b", "1", "~", "'q'", "\"d\"", "'", "\"", "\\", "\\n", "中", "#", " # c\n", "\n", "\n  ",
         "\n- ", "- ", ": ", ":", "? ", ", ", "[", "]", "{", "}", "&x ", "*x", "!t ", "|\n", ">-\n  ",
@@ -100,24 +107,23 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn trees_are_sound(source in sample()) {
-        check(&source);
+    fn invariants_hold_for_structured_yaml(source in structured_yaml()) {
+        assert_invariants(&source);
     }
 
     #[test]
-    fn anything_gives_a_sound_tree(source in soup()) {
-        check(&source);
+    fn invariants_hold_for_random_tokens(source in random_tokens()) {
+        assert_invariants(&source);
     }
 
-    /// Ignores known differences: problems that we report (including duplicate keys), and a repeated anchor,
-    /// which the oracle accepts within a document, as we do, but not across documents.
+    /// Inputs with a problem, such as a duplicate key, are skipped, because `serde_yaml` may stop where the tree continues.
     #[test]
-    fn agrees_with_another_parser(source in sample()) {
+    fn agrees_with_serde_yaml(source in structured_yaml()) {
         let tree = read(&source);
         if tree.problems().is_empty() {
-            let other: Result<serde_yaml::Value, _> = serde_yaml::from_str(&source);
-            match other {
-                Ok(other) => prop_assert!(same(&tree, root(&tree), &other), "{:?}: {:?}", source, other),
+            let expected: Result<serde_yaml::Value, _> = serde_yaml::from_str(&source);
+            match expected {
+                Ok(expected) => prop_assert!(matches_serde_yaml(&tree, root(&tree), &expected), "{:?}: {:?}", source, expected),
                 Err(error) => prop_assert!(false, "{:?}: {}", source, error),
             }
         }
