@@ -1,99 +1,123 @@
-//! How a text is written in its file, which matters when it is changed there.
+//! Describes how a text is quoted and escaped in its file, and encodes a replacement in the same way.
 
 use super::HOLE;
-use crate::source::Span;
 
-/// How a text is encoded in its file, from the outside in. Only needed for edits.
+/// The layers of syntax between the bytes of a file and a decoded text, from the outside in. Only edits need this.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct ValueEncoding {
     /// The file's own grammar.
     pub base: FileGrammar,
-    /// Compose interpolates the text, so a `$` is written `$$`.
+    /// Whether Compose interpolates the text, so that a `$` is written as `$$`.
+    // RENAME is_interpolated
     pub dollar: bool,
-    /// The properties grammar applies to the text, after the layers above.
+    /// The part of a Java property that the text is read as, after the layers above. `None` if it is not read as a property.
     pub properties: Option<PropertyPart>,
 }
 
-/// The grammar of the file that contains the bytes.
+impl ValueEncoding {
+    /// Returns `text` as it must be written in the file, or `None` if that needs quotes or escapes that are not available there.
+    pub(super) fn encode(self, text: &str) -> Option<String> {
+        if text.contains(HOLE) || text.chars().any(char::is_control) {
+            return None;
+        }
+
+        let mut encoded = match self.properties {
+            Some(part) => part.escape(text)?,
+            None => text.to_owned(),
+        };
+        if self.dollar {
+            encoded = encoded.replace('$', "$$");
+        }
+        self.base.escape(encoded)
+    }
+}
+
+/// The grammar of the file at the place where a text is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum FileGrammar {
-    /// Bytes as they are.
+    /// No quoting or escaping applies.
     #[default]
     Raw,
-    /// A plain YAML scalar.
+    /// A YAML scalar without quotes.
     YamlPlain,
-    /// `'…'`
+    /// A YAML scalar in single quotes.
     YamlSingle,
-    /// `"…"`
+    /// A YAML scalar in double quotes.
     YamlDouble,
-    /// `|` or `>`
+    /// A YAML block scalar, after `|` or `>`.
     YamlBlock,
-    /// `.env`, without quotes.
+    /// A value in a `.env` file, without quotes.
     EnvPlain,
-    /// `.env`, `'…'`
+    /// A value in a `.env` file, in single quotes.
     EnvSingle,
-    /// `.env`, `"…"`
+    /// A value in a `.env` file, in double quotes.
     EnvDouble,
     /// A word of a shell command.
     Shell,
-    /// The replacement in an expression of `sed`, in which nearly any sign may be the delimiter.
+    /// The replacement in a `sed` substitution, where nearly any punctuation may be the delimiter.
     Sed,
 }
 
-/// Key or value of a property.
+impl FileGrammar {
+    /// Escapes `text` for this grammar. Returns `None` if the text cannot be written safely.
+    fn escape(self, text: String) -> Option<String> {
+        let is_safe = match self {
+            FileGrammar::YamlSingle => return Some(text.replace('\'', "''")),
+            FileGrammar::YamlDouble => return Some(text.replace('\\', "\\\\").replace('"', "\\\"")),
+            FileGrammar::Raw | FileGrammar::YamlBlock => true,
+            FileGrammar::YamlPlain => is_safe_in_plain_scalar(&text),
+            FileGrammar::EnvPlain | FileGrammar::Shell => has_only_alphanumerics_or(&text, "._-/:@,=+"),
+            FileGrammar::Sed => has_only_alphanumerics_or(&text, ".-"),
+            FileGrammar::EnvSingle => !text.contains('\''),
+            FileGrammar::EnvDouble => !text.contains(['"', '\\', '$']),
+        };
+        is_safe.then_some(text)
+    }
+}
+
+/// The key or the value of a Java property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PropertyPart {
-    /// Before the separator.
+    /// The text before the separator.
     Key,
-    /// After it.
+    /// The text after the separator.
     Value,
 }
 
-/// A change to a file.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Edit {
-    /// What to replace; empty to insert.
-    pub span: Span,
-    /// The replacement.
-    pub replacement: String,
+impl PropertyPart {
+    /// Escapes `text` for this part of a property. Returns `None` if the text is not ASCII.
+    fn escape(self, text: &str) -> Option<String> {
+        let is_key = self == PropertyPart::Key;
+        let mut escaped = String::with_capacity(text.len());
+        for (i, character) in text.chars().enumerate() {
+            let needs_backslash = match character {
+                '\\' => true,
+                // A space ends a key, and is skipped at the start of a value.
+                ' ' => is_key || i == 0,
+                '=' | ':' => is_key,
+                // At the start of a line, these begin a comment.
+                '#' | '!' => is_key && i == 0,
+                _ if character.is_ascii() => false,
+                _ => return None,
+            };
+            if needs_backslash {
+                escaped.push('\\');
+            }
+            escaped.push(character);
+        }
+        Some(escaped)
+    }
 }
 
-/// `new` in `encoding`, or `None` if that would need quotes or escapes that are not there.
-pub(super) fn encode(new: &str, encoding: ValueEncoding) -> Option<String> {
-    if new.contains(HOLE) || new.chars().any(char::is_control) {
-        return None;
-    }
-    let mut text = new.to_owned();
-    if let Some(part) = encoding.properties {
-        let mut escaped = String::with_capacity(text.len());
-        for (i, c) in text.chars().enumerate() {
-            match c {
-                '\\' => escaped.push_str("\\\\"),
-                ' ' if part == PropertyPart::Key || i == 0 => escaped.push_str("\\ "),
-                '=' | ':' if part == PropertyPart::Key => escaped.extend(['\\', c]),
-                '#' | '!' if part == PropertyPart::Key && i == 0 => escaped.extend(['\\', c]),
-                c if c.is_ascii() => escaped.push(c),
-                _ => return None,
-            }
-        }
-        text = escaped;
-    }
-    if encoding.dollar {
-        text = text.replace('$', "$$");
-    }
-    let safe = |extra: &str| text.chars().all(|c| c.is_alphanumeric() || extra.contains(c));
-    match encoding.base {
-        FileGrammar::Raw | FileGrammar::YamlBlock => Some(text),
-        FileGrammar::YamlPlain => {
-            let fine =
-                !text.contains(": ") && !text.contains(" #") && !text.ends_with(':') && text.trim() == text;
-            (fine && safe("._-/:@,=+~$ ") && !text.starts_with(['-', ' '])).then_some(text)
-        }
-        FileGrammar::YamlSingle => Some(text.replace('\'', "''")),
-        FileGrammar::YamlDouble => Some(text.replace('\\', "\\\\").replace('"', "\\\"")),
-        FileGrammar::EnvPlain | FileGrammar::Shell => safe("._-/:@,=+").then_some(text),
-        FileGrammar::Sed => safe(".-").then_some(text),
-        FileGrammar::EnvSingle => (!text.contains('\'')).then_some(text),
-        FileGrammar::EnvDouble => (!text.contains(['"', '\\', '$'])).then_some(text),
-    }
+/// Returns `true` if `text` can be written in a YAML scalar without quotes, and is not read as a key, comment or list item.
+fn is_safe_in_plain_scalar(text: &str) -> bool {
+    let looks_like_key = text.contains(": ") || text.ends_with(':');
+    !looks_like_key
+        && !text.starts_with('-')
+        && text.trim() == text
+        && has_only_alphanumerics_or(text, "._-/:@,=+~$ ")
+}
+
+fn has_only_alphanumerics_or(text: &str, allowed: &str) -> bool {
+    text.chars().all(|character| character.is_alphanumeric() || allowed.contains(character))
 }
