@@ -1,87 +1,81 @@
-//! How the layers of one field relate, when several files or an extended service set it.
-
-use std::rc::Rc;
+//! How a layer of a field relates to the layers around it, when several files or an extended service set the field.
+//!
+//! A *layer* is one place that sets a field, and a *base* is a service that another one `extends`.
 
 use super::merged_files::{FieldLayer, RawService};
 use super::problem::ComposeProblems;
 use super::project_loader::ProjectLoader;
 use super::values::InterpolatedFile;
 use super::variables::ComposeVariables;
-use crate::hash::{HashMap, HashSet};
 
-/// Keeps one item for each key: the last one, at the position of the first (compose-go `override/uncity.go`).
-pub(super) fn unify<T>(list: Vec<T>, key: impl Fn(&T) -> &str) -> Vec<T> {
-    let mut seen: HashSet<&str> = HashSet::default();
-    if list.len() < 2 || list.iter().all(|item| seen.insert(key(item))) {
-        return list;
+/// Returns `true` if `layer` is from an included file, and the previous layer of its field is from outside that include.
+///
+/// Compose loads each include separately, so it expands such a layer to the long form before it merges the two.
+pub(super) fn starts_new_include(
+    loader: &ProjectLoader<'_, '_>,
+    service: &RawService,
+    layer: &FieldLayer,
+) -> bool {
+    if layer.is_base {
+        return false;
     }
-    let mut index: HashMap<String, usize> = HashMap::default();
-    let mut out: Vec<T> = Vec::with_capacity(list.len());
-    for item in list {
-        match index.get(key(&item)).and_then(|i| out.get_mut(*i)) {
-            Some(old) => *old = item,
-            None => {
-                index.insert(key(&item).to_owned(), out.len());
-                out.push(item);
-            }
-        }
-    }
-    out
+    let earlier_layers = service.of(layer.field).take_while(|other| !std::ptr::eq(*other, layer));
+    let Some(previous) = earlier_layers.last() else { return false };
+
+    // Each include has its own variables, nested in those of the including file.
+    let (previous_scope, scope) = (loader.scope(previous.at.scope), loader.scope(layer.at.scope));
+    !ComposeVariables::is_inside(&previous_scope.variables, &scope.variables)
 }
 
-/// The key of an expanded short form, which never equals that of a mount written in long form.
-pub(super) fn made_long(deep: String) -> String {
-    if deep.starts_with(['{', '=']) { deep } else { format!("= {deep}") }
-}
-
-/// True if a layer was expanded to its long form before it was merged with earlier ones: that of an include.
-pub(super) fn was_apart(state: &ProjectLoader<'_, '_>, service: &RawService, layer: &FieldLayer) -> bool {
-    let before = service.of(layer.field).take_while(|l| !std::ptr::eq(*l, layer)).last();
-    !layer.is_base
-        && before.is_some_and(|before| {
-            let variables = |l: &FieldLayer| Rc::clone(&state.scope(l.at.scope).variables);
-            !ComposeVariables::is_inside(&variables(before), &variables(layer))
-        })
-}
-
-/// True if a layer is merged with the next one as written: that of a base in the same file.
+/// Returns `true` if `layer` is from a base, and the extending service sets the field in the same file.
+///
+/// Compose merges the two values as they are written, without expanding short forms first.
+// RENAME is_merged_in_short_form
 pub(super) fn stays_short(service: &RawService, layer: &FieldLayer) -> bool {
-    has_own(service, layer) && next(service, layer).is_some_and(|next| next.at.file == layer.at.file)
+    has_own(service, layer)
+        && next_layer_in_document(service, layer).is_some_and(|next| next.at.file == layer.at.file)
 }
 
-/// True if the layer is from a base, and the service itself sets the field too.
+/// Returns `true` if `layer` is from a base, and the extending service gives the field a value other than null.
+// RENAME extending_service_has_value
 pub(super) fn has_own(service: &RawService, layer: &FieldLayer) -> bool {
-    layer.is_base && next(service, layer).is_some_and(|next| !next.is_null)
+    layer.is_base && next_layer_in_document(service, layer).is_some_and(|next| !next.is_null)
 }
 
-/// True if the layer is from a base, and the extending service has the field too, even as null.
+/// Returns `true` if `layer` is from a base, and the extending service has the field too, even as null.
+// RENAME extending_service_has_field
 pub(super) fn has_next(service: &RawService, layer: &FieldLayer) -> bool {
-    layer.is_base && next(service, layer).is_some()
+    layer.is_base && next_layer_in_document(service, layer).is_some()
 }
 
-fn next<'l>(service: &'l RawService, layer: &FieldLayer) -> Option<&'l FieldLayer> {
-    let after = service.of(layer.field).skip_while(|l| !std::ptr::eq(*l, layer)).nth(1);
-    after.filter(|l| l.document == layer.document)
+/// Returns `true` if `layer` is from a base in another file than the one that first defines `service`.
+///
+/// Compose expands such a layer to the long form before it validates the layer against the schema.
+// RENAME is_base_in_other_file
+pub(super) fn is_long(service: &RawService, layer: &FieldLayer) -> bool {
+    layer.is_base && layer.at.file != service.key.file
 }
 
-/// A field without a value is rejected if no earlier file and no extended service gives it one
-/// (`schema/compose-spec.json`).
+/// Reports a null `layer`, such as `ports:` without a value (`schema/compose-spec.json`). The caller checks that no
+/// earlier layer has a value.
+///
+/// A null in a base is allowed if the extending service has the field too.
 pub(super) fn refuse_null(
     values: &InterpolatedFile,
-    raw: &RawService,
+    service: &RawService,
     layer: &FieldLayer,
-    service: &str,
+    service_name: &str,
     problems: &mut ComposeProblems,
 ) {
-    if has_next(raw, layer) {
+    if has_next(service, layer) {
         return;
     }
     let message = format!("`{}` has no value", layer.field.name());
-    problems.refuse(values.span(layer.key), Some(service), message);
+    problems.refuse(values.span(layer.key), Some(service_name), message);
 }
 
-/// True if a layer is expanded to its long form before the schema sees it: that of an extended service in
-/// another file.
-pub(super) fn is_long(raw: &RawService, layer: &FieldLayer) -> bool {
-    layer.is_base && layer.at.file != raw.key.file
+/// Returns the next layer of the same field, if it was merged as part of the same YAML document.
+fn next_layer_in_document<'l>(service: &'l RawService, layer: &FieldLayer) -> Option<&'l FieldLayer> {
+    let next = service.of(layer.field).skip_while(|other| !std::ptr::eq(*other, layer)).nth(1);
+    next.filter(|next| next.document == layer.document)
 }

@@ -1,4 +1,4 @@
-//! Fields that are lists, mostly of names: what Compose rejects in any of them.
+//! The checks that Compose makes for any field of a service that is a list, such as `ports`, `networks` or `depends_on`.
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
@@ -10,101 +10,116 @@ use crate::hash::HashSet;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-/// True for a value that a template may replace.
-pub(super) fn is_unknown(values: &InterpolatedFile, node: NodeId) -> bool {
-    values.is_template(node) || values.string(node).is_some_and(|t| t.slice().has_hole())
+/// Returns `true` if a layer of a list field has nothing to read: it is null, merging ignores it, or the project is too large.
+///
+/// Also charges the layer's entries to the project's limit, and reports a value of the wrong type. `earlier_layers` is the number
+/// of layers of this field that were not skipped.
+// RENAME should_skip_list_layer
+pub(super) fn is_skipped(
+    loader: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    service: &RawService,
+    layer: &FieldLayer,
+    service_name: &str,
+    earlier_layers: usize,
+) -> bool {
+    let node = layer.at.node;
+    if !loader.spend(values, node) {
+        return true;
+    }
+    if values.is_null(node) {
+        if earlier_layers == 0 {
+            refuse_null(values, service, layer, service_name, &mut loader.problems);
+        }
+        return true;
+    }
+
+    let is_mapping = values.tree().is_mapping(node);
+    let accepts_mapping = matches!(layer.field, Field::Networks | Field::DependsOn | Field::ExtraHosts);
+    if values.tree().is_sequence(node) || (accepts_mapping && is_mapping) {
+        return false;
+    }
+
+    let is_ignored_if_scalar = if layer.field == Field::ExtraHosts {
+        // `extra_hosts: 1` adds nothing when it is merged with another layer.
+        let is_merged = earlier_layers > 0 || has_own(service, layer);
+        is_merged && values.string(node).is_none()
+    } else {
+        // `ports: 1` in a base is replaced by the `ports` of the extending service.
+        !accepts_mapping && has_own(service, layer)
+    };
+    if is_ignored_if_scalar && !is_mapping {
+        return true;
+    }
+
+    // On top of an earlier layer, `networks: lan` means `networks: [lan]` (compose-go `override/merge.go`, `convertIntoSequence`).
+    let is_single_entry = || accepts_mapping && earlier_layers > 0 && values.string(node).is_some();
+    if !is_unknown(values, node) && !is_single_entry() {
+        let message = format!("`{}` is not a list", layer.field.name());
+        loader.problems.refuse(values.span(node), Some(service_name), message);
+    }
+    false
 }
 
-/// The key of a list entry; the last entry with the same key counts (`override/uncity.go`, `keyValueIndexer`).
+/// Returns `true` if the value at `node` is a template such as `{{ ports }}`, or a string with an unknown part.
+// RENAME is_unknown_value
+pub(super) fn is_unknown(values: &InterpolatedFile, node: NodeId) -> bool {
+    values.is_template(node) || values.string(node).is_some_and(|text| text.slice().has_hole())
+}
+
+/// Returns the part of a list entry before its first `=`. Of several entries with the same key, the last one wins
+/// (`override/uncity.go`, `keyValueIndexer`).
 pub(super) fn unique_key(entry: &str) -> &str {
     entry.split_once('=').map_or(entry, |(key, _)| key)
 }
 
+/// Reports that the list entry `item` is not a string, unless the file is a template.
 pub(super) fn refuse_non_string(
-    state: &mut ProjectLoader<'_, '_>,
+    loader: &mut ProjectLoader<'_, '_>,
     values: &InterpolatedFile,
     item: NodeId,
-    name: &str,
+    service_name: &str,
     field: Field,
 ) {
     if !values.file.has_template {
         let message = format!("an entry of `{}` is not a string", field.name());
-        state.problems.refuse(values.span(item), Some(name), message);
+        loader.problems.refuse(values.span(item), Some(service_name), message);
     }
 }
 
-/// Rejects list entries that are not valid keys: when the list is merged with another layer, it becomes a
-/// mapping (`override/merge.go`, `convertIntoMapping`).
+/// Reports the `entries` that are not valid names, if their field has several layers.
+///
+/// Merging turns the list into a mapping, whose keys the schema restricts (`override/merge.go`, `convertIntoMapping`).
 pub(super) fn refuse_bad_names<'t>(
-    state: &mut ProjectLoader<'_, '_>,
-    raw: &RawService,
+    loader: &mut ProjectLoader<'_, '_>,
+    service: &RawService,
     layer: &FieldLayer,
-    items: impl Iterator<Item = &'t Text>,
-    name: &str,
+    entries: impl Iterator<Item = &'t Text>,
+    service_name: &str,
 ) {
-    if raw.of(layer.field).filter(|l| l.drops.is_none()).nth(1).is_none() {
+    if service.value_layers(layer.field).nth(1).is_none() {
         return;
     }
-    for text in items.filter(|text| text.known().is_some_and(|t| !schema::is_name(t))) {
-        let message = format!("`{text}` is not allowed in `{}`", layer.field.name());
-        state.problems.refuse(text.span(), Some(name), message);
+    for entry in entries {
+        if entry.known().is_some_and(|name| !schema::is_name(name)) {
+            let message = format!("`{entry}` is not allowed in `{}`", layer.field.name());
+            loader.problems.refuse(entry.span(), Some(service_name), message);
+        }
     }
 }
 
-/// Rejects duplicates in a list that is not merged with another one; merging removes them.
+/// Reports duplicates among `entries`. Only call this for a list that is not merged with another, because merging removes duplicates.
 pub(super) fn refuse_repeated<'t>(
-    state: &mut ProjectLoader<'_, '_>,
-    items: impl Iterator<Item = &'t Text>,
-    name: &str,
+    loader: &mut ProjectLoader<'_, '_>,
+    entries: impl Iterator<Item = &'t Text>,
+    service_name: &str,
     field: Field,
 ) {
-    let mut seen = HashSet::default();
-    for text in items {
-        if !seen.insert(text.as_str()) && text.known().is_some() {
-            let message = format!("`{text}` is repeated in `{}`", field.name());
-            state.problems.refuse(text.span(), Some(name), message);
+    let mut earlier_entries = HashSet::default();
+    for entry in entries {
+        if !earlier_entries.insert(entry.as_str()) && entry.known().is_some() {
+            let message = format!("`{entry}` is repeated in `{}`", field.name());
+            loader.problems.refuse(entry.span(), Some(service_name), message);
         }
     }
-}
-
-/// Rejects anything except a list or, for fields that allow one, a mapping. Returns true if there is nothing to
-/// read.
-pub(super) fn is_skipped(
-    state: &mut ProjectLoader<'_, '_>,
-    values: &InterpolatedFile,
-    raw: &RawService,
-    layer: &FieldLayer,
-    name: &str,
-    earlier: usize,
-) -> bool {
-    let node = layer.at.node;
-    if !state.spend(values, node) {
-        return true;
-    }
-    let may_map = matches!(layer.field, Field::Networks | Field::DependsOn | Field::ExtraHosts);
-    if values.is_null(node) {
-        if earlier == 0 {
-            refuse_null(values, raw, layer, name, &mut state.problems);
-        }
-        return true;
-    }
-    if values.tree().is_sequence(node) || may_map && values.tree().is_mapping(node) {
-        return false;
-    }
-    // Any other value has no effect among hosts, and is overridden by the extending service.
-    let is_joined = earlier > 0 || has_own(raw, layer);
-    let gives_way = match layer.field {
-        Field::ExtraHosts => is_joined && values.string(node).is_none(),
-        _ => !may_map && has_own(raw, layer),
-    };
-    if gives_way && !values.tree().is_mapping(node) {
-        return true;
-    }
-    // A plain string merged with an earlier value counts as an entry (compose-go `override/merge.go`,
-    // `convertIntoSequence`).
-    if !(is_unknown(values, node) || may_map && earlier > 0 && values.string(node).is_some()) {
-        let message = format!("`{}` is not a list", layer.field.name());
-        state.problems.refuse(values.span(node), Some(name), message);
-    }
-    false
 }

@@ -1,176 +1,13 @@
-//! Compose files before their values are read: which node of which file contributes to which field of which
-//! service.
+//! Merged compose files before their values are read: which YAML nodes set which field of which service.
 //!
-//! Compose merges trees. Here, nothing is copied: for each field, a service keeps the list of places that
-//! contribute, in merge order (include, `extends`, later documents, later files), and `service` reads them by
-//! the rules of that field. The cost of a merge therefore depends on the number of fields, not on their size.
+//! Compose merges YAML trees, but kraftlint copies no values. For each field, a service keeps its *layers*: the places that set
+//! the field, in merge order (includes, `extends`, later documents, later files). The `service` module reads them by the rules of
+//! that field. The cost of a merge therefore depends on the number of fields, not on their size.
 
 use super::field::Field;
 use super::named::NamedItems;
 use crate::source::{FileId, Span};
 use crate::yaml::NodeId;
-
-/// A node of a file, read in a scope.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct ScopedNode {
-    pub(super) file: FileId,
-    pub(super) node: NodeId,
-    /// Index of the scope in its project.
-    pub(super) scope: u32,
-}
-
-/// A place that contributes to a field.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct FieldLayer {
-    pub(super) field: Field,
-    /// The key of the field; in a [`FieldLayer::drops`], the key of the removed entry.
-    pub(super) key: NodeId,
-    pub(super) at: ScopedNode,
-    /// The value is null, which keeps the earlier value.
-    pub(super) is_null: bool,
-    /// The layer only removes an entry of a mapping (`A: !reset null`), from this many earlier places.
-    pub(super) drops: Option<u32>,
-    /// It came through `extends`, and so was merged with the service's own values before Compose validated
-    /// either.
-    pub(super) is_base: bool,
-    /// The number of the document that it came with, in any file; 0 while that document is being merged.
-    pub(super) document: u32,
-    /// The same for the document of a main file, which may have brought it in through includes.
-    pub(super) main: u32,
-}
-
-impl FieldLayer {
-    /// What is merged first, before it goes on top of earlier documents: a document with all of its includes.
-    pub(super) fn group(&self) -> u32 {
-        if self.main == 0 { self.document } else { self.main }
-    }
-}
-
-/// The progress in resolving a service's `extends`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum ExtendsState {
-    #[default]
-    New,
-    Busy,
-    Done,
-}
-
-/// A service whose fields have not been read yet.
-#[derive(Debug, Clone)]
-pub(super) struct RawService {
-    /// Its key, at its first place.
-    pub(super) key: ScopedNode,
-    pub(super) layers: Vec<FieldLayer>,
-    pub(super) state: ExtendsState,
-    /// The length of its chain of `extends`.
-    pub(super) links: u32,
-    /// It has no value at its first place. At later places that does not matter.
-    pub(super) is_null: bool,
-    /// Its base is not available, so it is unclear what the service lacks.
-    pub(super) is_cut: bool,
-    /// The file in an `extends` that could not be followed.
-    pub(super) unread_base: Option<Span>,
-}
-
-impl RawService {
-    /// A service without any fields yet.
-    pub(super) fn new(key: ScopedNode) -> RawService {
-        RawService {
-            key,
-            layers: Vec::new(),
-            state: ExtendsState::New,
-            links: 0,
-            is_null: false,
-            is_cut: false,
-            unread_base: None,
-        }
-    }
-
-    /// The places of `field`, in order.
-    pub(super) fn of(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
-        self.layers.iter().filter(move |l| l.field == field)
-    }
-
-    /// The places of the field with that name, one of [`Field::Other`], in order, without those that were
-    /// removed.
-    pub(super) fn named<'s>(&'s self, name: &'s str) -> impl DoubleEndedIterator<Item = &'s FieldLayer> {
-        let is_it = move |l: &&FieldLayer| {
-            l.drops.is_none() && matches!(l.field, Field::Other(_)) && l.field.name() == name
-        };
-        self.layers.iter().filter(is_it)
-    }
-
-    /// True if `field` is set anywhere.
-    pub(super) fn has(&self, field: Field) -> bool {
-        self.of(field).any(|l| l.drops.is_none())
-    }
-
-    /// Merges `later` on top.
-    pub(super) fn over(&mut self, later: &[FieldLayer]) {
-        // Drops places that are replaced; otherwise chains of `extends` would keep them all.
-        let replaced = |l: &FieldLayer| l.field.is_replaced() && later.iter().any(|n| n.field == l.field);
-        if self.layers.len() > 64 {
-            self.layers.retain(|l| !replaced(l));
-        }
-        self.layers.extend_from_slice(later);
-    }
-}
-
-/// A network, volume, config or secret whose fields have not been read yet.
-#[derive(Debug, Clone)]
-pub(super) struct RawTop {
-    pub(super) key: ScopedNode,
-    pub(super) layers: Vec<ScopedNode>,
-}
-
-/// The top-level sections with named items.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum TopLevelSection {
-    Services,
-    Networks,
-    Volumes,
-    Configs,
-    Secrets,
-    Models,
-}
-
-impl MergedFiles {
-    /// The sections besides `services`, with the word for one of their items.
-    pub(super) fn resources(&self) -> [(TopLevelSection, &'static str, &NamedItems<RawTop>); 5] {
-        [
-            (TopLevelSection::Networks, "network", &self.networks),
-            (TopLevelSection::Volumes, "volume", &self.volumes),
-            (TopLevelSection::Configs, "config", &self.configs),
-            (TopLevelSection::Secrets, "secret", &self.secrets),
-            (TopLevelSection::Models, "model", &self.models),
-        ]
-    }
-}
-
-impl TopLevelSection {
-    /// The section with that top-level key.
-    pub(super) fn named(key: &str) -> Option<TopLevelSection> {
-        Some(match key {
-            "services" => TopLevelSection::Services,
-            "networks" => TopLevelSection::Networks,
-            "volumes" => TopLevelSection::Volumes,
-            "configs" => TopLevelSection::Configs,
-            "secrets" => TopLevelSection::Secrets,
-            "models" => TopLevelSection::Models,
-            _ => return None,
-        })
-    }
-}
-
-/// What one of Compose's tags removes from earlier documents.
-#[derive(Debug, Clone)]
-pub(super) enum TagReset {
-    Section(TopLevelSection),
-    Item(TopLevelSection, Box<str>),
-    Field(Box<str>, Field),
-    /// An entry of a mapping in a field, given by the layer.
-    Entry(Box<str>, FieldLayer),
-}
 
 /// Merged compose files whose fields have not been read yet.
 #[derive(Debug, Clone, Default)]
@@ -184,7 +21,19 @@ pub(super) struct MergedFiles {
 }
 
 impl MergedFiles {
-    /// A section other than `services`.
+    /// Returns the sections other than `services`, each with the word for one of its items.
+    pub(super) fn resources(&self) -> [(TopLevelSection, &'static str, &NamedItems<RawTop>); 5] {
+        [
+            (TopLevelSection::Networks, "network", &self.networks),
+            (TopLevelSection::Volumes, "volume", &self.volumes),
+            (TopLevelSection::Configs, "config", &self.configs),
+            (TopLevelSection::Secrets, "secret", &self.secrets),
+            (TopLevelSection::Models, "model", &self.models),
+        ]
+    }
+
+    /// Returns the items of `section`. Callers handle `services` themselves, whose items have another type.
+    // RENAME resources_mut
     pub(super) fn top(&mut self, section: TopLevelSection) -> &mut NamedItems<RawTop> {
         match section {
             TopLevelSection::Services | TopLevelSection::Networks => &mut self.networks,
@@ -195,73 +44,50 @@ impl MergedFiles {
         }
     }
 
-    /// Merges `later` on top: it overrides the values of this model.
+    /// Merges `later` into `self`, so that the values of `later` take precedence.
+    // RENAME merge_later
     pub(super) fn over(&mut self, later: MergedFiles) {
-        if self.is_empty() && later.is_complete() {
+        // The first document needs no merging. The result must equal that of the loop below, which skips removed items
+        // and starts each service with its `extends` unresolved.
+        if self.is_empty() && !later.has_removed_items() {
             *self = later;
             for service in self.services.each() {
-                (service.state, service.links) = (ExtendsState::New, 0);
+                service.state = ExtendsState::New;
+                service.links = 0;
             }
             return;
         }
+
         for (name, service) in later.services.iter() {
-            let new = || RawService {
+            let without_layers = || RawService {
                 is_null: service.is_null,
                 is_cut: service.is_cut,
                 unread_base: service.unread_base,
                 ..RawService::new(service.key)
             };
-            if let Some(mine) = self.services.entry(name, new) {
-                mine.over(&service.layers);
+            if let Some(merged) = self.services.entry(name, without_layers) {
+                merged.over(&service.layers);
             }
         }
-        self.tops(&later, |mine, theirs| mine.extend_from_slice(theirs));
+        self.merge_resources(&later, |layers, later_layers| layers.extend_from_slice(later_layers));
     }
 
-    /// Merges `earlier` below: this model overrides its values.
+    /// Merges `earlier` into `self`, so that the values of `self` take precedence.
+    // RENAME merge_earlier
     pub(super) fn under(&mut self, earlier: &MergedFiles) {
         for (name, service) in earlier.services.iter() {
-            let new = || RawService::new(service.key);
-            if let Some(mine) = self.services.entry(name, new) {
-                mine.is_null &= service.is_null;
-                mine.layers.splice(0..0, service.layers.iter().copied());
+            if let Some(merged) = self.services.entry(name, || RawService::new(service.key)) {
+                merged.is_null &= service.is_null;
+                merged.layers.splice(0..0, service.layers.iter().copied());
             }
         }
-        self.tops(earlier, |mine, theirs| {
-            mine.splice(0..0, theirs.iter().copied());
+        self.merge_resources(earlier, |layers, earlier_layers| {
+            layers.splice(0..0, earlier_layers.iter().copied());
         });
     }
 
-    fn is_empty(&self) -> bool {
-        self.services.places() == 0 && self.all_tops().iter().all(|section| section.places() == 0)
-    }
-
-    /// True if nothing was removed.
-    fn is_complete(&self) -> bool {
-        self.services.is_complete() && self.all_tops().iter().all(|section| section.is_complete())
-    }
-
-    fn all_tops(&self) -> [&NamedItems<RawTop>; 5] {
-        [&self.networks, &self.volumes, &self.configs, &self.secrets, &self.models]
-    }
-
-    fn tops(&mut self, other: &MergedFiles, join: impl Fn(&mut Vec<ScopedNode>, &[ScopedNode])) {
-        for (mine, theirs) in [
-            (&mut self.networks, &other.networks),
-            (&mut self.volumes, &other.volumes),
-            (&mut self.configs, &other.configs),
-            (&mut self.secrets, &other.secrets),
-            (&mut self.models, &other.models),
-        ] {
-            for (name, item) in theirs.iter() {
-                if let Some(mine) = mine.entry(name, || RawTop { key: item.key, layers: Vec::new() }) {
-                    join(&mut mine.layers, &item.layers);
-                }
-            }
-        }
-    }
-
-    /// Removes what the tags of a later document say (compose-go `loader/reset.go`, `Apply`).
+    /// Removes what a later document marks with `!reset` or `!override` (compose-go `loader/reset.go`, `Apply`).
+    // RENAME apply_resets
     pub(super) fn apply(&mut self, resets: &[TagReset]) {
         for reset in resets {
             match reset {
@@ -277,18 +103,225 @@ impl MergedFiles {
             }
         }
     }
-}
 
-/// Removes layers of one service.
-pub(super) fn apply_one(layers: &mut Vec<FieldLayer>, reset: &TagReset) {
-    match reset {
-        TagReset::Field(_, field) => layers.retain(|l| l.field != *field),
-        TagReset::Entry(_, drop) => {
-            let earlier = layers.iter().filter(|l| l.field == drop.field && l.drops.is_none()).count();
-            if earlier > 0 {
-                layers.push(FieldLayer { drops: u32::try_from(earlier).ok(), ..*drop });
+    fn is_empty(&self) -> bool {
+        self.services.places() == 0 && self.resources().iter().all(|(_, _, items)| items.places() == 0)
+    }
+
+    fn has_removed_items(&self) -> bool {
+        self.services.has_removed_items()
+            || self.resources().iter().any(|(_, _, items)| items.has_removed_items())
+    }
+
+    /// Adds the resources of `other`. For each, `add_layers` gets the layers in `self` and those in `other`.
+    fn merge_resources(
+        &mut self,
+        other: &MergedFiles,
+        add_layers: impl Fn(&mut Vec<ScopedNode>, &[ScopedNode]),
+    ) {
+        for (section, _, resources) in other.resources() {
+            for (name, resource) in resources.iter() {
+                let without_layers = || RawTop { key: resource.key, layers: Vec::new() };
+                if let Some(merged) = self.top(section).entry(name, without_layers) {
+                    add_layers(&mut merged.layers, &resource.layers);
+                }
             }
         }
-        _ => {}
+    }
+}
+
+/// A top-level section with named items.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TopLevelSection {
+    Services,
+    Networks,
+    Volumes,
+    Configs,
+    Secrets,
+    Models,
+}
+
+impl TopLevelSection {
+    // RENAME from_key
+    pub(super) fn named(key: &str) -> Option<TopLevelSection> {
+        Some(match key {
+            "services" => TopLevelSection::Services,
+            "networks" => TopLevelSection::Networks,
+            "volumes" => TopLevelSection::Volumes,
+            "configs" => TopLevelSection::Configs,
+            "secrets" => TopLevelSection::Secrets,
+            "models" => TopLevelSection::Models,
+            _ => return None,
+        })
+    }
+}
+
+/// A service whose fields have not been read yet.
+#[derive(Debug, Clone)]
+pub(super) struct RawService {
+    /// The service's key in `services`, where it is first defined.
+    pub(super) key: ScopedNode,
+    /// The layers of all fields, in merge order.
+    pub(super) layers: Vec<FieldLayer>,
+    // RENAME extends_state
+    pub(super) state: ExtendsState,
+    /// The length of the service's chain of `extends`.
+    // RENAME extends_depth
+    pub(super) links: u32,
+    /// Whether the first definition has no value, as in `kafka:`. Compose accepts that in later definitions.
+    pub(super) is_null: bool,
+    /// Whether fields may be missing, for example because the extended service could not be read.
+    // RENAME may_lack_fields
+    pub(super) is_cut: bool,
+    /// The location of the `file` in an `extends` that could not be followed.
+    pub(super) unread_base: Option<Span>,
+}
+
+impl RawService {
+    /// Above this number of layers, merging drops those that have no effect. A long chain of `extends` would keep them all.
+    const MAX_LAYERS_WITHOUT_PRUNING: usize = 64;
+
+    /// Creates a service without any fields.
+    pub(super) fn new(key: ScopedNode) -> RawService {
+        RawService {
+            key,
+            layers: Vec::new(),
+            state: ExtendsState::New,
+            links: 0,
+            is_null: false,
+            is_cut: false,
+            unread_base: None,
+        }
+    }
+
+    /// Returns the layers of `field` in merge order, including those that only reset an entry.
+    // RENAME layers_of
+    pub(super) fn of(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
+        self.layers.iter().filter(move |layer| layer.field == field)
+    }
+
+    /// Returns the layers of `field` in merge order, without those that only reset an entry.
+    pub(super) fn value_layers(&self, field: Field) -> impl Iterator<Item = &FieldLayer> {
+        self.of(field).filter(|layer| !layer.is_reset())
+    }
+
+    /// Like [`RawService::value_layers`], for the [`Field::Other`] called `name`.
+    // RENAME value_layers_by_name
+    pub(super) fn named<'s>(&'s self, name: &'s str) -> impl DoubleEndedIterator<Item = &'s FieldLayer> {
+        self.layers.iter().filter(move |layer| {
+            !layer.is_reset() && matches!(layer.field, Field::Other(_)) && layer.field.name() == name
+        })
+    }
+
+    /// Returns `true` if any layer sets `field`, even to null.
+    // RENAME has_field
+    pub(super) fn has(&self, field: Field) -> bool {
+        self.value_layers(field).next().is_some()
+    }
+
+    /// Adds the `later` layers, which take precedence over the existing ones.
+    // RENAME append_layers
+    pub(super) fn over(&mut self, later: &[FieldLayer]) {
+        if self.layers.len() > Self::MAX_LAYERS_WITHOUT_PRUNING {
+            let is_set_later = |field: Field| later.iter().any(|layer| layer.field == field);
+            self.layers.retain(|layer| !(layer.field.is_replaced() && is_set_later(layer.field)));
+        }
+        self.layers.extend_from_slice(later);
+    }
+}
+
+/// The progress in resolving a service's `extends`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum ExtendsState {
+    #[default]
+    // RENAME Unresolved
+    New,
+    // RENAME Resolving
+    Busy,
+    // RENAME Resolved
+    Done,
+}
+
+/// One place that sets a field of a service, such as the `ports` in an override file.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct FieldLayer {
+    pub(super) field: Field,
+    /// The key of the field or, in a layer that resets an entry, the key of that entry.
+    pub(super) key: NodeId,
+    // RENAME value
+    pub(super) at: ScopedNode,
+    /// Whether the value is null. For most fields, that keeps the earlier value.
+    pub(super) is_null: bool,
+    /// If the layer only resets an entry of a mapping (`A: !reset null`), the number of earlier layers that lose the entry.
+    // RENAME reset_layer_count
+    pub(super) drops: Option<u32>,
+    /// Whether the layer came through `extends`. Compose merges it with the extending service before it validates either.
+    pub(super) is_base: bool,
+    /// The number of the layer's YAML document, counted from 1 across all files; 0 until the document is merged.
+    pub(super) document: u32,
+    /// The number of the document in a main file that has or includes the layer; 0 until that document is merged.
+    // RENAME main_document
+    pub(super) main: u32,
+}
+
+impl FieldLayer {
+    /// Returns `true` if the layer only resets an entry of a mapping, and has no value to read.
+    pub(super) fn is_reset(&self) -> bool {
+        self.drops.is_some()
+    }
+
+    /// Returns a number that a document shares with all of its includes. Compose merges these with each other first, and
+    /// then merges the result into the earlier documents.
+    // RENAME merge_group
+    pub(super) fn group(&self) -> u32 {
+        if self.main == 0 { self.document } else { self.main }
+    }
+}
+
+/// A top-level network, volume, config, secret or model whose fields have not been read yet.
+#[derive(Debug, Clone)]
+// RENAME RawResource
+pub(super) struct RawTop {
+    /// The resource's key in its section, where it is first defined.
+    pub(super) key: ScopedNode,
+    /// The definitions of the resource, in merge order.
+    pub(super) layers: Vec<ScopedNode>,
+}
+
+/// A YAML node, with the scope (folder and variables) in which it is interpolated.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct ScopedNode {
+    pub(super) file: FileId,
+    pub(super) node: NodeId,
+    /// The index of the scope in its project.
+    pub(super) scope: u32,
+}
+
+/// What a `!reset` or `!override` tag removes from earlier documents.
+#[derive(Debug, Clone)]
+pub(super) enum TagReset {
+    /// A whole section, as in `networks: !reset {}`.
+    Section(TopLevelSection),
+    /// The item with this name in a section.
+    Item(TopLevelSection, Box<str>),
+    /// A field of the service with this name.
+    Field(Box<str>, Field),
+    /// An entry of a mapping in the service with this name. The layer has the field and the key of the entry.
+    Entry(Box<str>, FieldLayer),
+}
+
+/// Applies the reset of a field or of an entry to the `layers` of one service. Ignores other resets.
+// RENAME apply_reset_to_layers
+pub(super) fn apply_one(layers: &mut Vec<FieldLayer>, reset: &TagReset) {
+    match reset {
+        TagReset::Field(_, field) => layers.retain(|layer| layer.field != *field),
+        TagReset::Entry(_, reset_layer) => {
+            let count =
+                layers.iter().filter(|layer| layer.field == reset_layer.field && !layer.is_reset()).count();
+            if count > 0 {
+                layers.push(FieldLayer { drops: u32::try_from(count).ok(), ..*reset_layer });
+            }
+        }
+        TagReset::Section(_) | TagReset::Item(..) => {}
     }
 }

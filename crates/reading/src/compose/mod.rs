@@ -1,34 +1,40 @@
-//! Compose projects: which files one `docker compose` command reads, and the resulting services.
+//! Reads Compose projects: which files one `docker compose` command reads, and the resulting services.
 //!
 //! The reference is compose-go v2.16.2. A [`ComposeProject`] is what could be read, together with its [`ComposeProblem`]s.
 //! `kraftlint_knowledge::image` decides what an image does with a service's environment, and the rules decide what to report.
 
-// What others see, and the user's options.
+// The public data types, and the user's options.
 mod options;
 mod problem;
 mod project;
 mod start;
 
-// Which files make a project.
+// Deciding which files make a project.
 mod command_line;
 mod commands;
 mod finder;
 mod fragments;
+mod project_search;
+mod project_specs;
+mod project_templates;
 mod projects;
 mod recognise;
+mod referrers;
 mod starts;
 
-// One project: its variables, files and services.
+// Loading one project: its variables, files and services.
 mod consistency;
 mod file_cache;
 mod load;
 mod parsed;
+mod profiles;
 mod project_env_files;
 mod project_loader;
+mod project_name;
 mod started;
 mod variables;
 
-// From files to layers: which places speak about which field of which service.
+// Merging files into layers. A layer is one place that sets a field of a service.
 mod documents;
 mod extends;
 mod field;
@@ -39,16 +45,20 @@ mod merged_files;
 mod named;
 mod tags;
 
-// From layers to services: each field by its own rules.
+// Reading services from their layers, with the merge rules of each field.
 mod build;
 mod environment;
+mod mount_configs;
+mod mount_merger;
 mod mount_syntax;
 mod mounts;
 mod network;
 mod other_options;
+mod port_entry;
 mod port_syntax;
 mod ports;
 mod references;
+mod repeated_ports;
 mod resources;
 mod service;
 mod service_env_files;
@@ -57,17 +67,18 @@ mod volumes;
 mod windows_paths;
 mod words;
 
-// What holds for all fields: their form, and how layers are merged.
+// The validation and the merge rules that several fields share.
 mod canonical;
 mod clashes;
 mod forms;
 mod layers;
 mod lists;
+mod merge_identity;
 mod scalar;
 mod schema;
 mod values;
 
-// What `docker stack deploy` lacks.
+// The features of Compose that `docker stack deploy` does not support.
 mod stack_format;
 
 #[cfg(test)]
@@ -76,7 +87,6 @@ mod tests;
 pub use command_line::{CommandLine, stack_deploy_line};
 pub use commands::{ComposeCommand, PlainAssignment, sets_project_directory};
 pub use consistency::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
-pub use load::{name_from_folder, names_project};
 pub use mount_syntax::mount;
 pub use options::{DotenvExample, Options, ProjectFiles, RunOptions};
 pub use port_syntax::ports;
@@ -85,6 +95,7 @@ pub use project::{
     ComposeNetwork, ComposeProject, ComposeService, ComposeVolume, HealthLimits, NetworkAttachment,
     ServiceBuild, ServiceDependency,
 };
+pub use project_name::{name_from_folder, names_project};
 pub use projects::{
     ComposeProjects, ResolvedProject, project, project_with_profiles, projects, projects_with_starts, resolve,
 };

@@ -1,296 +1,222 @@
-//! What is mounted into a container: `volumes`, `configs` and `tmpfs`, merged from all files that set them. For
-//! the form of an entry, see `mount_syntax`. `secrets` are skipped: kraftlint never reads what is in them.
-
-use std::rc::Rc;
+//! Reads what is mounted into a container: `volumes`, `configs` and `tmpfs`, merged from all files that set them.
+//!
+//! `secrets` are skipped, because kraftlint never reads what is in them.
 
 use super::field::Field;
-use super::layers::{has_next, has_own, made_long, refuse_null, stays_short, unify, was_apart};
-use super::merged_files::{FieldLayer, MergedFiles, RawService, ScopedNode};
-use super::mount_syntax::{ParsedMount, clean, local, plain, tmpfs, volume};
+use super::layers::{has_next, has_own, refuse_null};
+use super::merge_identity::MergeIdentity;
+use super::merged_files::{FieldLayer, MergedFiles, RawService};
+use super::mount_configs::parse_config_entry;
+use super::mount_merger::{MountMerger, append_mounts};
+use super::mount_syntax::{ParsedMount, clean_path, parse_tmpfs_entry, parse_volume_entry};
 use super::project_loader::{MergeStage, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::{canonical, scalar, windows_paths};
 use crate::container::{Mount, MountKind, MountSource};
 use crate::hash::HashSet;
-use crate::interpolate::VariableValue;
 use crate::source::Span;
-use crate::text::{Text, VariableReference};
+use crate::text::Text;
 use crate::yaml::NodeId;
 
-/// A target that is mounted twice, which Compose rejects in an enabled service (`loader/validate.go`).
-pub(super) fn mounted_twice(mounts: &[Mount]) -> Option<(Span, String)> {
-    let mut seen = HashSet::default();
-    let temporary =
-        mounts.iter().filter(|m| m.kind == MountKind::Tmpfs).map(|m| (m, m.target.as_str().to_owned()));
-    let volumes = mounts.iter().filter(|m| matches!(m.kind, MountKind::Volume(_)));
-    let volumes = volumes.map(|m| (m, clean(m.target.as_str())));
-    let mut known = temporary.chain(volumes).filter(|(m, _)| !m.target.slice().has_hole());
-    let (mount, target) = known.find(|(_, target)| !seen.insert(target.clone()))?;
-    Some((mount.target.span(), format!("`{target}` is already the target of another mount")))
-}
-
-/// `volumes`, `configs` and `tmpfs` of a service, in that order.
+/// Returns the `volumes`, `configs` and `tmpfs` of a service, in that order.
 pub(super) fn read(
-    state: &mut ProjectLoader<'_, '_>,
+    loader: &mut ProjectLoader<'_, '_>,
     model: &MergedFiles,
-    name: &str,
+    service_name: &str,
     service: &RawService,
 ) -> Vec<ParsedMount> {
-    let mut all: Vec<ParsedMount> = Vec::new();
+    let mut mounts = Vec::new();
     for field in [Field::Volumes, Field::Configs, Field::Tmpfs] {
-        let (mut layers, mut stack) = (0, Stack::default());
-        let is_merged = service.of(field).nth(1).is_some();
-        for layer in service.of(field).filter(|l| l.drops.is_none()) {
-            let values = state.values(layer.at.file, layer.at.scope);
-            let node = layer.at.node;
-            if values.is_null(node) {
-                if layers == 0 {
-                    refuse_null(&values, service, layer, name, &mut state.problems);
+        let has_several_layers = service.of(field).nth(1).is_some();
+        let mut reader = MountFieldReader { loader, model, service_name, service, field, has_several_layers };
+        append_mounts(&mut mounts, reader.read_field());
+    }
+    mounts
+}
+
+/// Returns the location of the first target that is mounted twice, and a message. Compose rejects this in an enabled
+/// service (`loader/validate.go`).
+// RENAME find_duplicate_target
+pub(super) fn mounted_twice(mounts: &[Mount]) -> Option<(Span, String)> {
+    let tmpfs_mounts = mounts.iter().filter(|mount| mount.kind == MountKind::Tmpfs);
+    let volume_mounts = mounts.iter().filter(|mount| matches!(mount.kind, MountKind::Volume(_)));
+
+    let mut targets = HashSet::default();
+    for mount in tmpfs_mounts.chain(volume_mounts) {
+        if mount.target.slice().has_hole() {
+            continue;
+        }
+        // Compose only normalises the targets in `volumes`.
+        let written = mount.target.as_str();
+        let target = if mount.kind == MountKind::Tmpfs { written.to_owned() } else { clean_path(written) };
+        if !targets.insert(target.clone()) {
+            return Some((mount.target.span(), format!("`{target}` is already the target of another mount")));
+        }
+    }
+    None
+}
+
+/// Reads one of the fields `volumes`, `configs` and `tmpfs` of one service.
+struct MountFieldReader<'s, 'r, 'a> {
+    loader: &'s mut ProjectLoader<'r, 'a>,
+    model: &'s MergedFiles,
+    service_name: &'s str,
+    service: &'s RawService,
+    field: Field,
+    has_several_layers: bool,
+}
+
+impl MountFieldReader<'_, '_, '_> {
+    fn read_field(&mut self) -> Vec<ParsedMount> {
+        let service = self.service;
+        let mut merger = MountMerger::default();
+        let mut layers_with_value = 0;
+        for layer in service.value_layers(self.field) {
+            let values = self.loader.values(layer.at.file, layer.at.scope);
+            if values.is_null(layer.at.node) {
+                if layers_with_value == 0 {
+                    refuse_null(&values, service, layer, self.service_name, &mut self.loader.problems);
                 }
                 continue;
             }
-            layers += 1;
-            if !state.spend(&values, node) {
+            layers_with_value += 1;
+            if !self.loader.spend(&values, layer.at.node) {
                 continue;
             }
 
-            let is_apart = was_apart(state, service, layer);
-            stack.begin(state, layer, is_apart);
-            let one = [node];
-            let items = match (values.tree().is_sequence(node), field) {
-                (true, _) => values.tree().items(node),
-                (false, Field::Tmpfs)
-                    if values.string(node).is_some() || layers == 1 && !has_next(service, layer) =>
-                {
-                    &one
-                }
-                // When merged, a mapping becomes a list of strings, and other values have no effect.
-                (false, Field::Tmpfs) => continue,
-                // The service's own value overrides it.
-                (false, _) if has_own(service, layer) && !values.tree().is_mapping(node) => continue,
-                (false, _) => {
-                    if !values.file.has_template && !values.string(node).is_some_and(|t| t.slice().has_hole())
-                    {
-                        let message = format!("`{}` is not a list", field.name());
-                        state.problems.refuse(values.span(node), Some(name), message);
-                    }
-                    continue;
-                }
-            };
+            merger.begin_layer(self.loader, service, layer);
+            let is_first_layer = layers_with_value == 1;
+            if let Some(items) = self.list_items(&values, layer, is_first_layer) {
+                merger.add_layer(service, layer, self.parse_items(&values, layer, items));
+            }
+        }
 
-            let mut own: Vec<ParsedMount> = Vec::with_capacity(items.len());
-            // Computed only if needed.
-            let mut gone = None;
-            for item in items {
-                let found = match field {
-                    Field::Volumes => volume(&values, *item),
-                    Field::Configs => config(state, model, &values, *item),
-                    _ => tmpfs(&values, *item),
-                };
-                match found {
-                    Ok(mut found) => {
-                        if let MountSource::Bind(source, path @ None) = &mut found.mount.source {
-                            *path = values
-                                .below_working_directory(source)
-                                .filter(|path| state.store.is_there(path));
-                        }
-                        if let MountSource::Bind(source, Some(path)) = &mut found.mount.source {
-                            let joined = std::mem::take(path);
-                            *path =
-                                windows_paths::follow(state, source, joined, windows_paths::PathUse::Mount);
-                        }
-                        if field == Field::Volumes && is_merged {
-                            // From then on, the paths of other folders count as different.
-                            let is_bind = matches!(found.mount.source, MountSource::Bind(..));
-                            let folder = if is_bind { values.scope.folder.as_str() } else { "" };
-                            let truth = |key: &str, text: &str| match key {
-                                "read_only" | "nocopy" => {
-                                    scalar::boolean(text).map(|truth| truth.to_string())
-                                }
-                                _ => None,
-                            };
-                            found.deep = Some(format!("{} {folder}", values.deep_after(*item, truth)));
-                        }
-                        own.push(found);
-                    }
-                    Err(message) if values.file.has_template => drop(message),
-                    Err(message) => {
-                        let gone = gone.get_or_insert_with(|| canonical::replaced(state, service, layer));
-                        if !gone.contains(item) {
-                            state.problems.refuse(values.span(*item), Some(name), message);
-                        } else if let Some(key) = canonical::key(&values, field.name(), *item) {
-                            // Its replacement goes to the same place.
-                            let place = Text::hole(values.span(*item));
-                            let mut held = plain(place, MountSource::Other, MountKind::Tmpfs);
-                            held.keys = (key.clone(), key);
-                            own.push(held);
-                        }
+        let mounts = merger.finish();
+        // A later document may still replace or remove the mount.
+        if self.loader.stage != MergeStage::Document {
+            for span in mounts.iter().filter_map(|mount| mount.bind_without_source) {
+                self.refuse(span, "a bind mount without `source`");
+            }
+        }
+        mounts
+    }
+
+    /// Returns the entries of `layer`, or `None` if its value is not a list. Reports such a value if Compose rejects it.
+    fn list_items<'v>(
+        &mut self,
+        values: &'v InterpolatedFile,
+        layer: &'v FieldLayer,
+        is_first_layer: bool,
+    ) -> Option<&'v [NodeId]> {
+        let node = layer.at.node;
+        if values.tree().is_sequence(node) {
+            return Some(values.tree().items(node));
+        }
+
+        if self.field == Field::Tmpfs {
+            // `tmpfs: /run` is a single entry. Any other value is only validated if it is not merged, because merging
+            // turns a mapping into a list of strings, and ignores the rest.
+            let is_unmerged = is_first_layer && !has_next(self.service, layer);
+            if values.string(node).is_some() || is_unmerged {
+                return Some(std::slice::from_ref(&layer.at.node));
+            }
+            return None;
+        }
+
+        // `volumes: 1` in a base is replaced by the `volumes` of the extending service.
+        if has_own(self.service, layer) && !values.tree().is_mapping(node) {
+            return None;
+        }
+        let is_unknown =
+            values.file.has_template || values.string(node).is_some_and(|text| text.slice().has_hole());
+        if !is_unknown {
+            self.refuse(values.span(node), format!("`{}` is not a list", self.field.name()));
+        }
+        None
+    }
+
+    /// Parses the entries of one layer. Reports an invalid entry, unless a later one replaces it before Compose validates it.
+    fn parse_items(
+        &mut self,
+        values: &InterpolatedFile,
+        layer: &FieldLayer,
+        items: &[NodeId],
+    ) -> Vec<ParsedMount> {
+        let mut mounts = Vec::with_capacity(items.len());
+        // Only computed if an entry is invalid.
+        let mut replaced_items = None;
+        for &item in items {
+            match self.parse_item(values, item) {
+                Ok(mount) => mounts.push(mount),
+                Err(_) if values.file.has_template => {}
+                Err(message) => {
+                    let replaced_items = replaced_items
+                        .get_or_insert_with(|| canonical::replaced(self.loader, self.service, layer));
+                    if !replaced_items.contains(&item) {
+                        self.refuse(values.span(item), message);
+                    } else if let Some(key) = canonical::key(values, self.field.name(), item) {
+                        mounts.push(placeholder_mount(key, values.span(item)));
                     }
                 }
             }
-
-            if is_apart || layer.is_base && !stays_short(service, layer) {
-                own = in_full(own);
-            }
-            stack.add(own, has_own(service, layer));
         }
+        mounts
+    }
 
-        let list = stack.end();
-        if state.stage != MergeStage::Document {
-            for span in list.iter().filter_map(|f| f.lacks_source) {
-                state.problems.refuse(span, Some(name), "a bind mount without `source`");
-            }
+    fn parse_item(&mut self, values: &InterpolatedFile, item: NodeId) -> Result<ParsedMount, String> {
+        let mut parsed = match self.field {
+            Field::Volumes => parse_volume_entry(values, item)?,
+            Field::Configs => parse_config_entry(self.loader, self.model, values, item)?,
+            _ => parse_tmpfs_entry(values, item)?,
+        };
+        if let MountSource::Bind(source, path) = &mut parsed.mount.source {
+            *path = self.locate_bind_source(values, source, path.take());
         }
-        join(&mut all, list);
-    }
-    all
-}
-
-/// Merges mounts as Compose does: first each include on its own, then all includes of a document with the
-/// document itself, then the result on top of earlier documents. Each step skips what is already there
-/// (`override/merge.go`, `appendWithoutDuplicates`), and duplicates are removed at the end of each include and
-/// document (`loader/loader.go`, `loadYamlFile`).
-#[derive(Default)]
-struct Stack {
-    /// The merged earlier documents and includes, and the number of the last document.
-    list: Vec<ParsedMount>,
-    group: Option<u32>,
-    /// The entries that were there when duplicates were last removed.
-    known: HashSet<String>,
-    /// The include or document being merged.
-    part: Vec<ParsedMount>,
-    part_known: HashSet<String>,
-    /// `part` is the document itself, not an include.
-    is_own: bool,
-    /// `part` has the extended service, and its own values are still to come.
-    is_half: bool,
-}
-
-impl Stack {
-    fn begin(&mut self, state: &ProjectLoader<'_, '_>, layer: &FieldLayer, is_apart: bool) {
-        let is_own = Rc::ptr_eq(&state.scope(layer.at.scope).variables, &state.scope(0).variables);
-        let is_new = self.group != Some(layer.group());
-        if is_new || is_apart || is_own != self.is_own {
-            self.end_part();
+        if self.field == Field::Volumes && self.has_several_layers {
+            parsed.identity.value = Some(comparable_value(values, item, &parsed.mount));
         }
-        if is_new {
-            self.end_group();
-        }
-        (self.group, self.is_own) = (Some(layer.group()), is_own);
-        if !self.is_half {
-            self.part_known = deeps(&self.part);
-        }
+        Ok(parsed)
     }
 
-    fn add(&mut self, own: Vec<ParsedMount>, is_half: bool) {
-        append(&mut self.part, own, &mut self.part_known);
-        self.is_half = is_half;
-        if !is_half && !self.is_own {
-            self.part = in_full(std::mem::take(&mut self.part));
-        }
+    /// Returns the path that the `source` of a bind mount means, also if it is `$PWD/data` or `.\data`.
+    ///
+    /// `parsed_path` is the source joined to its folder, if the parser could do that.
+    fn locate_bind_source(
+        &mut self,
+        values: &InterpolatedFile,
+        source: &Text,
+        parsed_path: Option<String>,
+    ) -> Option<String> {
+        let path = match parsed_path {
+            Some(path) => path,
+            None => values.below_working_directory(source).filter(|path| self.loader.store.is_there(path))?,
+        };
+        Some(windows_paths::follow(self.loader, source, path, windows_paths::PathUse::Mount))
     }
 
-    fn end_part(&mut self) {
-        append(&mut self.list, std::mem::take(&mut self.part), &mut self.known);
-        self.is_half = false;
-    }
-
-    fn end_group(&mut self) {
-        self.list = in_full(std::mem::take(&mut self.list));
-        self.known = deeps(&self.list);
-    }
-
-    fn end(mut self) -> Vec<ParsedMount> {
-        self.end_part();
-        in_full(self.list)
+    fn refuse(&mut self, span: Span, message: impl Into<String>) {
+        self.loader.problems.refuse(span, Some(self.service_name), message);
     }
 }
 
-/// Merges mounts on top of others, if there are any, without those in `known`.
-fn append(list: &mut Vec<ParsedMount>, mut more: Vec<ParsedMount>, known: &mut HashSet<String>) {
-    let is_first = list.is_empty();
-    more.retain(|f| f.deep.as_ref().is_none_or(|deep| known.insert(deep.clone())) || is_first);
-    join(list, more);
-}
-
-/// Appends one list to another.
-pub(super) fn join(list: &mut Vec<ParsedMount>, mut more: Vec<ParsedMount>) {
-    if list.is_empty() {
-        *list = more;
-    } else {
-        list.append(&mut more);
+/// Returns a mount that holds the position of an invalid entry, until a later entry with the same `key` replaces it.
+fn placeholder_mount(key: String, span: Span) -> ParsedMount {
+    ParsedMount {
+        identity: MergeIdentity::from_key(key),
+        ..ParsedMount::new(Text::hole(span), MountSource::Other, MountKind::Tmpfs)
     }
 }
 
-fn deeps(list: &[ParsedMount]) -> HashSet<String> {
-    list.iter().filter_map(|f| f.deep.clone()).collect()
-}
+/// Serialises an entry of `volumes`, so that the entries that are equal for Compose give equal strings.
+fn comparable_value(values: &InterpolatedFile, item: NodeId, mount: &Mount) -> String {
+    // `./data` in the files of two folders is not the same mount.
+    let is_bind = matches!(mount.source, MountSource::Bind(..));
+    let folder = if is_bind { values.scope.folder.as_str() } else { "" };
 
-/// Removes duplicate mounts, in their long form.
-fn in_full(list: Vec<ParsedMount>) -> Vec<ParsedMount> {
-    let mut list = unify(list, |f| &f.keys.0);
-    for found in &mut list {
-        found.keys.0.clone_from(&found.keys.1);
-        found.deep = found.deep.take().map(made_long);
-    }
-    unify(list, |f| &f.keys.0)
-}
-
-/// An entry of a service's `configs`, with the settings of the top-level section.
-fn config(
-    state: &mut ProjectLoader<'_, '_>,
-    model: &MergedFiles,
-    values: &InterpolatedFile,
-    item: NodeId,
-) -> Result<ParsedMount, String> {
-    let get = |key: &str| values.tree().get(item, key).and_then(|e| values.text(e.value));
-    let (source, target) = if values.tree().is_mapping(item) {
-        (get("source"), get("target"))
-    } else {
-        (values.string(item), None)
+    // `read_only: "true"` equals `read_only: true`.
+    let cast_boolean = |key: &str, text: &str| match key {
+        "read_only" | "nocopy" => scalar::boolean(text).map(|value| value.to_string()),
+        _ => None,
     };
-    // That config is not declared, so the service cannot be enabled.
-    let source = match source {
-        None if values.tree().is_mapping(item) => Text::at(values.span(item)),
-        source => source.ok_or("an entry of `configs` is not a string")?,
-    };
-    let target = target.unwrap_or_else(|| {
-        let mut target = Text::at(source.place());
-        target.push_decoded("/", Span { end: source.span().start, ..source.span() });
-        target.push(source.slice());
-        target
-    });
-    let content = source.known().and_then(|name| {
-        let i = model.configs.position(name)?;
-        Some(top_config(state, &model.configs.at(i)?.layers))
-    });
-    let content = content.unwrap_or(MountSource::Other);
-    Ok(ParsedMount { config: Some(source), ..plain(target, content, MountKind::Config) })
-}
-
-/// A top-level config: the last value of each key counts.
-fn top_config(state: &mut ProjectLoader<'_, '_>, layers: &[ScopedNode]) -> MountSource {
-    let mut source = MountSource::Other;
-    for at in layers {
-        let values = state.values(at.file, at.scope);
-        let get = |key: &str| values.tree().get(at.node, key).and_then(|e| values.text(e.value));
-        if let Some(text) = get("file") {
-            let path = local(&text, &values.scope.folder);
-            source = MountSource::Bind(text, path);
-        }
-        if let Some(text) = get("content") {
-            source = MountSource::Content(text);
-        }
-        if let Some(name) = get("environment")
-            && let VariableValue::Set(value) = values.scope.variables.lookup(name.as_str())
-        {
-            let mut text = Text::at(name.place());
-            text.push_use(value.slice(), VariableReference { span: name.span(), name: name.as_str().into() });
-            source = MountSource::Content(text);
-        }
-        if get("external").is_some_and(|e| e.as_str() != "false") {
-            source = MountSource::Other;
-        }
-    }
-    source
+    format!("{} {folder}", values.deep_after(item, cast_boolean))
 }

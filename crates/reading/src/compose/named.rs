@@ -1,107 +1,129 @@
-//! Items by name, such as the services of a file.
+//! An ordered map from names to items, such as the services of a file.
 
 use crate::hash::HashMap;
 
-/// With this many items or more, they are looked up by hash; below that, a linear search is faster.
-const HASHED: usize = 24;
+/// The number of slots from which names are looked up by hash. Below that, a linear search is faster.
+const MIN_SLOTS_FOR_INDEX: usize = 24;
 
 /// Items by name, in order of first appearance.
+///
+/// A removed item leaves its slot empty, so indexes stay valid, and an item that is added again gets its old position.
 #[derive(Debug, Clone)]
 pub(super) struct NamedItems<T> {
-    list: Vec<(Box<str>, Option<T>)>,
-    /// The positions in the list, once it is long.
-    index: HashMap<Box<str>, usize>,
+    slots: Vec<Slot<T>>,
+    /// The index of each slot. Empty while there are fewer than [`MIN_SLOTS_FOR_INDEX`] slots.
+    index_by_name: HashMap<Box<str>, usize>,
+}
+
+#[derive(Debug, Clone)]
+struct Slot<T> {
+    name: Box<str>,
+    /// `None` if the item was removed.
+    item: Option<T>,
 }
 
 impl<T> Default for NamedItems<T> {
     fn default() -> Self {
-        NamedItems { list: Vec::new(), index: HashMap::default() }
+        NamedItems { slots: Vec::new(), index_by_name: HashMap::default() }
     }
 }
 
 impl<T> NamedItems<T> {
-    /// The position of `name`, even if the item was removed.
-    fn place(&self, name: &str) -> Option<usize> {
-        if self.list.len() >= HASHED {
-            return self.index.get(name).copied();
-        }
-        self.list.iter().position(|(known, _)| **known == *name)
-    }
-
-    pub(super) fn position(&self, name: &str) -> Option<usize> {
-        self.place(name).filter(|i| self.at(*i).is_some())
-    }
-
-    pub(super) fn at(&self, i: usize) -> Option<&T> {
-        self.list.get(i)?.1.as_ref()
-    }
-
-    pub(super) fn at_mut(&mut self, i: usize) -> Option<&mut T> {
-        self.list.get_mut(i)?.1.as_mut()
+    pub(super) fn get(&self, name: &str) -> Option<&T> {
+        self.at(self.find_slot(name)?)
     }
 
     pub(super) fn get_mut(&mut self, name: &str) -> Option<&mut T> {
-        let i = self.place(name)?;
-        self.at_mut(i)
+        let index = self.find_slot(name)?;
+        self.at_mut(index)
     }
 
+    // RENAME contains
     pub(super) fn has(&self, name: &str) -> bool {
         self.position(name).is_some()
     }
 
-    /// The item called `name`, created if there is none.
-    pub(super) fn entry(&mut self, name: &str, make: impl FnOnce() -> T) -> Option<&mut T> {
-        let i = self.place(name).unwrap_or_else(|| {
-            self.list.push((name.into(), None));
-            let new = self.list.len() - 1;
-            if self.list.len() == HASHED {
-                self.index = self.list.iter().map(|(name, _)| name.clone()).zip(0..).collect();
-            } else if self.list.len() > HASHED {
-                self.index.insert(name.into(), new);
-            }
-            new
-        });
-        self.list.get_mut(i).map(|slot| slot.1.get_or_insert_with(make))
+    /// Returns the index of the item called `name`, unless it was removed.
+    pub(super) fn position(&self, name: &str) -> Option<usize> {
+        self.find_slot(name).filter(|index| self.at(*index).is_some())
+    }
+
+    // RENAME get_by_index
+    pub(super) fn at(&self, index: usize) -> Option<&T> {
+        self.slots.get(index)?.item.as_ref()
+    }
+
+    // RENAME get_by_index_mut
+    pub(super) fn at_mut(&mut self, index: usize) -> Option<&mut T> {
+        self.slots.get_mut(index)?.item.as_mut()
+    }
+
+    /// Returns the item called `name`, after adding the result of `create` if there is none.
+    ///
+    /// The result is always `Some`; the `Option` only avoids indexing that could panic.
+    // RENAME get_or_insert_with
+    pub(super) fn entry(&mut self, name: &str, create: impl FnOnce() -> T) -> Option<&mut T> {
+        let index = self.find_slot(name).unwrap_or_else(|| self.add_slot(name));
+        self.slots.get_mut(index).map(|slot| slot.item.get_or_insert_with(create))
     }
 
     pub(super) fn remove(&mut self, name: &str) {
-        if let Some(slot) = self.place(name).and_then(|i| self.list.get_mut(i)) {
-            slot.1 = None;
+        if let Some(slot) = self.find_slot(name).and_then(|index| self.slots.get_mut(index)) {
+            slot.item = None;
         }
     }
 
-    /// True if nothing was removed.
-    pub(super) fn is_complete(&self) -> bool {
-        self.list.iter().all(|(_, t)| t.is_some())
-    }
-
-    pub(super) fn each(&mut self) -> impl Iterator<Item = &mut T> {
-        self.list.iter_mut().filter_map(|(_, t)| t.as_mut())
-    }
-
-    /// Removes all items except those with certain names.
-    pub(super) fn retain(&mut self, wanted: impl Fn(&str) -> bool) {
-        for (name, slot) in &mut self.list {
-            if !wanted(name) {
-                *slot = None;
+    /// Removes the items for whose name `should_keep` returns `false`.
+    pub(super) fn retain(&mut self, should_keep: impl Fn(&str) -> bool) {
+        for slot in &mut self.slots {
+            if !should_keep(&slot.name) {
+                slot.item = None;
             }
         }
     }
 
-    pub(super) fn get(&self, name: &str) -> Option<&T> {
-        self.at(self.place(name)?)
-    }
-
+    /// Removes all items and their slots.
     pub(super) fn clear(&mut self) {
         *self = NamedItems::default();
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (&str, &T)> {
-        self.list.iter().filter_map(|(name, t)| Some((&**name, t.as_ref()?)))
+        self.slots.iter().filter_map(|slot| Some((&*slot.name, slot.item.as_ref()?)))
     }
 
-    /// The number of positions, including removed items.
+    // RENAME values_mut
+    pub(super) fn each(&mut self) -> impl Iterator<Item = &mut T> {
+        self.slots.iter_mut().filter_map(|slot| slot.item.as_mut())
+    }
+
+    /// Returns the number of slots, including those of removed items.
+    // RENAME slot_count
     pub(super) fn places(&self) -> usize {
-        self.list.len()
+        self.slots.len()
+    }
+
+    pub(super) fn has_removed_items(&self) -> bool {
+        self.slots.iter().any(|slot| slot.item.is_none())
+    }
+
+    /// Returns the index of the slot for `name`, even if its item was removed.
+    fn find_slot(&self, name: &str) -> Option<usize> {
+        if self.slots.len() >= MIN_SLOTS_FOR_INDEX {
+            return self.index_by_name.get(name).copied();
+        }
+        self.slots.iter().position(|slot| *slot.name == *name)
+    }
+
+    /// Adds an empty slot for `name`, and returns its index.
+    fn add_slot(&mut self, name: &str) -> usize {
+        let index = self.slots.len();
+        self.slots.push(Slot { name: name.into(), item: None });
+
+        if self.slots.len() == MIN_SLOTS_FOR_INDEX {
+            self.index_by_name = self.slots.iter().map(|slot| slot.name.clone()).zip(0..).collect();
+        } else if self.slots.len() > MIN_SLOTS_FOR_INDEX {
+            self.index_by_name.insert(name.into(), index);
+        }
+        index
     }
 }

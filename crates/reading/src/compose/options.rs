@@ -1,4 +1,4 @@
-//! Which files and settings make a project: what the user asks for, and what one load is given.
+//! The inputs for loading Compose projects: the user's options, and the files and settings of a single project.
 
 use crate::hash::{HashMap, HashSet};
 use crate::interpolate::UnsetReplacement;
@@ -20,33 +20,34 @@ pub struct Options {
     pub projects: Vec<ProjectFiles>,
     /// Absolute, or empty if no name depends on it: Compose names a project after its folder.
     pub working_directory: String,
-    /// What kraftlint works out for one run. Other programs leave it as it is.
+    /// The options that kraftlint derives for one run. Users of the library leave them at their defaults.
     #[doc(hidden)]
     pub run: RunOptions,
 }
 
 impl Options {
-    /// Whether these options leave out other ways to start the compose files.
+    /// Returns `true` if the options select files, profiles or env files, which excludes other ways to start the project.
     pub fn picks_one_start(&self) -> bool {
         !self.files.is_empty() || !self.profiles.is_empty() || !self.env_files.is_empty()
     }
 }
 
-/// The options that follow from what a run is for, and from what it has found.
+/// The options that follow from the purpose of a run, and from what it has found so far.
 #[derive(Debug, Clone, Default)]
 pub struct RunOptions {
-    /// Services also get the options that no rule reads.
+    /// Whether services also get the options that no rule reads, such as `logging`.
     pub keeps_other_options: bool,
-    /// Two revisions are compared. Then even a sentence about a start counts, because someone may have data there.
+    /// Whether two revisions are compared. A `docker compose` command that is only mentioned in a sentence is then also
+    /// treated as a way to start a project, because someone may have data in its containers.
     pub is_compared: bool,
-    /// What to read in place of a missing `.env`, by its folder.
+    /// The file to read in place of a missing `.env`, by folder.
     pub dotenv_examples: HashMap<String, DotenvExample>,
 }
 
 /// A file such as `.env.example` that stands in for a missing `.env`.
 #[derive(Debug, Clone)]
 pub struct DotenvExample {
-    /// Its path.
+    /// The path of the example.
     pub path: String,
     /// The variables whose lines are skipped, so that a default applies.
     pub unset: HashSet<String>,
@@ -54,7 +55,7 @@ pub struct DotenvExample {
     pub unknown: HashSet<String>,
 }
 
-/// One `[[project]]`: what one `docker compose` call would read.
+/// One `[[project]]` in the settings: what one `docker compose` command would read.
 #[derive(Debug, Clone, Default)]
 pub struct ProjectFiles {
     /// `files`: the compose files; later ones override earlier ones.
@@ -65,19 +66,18 @@ pub struct ProjectFiles {
     pub profiles: Vec<String>,
 }
 
-/// Whose view of a project is wanted.
+/// How a project is interpreted where its files leave something open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ProjectView {
-    /// That of the rules: what the files do not say is unknown, because the `.env` that sets a variable is often
-    /// missing.
+    /// For kraftlint's rules: a variable without a value is unknown, because the `.env` that sets it is often not checked in.
     Rules,
-    /// That of Compose: a variable without a value is empty, and services whose profile is not selected are left
-    /// out.
+    /// As Compose does: a variable without a value is empty, and services whose profile is not selected are left out.
     Compose,
 }
 
 impl ProjectView {
-    /// What a variable without a value is replaced with.
+    /// Returns what replaces a variable that has no value.
+    // RENAME unset_replacement
     pub(super) fn unset(self) -> UnsetReplacement {
         match self {
             ProjectView::Rules => UnsetReplacement::Hole,
@@ -89,26 +89,31 @@ impl ProjectView {
 /// The files and settings of one project.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ProjectSpec {
+    /// The project directory, where relative paths start.
     pub(super) folder: String,
-    /// The folder where Compose is started, if it is not the project's: a `.env` there takes precedence over
-    /// the project's own.
+    /// The folder in which Compose runs, if it may differ from `folder`. A `.env` there takes precedence over the project's own.
+    // RENAME start_folder
     pub(super) home: Option<String>,
+    /// The compose files, in merge order.
     pub(super) files: Vec<FileId>,
-    /// Files that were named but cannot be read.
+    /// The paths of the compose files that were named but cannot be read, each with the reason.
+    // RENAME unreadable_files
     pub(super) unreadable: Vec<(String, ReadError)>,
-    /// Used instead of `.env`.
+    /// The env files that are used instead of `.env`.
     pub(super) env_files: Vec<String>,
-    /// Those of the shell, which win over env files.
+    /// The names and values of the shell's variables, which take precedence over env files.
+    // RENAME shell_variables
     pub(super) variables: Vec<(Text, Text)>,
-    /// The last env file is that of one host.
+    /// Whether the project is read for one of several hosts. The last env file is then specific to that host.
     pub(super) is_for_host: bool,
-    /// See [`ComposeStart::skips_dotenv`](super::ComposeStart::skips_dotenv).
+    /// Whether the project's `.env` is ignored, as it is by `docker stack deploy`.
     pub(super) skips_dotenv: bool,
-    /// See [`ComposeStart::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
+    /// Whether the lines of an `env_file` reach the container as written, as they do with `docker stack deploy`.
     pub(super) has_raw_env_files: bool,
-    /// See [`ComposeStart::unknown_variables`](super::ComposeStart::unknown_variables).
+    /// The names of the variables that are set to an unknown value, for example by a CI system.
     pub(super) unknown_variables: Vec<String>,
-    /// `-p`, which wins over every other name.
+    /// The value of `-p`, which takes precedence over every other project name.
     pub(super) name: Option<String>,
+    /// The values of `--profile`.
     pub(super) profiles: Vec<String>,
 }

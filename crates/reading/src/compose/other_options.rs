@@ -1,9 +1,11 @@
-//! All that a service says beyond the fields that rules read, and the definitions that it refers to.
+//! Flattens the settings of a service that [`ComposeService`] has no field for into [`OtherOption`]s, such as
+//! `logging.driver`. This includes the top-level networks, secrets, configs and volumes that the service uses.
 
 use std::collections::BTreeMap;
 
 use super::field::Field;
-use super::merged_files::{FieldLayer, MergedFiles, RawService, RawTop};
+use super::merged_files::{FieldLayer, MergedFiles, RawService, RawTop, TopLevelSection};
+use super::project::ComposeService;
 use super::project_loader::ProjectLoader;
 use super::service::ServiceWithReferences;
 use super::values::InterpolatedFile;
@@ -13,187 +15,243 @@ use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-/// The schema of Compose has nothing that is nested deeper.
+/// The deepest nesting that is flattened. The schema of Compose has nothing deeper.
 const MAX_DEPTH: usize = 8;
 
-/// The mappings that may also be lists of `name=value`.
-const PAIRS: [&str; 5] = ["annotations", "args", "extra_hosts", "labels", "sysctls"];
+/// The mappings that may also be written as a list of `name=value`.
+const KEY_VALUE_LISTS: [&str; 5] = ["annotations", "args", "extra_hosts", "labels", "sysctls"];
 
-/// What a `Mount` and a `PortMapping` already have of an entry in the long form.
-const KNOWN_KEYS: [&str; 7] = ["host_ip", "protocol", "published", "read_only", "source", "target", "type"];
+/// The keys of a mount or port in the long form that `Mount` and `PortMapping` already represent.
+const MODELLED_KEYS: [&str; 7] =
+    ["host_ip", "protocol", "published", "read_only", "source", "target", "type"];
 
-pub(super) fn read(
-    state: &mut ProjectLoader<'_, '_>,
+/// Returns all other options of a service, sorted by name. `raw` and `resolved` are the service before and after it was read.
+pub(super) fn read_all(
+    loader: &mut ProjectLoader<'_, '_>,
     model: &MergedFiles,
     raw: &RawService,
-    read: &ServiceWithReferences,
+    resolved: &ServiceWithReferences,
 ) -> Vec<OtherOption> {
-    let mut found = Found { state, options: BTreeMap::new() };
+    let mut collector = OptionCollector::new(loader);
     for layer in &raw.layers {
-        found.add_layer(layer);
+        collector.add_layer(layer);
     }
 
-    for network in &read.service.networks {
-        found.add_definition(&format!("network {}", network.name), model.networks.get(&network.name));
+    for network in &resolved.service.networks {
+        let name = &network.name;
+        collector.add_resource(
+            TopLevelSection::Networks,
+            &format!("network {name}"),
+            model.networks.get(name),
+        );
     }
-    for secret in &read.secrets {
-        found.add_definition(&format!("secret {secret}"), model.secrets.get(secret.as_str()));
+    for name in &resolved.secrets {
+        collector.add_resource(
+            TopLevelSection::Secrets,
+            &format!("secret {name}"),
+            model.secrets.get(name.as_str()),
+        );
     }
-    for config in &read.configs {
-        found.add_definition(&format!("config {config}"), model.configs.get(config.as_str()));
+    for name in &resolved.configs {
+        collector.add_resource(
+            TopLevelSection::Configs,
+            &format!("config {name}"),
+            model.configs.get(name.as_str()),
+        );
     }
-    for volume in &read.volumes {
-        found.add_definition(&format!("volume {volume}"), model.volumes.get(volume.as_str()));
+    for name in &resolved.volumes {
+        collector.add_resource(
+            TopLevelSection::Volumes,
+            &format!("volume {name}"),
+            model.volumes.get(name.as_str()),
+        );
     }
-    found.options.into_values().flatten().collect()
+    collector.into_options()
 }
 
-/// Only `working_dir`, `expose`, which people mistake for `ports`, the ports that could not be parsed, and `deploy` if it is for Swarm.
-pub(super) fn for_rules(
-    state: &mut ProjectLoader<'_, '_>,
+/// Like [`read_all`], but only for what the rules use: `expose` (which people mistake for `ports`), `working_dir`, `ports` if
+/// one could not be parsed, and `deploy` if it is for Swarm.
+pub(super) fn read_for_rules(
+    loader: &mut ProjectLoader<'_, '_>,
     raw: &RawService,
-    read: &ServiceWithReferences,
+    service: &ComposeService,
 ) -> Vec<OtherOption> {
-    let mut found = Found { state, options: BTreeMap::new() };
-    let unparsed = raw.of(Field::Ports).filter(|_| read.service.ports_incomplete);
-    let for_swarm = raw.of(Field::Deploy).filter(|_| read.service.swarm.is_some());
-    for layer in raw.named("expose").chain(raw.named("working_dir")).chain(unparsed).chain(for_swarm) {
-        found.add_layer(layer);
+    let mut collector = OptionCollector::new(loader);
+    collector.add_layers(raw.named("expose"));
+    collector.add_layers(raw.named("working_dir"));
+    if service.ports_incomplete {
+        collector.add_layers(raw.of(Field::Ports));
     }
-    found.options.into_values().flatten().collect()
+    if service.swarm.is_some() {
+        collector.add_layers(raw.of(Field::Deploy));
+    }
+    collector.into_options()
 }
 
-struct Found<'s, 'r, 'a> {
-    state: &'s mut ProjectLoader<'r, 'a>,
-    /// By name. A later value replaces an earlier one, and a later list adds to it.
+struct OptionCollector<'s, 'r, 'a> {
+    loader: &'s mut ProjectLoader<'r, 'a>,
+    /// The options by name. A later scalar replaces the earlier value, and a later list item is added to it.
     options: BTreeMap<String, Vec<OtherOption>>,
 }
 
-impl Found<'_, '_, '_> {
-    fn add_layer(&mut self, layer: &FieldLayer) {
-        let values = self.state.values(layer.at.file, layer.at.scope);
-        let (name, node) = (layer.field.name(), layer.at.node);
-        if layer.drops.is_some() {
-            let dropped = format!("{name}.{}", values.tree().str(layer.key).unwrap_or_default());
-            let below = format!("{dropped}.");
-            self.options.retain(|name, _| *name != dropped && !name.starts_with(&below));
-            return;
-        }
+impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
+    fn new(loader: &'s mut ProjectLoader<'r, 'a>) -> Self {
+        OptionCollector { loader, options: BTreeMap::new() }
+    }
 
-        self.add_forms(&values, layer);
-        match layer.field {
-            Field::Environment | Field::EnvFile | Field::Extends | Field::Extension => {}
-            Field::Command | Field::Entrypoint | Field::Hostname | Field::Image | Field::Scale => {}
-            Field::Networks if values.tree().is_sequence(node) => {}
-            Field::Configs | Field::Ports | Field::Volumes => {
-                values.tree().items(node).iter().for_each(|item| self.add_entry(&values, name, *item));
-            }
-            _ => self.add(&values, name, node, MAX_DEPTH),
+    fn into_options(self) -> Vec<OtherOption> {
+        self.options.into_values().flatten().collect()
+    }
+
+    fn add_layers<'l>(&mut self, layers: impl Iterator<Item = &'l FieldLayer>) {
+        for layer in layers {
+            self.add_layer(layer);
         }
     }
 
-    /// Adds what makes no difference to the container, but to the hash of its service.
-    fn add_forms(&mut self, values: &InterpolatedFile, layer: &FieldLayer) {
+    fn add_layer(&mut self, layer: &FieldLayer) {
+        let values = self.loader.values(layer.at.file, layer.at.scope);
+        let (field_name, node) = (layer.field.name(), layer.at.node);
+        if layer.is_reset() {
+            self.remove_with_children(&format!(
+                "{field_name}.{}",
+                values.tree().str(layer.key).unwrap_or_default()
+            ));
+            return;
+        }
+
+        self.add_written_forms(&values, layer);
+        match layer.field {
+            // These do not reach the container themselves.
+            Field::EnvFile | Field::Extends | Field::Extension => {}
+            // `ComposeService` describes these in full.
+            Field::Command
+            | Field::Entrypoint
+            | Field::Environment
+            | Field::Hostname
+            | Field::Image
+            | Field::Scale => {}
+            Field::Networks if values.tree().is_sequence(node) => {}
+            Field::Configs | Field::Ports | Field::Volumes => {
+                for item in values.tree().items(node) {
+                    self.add_mount_or_port(&values, layer.field, *item);
+                }
+            }
+            _ => self.add_value(&values, field_name, node, MAX_DEPTH),
+        }
+    }
+
+    /// Records how `deploy`, a network or a volume is written, for example in the short or the long form.
+    ///
+    /// That makes no difference to the container, but it changes the hash that Compose computes for the service.
+    fn add_written_forms(&mut self, values: &InterpolatedFile, layer: &FieldLayer) {
         let (tree, node) = (values.tree(), layer.at.node);
-        let mut add = |name: &str, form: &str| {
-            let name = format!("{FORM_OF}{} {}", layer.field.name(), name.trim_end_matches('/'));
+        let mut set_form = |entry_name: &str, form: &str| {
+            let name = format!("{FORM_OF}{} {}", layer.field.name(), entry_name.trim_end_matches('/'));
             self.set(OtherOption::new(name, Text::decoded(form, values.span(node))));
         };
 
         match layer.field {
-            Field::Deploy if !values.is_null(node) => add("", "mapping"),
+            Field::Deploy if !values.is_null(node) => set_form("", "mapping"),
             Field::Networks => {
                 for entry in tree.entries(node) {
                     if !values.is_null(entry.value) {
-                        add(tree.str(entry.key).unwrap_or_default(), "mapping");
+                        set_form(tree.str(entry.key).unwrap_or_default(), "mapping");
                     }
                 }
             }
             Field::Volumes => {
-                for (target, form) in tree.items(node).iter().filter_map(|item| mount_form(values, *item)) {
-                    add(&target, form);
+                for (target, form) in
+                    tree.items(node).iter().filter_map(|item| mount_target_and_form(values, *item))
+                {
+                    set_form(&target, form);
                 }
             }
             _ => {}
         }
     }
 
-    /// Adds what a mount or a port says beyond its two ends.
-    fn add_entry(&mut self, values: &InterpolatedFile, field: &str, item: NodeId) {
-        let tree = values.tree();
-        if let Some(text) = values.text(item) {
-            let mode = text.as_str().split(':').nth(2).unwrap_or("rw");
-            if text.known().is_none() || (field == "volumes" && !["ro", "rw"].contains(&mode)) {
-                self.push(OtherOption::new(field, text));
+    /// Adds the parts of an entry of `configs`, `ports` or `volumes` that are unknown, or that `Mount` and `PortMapping` lack.
+    fn add_mount_or_port(&mut self, values: &InterpolatedFile, field: Field, item: NodeId) {
+        if let Some(short_form) = values.text(item) {
+            // A `Mount` has `ro` and `rw`, but not the `z` of `./data:/data:z`.
+            let mode = short_form.as_str().split(':').nth(2).unwrap_or("rw");
+            let has_other_mode = field == Field::Volumes && !matches!(mode, "ro" | "rw");
+            if short_form.known().is_none() || has_other_mode {
+                self.append(OtherOption::new(field.name(), short_form));
             }
             return;
         }
 
+        let tree = values.tree();
         let target = tree.get(item, "target").and_then(|entry| tree.str(entry.value)).unwrap_or_default();
         for entry in tree.entries(item) {
             let key = tree.str(entry.key).unwrap_or_default();
             let is_known = values.text(entry.value).is_some_and(|text| text.known().is_some());
-            if !is_known || !KNOWN_KEYS.contains(&key) {
-                self.add(values, &format!("{field}[{target}].{key}"), entry.value, MAX_DEPTH);
+            if !is_known || !MODELLED_KEYS.contains(&key) {
+                self.add_value(values, &format!("{}[{target}].{key}", field.name()), entry.value, MAX_DEPTH);
             }
         }
     }
 
-    fn add_definition(&mut self, title: &str, definition: Option<&RawTop>) {
-        for at in definition.iter().flat_map(|definition| &definition.layers) {
-            let values = self.state.values(at.file, at.scope);
-            for entry in values.tree().entries(at.node) {
+    /// Adds the settings of a top-level `resource`, if it is declared. Their names start with `title`, such as `network lan`.
+    fn add_resource(&mut self, section: TopLevelSection, title: &str, resource: Option<&RawTop>) {
+        let Some(resource) = resource else { return };
+        for layer in &resource.layers {
+            let values = self.loader.values(layer.file, layer.scope);
+            for entry in values.tree().entries(layer.node) {
                 let key = values.tree().str(entry.key).unwrap_or_default();
                 match (key, values.text(entry.value)) {
-                    // The mount has these.
-                    ("file" | "content", _) if title.starts_with("config") => {}
-                    ("name", _) if title.starts_with("volume") => {}
-                    ("file", Some(path)) => self.set(with_file(&values, title, path)),
-                    ("environment", Some(name)) => match values.scope.variables.lookup(name.as_str()) {
-                        VariableValue::Set(value) => self.set(OtherOption::new(title, value.clone())),
-                        VariableValue::Unset | VariableValue::Unknown => {
-                            self.set(OtherOption::new(title, name))
-                        }
-                    },
+                    // The content of a config and the name of a volume are compared as part of the mount.
+                    ("file" | "content", _) if section == TopLevelSection::Configs => {}
+                    ("name", _) if section == TopLevelSection::Volumes => {}
+                    ("file", Some(path)) => self.set(option_for_file(&values, title, path)),
+                    ("environment", Some(variable)) => {
+                        self.set(option_for_variable(&values, title, variable))
+                    }
                     _ if key.starts_with("x-") => {}
-                    _ => self.add(&values, &format!("{title} {key}"), entry.value, MAX_DEPTH),
+                    _ => self.add_value(&values, &format!("{title} {key}"), entry.value, MAX_DEPTH),
                 }
             }
         }
     }
 
-    fn add(&mut self, values: &InterpolatedFile, name: &str, node: NodeId, depth: usize) {
-        if depth == 0 || values.is_null(node) || !self.state.spend(values, node) {
+    /// Adds an option for each scalar in `node`, with names such as `name`, `name.key` and `name[0].key`.
+    fn add_value(&mut self, values: &InterpolatedFile, name: &str, node: NodeId, depth_left: usize) {
+        if depth_left == 0 || values.is_null(node) || !self.loader.spend(values, node) {
             return;
         }
         if let Some(text) = values.text(node) {
-            return self.set(OtherOption::new(name, text));
+            self.set(OtherOption::new(name, text));
+            return;
         }
 
         let tree = values.tree();
         for entry in tree.entries(node) {
             let key = tree.str(entry.key).unwrap_or_default();
             if !key.starts_with("x-") {
-                self.add(values, &format!("{name}.{key}"), entry.value, depth - 1);
+                self.add_value(values, &format!("{name}.{key}"), entry.value, depth_left - 1);
             }
         }
-        for (at, item) in tree.items(node).iter().enumerate() {
+        for (index, item) in tree.items(node).iter().enumerate() {
             if let Some(text) = values.text(*item) {
-                self.add_item(name, text);
+                self.add_list_item(name, text);
                 continue;
             }
+            // An item with a `source`, as in `secrets`, keeps its name when the list is reordered.
             let source = tree.get(*item, "source").and_then(|entry| tree.str(entry.value));
-            let key = source.map_or_else(|| at.to_string(), str::to_owned);
-            self.add(values, &format!("{name}[{key}]"), *item, depth - 1);
+            let key = source.map_or_else(|| index.to_string(), str::to_owned);
+            self.add_value(values, &format!("{name}[{key}]"), *item, depth_left - 1);
         }
     }
 
-    fn add_item(&mut self, list: &str, item: Text) {
+    /// Adds a scalar item of a list. `labels: [a=b]` gives the same option as `labels: {a: b}`.
+    fn add_list_item(&mut self, list_name: &str, item: Text) {
         match item.slice().split_once(b'=') {
-            Some((key, value)) if PAIRS.iter().any(|name| list.ends_with(name)) => {
-                self.set(OtherOption::new(format!("{list}.{}", key.as_str()), value.to_text()));
+            Some((key, value)) if KEY_VALUE_LISTS.iter().any(|name| list_name.ends_with(name)) => {
+                self.set(OtherOption::new(format!("{list_name}.{}", key.as_str()), value.to_text()));
             }
-            _ => self.push(OtherOption::new(list, item)),
+            _ => self.append(OtherOption::new(list_name, item)),
         }
     }
 
@@ -201,13 +259,19 @@ impl Found<'_, '_, '_> {
         self.options.insert(option.name.clone(), vec![option]);
     }
 
-    fn push(&mut self, option: OtherOption) {
+    fn append(&mut self, option: OtherOption) {
         self.options.entry(option.name.clone()).or_default().push(option);
+    }
+
+    /// Removes the option `removed_name`, and all options that are nested in it.
+    fn remove_with_children(&mut self, removed_name: &str) {
+        let child_prefix = format!("{removed_name}.");
+        self.options.retain(|name, _| name != removed_name && !name.starts_with(&child_prefix));
     }
 }
 
-/// The target of a mount, and its form. The short one stands for the long one with `bind` or `volume`.
-fn mount_form(values: &InterpolatedFile, item: NodeId) -> Option<(String, &'static str)> {
+/// Returns the target of an entry of `volumes`, and its form: `short` or `long`.
+fn mount_target_and_form(values: &InterpolatedFile, item: NodeId) -> Option<(String, &'static str)> {
     if let Some(text) = values.text(item) {
         let target = text.as_str().split(':').nth(1).unwrap_or(text.as_str());
         return Some((target.to_owned(), "short"));
@@ -215,14 +279,24 @@ fn mount_form(values: &InterpolatedFile, item: NodeId) -> Option<(String, &'stat
 
     let tree = values.tree();
     let target = values.text(tree.get(item, "target")?.value)?;
-    let has_options = tree.get(item, "bind").is_some() || tree.get(item, "volume").is_some();
-    Some((target.as_str().to_owned(), if has_options { "short" } else { "long" }))
+    // Compose expands the short form to a mapping with `bind` or `volume`, so such a mapping is treated as the short form.
+    let equals_short_form = tree.get(item, "bind").is_some() || tree.get(item, "volume").is_some();
+    Some((target.as_str().to_owned(), if equals_short_form { "short" } else { "long" }))
 }
 
-fn with_file(values: &InterpolatedFile, name: &str, written: Text) -> OtherOption {
+/// Returns an option whose value is the path `written`, and which refers to that file if its location is known.
+fn option_for_file(values: &InterpolatedFile, name: &str, written: Text) -> OtherOption {
     let file = match written.known() {
         Some(known) => Some(path::join(&values.scope.folder, known)),
         None => values.below_working_directory(&written),
     };
     OtherOption { file, ..OtherOption::new(name, written) }
+}
+
+/// Returns an option with the value of `variable`, or with the variable's name if it has no known value.
+fn option_for_variable(values: &InterpolatedFile, name: &str, variable: Text) -> OtherOption {
+    match values.scope.variables.lookup(variable.as_str()) {
+        VariableValue::Set(value) => OtherOption::new(name, value.clone()),
+        VariableValue::Unset | VariableValue::Unknown => OtherOption::new(name, variable),
+    }
 }

@@ -1,123 +1,173 @@
-//! A parsed YAML file as Compose sees it, with what `!reset` and `!override` do to it.
+//! A parsed compose file: its YAML tree without the nodes that `!reset` removes, and flags that let later steps skip work.
 
 use crate::hash::HashSet;
 use crate::source::{FileContent, FileId, Span};
 use crate::yaml::{self, NodeId, YamlKind, YamlTree};
 
-/// A parsed YAML file, with facts that a quick scan of its bytes gives.
+const RESET_TAG: &str = "!reset";
+const OVERRIDE_TAG: &str = "!override";
+
+/// A parsed YAML file, with facts from a quick scan of its bytes.
 #[derive(Debug)]
 pub(super) struct ParsedComposeFile {
     pub(super) tree: YamlTree,
-    /// It contains `!reset` or `!override`.
+    /// Whether the file contains `!reset` or `!override`.
+    // RENAME has_merge_tags
     pub(super) has_tags: bool,
-    /// Nodes below an `!override`, where tags have no effect (`loader/reset.go`, `resolveReset`).
+    /// The nodes inside an `!override`, where tags have no effect (`loader/reset.go`, `resolveReset`).
+    // RENAME nodes_inside_override
     pub(super) below_override: HashSet<NodeId>,
-    /// What each effective `!reset` removes.
+    /// The location of each node that a `!reset` removes.
+    // RENAME reset_spans
     pub(super) resets: Vec<Span>,
-    /// The entries with a `!reset` (mapping, key and value), by mapping. They are not in the tree, because
-    /// Compose drops them.
-    removed: Vec<(NodeId, NodeId, NodeId)>,
-    /// All of its strings are known, because nothing is interpolated.
+    /// The mapping entries that a `!reset` removed from the tree, sorted by their mapping.
+    reset_entries: Vec<ResetEntry>,
+    /// Whether all strings are used as written, because the file is ASCII and has no `$`, `{` or backslash.
+    // RENAME has_only_literal_strings
     pub(super) is_fixed: bool,
-    /// It contains a `$`, or an escape for one.
+    /// Whether the file contains a `$`, or an escape sequence for one.
     pub(super) has_dollar: bool,
-    /// It contains `.inf` or `.nan`.
+    /// Whether the file contains `.inf` or `.nan`.
+    // RENAME has_infinity_or_nan
     pub(super) has_unbounded: bool,
-    /// It contains `{{`.
+    /// Whether the file contains `{{`.
+    // RENAME has_double_braces
     pub(super) has_braces: bool,
-    /// It is a template: it contains `{%`, or an unquoted value that starts with `{{` or is a `{$NAME}`. In
-    /// quotes, `{{.Name}}` is for Docker.
+    /// Whether the file is a template: it contains `{%`, or an unquoted value that starts with `{{` or `{$`. A quoted
+    /// `"{{.Name}}"` does not count, because Docker itself expands it.
+    // RENAME is_template
     pub(super) has_template: bool,
 }
 
+#[derive(Debug)]
+struct ResetEntry {
+    mapping: NodeId,
+    key: NodeId,
+    value: NodeId,
+}
+
 impl ParsedComposeFile {
+    /// Parses `source`. Comments are only collected if `with_comments` is set.
     pub(super) fn new(file: FileId, source: &FileContent, with_comments: bool) -> ParsedComposeFile {
         let mut tree = yaml::parse(file, source, with_comments);
-        // Most files have none of these characters.
-        let (mark, brace, has_dollar) = (tree.has(b'!'), tree.has(b'{'), tree.has(b'$'));
-        let has_tags = mark && ["!reset", "!override"].iter().any(|tag| tree.source().contains(tag));
-        let (below_override, resets) = if has_tags { below_tags(&tree) } else { Default::default() };
-        let removed = if has_tags { take_out(&mut tree, &below_override) } else { Vec::new() };
+        // Most files have none of these characters, which saves the searches below.
+        let (has_exclamation_mark, has_brace, has_dollar) = (tree.has(b'!'), tree.has(b'{'), tree.has(b'$'));
+
+        let has_tags =
+            has_exclamation_mark && [RESET_TAG, OVERRIDE_TAG].iter().any(|tag| tree.source().contains(tag));
+        let tags = if has_tags { TaggedNodes::find(&tree) } else { TaggedNodes::default() };
+        let reset_entries =
+            if has_tags { remove_reset_nodes(&mut tree, &tags.inside_override) } else { Vec::new() };
+
         let text = tree.source();
         let bytes = text.as_bytes();
         ParsedComposeFile {
-            removed,
-            below_override,
             has_tags,
-            resets,
-            is_fixed: !has_dollar && !brace && !tree.has(b'\\') && text.is_ascii(),
+            below_override: tags.inside_override,
+            resets: tags.reset_spans,
+            reset_entries,
+            is_fixed: !has_dollar && !has_brace && !tree.has(b'\\') && text.is_ascii(),
             has_dollar,
-            has_unbounded: has_unbounded(bytes),
-            has_braces: brace && text.contains("{{"),
-            has_template: brace && memchr::memchr_iter(b'{', bytes).any(|brace| templated(bytes, brace)),
+            has_unbounded: contains_infinity_or_nan(bytes),
+            has_braces: has_brace && text.contains("{{"),
+            has_template: has_brace
+                && memchr::memchr_iter(b'{', bytes).any(|index| starts_template(bytes, index)),
             tree,
         }
     }
 
-    /// The entries of a mapping that a `!reset` removed: keys and values.
+    /// Returns the key and the value of each entry that a `!reset` removed from `mapping`.
+    // RENAME reset_entries_of
     pub(super) fn removed(&self, mapping: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> {
-        let id = self.tree.resolve(mapping).unwrap_or(mapping);
-        let from = self.removed.partition_point(|r| r.0 < id);
-        self.removed.iter().skip(from).take_while(move |r| r.0 == id).map(|r| (r.1, r.2))
+        let mapping = self.tree.resolve(mapping).unwrap_or(mapping);
+        let first = self.reset_entries.partition_point(|entry| entry.mapping < mapping);
+        let entries = self.reset_entries.iter().skip(first).take_while(move |entry| entry.mapping == mapping);
+        entries.map(|entry| (entry.key, entry.value))
     }
 
-    /// The text at `span`, which is in this file.
+    /// Returns the text at `span`, which must be in this file.
     pub(super) fn source(&self, span: Span) -> &str {
         self.tree.source().get(span.range()).unwrap_or("")
     }
 }
 
-/// Does it have YAML's word for infinity or for "not a number"?
-fn has_unbounded(text: &[u8]) -> bool {
-    // Looks at all bytes, because the processor does that faster than going from dot to dot.
-    let from = |at: usize| text.get(at..).unwrap_or_default();
-    let may_have = text.iter().zip(from(1)).zip(from(2)).fold(false, |any, ((dot, a), b)| {
-        let (a, b) = (a | 0x20, b | 0x20);
-        any | (*dot == b'.') & ((a == b'i') & (b == b'n') | (a == b'n') & (b == b'a'))
+/// The nodes of a file that `!override` and `!reset` affect.
+#[derive(Default)]
+struct TaggedNodes {
+    inside_override: HashSet<NodeId>,
+    /// The location of each node with a `!reset` that is not inside an `!override`.
+    reset_spans: Vec<Span>,
+}
+
+impl TaggedNodes {
+    fn find(tree: &YamlTree) -> TaggedNodes {
+        let mut tagged = TaggedNodes::default();
+        let mut pending: Vec<_> = tree.documents().iter().map(|root| (*root, false)).collect();
+        while let Some((node, is_inside_override)) = pending.pop() {
+            if is_inside_override {
+                tagged.inside_override.insert(node);
+            } else if has_tag(tree, node, RESET_TAG) {
+                tagged.reset_spans.push(tree.span(node));
+            }
+
+            let overrides_children = is_inside_override || has_tag(tree, node, OVERRIDE_TAG);
+            match tree.kind(node) {
+                YamlKind::Mapping(pairs) => {
+                    pending.extend(pairs.iter().map(|(_, value)| (*value, overrides_children)))
+                }
+                YamlKind::Sequence(items) => {
+                    pending.extend(items.iter().map(|item| (*item, overrides_children)))
+                }
+                _ => {}
+            }
+        }
+        tagged
+    }
+}
+
+/// Removes the nodes with a `!reset`, and aliases to them (`loader/reset.go`, `resolveReset`). Returns the removed mapping entries.
+fn remove_reset_nodes(tree: &mut YamlTree, inside_override: &HashSet<NodeId>) -> Vec<ResetEntry> {
+    let removed = tree.take_out(|tree, node| {
+        let is_reset = |node| has_tag(tree, node, RESET_TAG);
+        !inside_override.contains(&node) && (is_reset(node) || tree.resolve(node).is_some_and(is_reset))
     });
-    let is_word = |dot: usize| {
+    removed.into_iter().map(|(mapping, key, value)| ResetEntry { mapping, key, value }).collect()
+}
+
+fn has_tag(tree: &YamlTree, node: NodeId, wanted: &str) -> bool {
+    tree.tag(node).is_some_and(|(tag, _)| tag == wanted)
+}
+
+/// Returns `true` if `text` contains one of YAML's spellings of `.inf` or `.nan`.
+fn contains_infinity_or_nan(text: &[u8]) -> bool {
+    let has_keyword_after = |dot: usize| {
         matches!(text.get(dot + 1..dot + 4), Some(b"inf" | b"Inf" | b"INF" | b"nan" | b"NaN" | b"NAN"))
     };
-    may_have && memchr::memchr_iter(b'.', text).any(is_word)
+    contains_dot_in_or_dot_na(text) && memchr::memchr_iter(b'.', text).any(has_keyword_after)
 }
 
-/// Does the `{` at `brace` start a template instead of YAML: `{%`, ` {$`, or `{{` at the start of a line or value?
-fn templated(text: &[u8], brace: usize) -> bool {
-    let before = |marks: &[&[u8]]| text.get(..brace).is_some_and(|t| marks.iter().any(|m| t.ends_with(m)));
-    match text.get(brace + 1) {
+/// Returns `true` if `text` contains `.in` or `.na`, ignoring case.
+///
+/// The loop has no branches, so that it can be vectorised. That is faster than stopping at each dot.
+fn contains_dot_in_or_dot_na(text: &[u8]) -> bool {
+    const LOWERCASE_BIT: u8 = 0x20;
+    let skip = |count: usize| text.get(count..).unwrap_or_default();
+    text.iter().zip(skip(1)).zip(skip(2)).fold(false, |has_match, ((first, second), third)| {
+        let (second, third) = (second | LOWERCASE_BIT, third | LOWERCASE_BIT);
+        let is_in = (second == b'i') & (third == b'n');
+        let is_na = (second == b'n') & (third == b'a');
+        has_match | ((*first == b'.') & (is_in | is_na))
+    })
+}
+
+/// Returns `true` if the `{` at `index` starts a template instead of YAML: `{%`, `{$` after a space, or `{{` at the start
+/// of a line or value.
+fn starts_template(text: &[u8], index: usize) -> bool {
+    let follows = |prefix: &[u8]| text.get(..index).is_some_and(|before| before.ends_with(prefix));
+    match text.get(index + 1) {
         Some(b'%') => true,
-        Some(b'{') => before(&[b": ", b"- ", b"\n"]),
-        Some(b'$') => before(&[b" "]),
+        Some(b'{') => follows(b": ") || follows(b"- ") || follows(b"\n"),
+        Some(b'$') => follows(b" "),
         _ => false,
     }
-}
-
-/// The nodes below an `!override`, and the places of every `!reset` that is not below one.
-fn below_tags(tree: &YamlTree) -> (HashSet<NodeId>, Vec<Span>) {
-    let (mut found, mut resets) = (HashSet::default(), Vec::new());
-    let mut open: Vec<(NodeId, bool)> = tree.documents().iter().map(|root| (*root, false)).collect();
-    while let Some((node, below)) = open.pop() {
-        let tag = tree.tag(node).map(|t| t.0);
-        if below {
-            found.insert(node);
-        } else if tag == Some("!reset") {
-            resets.push(tree.span(node));
-        }
-        let below = below || tag == Some("!override");
-        match tree.kind(node) {
-            YamlKind::Mapping(pairs) => open.extend(pairs.iter().map(|p| (p.1, below))),
-            YamlKind::Sequence(items) => open.extend(items.iter().map(|item| (*item, below))),
-            _ => {}
-        }
-    }
-    (found, resets)
-}
-
-/// Removes nodes with a `!reset` and aliases to them (`loader/reset.go`, `resolveReset`).
-fn take_out(tree: &mut YamlTree, below_override: &HashSet<NodeId>) -> Vec<(NodeId, NodeId, NodeId)> {
-    let is_reset = |tree: &YamlTree, node| tree.tag(node).is_some_and(|t| t.0 == "!reset");
-    tree.take_out(|tree, node| {
-        !below_override.contains(&node)
-            && (is_reset(tree, node) || tree.resolve(node).is_some_and(|id| is_reset(tree, id)))
-    })
 }

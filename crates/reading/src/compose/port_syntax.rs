@@ -1,6 +1,6 @@
-//! An entry of `ports`.
+//! Parses one entry of a service's `ports`, and computes the key by which entries are merged.
 //!
-//! The short form is parsed as in docker/go-connections (`nat.ParsePortSpec`), the long one as in compose-go
+//! The short form is parsed as in docker/go-connections (`nat.ParsePortSpec`), and the long form as in compose-go
 //! (`transform/ports.go`, `types/types.go`).
 
 use std::net::{IpAddr, Ipv4Addr};
@@ -8,229 +8,268 @@ use std::net::{IpAddr, Ipv4Addr};
 use super::scalar;
 use super::values::InterpolatedFile;
 use crate::container::{LongPort, PortMapping, PortRange};
-use crate::text::{HOLE, Text};
+use crate::text::{HOLE, Slice, Text};
 use crate::yaml::{NodeId, ScalarType};
 
-/// A range longer than this stays one entry, although Compose makes one entry for each port.
-const EXPANDED: u16 = 64;
+/// A range with more ports than this stays one mapping, although Compose makes one for each port.
+const MAX_EXPANDED_PORTS: usize = 65;
 
 /// The result of parsing one entry of `ports`.
 pub(super) enum ParsedPort {
-    /// These ports. The second part is true if the long form has the host port as a number: such an entry never
-    /// equals one that has it as a string.
+    /// The mappings of the entry, and whether it is a long form with a number for `published`. For Compose,
+    /// `published: 9092` and `published: "9092"` are different ports.
     Ports(Vec<PortMapping>, bool),
-    /// Unclear, because part of it is unknown.
+    /// The container port or the protocol is unknown.
     Unknown,
-    /// Compose rejects it, for this reason.
+    /// Compose rejects the entry with this message.
     Refused(String),
 }
 
-/// The entry at `item`, in either form.
+/// Parses an entry of `ports`, in the short or the long form.
+// RENAME parse_port_entry
 pub(super) fn entry(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
     if values.tree().is_mapping(item) {
         if values.is_template(item) {
             return ParsedPort::Unknown;
         }
-        return long(values, item);
+        return parse_long_form(values, item);
     }
+
     let Some(text) = values.text(item) else {
         return ParsedPort::Refused("a port cannot be a list".to_owned());
     };
     match values.plain(item) {
-        Some(ScalarType::String | ScalarType::Integer) => short(&text),
+        Some(ScalarType::String | ScalarType::Integer) => parse_short_form(&text),
         Some(ScalarType::Null) => ParsedPort::Refused("a port cannot be empty".to_owned()),
         _ => ParsedPort::Refused(format!("`{text}` is not a port")),
     }
 }
 
-/// The ports of an entry in short form, which `docker run -p` also takes. `None` if it is not valid or not known.
+/// Parses ports in the short form, which `docker run -p` also takes. Returns `None` if they are invalid or unknown.
+// RENAME parse_short_ports
 pub fn ports(text: &Text) -> Option<Vec<PortMapping>> {
-    match short(text) {
+    match parse_short_form(text) {
         ParsedPort::Ports(ports, _) => Some(ports),
         ParsedPort::Unknown | ParsedPort::Refused(_) => None,
     }
 }
 
-/// `[[host_ip:][published]:]target[/protocol]`
-fn short(text: &Text) -> ParsedPort {
-    let whole = text.slice();
-    let refused = |what: &str, part: &str| ParsedPort::Refused(format!("`{part}` {what}"));
-    if whole.is_all_hole() {
+/// Parses `[[host_ip:][published]:]target[/protocol]`.
+fn parse_short_form(text: &Text) -> ParsedPort {
+    if text.slice().is_all_hole() {
         return ParsedPort::Unknown;
     }
-    let (front, target) = whole.rsplit_once(b':').unwrap_or((whole.range(0..0), whole));
-    let (host, published) = match front.rsplit_once(b':') {
-        Some((host, published)) => (Some(host), published),
-        None => (None, front),
-    };
-    let (target, protocol) = match target.split_once(b'/') {
-        Some((target, rest)) => (target, rest.split(b'/').next().unwrap_or(rest)),
-        None => (target, target.range(0..0)),
-    };
-    if target.has_hole() || protocol.has_hole() {
+    let parts = ShortForm::split(text.slice());
+    if parts.target.has_hole() || parts.protocol.has_hole() {
         return ParsedPort::Unknown;
     }
-    let protocol = match protocol.as_str() {
-        "" => "tcp".to_owned(),
-        name => name.to_ascii_lowercase(),
-    };
-    if target.is_empty() {
-        return refused("has no container port", whole.as_str());
+    match parts.to_mapping(text) {
+        Ok(mapping) => ParsedPort::Ports(expand_range(mapping), false),
+        Err(message) => ParsedPort::Refused(message),
     }
-    if !matches!(protocol.as_str(), "tcp" | "udp" | "sctp") {
-        return refused("is not a valid protocol", &protocol);
-    }
-    let Some(target_range) = range(target.as_str()) else {
-        return refused("is not a valid container port", target.as_str());
-    };
-    if target_range.start == 0 {
-        return refused("is not a valid container port", target.as_str());
-    }
-    let (host_ip, host_ip_unknown) = match host {
-        None => (None, false),
-        Some(host) if host.has_hole() => (None, true),
-        Some(host) if host.is_empty() => (None, false),
-        Some(host) => match address(host.as_str()) {
-            Some(ip) => (Some(ip.to_owned()), false),
-            None => return refused("is not an IP address", host.as_str()),
-        },
-    };
-    let (published_range, published_unknown) = match published {
-        p if p.has_hole() => (None, true),
-        p if p.is_empty() => (None, false),
-        p => match range(p.as_str()) {
-            Some(range) => (Some(range), false),
-            None => return refused("is not a valid host port", p.as_str()),
-        },
-    };
-    let (targets, hosts) = (width(target_range), published_range.map(width));
-    if targets > 0 && hosts.is_some_and(|h| h != targets) {
-        let message = format!("the port ranges `{published}` and `{target}` differ in length");
-        return ParsedPort::Refused(message);
-    }
-    let port = PortMapping {
-        text: text.clone(),
-        host_ip,
-        host_ip_unknown,
-        published: published_range,
-        published_unknown,
-        target: target_range,
-        protocol,
-        long: None,
-    };
-    ParsedPort::Ports(expand(port), false)
 }
 
-/// One port for each port of a container's range.
-fn expand(port: PortMapping) -> Vec<PortMapping> {
-    let width = width(port.target);
-    if width == 0 || width > EXPANDED {
-        return vec![port];
+/// The parts of a short form. A missing part is empty.
+struct ShortForm<'t> {
+    host_ip: Slice<'t>,
+    published: Slice<'t>,
+    target: Slice<'t>,
+    protocol: Slice<'t>,
+}
+
+impl<'t> ShortForm<'t> {
+    fn split(spec: Slice<'t>) -> ShortForm<'t> {
+        let empty = spec.range(0..0);
+        let (host_side, container_side) = spec.rsplit_once(b':').unwrap_or((empty, spec));
+        let (host_ip, published) = host_side.rsplit_once(b':').unwrap_or((empty, host_side));
+        let (target, protocols) = container_side.split_once(b'/').unwrap_or((container_side, empty));
+        // Docker reads `9092/tcp/udp` as `9092/tcp`.
+        let protocol = protocols.split(b'/').next().unwrap_or(protocols);
+        ShortForm { host_ip, published, target, protocol }
     }
-    let one = |n: u16| PortRange { start: n, end: n };
-    (0..=width)
-        .map(|i| PortMapping {
-            target: one(port.target.start.saturating_add(i)),
-            published: port.published.map(|p| one(p.start.saturating_add(i))),
-            ..port.clone()
+
+    /// Validates the parts. `text` is the whole entry.
+    fn to_mapping(&self, text: &Text) -> Result<PortMapping, String> {
+        if self.target.is_empty() {
+            return Err(format!("`{}` has no container port", text.as_str()));
+        }
+        let protocol = self.parse_protocol()?;
+        let Some(target) = parse_range(self.target.as_str()).filter(|range| range.start != 0) else {
+            return Err(format!("`{}` is not a valid container port", self.target.as_str()));
+        };
+        let host_ip = self.parse_host_ip()?;
+        let published = self.parse_published()?;
+
+        // `9092-9094:9092` is allowed, and publishes the container port on any one of the host ports.
+        if target.count() > 1 && published.is_some_and(|published| published.count() != target.count()) {
+            return Err(format!(
+                "the port ranges `{}` and `{}` differ in length",
+                self.published, self.target
+            ));
+        }
+        Ok(PortMapping {
+            text: text.clone(),
+            host_ip,
+            host_ip_unknown: self.host_ip.has_hole(),
+            published,
+            published_unknown: self.published.has_hole(),
+            target,
+            protocol,
+            long: None,
+        })
+    }
+
+    fn parse_protocol(&self) -> Result<String, String> {
+        let protocol = match self.protocol.as_str() {
+            "" => "tcp".to_owned(),
+            name => name.to_ascii_lowercase(),
+        };
+        if !matches!(protocol.as_str(), "tcp" | "udp" | "sctp") {
+            return Err(format!("`{protocol}` is not a valid protocol"));
+        }
+        Ok(protocol)
+    }
+
+    /// Returns the host's address, or `None` if it is missing or unknown.
+    fn parse_host_ip(&self) -> Result<Option<String>, String> {
+        if self.host_ip.has_hole() || self.host_ip.is_empty() {
+            return Ok(None);
+        }
+        match parse_ip_address(self.host_ip.as_str()) {
+            Some(address) => Ok(Some(address.to_owned())),
+            None => Err(format!("`{}` is not an IP address", self.host_ip.as_str())),
+        }
+    }
+
+    /// Returns the host's ports, or `None` if they are missing or unknown.
+    fn parse_published(&self) -> Result<Option<PortRange>, String> {
+        if self.published.has_hole() || self.published.is_empty() {
+            return Ok(None);
+        }
+        match parse_range(self.published.as_str()) {
+            Some(range) => Ok(Some(range)),
+            None => Err(format!("`{}` is not a valid host port", self.published.as_str())),
+        }
+    }
+}
+
+/// Returns one mapping for each container port of `mapping`, unless there are more than [`MAX_EXPANDED_PORTS`].
+fn expand_range(mapping: PortMapping) -> Vec<PortMapping> {
+    let count = mapping.target.count();
+    if count == 1 || count > MAX_EXPANDED_PORTS {
+        return vec![mapping];
+    }
+
+    let last_offset = mapping.target.end.saturating_sub(mapping.target.start);
+    (0..=last_offset)
+        .map(|offset| PortMapping {
+            target: single_port(mapping.target.start.saturating_add(offset)),
+            published: mapping.published.map(|range| single_port(range.start.saturating_add(offset))),
+            ..mapping.clone()
         })
         .collect()
 }
 
-/// How many more ports a range has after the first.
-fn width(range: PortRange) -> u16 {
-    range.end.saturating_sub(range.start)
+fn single_port(port: u16) -> PortRange {
+    PortRange { start: port, end: port }
 }
 
-/// `range` as Compose writes it.
-pub(super) fn range_text(range: PortRange) -> String {
+/// Formats `range` as Compose does: `9092` or `9092-9094`.
+pub(super) fn format_range(range: PortRange) -> String {
     if range.start == range.end { range.start.to_string() } else { format!("{}-{}", range.start, range.end) }
 }
 
-/// A port or `first-last`: decimal digits only, leading zeros allowed (`nat.ParsePortRange`).
-fn range(s: &str) -> Option<PortRange> {
-    let port = |s: &str| s.bytes().all(|b| b.is_ascii_digit()).then(|| s.parse::<u16>().ok()).flatten();
-    let mut parts = s.split('-');
-    let start = port(parts.next()?)?;
-    let end = parts.next().map_or(Some(start), port)?;
-    (start <= end).then_some(PortRange { start, end })
+/// Parses `9092` or `9092-9094`, and ignores anything after a second `-` (`nat.ParsePortRange`).
+fn parse_range(text: &str) -> Option<PortRange> {
+    let mut parts = text.split('-');
+    let start = parse_port_number(parts.next()?)?;
+    let end = parts.next().map_or(Some(start), parse_port_number)?;
+    if start <= end { Some(PortRange { start, end }) } else { None }
 }
 
-/// An IP address; IPv6 addresses are in brackets (`net.SplitHostPort`).
-fn address(s: &str) -> Option<&str> {
-    match s.strip_prefix('[').and_then(|s| s.strip_suffix(']')) {
-        Some(bare) => bare.parse::<IpAddr>().is_ok().then_some(bare),
-        None => s.parse::<Ipv4Addr>().is_ok().then_some(s),
+/// Parses decimal digits. Leading zeros are allowed, but a `+` is not.
+fn parse_port_number(text: &str) -> Option<u16> {
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
+}
+
+/// Returns the IP address in `text`, without brackets. An IPv6 address must be in brackets (`net.SplitHostPort`).
+fn parse_ip_address(text: &str) -> Option<&str> {
+    match text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+        Some(address) if address.parse::<IpAddr>().is_ok() => Some(address),
+        None if text.parse::<Ipv4Addr>().is_ok() => Some(text),
+        _ => None,
     }
 }
 
-/// `{target, published, host_ip, protocol, mode}`. Compose checks little of it.
-fn long(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
-    let tree = values.tree();
-    let text = |key: &str| {
-        tree.get(item, key).filter(|e| !values.is_null(e.value)).and_then(|e| values.text(e.value))
-    };
-    let Some(target) = text("target") else {
+/// Parses a mapping with `target`, `published`, `host_ip`, `protocol` and `mode`. Compose only checks `target` at this point.
+fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
+    let node_of = |key: &str| values.tree().get(item, key).map(|entry| entry.value);
+    let text_of =
+        |key: &str| node_of(key).filter(|node| !values.is_null(*node)).and_then(|node| values.text(node));
+    let is_integer =
+        |key: &str| node_of(key).and_then(|node| values.plain(node)) == Some(ScalarType::Integer);
+
+    let Some(target_text) = text_of("target") else {
         return ParsedPort::Refused("a port without `target`".to_owned());
     };
-
-    let number = |text: &Text, plain: Option<ScalarType>| match plain {
-        Some(ScalarType::Integer) => text.as_str().parse::<i64>().ok(),
-        _ => scalar::atoi(text.as_str()),
-    };
-    let plain = tree.get(item, "target").and_then(|e| values.plain(e.value));
-    let whole = values.whole(item);
-    if target.slice().has_hole() {
+    if target_text.slice().has_hole() {
         return ParsedPort::Unknown;
     }
-    let Some(target) = number(&target, plain) else {
-        return ParsedPort::Refused(format!("`{target}` is not a valid container port"));
+    let target = if is_integer("target") {
+        target_text.as_str().parse().ok()
+    } else {
+        scalar::atoi(target_text.as_str())
     };
-    // A number outside the range of ports is accepted here, and fails later in the engine.
-    let port = u16::try_from(target).unwrap_or(0);
+    let Some(target) = target else {
+        return ParsedPort::Refused(format!("`{target_text}` is not a valid container port"));
+    };
 
-    let host = text("host_ip");
-    let is_number =
-        tree.get(item, "published").and_then(|e| values.plain(e.value)) == Some(ScalarType::Integer);
-    let (mut published, mut published_unknown) = (None, false);
-    if let Some(p) = text("published").filter(|p| !p.as_str().is_empty()) {
-        published = range(p.as_str());
-        published_unknown = published.is_none();
-    }
-    let protocol = text("protocol");
-    if protocol.as_ref().is_some_and(|p| p.slice().has_hole()) {
+    let protocol = text_of("protocol");
+    if protocol.as_ref().is_some_and(|protocol| protocol.slice().has_hole()) {
         return ParsedPort::Unknown;
     }
 
-    let host_ip_unknown = host.as_ref().is_some_and(|h| h.as_str().contains(HOLE));
-    let host_ip = if host_ip_unknown { None } else { host.map(|h| h.as_str().to_owned()) };
-    let port = PortMapping {
-        text: whole,
-        host_ip,
+    let host_ip = text_of("host_ip");
+    let host_ip_unknown = host_ip.as_ref().is_some_and(|address| address.as_str().contains(HOLE));
+    let published_text = text_of("published");
+    let written_range = published_text.as_ref().map(Text::as_str).filter(|range| !range.is_empty());
+    let published = written_range.and_then(parse_range);
+
+    let mapping = PortMapping {
+        text: values.whole(item),
+        host_ip: if host_ip_unknown { None } else { host_ip.map(|address| address.as_str().to_owned()) },
         host_ip_unknown,
         published,
-        published_unknown,
-        target: PortRange { start: port, end: port },
-        long: Some(Box::new(LongPort { target, published: text("published"), mode: text("mode") })),
-        protocol: protocol.map_or_else(|| "tcp".to_owned(), |p| p.as_str().to_owned()),
+        published_unknown: written_range.is_some() && published.is_none(),
+        // Compose accepts `target: 70000`, which only the engine rejects. `LongPort` keeps the number as written.
+        target: single_port(u16::try_from(target).unwrap_or(0)),
+        long: Some(Box::new(LongPort { target, published: published_text, mode: text_of("mode") })),
+        protocol: protocol.map_or_else(|| "tcp".to_owned(), |protocol| protocol.as_str().to_owned()),
     };
-    ParsedPort::Ports(vec![port], is_number)
+    ParsedPort::Ports(vec![mapping], is_integer("published"))
 }
 
-/// The key that makes two entries the same when files are merged (compose-go `override/uncity.go`,
-/// `portIndexer`). A missing host address counts as 0.0.0.0.
-pub(super) fn key(port: &PortMapping, is_number: bool) -> String {
-    let unknown = port.host_ip_unknown || port.published_unknown;
-    let text = if unknown { port.text.as_str() } else { "" };
-    let host = port.host_ip.as_deref().unwrap_or("0.0.0.0");
+/// Returns the key by which a port replaces an earlier one when files are merged (compose-go `override/uncity.go`, `portIndexer`).
+// RENAME port_merge_key
+pub(super) fn key(port: &PortMapping, published_is_number: bool) -> String {
+    let host_ip = port.host_ip.as_deref().unwrap_or("0.0.0.0");
     let published = match &port.long {
-        Some(long) => long.published.as_ref().map(|p| p.as_str().to_owned()),
-        None => port.published.map(range_text),
+        Some(long) => long.published.as_ref().map(|text| text.as_str().to_owned()),
+        None => port.published.map(format_range),
     };
-    // The long form is not checked, so the number may be too large for a port.
-    let target = port.long.as_ref().map_or(i64::from(port.target.start), |long| long.target);
-    let (published, last) = (published.as_deref().unwrap_or("-"), port.target.end);
-    format!("{host}:{published}:{target}-{last}/{} {is_number} {text}", port.protocol)
+    let published = published.as_deref().unwrap_or("-");
+
+    // The `target` of a long form may be too large for a port.
+    let first_target = port.long.as_ref().map_or(i64::from(port.target.start), |long| long.target);
+    let last_target = port.target.end;
+
+    // Ports with an unknown part only have the same key if their texts are equal.
+    let has_unknown_part = port.host_ip_unknown || port.published_unknown;
+    let text = if has_unknown_part { port.text.as_str() } else { "" };
+    format!(
+        "{host_ip}:{published}:{first_target}-{last_target}/{} {published_is_number} {text}",
+        port.protocol
+    )
 }
 
 #[cfg(test)]
@@ -239,32 +278,26 @@ mod tests {
     use crate::source::{FileId, Span};
     use crate::text::ValueEncoding;
 
-    fn shown(text: &Text) -> String {
-        match short(text) {
+    fn describe(input: &str) -> String {
+        let text = Text::literal(input, Span::new(FileId(0), 0..input.len()), ValueEncoding::default());
+        match parse_short_form(&text) {
             ParsedPort::Unknown => "unknown".to_owned(),
             ParsedPort::Refused(_) => "refused".to_owned(),
-            ParsedPort::Ports(ports, _) => {
-                let one = |p: &PortMapping| {
-                    let range = |r: PortRange| {
-                        if r.start == r.end { r.start.to_string() } else { format!("{}-{}", r.start, r.end) }
-                    };
-                    let host = if p.host_ip_unknown { "?" } else { p.host_ip.as_deref().unwrap_or("*") };
-                    let published =
-                        if p.published_unknown { "?".into() } else { p.published.map_or("*".into(), range) };
-                    format!("{host} {published} {} {}", range(p.target), p.protocol)
-                };
-                ports.iter().map(one).collect::<Vec<_>>().join(", ")
-            }
+            ParsedPort::Ports(ports, _) => ports.iter().map(describe_mapping).collect::<Vec<_>>().join(", "),
         }
     }
 
-    fn text(s: &str) -> Text {
-        Text::literal(s, Span::new(FileId(0), 0..s.len()), ValueEncoding::default())
+    /// Shows an unknown part as `?`, and a missing one as `*`.
+    fn describe_mapping(port: &PortMapping) -> String {
+        let host = if port.host_ip_unknown { "?" } else { port.host_ip.as_deref().unwrap_or("*") };
+        let published =
+            if port.published_unknown { "?".into() } else { port.published.map_or("*".into(), format_range) };
+        format!("{host} {published} {} {}", format_range(port.target), port.protocol)
     }
 
     #[test]
     fn reads_the_short_form() {
-        for (input, want) in [
+        for (input, expected) in [
             ("9092", "* * 9092 tcp"),
             ("19092:9092/UDP", "* 19092 9092 udp"),
             ("127.0.0.1::9092", "127.0.0.1 * 9092 tcp"),
@@ -282,7 +315,7 @@ mod tests {
             ("19092:\u{fdd0}", "unknown"),
             ("\u{fdd0}", "unknown"),
         ] {
-            assert_eq!(shown(&text(input)), want, "{input}");
+            assert_eq!(describe(input), expected, "{input}");
         }
     }
 
@@ -306,7 +339,7 @@ mod tests {
             "1.2.3.4:9092",
             "+1:1",
         ] {
-            assert_eq!(shown(&text(input)), "refused", "{input:?}");
+            assert_eq!(describe(input), "refused", "{input:?}");
         }
     }
 }

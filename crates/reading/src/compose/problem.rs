@@ -1,158 +1,163 @@
-//! What is wrong with a project's files, and what could not be read.
+//! The problems that loading finds in a project's files, including the parts that could not be read.
 
-use std::mem::discriminant;
+use std::mem::{Discriminant, discriminant};
 
-use crate::dotenv::{self, Dotenv};
+use crate::dotenv::{Dotenv, DotenvProblemKind};
 use crate::gap::InputGap;
 use crate::hash::HashSet;
-use crate::interpolate::{self, InterpolationProblemKind};
+use crate::interpolate::{InterpolationProblem, InterpolationProblemKind};
 use crate::source::{ReadError, Sources, Span};
 use crate::text::Text;
 
-/// What is wrong with a project's files. Rules turn these into findings.
+/// A problem in a project's files. Rules turn these into findings.
 #[derive(Debug, Clone)]
 pub enum ComposeProblem {
     /// A file that could not be read or is not text.
     Unreadable {
-        /// The place that refers to it; `None` if discovery found it.
+        /// The location of the `include` or other entry that refers to the file, if there is one.
+        // RENAME referenced_at
         asked: Option<Span>,
-        /// Its path as shown.
+        /// The path of the file, as shown to the user.
         path: String,
-        /// Why.
+        /// Why the file could not be read.
         reason: ReadError,
     },
-    /// The bytes at `span` are not valid UTF-8.
+    /// A file that is not valid UTF-8.
     NotUtf8 {
-        /// The first bad bytes.
+        /// The first invalid bytes.
         span: Span,
     },
-    /// Not YAML, or YAML that Compose refuses.
+    /// Invalid YAML, or YAML that Compose rejects.
     Syntax {
-        /// The fault.
+        /// The location of the problem.
         span: Span,
-        /// What is wrong.
+        /// The description of the problem.
         message: String,
-        /// The construct that contains it.
+        /// The YAML construct that contains the problem.
+        // RENAME enclosing_span
         inside: Option<Span>,
     },
-    /// A mapping key twice.
+    /// A key that appears twice in one mapping.
     DuplicateKey {
-        /// The first one.
+        /// The first occurrence.
         first: Span,
-        /// The second one.
+        /// The second occurrence.
         second: Span,
-        /// The key.
+        /// The repeated key.
         key: String,
     },
-    /// `${…}` that Compose rejects.
+    /// A `${…}` expression that Compose rejects.
     Interpolation {
-        /// The faulty part.
+        /// The invalid part of the value.
         span: Span,
         /// The Compose path of the value (`services.kafka.environment.X`).
         path: String,
     },
-    /// A variable without value and default. Compose takes it as empty.
+    /// A variable with neither a value nor a default. Compose replaces it with an empty string.
     Unset {
-        /// Its use.
+        /// Where the variable is used.
         span: Span,
-        /// Its name.
+        /// The name of the variable.
         name: String,
-        /// The service it is used in.
+        /// The service that uses the variable.
         service: Option<String>,
-        /// True when the project has a `.env` (or `--env-file`).
+        /// Whether the project has a `.env` or an `--env-file`.
+        // RENAME has_env_file
         has_env: bool,
     },
-    /// `${X:?message}` without a value: Compose stops unless the process environment has it.
+    /// A `${X:?message}` whose variable has no value. Compose fails unless the shell sets it.
     Required {
-        /// Its use.
+        /// Where the variable is used.
         span: Span,
-        /// Its name.
+        /// The name of the variable.
         name: String,
     },
-    /// Anything else that Compose rejects: a value of the wrong form, an unknown field, a reference to
-    /// something undeclared.
+    /// Anything else that Compose rejects, such as a value of the wrong type or an unknown field.
     Invalid {
-        /// The fault.
+        /// The location of the problem.
         span: Span,
-        /// What is wrong.
+        /// The description of the problem.
         message: String,
-        /// The service it is in.
+        /// The service that has the problem.
         service: Option<String>,
     },
     /// A volume, a network or a service that is used but not declared. Compose rejects the project.
     Undeclared {
-        /// The place that refers to it.
+        /// The location of the reference.
         span: Span,
-        /// What is wrong.
+        /// The description of the problem.
         message: String,
-        /// The service that asks.
+        /// The service that has the reference.
         service: String,
     },
-    /// A fault in `.env` or an env file, by its grammar.
+    /// A syntax error in `.env` or another env file.
     Dotenv {
-        /// The fault.
+        /// The location of the problem.
         span: Span,
-        /// What is wrong.
+        /// The description of the problem.
         message: String,
     },
-    /// Two services with one `container_name`. compose-go takes it, `docker compose` does not
+    /// Two services with the same `container_name`. compose-go accepts this, but `docker compose` does not
     /// (`CheckContainerNameUnicity`).
+    // RENAME DuplicateContainerName
     ContainerNameTwice {
-        /// The second one.
+        /// The `container_name` of the second service.
         span: Span,
-        /// The name.
+        /// The name of the container.
         name: String,
-        /// The service.
+        /// The name of the second service.
         service: String,
     },
-    /// One name twice in a list-form environment: the last wins.
+    /// A variable that is set twice in an `environment` list. The last entry wins.
     DuplicateVariable {
-        /// The entry that is lost.
+        /// The entry that is overridden.
         first: Span,
         /// The entry that wins.
         second: Span,
-        /// The name.
+        /// The name of the variable.
         name: String,
-        /// The service.
+        /// The service that sets the variable.
         service: String,
     },
-    /// Quotes that become part of a list-form variable's value.
+    /// Quotes that become part of a value in an `environment` list, as in `- KEY="value"`.
     QuotedValue {
         /// The value with its quotes.
         value: Text,
         /// The variable's name.
         name: String,
-        /// The service.
+        /// The service that sets the variable.
         service: String,
     },
-    /// A reference to a file that is not there.
+    /// A reference to a file that does not exist.
     MissingReference {
-        /// The place that refers to it.
+        /// The location of the reference.
         span: Span,
-        /// The path.
+        /// The path of the missing file.
         path: String,
-        /// The kind of reference: `env_file`, `extends`, `include`.
+        /// The key that refers to the file, such as `env_file`, `extends` or `include`.
+        // RENAME referring_key
         what: &'static str,
     },
-    /// A path with backslashes. It leads to a file or folder, but only on Windows.
+    /// A path with backslashes, which only leads to its file or folder on Windows.
     WindowsPath(WindowsPath),
-    /// Something that could not be followed, so the project was not read completely.
+    /// Input that could not be read, such as a remote `include`, so that the project is incomplete.
+    // RENAME UnreadInput
     NotSeen(InputGap),
 }
 
 /// A path that only leads to its file or folder on Windows.
 #[derive(Debug, Clone)]
 pub struct WindowsPath {
-    /// Its place.
+    /// The location of the path.
     pub span: Span,
     /// The path with its backslashes.
     pub written: String,
-    /// It is the source of a mount. Otherwise Compose itself needs it.
+    /// Whether the path is the source of a mount. Otherwise, Compose itself reads the file.
     pub is_mounted: bool,
 }
 
 impl ComposeProblem {
-    /// Why compose-go refuses the project for it, and where; `None` when it does not.
+    /// Returns the message and the location with which compose-go rejects the project, or `None` if it tolerates this problem.
     pub fn refusal(&self, sources: &Sources) -> Option<(String, Option<Span>)> {
         Some(match self {
             ComposeProblem::Unreadable { asked, path, reason } => {
@@ -188,17 +193,18 @@ impl ComposeProblem {
     }
 }
 
-/// Problems, each place once.
+/// The problems of a project. A value that several services share, for example through an anchor, is only reported once.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ComposeProblems {
     pub(super) list: Vec<ComposeProblem>,
-    seen: HashSet<(std::mem::Discriminant<ComposeProblem>, Option<Span>)>,
+    /// The kind and the location of each problem that was added with [`ComposeProblems::add`].
+    reported: HashSet<(Discriminant<ComposeProblem>, Span)>,
 }
 
 impl ComposeProblems {
-    /// Adds a problem at `span`, unless that place already has one of the same kind.
+    /// Adds a problem at `span`, unless that location already has one of the same kind.
     pub(super) fn add(&mut self, span: Span, problem: ComposeProblem) {
-        if self.seen.insert((discriminant(&problem), Some(span))) {
+        if self.reported.insert((discriminant(&problem), span)) {
             self.list.push(problem);
         }
     }
@@ -209,39 +215,33 @@ impl ComposeProblems {
         }
     }
 
-    /// Adds something that Compose rejects.
+    /// Adds a [`ComposeProblem::Invalid`], for something that Compose rejects.
     pub(super) fn refuse(&mut self, span: Span, service: Option<&str>, message: impl Into<String>) {
         let problem =
             ComposeProblem::Invalid { span, message: message.into(), service: service.map(str::to_owned) };
         self.add(span, problem);
     }
 
-    /// Adds what is wrong with the variables in a value, by its path.
+    /// Adds the `problems` from interpolating the value at the Compose path `path`, such as `services.kafka.image`.
     pub(super) fn add_interpolation(
         &mut self,
-        found: &[interpolate::InterpolationProblem],
+        problems: &[InterpolationProblem],
         path: &str,
         service: Option<&str>,
-        has_env: bool,
+        has_env_file: bool,
     ) {
-        for interpolate::InterpolationProblem { span, kind } in found {
-            let span = *span;
-            let problem = match kind {
+        for problem in problems {
+            let span = problem.span;
+            let problem = match &problem.kind {
                 InterpolationProblemKind::Invalid => {
                     ComposeProblem::Interpolation { span, path: path.to_owned() }
                 }
-                // The names of other projects' volumes and networks look like this.
-                InterpolationProblemKind::Unset { name }
-                    if ALWAYS_SET.contains(&name.as_str())
-                        || ["volumes.", "networks."].iter().any(|s| path.starts_with(s)) =>
-                {
-                    continue;
-                }
+                InterpolationProblemKind::Unset { name } if is_probably_set_elsewhere(name, path) => continue,
                 InterpolationProblemKind::Unset { name } => ComposeProblem::Unset {
                     span,
                     name: name.clone(),
                     service: service.map(str::to_owned),
-                    has_env,
+                    has_env: has_env_file,
                 },
                 InterpolationProblemKind::Required { name, .. } => {
                     ComposeProblem::Required { span, name: name.clone() }
@@ -251,30 +251,36 @@ impl ComposeProblems {
         }
     }
 
-    /// Adds the faulty lines of a `.env` or an env file.
+    /// Adds the syntax errors of a `.env` or another env file.
     pub(super) fn add_dotenv(&mut self, dotenv: &Dotenv) {
         for problem in &dotenv.problems {
             let message = match &problem.kind {
-                dotenv::DotenvProblemKind::BadCharacter(c) => {
+                DotenvProblemKind::BadCharacter(c) => {
                     format!("the character {c:?} is not allowed in a variable name")
                 }
-                dotenv::DotenvProblemKind::BlankInKey { key } => {
+                DotenvProblemKind::BlankInKey { key } => {
                     format!("the variable name `{key}` has a space in it")
                 }
-                dotenv::DotenvProblemKind::Unterminated { key } => {
+                DotenvProblemKind::Unterminated { key } => {
                     format!("the quote in the value of `{key}` is never closed")
                 }
-                dotenv::DotenvProblemKind::NoName => "a line has no variable name".to_owned(),
-                dotenv::DotenvProblemKind::NotUtf8 => "this is not UTF-8 text".to_owned(),
-                dotenv::DotenvProblemKind::Utf16 => "this is UTF-16 text, but it must be UTF-8".to_owned(),
-                // Harmless: a name on its own that Compose misreads because there is no newline after it.
-                dotenv::DotenvProblemKind::NoLineEnd { .. } => continue,
+                DotenvProblemKind::NoName => "a line has no variable name".to_owned(),
+                DotenvProblemKind::NotUtf8 => "this is not UTF-8 text".to_owned(),
+                DotenvProblemKind::Utf16 => "this is UTF-16 text, but it must be UTF-8".to_owned(),
+                // Compose misreads a last line that only has a name and no newline, but that does no harm.
+                DotenvProblemKind::NoLineEnd { .. } => continue,
             };
             self.add(problem.span, ComposeProblem::Dotenv { span: problem.span, message });
         }
     }
 }
 
-/// Variables that every shell passes to Compose. `HOSTNAME` and `UID` are missing because bash does not export
-/// them.
-const ALWAYS_SET: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
+/// Returns `true` if `variable`, which is used at the Compose path `path` and is not set in any file, should not be reported.
+fn is_probably_set_elsewhere(variable: &str, path: &str) -> bool {
+    // `HOSTNAME` and `UID` are not listed, because bash does not export them.
+    const EXPORTED_BY_EVERY_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
+
+    // The volumes and networks of other projects are often named with a variable, as in `name: ${STACK}_default`.
+    let is_in_volume_or_network = path.starts_with("volumes.") || path.starts_with("networks.");
+    EXPORTED_BY_EVERY_SHELL.contains(&variable) || is_in_volume_or_network
+}

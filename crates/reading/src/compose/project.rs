@@ -1,4 +1,4 @@
-//! What a resolved project consists of.
+//! The result of loading: a Compose project with its services, networks and volumes, merged and interpolated.
 
 use super::problem::ComposeProblem;
 use crate::container::{CommandWords, ContainerSwitches, Mount, OtherOption, PortMapping, Variable};
@@ -7,17 +7,18 @@ use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Span, path};
 use crate::text::Text;
 
-/// What one `docker compose` call would read.
+/// What one `docker compose` command would read.
 #[derive(Debug, Default)]
 pub struct ComposeProject {
-    /// Its name: `COMPOSE_PROJECT_NAME`, `name:` or the folder's. `None` if it is unknown.
+    /// The name from `-p`, `COMPOSE_PROJECT_NAME`, `name:` or the folder; `None` if it is unknown.
     pub name: Option<String>,
-    /// Its name, if that contains an unknown variable.
+    /// The name, if it is set but has an unknown part, as in `name: ${STAGE}`.
     pub unknown_name: Option<Text>,
     /// The project directory: relative paths start here.
     pub folder: String,
-    /// The folder where Compose is started, if it is a different one: its `.env` names the files. Several
-    /// folders may name the same files.
+    /// The folder in which Compose runs, if it may differ from `folder`. The `.env` files of several such folders may name the
+    /// same compose files.
+    // RENAME start_folder
     pub home: Option<String>,
     /// The compose files in merge order; the first one names the project.
     pub files: Vec<FileId>,
@@ -29,26 +30,67 @@ pub struct ComposeProject {
     pub networks: Vec<ComposeNetwork>,
     /// Top-level volumes.
     pub volumes: Vec<ComposeVolume>,
-    /// True if the project refers to things that it does not define, and no file next to it does either. This
-    /// is never an error.
+    /// Whether the project refers to things that neither it nor a file next to it declares. It is then assumed to be used with
+    /// other files, so the missing declarations are not errors.
+    // RENAME is_fragment
     pub fragment: bool,
     /// Problems in the files themselves.
     pub problems: Vec<ComposeProblem>,
 }
 
+impl ComposeProject {
+    /// Returns `true` if `variable` is from an env file that several services read. Each of them may need only a part of that file.
+    // RENAME is_from_shared_env_file
+    pub fn shares(&self, variable: &Variable) -> bool {
+        let env_file = variable.name.span().file;
+        let is_from_env_file = |other: &Variable| other.from_file && other.name.span().file == env_file;
+        let mut readers =
+            self.services.iter().filter(|service| service.environment.iter().any(is_from_env_file));
+        variable.from_file && readers.nth(1).is_some()
+    }
+
+    /// Returns `names`, and the names of all services that these depend on, directly or indirectly.
+    // RENAME with_dependencies
+    pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
+        let services_by_name: HashMap<&str, &ComposeService> =
+            self.services.iter().map(|service| (service.name.as_str(), service)).collect();
+
+        let mut needed: HashSet<&str> = names.collect();
+        let mut pending: Vec<&str> = needed.iter().copied().collect();
+        while let Some(name) = pending.pop() {
+            let Some(service) = services_by_name.get(name) else { continue };
+            for dependency in service.dependency_names() {
+                if needed.insert(dependency) {
+                    pending.push(dependency);
+                }
+            }
+        }
+        needed
+    }
+
+    /// Returns the name on the Docker host of the project's network `key`, such as `myapp_default`, or `None` if it is unknown.
+    pub fn network_name(&self, key: &str) -> Option<String> {
+        let declared = self.networks.iter().find(|network| network.name.as_str() == key);
+        match declared.and_then(|network| network.fixed_name.as_ref()) {
+            Some(name) => name.known().map(str::to_owned),
+            None => Some([self.name.as_ref()?, "_", key].concat()),
+        }
+    }
+}
+
 /// A top-level network.
 #[derive(Debug, Clone)]
 pub struct ComposeNetwork {
-    /// Its key.
+    /// The network's key in `networks`.
     pub name: Text,
-    /// True for `external: true` or a fixed `name:`: services of other projects may be attached to it.
+    /// Whether services of other projects can join the network, because it has `external: true` or a fixed `name:`.
+    // RENAME is_shared
     pub shared: bool,
-    /// Its `name:`, which is the same in all projects; for an external network without one, its key.
+    /// The name that is the same in all projects: `name:`, or the key of an external network without one.
     pub fixed_name: Option<Text>,
-    /// Do published ports reach containers on it? `None` if another project creates it or the driver is
-    /// unknown.
+    /// Whether published ports reach the containers on the network; `None` if another project may create it or the driver is unknown.
     pub maps_ports: Option<bool>,
-    /// Its driver is `overlay`, which only Swarm can create without further settings.
+    /// Whether the driver is `overlay`, which only Swarm can create without further settings.
     pub is_overlay: bool,
     /// The subnets in `ipam`, from which containers get their addresses.
     pub subnets: Vec<Text>,
@@ -57,24 +99,25 @@ pub struct ComposeNetwork {
 /// A top-level volume.
 #[derive(Debug, Clone)]
 pub struct ComposeVolume {
-    /// Its key.
+    /// The volume's key in `volumes`.
     pub name: Text,
-    /// Docker creates it in its own storage, empty. Otherwise it may hold anything: it is external, or a driver or its options decide.
+    /// Whether Docker creates the volume empty, in its own storage. An external volume, or one with another driver or with
+    /// `driver_opts`, may hold anything.
     pub starts_empty: bool,
     /// `driver_opts.type`: the file system that is mounted, such as `nfs` or `ext4`.
     pub file_system: Option<Text>,
     /// `driver_opts.device`: what is mounted.
     pub device: Option<Text>,
-    /// Its name in the container engine, if that does not start with the name of the project.
+    /// The volume's name in the container engine, if it does not get the project's name as a prefix.
     pub fixed_name: Option<Text>,
 }
 
 /// One service, merged and interpolated, with its environment resolved. Unknown parts are holes.
 #[derive(Debug)]
 pub struct ComposeService {
-    /// Its key, where it is first defined.
+    /// The service's key in `services`, where it is first defined.
     pub name: Text,
-    /// The file of that key.
+    /// The file in which the service is first defined.
     pub file: FileId,
     /// `image`.
     pub image: Option<Text>,
@@ -84,12 +127,13 @@ pub struct ComposeService {
     pub environment: Vec<Variable>,
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
     /// unknown name.
+    // RENAME environment_gap
     pub environment_incomplete: Option<InputGap>,
     /// `ports`, in order.
     pub ports: Vec<PortMapping>,
-    /// True if a port entry could not be parsed because part of it is unknown.
+    /// Whether `ports` may lack a port, for example because an entry is invalid or has an unknown part.
     pub ports_incomplete: bool,
-    /// The place of the `ports` key.
+    /// The location of the last `ports` key.
     pub ports_key: Option<Span>,
     /// `network_mode`.
     pub network_mode: Option<Text>,
@@ -99,28 +143,29 @@ pub struct ComposeService {
     pub hostname: Option<Text>,
     /// `container_name`.
     pub container_name: Option<Text>,
-    /// `extra_hosts`: name and address.
+    /// `extra_hosts`, as pairs of a host name and an address.
     pub extra_hosts: Vec<(Text, Text)>,
-    /// `links`: service and the alias under which this service sees it.
+    /// `links`, as pairs of a service and the alias under which this service reaches it.
     pub links: Vec<(Text, Option<Text>)>,
-    /// `volumes` and `configs`, in order.
+    /// `volumes`, `configs` and `tmpfs`, in that order.
     pub mounts: Vec<Mount>,
     /// `command`, as words; `None` if the image's own command is used.
     pub command: Option<CommandWords>,
-    /// `entrypoint`, likewise.
+    /// `entrypoint`, as words; `None` if the image's own entrypoint is used.
     pub entrypoint: Option<CommandWords>,
     /// `profiles`.
     pub profiles: Vec<Text>,
-    /// `deploy.replicas` or `scale`.
+    /// `scale`, otherwise `deploy.replicas`.
     pub replicas: Option<Text>,
     /// `depends_on`, in order.
     pub depends_on: Vec<ServiceDependency>,
     /// `healthcheck.test`, with its `CMD` or `CMD-SHELL` if it is a list; `None` if there is none or it is
     /// disabled.
     pub health_test: Option<CommandWords>,
-    /// The rest of `healthcheck`.
+    /// The timing and the retries of `healthcheck`.
     pub health_limits: Option<Box<HealthLimits>>,
-    /// Its health check is disabled, even one of the image.
+    /// Whether health checks are disabled, including one that the image defines.
+    // RENAME is_health_check_disabled
     pub health_is_off: bool,
     /// `restart`, otherwise `deploy.restart_policy.condition`.
     pub restart: Option<Text>,
@@ -129,64 +174,30 @@ pub struct ComposeService {
     /// `read_only`: the container can only write to its mounts.
     pub read_only: Option<Text>,
     /// `deploy.resources.limits.memory`, otherwise `mem_limit`.
+    // RENAME memory_limit
     pub memory: Option<Text>,
-    /// It has `pre_start` steps, which may prepare its volumes.
+    /// Whether the service has `pre_start` steps, which may prepare its volumes.
+    // RENAME has_pre_start_steps
     pub is_prepared: bool,
-    /// Other options.
+    /// Flags that are derived from options such as `group_add`, `secrets` and `tmpfs`.
     pub switches: ContainerSwitches,
-    /// The options that the other fields do not describe in full. Only those about ports, unless all were asked for.
+    /// The options that the other fields do not describe in full. This only has those that rules read, unless
+    /// [`keeps_other_options`](super::RunOptions::keeps_other_options) is set.
     pub other_options: Vec<OtherOption>,
-    /// The place of a setting in `deploy` that only Swarm uses.
+    /// The location of a setting in `deploy` that only Swarm uses, such as `placement`.
+    // RENAME swarm_only_setting
     pub swarm: Option<Span>,
-    /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
-    /// similar.
+    /// The services whose volumes or namespaces this one shares, through `volumes_from`, `ipc`, `pid`, `uts` or `cgroup`.
+    // RENAME shared_services
     pub needs: Vec<Text>,
-    /// Other services extend it, and it is never started itself.
+    /// Whether the service is never started itself, and only exists for others to extend.
+    // RENAME is_template
     pub template: bool,
 }
 
-/// A service that another one waits for.
-#[derive(Debug, Clone)]
-pub struct ServiceDependency {
-    /// Its name.
-    pub service: Text,
-    /// `condition`; `None` in a list, where it is `service_started`.
-    pub condition: Option<Text>,
-    /// False for `required: false`: the service may be disabled.
-    pub required: bool,
-}
-
-/// A network that a service is on.
-#[derive(Debug, Clone)]
-pub struct NetworkAttachment {
-    /// Its key among the project's networks; `default` if the service names none.
-    pub name: String,
-    /// Names under which other services on the network find this one, besides its service and container name.
-    pub aliases: Vec<Text>,
-    /// `ipv4_address`.
-    pub address: Option<Text>,
-}
-
-/// How long and how often Docker tries a health check.
-#[derive(Debug, Clone)]
-pub struct HealthLimits {
-    /// `timeout`.
-    pub timeout: Option<Text>,
-    /// `interval`.
-    pub interval: Option<Text>,
-    /// `retries`.
-    pub retries: Option<Text>,
-    /// `start_period`.
-    pub start_period: Option<Text>,
-}
-
 impl ComposeService {
-    /// Does it set a command or an entrypoint?
-    pub fn has_command(&self) -> bool {
-        self.command.is_some() || self.entrypoint.is_some()
-    }
-
-    /// A service of which only the name is known.
+    /// Creates a service that has nothing but a name.
+    // RENAME with_name
     pub fn named(name: Text, file: FileId) -> ComposeService {
         ComposeService {
             name,
@@ -225,68 +236,84 @@ impl ComposeService {
             template: false,
         }
     }
-}
 
-impl ComposeProject {
-    /// Is the variable from an env file that several services get? Each of them may need only a part of it.
-    pub fn shares(&self, variable: &Variable) -> bool {
-        let file = variable.name.span().file;
-        let gets =
-            |s: &&ComposeService| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
-        variable.from_file && self.services.iter().filter(gets).nth(1).is_some()
+    /// Returns `true` if the service sets a `command` or an `entrypoint`.
+    pub fn has_command(&self) -> bool {
+        self.command.is_some() || self.entrypoint.is_some()
     }
 
-    /// The services of `names` and all that they cannot start without.
-    pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
-        let services: HashMap<&str, &ComposeService> =
-            self.services.iter().map(|s| (s.name.as_str(), s)).collect();
-        let mut all: HashSet<&str> = names.collect();
-        let mut open: Vec<&str> = all.iter().copied().collect();
-        while let Some(name) = open.pop() {
-            if let Some(service) = services.get(name) {
-                let depends_on = service.depends_on.iter().map(|d| &d.service);
-                let links = service.links.iter().map(|l| &l.0);
-                let shared = service.network_mode.iter().filter_map(|m| m.as_str().strip_prefix("service:"));
-                let others = depends_on.chain(links).chain(&service.needs).map(Text::as_str).chain(shared);
-                open.extend(others.filter(|other| all.insert(other)));
-            }
-        }
-        all
-    }
-
-    /// The name of this project's network `key` on the Docker host, which other projects can use; `None` if it
-    /// is unknown.
-    pub fn network_name(&self, key: &str) -> Option<String> {
-        let declared = self.networks.iter().find(|n| n.name.as_str() == key);
-        match declared.and_then(|n| n.fixed_name.as_ref()) {
-            Some(name) => name.known().map(str::to_owned),
-            None => Some([self.name.as_ref()?, "_", key].concat()),
-        }
-    }
-}
-
-impl ComposeService {
-    /// The words of its entrypoint and its command.
+    /// Returns the words of the `entrypoint`, followed by those of the `command`.
+    // RENAME command_words
     pub fn words(&self) -> impl Iterator<Item = &Text> {
-        [&self.entrypoint, &self.command].into_iter().flatten().flat_map(|words| &words.words)
+        [&self.entrypoint, &self.command].into_iter().flatten().flat_map(|command| &command.words)
     }
 
-    /// Do other containers know it by this name, on any of its networks?
+    /// Returns `true` if other containers reach the service as `host` on any of its networks, ignoring case.
+    // RENAME has_host_name
     pub fn is_called(&self, host: &str) -> bool {
         self.names().any(|name| name.eq_ignore_ascii_case(host))
     }
 
-    /// The names by which other containers find it.
+    /// Returns the names by which other containers reach the service: its aliases, its key, `container_name` and `hostname`.
+    // RENAME host_names
     pub fn names(&self) -> impl Iterator<Item = &str> {
         let aliases = self.networks.iter().flat_map(|network| &network.aliases);
         aliases.chain([&self.name]).chain(&self.container_name).chain(&self.hostname).map(Text::as_str)
     }
 
-    /// Is this number in the value of one of its variables?
+    /// Returns `true` if the value of an environment variable contains `number`, as `kafka:9092` contains 9092 but not 92.
+    // RENAME environment_mentions_number
     pub fn names_number(&self, number: u16) -> bool {
-        let values = self.environment.iter().filter_map(|v| v.value.as_ref());
-        values.flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit())).any(|n| n.parse() == Ok(number))
+        self.environment
+            .iter()
+            .filter_map(|variable| variable.value.as_ref())
+            .flat_map(|value| value.as_str().split(|c: char| !c.is_ascii_digit()))
+            .any(|digits| digits.parse() == Ok(number))
     }
+
+    /// Returns the names of the services that Compose starts before this one.
+    fn dependency_names(&self) -> impl Iterator<Item = &str> {
+        let depends_on = self.depends_on.iter().map(|dependency| &dependency.service);
+        let links = self.links.iter().map(|(service, _)| service);
+        let network_owner =
+            self.network_mode.iter().filter_map(|mode| mode.as_str().strip_prefix("service:"));
+        depends_on.chain(links).chain(&self.needs).map(Text::as_str).chain(network_owner)
+    }
+}
+
+/// A service that another one waits for.
+#[derive(Debug, Clone)]
+pub struct ServiceDependency {
+    /// The name of the service that is waited for.
+    pub service: Text,
+    /// `condition`; `None` in a list, where it is `service_started`.
+    pub condition: Option<Text>,
+    /// `false` for `required: false`, which allows the service to be disabled.
+    pub required: bool,
+}
+
+/// A network that a service is attached to.
+#[derive(Debug, Clone)]
+pub struct NetworkAttachment {
+    /// The network's key in the top-level `networks`; `default` if the service names none.
+    pub name: String,
+    /// Names under which other services on the network find this one, besides its service and container name.
+    pub aliases: Vec<Text>,
+    /// `ipv4_address`.
+    pub address: Option<Text>,
+}
+
+/// How long and how often Docker tries a health check.
+#[derive(Debug, Clone)]
+pub struct HealthLimits {
+    /// `timeout`.
+    pub timeout: Option<Text>,
+    /// `interval`.
+    pub interval: Option<Text>,
+    /// `retries`.
+    pub retries: Option<Text>,
+    /// `start_period`.
+    pub start_period: Option<Text>,
 }
 
 /// How a service's image is built.
@@ -305,7 +332,8 @@ pub struct ServiceBuild {
 }
 
 impl ServiceBuild {
-    /// The path of the Dockerfile, if it is known and is a file.
+    /// Returns the path of the Dockerfile, or `None` if its name or the build context is unknown.
+    // RENAME dockerfile_path
     pub fn file(&self) -> Option<String> {
         let name = match &self.dockerfile {
             Some(name) => name.known()?,

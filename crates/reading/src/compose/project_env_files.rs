@@ -1,159 +1,258 @@
-//! The env files from which a project's variables come: `.env`, or those that the user names instead.
+//! Reads the variables with which a project is interpolated: those of `--env`, and those of `.env` or the env files that replace it.
 
-use crate::by_name;
 use std::rc::Rc;
 
 use super::file_cache::ComposeFileCache;
 use super::options::{DotenvExample, Options, ProjectSpec, ProjectView};
 use super::problem::{ComposeProblem, ComposeProblems};
 use super::variables::ComposeVariables;
-use crate::dotenv;
 use crate::source::{FileId, ReadError, Span, path};
 use crate::text::{Text, ValueEncoding};
+use crate::{by_name, dotenv};
 
-/// The variables of a project, before its files are read.
+const DISABLE_ENV_FILE_VARIABLE: &str = "COMPOSE_DISABLE_ENV_FILE";
+
+/// The variables of a project, before its compose files are read.
 #[derive(Debug)]
 pub(super) struct ProjectVariables {
     pub(super) variables: Rc<ComposeVariables>,
     /// The env files that were read.
     pub(super) files: Vec<FileId>,
-    /// Problems in these files.
+    /// The problems in the env files.
     pub(super) problems: ComposeProblems,
 }
 
-/// Reads the variables of a project. The compose files of `spec` do not matter.
+/// Reads the variables of the project that `spec` describes. The result does not depend on its compose files.
+// RENAME read_project_variables
 pub(super) fn of_project(
-    store: &mut ComposeFileCache<'_>,
+    file_cache: &mut ComposeFileCache<'_>,
     options: &Options,
     view: ProjectView,
     spec: &ProjectSpec,
 ) -> ProjectVariables {
-    let mut problems = ComposeProblems::default();
-    let mut given = given(store, options);
+    let mut shell_variables = variables_from_env_option(file_cache, options);
     for (name, value) in &spec.variables {
-        given.set(name.as_str(), value.clone());
+        shell_variables.set(name.as_str(), value.clone());
     }
-    let given = Rc::new(given);
-    let mut variables = ComposeVariables::inside(Rc::clone(&given));
-    let named = [&spec.env_files, &options.env_files].into_iter().find(|f| !f.is_empty());
-    let listed = given.known("COMPOSE_ENV_FILES").filter(|s| !s.is_empty());
-    let disabled =
-        given.known("COMPOSE_DISABLE_ENV_FILE").is_some_and(|v| matches!(v, "1" | "true" | "TRUE"));
-    let (asked, files): (bool, Vec<String>) = match (named, listed) {
-        _ if disabled => (false, Vec::new()),
-        (Some(named), _) => (true, named.iter().map(|f| path::normalise(f)).collect()),
-        _ if spec.skips_dotenv => (false, Vec::new()),
-        (None, Some(listed)) => (true, listed.split(',').map(path::normalise).collect()),
-        (None, None) => (false, vec![path::child(&spec.folder, ".env")]),
+    let selection = select_env_files(options, spec, &shell_variables);
+
+    let mut reader = ProjectEnvReader {
+        file_cache,
+        view,
+        variables: ComposeVariables::inside(Rc::new(shell_variables)),
+        files: Vec::new(),
+        problems: ComposeProblems::default(),
     };
-    let mut read = Vec::new();
-    if let Some(home) = spec.home.as_ref().filter(|home| !asked && !disabled && **home != spec.folder) {
-        let file = path::join(home, ".env");
-        read.extend(read_one(store, &mut problems, view, &file, &mut variables).ok());
-        if variables.known("COMPOSE_DISABLE_ENV_FILE").is_some_and(is_true) {
-            variables.keep(|name| name.starts_with("COMPOSE_"));
-            return ProjectVariables { variables: Rc::new(variables), files: read, problems };
+
+    // The `.env` of the folder in which Compose runs takes precedence over that of the project.
+    if matches!(selection, EnvFileSelection::Default | EnvFileSelection::SkipProjectDotenv)
+        && let Some(start_folder) = &spec.home
+        && *start_folder != spec.folder
+    {
+        // A missing or unreadable file is ignored here.
+        let _ = reader.read_file(&path::join(start_folder, ".env"));
+        if reader.discard_if_disabled() {
+            return reader.finish();
         }
-        variables = ComposeVariables::inside(Rc::new(variables));
+        reader.variables = ComposeVariables::inside(Rc::new(reader.variables));
     }
-    for file in files {
-        match read_one(store, &mut problems, view, &file, &mut variables) {
-            Ok(id) => read.push(id),
-            // Without `--env-file`, the file may be missing, and a directory of that name is ignored.
-            Err(ReadError::Missing | ReadError::Directory) if !asked => {
-                let example = options.run.dotenv_examples.get(&spec.folder);
-                read.extend(example.and_then(|example| read_example(store, view, example, &mut variables)));
-            }
-            Err(reason) => {
-                variables.set_incomplete();
-                problems.list.push(ComposeProblem::Unreadable { asked: None, path: file, reason });
-            }
-        }
+
+    let is_explicit = matches!(selection, EnvFileSelection::Explicit(_));
+    match selection {
+        EnvFileSelection::Explicit(paths) => reader.read_explicit_files(paths),
+        EnvFileSelection::Default => reader.read_default_file(&spec.folder, options),
+        EnvFileSelection::Disabled | EnvFileSelection::SkipProjectDotenv => {}
     }
-    variables.unknown.extend(spec.unknown_variables.iter().cloned());
-    // docker compose applies what a `.env` sets for Compose itself before anything else
-    // (cmd/compose/compose.go, `setEnvWithDotEnv`), so a `.env` can disable itself.
-    if !asked && variables.known("COMPOSE_DISABLE_ENV_FILE").is_some_and(is_true) {
-        variables.keep(|name| name.starts_with("COMPOSE_"));
+    reader.variables.unknown.extend(spec.unknown_variables.iter().cloned());
+    if !is_explicit {
+        reader.discard_if_disabled();
     }
-    ProjectVariables { variables: Rc::new(variables), files: read, problems }
+    reader.finish()
 }
 
-/// Reads an example into `variables`. Its problems are not reported, because Compose never reads it.
-fn read_example(
-    store: &mut ComposeFileCache<'_>,
+/// Which env files Compose reads for a project.
+enum EnvFileSelection {
+    /// No files, because the shell sets `COMPOSE_DISABLE_ENV_FILE`.
+    Disabled,
+    /// The files of `--env-file` or `COMPOSE_ENV_FILES`, which must exist.
+    Explicit(Vec<String>),
+    /// The project's `.env` is not read, as with `docker stack deploy`.
+    SkipProjectDotenv,
+    /// The project's `.env`, which may be missing.
+    Default,
+}
+
+fn select_env_files(
+    options: &Options,
+    spec: &ProjectSpec,
+    shell_variables: &ComposeVariables,
+) -> EnvFileSelection {
+    if matches!(shell_variables.known(DISABLE_ENV_FILE_VARIABLE), Some("1" | "true" | "TRUE")) {
+        return EnvFileSelection::Disabled;
+    }
+    if let Some(paths) = [&spec.env_files, &options.env_files].into_iter().find(|paths| !paths.is_empty()) {
+        return EnvFileSelection::Explicit(paths.iter().map(|file| path::normalise(file)).collect());
+    }
+    if spec.skips_dotenv {
+        return EnvFileSelection::SkipProjectDotenv;
+    }
+    match shell_variables.known("COMPOSE_ENV_FILES") {
+        None | Some("") => EnvFileSelection::Default,
+        Some(paths) => EnvFileSelection::Explicit(paths.split(',').map(path::normalise).collect()),
+    }
+}
+
+struct ProjectEnvReader<'r, 'a> {
+    file_cache: &'r mut ComposeFileCache<'a>,
     view: ProjectView,
-    example: &DotenvExample,
-    variables: &mut ComposeVariables,
-) -> Option<FileId> {
-    let file = store.open(&example.path).ok()?;
-    store.note(file, "example of a missing .env");
-
-    let mut parsed = Rc::unwrap_or_clone(store.dotenv(file, false));
-    parsed.entries.retain(|entry| !example.unset.contains(entry.key.as_str()));
-    for entry in parsed.entries.iter_mut().filter(|entry| example.unknown.contains(entry.key.as_str())) {
-        if let Some(value) = &mut entry.value {
-            value.text = Text::hole(value.text.place());
-        }
-    }
-
-    let outer = variables.outer();
-    let resolved = dotenv::resolve(&parsed, &|n| outer.lookup(n), &|n| variables.lookup(n), view.unset());
-    for (name, value) in resolved.variables {
-        if let Some(value) = value {
-            variables.set(name.as_str(), value);
-        }
-    }
-    Some(file)
+    variables: ComposeVariables,
+    files: Vec<FileId>,
+    problems: ComposeProblems,
 }
 
-/// Go's `strconv.ParseBool`.
-fn is_true(text: &str) -> bool {
+impl ProjectEnvReader<'_, '_> {
+    fn read_file(&mut self, path: &str) -> Result<(), ReadError> {
+        let file = read_one(self.file_cache, &mut self.problems, self.view, path, &mut self.variables)?;
+        self.files.push(file);
+        Ok(())
+    }
+
+    fn read_explicit_files(&mut self, paths: Vec<String>) {
+        for path in paths {
+            if let Err(reason) = self.read_file(&path) {
+                self.report_unreadable(path, reason);
+            }
+        }
+    }
+
+    /// Reads the `.env` of `folder` or, if there is none, the example that `options` has for it.
+    fn read_default_file(&mut self, folder: &str, options: &Options) {
+        let path = path::child(folder, ".env");
+        match self.read_file(&path) {
+            Ok(()) => {}
+            // Compose also ignores a directory called `.env`.
+            Err(ReadError::Missing | ReadError::Directory) => {
+                if let Some(example) = options.run.dotenv_examples.get(folder) {
+                    self.read_example(example);
+                }
+            }
+            Err(reason) => self.report_unreadable(path, reason),
+        }
+    }
+
+    /// Reads a file such as `.env.example`. Its problems are not reported, because Compose never reads it.
+    fn read_example(&mut self, example: &DotenvExample) {
+        let Ok(file) = self.file_cache.open(&example.path) else { return };
+        self.file_cache.note(file, "example of a missing .env");
+        self.files.push(file);
+
+        let mut parsed = Rc::unwrap_or_clone(self.file_cache.dotenv(file, false));
+        parsed.entries.retain(|entry| !example.unset.contains(entry.key.as_str()));
+        for entry in &mut parsed.entries {
+            if example.unknown.contains(entry.key.as_str())
+                && let Some(value) = &mut entry.value
+            {
+                value.text = Text::hole(value.text.place());
+            }
+        }
+
+        let variables = &mut self.variables;
+        let outer = variables.outer();
+        let resolved = dotenv::resolve(
+            &parsed,
+            &|name| outer.lookup(name),
+            &|name| variables.lookup(name),
+            self.view.unset(),
+        );
+        for (name, value) in resolved.variables {
+            if let Some(value) = value {
+                variables.set(name.as_str(), value);
+            }
+        }
+    }
+
+    fn report_unreadable(&mut self, path: String, reason: ReadError) {
+        self.variables.set_incomplete();
+        self.problems.list.push(ComposeProblem::Unreadable { asked: None, path, reason });
+    }
+
+    /// If `COMPOSE_DISABLE_ENV_FILE` is true, discards the variables that were just read, except for `COMPOSE_*`, and returns `true`.
+    ///
+    /// A `.env` can disable itself, because Compose applies its `COMPOSE_*` variables before anything else
+    /// (docker compose `cmd/compose/compose.go`, `setEnvWithDotEnv`).
+    fn discard_if_disabled(&mut self) -> bool {
+        let is_disabled = self.variables.known(DISABLE_ENV_FILE_VARIABLE).is_some_and(is_true_for_go);
+        if is_disabled {
+            self.variables.keep(|name| name.starts_with("COMPOSE_"));
+        }
+        is_disabled
+    }
+
+    fn finish(self) -> ProjectVariables {
+        ProjectVariables { variables: Rc::new(self.variables), files: self.files, problems: self.problems }
+    }
+}
+
+/// Returns `true` if Go's `strconv.ParseBool` parses `text` as true.
+fn is_true_for_go(text: &str) -> bool {
     matches!(text, "1" | "t" | "T" | "true" | "TRUE" | "True")
 }
 
-/// `--env K=V`. These variables get a file of their own, so that a label can point to them.
-fn given(store: &mut ComposeFileCache<'_>, options: &Options) -> ComposeVariables {
+/// Returns the variables of `--env K=V`. They are added to the sources as a file called `--env`, so that a label can point to them.
+fn variables_from_env_option(file_cache: &mut ComposeFileCache<'_>, options: &Options) -> ComposeVariables {
     let mut variables = ComposeVariables::default();
     if options.env.is_empty() {
         return variables;
     }
-    let mut text = String::new();
-    let mut places = Vec::new();
+
+    let mut content = String::new();
+    let mut value_ranges = Vec::new();
     for (name, value) in &options.env {
-        let start = text.len() + name.len() + 1;
-        text.push_str(&format!("{name}={value}\n"));
-        places.push(start..start + value.len());
+        let value_start = content.len() + name.len() + "=".len();
+        content.push_str(&format!("{name}={value}\n"));
+        value_ranges.push(value_start..value_start + value.len());
     }
-    let file = store.sources.find("--env").unwrap_or_else(|| store.sources.add("--env", text.into_bytes()));
-    for ((name, value), place) in options.env.iter().zip(places) {
-        variables.set(name, Text::literal(value.clone(), Span::new(file, place), ValueEncoding::default()));
+
+    let sources = &mut *file_cache.sources;
+    let file = sources.find("--env").unwrap_or_else(|| sources.add("--env", content.into_bytes()));
+    for ((name, value), range) in options.env.iter().zip(value_ranges) {
+        variables.set(name, Text::literal(value.clone(), Span::new(file, range), ValueEncoding::default()));
     }
     variables
 }
 
-/// Reads a `.env` into `variables`. A later file overrides an earlier one (compose-go `dotenv/env.go`).
+/// Reads the env file at `path` into `variables`, where it overrides the files read before it (compose-go `dotenv/env.go`).
+// RENAME read_project_env_file
 pub(super) fn read_one(
-    store: &mut ComposeFileCache<'_>,
+    file_cache: &mut ComposeFileCache<'_>,
     problems: &mut ComposeProblems,
     view: ProjectView,
     path: &str,
     variables: &mut ComposeVariables,
 ) -> Result<FileId, ReadError> {
-    let file = store.open(path)?;
-    store.note(file, ".env");
+    let file = file_cache.open(path)?;
+    file_cache.note(file, ".env");
     variables.has_file = true;
-    let dotenv = if by_name::is_sh(path) {
-        dotenv::parse_sourced(file, store.sources.file(file).content()).into()
+
+    // A file such as `env.sh` is sourced by a shell, so it may have commands between its assignments.
+    let parsed = if by_name::is_sh(path) {
+        dotenv::parse_sourced(file, file_cache.sources.file(file).content()).into()
     } else {
-        store.dotenv(file, false)
+        file_cache.dotenv(file, false)
     };
-    problems.add_dotenv(&dotenv);
+    problems.add_dotenv(&parsed);
+
     let outer = variables.outer();
-    let (resolved, gap) =
-        dotenv::resolve_within_limit(&dotenv, &|n| outer.lookup(n), &|n| variables.lookup(n), view.unset());
+    let (resolved, gap) = dotenv::resolve_within_limit(
+        &parsed,
+        &|name| outer.lookup(name),
+        &|name| variables.lookup(name),
+        view.unset(),
+    );
     problems.add_gap(gap);
-    problems.add_interpolation(&resolved.problems, ".env", None, true);
+    let has_env_file = true;
+    problems.add_interpolation(&resolved.problems, ".env", None, has_env_file);
+
     for (name, value) in resolved.variables {
         if let Some(value) = value {
             variables.set(name.as_str(), value);

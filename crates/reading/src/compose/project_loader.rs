@@ -1,4 +1,4 @@
-//! The state while one project is read.
+//! The state that all steps of loading one project share: its scopes, problems, merge progress and size limit.
 
 use std::rc::Rc;
 
@@ -14,63 +14,80 @@ use crate::source::FileId;
 use crate::text::Text;
 use crate::yaml::{self, NodeId};
 
-/// The maximum number of list and mapping entries in the services of one project; those of shared anchors and
-/// extended bases count for each service. Ten thousand services with fifty entries each are more than anyone
-/// runs on one host, but a small file could ask for a thousand times as many.
-const ENTRIES: usize = 500_000;
+/// The maximum number of list and mapping entries in the services of one project. The entries of shared anchors and extended
+/// services count for each service that uses them.
+///
+/// Ten thousand services with fifty entries each are more than anyone runs on one host, but with anchors, a small file could
+/// expand to a thousand times as many.
+const MAX_ENTRIES: usize = 500_000;
 
-/// The message when a project has more than [`ENTRIES`].
+/// The message for a project with more than [`MAX_ENTRIES`] entries.
 pub(super) const TOO_LARGE: &str = "the project is too large to be read completely";
+
+/// The index of the scope of the project's main files. Included and extended files may have other scopes.
+pub(super) const MAIN_SCOPE: u32 = 0;
 
 /// How much of a project has been merged, which decides what Compose checks at that point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum MergeStage {
-    /// Some documents: later ones may still remove things (`loader/loader.go`, `loadYamlFile`).
+    /// Some documents are merged, and later ones may still remove values (`loader/loader.go`, `loadYamlFile`).
     Document,
-    /// All documents of an include (`loadYamlModel`).
+    /// All documents of an include are merged (`loadYamlModel`).
     Included,
-    /// The whole project.
+    /// The whole project is merged.
     Complete,
 }
 
-/// The state while one project is read.
+/// The state while one project is loaded.
 pub(super) struct ProjectLoader<'r, 'a> {
+    // RENAME file_cache
     pub(super) store: &'r mut ComposeFileCache<'a>,
     pub(super) view: ProjectView,
+    /// The folders and variables with which files are interpolated, starting with [`MAIN_SCOPE`].
     pub(super) scopes: Vec<Rc<InterpolationScope>>,
     pub(super) problems: ComposeProblems,
-    /// If it is read for one host: the env files of that host, its own last.
+    /// If the project is read for one of several hosts, the paths of its env files. The last one is specific to that host.
+    // RENAME host_env_files
     pub(super) of_host: Vec<String>,
-    /// See [`ComposeStart::has_raw_env_files`](super::ComposeStart::has_raw_env_files).
+    /// Whether the lines of an `env_file` reach the container as written, as they do with `docker stack deploy`.
     pub(super) has_raw_env_files: bool,
-    /// Models of files that `extends` names, and of documents in progress.
+    /// The files that `extends` names, and the documents whose `extends` are being resolved.
     pub(super) models: Vec<MergedFiles>,
-    /// The model of an extended file, by file and scope (folder and variables).
+    /// The index in `models` of each extended file, by the file and the index of its scope.
+    // RENAME extended_model_indexes
     pub(super) extended: HashMap<(FileId, u32), usize>,
-    /// What the last document of such a file removes, by its model.
+    /// What the tags in the last document of an extended file remove, by the index in `models`.
     pub(super) extended_resets: HashMap<usize, Rc<Vec<TagReset>>>,
-    /// Files that `include` and `extends` name.
+    /// The files that the project refers to, each with `true` for `include` and `false` for `extends`.
+    // RENAME referenced_files
     pub(super) referred: Vec<(FileId, bool)>,
-    /// Services that others extend: the file and name of each.
+    /// The file and name of each service that another one extends.
+    // RENAME extended_services
     pub(super) bases: HashSet<(FileId, String)>,
-    /// The files whose includes are being followed.
+    /// The included files that are being read, the outermost first.
+    // RENAME include_stack
     pub(super) including: Vec<FileId>,
-    /// How many files were included.
+    /// The number of `include` entries so far.
+    // RENAME include_count
     pub(super) includes: u32,
-    /// The selected profiles; `None` if none is selected, in which case services of all profiles are read.
+    /// The profiles whose services are read, or `None` to read the services of all profiles.
+    // RENAME active_profiles
     pub(super) active: Option<Vec<String>>,
     /// How much has been merged so far.
     pub(super) stage: MergeStage,
     /// The top-level keys that have been merged.
+    // RENAME top_level_keys
     pub(super) top: HashSet<String>,
-    /// By top-level `x-` key, the last place with a value.
+    /// The last value of each top-level `x-` key.
     pub(super) extensions: HashMap<String, ScopedNode>,
-    /// The names of jobs.
+    /// The names in the top-level `jobs` section.
+    // RENAME job_names
     pub(super) jobs: HashSet<String>,
-    /// The number of documents so far.
+    /// The number of documents that have been merged.
+    // RENAME document_count
     pub(super) numbered: u32,
-    /// How many of [`ENTRIES`] are left.
-    entries: usize,
+    /// How many of [`MAX_ENTRIES`] are left.
+    entries_left: usize,
 }
 
 impl<'r, 'a> ProjectLoader<'r, 'a> {
@@ -100,59 +117,70 @@ impl<'r, 'a> ProjectLoader<'r, 'a> {
             extensions: HashMap::default(),
             jobs: HashSet::default(),
             numbered: 0,
-            entries: ENTRIES,
+            entries_left: MAX_ENTRIES,
         }
     }
 
-    /// True if other documents may still be merged on top; checks that Compose makes at the very end are then
-    /// skipped.
+    /// Returns `true` if other documents may still be merged on top. The checks that Compose makes at the very end are then skipped.
+    // RENAME is_partly_merged
     pub(super) fn is_draft(&self) -> bool {
         self.stage != MergeStage::Complete
     }
 
-    /// True if a service with these profiles is enabled.
+    /// Returns `true` if a service with these `profiles` is enabled. A profile with an unknown name is assumed to be active.
+    // RENAME is_enabled
     pub(super) fn is_on(&self, profiles: &[Text]) -> bool {
-        let Some(active) = &self.active else { return true };
-        let on = |profile: &Text| profile.known().is_none_or(|p| active.iter().any(|a| a == "*" || a == p));
-        profiles.is_empty() || profiles.iter().any(on)
+        let Some(active_profiles) = &self.active else { return true };
+        let is_active =
+            |profile: &str| active_profiles.iter().any(|active| active == "*" || active == profile);
+        profiles.is_empty() || profiles.iter().any(|profile| profile.known().is_none_or(is_active))
     }
 
-    pub(super) fn scope(&self, scope: u32) -> Rc<InterpolationScope> {
-        let found = self.scopes.get(scope as usize).or(self.scopes.first());
-        found.map_or_else(
-            || Rc::new(InterpolationScope { folder: String::new(), variables: Rc::default() }),
-            Rc::clone,
-        )
+    /// Returns the scope at `index`. An invalid index gives the main scope, so that loading never panics.
+    pub(super) fn scope(&self, index: u32) -> Rc<InterpolationScope> {
+        match self.scopes.get(index as usize).or(self.scopes.first()) {
+            Some(scope) => Rc::clone(scope),
+            None => Rc::new(InterpolationScope { folder: String::new(), variables: Rc::default() }),
+        }
     }
 
+    /// Returns the index of the scope with this `folder` and these `variables`, after adding it if it is new.
     pub(super) fn add_scope(&mut self, folder: String, variables: Rc<ComposeVariables>) -> u32 {
-        let same = |s: &Rc<InterpolationScope>| s.folder == folder && Rc::ptr_eq(&s.variables, &variables);
-        let found = self.scopes.iter().position(same).unwrap_or_else(|| {
+        let existing = self
+            .scopes
+            .iter()
+            .position(|scope| scope.folder == folder && Rc::ptr_eq(&scope.variables, &variables));
+        let index = existing.unwrap_or_else(|| {
             self.scopes.push(Rc::new(InterpolationScope { folder, variables }));
             self.scopes.len() - 1
         });
-        u32::try_from(found).unwrap_or(0)
+        u32::try_from(index).unwrap_or(MAIN_SCOPE)
     }
 
-    /// Counts the entries of a list or mapping before it is read. Returns false if there are too many.
+    /// Charges the entries of the list or mapping at `node` to the project's limit. A scalar is charged as one entry.
+    ///
+    /// If that exceeds [`MAX_ENTRIES`], records a gap and returns `false`, and the caller must not read the value.
+    // RENAME spend_entries
     pub(super) fn spend(&mut self, values: &InterpolatedFile, node: NodeId) -> bool {
         let tree = values.tree();
-        let n = match tree.resolve(node).map(|id| tree.kind(id)) {
+        let count = match tree.resolve(node).map(|id| tree.kind(id)) {
             Some(yaml::YamlKind::Mapping(pairs)) => pairs.len(),
             Some(yaml::YamlKind::Sequence(items)) => items.len(),
             _ => 1,
         };
-        if n <= self.entries {
-            self.entries -= n;
+        if count <= self.entries_left {
+            self.entries_left -= count;
             return true;
         }
-        self.entries = 0;
+
+        self.entries_left = 0;
         let span = values.span(node);
         self.problems.add(span, ComposeProblem::NotSeen(InputGap::new(span, GapCause::OverLimit, TOO_LARGE)));
         false
     }
 
-    /// The values of a file, read in a scope.
+    /// Returns `file`, parsed and ready to be interpolated in the scope with the index `scope`.
+    // RENAME interpolated_file
     pub(super) fn values(&mut self, file: FileId, scope: u32) -> InterpolatedFile {
         InterpolatedFile { file: self.store.yaml(file), scope: self.scope(scope), view: self.view }
     }

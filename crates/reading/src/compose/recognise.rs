@@ -3,11 +3,12 @@
 use super::field::Field;
 use super::merged_files::TopLevelSection;
 use super::parsed::ParsedComposeFile;
-use crate::by_name::COMPOSE_FILES;
-use crate::source::path;
-use crate::yaml::{NodeId, YamlTree};
+use crate::by_name::{self, COMPOSE_FILES};
+use crate::source::{self, path};
+use crate::yaml::{MappingEntry, NodeId, YamlTree};
 
-/// The names of the override file, which Compose also reads. Here `.yml` comes first.
+/// The names of the override file that Compose reads by default, in the order in which it tries them.
+// RENAME OVERRIDE_FILES
 pub(super) const OVERRIDE: [&str; 4] = [
     "compose.override.yml",
     "compose.override.yaml",
@@ -15,140 +16,159 @@ pub(super) const OVERRIDE: [&str; 4] = [
     "docker-compose.override.yaml",
 ];
 
-/// The names of the files that Compose reads without being told to.
+/// The reason for skipping a YAML file that has no sign of being a compose file.
+pub(super) const NO_SERVICES: &str = "no Compose services";
+
+const SERVICES_KEY: &str = "services";
+
+/// Returns the names of the files that Compose reads without `-f`.
 pub fn default_files() -> impl Iterator<Item = &'static str> {
     COMPOSE_FILES.into_iter().chain(OVERRIDE)
 }
 
-/// Does Compose read a file of this name without being told to?
+/// Returns `true` if Compose reads a file called `name` without `-f`.
 pub fn is_default_file(name: &str) -> bool {
     COMPOSE_FILES.contains(&name) || OVERRIDE.contains(&name)
 }
 
-/// True for `compose*.yml` and `docker-compose*.yml`, with either extension.
-pub(super) fn by_name(name: &str) -> bool {
-    let name = path::file_name(name);
-    (name.starts_with("compose") || name.starts_with("docker-compose")) && crate::by_name::is_yaml(name)
+/// Returns `true` if a file is worth parsing, because it is named like a compose file or seems to have a `services` key.
+pub(super) fn may_be_compose_file(file_path: &str, content: &[u8]) -> bool {
+    is_named_like_compose_file(file_path)
+        || memchr::memmem::find_iter(content, SERVICES_KEY).any(|index| is_services_key_at(content, index))
 }
 
-/// True if the file may be a compose file and so should be parsed.
-pub(super) fn worth_parsing(name: &str, bytes: &[u8]) -> bool {
-    const KEY: &str = "services";
-    // Not `microservices:` or `services/api`.
-    let is_key = |at: usize| {
-        let (before, rest) = bytes.split_at(at);
-        let next = rest.iter().skip(KEY.len()).find(|byte| byte.is_ascii_graphic() && !b"\"'".contains(byte));
-        next == Some(&b':') && !before.last().is_some_and(u8::is_ascii_alphanumeric)
-    };
-    by_name(name) || memchr::memmem::find_iter(bytes, KEY).any(is_key)
+/// Returns `true` if the `services` at `index` is a whole key, as in `"services" :` but not in `microservices:` or `services/api`.
+fn is_services_key_at(content: &[u8], index: usize) -> bool {
+    let (before, rest) = content.split_at(index);
+    let mut after = rest.iter().skip(SERVICES_KEY.len());
+    let next = after.find(|byte| byte.is_ascii_graphic() && !b"\"'".contains(byte));
+    next == Some(&b':') && !before.last().is_some_and(u8::is_ascii_alphanumeric)
 }
 
-/// `Ok` for a compose file, otherwise why it is not one.
-pub(super) fn recognise(name: &str, parsed: &ParsedComposeFile) -> Result<(), String> {
+/// Returns `true` for `compose*.yml` and `docker-compose*.yml`, and the same with `.yaml`.
+fn is_named_like_compose_file(file_path: &str) -> bool {
+    let name = path::file_name(file_path);
+    (name.starts_with("compose") || name.starts_with("docker-compose")) && by_name::is_yaml(name)
+}
+
+/// Returns `Ok` for a compose file, even a broken one. Otherwise, returns the reason for skipping the file, as a noun phrase.
+pub(super) fn recognise_compose_file(
+    file_path: &str,
+    parsed: &ParsedComposeFile,
+) -> Result<(), &'static str> {
     let tree = &parsed.tree;
-    let named = by_name(name);
-    let mut found = false;
-    for root in tree.documents() {
-        if !tree.is_mapping(*root) {
-            continue;
+    let has_compose_name = is_named_like_compose_file(file_path);
+    // The name of a file such as `compose.base.yml` is evidence, so less is required of its content.
+    let is_compose_document = if has_compose_name { has_any_compose_content } else { has_compose_services };
+
+    let mut has_compose_document = false;
+    for &root in tree.documents().iter().filter(|root| tree.is_mapping(**root)) {
+        if tree.get(root, "apiVersion").is_some() && tree.get(root, "kind").is_some() {
+            return Err("a Kubernetes manifest");
         }
-        if tree.get(*root, "apiVersion").is_some() && tree.get(*root, "kind").is_some() {
-            return Err("a Kubernetes manifest".to_owned());
-        }
-        let services = tree.get(*root, "services").map(|e| e.value);
-        found |= services
-            .is_some_and(|s| holds_services(tree, s, named) && (named || !is_foreign(tree, *root, s)));
-        if found {
-            continue;
-        }
-        found |= named && tree.get(*root, "include").is_some_and(|e| tree.is_sequence(e.value));
-        // A base file may only declare things for others, and it is still a compose file if a section is
-        // misspelt or `services:` is missing.
-        let is_section = |key: &str| matches!(key, "networks" | "volumes" | "configs" | "secrets");
-        let mut entries = tree.entries(*root).into_iter();
-        found |= named
-            && entries.any(|e| {
-                let key = tree.str(e.key).unwrap_or("");
-                is_section(key) && tree.is_mapping(e.value)
-                    || is_services(key) && holds_services(tree, e.value, false)
-                    || !key.starts_with("x-") && has_image(tree, e.value)
-            });
+        has_compose_document = has_compose_document || is_compose_document(tree, root);
     }
-    if found {
+    if has_compose_document {
         return Ok(());
     }
-    let own_name =
-        COMPOSE_FILES.contains(&path::file_name(name)) || OVERRIDE.contains(&path::file_name(name));
-    if !own_name && tree.documents().first().is_some_and(|root| tree.is_sequence(*root)) {
-        return Err("a list, not a compose file".to_owned());
+
+    // For example, the Ansible tasks in `compose_install.yml`.
+    let is_list = tree.documents().first().is_some_and(|root| tree.is_sequence(*root));
+    if is_list && !is_default_file(path::file_name(file_path)) {
+        return Err("a list, not a compose file");
     }
-    let broken = !tree.problems().is_empty();
-    // If nothing in it can be parsed, its lines decide.
-    let looks = || {
-        let lines = crate::source::without_mark(tree.source()).lines();
-        lines.clone().any(|l| l.trim_end() == "services:")
-            && lines.map(str::trim_start).any(|l| l.starts_with("image:") || l.starts_with("build:"))
-    };
-    if broken && !parsed.has_template && (named || looks()) {
-        return Ok(());
+    if parsed.has_template {
+        return Err("a template without readable services");
     }
-    Err(match (broken, parsed.has_template) {
-        (_, true) => "a template without readable services",
-        (true, _) => "invalid YAML",
-        _ => "no Compose services",
+    if tree.problems().is_empty() {
+        return Err(NO_SERVICES);
     }
-    .to_owned())
+    if has_compose_name || has_compose_lines(tree.source()) { Ok(()) } else { Err("invalid YAML") }
 }
 
-/// Is it a service that names its image? A job of GitLab does so too, but has a `script`.
-fn has_image(tree: &YamlTree, service: NodeId) -> bool {
-    tree.get(service, "image").is_some_and(|image| tree.str(image.value).is_some())
-        && tree.get(service, "script").is_none()
+/// Returns `true` if the document at `root` has `services` with fields that Compose knows.
+fn has_compose_services(tree: &YamlTree, root: NodeId) -> bool {
+    let Some(services) = tree.get(root, SERVICES_KEY) else { return false };
+    has_service_with_known_field(tree, services.value) && !is_for_other_program(tree, root, services.value)
 }
 
-/// Other programs have `services` too. Their files have sections that Compose does not know, and nothing that Compose could run.
-fn is_foreign(tree: &YamlTree, root: NodeId, services: NodeId) -> bool {
-    let is_known = |key: &str| {
+/// Returns `true` if the document at `root` has any part of a compose file, even a misspelt or misplaced one.
+fn has_any_compose_content(tree: &YamlTree, root: NodeId) -> bool {
+    if let Some(services) = tree.get(root, SERVICES_KEY)
+        && tree.entries(services.value).iter().any(|service| tree.is_mapping(service.value))
+    {
+        return true;
+    }
+    if tree.get(root, "include").is_some_and(|include| tree.is_sequence(include.value)) {
+        return true;
+    }
+    tree.entries(root).iter().any(|entry| looks_like_compose_section(tree, entry))
+}
+
+/// Returns `true` if a top-level entry declares resources, is a misspelt `services`, or is a service without `services:` above it.
+fn looks_like_compose_section(tree: &YamlTree, entry: &MappingEntry) -> bool {
+    let key = tree.str(entry.key).unwrap_or("");
+    if matches!(key, "networks" | "volumes" | "configs" | "secrets") && tree.is_mapping(entry.value) {
+        return true;
+    }
+    if resembles_services_key(key) && has_service_with_known_field(tree, entry.value) {
+        return true;
+    }
+    !key.starts_with("x-") && is_service_with_image(tree, entry.value)
+}
+
+/// Returns `true` if `node` has an `image` and no `script`. A job of GitLab CI has both.
+fn is_service_with_image(tree: &YamlTree, node: NodeId) -> bool {
+    tree.get(node, "image").is_some_and(|image| tree.str(image.value).is_some())
+        && tree.get(node, "script").is_none()
+}
+
+/// Returns `true` if `services` is a mapping in which at least one value has a field of a Compose service.
+fn has_service_with_known_field(tree: &YamlTree, services: NodeId) -> bool {
+    let is_known_field = |entry: &MappingEntry| tree.str(entry.key).and_then(Field::named).is_some();
+    tree.entries(services).iter().any(|service| tree.entries(service.value).iter().any(is_known_field))
+}
+
+/// Returns `true` if a document with `services` belongs to another program: it has a section that Compose does not know, and no
+/// service that Compose could run.
+fn is_for_other_program(tree: &YamlTree, root: NodeId, services: NodeId) -> bool {
+    let is_compose_section = |key: &str| {
         TopLevelSection::named(key).is_some()
             || matches!(key, "version" | "name" | "include")
             || key.starts_with("x-")
     };
-    let runs =
+    let can_run =
         |service: NodeId| ["image", "build", "extends"].iter().any(|key| tree.get(service, key).is_some());
-    !tree.entries(root).iter().all(|e| tree.str(e.key).is_none_or(is_known))
-        && !tree.entries(services).iter().any(|e| runs(e.value))
+
+    let has_unknown_section = tree
+        .entries(root)
+        .iter()
+        .any(|entry| tree.str(entry.key).is_some_and(|key| !is_compose_section(key)));
+    has_unknown_section && !tree.entries(services).iter().any(|service| can_run(service.value))
 }
 
-/// True for a misspelling of `services`: other capitalisation, the singular, or one letter missing, added or
-/// wrong.
-fn is_services(key: &str) -> bool {
-    const NAME: &str = "services";
+/// Returns `true` if `text`, which is not valid YAML, has a line `services:` and a line that starts with `image:` or `build:`.
+fn has_compose_lines(text: &str) -> bool {
+    let lines = source::without_mark(text).lines();
+    lines.clone().any(|line| line.trim_end() == "services:")
+        && lines.map(str::trim_start).any(|line| line.starts_with("image:") || line.starts_with("build:"))
+}
+
+/// Returns `true` for `services` and its misspellings, such as `Services`, `service`, `servces` and `serivces`.
+fn resembles_services_key(key: &str) -> bool {
+    /// The number of adjacent letters that may differ. Two are needed for swapped letters.
+    const MAX_WRONG_LETTERS: usize = 2;
+
     let key = key.to_lowercase();
-    let common = |a: &mut dyn Iterator<Item = char>, b: &mut dyn Iterator<Item = char>| {
-        a.zip(b).take_while(|(a, b)| a == b).count()
-    };
-    let start = common(&mut key.chars(), &mut NAME.chars());
-    let end = common(&mut key.chars().rev(), &mut NAME.chars().rev());
     let length = key.chars().count();
-    // Two swapped letters count as one mistake too.
-    length.abs_diff(NAME.len()) <= 1 && start + end + 2 >= length.max(NAME.len())
+    let prefix = common_prefix_length(key.chars(), SERVICES_KEY.chars());
+    let suffix = common_prefix_length(key.chars().rev(), SERVICES_KEY.chars().rev());
+    length.abs_diff(SERVICES_KEY.len()) <= 1
+        && prefix + suffix + MAX_WRONG_LETTERS >= length.max(SERVICES_KEY.len())
 }
 
-/// True for a mapping from names to what looks like services.
-fn holds_services(tree: &YamlTree, services: NodeId, named: bool) -> bool {
-    let is_service = |node: NodeId| {
-        let mut entries = tree.entries(node).into_iter();
-        tree.is_mapping(node)
-            && entries.any(|e| {
-                tree.str(e.key)
-                    .is_some_and(|k| Field::named(k).is_some() || matches!(k, "restart" | "healthcheck"))
-            })
-    };
-    if !tree.is_mapping(services) {
-        return false;
-    }
-    let mut entries = tree.entries(services).into_iter();
-    if named { entries.any(|e| tree.is_mapping(e.value)) } else { entries.any(|e| is_service(e.value)) }
+fn common_prefix_length(a: impl Iterator<Item = char>, b: impl Iterator<Item = char>) -> usize {
+    a.zip(b).take_while(|(a, b)| a == b).count()
 }
 
 #[cfg(test)]
@@ -157,7 +177,8 @@ mod tests {
     use crate::source::{FileContent, FileId};
 
     fn is_compose(name: &str, text: &str) -> bool {
-        recognise(name, &ParsedComposeFile::new(FileId(0), &FileContent::utf8(text), false)).is_ok()
+        recognise_compose_file(name, &ParsedComposeFile::new(FileId(0), &FileContent::utf8(text), false))
+            .is_ok()
     }
 
     #[test]

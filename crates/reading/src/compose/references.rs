@@ -1,4 +1,4 @@
-//! What a service refers to: other services, secrets and models.
+//! Reads what a service refers to by name: other services, secrets and models.
 
 use super::field::Field;
 use super::layers::is_long;
@@ -8,171 +8,264 @@ use super::named::NamedItems;
 use super::project::ServiceDependency;
 use super::project_loader::ProjectLoader;
 use super::scalar;
+use super::values::InterpolatedFile;
 use crate::hash::{HashMap, HashSet};
 use crate::text::Text;
+use crate::yaml::{MappingEntry, NodeId};
 
-/// The services whose images a build uses, from `additional_contexts`.
-pub(super) fn contexts(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
-    let mut found: NamedItems<Text> = NamedItems::default();
-    // If several have the same name, the last one counts.
-    let mut set = |name: &str, text| {
-        found.remove(name);
-        found.entry(name, || text);
+/// The fields with which a service shares the volumes or a namespace of another.
+const SHARING_FIELDS: [&str; 5] = ["volumes_from", "ipc", "pid", "uts", "cgroup"];
+
+/// The valid values of `condition` in `depends_on`.
+const CONDITIONS: [&str; 3] = ["service_started", "service_healthy", "service_completed_successfully"];
+
+/// Returns the services whose images the build of `service` uses, as in `additional_contexts: {base: "service:app"}`.
+// RENAME read_build_context_services
+pub(super) fn contexts(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+    let mut contexts: NamedItems<Text> = NamedItems::default();
+    // A later context replaces an earlier one with the same name.
+    let mut set_context = |name: &str, context| {
+        contexts.remove(name);
+        contexts.entry(name, || context);
     };
-    for layer in raw.of(Field::Build).filter(|l| l.drops.is_none()) {
-        let values = state.values(layer.at.file, layer.at.scope);
-        let Some(contexts) = values.tree().get(layer.at.node, "additional_contexts") else { continue };
-        for entry in values.tree().entries(contexts.value) {
-            if let (Some(key), Some(text)) = (values.tree().str(entry.key), values.string(entry.value)) {
-                set(key, text);
-            }
-        }
-        for text in values.tree().items(contexts.value).iter().filter_map(|n| values.string(*n)) {
-            if let Some((key, value)) = text.slice().split_once(b'=') {
-                set(key.as_str(), value.to_text());
-            }
-        }
-    }
-    const PREFIX: &str = "service:";
-    let found = found.iter().filter(|(_, text)| text.as_str().starts_with(PREFIX));
-    found.map(|(_, text)| text.slice().range(PREFIX.len()..text.as_str().len()).to_text()).collect()
-}
 
-/// Services whose volumes or namespaces it shares (`loader/normalize.go`).
-pub(super) fn needs(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
-    let mut found = Vec::new();
-    for layer in raw.layers.iter().filter(|l| l.drops.is_none()) {
-        let Field::Other(_) = layer.field else { continue };
-        let values = match layer.field.name() {
-            "volumes_from" | "ipc" | "pid" | "uts" | "cgroup" => state.values(layer.at.file, layer.at.scope),
-            _ => continue,
-        };
-        for item in values.tree().items(layer.at.node) {
-            if let Some(text) = values.string(*item).filter(|t| !t.as_str().starts_with("container:")) {
-                found.push(text.slice().split_once(b':').map_or_else(|| text.clone(), |p| p.0.to_text()));
-            }
-        }
-        // If there are several layers, the last one counts.
-        let last = raw
-            .of(layer.field)
-            .last()
-            .is_some_and(|l| l.at.node == layer.at.node && l.at.file == layer.at.file);
-        if let Some(text) =
-            values.string(layer.at.node).filter(|t| last && t.as_str().starts_with("service:"))
-        {
-            found.push(text.slice().range("service:".len()..text.as_str().len()).to_text());
-        }
-    }
-    found
-}
-
-/// The models that a service uses, by name.
-pub(super) fn models(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
-    let mut found = Vec::new();
-    for layer in raw.named("models") {
-        let values = state.values(layer.at.file, layer.at.scope);
+    for layer in service.value_layers(Field::Build) {
+        let values = loader.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
-        found.extend(tree.items(layer.at.node).iter().filter_map(|n| values.string(*n)));
-        found.extend(tree.entries(layer.at.node).iter().filter_map(|e| tree.text(e.key)));
+        let Some(additional) = tree.get(layer.at.node, "additional_contexts") else { continue };
+
+        // The value is a mapping, or a list of `name=context`.
+        for entry in tree.entries(additional.value) {
+            if let (Some(name), Some(context)) = (tree.str(entry.key), values.string(entry.value)) {
+                set_context(name, context);
+            }
+        }
+        for item in tree.items(additional.value).iter().filter_map(|item| values.string(*item)) {
+            if let Some((name, context)) = item.slice().split_once(b'=') {
+                set_context(name.as_str(), context.to_text());
+            }
+        }
     }
-    found
+    contexts.iter().filter_map(|(_, context)| strip_service_prefix(context)).collect()
 }
 
-/// The secrets that a service uses, by name.
-pub(super) fn secrets(state: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
-    let mut found = Vec::new();
-    let wanted = |l: &&FieldLayer| l.drops.is_none() && matches!(l.field, Field::Secrets | Field::Build);
-    for layer in raw.layers.iter().filter(wanted) {
-        let values = state.values(layer.at.file, layer.at.scope);
-        // The secrets of a build are inside `build`.
+/// Returns the services whose volumes or namespaces `service` shares, as in `volumes_from: [db]` or `ipc: service:db`
+/// (`loader/normalize.go`).
+// RENAME read_shared_services
+pub(super) fn needs(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+    let mut names = Vec::new();
+    for layer in &service.layers {
+        let is_sharing_field =
+            matches!(layer.field, Field::Other(_)) && SHARING_FIELDS.contains(&layer.field.name());
+        if layer.is_reset() || !is_sharing_field {
+            continue;
+        }
+        let values = loader.values(layer.at.file, layer.at.scope);
+
+        // An item of `volumes_from` is `db`, `db:ro`, or `container:db` for a container outside the project.
+        for item in values.tree().items(layer.at.node).iter().filter_map(|item| values.string(*item)) {
+            if !item.as_str().starts_with("container:") {
+                names.push(
+                    item.slice().split_once(b':').map_or_else(|| item.clone(), |(name, _)| name.to_text()),
+                );
+            }
+        }
+
+        // A string such as `ipc: service:db` replaces the earlier value, so only the last layer applies.
+        let last_layer = service.of(layer.field).last();
+        let is_last =
+            last_layer.is_some_and(|last| last.at.node == layer.at.node && last.at.file == layer.at.file);
+        if is_last && let Some(value) = values.string(layer.at.node) {
+            names.extend(strip_service_prefix(&value));
+        }
+    }
+    names
+}
+
+/// Returns `db` for `service:db`, and `None` for a value without that prefix.
+fn strip_service_prefix(value: &Text) -> Option<Text> {
+    const PREFIX: &str = "service:";
+    if !value.as_str().starts_with(PREFIX) {
+        return None;
+    }
+    Some(value.slice().range(PREFIX.len()..value.as_str().len()).to_text())
+}
+
+/// Returns the names in the `models` of `service`, which is a list or a mapping.
+// RENAME read_model_names
+pub(super) fn models(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+    let mut names = Vec::new();
+    for layer in service.named("models") {
+        let values = loader.values(layer.at.file, layer.at.scope);
+        let tree = values.tree();
+        names.extend(tree.items(layer.at.node).iter().filter_map(|item| values.string(*item)));
+        names.extend(tree.entries(layer.at.node).iter().filter_map(|entry| tree.text(entry.key)));
+    }
+    names
+}
+
+/// Returns the names in the `secrets` and `build.secrets` of `service`.
+// RENAME read_secret_names
+pub(super) fn secrets(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Vec<Text> {
+    let mut names = Vec::new();
+    for layer in &service.layers {
+        if layer.is_reset() || !matches!(layer.field, Field::Secrets | Field::Build) {
+            continue;
+        }
+        let values = loader.values(layer.at.file, layer.at.scope);
         let list = match layer.field {
-            Field::Build => values.tree().get(layer.at.node, "secrets").map(|e| e.value),
+            Field::Build => values.tree().get(layer.at.node, "secrets").map(|entry| entry.value),
             _ => Some(layer.at.node),
         };
-        for item in list.map(|l| values.tree().items(l)).unwrap_or_default() {
-            let source = values.tree().get(*item, "source").map(|e| e.value);
-            match source {
-                None if values.tree().is_mapping(*item) => found.push(Text::at(values.span(*item))),
-                None => found.extend(values.string(*item)),
-                Some(source) => found.extend(values.string(source)),
-            }
+        if let Some(list) = list {
+            names.extend(values.tree().items(list).iter().filter_map(|item| secret_name(&values, *item)));
         }
     }
-    found
+    names
 }
 
+/// Returns the name in an item of `secrets`, which is a string or a mapping with `source`.
+fn secret_name(values: &InterpolatedFile, item: NodeId) -> Option<Text> {
+    match values.tree().get(item, "source") {
+        Some(source) => values.string(source.value),
+        // Without `source`, the name is empty, and is later reported as undeclared.
+        None if values.tree().is_mapping(item) => Some(Text::at(values.span(item))),
+        None => values.string(item),
+    }
+}
+
+/// Returns the `depends_on` of `service`, merged from all files that set it.
+// RENAME read_depends_on
 pub(super) fn depends_on(
-    state: &mut ProjectLoader<'_, '_>,
-    name: &str,
-    raw: &RawService,
+    loader: &mut ProjectLoader<'_, '_>,
+    service_name: &str,
+    service: &RawService,
 ) -> Vec<ServiceDependency> {
-    let mut all: Vec<ServiceDependency> = Vec::new();
-    let mut index: HashMap<String, usize> = HashMap::default();
-    let mut dropped: HashSet<String> = HashSet::default();
-    let mut layers = 0;
-    for layer in raw.of(Field::DependsOn) {
-        let values = state.values(layer.at.file, layer.at.scope);
-        let tree = values.tree();
-        if layer.drops.is_some() {
-            dropped.extend(tree.str(layer.key).map(str::to_owned));
+    let mut merged = MergedDependencies::default();
+    let mut layers_read = 0;
+    for layer in service.of(Field::DependsOn) {
+        let values = loader.values(layer.at.file, layer.at.scope);
+        if layer.is_reset() {
+            merged.pending_resets.extend(values.tree().str(layer.key).map(str::to_owned));
             continue;
         }
-        if !dropped.is_empty() {
-            all.retain(|d| !dropped.contains(d.service.as_str()));
-            index = all.iter().enumerate().map(|(i, d)| (d.service.as_str().to_owned(), i)).collect();
-            dropped.clear();
+        if !merged.pending_resets.is_empty() {
+            merged.apply_pending_resets();
+            merged.rebuild_index();
         }
-        if is_skipped(state, &values, raw, layer, name, layers) {
+        if is_skipped(loader, &values, service, layer, service_name, layers_read) {
             continue;
         }
-        layers += 1;
-        let node = layer.at.node;
-        let items: Vec<Text> = tree.items(node).iter().filter_map(|i| values.string(*i)).collect();
-        if raw.of(Field::DependsOn).nth(1).is_none() && !is_long(raw, layer) {
-            refuse_repeated(state, items.iter(), name, Field::DependsOn);
-        }
-        refuse_bad_names(state, raw, layer, items.iter(), name);
-        // Keys that the mapping does not have keep their values.
-        let mut add = |service: Text, condition: Option<Option<Text>>, required: Option<bool>| {
-            let at = *index.entry(service.as_str().to_owned()).or_insert(all.len());
-            let old = all.get(at);
-            let condition = condition.unwrap_or_else(|| old.and_then(|o| o.condition.clone()));
-            let required = required.unwrap_or_else(|| old.is_none_or(|o| o.required));
-            let new = ServiceDependency { service, condition, required };
-            match all.get_mut(at) {
-                Some(old) => *old = new,
-                None => all.push(new),
+        layers_read += 1;
+
+        if values.tree().is_mapping(layer.at.node) {
+            for entry in values.tree().entries(layer.at.node) {
+                check_condition(loader, &values, entry.value, service_name);
+                merged.add_long_form(&values, &entry);
             }
-        };
-        for entry in tree.entries(node) {
-            const CONDITIONS: [&str; 3] =
-                ["service_started", "service_healthy", "service_completed_successfully"];
-            let condition = tree.get(entry.value, "condition");
-            let known = condition
-                .and_then(|c| tree.str(c.value))
-                .is_none_or(|c| c.contains('$') || CONDITIONS.contains(&c));
-            if !known {
-                let span = condition.map_or(values.span(entry.value), |c| values.span(c.value));
-                state.problems.refuse(span, Some(name), "this is not a valid `condition` in `depends_on`");
+        } else {
+            for name in read_short_forms(loader, &values, service, layer, service_name) {
+                merged.add_short_form(name);
             }
-            let get = |key: &str| tree.get(entry.value, key).and_then(|e| values.text(e.value));
-            let required = get("required").map(|r| scalar::boolean(r.as_str()) != Some(false));
-            if let Some(service) = tree.text(entry.key) {
-                add(service, get("condition").map(Some), required);
-            }
-        }
-        for item in tree.items(node) {
-            match values.string(*item) {
-                Some(text) => add(text, Some(None), Some(true)),
-                None => refuse_non_string(state, &values, *item, name, Field::DependsOn),
-            }
-        }
-        if !tree.is_mapping(node) && !tree.is_sequence(node) {
-            refuse_bad_names(state, raw, layer, values.string(node).iter(), name);
-            values.string(node).into_iter().for_each(|text| add(text, Some(None), Some(true)));
         }
     }
-    all.retain(|d| !dropped.contains(d.service.as_str()));
-    all.shrink_to_fit();
-    all
+
+    merged.apply_pending_resets();
+    merged.dependencies.shrink_to_fit();
+    merged.dependencies
+}
+
+/// Returns the names in a layer of `depends_on` that is a list or a single string, and reports invalid ones.
+fn read_short_forms(
+    loader: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    service: &RawService,
+    layer: &FieldLayer,
+    service_name: &str,
+) -> Vec<Text> {
+    let items = values.tree().listed(&layer.at.node);
+    let names: Vec<Text> = items.iter().filter_map(|item| values.string(*item)).collect();
+
+    let is_only_layer = service.of(Field::DependsOn).nth(1).is_none();
+    if is_only_layer && !is_long(service, layer) {
+        refuse_repeated(loader, names.iter(), service_name, Field::DependsOn);
+    }
+    refuse_bad_names(loader, service, layer, names.iter(), service_name);
+    for &item in values.tree().items(layer.at.node) {
+        if values.string(item).is_none() {
+            refuse_non_string(loader, values, item, service_name, Field::DependsOn);
+        }
+    }
+    names
+}
+
+/// Reports an invalid `condition` in the `settings` of a dependency. A condition with a variable is not checked.
+fn check_condition(
+    loader: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    settings: NodeId,
+    service_name: &str,
+) {
+    if let Some(condition) = values.tree().get(settings, "condition")
+        && let Some(written) = values.tree().str(condition.value)
+        && !written.contains('$')
+        && !CONDITIONS.contains(&written)
+    {
+        let message = "this is not a valid `condition` in `depends_on`";
+        loader.problems.refuse(values.span(condition.value), Some(service_name), message);
+    }
+}
+
+/// The dependencies of the layers that have been read so far.
+#[derive(Default)]
+struct MergedDependencies {
+    dependencies: Vec<ServiceDependency>,
+    index_by_name: HashMap<String, usize>,
+    /// The names of the dependencies that a `!reset` or `!override` removes. Consecutive resets are applied in one pass.
+    pending_resets: HashSet<String>,
+}
+
+impl MergedDependencies {
+    /// Adds an item of `depends_on: [db]`. It restores the default settings of an earlier dependency on that service.
+    fn add_short_form(&mut self, name: Text) {
+        if let Some(dependency) = self.insert(name) {
+            dependency.condition = None;
+            dependency.required = true;
+        }
+    }
+
+    /// Adds an entry of `depends_on: {db: {condition: service_healthy}}`. Settings that it lacks keep their earlier values.
+    fn add_long_form(&mut self, values: &InterpolatedFile, entry: &MappingEntry) {
+        let tree = values.tree();
+        let Some(dependency) = tree.text(entry.key).and_then(|name| self.insert(name)) else { return };
+
+        let text_of = |key: &str| tree.get(entry.value, key).and_then(|setting| values.text(setting.value));
+        if let Some(condition) = text_of("condition") {
+            dependency.condition = Some(condition);
+        }
+        if let Some(required) = text_of("required") {
+            dependency.required = scalar::boolean(required.as_str()) != Some(false);
+        }
+    }
+
+    /// Returns the dependency on `service`, which is added if it is new. Its name gets the location of this mention.
+    fn insert(&mut self, service: Text) -> Option<&mut ServiceDependency> {
+        let index = *self.index_by_name.entry(service.as_str().to_owned()).or_insert(self.dependencies.len());
+        match self.dependencies.get_mut(index) {
+            Some(earlier) => earlier.service = service,
+            None => self.dependencies.push(ServiceDependency { service, condition: None, required: true }),
+        }
+        self.dependencies.get_mut(index)
+    }
+
+    /// Removes the dependencies that were reset. Call [`MergedDependencies::rebuild_index`] before adding more.
+    fn apply_pending_resets(&mut self) {
+        self.dependencies.retain(|dependency| !self.pending_resets.contains(dependency.service.as_str()));
+        self.pending_resets.clear();
+    }
+
+    fn rebuild_index(&mut self) {
+        let names = self.dependencies.iter().map(|dependency| dependency.service.as_str().to_owned());
+        self.index_by_name = names.zip(0..).collect();
+    }
 }

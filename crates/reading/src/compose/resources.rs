@@ -1,210 +1,255 @@
-//! Top-level networks, volumes, configs and secrets: their form, and the settings of networks.
+//! Validates the top-level *resources* of a project: its networks, volumes, configs, secrets and models.
+//!
+//! The references are compose-go's `validation/` and `loader/validate.go`. Throughout, `kind` is the word for a resource in the
+//! schema and in messages, such as `network`.
 
 use std::rc::Rc;
 
-use super::merged_files::{MergedFiles, RawTop};
-use super::project::ComposeNetwork;
-use super::project_loader::{MergeStage, ProjectLoader};
+use super::merged_files::{MergedFiles, RawTop, ScopedNode};
+use super::project_loader::{MAIN_SCOPE, MergeStage, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::{scalar, schema};
 use crate::source::Span;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-/// Checks the form of top-level networks, volumes, configs and secrets, and settings that cannot be used
-/// together (`validation/`, `loader/validate.go`).
-pub(super) fn check_all(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) {
-    for (_, kind, section) in model.resources() {
-        for (name, raw) in section.iter() {
-            check(state, kind, name, raw, MergeStage::Complete);
-            two_names(state, kind, name, raw, 0);
+/// Reports what Compose rejects in the resources of a fully merged project.
+pub(super) fn check_all(loader: &mut ProjectLoader<'_, '_>, model: &MergedFiles) {
+    for (_, kind, resources) in model.resources() {
+        for (name, resource) in resources.iter() {
+            check(loader, kind, name, resource, MergeStage::Complete);
+            two_names(loader, kind, name, resource, MAIN_SCOPE);
         }
     }
 }
 
-/// Reports `external: {name: …}`, the old form of `name`, if there is also a different `name`
-/// (`transform/external.go`). Only documents of `scope` are checked: an include is reduced to one name before
-/// anything is merged on top.
-pub(super) fn two_names(state: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
-    let mut before: Option<Text> = None;
-    for at in &raw.layers {
-        let values = state.values(at.file, at.scope);
-        let text = |node, key| values.tree().get(node, key).and_then(|e| values.text(e.value));
-        let own = text(at.node, "name").or(before);
-        let old = values.tree().get(at.node, "external").and_then(|e| text(e.value, "name"));
-        if let (Some(old), Some(own)) = (&old, &own)
-            && at.scope == scope
-            && old.as_str() != own.as_str()
-        {
-            state.problems.refuse(old.span(), None, format!("{kind} `{name}` has two different names"));
-        }
-        before = old.or(own);
-    }
-}
-
-/// Reports problems in a single network, volume, config or secret. While documents are still being merged, only
-/// its form is checked.
-pub(super) fn check(
-    state: &mut ProjectLoader<'_, '_>,
+/// Reports `external: {name: a}`, the old way to write `name`, if the resource also has `name: b` (`transform/external.go`).
+///
+/// Only the definitions in `scope` are reported, because Compose reduces an include to one name before it merges anything on top.
+// RENAME check_conflicting_names
+pub(super) fn two_names(
+    loader: &mut ProjectLoader<'_, '_>,
     kind: &str,
     name: &str,
-    raw: &RawTop,
+    resource: &RawTop,
+    scope: u32,
+) {
+    let mut earlier_name: Option<Text> = None;
+    for layer in &resource.layers {
+        let values = loader.values(layer.file, layer.scope);
+        let name_in = |node| values.tree().get(node, "name").and_then(|entry| values.text(entry.value));
+        let current_name = name_in(layer.node).or(earlier_name);
+        let external_name = values.tree().get(layer.node, "external").and_then(|entry| name_in(entry.value));
+
+        if let (Some(external_name), Some(current_name)) = (&external_name, &current_name)
+            && layer.scope == scope
+            && external_name.as_str() != current_name.as_str()
+        {
+            loader.problems.refuse(
+                external_name.span(),
+                None,
+                format!("{kind} `{name}` has two different names"),
+            );
+        }
+        earlier_name = external_name.or(current_name);
+    }
+}
+
+/// Reports the problems in one resource. While documents are still being merged, only the form of each definition is checked.
+pub(super) fn check(
+    loader: &mut ProjectLoader<'_, '_>,
+    kind: &str,
+    name: &str,
+    resource: &RawTop,
     stage: MergeStage,
 ) {
-    let mut keys: Vec<(String, Span)> = Vec::new();
-    let mut external = false;
-    for (i, at) in raw.layers.iter().enumerate() {
-        let values = state.values(at.file, at.scope);
-        if values.file.has_template {
-            return;
-        }
-        if values.is_null(at.node) {
-            if i == 0 && matches!(kind, "config" | "secret" | "model") {
-                let message = format!("the {kind} `{name}` is not a mapping");
-                state.problems.refuse(values.span(at.node), None, message);
-                return;
-            }
-            continue;
-        }
-        let is_last = i + 1 == raw.layers.len();
-        let earlier: Vec<(InterpolatedFile, NodeId)> =
-            raw.layers.iter().take(i).map(|at| (state.values(at.file, at.scope), at.node)).collect();
-        let is_over = |path: &[&str]| earlier.iter().any(|(values, node)| values.has(*node, path));
-        if let Some((node, message)) = schema::resource(&values, kind, at.node, &is_over, is_last) {
-            state.problems.refuse(values.span(node), None, format!("{kind} `{name}`: {message}"));
-            return;
-        }
-        if kind == "network"
-            && let Some(config) = lost_addresses(&values, at.node, &earlier)
-        {
-            let message = format!(
-                "{kind} `{name}`: this `ipam.config` or the earlier one is empty, so Compose cannot merge them"
-            );
-            state.problems.refuse(values.span(config), None, message);
-            return;
-        }
-        for entry in values.tree().entries(at.node) {
-            let Some(key) = values.tree().str(entry.key) else { continue };
-            if key == "external" {
-                let text = values.text(entry.value);
-                external = text.is_none_or(|t| super::scalar::boolean(t.as_str()) != Some(false));
-            }
-            keys.push((key.to_owned(), values.span(entry.key)));
-        }
-    }
+    let mut checker = ResourceChecker { loader, kind, name, resource };
+    let Some(settings) = checker.check_definitions() else { return };
     if stage == MergeStage::Document {
         return;
     }
-    let place = keys.first().map(|k| k.1);
-    let (one_of, needed): (&[&str], bool) = match kind {
-        "config" => (&["file", "environment", "content"], true),
-        "secret" => (&["file", "environment"], true),
-        _ => (&[], false),
-    };
-    if kind == "volume" && external {
-        let other =
-            keys.iter().find(|k| !matches!(k.0.as_str(), "name" | "external") && !k.0.starts_with("x-"));
-        if let Some((key, span)) = other {
-            state.problems.refuse(*span, None, format!("an external volume cannot have `{key}`"));
+
+    match kind {
+        "volume" if settings.is_external => checker.check_external_volume(&settings),
+        "config" => checker.check_content_source(&settings, &["file", "environment", "content"], stage),
+        "secret" => checker.check_content_source(&settings, &["file", "environment"], stage),
+        _ => {}
+    }
+}
+
+/// Returns `true` if `node`, the value of `external`, is anything but false. That includes `{name: lan}` and unknown values.
+pub(super) fn is_external_value(values: &InterpolatedFile, node: NodeId) -> bool {
+    values.text(node).is_none_or(|text| scalar::boolean(text.as_str()) != Some(false))
+}
+
+/// What all definitions of a resource set together.
+#[derive(Default)]
+struct ResourceSettings {
+    /// The keys of the definitions, each with its location.
+    keys: Vec<(String, Span)>,
+    is_external: bool,
+}
+
+impl ResourceSettings {
+    fn merge(&mut self, values: &InterpolatedFile, definition: NodeId) {
+        for entry in values.tree().entries(definition) {
+            let Some(key) = values.tree().str(entry.key) else { continue };
+            if key == "external" {
+                self.is_external = is_external_value(values, entry.value);
+            }
+            self.keys.push((key.to_owned(), values.span(entry.key)));
         }
     }
-    let has = |wanted: &str| keys.iter().any(|k| k.0 == wanted);
-    let given: Vec<&str> = one_of.iter().copied().filter(|k| has(k)).collect();
-    let span = place.unwrap_or_else(|| Span::new(raw.key.file, 0..0));
-    if let [first, second, ..] = given.as_slice() {
-        state.problems.refuse(span, None, format!("{kind} `{name}` has both `{first}` and `{second}`"));
-    } else if kind == "secret" && stage == MergeStage::Complete && !external && !says_where(state, raw) {
-        state.problems.refuse(span, None, format!("secret `{name}` needs `file` or `environment`"));
-    } else if needed && given.is_empty() && !has("driver") && !has("external") {
-        state.problems.refuse(span, None, format!("{kind} `{name}` needs one of `{}`", one_of.join("`, `")));
+
+    fn has_key(&self, wanted: &str) -> bool {
+        self.keys.iter().any(|(key, _)| key == wanted)
     }
 }
 
-/// The `ipam.config` of a network that disappears when it is merged with an earlier one, because one of them is
-/// an empty list (`override/merge.go`, `mergeIPAMConfig`).
-fn lost_addresses(
-    values: &InterpolatedFile,
-    network: NodeId,
-    earlier: &[(InterpolatedFile, NodeId)],
-) -> Option<NodeId> {
-    let config = |values: &InterpolatedFile, network| {
-        let ipam = values.tree().get(network, "ipam")?.value;
-        Some((ipam, values.tree().get(ipam, "config")?.value))
-    };
-    let (ipam, own) = config(values, network)?;
-    if [network, ipam, own].into_iter().any(|node| values.is_override(node)) {
-        return None;
-    }
-    let is_empty = |values: &InterpolatedFile, node| values.tree().items(node).is_empty();
-    let (earlier, (_, before)) = earlier.iter().rev().find_map(|e| Some((e, config(&e.0, e.1)?)))?;
-    // An identical value in an include is not merged (`loader/include.go`, `importResource`).
-    let is_same =
-        !Rc::ptr_eq(&earlier.0.scope, &values.scope) && earlier.0.deep(earlier.1) == values.deep(network);
-    (!is_same && (is_empty(&earlier.0, before) || is_empty(values, own))).then_some(own)
+/// One definition of a resource, with its file.
+struct Definition {
+    values: InterpolatedFile,
+    node: NodeId,
 }
 
-/// True if a secret has a `file` or a non-empty `environment`, which every secret needs unless it is external,
-/// whatever its driver (`loader/validate.go`).
-fn says_where(state: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> bool {
-    for key in ["file", "environment"] {
+impl Definition {
+    fn new(loader: &mut ProjectLoader<'_, '_>, layer: &ScopedNode) -> Definition {
+        Definition { values: loader.values(layer.file, layer.scope), node: layer.node }
+    }
+
+    /// Returns the values of `ipam` and of `ipam.config` in a network.
+    fn ipam_and_config(&self) -> Option<(NodeId, NodeId)> {
+        let ipam = self.values.tree().get(self.node, "ipam")?.value;
+        Some((ipam, self.values.tree().get(ipam, "config")?.value))
+    }
+}
+
+struct ResourceChecker<'s, 'r, 'a> {
+    loader: &'s mut ProjectLoader<'r, 'a>,
+    kind: &'s str,
+    name: &'s str,
+    resource: &'s RawTop,
+}
+
+impl ResourceChecker<'_, '_, '_> {
+    /// Checks the form of each definition. Returns the merged settings, or `None` if a definition is invalid or is in a template.
+    fn check_definitions(&mut self) -> Option<ResourceSettings> {
+        let (kind, name) = (self.kind, self.name);
+        let mut settings = ResourceSettings::default();
+        for (index, layer) in self.resource.layers.iter().enumerate() {
+            let definition = Definition::new(self.loader, layer);
+            let values = &definition.values;
+            if values.file.has_template {
+                return None;
+            }
+
+            if values.is_null(layer.node) {
+                // Only networks and volumes can be declared by their name alone.
+                if index == 0 && matches!(kind, "config" | "secret" | "model") {
+                    self.refuse(values.span(layer.node), format!("the {kind} `{name}` is not a mapping"));
+                    return None;
+                }
+                continue;
+            }
+
+            if let Some((node, message)) = self.find_form_problem(&definition, index) {
+                self.refuse(values.span(node), format!("{kind} `{name}`: {message}"));
+                return None;
+            }
+            settings.merge(values, layer.node);
+        }
+        Some(settings)
+    }
+
+    /// Returns the node and the message of the first problem in `definition`, which is the layer at `index`.
+    fn find_form_problem(&mut self, definition: &Definition, index: usize) -> Option<(NodeId, String)> {
+        let layers = &self.resource.layers;
+        let is_last = index + 1 == layers.len();
+        let earlier: Vec<Definition> =
+            layers.iter().take(index).map(|layer| Definition::new(self.loader, layer)).collect();
+
+        let is_set_earlier = |path: &[&str]| earlier.iter().any(|other| other.values.has(other.node, path));
+        let violation =
+            schema::resource(&definition.values, self.kind, definition.node, &is_set_earlier, is_last);
+        if violation.is_some() || self.kind != "network" {
+            return violation;
+        }
+
+        let config = find_unmergeable_ipam_config(definition, &earlier)?;
+        Some((
+            config,
+            "this `ipam.config` or the earlier one is empty, so Compose cannot merge them".to_owned(),
+        ))
+    }
+
+    /// Reports the first key of an external volume that would configure it, such as `driver`.
+    fn check_external_volume(&mut self, settings: &ResourceSettings) {
+        let is_allowed = |key: &str| matches!(key, "name" | "external") || key.starts_with("x-");
+        if let Some((key, span)) = settings.keys.iter().find(|(key, _)| !is_allowed(key)) {
+            self.refuse(*span, format!("an external volume cannot have `{key}`"));
+        }
+    }
+
+    /// Reports a config or secret that has several of the `source_keys`, or none although it needs one.
+    fn check_content_source(&mut self, settings: &ResourceSettings, source_keys: &[&str], stage: MergeStage) {
+        let (kind, name) = (self.kind, self.name);
+        let span = settings.keys.first().map_or(Span::new(self.resource.key.file, 0..0), |(_, span)| *span);
+        let sources: Vec<&str> = source_keys.iter().copied().filter(|key| settings.has_key(key)).collect();
+        // In the complete project, a secret needs a source even if it has a `driver`.
+        let needs_secret_source = kind == "secret" && stage == MergeStage::Complete && !settings.is_external;
+
+        if let [first, second, ..] = sources.as_slice() {
+            self.refuse(span, format!("{kind} `{name}` has both `{first}` and `{second}`"));
+        } else if needs_secret_source && !self.has_secret_source() {
+            self.refuse(span, format!("secret `{name}` needs `file` or `environment`"));
+        } else if sources.is_empty() && !settings.has_key("driver") && !settings.has_key("external") {
+            self.refuse(span, format!("{kind} `{name}` needs one of `{}`", source_keys.join("`, `")));
+        }
+    }
+
+    /// Returns `true` if a secret has a `file`, or an `environment` that is not empty. An empty `file` means the project's folder.
+    fn has_secret_source(&mut self) -> bool {
+        self.last_value("file").is_some()
+            || self.last_value("environment").is_some_and(|variable| !variable.as_str().is_empty())
+    }
+
+    /// Returns the last scalar other than null that a definition has for `key`.
+    fn last_value(&mut self, key: &str) -> Option<Text> {
         let mut last = None;
-        for at in &raw.layers {
-            let values = state.values(at.file, at.scope);
-            if let Some(entry) = values.tree().get(at.node, key)
+        for layer in &self.resource.layers {
+            let values = self.loader.values(layer.file, layer.scope);
+            if let Some(entry) = values.tree().get(layer.node, key)
                 && let Some(text) = values.text(entry.value)
                 && !values.is_null(entry.value)
             {
                 last = Some(text);
             }
         }
-
-        // An empty path means the folder.
-        if last.is_some_and(|text| key == "file" || !text.as_str().is_empty()) {
-            return true;
-        }
+        last
     }
-    false
+
+    fn refuse(&mut self, span: Span, message: String) {
+        self.loader.problems.refuse(span, None, message);
+    }
 }
 
-/// The networks that a project declares at the top level.
-pub(super) fn networks(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) -> Vec<ComposeNetwork> {
-    model.networks.iter().filter_map(|(_, raw)| network(state, raw)).collect()
-}
-
-fn network(state: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<ComposeNetwork> {
-    let key = state.values(raw.key.file, raw.key.scope);
-    let name = key.tree().text(raw.key.node)?;
-    let (mut external, mut fixed_name) = (false, None);
-    let mut maps_ports = Some(true);
-    let (mut is_overlay, mut subnets) = (false, Vec::new());
-    for at in &raw.layers {
-        let values = state.values(at.file, at.scope);
-        let tree = values.tree();
-        if let Some(entry) = tree.get(at.node, "external") {
-            let text = values.text(entry.value);
-            external = text.is_none_or(|t| scalar::boolean(t.as_str()).unwrap_or(true));
-            // The old form: `external: {name: lan}`.
-            fixed_name = tree.get(entry.value, "name").and_then(|e| values.text(e.value)).or(fixed_name);
-        }
-        if external || fixed_name.is_some() {
-            maps_ports = None;
-        }
-        fixed_name = tree.get(at.node, "name").and_then(|e| values.text(e.value)).or(fixed_name);
-        if let Some(driver) = tree.get(at.node, "driver").and_then(|e| values.text(e.value)) {
-            maps_ports = driver.known().map(|d| matches!(d, "" | "default" | "bridge" | "overlay"));
-            is_overlay = driver.known() == Some("overlay");
-        }
-        let pools = tree.get(at.node, "ipam").and_then(|e| tree.get(e.value, "config"));
-        for pool in pools.map(|e| tree.items(e.value)).unwrap_or_default() {
-            subnets.extend(tree.get(*pool, "subnet").and_then(|e| values.text(e.value)));
-        }
-        if let Some(internal) = tree.get(at.node, "internal").and_then(|e| values.text(e.value))
-            && scalar::boolean(internal.as_str()) != Some(false)
-        {
-            maps_ports = Some(false);
-        }
+/// Returns the `ipam.config` of `network` if Compose cannot merge it with the previous one, because either is empty
+/// (`override/merge.go`, `mergeIPAMConfig`).
+fn find_unmergeable_ipam_config(network: &Definition, earlier: &[Definition]) -> Option<NodeId> {
+    let (ipam, config) = network.ipam_and_config()?;
+    if [network.node, ipam, config].into_iter().any(|node| network.values.is_override(node)) {
+        return None;
     }
-    let shared = external || fixed_name.is_some();
-    let fixed_name = fixed_name.or_else(|| external.then(|| name.clone()));
-    Some(ComposeNetwork { name, shared, fixed_name, maps_ports, is_overlay, subnets })
+    let (previous, (_, previous_config)) =
+        earlier.iter().rev().find_map(|definition| Some((definition, definition.ipam_and_config()?)))?;
+
+    // An identical definition in an include is not merged (`loader/include.go`, `importResource`).
+    let is_from_other_scope = !Rc::ptr_eq(&previous.values.scope, &network.values.scope);
+    if is_from_other_scope && previous.values.deep(previous.node) == network.values.deep(network.node) {
+        return None;
+    }
+
+    let is_either_empty = previous.values.tree().items(previous_config).is_empty()
+        || network.values.tree().items(config).is_empty();
+    if is_either_empty { Some(config) } else { None }
 }

@@ -1,0 +1,11 @@
+//! Reads the network settings of a project: its top-level `networks`, and each service's `networks` and `extra_hosts`.
+//!
+//! Which service reaches which other, and under which name, is decided later, by the `kraftlint_model` crate.
+
+mod attachments;
+mod hosts;
+mod top_level;
+
+pub(super) use attachments::networks;
+pub(super) use hosts::extra_hosts;
+pub(super) use top_level::read_top_level_networks;
