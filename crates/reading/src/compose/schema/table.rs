@@ -2,14 +2,17 @@
 //!
 //! `schema.json` is compose-go's `schema/compose-spec.json` (v2.16.2, Apache-2.0) without its descriptions,
 //! written by `oracle/compose/regenerate`; `casts.tsv` is maintained by hand. `build.rs` turns both into rows,
-//! and fails on words or patterns that this module does not know. The module above uses the tables to check
-//! values.
+//! and fails on keywords or patterns that this module does not know. This file defines the types of the rows and
+//! includes the generated tables: `NODES`, `SCHEMAS`, `PROPERTIES`, `PATTERNS`, `DEFINITIONS`, `CASTS`, `WORDS` and `NAMES`.
 
 use std::cmp::Ordering;
 
-use super::units::is_pull_policy;
+use super::strings::{is_name, is_pull_policy};
 
-/// A schema: a row of the table.
+/// The step in a path that stands for any item of a list.
+pub(super) const LIST_ITEM: &str = "[]";
+
+/// A schema, as an index into `NODES`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Schema(u16);
 
@@ -17,20 +20,25 @@ pub(super) struct Schema(u16);
 /// pointers would have to be relocated each time the program starts.
 #[derive(Debug)]
 pub(super) struct SchemaNode {
-    /// The allowed types; none if all are allowed.
+    /// The allowed types. An empty set allows all types.
     pub(super) types: JsonTypes,
+    /// The `oneOf` alternatives, in `SCHEMAS`.
     one_of: Rows,
+    /// The `allOf` parts, in `SCHEMAS`.
     all_of: Rows,
-    /// Sorted by [`Word::compare`].
+    /// The schemas of keys by name, in `PROPERTIES`, sorted by [`Word::compare`].
     properties: Rows,
+    /// The schemas of keys by pattern, in `PATTERNS`.
     patterns: Rows,
-    /// Other keys are not allowed.
+    /// Whether keys that the schema does not mention are rejected.
     pub(super) closed: bool,
+    /// The required keys, in `WORDS`.
     required: Rows,
     /// The schema of a list's items.
     pub(super) items: Option<Schema>,
-    /// The items of a list must differ.
+    /// Whether the items of a list must be distinct.
     pub(super) unique: bool,
+    /// The values of `enum`, in `WORDS`.
     words: Rows,
     /// The pattern that a string must match.
     pub(super) pattern: Option<SchemaPattern>,
@@ -40,17 +48,17 @@ pub(super) struct SchemaNode {
     maximum: i64,
 }
 
-/// A range of rows in another table: the first, and the one after the last.
+/// A range of rows in another table, as start and exclusive end.
 #[derive(Debug, Clone, Copy)]
 struct Rows(u16, u16);
 
 impl Rows {
-    fn of<T>(self, all: &'static [T]) -> &'static [T] {
-        all.get(usize::from(self.0)..usize::from(self.1)).unwrap_or_default()
+    fn slice<T>(self, table: &'static [T]) -> &'static [T] {
+        table.get(usize::from(self.0)..usize::from(self.1)).unwrap_or_default()
     }
 }
 
-/// A piece of `NAMES`: where it starts, and its length.
+/// A substring of `NAMES`, as offset and length.
 #[derive(Debug, Clone, Copy)]
 struct Word(u16, u8);
 
@@ -60,13 +68,13 @@ impl Word {
         NAMES.get(from..from + usize::from(self.1)).unwrap_or_default()
     }
 
-    /// The order of names: shorter ones first, which makes lookups quick.
+    /// Compares by length first, so that most comparisons need not look at the bytes.
     #[inline]
     fn compare(self, other: &str) -> Ordering {
         usize::from(self.1).cmp(&other.len()).then_with(|| self.bytes().cmp(other.as_bytes()))
     }
 
-    /// As bytes, because comparing does not need character boundaries.
+    /// Like [`Word::text`], but skips the checks for character boundaries.
     #[inline]
     fn bytes(self) -> &'static [u8] {
         let from = usize::from(self.0);
@@ -76,59 +84,57 @@ impl Word {
 
 include!(concat!(env!("OUT_DIR"), "/schema.rs"));
 
-/// The schema of a service.
+/// Returns the schema of a service.
 pub(super) fn service() -> Schema {
     SERVICE
 }
 
-/// The schema of a service, a network or another kind of item.
+/// Returns the schema with this name in `$defs`, such as `network`.
 pub(super) fn definition(name: &str) -> Option<Schema> {
     find(&DEFINITIONS, name)
 }
 
-/// The schema for a name in a list that is sorted by [`Word::compare`].
+/// Looks up a name in a list that is sorted by [`Word::compare`].
 fn find(list: &[(Word, Schema)], name: &str) -> Option<Schema> {
-    let at = list.binary_search_by(|(known, _)| known.compare(name)).ok()?;
-    list.get(at).map(|found| found.1)
+    let position = list.binary_search_by(|(word, _)| word.compare(name)).ok()?;
+    list.get(position).map(|(_, schema)| *schema)
 }
 
 impl SchemaNode {
-    /// `oneOf`. No type is allowed by two of them.
+    /// Returns the `oneOf` alternatives. No two of them allow the same type.
     pub(super) fn one_of(&self) -> &'static [Schema] {
-        self.one_of.of(&SCHEMAS)
+        self.one_of.slice(&SCHEMAS)
     }
 
-    /// The required keys.
+    /// Returns the required keys.
     pub(super) fn required(&self) -> impl Iterator<Item = &'static str> {
-        self.required.of(&WORDS).iter().map(|word| word.text())
+        self.required.slice(&WORDS).iter().map(|word| word.text())
     }
 
-    /// `enum`: is the string allowed?
-    pub(super) fn has_word(&self, text: &str) -> bool {
-        let words = self.words.of(&WORDS);
+    /// Returns `true` if the schema has no `enum`, or lists `text` in it.
+    pub(super) fn enum_allows(&self, text: &str) -> bool {
+        let words = self.words.slice(&WORDS);
         words.is_empty() || words.iter().any(|word| word.bytes() == text.as_bytes())
     }
 
-    /// Is the number allowed?
+    /// Returns `true` if `number` is within `minimum` and `maximum`.
     #[expect(clippy::cast_precision_loss, reason = "the bounds are small numbers")]
-    pub(super) fn has_number(&self, n: f64) -> bool {
-        (self.minimum == i64::MIN || n >= self.minimum as f64)
-            && (self.maximum == i64::MAX || n <= self.maximum as f64)
+    pub(super) fn allows_number(&self, number: f64) -> bool {
+        (self.minimum == i64::MIN || number >= self.minimum as f64)
+            && (self.maximum == i64::MAX || number <= self.maximum as f64)
     }
 
-    /// True if any number is allowed.
-    pub(super) fn takes_any_number(&self) -> bool {
+    pub(super) fn allows_any_number(&self) -> bool {
         self.minimum == i64::MIN && self.maximum == i64::MAX
     }
 
-    /// True if any string is allowed.
-    pub(super) fn takes_any_text(&self) -> bool {
-        self.words.of(&WORDS).is_empty() && self.pattern.is_none()
+    pub(super) fn allows_any_text(&self) -> bool {
+        self.words.slice(&WORDS).is_empty() && self.pattern.is_none()
     }
 }
 
 impl Schema {
-    /// Its contents.
+    /// Returns the contents of the schema. An invalid index gives a schema that allows everything.
     pub(super) fn node(self) -> &'static SchemaNode {
         const NONE: Rows = Rows(0, 0);
         static ANY: SchemaNode = SchemaNode {
@@ -149,27 +155,27 @@ impl Schema {
         NODES.get(usize::from(self.0)).unwrap_or(&ANY)
     }
 
-    /// The schema of a key, by name.
+    /// Returns the schema of a key that this schema, or one in its `allOf`, lists by name.
     pub(super) fn property(self, key: &str) -> Option<Schema> {
         let node = self.node();
-        let own = find(node.properties.of(&PROPERTIES), key);
-        own.or_else(|| node.all_of.of(&SCHEMAS).iter().find_map(|s| s.property(key)))
+        let direct = find(node.properties.slice(&PROPERTIES), key);
+        direct.or_else(|| node.all_of.slice(&SCHEMAS).iter().find_map(|part| part.property(key)))
     }
 
-    /// The schema of a key, by name or pattern.
-    pub(super) fn entry(self, key: &str) -> Option<Schema> {
-        let patterns = self.node().patterns.of(&PATTERNS);
-        self.property(key).or_else(|| patterns.iter().find(|p| p.0.fits(key)).map(|p| p.1))
+    /// Returns the schema of a key that is listed by name, or matches a pattern.
+    pub(super) fn for_key(self, key: &str) -> Option<Schema> {
+        let patterns = self.node().patterns.slice(&PATTERNS);
+        self.property(key)
+            .or_else(|| patterns.iter().find(|(pattern, _)| pattern.matches(key)).map(|(_, schema)| *schema))
     }
 
-    /// Are values of that type allowed?
-    pub(super) fn admits(self, kind: JsonType) -> bool {
-        let mut types = self.node().types.all().peekable();
-        types.peek().is_none() || types.any(|t| kind.is(t))
+    pub(super) fn allows_type(self, json_type: JsonType) -> bool {
+        let mut types = self.node().types.iter().peekable();
+        types.peek().is_none() || types.any(|allowed| json_type.satisfies(allowed))
     }
 }
 
-/// The types of JSON, and unknown ones.
+/// The type of a value, as JSON Schema sees it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum JsonType {
     Null,
@@ -183,24 +189,37 @@ pub(super) enum JsonType {
     Unknown,
 }
 
+impl JsonType {
+    /// Returns what messages call a value of this type, or `None` if they never ask for one.
+    pub(super) fn noun(self) -> Option<&'static str> {
+        match self {
+            JsonType::Object => Some("mapping"),
+            JsonType::Array => Some("list"),
+            JsonType::Boolean => Some("boolean"),
+            JsonType::Integer => Some("whole number"),
+            JsonType::Number => Some("number"),
+            JsonType::String => Some("string"),
+            JsonType::Null | JsonType::Unknown => None,
+        }
+    }
+
+    /// Returns `true` if a value of this type is accepted where the schema asks for `allowed`.
+    fn satisfies(self, allowed: JsonType) -> bool {
+        self == allowed
+            || self == JsonType::Unknown
+            || (self == JsonType::Integer && allowed == JsonType::Number)
+    }
+}
+
 /// A set of types, with one bit for each.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct JsonTypes(u8);
 
 impl JsonTypes {
-    /// Each type in the set.
-    pub(super) fn all(self) -> impl Iterator<Item = JsonType> {
+    pub(super) fn iter(self) -> impl Iterator<Item = JsonType> {
         use JsonType::{Array, Boolean, Integer, Null, Number, Object, String};
         let all = [Null, Boolean, Integer, Number, String, Object, Array];
-        all.into_iter().filter(move |t| self.0 & 1 << *t as u8 != 0)
-    }
-}
-
-impl JsonType {
-    fn is(self, admitted: JsonType) -> bool {
-        self == admitted
-            || self == JsonType::Unknown
-            || self == JsonType::Integer && admitted == JsonType::Number
+        all.into_iter().filter(move |json_type| self.0 & (1 << *json_type as u8) != 0)
     }
 }
 
@@ -217,48 +236,46 @@ pub(super) enum SchemaPattern {
     Name,
     /// See [`is_pull_policy`].
     PullPolicy,
-    /// The pattern of `container_name`, which `service` only checks in the last layer, not here.
+    /// The pattern of `container_name`. It matches anything here, because the `service` module checks it.
     ContainerName,
 }
 
 impl SchemaPattern {
-    /// Does `text` match the pattern?
-    pub(super) fn fits(self, text: &str) -> bool {
-        let all = |fine: fn(u8) -> bool| !text.is_empty() && text.bytes().all(fine);
+    pub(super) fn matches(self, text: &str) -> bool {
         match self {
             SchemaPattern::Extension => text.starts_with("x-"),
             SchemaPattern::NotEmpty => !text.is_empty(),
-            SchemaPattern::Lowercase => all(|b| b.is_ascii_lowercase()),
-            SchemaPattern::Name => all(|b| b.is_ascii_alphanumeric() || b"._-".contains(&b)),
+            SchemaPattern::Lowercase => !text.is_empty() && text.bytes().all(|b| b.is_ascii_lowercase()),
+            SchemaPattern::Name => is_name(text),
             SchemaPattern::PullPolicy => is_pull_policy(text),
             SchemaPattern::ContainerName => true,
         }
     }
 }
 
-/// The types to which Compose converts strings.
+/// The type to which Compose converts a value. `casts.tsv` refers to the variants by name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum CastTarget {
     Bool,
     Int,
     Float,
-    /// It stays a string, but must be a duration.
+    /// A string that is a duration, such as `10s`.
     Duration,
-    /// It stays a string, but must be a size.
+    /// A string that is a size, such as `512m`.
     Bytes,
     /// A number that is not negative.
     Count,
-    /// It stays a string, but must be a file mode in octal digits.
+    /// A string that is a file mode in octal digits, such as `0440`.
     Mode,
     /// A non-negative whole number in Go's notation, which may have a base prefix.
     Umask,
     /// `all`, or a whole number.
     Devices,
-    /// A whole number; `1.0` is not one.
+    /// A whole number, or a string that contains one. `1.0` is rejected.
     Limit,
-    /// The same, but not a string.
+    /// A whole number. Strings and `1.0` are rejected.
     Whole,
-    /// A non-negative number; not a string.
+    /// A number that is not negative. Strings are rejected.
     Weight,
     /// Only a string.
     Text,
@@ -266,7 +283,7 @@ pub(super) enum CastTarget {
     NotEmpty,
     /// A string or a whole number.
     Word,
-    /// `name=address`, or with a `:`.
+    /// A host with its address: `name=address` or `name:address`.
     Host,
 }
 
@@ -283,95 +300,32 @@ pub(super) enum CastTime {
 #[derive(Debug)]
 pub(super) struct CastRow {
     field: Word,
+    /// The pattern for the path below the field, in `WORDS`.
     below: Rows,
     pub(super) cast: CastTarget,
     pub(super) moment: CastTime,
 }
 
 impl CastRow {
-    /// Does the row apply to this path below the field? `*` is any key, but not an item of a list.
-    pub(super) fn fits(&self, below: &[&str]) -> bool {
-        let way = self.below.of(&WORDS);
-        way.len() == below.len() && way.iter().zip(below).all(|(part, at)| fits(part.text(), at))
+    /// Returns `true` if the row applies to a path, which is given without the name of its field.
+    pub(super) fn applies_to(&self, below_field: &[&str]) -> bool {
+        let patterns = self.below.slice(&WORDS);
+        patterns.len() == below_field.len()
+            && patterns.iter().zip(below_field).all(|(pattern, step)| step_matches(pattern.text(), step))
     }
 }
 
-/// The conversions in a field and below it.
-pub(super) fn casts_of(field: &str) -> &'static [CastRow] {
-    let from = CASTS.partition_point(|row| row.field.compare(field).is_lt());
-    let own = CASTS.get(from..).unwrap_or_default();
-    own.get(..own.iter().take_while(|row| row.field.compare(field).is_eq()).count()).unwrap_or_default()
+/// Returns the rows for a field and for the values in it.
+pub(super) fn casts_in_field(field: &str) -> &'static [CastRow] {
+    let start = CASTS.partition_point(|row| row.field.compare(field).is_lt());
+    let rest = CASTS.get(start..).unwrap_or_default();
+    let count = rest.iter().take_while(|row| row.field.compare(field).is_eq()).count();
+    rest.get(..count).unwrap_or_default()
 }
 
-/// Where dates become strings, unlike everywhere else: paths that start with a field's name, with `*` for any
-/// key and `[]` for items of lists.
-const DATES: &str = "\
-    annotations.* \
-    annotations.[] \
-    blkio_config.device_read_bps.[].rate \
-    blkio_config.device_read_iops.[].rate \
-    blkio_config.device_write_bps.[].rate \
-    blkio_config.device_write_iops.[].rate \
-    build.args.* \
-    build.extra_hosts.[] \
-    build.extra_hosts.*.[] \
-    build.labels.* \
-    build.provenance \
-    build.sbom \
-    build.shm_size \
-    build.ssh.* \
-    command \
-    deploy.labels.* \
-    deploy.resources.limits.memory \
-    deploy.resources.reservations.devices.[].options.* \
-    deploy.resources.reservations.devices.[].options.[] \
-    deploy.resources.reservations.memory \
-    develop.watch.[].exec.command \
-    develop.watch.[].exec.environment.* \
-    develop.watch.[].exec.environment.[] \
-    driver_opts.* \
-    entrypoint \
-    env_file.[] \
-    environment.* \
-    environment.[] \
-    external.* \
-    extra_hosts.[] \
-    extra_hosts.*.[] \
-    gpus.[].options.* \
-    gpus.[].options.[] \
-    ipam.config.[].aux_addresses.* \
-    ipam.options.* \
-    labels.* \
-    labels.[] \
-    logging.options.* \
-    mem_limit \
-    mem_reservation \
-    mem_swappiness \
-    memswap_limit \
-    networks.*.driver_opts.* \
-    shm_size \
-    sysctls.* \
-    volumes.[].volume.labels.* \
-";
-
-/// Does a date at this path become a string? Hooks have the same fields as an `exec`.
-pub(super) fn takes_dates(way: &[&str]) -> bool {
-    let is_hook = |at: &[&str]| matches!(at, ["[]", "command"] | ["[]", "environment", _]);
-    let fits = |known: &str| {
-        let parts = known.split('.');
-        parts.clone().count() == way.len() && parts.zip(way).all(|(part, at)| fits(part, at))
-    };
-    match way {
-        [] => true,
-        ["post_start" | "pre_stop", below @ ..] => is_hook(below),
-        ["provider", "options", ..] => true,
-        _ => way.iter().any(|part| part.starts_with("x-")) || DATES.split(' ').any(fits),
-    }
-}
-
-/// Does a part of a path match this key, with `*` for any key?
-fn fits(part: &str, at: &str) -> bool {
-    part == at || part == "*" && at != "[]"
+/// Returns `true` if one step of a path pattern matches `step`. The pattern `*` matches any key, but no list item.
+pub(super) fn step_matches(pattern: &str, step: &str) -> bool {
+    pattern == step || (pattern == "*" && step != LIST_ITEM)
 }
 
 #[cfg(test)]
@@ -381,7 +335,7 @@ mod tests {
     #[test]
     fn every_field_of_a_service_is_in_the_schema() {
         let service = definition("service").unwrap();
-        for name in super::super::super::field::OTHER_FIELDS {
+        for name in crate::compose::field::OTHER_FIELDS {
             assert!(service.property(name).is_some(), "{name}");
         }
     }
@@ -392,6 +346,6 @@ mod tests {
             |words: &mut dyn Iterator<Item = Word>| words.is_sorted_by(|a, b| a.compare(b.text()).is_le());
         assert!(is_sorted(&mut CASTS.iter().map(|c| c.field)));
         assert!(is_sorted(&mut DEFINITIONS.iter().map(|d| d.0)));
-        assert!(NODES.iter().all(|n| is_sorted(&mut n.properties.of(&PROPERTIES).iter().map(|p| p.0))));
+        assert!(NODES.iter().all(|n| is_sorted(&mut n.properties.slice(&PROPERTIES).iter().map(|p| p.0))));
     }
 }
