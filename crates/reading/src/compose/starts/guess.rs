@@ -1,210 +1,174 @@
-//! The rule for overlays that no command names.
-//!
-//! Two overlays are alternatives if their names have different stages, or if they give one setting of a node different values. The override
-//! file is an alternative to each stage. Other overlays go on top of every alternative. No subsets are tried.
+//! Guesses the starts of one stack that no command shows: those with overlays that no command names, and that of the base file alone.
 
-use std::collections::BTreeMap;
-
-use super::outline::{self, ServiceVariable};
-use super::{ComposeStart, StartEvidence, StartKnowledge, VariablePurpose};
-use crate::by_name;
-use crate::compose::fragments::{amends, claims};
-use crate::compose::load::LoadedProject;
-use crate::compose::recognise::OVERRIDE;
-use crate::compose::start::stage_in;
+use super::alternatives::ComposeOverlays;
+use super::families::FileFamily;
+use super::single_file::{SingleComposeFile, SingleFiles};
+use super::{ComposeStart, StartEvidence};
+use crate::budget::Budget;
+use crate::compose::project::ComposeProject;
 use crate::hash::{HashMap, HashSet};
-use crate::source::{FileId, path};
+use crate::sort::StableSort as _;
+use crate::source::FileId;
 
-/// What the override file counts as.
-const DEFAULT_STAGE: &str = "override";
-
-/// One compose file, read by itself.
-pub(super) struct SingleComposeFile {
-    pub(super) file: FileId,
-    pub(super) stage: Option<String>,
-    /// As an overlay, it is for development, debugging, tests, CI or staging.
-    pub(super) is_trial: bool,
-    pub(super) services: HashSet<String>,
-    pub(super) nodes: Vec<String>,
-    /// The services with which Compose starts others.
-    pub(super) dependents: Vec<String>,
-    /// What only one file of a project can have.
-    pub(super) claims: HashSet<String>,
-    /// It has a service without an image.
-    pub(super) amends: bool,
-    pub(super) is_complete: bool,
-    /// The variables and mounts of its services, and whether each is a size limit.
-    values: Vec<(ServiceVariable, String, bool)>,
-}
-
-impl SingleComposeFile {
-    /// `name` is its path below the folder that it shares with its base.
-    pub(super) fn new(
-        file: FileId,
-        name: &str,
-        alone: &LoadedProject,
-        known: &StartKnowledge,
-        commands: &[ComposeStart],
-    ) -> SingleComposeFile {
-        let services = &alone.project.services;
-        let mut values = Vec::new();
-        for service in services {
-            for variable in &service.environment {
-                let is_limit = (known.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit;
-                values.push((outline::key(service, variable), outline::value(variable).to_owned(), is_limit));
-            }
-            for mount in &service.mounts {
-                let key = (service.name.to_string(), mount.target.to_string());
-                values.push((key, outline::source(mount).to_owned(), false));
-            }
-        }
-
-        let by_default = OVERRIDE.contains(&path::file_name(name)).then(|| DEFAULT_STAGE.to_owned());
-        let stage = stage_in(name).or(by_default);
-        SingleComposeFile {
-            file,
-            is_trial: by_name::is_for_trials(name)
-                || stage.is_none() && is_only_started_in_tests(file, commands),
-            stage,
-            services: services.iter().map(|service| service.name.to_string()).collect(),
-            nodes: services
-                .iter()
-                .filter(|service| (known.is_node)(service))
-                .map(|node| node.name.to_string())
-                .collect(),
-            dependents: services
-                .iter()
-                .filter(|service| !service.depends_on.is_empty() || !service.needs.is_empty())
-                .map(|service| service.name.to_string())
-                .collect(),
-            claims: claims(alone),
-            amends: amends(alone),
-            is_complete: alone.lacks.is_empty(),
-            values,
-        }
-    }
-
-    pub(super) fn is_override(&self) -> bool {
-        self.stage.as_deref() == Some(DEFAULT_STAGE)
-    }
-
-    pub(super) fn is_for_production(&self) -> bool {
-        self.stage.as_deref().is_some_and(by_name::is_live)
-    }
-}
-
-fn is_only_started_in_tests(file: FileId, commands: &[ComposeStart]) -> bool {
-    let users = || commands.iter().filter(|start| start.files.contains(&file));
-    users().any(|start| start.is_in_test) && users().all(|start| start.basis == StartEvidence::Mentioned)
-}
-
-/// The files on top of one base.
-pub(super) struct ComposeOverlays<'p> {
-    /// Those that go with every alternative.
-    pub(super) shared: Vec<&'p SingleComposeFile>,
-    /// Those that change a node of an earlier file.
-    pub(super) of_nodes: HashSet<FileId>,
-    /// The files of each stage, or of each host of a stage.
-    stages: Vec<(Vec<&'p SingleComposeFile>, StartEvidence)>,
-    /// Those that contradict each other, but no stage.
-    rivals: Vec<&'p SingleComposeFile>,
-}
-
-impl<'p> ComposeOverlays<'p> {
-    /// `parts` start with the base.
-    pub(super) fn of(parts: &[&'p SingleComposeFile]) -> ComposeOverlays<'p> {
-        let nodes: HashSet<&String> = parts.iter().flat_map(|part| &part.nodes).collect();
-        let (mut defined, mut of_nodes) = (HashSet::default(), HashSet::default());
-        let (mut shared, mut general) = (Vec::new(), Vec::new());
-        let mut by_stage: BTreeMap<&str, Vec<&SingleComposeFile>> = BTreeMap::new();
-
-        for (position, &part) in parts.iter().enumerate() {
-            let changed = Vec::from_iter(part.services.iter().filter(|name| !defined.insert(*name)));
-            if changed.iter().any(|name| nodes.contains(name)) {
-                of_nodes.insert(part.file);
-            }
-            let is_base = position == 0 || changed.is_empty() && part.is_complete && !part.is_override();
-            match &part.stage {
-                Some(stage) if !is_base => by_stage.entry(stage).or_default().push(part),
-                _ if is_base || changed.is_empty() => shared.push(part),
-                _ => general.push(part),
-            }
-        }
-
-        let of_stages = Values::of(by_stage.values().flatten().copied(), &nodes);
-        let against_stages = general.extract_if(.., |part| of_stages.contradict(part));
-        let mut stages = Vec::from_iter(against_stages.map(|part| (vec![part], StartEvidence::Rival)));
-        let named = by_stage.keys().filter(|stage| **stage != DEFAULT_STAGE).count();
-        for (stage, files) in by_stage {
-            let basis = if named > 1 && stage != DEFAULT_STAGE {
-                StartEvidence::StageName
-            } else {
-                StartEvidence::Stacked
-            };
-            match split(files, &nodes) {
-                (rivals, rest) if rivals.is_empty() => stages.push((rest, basis)),
-                (rivals, rest) => stages
-                    .extend(rivals.iter().map(|one| ([&rest[..], &[*one]].concat(), StartEvidence::Rival))),
-            }
-        }
-
-        let (rivals, rest) = split(general, &nodes);
-        shared.extend(rest);
-        ComposeOverlays { shared, of_nodes, stages, rivals }
-    }
-
-    /// The files that each alternative has beside the shared ones. There is at least one.
-    pub(super) fn alternatives(&self) -> impl Iterator<Item = (Vec<&'p SingleComposeFile>, StartEvidence)> {
-        let without_stage = self.stages.is_empty().then(|| (Vec::new(), StartEvidence::Stacked));
-        self.stages.iter().cloned().chain(without_stage).flat_map(|(files, basis)| {
-            if self.rivals.is_empty() {
-                return vec![(files, basis)];
-            }
-            self.rivals.iter().map(|rival| ([&files[..], &[*rival]].concat(), StartEvidence::Rival)).collect()
-        })
-    }
-}
-
-/// Those that contradict another one, and the rest.
-fn split<'p>(
-    parts: Vec<&'p SingleComposeFile>,
-    nodes: &HashSet<&String>,
-) -> (Vec<&'p SingleComposeFile>, Vec<&'p SingleComposeFile>) {
-    let values = Values::of(parts.iter().copied(), nodes);
-    parts.into_iter().partition(|part| values.contradict(part))
-}
-
-/// What some overlays set. An entry is `None` if they disagree.
 #[derive(Default)]
-struct Values<'p> {
-    settings: HashMap<&'p ServiceVariable, Option<&'p String>>,
-    claims: HashMap<&'p String, Option<FileId>>,
+pub(super) struct GuessedStarts {
+    /// The starts that cover the files which no command names.
+    pub(super) for_unnamed_files: Vec<ComposeStart>,
+    /// The start without the optional overlays that change nodes, if the base may run that way.
+    pub(super) base_alone: Option<ComposeStart>,
 }
 
-impl<'p> Values<'p> {
-    fn of(parts: impl Iterator<Item = &'p SingleComposeFile>, nodes: &HashSet<&String>) -> Values<'p> {
-        let mut all = Values::default();
-        for part in parts {
-            for (key, value, _) in
-                part.values.iter().filter(|(key, _, is_limit)| *is_limit || nodes.contains(&key.0))
-            {
-                let known = all.settings.entry(key).or_insert(Some(value));
-                *known = known.filter(|known| *known == value);
-            }
-            for claim in &part.claims {
-                all.claims.entry(claim).and_modify(|owner| *owner = None).or_insert(Some(part.file));
-            }
-        }
-        all
+/// Guesses how `project` is started. `files` are its base file and then the overlays, and `commands` are the starts found so far.
+pub(super) fn guess_starts(
+    project: &ComposeProject,
+    files: &[&SingleComposeFile],
+    commands: &[&ComposeStart],
+    family: &FileFamily,
+    single_files: &SingleFiles,
+    budget: &Budget,
+) -> GuessedStarts {
+    let Some(base) = files.first().map(|file| file.id) else { return GuessedStarts::default() };
+    let guesser = Guesser {
+        project,
+        files,
+        base,
+        position_by_file: files.iter().zip(0..).map(|(file, position)| (file.id, position)).collect(),
+        named_files: commands.iter().flat_map(|start| &start.files).copied().collect(),
+        base_commands: commands.iter().copied().filter(|start| start.files.contains(&base)).collect(),
+        open_command: family
+            .commands
+            .iter()
+            .find(|start| start.may_lack_files && start.files.contains(&base)),
+    };
+
+    let overlays = ComposeOverlays::classify(files);
+    let shared =
+        Vec::from_iter(overlays.shared.iter().copied().filter(|file| guesser.is_in_every_guess(file)));
+    let mut for_unnamed_files = guesser.starts_of_alternatives(&overlays, &shared, budget);
+    for_unnamed_files.extend(guesser.extend_commands(&shared, single_files));
+    GuessedStarts { for_unnamed_files, base_alone: guesser.base_alone(&overlays, shared, family) }
+}
+
+struct Guesser<'g> {
+    project: &'g ComposeProject,
+    /// The base file, and then its overlays.
+    files: &'g [&'g SingleComposeFile],
+    base: FileId,
+    position_by_file: HashMap<FileId, usize>,
+    /// The files that any command names.
+    named_files: HashSet<FileId>,
+    /// The commands that use the base file.
+    base_commands: Vec<&'g ComposeStart>,
+    /// A command for the base that may get more files than it shows. The guessed starts are attributed to it.
+    open_command: Option<&'g ComposeStart>,
+}
+
+impl<'g> Guesser<'g> {
+    fn is_unnamed(&self, file: &SingleComposeFile) -> bool {
+        !self.named_files.contains(&file.id)
     }
 
-    fn contradict(&self, part: &SingleComposeFile) -> bool {
-        part.values
-            .iter()
-            .any(|(key, value, _)| self.settings.get(key).is_some_and(|known| *known != Some(value)))
-            || part
-                .claims
-                .iter()
-                .any(|claim| self.claims.get(claim).is_some_and(|owner| *owner != Some(part.file)))
+    /// Returns `false` for an incomplete overlay that the commands show to be optional.
+    fn is_in_every_guess(&self, file: &SingleComposeFile) -> bool {
+        self.is_unnamed(file) || file.is_complete || file.id == self.base || self.is_in_every_command(file)
+    }
+
+    fn is_in_every_command(&self, file: &SingleComposeFile) -> bool {
+        !self.base_commands.is_empty()
+            && self.base_commands.iter().all(|start| start.files.contains(&file.id))
+    }
+
+    /// Returns a start for each alternative that has an unnamed file. If no command uses the base, an empty alternative gets one, too.
+    fn starts_of_alternatives(
+        &self,
+        overlays: &ComposeOverlays<'g>,
+        shared: &[&'g SingleComposeFile],
+        budget: &Budget,
+    ) -> Vec<ComposeStart> {
+        let mut starts = Vec::new();
+        for choice in overlays.alternatives() {
+            if !budget.spend(shared.len()) {
+                break;
+            }
+            let has_unnamed_file = choice.files.iter().any(|file| self.is_unnamed(file));
+            if has_unnamed_file || (self.base_commands.is_empty() && choice.files.is_empty()) {
+                starts.push(self.start_with(&[shared, &choice.files].concat(), choice.evidence));
+            }
+        }
+        starts
+    }
+
+    /// Returns each command of the base with the unnamed `shared` files on top, or nothing if there are no such files.
+    fn extend_commands(
+        &self,
+        shared: &[&SingleComposeFile],
+        single_files: &SingleFiles,
+    ) -> Vec<ComposeStart> {
+        let unnamed = Vec::from_iter(shared.iter().copied().filter(|file| self.is_unnamed(file)));
+        if unnamed.is_empty() {
+            return Vec::new();
+        }
+
+        let mut starts = Vec::new();
+        for &command in &self.base_commands {
+            // If a file from outside the stack defines the same service or port as an unnamed file, they cannot be combined.
+            let outside_stack = command.files.iter().filter(|file| !self.position_by_file.contains_key(file));
+            let has_conflict = outside_stack
+                .filter_map(|file| single_files.get(file))
+                .any(|outside| unnamed.iter().any(|file| !file.claims.is_disjoint(&outside.claims)));
+            if has_conflict {
+                starts.push(self.start_with(shared, StartEvidence::Stacked));
+                continue;
+            }
+
+            let mut start = ComposeStart { basis: StartEvidence::Stacked, ..command.clone() };
+            start.files.extend(unnamed.iter().map(|file| file.id));
+            // A command that shows all of its files is not the one that runs the extended start.
+            if !command.may_lack_files {
+                (start.routine, start.place) = (None, None);
+            }
+            starts.push(start);
+        }
+        starts
+    }
+
+    /// Returns the start of the base with its override file, and with the `shared` files that change no node.
+    ///
+    /// Returns `None` if commands already show how the base is started, unless another command may run in its folder.
+    fn base_alone(
+        &self,
+        overlays: &ComposeOverlays<'g>,
+        mut shared: Vec<&'g SingleComposeFile>,
+        family: &FileFamily,
+    ) -> Option<ComposeStart> {
+        let only_mentions_base = |start: &&ComposeStart| {
+            start.basis == StartEvidence::Mentioned && start.files.first() == Some(&self.base)
+        };
+        let evidence = if family.may_run_without_overlays {
+            StartEvidence::Described
+        } else if self.base_commands.iter().all(only_mentions_base) {
+            StartEvidence::BaseAlone
+        } else {
+            return None;
+        };
+
+        shared.retain(|file| !overlays.changing_nodes.contains(&file.id));
+        shared.extend(self.files.iter().skip(1).filter(|file| file.is_override()));
+        Some(self.start_with(&shared, evidence))
+    }
+
+    /// Returns a start with the `chosen` files, in the order that they have in the stack.
+    fn start_with(&self, chosen: &[&SingleComposeFile], evidence: StartEvidence) -> ComposeStart {
+        let mut files = Vec::from_iter(chosen.iter().map(|file| file.id));
+        files.order_by_key(|file| self.position_by_file.get(file).copied());
+        ComposeStart {
+            basis: evidence,
+            files,
+            folder: self.project.folder.clone(),
+            home: self.project.home.clone(),
+            routine: self.open_command.and_then(|command| command.routine.clone()),
+            place: self.open_command.and_then(|command| command.place),
+            ..ComposeStart::default()
+        }
     }
 }

@@ -1,209 +1,192 @@
-//! Starts that give the nodes the same files and values are one project, with the other services of all. Overlays that commands
-//! start apart only join if they merely add services.
+//! Merges starts that give the Kafka nodes the same files and values into one project, which has the other services of all of them.
+//!
+//! Overlays that commands start separately are only merged if they merely add services.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::guess::SingleComposeFile;
 use super::outline::StartOutline;
+use super::single_file::{SingleComposeFile, SingleFiles};
 use super::{ComposeStart, StartEvidence};
 use crate::compose::load::LoadedProject;
-use crate::hash::HashMap;
 use crate::sort::StableSort as _;
-use crate::source::FileId;
 
-pub(super) type ProjectParts = HashMap<FileId, SingleComposeFile>;
+/// Merges each group into the first one that can represent it.
+///
+/// In the result, simple groups come first: those without values and with few files. Bases that may never run alone come last.
+pub(super) fn merge_compatible(
+    mut groups: Vec<MergedStarts>,
+    single_files: &SingleFiles,
+) -> Vec<MergedStarts> {
+    // The groups that should absorb others come first: those with nodes and with many files.
+    groups.order_by_key(|group| {
+        (
+            group.is_base_alone(),
+            group.outline.nodes.is_empty(),
+            Reverse(group.combined.files.len()),
+            group.combined.has_values(),
+        )
+    });
 
-/// A project, and the starts that it stands for.
+    let mut merged: Vec<MergedStarts> = Vec::new();
+    for group in groups {
+        let is_base_alone = group.is_base_alone();
+        let can_absorb = |target: &MergedStarts| {
+            (is_base_alone && target.covers_base(&group)) || target.is_compatible_with(&group, single_files)
+        };
+        match merged.iter_mut().find(|target| can_absorb(target)) {
+            Some(target) => target.absorb(group),
+            None => merged.push(group),
+        }
+    }
+    merged.order_by_key(|group| {
+        (group.is_base_alone(), group.combined.has_values(), group.combined.files.len())
+    });
+    merged
+}
+
+/// A group of starts that one project represents.
 pub(super) struct MergedStarts {
-    /// All of their files, with the values of the first.
-    pub(super) whole: ComposeStart,
+    /// The first start, extended by the files of all others.
+    pub(super) combined: ComposeStart,
     pub(super) starts: Vec<ComposeStart>,
     pub(super) outline: StartOutline,
-    /// `None` once it has more files than were read.
+    /// The project of `combined`, or `None` if its files have changed since it was read.
     pub(super) loaded: Option<LoadedProject>,
 }
 
 impl MergedStarts {
-    fn is_only(&self, bases: &[StartEvidence]) -> bool {
-        self.starts.iter().all(|start| bases.contains(&start.basis))
+    /// Returns `true` if the evidence of every start is one of `kinds`.
+    pub(super) fn has_only_evidence(&self, kinds: &[StartEvidence]) -> bool {
+        self.starts.iter().all(|start| kinds.contains(&start.basis))
     }
 
-    fn is_proved(&self) -> bool {
-        self.starts.iter().any(|start| start.basis.is_proved())
+    pub(super) fn is_base_alone(&self) -> bool {
+        self.has_only_evidence(&[StartEvidence::BaseAlone])
     }
 
     pub(super) fn is_assumed(&self) -> bool {
         self.starts.iter().any(|start| start.is_assumed)
     }
 
-    /// Whether only its files suggest that the base runs by itself, and none of them is named after production.
-    fn is_assumed_base(&self) -> bool {
-        self.is_assumed() && self.is_only(&[StartEvidence::Stacked, StartEvidence::BaseAlone])
+    fn is_proved(&self) -> bool {
+        self.starts.iter().any(|start| start.basis.is_proved())
     }
 
-    /// Is it just the base of `other`, without something that its nodes need?
-    fn is_unfinished(&self, other: &MergedStarts) -> bool {
-        let (own, theirs) = (&self.outline.required, &other.outline.required);
-        own.values().all(|file| other.whole.files.contains(file))
-            && theirs.keys().any(|key| self.outline.nodes.contains_key(&key.0) && !own.contains_key(key))
+    /// Returns `true` if this group starts with the same file as `base`, and leaves the cluster settings of its nodes unchanged.
+    ///
+    /// A base that may never run alone is only worth checking if its overlays could hide a problem in those settings.
+    fn covers_base(&self, base: &MergedStarts) -> bool {
+        base.combined.files.first() == self.combined.files.first()
+            && base
+                .outline
+                .cluster_settings
+                .iter()
+                .all(|(node, settings)| self.outline.cluster_settings.get(node) == Some(settings))
     }
 
-    /// Whether `other` has the same files and further ones, without which its nodes are not a cluster.
-    fn is_completed_by(&self, other: &MergedStarts) -> bool {
-        self.whole.files.iter().all(|file| other.whole.files.contains(file))
-            && self.outline.is_completed_by(&other.outline)
-    }
-
-    fn accepts(&self, other: &MergedStarts, parts: &ProjectParts) -> bool {
-        let (own, theirs) = (&self.whole, &other.whole);
+    /// Returns `true` if one project, read with the values of this group, can represent `other` as well.
+    fn is_compatible_with(&self, other: &MergedStarts, single_files: &SingleFiles) -> bool {
+        let (ours, theirs) = (&self.combined, &other.combined);
         if !agree(&self.outline.nodes, &other.outline.nodes)
-            || !agree(&self.outline.limits, &other.outline.limits)
+            || !agree(&self.outline.size_limits, &other.outline.size_limits)
         {
             return false;
         }
-        let is_same_place = own.folder == theirs.folder && home(own) == home(theirs);
-        if !is_same_place || !theirs.files.iter().any(|file| own.files.contains(file)) {
+        let has_same_folders =
+            ours.folder == theirs.folder && working_directory(ours) == working_directory(theirs);
+        if !has_same_folders || !theirs.files.iter().any(|file| ours.files.contains(file)) {
             return false;
         }
-        // Its nodes would be read with the wrong values.
-        let brings_nodes = other.outline.nodes.keys().any(|node| !self.outline.nodes.contains_key(node));
-        if brings_nodes && values(own) != values(theirs) {
+        // The new nodes would be read with the wrong values.
+        let adds_nodes = other.outline.nodes.keys().any(|node| !self.outline.nodes.contains_key(node));
+        if adds_nodes && value_sources(ours) != value_sources(theirs) {
             return false;
         }
 
-        let (only_own, only_theirs) = (only_in(own, theirs, parts), only_in(theirs, own, parts));
-        if self.is_proved()
-            && other.is_proved()
-            && (are_alternatives(&only_own, &only_theirs)
-                || !agree(&self.outline.clients, &other.outline.clients))
-        {
+        let only_ours = files_only_in(ours, theirs, single_files);
+        let only_theirs = files_only_in(theirs, ours, single_files);
+        let are_both_proved = self.is_proved() && other.is_proved();
+        if are_both_proved && are_alternatives(&only_ours, &only_theirs) {
             return false;
         }
-        if (self.is_assumed() || other.is_assumed()) && !agree(&self.outline.clients, &other.outline.clients)
-        {
+        let must_agree_on_clients = are_both_proved || self.is_assumed() || other.is_assumed();
+        if must_agree_on_clients && !agree(&self.outline.client_variables, &other.outline.client_variables) {
             return false;
         }
-        let is_stage_for = |part: &&SingleComposeFile, way: &MergedStarts| {
-            part.stage.is_some() && way.outline.nodes.keys().any(|node| part.services.contains(node))
-        };
-        let has_stage = only_own.iter().any(|part| is_stage_for(part, self))
-            || only_theirs.iter().any(|part| is_stage_for(part, other));
+
         let both_have_nodes = !self.outline.nodes.is_empty() && !other.outline.nodes.is_empty();
-        !(has_stage && both_have_nodes)
-            && only_theirs.iter().all(|new| only_own.iter().all(|old| old.claims.is_disjoint(&new.claims)))
+        if both_have_nodes
+            && (self.has_stage_file_for_nodes(&only_ours) || other.has_stage_file_for_nodes(&only_theirs))
+        {
+            return false;
+        }
+        only_theirs.iter().all(|new| only_ours.iter().all(|old| old.claims.is_disjoint(&new.claims)))
     }
 
-    fn take_in(&mut self, mut other: MergedStarts) {
-        for file in other.whole.files {
-            if !self.whole.files.contains(&file) {
-                self.whole.files.push(file);
+    /// Returns `true` if one of `files` belongs to a stage, and defines or changes a node of this group.
+    fn has_stage_file_for_nodes(&self, files: &[&SingleComposeFile]) -> bool {
+        files.iter().any(|file| {
+            file.stage.is_some() && self.outline.nodes.keys().any(|node| file.services.contains(node))
+        })
+    }
+
+    fn absorb(&mut self, mut other: MergedStarts) {
+        for file in other.combined.files {
+            if !self.combined.files.contains(&file) {
+                self.combined.files.push(file);
                 self.loaded = None;
             }
         }
         self.starts.append(&mut other.starts);
         self.outline.nodes.append(&mut other.outline.nodes);
-        self.outline.limits.append(&mut other.outline.limits);
-        self.outline.clients.append(&mut other.outline.clients);
+        self.outline.size_limits.append(&mut other.outline.size_limits);
+        self.outline.client_variables.append(&mut other.outline.client_variables);
     }
 }
 
-/// Are these overlays for different stages, or for the same service?
-fn are_alternatives(own: &[&SingleComposeFile], theirs: &[&SingleComposeFile]) -> bool {
-    let differ = |one: &SingleComposeFile, other: &SingleComposeFile| {
-        one.stage.is_some() && other.stage.is_some() && one.stage != other.stage
-            || !one.services.is_disjoint(&other.services)
+/// Returns `true` if a file of `ours` and a file of `theirs` are for different stages, or share a service.
+fn are_alternatives(ours: &[&SingleComposeFile], theirs: &[&SingleComposeFile]) -> bool {
+    let exclude_each_other = |a: &SingleComposeFile, b: &SingleComposeFile| {
+        let have_different_stages = a.stage.is_some() && b.stage.is_some() && a.stage != b.stage;
+        have_different_stages || !a.services.is_disjoint(&b.services)
     };
-    own.iter().any(|one| theirs.iter().any(|other| differ(one, other)))
+    ours.iter().any(|a| theirs.iter().any(|b| exclude_each_other(a, b)))
 }
 
-fn agree<K: Ord>(one: &BTreeMap<K, String>, other: &BTreeMap<K, String>) -> bool {
-    other.iter().all(|(key, value)| one.get(key).is_none_or(|own| own == value))
+/// Returns `true` if the maps have equal values for all keys that they share.
+fn agree<K: Ord>(ours: &BTreeMap<K, String>, theirs: &BTreeMap<K, String>) -> bool {
+    theirs.iter().all(|(key, value)| ours.get(key).is_none_or(|our_value| our_value == value))
 }
 
-fn only_in<'p>(
-    one: &ComposeStart,
+/// Returns the files of `start` that `other` does not have.
+fn files_only_in<'f>(
+    start: &ComposeStart,
     other: &ComposeStart,
-    parts: &'p ProjectParts,
-) -> Vec<&'p SingleComposeFile> {
-    one.files.iter().filter(|file| !other.files.contains(file)).filter_map(|file| parts.get(file)).collect()
+    single_files: &'f SingleFiles,
+) -> Vec<&'f SingleComposeFile> {
+    start
+        .files
+        .iter()
+        .filter(|file| !other.files.contains(file))
+        .filter_map(|file| single_files.get(file))
+        .collect()
 }
 
-pub(super) fn has_trial_overlay(start: &ComposeStart, parts: &ProjectParts) -> bool {
-    start.files.iter().skip(1).filter_map(|file| parts.get(file)).any(|part| part.is_trial)
-}
-
-pub(super) fn home(start: &ComposeStart) -> &str {
+/// Returns the folder whose `.env` names the files of `start`, or else the project directory.
+pub(super) fn working_directory(start: &ComposeStart) -> &str {
     start.home.as_ref().unwrap_or(&start.folder)
 }
 
-/// Its env files and variables, as text.
-pub(super) fn values(start: &ComposeStart) -> Vec<String> {
-    let variables = start.variables.iter().map(|(name, value)| format!("{name}={value}"));
-    let without_dotenv = start.skips_dotenv.then(|| "without .env".to_owned());
-    let raw = start.has_raw_env_files.then(|| "raw env files".to_owned());
-    start.env_files.iter().cloned().chain(variables).chain(without_dotenv).chain(raw).collect()
-}
-
-/// Removes the ways that cannot be meant as they stand: a guide may leave out a step, or the caller's shell may set variables.
-pub(super) fn drop_unfinished(ways: &mut Vec<MergedStarts>) {
-    let Some(fullest) = ways.iter().max_by_key(|way| way.outline.required.len()) else { return };
-    let with_values = ways.iter().filter(|way| way.whole.has_values());
-    let with_values: HashMap<&[FileId], &MergedStarts> =
-        with_values.map(|way| (way.whole.files.as_slice(), way)).collect();
-
-    let is_meant = |way: &MergedStarts| {
-        let filled = with_values.get(way.whole.files.as_slice()).filter(|_| !way.whole.has_values());
-        let has_dotenv = way.loaded.as_ref().is_some_and(|loaded| !loaded.project.env_files.is_empty());
-        if !has_dotenv && filled.is_some_and(|other| !way.outline.unset.is_subset(&other.outline.unset)) {
-            return false;
-        }
-        if (way.is_only(&[StartEvidence::BaseAlone]) || way.is_assumed_base())
-            && way.loaded.as_ref().is_some_and(|loaded| !loaded.lacks.is_empty())
-        {
-            return false;
-        }
-        if way.is_assumed_base() && ways.iter().any(|other| way.is_completed_by(other)) {
-            return false;
-        }
-        let is_unproved =
-            way.is_only(&[StartEvidence::Described, StartEvidence::Mentioned, StartEvidence::BaseAlone])
-                || way.is_assumed_base();
-        !(is_unproved && way.is_unfinished(fullest))
-    };
-    let mut verdicts = Vec::from_iter(ways.iter().map(is_meant)).into_iter();
-    ways.retain(|_| verdicts.next().unwrap_or(true));
-}
-
-/// The plainest way that is in use comes first.
-pub(super) fn merged(mut ways: Vec<MergedStarts>, parts: &ProjectParts) -> Vec<MergedStarts> {
-    ways.order_by_key(|way| {
-        let MergedStarts { whole, outline, .. } = way;
-        (
-            way.is_only(&[StartEvidence::BaseAlone]),
-            outline.nodes.is_empty(),
-            Reverse(whole.files.len()),
-            whole.has_values(),
-        )
-    });
-
-    let mut all: Vec<MergedStarts> = Vec::new();
-    for way in ways {
-        // A base that may never run alone is only worth a look if its overlays could hide a founding fault.
-        let is_spare = way.is_only(&[StartEvidence::BaseAlone]);
-        let stands_for_it = |other: &MergedStarts| {
-            let (own, theirs) = (&way.outline.founding, &other.outline.founding);
-            is_spare
-                && way.whole.files.first() == other.whole.files.first()
-                && own.iter().all(|(node, values)| theirs.get(node) == Some(values))
-        };
-        match all.iter_mut().find(|other| stands_for_it(other) || other.accepts(&way, parts)) {
-            Some(other) => other.take_in(way),
-            None => all.push(way),
-        }
+/// Describes the env files and variables of `start`, and how they are read, as strings for comparison.
+pub(super) fn value_sources(start: &ComposeStart) -> Vec<String> {
+    let mut sources = start.env_files.clone();
+    sources.extend(start.variables.iter().map(|(name, value)| format!("{name}={value}")));
+    if start.skips_dotenv {
+        sources.push("without .env".to_owned());
     }
-    all.order_by_key(|way| {
-        (way.is_only(&[StartEvidence::BaseAlone]), way.whole.has_values(), way.whole.files.len())
-    });
-    all
+    if start.has_raw_env_files {
+        sources.push("raw env files".to_owned());
+    }
+    sources
 }

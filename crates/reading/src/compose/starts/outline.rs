@@ -1,4 +1,4 @@
-//! What a start gives its nodes, in a form that can be compared with other starts.
+//! Summarises what a start gives its Kafka nodes and clients, in a form that can be compared with other starts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,110 +10,128 @@ use crate::source::FileId;
 use crate::text::Text;
 use crate::words::contains_any;
 
-/// A service, and one of its variables.
-pub(super) type ServiceVariable = (String, String);
+/// Identifies a variable or a mount within a project.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct ServiceSettingKey {
+    pub(super) service: String,
+    /// The name of the variable, or the target of the mount.
+    pub(super) name: String,
+}
 
+/// The parts of a project that decide whether two starts describe the same cluster.
 #[derive(Default)]
 pub(super) struct StartOutline {
-    /// All that each node gets.
+    /// The serialised definition of each node, by service name.
     pub(super) nodes: BTreeMap<String, String>,
-    /// The part of that which decides whether the cluster forms.
-    pub(super) founding: BTreeMap<String, String>,
-    /// The variables that each node needs, with the files of their values.
-    pub(super) required: BTreeMap<ServiceVariable, FileId>,
+    /// The serialised settings that decide whether the nodes form a cluster, by service name.
+    pub(super) cluster_settings: BTreeMap<String, String>,
+    /// The variables that a node cannot start without, each with the file that has its value.
+    pub(super) required_variables: BTreeMap<ServiceSettingKey, FileId>,
     /// The nodes that get their roles from a variable, or may get them from a file or a command.
-    pub(super) configured: BTreeSet<String>,
-    /// The size limits of all services.
-    pub(super) limits: BTreeMap<ServiceVariable, String>,
-    /// The variables of the other services that are about Kafka.
-    pub(super) clients: BTreeMap<ServiceVariable, String>,
-    /// The variables of Compose that have no value.
-    pub(super) unset: BTreeSet<String>,
+    nodes_with_roles: BTreeSet<String>,
+    /// The message size limits of all services.
+    pub(super) size_limits: BTreeMap<ServiceSettingKey, String>,
+    /// The Kafka-related variables of the services that are not nodes.
+    pub(super) client_variables: BTreeMap<ServiceSettingKey, String>,
+    /// The variables that the compose files interpolate, but that have no value.
+    pub(super) unset_variables: BTreeSet<String>,
 }
 
 impl StartOutline {
-    pub(super) fn of(project: &ComposeProject, known: &StartKnowledge) -> StartOutline {
-        let mut outline =
-            StartOutline { unset: unset(project).cloned().collect(), ..StartOutline::default() };
+    pub(super) fn new(project: &ComposeProject, knowledge: &StartKnowledge) -> StartOutline {
+        let mut outline = StartOutline {
+            unset_variables: unset_variables(project).cloned().collect(),
+            ..StartOutline::default()
+        };
         for service in &project.services {
-            for variable in &service.environment {
-                if (known.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit {
-                    outline.limits.insert(key(service, variable), value(variable).to_owned());
+            let entry = |variable| (variable_key(service, variable), variable_value(variable).to_owned());
+            let is_size_limit = |variable: &&Variable| {
+                (knowledge.purpose)(variable.name.as_str()) == VariablePurpose::SizeLimit
+            };
+            outline.size_limits.extend(service.environment.iter().filter(is_size_limit).map(entry));
+
+            if (knowledge.is_node)(service) {
+                outline.nodes.insert(service.name.to_string(), serialise_node(project, service));
+                outline.add_cluster_settings(service, knowledge);
+                if may_have_roles(service, knowledge) {
+                    outline.nodes_with_roles.insert(service.name.to_string());
                 }
-            }
-            if (known.is_node)(service) {
-                outline.nodes.insert(service.name.to_string(), definition(project, service));
-                outline.add_founding(service, known);
-                outline.configured.extend(may_have_roles(service, known).then(|| service.name.to_string()));
             } else {
-                let about_kafka = service.environment.iter().filter(|one| is_about_kafka(one.name.as_str()));
-                outline.clients.extend(about_kafka.map(|one| (key(service, one), value(one).to_owned())));
+                let about_kafka =
+                    service.environment.iter().filter(|variable| is_about_kafka(variable.name.as_str()));
+                outline.client_variables.extend(about_kafka.map(entry));
             }
         }
         outline
     }
 
-    /// Whether `other` gives one of these nodes its roles, or adds one of their voters.
+    /// Returns `true` if `other` gives roles to one of these nodes, or to one of their voters, that has none here.
     pub(super) fn is_completed_by(&self, other: &StartOutline) -> bool {
-        let is_voter = |node: &String| self.founding.values().any(|own| own.contains(&format!("@{node}:")));
+        // A voter is written as `1@kafka1:9093`.
+        let is_voter = |node: &String| {
+            self.cluster_settings.values().any(|settings| settings.contains(&format!("@{node}:")))
+        };
         other
-            .configured
-            .difference(&self.configured)
+            .nodes_with_roles
+            .difference(&self.nodes_with_roles)
             .any(|node| self.nodes.contains_key(node) || is_voter(node))
     }
 
-    fn add_founding(&mut self, node: &ComposeService, known: &StartKnowledge) {
-        let founding = self.founding.entry(node.name.to_string()).or_default();
+    /// Records the `cluster_settings` and the `required_variables` of one node.
+    fn add_cluster_settings(&mut self, node: &ComposeService, knowledge: &StartKnowledge) {
+        let settings = self.cluster_settings.entry(node.name.to_string()).or_default();
         for variable in &node.environment {
-            let purpose = (known.purpose)(variable.name.as_str());
-            if purpose != VariablePurpose::Other {
-                founding.extend([variable.name.as_str(), "=", value(variable), "\n"]);
+            let purpose = (knowledge.purpose)(variable.name.as_str());
+            if purpose == VariablePurpose::Other {
+                continue;
             }
-            if let (
-                VariablePurpose::Role | VariablePurpose::Voters | VariablePurpose::Required,
-                Some(value),
-            ) = (purpose, &variable.value)
-            {
-                self.required.insert(key(node, variable), value.span().file);
+            let value = variable_value(variable);
+            settings.extend([variable.name.as_str(), "=", value, "\n"]);
+
+            let is_required = matches!(
+                purpose,
+                VariablePurpose::Role | VariablePurpose::Voters | VariablePurpose::Required
+            );
+            if is_required && let Some(text) = &variable.value {
+                self.required_variables.insert(variable_key(node, variable), text.span().file);
             }
-            // Only peers on other machines need a published port.
-            if purpose == VariablePurpose::Voters && !value(variable).contains(&format!("@{}:", node.name)) {
+            // If the voters do not name the node by its service, its peers may be on other machines and need a published port.
+            if purpose == VariablePurpose::Voters && !value.contains(&format!("@{}:", node.name)) {
                 let ports = node.ports.iter().filter_map(|port| Some(format!(":{}", port.published?.start)));
-                founding.extend(ports.filter(|port| value(variable).contains(port)));
+                settings.extend(ports.filter(|port| value.contains(port)));
             }
         }
-        let files = node.mounts.iter().filter(|mount| mount.target.as_str().ends_with(".properties"));
-        founding.extend(files.map(source).chain(node.words().map(Text::as_str)));
+
+        // A mounted properties file or a command can set anything.
+        settings.extend(node.mounts.iter().filter(|mount| is_properties_file(mount)).map(mount_source));
+        settings.extend(node.words().map(Text::as_str));
     }
 }
 
-fn may_have_roles(node: &ComposeService, known: &StartKnowledge) -> bool {
-    node.environment.iter().any(|variable| (known.purpose)(variable.name.as_str()) == VariablePurpose::Role)
-        || node.environment_incomplete.is_some()
-        || node.has_command()
-        || node.mounts.iter().any(|mount| mount.target.as_str().ends_with(".properties"))
+/// Returns the names of the variables that the project's files interpolate, but that have no value.
+pub(super) fn unset_variables(project: &ComposeProject) -> impl Iterator<Item = &String> {
+    project.problems.iter().filter_map(unset_variable_name)
 }
 
-fn is_about_kafka(variable: &str) -> bool {
-    contains_any(&variable.to_ascii_lowercase(), &["bootstrap", "broker", "kafka"])
-}
-
-pub(in crate::compose) fn unset(project: &ComposeProject) -> impl Iterator<Item = &String> {
-    project.problems.iter().filter_map(|problem| match problem {
+/// Returns the name of the variable if `problem` is about one that has no value.
+pub(super) fn unset_variable_name(problem: &ComposeProblem) -> Option<&String> {
+    match problem {
         ComposeProblem::Unset { name, .. } | ComposeProblem::Required { name, .. } => Some(name),
         _ => None,
-    })
+    }
 }
 
-pub(super) fn key(service: &ComposeService, variable: &Variable) -> ServiceVariable {
-    (service.name.to_string(), variable.name.to_string())
+pub(super) fn variable_key(service: &ComposeService, variable: &Variable) -> ServiceSettingKey {
+    ServiceSettingKey { service: service.name.to_string(), name: variable.name.to_string() }
 }
 
-pub(super) fn value(variable: &Variable) -> &str {
+/// Returns the value of a variable, or an empty string if it has none.
+pub(super) fn variable_value(variable: &Variable) -> &str {
     variable.value.as_ref().map_or("", Text::as_str)
 }
 
-pub(super) fn source(mount: &Mount) -> &str {
+/// Returns the path, name or content that is mounted, or an empty string for other kinds of mount.
+pub(super) fn mount_source(mount: &Mount) -> &str {
     match &mount.source {
         MountSource::Bind(text, _)
         | MountSource::Volume(text)
@@ -123,8 +141,51 @@ pub(super) fn source(mount: &Mount) -> &str {
     }
 }
 
-/// Its settings, addresses and disks. Labels, health checks and the like do not make another cluster.
-fn definition(project: &ComposeProject, node: &ComposeService) -> String {
+fn may_have_roles(node: &ComposeService, knowledge: &StartKnowledge) -> bool {
+    knowledge.has_role_variable(node)
+        || node.environment_incomplete.is_some()
+        || node.has_command()
+        || node.mounts.iter().any(is_properties_file)
+}
+
+fn is_properties_file(mount: &Mount) -> bool {
+    mount.target.as_str().ends_with(".properties")
+}
+
+fn is_about_kafka(variable_name: &str) -> bool {
+    contains_any(&variable_name.to_ascii_lowercase(), &["bootstrap", "broker", "kafka"])
+}
+
+/// Serialises the settings, addresses and disks of a node. Labels, health checks and the like do not make it another cluster.
+fn serialise_node(project: &ComposeProject, node: &ComposeService) -> String {
+    let mut lines = vec![project.name.clone().unwrap_or_default()];
+    let mut texts = container_texts(node);
+    for mount in &node.mounts {
+        lines.push(format!("{}:{}", mount_source(mount), mount.target));
+        if let Some(volume) =
+            project.volumes.iter().find(|volume| volume.name.as_str() == mount_source(mount))
+        {
+            texts.extend(volume.fixed_name.iter().chain(&volume.device));
+        }
+    }
+
+    // Each variable includes the files that it comes from, so that two overlays or env files with equal values stay separate.
+    for variable in &node.environment {
+        let spans = variable.value.iter().flat_map(|value| value.slice().spans());
+        let env_file = spans.map(|span| span.file).find(|file| project.env_files.contains(file));
+        lines.push(format!(
+            "{}={} {:?} {env_file:?}",
+            variable.name,
+            variable_value(variable),
+            variable.name.file()
+        ));
+    }
+    lines.extend(texts.into_iter().map(Text::to_string));
+    lines.join("\n")
+}
+
+/// Returns the values that define a node's container, apart from its variables and mounts.
+fn container_texts(node: &ComposeService) -> Vec<&Text> {
     let ComposeService { image, hostname, container_name, network_mode, replicas, user, memory, .. } = node;
     let mut texts = Vec::from_iter(
         [image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten(),
@@ -133,23 +194,8 @@ fn definition(project: &ComposeProject, node: &ComposeService) -> String {
     texts.extend(node.networks.iter().flat_map(|network| network.aliases.iter().chain(&network.address)));
     texts.extend(node.extra_hosts.iter().flat_map(|(name, address)| [name, address]));
     if let Some(build) = &node.build {
-        texts.extend(
-            build.args.iter().flat_map(|(_, value)| value).chain(&build.dockerfile).chain(&build.target),
-        );
+        texts.extend(build.args.iter().flat_map(|(_, value)| value));
+        texts.extend(build.dockerfile.iter().chain(&build.target));
     }
-
-    let mut lines = vec![project.name.clone().unwrap_or_default()];
-    for mount in &node.mounts {
-        lines.push(format!("{}:{}", source(mount), mount.target));
-        let volume = project.volumes.iter().find(|volume| volume.name.as_str() == source(mount));
-        texts.extend(volume.into_iter().flat_map(|volume| volume.fixed_name.iter().chain(&volume.device)));
-    }
-    // Two overlays or env files with the same values are still two.
-    for variable in &node.environment {
-        let spans = variable.value.iter().flat_map(|value| value.slice().spans());
-        let env_file = spans.map(|span| span.file).find(|file| project.env_files.contains(file));
-        lines.push(format!("{}={} {:?} {env_file:?}", variable.name, value(variable), variable.name.file()));
-    }
-    lines.extend(texts.into_iter().map(Text::to_string));
-    lines.join("\n")
+    texts
 }

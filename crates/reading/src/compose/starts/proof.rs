@@ -1,46 +1,39 @@
-//! Decides how much each command proves. It shows that a start exists, but not that it is the only one, nor that all of it was seen.
+//! Decides how much each `docker compose` command proves about how the Kafka nodes are started.
+//!
+//! A command shows that a start exists, but not that it is the only one, nor that all of its files were seen.
 
-use super::guess::SingleComposeFile;
-use super::merge::ProjectParts;
+use super::single_file::{SingleComposeFile, SingleFiles};
 use super::{ComposeStart, CreatedContainers, StartEvidence};
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Span};
 
-/// The commands for one family of files.
-struct Evidence<'e> {
-    parts: &'e ProjectParts,
-    /// For each file, the stack that the rule would put it into.
-    stack_of: &'e HashMap<FileId, usize>,
-    /// By its first file, the first start that a command proves.
-    proved: HashMap<FileId, ComposeStart>,
-    /// The overlays of nodes that no such command has.
-    unused: Vec<&'e SingleComposeFile>,
-    /// Is there one without a stage that no command at all names? The rule puts it on top of every start.
-    has_unnamed: bool,
-}
-
-/// The starts of the `commands`, each with the basis that it deserves.
-pub(super) fn weigh(
-    commands: Vec<ComposeStart>,
-    parts: &ProjectParts,
-    stack_of: &HashMap<FileId, usize>,
+/// Lowers the evidence of the commands that prove less than they seem to, and drops those that add nothing.
+pub(super) fn weigh_commands(
+    mut commands: Vec<ComposeStart>,
+    single_files: &SingleFiles,
+    stack_by_file: &HashMap<FileId, usize>,
 ) -> Vec<ComposeStart> {
-    let for_all_nodes = commands.iter().filter(|start| is_for_all_nodes(start, parts));
-    let shared: HashSet<Span> =
+    let for_all_nodes = commands.iter().filter(|start| is_for_all_nodes(start, single_files));
+    let shared_variables: HashSet<Span> =
         for_all_nodes.flat_map(|start| &start.variables).map(|(name, _)| name.span()).collect();
-    let commands = Vec::from_iter(commands.into_iter().map(|start| for_its_services(start, parts, &shared)));
-    let evidence = Evidence::new(&commands, parts, stack_of);
-    commands.into_iter().filter_map(|start| evidence.weigh(start)).collect()
+    for start in &mut commands {
+        if !is_for_all_nodes(start, single_files) {
+            weigh_partial_start(start, single_files, &shared_variables);
+        }
+    }
+
+    let coverage = CommandCoverage::new(&commands, single_files, stack_by_file);
+    commands.into_iter().filter_map(|start| coverage.weigh(start)).collect()
 }
 
-/// A sentence or a comment with `docker compose up` does not show that a base runs alone, if the scripts always add an overlay to it.
+/// Drops a start of a single file that only appears in a sentence or a comment, if the scripts always add an overlay to that file.
 pub(super) fn drop_bases_in_prose(commands: &mut Vec<ComposeStart>) {
     let mut always_has_overlay = HashMap::default();
-    for start in commands
-        .iter()
-        .filter(|start| start.basis == StartEvidence::Command && start.creates != CreatedContainers::Nothing)
-    {
-        if let [base, overlays @ ..] = start.files.as_slice() {
+    for start in commands.iter() {
+        if start.basis == StartEvidence::Command
+            && start.creates != CreatedContainers::Nothing
+            && let [base, overlays @ ..] = start.files.as_slice()
+        {
             *always_has_overlay.entry(*base).or_insert(true) &= !overlays.is_empty();
         }
     }
@@ -50,90 +43,133 @@ pub(super) fn drop_bases_in_prose(commands: &mut Vec<ComposeStart>) {
     });
 }
 
-/// Whether the command names no service of its files, or each of their nodes.
-fn is_for_all_nodes(start: &ComposeStart, parts: &ProjectParts) -> bool {
-    let own = || start.files.iter().filter_map(|file| parts.get(file));
-    let names_services = start.services.iter().any(|name| own().any(|part| part.services.contains(name)));
-    !names_services || own().flat_map(|part| &part.nodes).all(|node| start.services.contains(node))
+/// Returns `true` if the command names either no service of its files, or all of their nodes.
+fn is_for_all_nodes(start: &ComposeStart, single_files: &SingleFiles) -> bool {
+    let files = || start.files.iter().filter_map(|file| single_files.get(file));
+    let names_services = start.services.iter().any(|name| files().any(|file| file.services.contains(name)));
+    !names_services || files().flat_map(|file| &file.nodes).all(|node| start.services.contains(node))
 }
 
-/// `up db` starts no node. The variables of `up kafka1` are not for the other nodes, unless they are `shared` with a start of all nodes.
-fn for_its_services(mut start: ComposeStart, parts: &ProjectParts, shared: &HashSet<Span>) -> ComposeStart {
-    if is_for_all_nodes(&start, parts) {
-        return start;
-    }
-    let own = Vec::from_iter(start.files.iter().filter_map(|file| parts.get(file)));
+/// Lowers the evidence of a command that names some services, but not all nodes.
+///
+/// `up db` starts no node, unless through a dependency. The values in `ID=1 docker compose up kafka1` do not apply to the other
+/// nodes, unless they are among the `shared_variables`, which a start of all nodes gets as well.
+fn weigh_partial_start(
+    start: &mut ComposeStart,
+    single_files: &SingleFiles,
+    shared_variables: &HashSet<Span>,
+) {
+    let files = Vec::from_iter(start.files.iter().filter_map(|file| single_files.get(file)));
     let is_named = |name: &String| start.services.contains(name);
 
-    let names_node = own.iter().flat_map(|part| &part.nodes).any(is_named);
-    let has_own_values =
-        !start.env_files.is_empty() || start.variables.iter().any(|(name, _)| !shared.contains(&name.span()));
-    let may_need_node = start.creates == CreatedContainers::WithDependencies
-        && own.iter().flat_map(|part| &part.dependents).any(is_named);
+    let names_node = files.iter().flat_map(|file| &file.nodes).any(is_named);
+    let has_own_values = !start.env_files.is_empty()
+        || start.variables.iter().any(|(name, _)| !shared_variables.contains(&name.span()));
+    let may_depend_on_node = start.creates == CreatedContainers::WithDependencies
+        && files.iter().flat_map(|file| &file.dependents).any(is_named);
+
     if !names_node || has_own_values {
         start.basis = StartEvidence::Mentioned;
     }
-    if !names_node && !may_need_node {
+    if !names_node && !may_depend_on_node {
         start.creates = CreatedContainers::Nothing;
     }
-    start
 }
 
-impl<'e> Evidence<'e> {
+/// Which files of a family its commands account for.
+struct CommandCoverage<'c> {
+    single_files: &'c SingleFiles,
+    /// For each file, the index of the stack that it would be in without any commands.
+    stack_by_file: &'c HashMap<FileId, usize>,
+    /// For each base file, the first proved start that creates containers.
+    proved_by_base: HashMap<FileId, ComposeStart>,
+    /// Whether a file that defines or changes a node is in no such start.
+    has_unstarted_node_file: bool,
+    /// Whether one of those files is an overlay without a stage that no command names. Guessing puts it on top of every start.
+    has_unnamed_overlay: bool,
+}
+
+impl<'c> CommandCoverage<'c> {
     fn new(
         commands: &[ComposeStart],
-        parts: &'e ProjectParts,
-        stack_of: &'e HashMap<FileId, usize>,
-    ) -> Evidence<'e> {
-        let (mut proved, mut used) = (HashMap::default(), HashSet::<FileId>::default());
-        for start in commands
-            .iter()
-            .filter(|start| start.basis.is_proved() && start.creates != CreatedContainers::Nothing)
-        {
-            used.extend(&start.files);
-            if let Some(first) = start.files.first() {
-                proved.entry(*first).or_insert_with(|| start.clone());
+        single_files: &'c SingleFiles,
+        stack_by_file: &'c HashMap<FileId, usize>,
+    ) -> CommandCoverage<'c> {
+        let mut proved_by_base = HashMap::default();
+        let mut started_files = HashSet::<FileId>::default();
+        for start in commands {
+            if start.basis.is_proved()
+                && start.creates != CreatedContainers::Nothing
+                && let Some(base) = start.files.first()
+            {
+                started_files.extend(&start.files);
+                proved_by_base.entry(*base).or_insert_with(|| start.clone());
             }
         }
-        let nodes: HashSet<&String> = parts.values().flat_map(|part| &part.nodes).collect();
-        let changes_node = |part: &&SingleComposeFile| part.services.iter().any(|name| nodes.contains(name));
-        let unused =
-            Vec::from_iter(parts.values().filter(|part| !used.contains(&part.file)).filter(changes_node));
 
-        let named: HashSet<&FileId> = commands.iter().flat_map(|start| &start.files).collect();
-        let has_unnamed =
-            unused.iter().any(|part| part.amends && part.stage.is_none() && !named.contains(&part.file));
-        Evidence { parts, stack_of, proved, unused, has_unnamed }
+        let nodes: HashSet<&String> = single_files.values().flat_map(|file| &file.nodes).collect();
+        let is_unstarted_node_file = |file: &&SingleComposeFile| {
+            !started_files.contains(&file.id) && file.services.iter().any(|name| nodes.contains(name))
+        };
+        let unstarted = Vec::from_iter(single_files.values().filter(is_unstarted_node_file));
+
+        let named_files: HashSet<&FileId> = commands.iter().flat_map(|start| &start.files).collect();
+        let has_unnamed_overlay = unstarted.iter().any(|file| {
+            file.has_service_without_image && file.stage.is_none() && !named_files.contains(&file.id)
+        });
+        CommandCoverage {
+            single_files,
+            stack_by_file,
+            proved_by_base,
+            has_unstarted_node_file: !unstarted.is_empty(),
+            has_unnamed_overlay,
+        }
     }
 
+    /// Returns `start` with its final evidence, or `None` if it adds nothing.
     fn weigh(&self, mut start: ComposeStart) -> Option<ComposeStart> {
         if start.creates == CreatedContainers::Nothing {
-            return self
-                .files_that_belong_together(ComposeStart { basis: StartEvidence::Mentioned, ..start });
+            return self.complete_mention(ComposeStart { basis: StartEvidence::Mentioned, ..start });
         }
+        // A command that may get an unseen `COMPOSE_FILE` could be the one that starts the remaining files.
         if start.may_lack_files && start.basis.is_proved() {
-            start.basis =
-                if self.unused.is_empty() { StartEvidence::Described } else { StartEvidence::BaseAlone };
+            start.basis = if self.has_unstarted_node_file {
+                StartEvidence::BaseAlone
+            } else {
+                StartEvidence::Described
+            };
         }
         Some(start)
     }
 
-    /// What a command such as `logs` adds. People give it only the files that it needs, so these are rarely a whole start.
-    fn files_that_belong_together(&self, start: ComposeStart) -> Option<ComposeStart> {
-        let first = start.files.first()?;
+    /// Returns the start that a command such as `logs` suggests, or `None` if guessing covers its files better.
+    ///
+    /// People give such a command only the files that it needs, so these are rarely a whole start.
+    fn complete_mention(&self, start: ComposeStart) -> Option<ComposeStart> {
+        let base = start.files.first()?;
         let is_in_one_stack =
-            start.files.iter().all(|file| self.stack_of.get(file) == self.stack_of.get(first));
-        let Some(proved) = self.proved.get(first) else {
-            return (!is_in_one_stack || !self.has_unnamed).then_some(start);
+            start.files.iter().all(|file| self.stack_by_file.get(file) == self.stack_by_file.get(base));
+        let Some(proved) = self.proved_by_base.get(base) else {
+            return if is_in_one_stack && self.has_unnamed_overlay { None } else { Some(start) };
         };
 
-        let further = Vec::from_iter(start.files.iter().copied().filter(|file| !proved.files.contains(file)));
-        let has_nodes = |file: &FileId| self.parts.get(file).is_some_and(|part| !part.nodes.is_empty());
-        if further.is_empty() || !is_in_one_stack && further.iter().any(has_nodes) {
+        let extra_files =
+            Vec::from_iter(start.files.iter().copied().filter(|file| !proved.files.contains(file)));
+        if extra_files.is_empty() {
             return Some(start);
         }
-        // The rule places the files of one stack.
-        let (env_files, files) = (proved.env_files.clone(), [&proved.files[..], &further].concat());
-        (!is_in_one_stack).then_some(ComposeStart { files, env_files, ..start })
+        // Guessing already combines the files of one stack.
+        if is_in_one_stack {
+            return None;
+        }
+        let has_nodes =
+            |file: &FileId| self.single_files.get(file).is_some_and(|file| !file.nodes.is_empty());
+        if extra_files.iter().any(has_nodes) {
+            return Some(start);
+        }
+
+        // The extra files only add other services, so they go on top of the proved start.
+        let files = [proved.files.as_slice(), &extra_files].concat();
+        Some(ComposeStart { files, env_files: proved.env_files.clone(), ..start })
     }
 }

@@ -1,217 +1,228 @@
-//! Lists the ways to start one family of files: first by its commands, then by the rule for the files that these do not name.
+//! Lists the ways to start one family of compose files: first from its commands, then by guessing for the files that no command names.
 
-use super::guess::{ComposeOverlays, SingleComposeFile};
-use super::merge::{self, MergedStarts, ProjectParts};
-use super::outline::{StartOutline, unset};
-use super::{ComposeStart, StartEvidence, StartKnowledge, proof};
+use super::alternatives::ComposeOverlays;
+use super::families::{FamilyStack, FileFamily};
+use super::guess::{self, GuessedStarts};
+use super::merge::{self, MergedStarts};
+use super::outline::{StartOutline, unset_variables};
+use super::single_file::{SingleComposeFile, SingleFiles, has_trial_overlay};
+use super::{ComposeStart, StartEvidence, StartKnowledge, proof, prune};
 use crate::budget::Budget;
 use crate::by_name;
 use crate::compose::finder::ProjectFinder;
-use crate::compose::load::LoadedProject;
+use crate::compose::project::ComposeProject;
 use crate::hash::{HashMap, HashSet};
 use crate::sort::StableSort as _;
 use crate::source::{FileId, path};
 
-/// About the memory that a project takes until the end of the checks, for each byte of its files.
+/// Roughly how many bytes of memory a project takes until the end of the checks, for each byte of its files.
 const MEMORY_PER_BYTE: usize = 24;
 
-#[derive(Default)]
-pub(super) struct FileFamily {
-    /// Each with the overlays that belong on top of it, but did not fit beside its others.
-    pub(super) stacks: Vec<(LoadedProject, Vec<FileId>)>,
-    pub(super) commands: Vec<ComposeStart>,
-    /// A command without files runs in a folder that may be its own, as after `cd <service>`.
-    pub(super) may_run_alone: bool,
-}
-
-impl FileFamily {
-    /// For each file, the position of the stack that it is in, or goes on top of.
-    fn stacks_by_file(&self) -> HashMap<FileId, usize> {
-        let mut by_file = HashMap::default();
-        for (number, (stack, _)) in self.stacks.iter().enumerate() {
-            by_file.extend(stack.project.files.iter().map(|file| (*file, number)));
-        }
-        for (number, (_, overlays)) in self.stacks.iter().enumerate() {
-            by_file.extend(overlays.iter().map(|file| (*file, number)));
-        }
-        by_file
-    }
-}
-
-pub(super) fn ways(
+/// Returns the starts of a family, grouped so that each group becomes one project. The result is incomplete if the `budget` runs out.
+pub(super) fn find_starts(
     finder: &mut ProjectFinder<'_>,
-    known: &StartKnowledge,
+    knowledge: &StartKnowledge,
     budget: &Budget,
     family: &FileFamily,
-    parts: &ProjectParts,
+    single_files: &SingleFiles,
 ) -> Vec<MergedStarts> {
-    Search { finder, known, budget, family, parts, ways: Vec::new(), seen: HashMap::default() }.run()
+    Search {
+        finder,
+        knowledge,
+        budget,
+        family,
+        single_files,
+        groups: Vec::new(),
+        index_by_inputs: HashMap::default(),
+    }
+    .run()
+}
+
+/// The inputs that identify a start. Starts with equal inputs share one reading of the project.
+#[derive(PartialEq, Eq, Hash)]
+struct StartInputs {
+    working_directory: String,
+    project_directory: String,
+    files: Vec<FileId>,
+    value_sources: Vec<String>,
+}
+
+impl StartInputs {
+    fn new(start: &ComposeStart) -> StartInputs {
+        StartInputs {
+            working_directory: merge::working_directory(start).to_owned(),
+            project_directory: start.folder.clone(),
+            files: start.files.clone(),
+            value_sources: merge::value_sources(start),
+        }
+    }
 }
 
 struct Search<'s, 'f> {
     finder: &'s mut ProjectFinder<'f>,
-    known: &'s StartKnowledge,
+    knowledge: &'s StartKnowledge,
     budget: &'s Budget,
     family: &'s FileFamily,
-    parts: &'s ProjectParts,
-    ways: Vec<MergedStarts>,
-    /// The position of the way with each home, folder, files and values.
-    seen: HashMap<Inputs, usize>,
-}
-
-type Inputs = ([String; 2], Vec<FileId>, Vec<String>);
-
-fn inputs(start: &ComposeStart) -> Inputs {
-    ([merge::home(start).to_owned(), start.folder.clone()], start.files.clone(), merge::values(start))
+    single_files: &'s SingleFiles,
+    /// The starts so far, grouped by their inputs.
+    groups: Vec<MergedStarts>,
+    /// The indexes into `groups`. Removing a group invalidates them.
+    index_by_inputs: HashMap<StartInputs, usize>,
 }
 
 impl Search<'_, '_> {
     fn run(mut self) -> Vec<MergedStarts> {
         self.add_commands();
-        self.drop_cut_short();
-        self.drop_included_as_they_are();
-        merge::drop_unfinished(&mut self.ways);
-        self.seen = self.ways.iter().enumerate().map(|(at, way)| (inputs(&way.whole), at)).collect();
+        prune::drop_partly_understood(&mut self.groups, self.family);
+        prune::drop_repeated_includes(&mut self.groups, self.family, self.knowledge);
+        prune::drop_unfinished(&mut self.groups);
+        self.index_by_inputs = self
+            .groups
+            .iter()
+            .enumerate()
+            .map(|(index, group)| (StartInputs::new(&group.combined), index))
+            .collect();
 
-        let commands = Vec::from_iter(self.ways.iter().map(|way| way.whole.clone()));
-        let loose: HashSet<&FileId> = self.family.stacks.iter().flat_map(|(_, overlays)| overlays).collect();
-        for (stack, overlays) in &self.family.stacks {
-            if !stack.project.files.iter().any(|file| loose.contains(file)) {
-                self.add_guesses(stack, overlays, &commands);
+        let commands = Vec::from_iter(self.groups.iter().map(|group| group.combined.clone()));
+        let loose_overlays: HashSet<&FileId> =
+            self.family.stacks.iter().flat_map(|stack| &stack.loose_overlays).collect();
+        for stack in &self.family.stacks {
+            // A loose overlay is covered by the guesses for the stack that it belongs on.
+            if !stack.loaded.project.files.iter().any(|file| loose_overlays.contains(file)) {
+                self.add_guesses(stack, &commands);
             }
         }
-        merge::drop_unfinished(&mut self.ways);
-        self.add_rest();
-        if !self.budget.spend(self.ways.len().pow(2)) {
+        prune::drop_unfinished(&mut self.groups);
+        self.index_by_inputs.clear();
+        self.add_unused_files();
+
+        // Merging compares each group with each other one.
+        if !self.budget.spend(self.groups.len().pow(2)) {
             return Vec::new();
         }
-        merge::merged(self.ways, self.parts)
+        merge::merge_compatible(self.groups, self.single_files)
     }
 
+    /// Adds `start` to the group with the same inputs, or else reads its project as a new group, if the budget allows.
     fn add(&mut self, start: ComposeStart) {
-        if let Some(way) = self.seen.get(&inputs(&start)).and_then(|at| self.ways.get_mut(*at)) {
-            way.starts.push(start);
+        let inputs = StartInputs::new(&start);
+        if let Some(group) = self.index_by_inputs.get(&inputs).and_then(|index| self.groups.get_mut(*index)) {
+            group.starts.push(start);
             return;
         }
         let bytes: usize =
             start.files.iter().map(|file| self.finder.store.sources.file(*file).bytes().len()).sum();
-        // The first one costs no more than any project.
-        if !self.ways.is_empty() && !self.budget.keep(bytes * MEMORY_PER_BYTE) {
+        // The first group is free, because it costs no more than any other project.
+        if !self.groups.is_empty() && !self.budget.keep(bytes * MEMORY_PER_BYTE) {
             return;
         }
+
         let loaded = self.finder.load(&start.spec());
-        let outline = StartOutline::of(&loaded.project, self.known);
-        self.seen.insert(inputs(&start), self.ways.len());
-        self.ways.push(MergedStarts {
-            whole: start.clone(),
+        let outline = StartOutline::new(&loaded.project, self.knowledge);
+        self.index_by_inputs.insert(inputs, self.groups.len());
+        self.groups.push(MergedStarts {
+            combined: start.clone(),
             starts: vec![start],
             outline,
             loaded: Some(loaded),
         });
     }
 
-    /// A command that brings up no node only counts for files that no other one names.
+    /// Adds the starts that the user, a `.env` or a command shows.
+    ///
+    /// A start that is only mentioned, as by `docker compose logs`, is skipped unless it brings new files or the first env files.
     fn add_commands(&mut self) {
-        let stacks = || self.family.stacks.iter().map(|(stack, _)| stack);
-        let has_unset = stacks().any(|stack| unset(&stack.project).next().is_some());
-        let mut starts = Vec::from_iter(stacks().flat_map(|stack| &stack.starts.all).cloned());
-        starts.extend(self.family.commands.iter().cloned());
-        let mut starts = proof::weigh(starts, self.parts, &self.family.stacks_by_file());
+        let needs_variables =
+            self.family.projects().any(|stack| unset_variables(&stack.project).next().is_some());
+        let mut named_files = HashSet::default();
+        let mut files_with_values = HashSet::default();
+
+        for mut start in self.weighed_commands() {
+            if start.basis == StartEvidence::Mentioned {
+                start.variables.clear();
+                if !needs_variables {
+                    start.env_files.clear();
+                }
+                let has_new_file =
+                    start.files.len() > 1 && start.files.iter().any(|file| !named_files.contains(file));
+                let has_first_values =
+                    start.has_values() && !start.files.iter().any(|file| files_with_values.contains(file));
+                if !has_new_file && !has_first_values {
+                    continue;
+                }
+            }
+
+            named_files.extend(start.files.iter().copied());
+            if start.has_values() {
+                files_with_values.extend(start.files.iter().copied());
+            }
+            self.add(start);
+        }
+    }
+
+    /// Returns the family's known starts with their final evidence. Mere mentions come last, and otherwise more files come first.
+    fn weighed_commands(&self) -> Vec<ComposeStart> {
+        let chosen = self.family.projects().flat_map(|stack| &stack.starts.all);
+        let starts = chosen.chain(&self.family.commands).cloned().collect();
+        let mut starts = proof::weigh_commands(starts, self.single_files, &self.family.stack_index_by_file());
+        // When two revisions are compared, even a start in a sentence matters, because someone may have data there.
         if !self.finder.options.run.is_compared {
             proof::drop_bases_in_prose(&mut starts);
         }
         starts
             .order_by_key(|start| (start.basis == StartEvidence::Mentioned, usize::MAX - start.files.len()));
+        starts
+    }
 
-        let (mut named, mut with_values) = (HashSet::default(), HashSet::default());
-        for mut start in starts {
-            if start.basis == StartEvidence::Mentioned {
-                start.variables.clear();
-                start.env_files.retain(|_| has_unset);
-                let has_new_file =
-                    start.files.len() > 1 && start.files.iter().any(|file| !named.contains(file));
-                let has_first_values =
-                    start.has_values() && !start.files.iter().any(|file| with_values.contains(file));
-                if !has_new_file && !has_first_values {
-                    continue;
-                }
-            }
-            named.extend(start.files.iter().copied());
-            with_values.extend(start.files.iter().copied().filter(|_| start.has_values()));
+    /// Adds the starts of a stack that none of the `commands` shows.
+    fn add_guesses(&mut self, stack: &FamilyStack, commands: &[ComposeStart]) {
+        let project = &stack.loaded.project;
+        let files = Vec::from_iter(
+            project.files.iter().chain(&stack.loose_overlays).filter_map(|file| self.single_files.get(file)),
+        );
+        let commands = Vec::from_iter(commands);
+
+        let guesses = self.guess(project, &files, &commands);
+        for start in guesses.for_unnamed_files {
+            self.add(start);
+        }
+        self.add_assumed(project, &files, &commands);
+        if let Some(start) = guesses.base_alone {
             self.add(start);
         }
     }
 
-    /// If Compose would reject the files of a command without further ones, a part of it was not understood.
-    fn drop_cut_short(&mut self) {
-        let stacks = self.family.stacks.iter().map(|(stack, _)| stack);
-        let all = Vec::from_iter(stacks.chain(self.ways.iter().filter_map(|way| way.loaded.as_ref())));
-        let is_cut_short = |own: &LoadedProject| {
-            let has_rest = |other: &&LoadedProject| {
-                other.lacks.len() < own.lacks.len()
-                    && own.project.files.iter().all(|file| other.project.files.contains(file))
-            };
-            !own.lacks.is_empty() && all.iter().any(has_rest)
-        };
-        let is_kept = |way: &MergedStarts| {
-            way.whole.basis == StartEvidence::Dotenv || !way.loaded.as_ref().is_some_and(is_cut_short)
-        };
-        let mut verdicts = Vec::from_iter(self.ways.iter().map(is_kept)).into_iter();
-        self.ways.retain(|_| verdicts.next().unwrap_or(true));
-    }
-
-    /// A command may start an included file by itself. That is only another cluster if its nodes then get other values.
-    fn drop_included_as_they_are(&mut self) {
-        for (stack, _) in self.family.stacks.iter().filter(|(stack, _)| stack.included().next().is_some()) {
-            let included: HashSet<FileId> = stack.included().collect();
-            let whole = StartOutline::of(&stack.project, self.known).founding;
-            self.ways.retain(|way| {
-                let is_whole = way.loaded.as_ref().is_some_and(|loaded| loaded.lacks.is_empty());
-                let differs =
-                    way.outline.founding.iter().any(|(node, values)| whole.get(node) != Some(values));
-                !way.whole.files.first().is_some_and(|file| included.contains(file)) || is_whole && differs
-            });
-        }
-    }
-
-    fn add_guesses(&mut self, stack: &LoadedProject, loose: &[FileId], commands: &[ComposeStart]) {
-        let parts =
-            Vec::from_iter(stack.project.files.iter().chain(loose).filter_map(|file| self.parts.get(file)));
-        let commands = Vec::from_iter(commands);
-        let (guesses, base_alone) = self.guesses(stack, &parts, &commands);
-        guesses.into_iter().for_each(|start| self.add(start));
-        self.add_assumed(stack, &parts, &commands);
-        base_alone.into_iter().for_each(|start| self.add(start));
-    }
-
-    /// A trial overlay does not show that nobody runs the other files. So this adds the starts that the rule would give if the trial
-    /// overlays and their commands did not exist.
+    /// Adds the starts that would be guessed if the trial overlays and their commands did not exist.
+    ///
+    /// A trial overlay such as `compose.dev.yml` does not show that nobody runs the other files without it.
     fn add_assumed(
         &mut self,
-        stack: &LoadedProject,
-        parts: &[&SingleComposeFile],
+        project: &ComposeProject,
+        files: &[&SingleComposeFile],
         commands: &[&ComposeStart],
     ) {
-        let Some((&base, overlays)) = parts.split_first() else { return };
-        let mut rest = vec![base];
-        rest.extend(overlays.iter().filter(|part| !part.is_trial));
-        let mut other_commands = commands.to_vec();
-        other_commands.retain(|start| !merge::has_trial_overlay(start, self.parts));
+        let Some((&base, overlays)) = files.split_first() else { return };
+        let mut regular_files = vec![base];
+        regular_files.extend(overlays.iter().filter(|file| !file.is_trial));
+        let mut regular_commands = commands.to_vec();
+        regular_commands.retain(|start| !has_trial_overlay(start, self.single_files));
 
-        let has_trials = rest.len() < parts.len() || other_commands.len() < commands.len();
-        if !has_trials || rest.iter().all(|part| part.nodes.is_empty()) {
+        let has_trials = regular_files.len() < files.len() || regular_commands.len() < commands.len();
+        if !has_trials || regular_files.iter().all(|file| file.nodes.is_empty()) {
             return;
         }
         // A command that may get further files does not show which of them run.
-        other_commands.retain(|start| start.basis != StartEvidence::BaseAlone);
-        let is_base_by_name = by_name::is_for_base(path::file_name(&stack.project.folder));
-        if is_base_by_name && ComposeOverlays::of(&rest).of_nodes.is_empty() {
+        regular_commands.retain(|start| start.basis != StartEvidence::BaseAlone);
+        // The file in a folder such as `base/` is not meant to run without an overlay for its nodes.
+        let is_in_base_folder = by_name::is_for_base(path::file_name(&project.folder));
+        if is_in_base_folder && ComposeOverlays::classify(&regular_files).changing_nodes.is_empty() {
             return;
         }
 
-        for mut start in self.guesses(stack, &rest, &other_commands).0 {
-            let known = self.seen.get(&inputs(&start)).and_then(|at| self.ways.get(*at));
-            if known.is_some_and(|way| way.whole.basis != StartEvidence::BaseAlone) {
+        for mut start in self.guess(project, &regular_files, &regular_commands).for_unnamed_files {
+            let existing =
+                self.index_by_inputs.get(&StartInputs::new(&start)).and_then(|index| self.groups.get(*index));
+            if existing.is_some_and(|group| group.combined.basis != StartEvidence::BaseAlone) {
                 continue;
             }
             if base.is_for_production() && start.basis == StartEvidence::Stacked {
@@ -221,105 +232,25 @@ impl Search<'_, '_> {
         }
     }
 
-    /// Returns the starts for the overlays that none of the `commands` names, and the start of the base alone, if it may have one.
-    /// `parts` begin with the base.
-    fn guesses(
+    fn guess(
         &self,
-        stack: &LoadedProject,
-        parts: &[&SingleComposeFile],
+        project: &ComposeProject,
+        files: &[&SingleComposeFile],
         commands: &[&ComposeStart],
-    ) -> (Vec<ComposeStart>, Option<ComposeStart>) {
-        let Some(base) = parts.first() else { return (Vec::new(), None) };
-        let named: HashSet<FileId> = commands.iter().flat_map(|start| &start.files).copied().collect();
-        let commands =
-            Vec::from_iter(commands.iter().copied().filter(|start| start.files.contains(&base.file)));
-        let position: HashMap<FileId, usize> =
-            parts.iter().zip(0..).map(|(part, at)| (part.file, at)).collect();
-        // Such a command is what starts the overlays, so its options count for them.
-        let open = self
-            .family
-            .commands
-            .iter()
-            .find(|start| start.may_lack_files && start.files.contains(&base.file));
-        let (routine, place) = open.map(|start| (start.routine.clone(), start.place)).unwrap_or_default();
-        let start = |parts: Vec<&SingleComposeFile>, basis| {
-            let mut files = Vec::from_iter(parts.iter().map(|part| part.file));
-            files.order_by_key(|file| position.get(file).copied());
-            let project = &stack.project;
-            ComposeStart {
-                basis,
-                files,
-                folder: project.folder.clone(),
-                home: project.home.clone(),
-                routine: routine.clone(),
-                place,
-                ..ComposeStart::default()
-            }
-        };
-
-        let overlays = ComposeOverlays::of(parts);
-        let is_unnamed = |part: &&SingleComposeFile| !named.contains(&part.file);
-        let is_always_used = |part: &SingleComposeFile| {
-            !commands.is_empty() && commands.iter().all(|start| start.files.contains(&part.file))
-        };
-        let mut shared = overlays.shared.clone();
-        shared.retain(|part| {
-            is_unnamed(part) || part.is_complete || part.file == base.file || is_always_used(part)
-        });
-
-        let mut guesses = Vec::new();
-        for (own, basis) in overlays.alternatives().take_while(|_| self.budget.spend(shared.len())) {
-            if own.iter().any(is_unnamed) || commands.is_empty() && own.is_empty() {
-                guesses.push(start([&shared[..], &own[..]].concat(), basis));
-            }
-        }
-
-        let extras = Vec::from_iter(shared.iter().copied().filter(is_unnamed));
-        for &command in commands.iter().filter(|_| !extras.is_empty()) {
-            let mut others = command
-                .files
-                .iter()
-                .filter(|file| !position.contains_key(file))
-                .filter_map(|file| self.parts.get(file));
-            if others.any(|other| extras.iter().any(|extra| !extra.claims.is_disjoint(&other.claims))) {
-                guesses.push(start(shared.clone(), StartEvidence::Stacked));
-                continue;
-            }
-            let files = command.files.iter().copied().chain(extras.iter().map(|part| part.file)).collect();
-            let (routine, place) =
-                if command.may_lack_files { (command.routine.clone(), command.place) } else { (None, None) };
-            guesses.push(ComposeStart {
-                basis: StartEvidence::Stacked,
-                files,
-                routine,
-                place,
-                ..command.clone()
-            });
-        }
-
-        let has_no_command = commands
-            .iter()
-            .all(|start| start.basis == StartEvidence::Mentioned && start.files.first() == Some(&base.file));
-        if !has_no_command && !self.family.may_run_alone {
-            return (guesses, None);
-        }
-        shared.retain(|part| !overlays.of_nodes.contains(&part.file));
-        shared.extend(parts.iter().skip(1).filter(|part| part.is_override()));
-        let basis =
-            if self.family.may_run_alone { StartEvidence::Described } else { StartEvidence::BaseAlone };
-        (guesses, Some(start(shared, basis)))
+    ) -> GuessedStarts {
+        guess::guess_starts(project, files, commands, self.family, self.single_files, self.budget)
     }
 
-    /// No file may be lost.
-    fn add_rest(&mut self) {
-        let used: HashSet<FileId> = self.ways.iter().flat_map(|way| &way.whole.files).copied().collect();
-        self.seen.clear();
-        for (stack, _) in &self.family.stacks {
-            let mut rest = ComposeStart::of(&stack.project, StartEvidence::Stacked);
-            rest.files.retain(|file| !used.contains(file));
-            if let Some(first) = rest.files.first() {
-                rest.folder = path::parent(self.finder.store.sources.name(*first)).to_owned();
-                self.add(rest);
+    /// Adds a start for the files of each stack that are in no start yet, so that every file is checked.
+    fn add_unused_files(&mut self) {
+        let used: HashSet<FileId> =
+            self.groups.iter().flat_map(|group| &group.combined.files).copied().collect();
+        for stack in self.family.projects() {
+            let mut start = ComposeStart::of(&stack.project, StartEvidence::Stacked);
+            start.files.retain(|file| !used.contains(file));
+            if let Some(first) = start.files.first() {
+                start.folder = path::parent(self.finder.store.sources.name(*first)).to_owned();
+                self.add(start);
             }
         }
     }

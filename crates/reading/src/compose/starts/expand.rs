@@ -1,0 +1,235 @@
+//! Replaces the stacks of compose files with one project for each way to start them.
+//!
+//! See the parent module for the terms *start*, *stack* and *family*.
+
+use super::families::{self, FileFamily};
+use super::merge::MergedStarts;
+use super::outline::{unset_variable_name, unset_variables};
+use super::single_file::{self, SingleFiles, has_trial_overlay};
+use super::{ComposeStart, ComposeStarts, StartEvidence, StartKnowledge, conventions, search, swarm};
+use crate::budget::{Budget, BudgetLimit, beyond};
+use crate::by_name;
+use crate::compose::commands::StartConventions;
+use crate::compose::finder::ProjectFinder;
+use crate::compose::load::LoadedProject;
+use crate::compose::problem::ComposeProblem;
+use crate::compose::project::ComposeProject;
+use crate::compose::recognise::is_default_file;
+use crate::gap::{GapCause, InputGap};
+use crate::hash::HashSet;
+use crate::sort::distinct;
+use crate::source::{FileId, Sources, Span, path};
+
+/// The start of the message for a family whose search exceeds the budget.
+const TOO_MANY_STARTS: &str = "this file is used by too many different `docker compose` commands";
+
+impl ProjectFinder<'_> {
+    /// Replaces the `stacks` with a project for each way to start them.
+    // RENAME expand_into_starts
+    pub(in crate::compose) fn start_all(
+        &mut self,
+        stacks: Vec<LoadedProject>,
+        knowledge: &StartKnowledge,
+    ) -> Vec<LoadedProject> {
+        let conventions = conventions::collect(self, &stacks, knowledge);
+        let has_overlays = stacks.iter().any(|stack| may_have_overlay(stack, self.store.sources));
+        let mut projects = stacks;
+
+        if has_overlays || !conventions.commands.is_empty() {
+            let budget = Budget::default();
+            for family in families::group(self, std::mem::take(&mut projects), &conventions, knowledge) {
+                projects.extend(expand_family(self, family, knowledge, &budget));
+            }
+        }
+        for loaded in &mut projects {
+            accept_supplied_variables(&mut loaded.project, &conventions);
+        }
+        projects
+    }
+}
+
+/// Returns `true` unless the stack is complete, and consists of files that Compose finds by itself.
+fn may_have_overlay(stack: &LoadedProject, sources: &Sources) -> bool {
+    let mut names = stack.project.files.iter().map(|file| path::file_name(sources.name(*file)));
+    !stack.lacks.is_empty() || !stack.starts.guessed.is_empty() || !names.all(is_default_file)
+}
+
+/// Stops reporting variables as unset if a script, a guide or a sample env file sets them.
+fn accept_supplied_variables(project: &mut ComposeProject, conventions: &StartConventions) {
+    let has_env_file = !project.env_files.is_empty();
+    project.problems.retain(|problem| {
+        let ComposeProblem::Unset { name, .. } = problem else { return true };
+        // A cluster id in `.env.example` does not make up for a real `.env` that lacks it.
+        let is_missing_cluster_id = has_env_file && name.ends_with("CLUSTER_ID");
+        let is_supplied = conventions.given.contains(name)
+            || (conventions.in_samples.contains(name) && !is_missing_cluster_id);
+        !is_supplied
+    });
+}
+
+/// Returns the projects of one family.
+fn expand_family(
+    finder: &mut ProjectFinder<'_>,
+    mut family: FileFamily,
+    knowledge: &StartKnowledge,
+    budget: &Budget,
+) -> Vec<LoadedProject> {
+    swarm::unify_env_handling(&mut family, finder.store.sources);
+
+    // Usually there is one stack that is started as it is, so nothing has to be read again.
+    if let [only] = family.stacks.as_mut_slice()
+        && !has_optional_overlays(&only.loaded, finder.store.sources)
+        && family.commands.iter().all(|start| starts_unchanged(start, &only.loaded.project))
+    {
+        only.loaded.starts.all.append(&mut family.commands);
+        return family.into_projects();
+    }
+
+    let single_files = single_file::read_all(finder, &family, knowledge);
+    match budget.part(|| search::find_starts(finder, knowledge, budget, &family, &single_files)) {
+        Ok((groups, _)) => load_projects(finder, groups, &family, &single_files),
+        Err(limit) => {
+            let mut stacks = family.into_projects();
+            for stack in &mut stacks {
+                mark_as_unchecked(&mut stack.project, limit, knowledge);
+            }
+            stacks
+        }
+    }
+}
+
+/// Returns `true` if the stack may also be started without some of its overlays.
+fn has_optional_overlays(stack: &LoadedProject, sources: &Sources) -> bool {
+    let files = &stack.project.files;
+    if stack.starts.basis() == StartEvidence::Dotenv {
+        return files.iter().skip(1).any(|file| by_name::is_for_trials(sources.name(*file)));
+    }
+    files.len() > 1 && stack.starts.all.is_empty() && may_have_overlay(stack, sources)
+}
+
+/// Returns `true` if `start` has the files and the folder of `project`, and no options that change its values.
+fn starts_unchanged(start: &ComposeStart, project: &ComposeProject) -> bool {
+    start.files == project.files
+        && start.folder == project.folder
+        && !start.has_values()
+        && !start.skips_dotenv
+        && !start.has_raw_env_files
+        && start.unknown_variables.is_empty()
+}
+
+/// Empties a stack whose starts exceeded the budget, and records a gap if it had Kafka nodes.
+///
+/// Otherwise, its files would be checked together as a cluster that nobody runs.
+fn mark_as_unchecked(project: &mut ComposeProject, limit: BudgetLimit, knowledge: &StartKnowledge) {
+    project.problems.clear();
+    if let Some(file) = project.files.first()
+        && project.services.iter().any(knowledge.is_node)
+    {
+        let gap = InputGap {
+            cause: GapCause::TooManyStarts,
+            ..beyond(limit, Span::new(*file, 0..0), TOO_MANY_STARTS)
+        };
+        project.problems.push(ComposeProblem::NotSeen(gap));
+    }
+    project.services.clear();
+}
+
+/// Returns a project for each group of starts.
+fn load_projects(
+    finder: &mut ProjectFinder<'_>,
+    groups: Vec<MergedStarts>,
+    family: &FileFamily,
+    single_files: &SingleFiles,
+) -> Vec<LoadedProject> {
+    let needs_env_files =
+        groups.len() == 1 && family.projects().any(|stack| unset_variables(&stack.project).next().is_some());
+    let independent_bases = independent_base_files(family, &groups);
+    let evidenced = groups.iter().filter(|group| !group.is_assumed());
+    let unset_in_evidenced: HashSet<String> =
+        evidenced.flat_map(|group| &group.outline.unset_variables).cloned().collect();
+
+    let mut projects = Vec::new();
+    for mut group in groups {
+        for start in &mut group.starts {
+            start.has_trial_overlay = has_trial_overlay(start, single_files);
+        }
+        restore_stack_order(&mut group, family);
+
+        let MergedStarts { combined, starts, loaded, .. } = group;
+        let mut loaded = loaded.unwrap_or_else(|| finder.load(&combined.spec()));
+        loaded.starts = ComposeStarts {
+            guessed: guessed_files(&combined, &starts, single_files),
+            independent: combined
+                .files
+                .iter()
+                .copied()
+                .filter(|file| independent_bases.contains(file))
+                .collect(),
+            all: starts,
+            needs_env_files,
+            ..loaded.starts
+        };
+        if loaded.starts.is_assumed() {
+            // If every other start sets a variable, then so does whoever runs the assumed one.
+            loaded.project.problems.retain(|problem| {
+                unset_variable_name(problem).is_none_or(|name| unset_in_evidenced.contains(name))
+            });
+        }
+        projects.push(loaded);
+    }
+
+    for file in single_files.keys() {
+        finder.store.forget(*file);
+    }
+    projects
+}
+
+/// Returns the first file of each stack that is complete, or in whose folder all of several projects are started.
+fn independent_base_files(family: &FileFamily, groups: &[MergedStarts]) -> HashSet<FileId> {
+    let is_independent = |stack: &&LoadedProject| {
+        stack.lacks.is_empty()
+            || (groups.len() > 1 && groups.iter().all(|group| group.combined.folder == stack.project.folder))
+    };
+    family
+        .projects()
+        .filter(is_independent)
+        .filter_map(|stack| stack.project.files.first().copied())
+        .collect()
+}
+
+/// Puts the files of a purely guessed group back into the order of their stack, which merging the starts may have changed.
+fn restore_stack_order(group: &mut MergedStarts, family: &FileFamily) {
+    if group.starts.iter().all(|start| start.basis.is_guess())
+        && let Some(stack) =
+            family.projects().find(|stack| is_reordered(&stack.project.files, &group.combined.files))
+    {
+        group.combined.files = stack.project.files.clone();
+        group.loaded = None;
+    }
+}
+
+fn is_reordered(first: &[FileId], second: &[FileId]) -> bool {
+    first.len() == second.len() && first != second && distinct(first) == distinct(second)
+}
+
+/// Returns the files of `combined` that are only guessed to be used together. There are none if a command names exactly these files.
+fn guessed_files(
+    combined: &ComposeStart,
+    starts: &[ComposeStart],
+    single_files: &SingleFiles,
+) -> Vec<FileId> {
+    let commands = Vec::from_iter(starts.iter().filter(|start| !start.basis.is_guess()));
+    if commands.iter().any(|start| start.files == combined.files) {
+        return Vec::new();
+    }
+
+    let is_guessed = |file: &FileId| {
+        let use_count = commands.iter().filter(|start| start.files.contains(file)).count();
+        let is_only_in_some_commands = (1..commands.len()).contains(&use_count);
+        is_only_in_some_commands
+            || single_files
+                .get(file)
+                .is_some_and(|single| single.has_service_without_image && !single.is_override())
+    };
+    combined.files.iter().copied().filter(is_guessed).collect()
+}
