@@ -6,43 +6,48 @@
 
 use crate::yaml::ScalarType;
 
-/// `s`, a scalar of type `plain`, as Compose formats it. `None` if that depends on the machine's time zone.
-pub(super) fn printed(plain: ScalarType, s: &str) -> Option<String> {
-    let digits = || s.chars().filter(|c| *c != '_').collect::<String>();
-    Some(match plain {
-        ScalarType::String | ScalarType::Merge => s.to_owned(),
+/// Any decimal number with this many digits fits into an `i64`.
+const MAX_SAFE_DIGITS: usize = 18;
+
+/// Go keeps the fraction of a second down to nanoseconds.
+const MAX_FRACTION_DIGITS: usize = 9;
+
+/// Formats a scalar of the given type as Compose does.
+///
+/// Returns `None` for a timestamp that is invalid, or whose text depends on the machine's time zone.
+pub(super) fn format_like_go(scalar_type: ScalarType, text: &str) -> Option<String> {
+    let digits = || text.chars().filter(|c| *c != '_').collect::<String>();
+    Some(match scalar_type {
+        ScalarType::String | ScalarType::Merge => text.to_owned(),
         ScalarType::Null => String::new(),
-        ScalarType::Bool => s.to_ascii_lowercase(),
-        ScalarType::Integer => int(&digits()).map_or_else(|| s.to_owned(), |n| n.to_string()),
-        // Negative zero is the only whole number that Go parses as a float.
-        ScalarType::Float if s.starts_with("-0") && matches!(s, "-0" | "-0.0") => "-0".to_owned(),
-        ScalarType::Float if is_unbounded(s) => match s.as_bytes().first() {
-            Some(b'-') => "-Inf".to_owned(),
-            _ if s.to_ascii_lowercase().ends_with("nan") => "NaN".to_owned(),
-            _ => "+Inf".to_owned(),
-        },
-        ScalarType::Float => digits().parse::<f64>().map_or_else(|_| s.to_owned(), go_float),
-        ScalarType::Timestamp => return date(s)?,
+        ScalarType::Bool => text.to_ascii_lowercase(),
+        ScalarType::Integer => parse_go_integer(&digits()).map_or_else(|| text.to_owned(), |n| n.to_string()),
+        // YAML reads `-0` as a float, which keeps its sign.
+        ScalarType::Float if matches!(text, "-0" | "-0.0") => "-0".to_owned(),
+        ScalarType::Float if is_unbounded(text) => format_infinity_or_nan(text).to_owned(),
+        ScalarType::Float => digits().parse::<f64>().map_or_else(|_| text.to_owned(), format_float),
+        ScalarType::Timestamp => format_timestamp(text)?,
     })
 }
 
-/// True for a whole number that is formatted as written, as nearly all are.
-pub(super) fn is_decimal(s: &str) -> bool {
-    s.len() < 19 && !s.starts_with('0') && s.bytes().all(|b| b.is_ascii_digit())
+/// Returns `true` for an integer such as `9092`, which [`format_like_go`] would leave as it is.
+pub(super) fn is_canonical_integer(text: &str) -> bool {
+    text.len() <= MAX_SAFE_DIGITS && !text.starts_with('0') && text.bytes().all(|b| b.is_ascii_digit())
 }
 
-/// True for `.inf`, `.nan` and their variants, which JSON does not have.
-pub(super) fn is_unbounded(s: &str) -> bool {
-    let word = s.trim_start_matches(['+', '-']);
+/// Returns `true` for `.inf`, `.nan` and their variants, which JSON cannot represent.
+// RENAME is_infinity_or_nan
+pub(super) fn is_unbounded(text: &str) -> bool {
+    let word = text.trim_start_matches(['+', '-']);
     matches!(word, ".inf" | ".Inf" | ".INF" | ".nan" | ".NaN" | ".NAN")
 }
 
-/// Go's `ParseInt(s, 0, 64)`, then `ParseUint`.
-pub(super) fn int(s: &str) -> Option<i128> {
-    let (negative, digits) = match s.as_bytes().first()? {
-        b'-' => (true, s.get(1..)?),
-        b'+' => (false, s.get(1..)?),
-        _ => (false, s),
+/// Parses an integer with an optional base prefix, such as `0x10` or `010`, like Go's `ParseInt(s, 0, 64)` and then `ParseUint`.
+pub(super) fn parse_go_integer(text: &str) -> Option<i128> {
+    let (is_negative, digits) = match text.as_bytes().first()? {
+        b'-' => (true, text.get(1..)?),
+        b'+' => (false, text.get(1..)?),
+        _ => (false, text),
     };
     let (radix, digits) = match digits.get(..2) {
         Some("0x" | "0X") => (16, digits.get(2..)?),
@@ -54,110 +59,134 @@ pub(super) fn int(s: &str) -> Option<i128> {
     if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_alphanumeric()) {
         return None;
     }
-    let n = i128::from_str_radix(digits, radix).ok()?;
-    let n = if negative { -n } else { n };
-    // Unsigned numbers must not have a sign.
-    let top = if s.starts_with(['+', '-']) { i128::from(i64::MAX) } else { i128::from(u64::MAX) };
-    (i128::from(i64::MIN)..=top).contains(&n).then_some(n)
-}
 
-/// `f` as Go's `%v` formats it: with the fewest digits, and with an exponent below 1e-4 and from 1e6 (strconv's
-/// `%g`).
-fn go_float(f: f64) -> String {
-    let shortest = format!("{f:e}");
-    let Some((mantissa, exponent)) = shortest.split_once('e') else { return shortest };
-    let exponent: i32 = exponent.parse().unwrap_or(0);
-    if (-4..6).contains(&exponent) {
-        return format!("{f}");
-    }
-    let sign = if exponent < 0 { '-' } else { '+' };
-    format!("{mantissa}e{sign}{:02}", exponent.unsigned_abs())
-}
-
-/// `Some` if `s` is a date in one of the four layouts of yaml/v4; the inner value is how Go formats it.
-fn date(s: &str) -> Option<Option<String>> {
-    // A date starts with exactly four digits and a hyphen (`parseTimestamp`).
-    let bytes = s.as_bytes();
-    if bytes.get(4) != Some(&b'-') || !bytes.iter().take(4).all(u8::is_ascii_digit) {
-        return None;
-    }
-    let year: u32 = s.get(..4)?.parse().ok()?;
-    let (month, rest) = field(s.get(5..)?, 2)?;
-    let (day, rest) = field(rest.strip_prefix('-')?, 2)?;
-    let leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-    let days = match month {
-        2 => 28 + u32::from(leap),
-        4 | 6 | 9 | 11 => 30,
-        1..=12 => 31,
-        _ => return None,
-    };
-    if day == 0 || day > days {
-        return None;
-    }
-    let day = format!("{year:04}-{month:02}-{day:02}");
-    if rest.is_empty() {
-        return Some(Some(format!("{day} 00:00:00 +0000 UTC")));
-    }
-    let zoned = rest.starts_with(['T', 't']);
-    let (hour, rest) = field(rest.strip_prefix(['T', 't', ' '])?, 2)?;
-    let (minute, rest) = field(rest.strip_prefix(':')?, 2)?;
-    let (second, rest) = field(rest.strip_prefix(':')?, 2)?;
-    if hour > 23 || minute > 59 || second > 59 {
-        return None;
-    }
-    let (fraction, rest) = match rest.strip_prefix('.') {
-        Some(tail) => {
-            let end = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
-            (tail.get(..end)?, tail.get(end..)?)
-        }
-        None => ("", rest),
-    };
-    let fraction = fraction.get(..9).unwrap_or(fraction).trim_end_matches('0');
-    let fraction = if fraction.is_empty() { String::new() } else { format!(".{fraction}") };
-    let printed = format!("{day} {hour:02}:{minute:02}:{second:02}{fraction} +0000 UTC");
-    match (zoned, rest) {
-        (true, "Z") | (false, "") => Some(Some(printed)),
-        (true, offset) => {
-            let offset = offset.strip_prefix(['+', '-'])?;
-            let (h, m) = offset.split_once(':')?;
-            let two = |d: &str| d.len() == 2 && d.bytes().all(|b| b.is_ascii_digit());
-            (two(h) && two(m)).then_some(None)
-        }
-        _ => None,
-    }
-}
-
-/// One or two digits, and the rest.
-fn field(s: &str, most: usize) -> Option<(u32, &str)> {
-    let n = s.bytes().take(most).take_while(u8::is_ascii_digit).count();
-    Some((s.get(..n)?.parse().ok()?, s.get(n..)?))
+    let magnitude = i128::from_str_radix(digits, radix).ok()?;
+    let number = if is_negative { -magnitude } else { magnitude };
+    // `ParseUint` accepts no sign, so `+18446744073709551615` is out of range.
+    let max = if text.starts_with(['+', '-']) { i128::from(i64::MAX) } else { i128::from(u64::MAX) };
+    (i128::from(i64::MIN)..=max).contains(&number).then_some(number)
 }
 
 /// Converts a string where Compose expects a whole number (`loader/interpolate.go`, `toInt`).
-pub(super) fn atoi(s: &str) -> Option<i64> {
-    let digits = s.strip_prefix(['+', '-']).unwrap_or(s);
-    (!digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit())).then(|| s.parse().ok()).flatten()
+// RENAME parse_decimal
+pub(super) fn atoi(text: &str) -> Option<i64> {
+    let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+    if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
+        return None;
+    }
+    text.parse().ok()
 }
 
 /// Converts a string where Compose expects a boolean (`loader/interpolate.go`, `toBoolean`).
-pub(super) fn boolean(s: &str) -> Option<bool> {
-    match s.to_ascii_lowercase().as_str() {
+// RENAME parse_bool
+pub(super) fn boolean(text: &str) -> Option<bool> {
+    match text.to_ascii_lowercase().as_str() {
         "true" | "y" | "yes" | "on" => Some(true),
         "false" | "n" | "no" | "off" => Some(false),
         _ => None,
     }
 }
 
+fn format_infinity_or_nan(text: &str) -> &'static str {
+    if text.starts_with('-') {
+        "-Inf"
+    } else if text.to_ascii_lowercase().ends_with("nan") {
+        "NaN"
+    } else {
+        "+Inf"
+    }
+}
+
+/// Formats a float with the fewest digits, and with an exponent below 1e-4 and from 1e6 on (strconv's `%g`).
+fn format_float(number: f64) -> String {
+    let scientific = format!("{number:e}");
+    let Some((mantissa, exponent)) = scientific.split_once('e') else { return scientific };
+    let exponent: i32 = exponent.parse().unwrap_or(0);
+    if (-4..6).contains(&exponent) {
+        return format!("{number}");
+    }
+    let sign = if exponent < 0 { '-' } else { '+' };
+    format!("{mantissa}e{sign}{:02}", exponent.unsigned_abs())
+}
+
+/// Formats a timestamp in one of the layouts of yaml/v4: `2024-1-1` becomes `2024-01-01 00:00:00 +0000 UTC`.
+///
+/// Returns `None` if `text` is not a timestamp in UTC. For an offset such as `+01:00`, Go may print the name of the local time zone.
+fn format_timestamp(text: &str) -> Option<String> {
+    let (date, rest) = take_date(text)?;
+    if rest.is_empty() {
+        return Some(format!("{date} 00:00:00 +0000 UTC"));
+    }
+
+    // The layouts with a `T` end in a zone, and the one with a space has none.
+    let utc_suffix = if rest.starts_with(['T', 't']) { "Z" } else { "" };
+    let (time, zone) = take_time(rest.strip_prefix(['T', 't', ' '])?)?;
+    (zone == utc_suffix).then(|| format!("{date} {time} +0000 UTC"))
+}
+
+/// Reads a valid date from the start of `text`. Returns it as `YYYY-MM-DD`, with the remaining text.
+fn take_date(text: &str) -> Option<(String, &str)> {
+    // A date starts with exactly four digits and a hyphen (`parseTimestamp`).
+    let bytes = text.as_bytes();
+    if bytes.get(4) != Some(&b'-') || !bytes.iter().take(4).all(u8::is_ascii_digit) {
+        return None;
+    }
+    let year: u32 = text.get(..4)?.parse().ok()?;
+    let (month, rest) = take_one_or_two_digits(text.get(5..)?)?;
+    let (day, rest) = take_one_or_two_digits(rest.strip_prefix('-')?)?;
+    if day == 0 || day > days_in_month(year, month)? {
+        return None;
+    }
+    Some((format!("{year:04}-{month:02}-{day:02}"), rest))
+}
+
+fn days_in_month(year: u32, month: u32) -> Option<u32> {
+    let is_leap_year = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+    match month {
+        2 => Some(28 + u32::from(is_leap_year)),
+        4 | 6 | 9 | 11 => Some(30),
+        1..=12 => Some(31),
+        _ => None,
+    }
+}
+
+/// Reads a valid time from the start of `text`. Returns it as `hh:mm:ss` plus any fraction, with the remaining text.
+fn take_time(text: &str) -> Option<(String, &str)> {
+    let (hour, rest) = take_one_or_two_digits(text)?;
+    let (minute, rest) = take_one_or_two_digits(rest.strip_prefix(':')?)?;
+    let (second, rest) = take_one_or_two_digits(rest.strip_prefix(':')?)?;
+    if hour > 23 || minute > 59 || second > 59 {
+        return None;
+    }
+
+    let (fraction, rest) = match rest.strip_prefix('.') {
+        Some(tail) => {
+            tail.split_at_checked(tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len()))?
+        }
+        None => ("", rest),
+    };
+    let fraction = fraction.get(..MAX_FRACTION_DIGITS).unwrap_or(fraction).trim_end_matches('0');
+    let point = if fraction.is_empty() { "" } else { "." };
+    Some((format!("{hour:02}:{minute:02}:{second:02}{point}{fraction}"), rest))
+}
+
+/// Reads a number of one or two digits from the start of `text`, and returns it with the remaining text.
+fn take_one_or_two_digits(text: &str) -> Option<(u32, &str)> {
+    let length = text.bytes().take(2).take_while(u8::is_ascii_digit).count();
+    let (digits, rest) = text.split_at_checked(length)?;
+    Some((digits.parse().ok()?, rest))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn shown(s: &str) -> String {
-        printed(crate::yaml::plain(s), s).unwrap_or_else(|| "date".to_owned())
+    fn formatted(text: &str) -> String {
+        format_like_go(crate::yaml::plain(text), text).unwrap_or_else(|| "unknown".to_owned())
     }
 
     #[test]
-    fn prints_as_compose_go() {
+    fn formats_scalars_as_compose_go_does() {
         for (input, want) in [
             ("010", "8"),
             ("0o10", "8"),
@@ -187,14 +216,14 @@ mod tests {
             ("2024-01-01", "2024-01-01 00:00:00 +0000 UTC"),
             ("2024-1-1", "2024-01-01 00:00:00 +0000 UTC"),
             ("2024-01-01T10:20:30.50Z", "2024-01-01 10:20:30.5 +0000 UTC"),
-            ("2024-01-01T10:20:30+01:00", "date"),
+            ("2024-01-01T10:20:30+01:00", "unknown"),
         ] {
-            assert_eq!(shown(input), want, "{input}");
+            assert_eq!(formatted(input), want, "{input}");
         }
         for string in
             ["yes", "1.0e400", "0x1p4", "0b12", "2024-13-01", "20:30:40", "1@a:9093", "1.2.3", "-", "0x"]
         {
-            assert_eq!(shown(string), string);
+            assert_eq!(formatted(string), string);
         }
     }
 }

@@ -10,10 +10,11 @@ use crate::yaml::{NodeId, ScalarType, YamlKind, YamlTree};
 
 /// A part of a compose file that `docker stack deploy` rejects or misreads.
 #[derive(Debug)]
+// RENAME ComposeOnlyPart
 pub struct ComposeOnly {
-    /// Which feature of Compose it uses.
+    /// The Compose feature that the part uses.
     pub feature: UnsupportedStackFeature,
-    /// The key that it belongs to.
+    /// The key that the part belongs to, or the tag for [`UnsupportedStackFeature::MergeTag`].
     pub key: String,
     /// The text to change.
     pub span: Span,
@@ -28,7 +29,7 @@ pub enum UnsupportedStackFeature {
     Key,
     /// `depends_on` as a mapping.
     Conditions,
-    /// `env_file: [{path: kafka.env}]`
+    /// The long form of `env_file`, such as `[{path: kafka.env}]`.
     EnvFileOptions,
     /// A boolean or a number in place of a string.
     Unquoted,
@@ -36,14 +37,14 @@ pub enum UnsupportedStackFeature {
     Quoted,
     /// `${NAME:+text}`, or a `$` without a name.
     Interpolation,
-    /// `${NAME:-${OTHER}}`
+    /// A variable in a default, such as `${NAME:-${OTHER}}`.
     NestedVariable,
     /// `!reset` or `!override`.
     MergeTag,
 }
 
-/// The mappings that only accept known keys, each with these keys.
-const KEYS: [(&str, &str); 14] = [
+/// The paths of the mappings that reject unknown keys, each with its allowed keys, separated by spaces.
+const ALLOWED_KEYS: [(&str, &str); 14] = [
     ("", "configs networks secrets services version volumes"),
     (
         "services.*",
@@ -71,7 +72,7 @@ const KEYS: [(&str, &str); 14] = [
 ];
 
 /// The values that may be a string or a number, but not a boolean.
-const NOT_BOOLEAN: [&str; 9] = [
+const NON_BOOLEAN_PATHS: [&str; 9] = [
     "services.*.environment.*",
     "services.*.labels.*",
     "services.*.deploy.labels.*",
@@ -83,10 +84,12 @@ const NOT_BOOLEAN: [&str; 9] = [
     "volumes.*.labels.*",
 ];
 
-const STRINGS: [&str; 2] = ["services.*.deploy.resources.*.cpus", "services.*.deploy.resources.*.memory"];
+/// The values that must be a string, even if they look like a number.
+const STRING_PATHS: [&str; 2] =
+    ["services.*.deploy.resources.*.cpus", "services.*.deploy.resources.*.memory"];
 
 /// The values that must be a number, unless a variable provides them.
-const NUMBERS: [&str; 4] = [
+const NUMBER_PATHS: [&str; 4] = [
     "services.*.ports.*.published",
     "services.*.ports.*.target",
     "services.*.deploy.replicas",
@@ -96,10 +99,12 @@ const NUMBERS: [&str; 4] = [
 /// Returns the parts of a file that only Compose understands. A template or invalid YAML has none.
 pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnly> {
     let parsed = ParsedComposeFile::new(file, content, false);
-    let is_readable = !parsed.has_template && parsed.tree.problems().is_empty();
-    let Some(&root) = parsed.tree.documents().first().filter(|_| is_readable) else { return Vec::new() };
+    if parsed.has_template || !parsed.tree.problems().is_empty() {
+        return Vec::new();
+    }
+    let Some(&root) = parsed.tree.documents().first() else { return Vec::new() };
 
-    let mut search = Search { tree: &parsed.tree, root: Field { key: "", value: root }, found: Vec::new() };
+    let mut search = Search { tree: &parsed.tree, root: Field { key: "", value: root }, parts: Vec::new() };
     search.check_version();
     search.check_keys();
     search.check_long_forms();
@@ -108,7 +113,7 @@ pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnl
     for span in &parsed.resets {
         search.add(UnsupportedStackFeature::MergeTag, "!reset", *span);
     }
-    search.found
+    search.parts
 }
 
 /// A value with its key. The items of a list have the key of that list.
@@ -118,10 +123,11 @@ struct Field<'t> {
     value: NodeId,
 }
 
+/// Collects the Compose-only parts of one YAML document.
 struct Search<'t> {
     tree: &'t YamlTree,
     root: Field<'t>,
-    found: Vec<ComposeOnly>,
+    parts: Vec<ComposeOnly>,
 }
 
 impl<'t> Search<'t> {
@@ -134,11 +140,11 @@ impl<'t> Search<'t> {
     }
 
     fn check_keys(&mut self) {
-        for (path, known) in KEYS {
+        for (path, allowed_keys) in ALLOWED_KEYS {
             for mapping in self.fields_at(&[path]) {
                 for entry in self.tree.entries(mapping.value) {
                     let Some(key) = self.tree.str(entry.key) else { continue };
-                    if !key.starts_with("x-") && !is_listed(key, known) {
+                    if !key.starts_with("x-") && !is_listed(key, allowed_keys) {
                         self.add(UnsupportedStackFeature::Key, key, self.tree.span(entry.key));
                     }
                 }
@@ -146,9 +152,11 @@ impl<'t> Search<'t> {
         }
     }
 
+    /// Finds the long forms of `depends_on` and `env_file`.
     fn check_long_forms(&mut self) {
         for field in self.fields_at(&["services.*.depends_on"]) {
             if let Some(first) = self.tree.entries(field.value).first() {
+                // Point at the first `condition`, or else at the name of the first dependency.
                 let value = self.tree.get(first.value, "condition").map_or(first.key, |entry| entry.value);
                 self.add_field(UnsupportedStackFeature::Conditions, Field { value, ..field });
             }
@@ -159,40 +167,40 @@ impl<'t> Search<'t> {
     }
 
     fn check_types(&mut self) {
-        for field in self.fields_at(&NOT_BOOLEAN) {
+        for field in self.fields_at(&NON_BOOLEAN_PATHS) {
             if self.tree.plain(field.value) == Some(ScalarType::Bool) {
                 self.add_field(UnsupportedStackFeature::Unquoted, field);
             }
         }
-        for field in self.fields_at(&STRINGS) {
+        for field in self.fields_at(&STRING_PATHS) {
             if matches!(self.tree.plain(field.value), Some(ScalarType::Integer | ScalarType::Float)) {
                 self.add_field(UnsupportedStackFeature::Unquoted, field);
             }
         }
-        for field in self.fields_at(&NUMBERS) {
+        for field in self.fields_at(&NUMBER_PATHS) {
             if self.string(field.value).is_some_and(|text| !text.contains('$')) {
                 self.add_field(UnsupportedStackFeature::Quoted, field);
             }
         }
     }
 
-    /// Visits each value where it is written, so aliases are not followed.
+    /// Finds `!override` tags and unsupported interpolation. Aliases are not followed, so each value is reported once.
     fn check_variables_and_tags(&mut self) {
         let tree = self.tree;
-        let mut open = vec![self.root];
-        while let Some(field) = open.pop() {
+        let mut pending = vec![self.root];
+        while let Some(field) = pending.pop() {
             if let Some(("!override", span)) = tree.tag(field.value) {
                 self.add(UnsupportedStackFeature::MergeTag, "!override", span);
             }
             match tree.kind(field.value) {
                 YamlKind::Mapping(pairs) => {
-                    open.extend(pairs.iter().rev().map(|&(key, value)| self.field(key, value)))
+                    pending.extend(pairs.iter().rev().map(|&(key, value)| self.field(key, value)))
                 }
                 YamlKind::Sequence(items) => {
-                    open.extend(items.iter().rev().map(|&value| Field { value, ..field }))
+                    pending.extend(items.iter().rev().map(|&value| Field { value, ..field }))
                 }
                 YamlKind::Scalar(text) => {
-                    if let Some(feature) = newer_interpolation(text) {
+                    if let Some(feature) = unsupported_interpolation(text) {
                         self.add_field(feature, field);
                     }
                 }
@@ -201,19 +209,21 @@ impl<'t> Search<'t> {
         }
     }
 
+    /// Returns the fields that match any of the dotted `paths`. The empty path matches the root.
     fn fields_at(&self, paths: &[&str]) -> Vec<Field<'t>> {
-        let mut all = Vec::new();
+        let mut matches = Vec::new();
         for path in paths {
             let mut fields = vec![self.root];
             for step in path.split_terminator('.') {
                 fields = fields.into_iter().flat_map(|parent| self.children(parent)).collect();
                 fields.retain(|field| step == "*" || step == field.key);
             }
-            all.extend(fields);
+            matches.extend(fields);
         }
-        all
+        matches
     }
 
+    /// Returns the entries of a mapping, or the items of a list.
     fn children(&self, parent: Field<'t>) -> Vec<Field<'t>> {
         let entries =
             self.tree.entries(parent.value).into_iter().map(|entry| self.field(entry.key, entry.value));
@@ -224,6 +234,7 @@ impl<'t> Search<'t> {
         Field { key: self.tree.str(key).unwrap_or_default(), value }
     }
 
+    /// Returns the text of a string, and `None` for other scalars such as numbers.
     fn string(&self, node: NodeId) -> Option<&'t str> {
         self.tree.str(node).filter(|_| self.tree.plain(node) == Some(ScalarType::String))
     }
@@ -233,24 +244,24 @@ impl<'t> Search<'t> {
     }
 
     fn add(&mut self, feature: UnsupportedStackFeature, key: &str, span: Span) {
-        self.found.push(ComposeOnly { feature, key: key.to_owned(), span });
+        self.parts.push(ComposeOnly { feature, key: key.to_owned(), span });
     }
 }
 
-/// Returns the first use of `$` in `text` that only Compose understands.
-fn newer_interpolation(mut text: &str) -> Option<UnsupportedStackFeature> {
+/// Returns the feature behind the first `$` in `text` that only Compose understands.
+fn unsupported_interpolation(mut text: &str) -> Option<UnsupportedStackFeature> {
     while let Some((_, rest)) = text.split_once('$') {
-        if let Some(behind_escape) = rest.strip_prefix('$') {
-            text = behind_escape;
+        if let Some(after_escape) = rest.strip_prefix('$') {
+            text = after_escape;
         } else if let Some(braced) = rest.strip_prefix('{') {
-            let (inside, behind) = braced.split_once('}')?;
+            let (inside, after_brace) = braced.split_once('}')?;
             let operation = inside.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
             match operation.trim_start_matches(':').chars().next() {
                 Some('+') => return Some(UnsupportedStackFeature::Interpolation),
                 Some('-') if operation.contains("${") => {
                     return Some(UnsupportedStackFeature::NestedVariable);
                 }
-                _ => text = behind,
+                _ => text = after_brace,
             }
         } else if rest.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') {
             text = rest;

@@ -1,4 +1,5 @@
-//! One way to start compose files, and how it is known.
+//! Describes the *starts* of a Compose project. A start is one way to run it: the files, env files and variables of a
+//! `docker compose up`, either found in the repository or inferred.
 
 use super::options::ProjectSpec;
 use super::project::ComposeProject;
@@ -6,146 +7,116 @@ use crate::by_name;
 use crate::source::{FileId, Sources, Span};
 use crate::text::Text;
 
-/// What one `docker compose up` gets.
+/// The inputs of one `docker compose up` or `docker stack deploy`, and what is known about that command.
 #[derive(Debug, Clone, Default)]
 pub struct ComposeStart {
-    /// How it is known.
+    /// What shows that the project is started this way.
+    // RENAME evidence
     pub basis: StartEvidence,
     /// The project directory.
     pub folder: String,
-    /// The folder where Compose is started, if its `.env` names the files.
+    /// The folder in which Compose runs, if the `.env` in that folder names the compose files.
+    // RENAME working_directory
     pub home: Option<String>,
-    /// The compose files, in their order.
+    /// The compose files, in merge order.
     pub files: Vec<FileId>,
-    /// `--env-file`.
+    /// The env files that are read in place of `.env`, as with `--env-file`.
     pub env_files: Vec<String>,
-    /// Each `--env-file` of its command, also one that is missing here. A hole is an unknown part of its path.
+    /// Every `--env-file` of the command, including files that do not exist. Unknown parts of a path are holes.
     pub named_env_files: Vec<String>,
-    /// The last of `env_files` may also be what a service reads as `.env`, or under a name with a variable.
+    /// Whether the last of `env_files` belongs to one host. It then also stands in for a service's `env_file` that is
+    /// called `.env` or has a variable in its name.
+    // RENAME has_host_env_file
     pub is_copied: bool,
-    /// Those of the shell's variables that the files use.
+    /// The names and values of the shell variables that the compose files use.
     pub variables: Vec<(Text, Text)>,
-    /// `--profile`. The services of other profiles are still read.
+    /// The values of `--profile`. The services of other profiles are still read.
     pub profiles: Vec<String>,
-    /// The file with its command, and the target or job in there.
+    /// The path of the file that contains the command, and the make target or CI job in that file.
     pub routine: Option<(String, String)>,
-    /// The word `up`, if the command was parsed.
+    /// The span of the word `up`, if the command was parsed rather than found by a text search.
+    // RENAME verb_span
     pub place: Option<Span>,
-    /// The services that its command names. Compose starts them whatever their profiles.
+    /// The services that the command names. Compose starts them regardless of their profiles.
     pub services: Vec<String>,
-    /// The first `up` among those of its script whose containers run at the same time.
+    /// The span of the first `up` in a series of commands in one script, whose containers all run at the same time.
+    // RENAME series_start
     pub series: Option<Span>,
-    /// Its shell may get further variables, from something that was not read.
+    /// Whether the shell may get more variables from a source that was not read.
+    // RENAME may_have_unread_variables
     pub has_open_variables: bool,
-    /// Its command names no files, and may get a `COMPOSE_FILE` or an override file that was not read.
+    /// Whether the command names no files, and may get a `COMPOSE_FILE` or an override file that was not read.
     pub may_lack_files: bool,
-    /// Which containers its command creates.
+    /// The containers that the command creates.
+    // RENAME created_containers
     pub creates: CreatedContainers,
-    /// Its command is `docker stack deploy`.
+    /// Whether the command is `docker stack deploy`.
+    // RENAME is_stack_deploy
     pub is_stack: bool,
-    /// It does not get the values in the project's `.env`, because only Compose reads that file by itself.
+    /// Whether the project's `.env` is ignored. Unlike Compose, `docker stack deploy` does not load that file.
     pub skips_dotenv: bool,
-    /// Each line of an `env_file` reaches the container as it is written, because only `docker stack deploy` starts the files.
+    /// Whether the lines of an `env_file` reach the container as written, because only `docker stack deploy` starts the files.
     pub has_raw_env_files: bool,
-    /// The variables that its `docker stack deploy` gets with an unknown value, for example from a CI system.
+    /// The variables that `docker stack deploy` gets with an unknown value, for example from a CI system.
     pub unknown_variables: Vec<String>,
-    /// Its command may start the project on another machine than the one of a developer.
+    /// Whether the command may start the project somewhere other than on a developer's machine.
     pub is_remote: bool,
-    /// The machines that its command names with `ssh`, `--context` or the like, from the outside in. They may have holes.
+    /// The machines that the command reaches through `ssh`, `--context` or the like, outermost first. Names may have holes.
     pub hosts: Vec<String>,
-    /// Its command is only part of a sentence or a comment.
+    /// Whether the command only appears in a sentence or a comment.
     pub is_in_prose: bool,
-    /// Its command is in a test, which throws the containers away.
+    /// Whether the command is in a test, which throws the containers away.
     pub is_in_test: bool,
-    /// One of its overlays is a *trial overlay*: one for development, debugging, tests, CI or staging.
+    /// Whether one of the overlays is a *trial overlay*: one for development, debugging, tests, CI or staging.
     pub has_trial_overlay: bool,
-    /// No command shows it. It is how the files would be started if they had no trial overlays.
+    /// Whether no command shows this start, but the files would be started this way if they had no trial overlays.
     pub is_assumed: bool,
 }
 
-/// Which containers a command creates.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum CreatedContainers {
-    /// Those of the services that it names, and of all that these depend on. Without names, those of all services.
-    #[default]
-    WithDependencies,
-    /// `--no-deps`
-    OnlyNamed,
-    /// None, as with `logs`, or none of a node.
-    Nothing,
-}
-
-/// How a start is known, the surest first.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum StartEvidence {
-    /// `-f` or `[[project]]`.
-    User,
-    /// `COMPOSE_FILE` in a `.env`.
-    Dotenv,
-    /// A script, a makefile, a unit or a pipeline runs it.
-    Command,
-    /// A guide has the command, or the files fit a path with a variable.
-    Described,
-    /// A test, a variable or a command such as `logs` names the files.
-    Mentioned,
-    /// Compose finds the files by itself, or they complete each other.
-    #[default]
-    Stacked,
-    /// Its overlay or env file is named after one of several stages.
-    StageName,
-    /// Its overlay contradicts another one.
-    Rival,
-    /// No command shows all of its files, and the base works without its overlays.
-    BaseAlone,
-    /// No command shows it. It has the values in `.env` and the defaults that each known start replaces.
-    Plain,
-}
-
-impl StartEvidence {
-    /// Does the user, a `.env` or a command that creates containers say that it is started this way?
-    pub fn is_proved(self) -> bool {
-        self < StartEvidence::Mentioned
-    }
-
-    /// Does no file say that it is started this way?
-    pub fn is_guess(self) -> bool {
-        self >= StartEvidence::Stacked
-    }
-}
-
 impl ComposeStart {
-    /// The files of `project`, without options.
-    pub fn of(project: &ComposeProject, basis: StartEvidence) -> ComposeStart {
-        let (folder, home, files) = (project.folder.clone(), project.home.clone(), project.files.clone());
-        ComposeStart { basis, folder, home, files, ..ComposeStart::default() }
+    /// Returns a start with the files and folders of `project`, and no options.
+    // RENAME from_project
+    pub fn of(project: &ComposeProject, evidence: StartEvidence) -> ComposeStart {
+        ComposeStart {
+            basis: evidence,
+            folder: project.folder.clone(),
+            home: project.home.clone(),
+            files: project.files.clone(),
+            ..ComposeStart::default()
+        }
     }
 
-    /// Does it bring env files or variables?
+    /// Returns `true` if the start has env files or shell variables.
+    // RENAME has_env_files_or_variables
     pub fn has_values(&self) -> bool {
         !self.env_files.is_empty() || !self.variables.is_empty()
     }
 
-    /// The last `--env-file` that is missing beside others that were read, and those before it, whose values it may replace.
+    /// Returns the last missing `--env-file`, and the env files before it, whose values it may override.
+    ///
+    /// Returns `None` unless some env files were read, and the command names all of them.
     pub fn missing_env_file(&self) -> Option<(&str, &[String])> {
         let named = &self.named_env_files;
-        let is_same_command =
-            !self.env_files.is_empty() && self.env_files.iter().all(|own| named.contains(own));
-        let position =
-            named.iter().rposition(|file| !self.env_files.contains(file)).filter(|_| is_same_command)?;
+        if self.env_files.is_empty() || !self.env_files.iter().all(|file| named.contains(file)) {
+            return None;
+        }
+        let position = named.iter().rposition(|file| !self.env_files.contains(file))?;
         Some((named.get(position)?, named.get(..position)?))
     }
 
-    /// The env files that its command needs, whether they were read or not.
+    /// Returns the env files that were read, together with any that are missing beside them.
     pub fn needed_env_files(&self) -> &[String] {
         if self.missing_env_file().is_some() { &self.named_env_files } else { &self.env_files }
     }
 
-    /// Does it get values from the file at `path`, by `--env-file` or through its shell?
+    /// Returns `true` if the start gets values from the file at `path`, by `--env-file` or through the shell.
+    // RENAME gets_values_from
     pub fn reads(&self, path: &str, sources: &Sources) -> bool {
-        self.env_files.iter().any(|own| own == path)
+        self.env_files.iter().any(|file| file == path)
             || self.variables.iter().any(|(name, _)| sources.name(name.file()) == path)
     }
 
+    /// Returns what the loader needs to read the project of this start.
     pub(super) fn spec(&self) -> ProjectSpec {
         ProjectSpec {
             folder: self.folder.clone(),
@@ -162,47 +133,103 @@ impl ComposeStart {
     }
 }
 
-/// The starts that one project stands for. They all give it the same nodes.
+/// The containers that a command creates.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum CreatedContainers {
+    /// The named services and their dependencies, or all services if none is named.
+    #[default]
+    WithDependencies,
+    /// Only the named services, as with `--no-deps`.
+    OnlyNamed,
+    /// No container at all, as with `logs`, or none that is a Kafka node.
+    Nothing,
+}
+
+/// What shows that a project is started in a certain way, from the strongest evidence to the weakest.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum StartEvidence {
+    /// The user names the files, with `-f` or in a `[[project]]`.
+    User,
+    /// `COMPOSE_FILE` in a `.env` names the files.
+    Dotenv,
+    /// A script, a makefile, a unit or a pipeline runs the command.
+    Command,
+    /// A guide contains the command, or the files match a path with a variable.
+    Described,
+    /// A test, a variable or a command such as `logs` names the files.
+    Mentioned,
+    /// Compose finds the files by itself, or they complete each other.
+    #[default]
+    Stacked,
+    /// An overlay or env file is named after one of several stages, such as `compose.prod.yml`.
+    StageName,
+    /// An overlay contradicts another one, so the two are treated as alternatives.
+    Rival,
+    /// The base file works without its overlays, and no command shows the full list of files.
+    BaseAlone,
+    /// No command shows the start. It uses the values in `.env` and the defaults, which every known start replaces.
+    Plain,
+}
+
+impl StartEvidence {
+    /// Returns `true` if the user, a `.env` or a command that creates containers shows the start.
+    pub fn is_proved(self) -> bool {
+        self < StartEvidence::Mentioned
+    }
+
+    /// Returns `true` if the start is only inferred from the names and contents of the files.
+    pub fn is_guess(self) -> bool {
+        self >= StartEvidence::Stacked
+    }
+}
+
+/// The starts that one project represents. They all result in the same Kafka nodes.
 #[derive(Debug, Clone, Default)]
 pub struct ComposeStarts {
-    /// It was read with the env files and variables of the first. Empty if nothing names its files.
+    /// The starts, or none if nothing names the files. The project was read with the env files and variables of the first.
     pub all: Vec<ComposeStart>,
-    /// The files of which it is only a guess that they are used together.
+    /// The files that are only guessed to be used together.
+    // RENAME guessed_files
     pub guessed: Vec<FileId>,
-    /// The files that would be projects of their own without a command.
+    /// The files that would be separate projects if no command combined them.
+    // RENAME independent_files
     pub independent: Vec<FileId>,
-    /// It is the only project of its files, and they do not work without its env files.
+    /// Whether this is the only project of its files, and they have unset variables without its env files.
     pub needs_env_files: bool,
-    /// The profiles that the user or `COMPOSE_PROFILES` had switched on when the project was read.
+    /// The profiles that the user or `COMPOSE_PROFILES` had enabled when the project was read.
     pub selected_profiles: Vec<String>,
-    /// The services whose `endpoint_mode` may lead their name to their containers, if they run in Swarm.
+    /// The services whose name may resolve to their containers in Swarm, as with `endpoint_mode: dnsrr`.
+    // RENAME services_without_load_balancer
     pub without_load_balancer: Vec<String>,
 }
 
 impl ComposeStarts {
-    /// The start with whose values the project was read, if each start lacks one of its env files.
+    /// Returns the first start, with whose values the project was read, if every start has a missing env file.
+    // RENAME start_with_missing_env_file
     pub fn without_an_env_file(&self) -> Option<&ComposeStart> {
         self.all.first().filter(|_| self.all.iter().all(|start| start.missing_env_file().is_some()))
     }
 
-    /// Whether the project was read with [raw env files](ComposeStart::has_raw_env_files).
+    /// Returns `true` if the project was read with [raw env files](ComposeStart::has_raw_env_files).
     pub fn has_raw_env_files(&self) -> bool {
         self.all.first().is_some_and(|start| start.has_raw_env_files)
     }
 
-    /// Whether the project is only there because of an [assumed](ComposeStart::is_assumed) start.
+    /// Returns `true` if the project only exists because of an [assumed](ComposeStart::is_assumed) start.
     pub fn is_assumed(&self) -> bool {
         self.all.iter().any(|start| start.is_assumed)
             && self.all.iter().all(|start| start.is_assumed || start.basis == StartEvidence::BaseAlone)
     }
 
-    /// That of the surest one.
+    /// Returns the strongest evidence of any start, or [`StartEvidence::Stacked`] if there are no starts.
+    // RENAME strongest_evidence
     pub fn basis(&self) -> StartEvidence {
         self.all.iter().map(|start| start.basis).min().unwrap_or_default()
     }
 }
 
-/// The stage that a path or a name has among its words, in lower case.
+/// Returns the last word of a path or name that names a stage, in lower case: `prod` for `compose.Prod.yml`.
+// RENAME stage_in_name
 pub fn stage_in(name: &str) -> Option<String> {
     name.rsplit(|c: char| !c.is_ascii_alphanumeric())
         .find(|word| by_name::is_stage(word))

@@ -1,4 +1,4 @@
-//! Reads the project of one start.
+//! Reads the Compose project that one [`ComposeStart`] describes, without searching for other projects.
 
 use super::finder::ProjectFinder;
 use super::load::LoadedProject;
@@ -8,21 +8,27 @@ use super::start::ComposeStart;
 use crate::source::{Files, Sources};
 
 impl ComposeStart {
-    /// This one project, with the files and comments that were read for it, and the profiles that its variables select. `name` is that of `-p`.
+    /// Reads the project of this start. `project_name` is the value of `-p`.
+    ///
+    /// Returns the project with the files and comments that were read for it, and the profiles that are selected.
+    // RENAME read_project
     pub fn read(
         &self,
-        name: Option<&str>,
+        project_name: Option<&str>,
         files: &dyn Files,
         sources: &mut Sources,
         options: &Options,
     ) -> (ComposeProjects, Vec<String>) {
         let mut finder = ProjectFinder::new(files, sources, options, ProjectView::Rules);
-        let LoadedProject { project, starts, .. } =
-            finder.load(&ProjectSpec { name: name.map(str::to_owned), ..self.spec() });
-        let (used, comments) = (finder.store.used, finder.store.comments);
-        (
-            ComposeProjects { projects: vec![project], skipped: Vec::new(), used, comments },
-            starts.selected_profiles,
-        )
+        let spec = ProjectSpec { name: project_name.map(str::to_owned), ..self.spec() };
+        let LoadedProject { project, starts, .. } = finder.load(&spec);
+
+        let projects = ComposeProjects {
+            projects: vec![project],
+            skipped: Vec::new(),
+            used: finder.store.used,
+            comments: finder.store.comments,
+        };
+        (projects, starts.selected_profiles)
     }
 }

@@ -1,86 +1,121 @@
-//! What `!reset` and `!override` in a service remove from earlier documents.
+//! Finds the `!reset` and `!override` tags inside a service that remove values of earlier documents: those on the entries of a
+//! field, and those that a merge key (`<<`) brings in.
 
 use super::field::Field;
 use super::merged_files::{FieldLayer, ScopedNode, TagReset, TopLevelSection};
 use super::values::InterpolatedFile;
-use crate::yaml::{self, NodeId};
+use crate::yaml::{NodeId, YamlKind, YamlTree};
 
-/// Records tags in mappings that `<<` merges into a service: they apply there too, even if the service
-/// overrides the value (`loader/reset.go`, `resolveReset`).
+/// Adds a reset for each tag in the mappings that `<<` merges into a service.
+///
+/// Such a tag applies to the service even if the service overrides the value (`loader/reset.go`, `resolveReset`).
+// RENAME collect_merged_tags
 pub(super) fn tags_below_merge(
     values: &InterpolatedFile,
-    name: &str,
+    service_name: &str,
     service: NodeId,
     scope: u32,
     resets: &mut Vec<TagReset>,
 ) {
-    let tree = values.tree();
-    // Compose sees a path through `<<` as the path of the mapping that contains it.
-    if merges(tree, service).any(|at| has_tagged_merge(values, at)) {
-        resets.push(TagReset::Item(TopLevelSection::Services, name.into()));
+    if has_tagged_merge(values, service) {
+        resets.push(TagReset::Item(TopLevelSection::Services, service_name.into()));
     }
-    for merged in merges(tree, service).skip(1) {
-        for (key, value, is_removed) in written(values, merged) {
-            let Some((word, field)) = tree.str(key).and_then(|word| Some((word, Field::named(word)?))) else {
-                continue;
-            };
-            if is_removed || values.is_override(value) {
-                resets.push(TagReset::Field(name.into(), field));
-            } else if tree.get(service, word).is_none_or(|e| e.value != value) {
-                tags_of_entries(values, name, field, value, scope, resets);
+
+    let tree = values.tree();
+    for merged in merge_chain(tree, service).skip(1) {
+        for entry in written_entries(values, merged) {
+            let Some(key) = tree.str(entry.key) else { continue };
+            let Some(field) = Field::named(key) else { continue };
+            if entry.is_tagged(values) {
+                resets.push(TagReset::Field(service_name.into(), field));
+            } else if tree.get(service, key).is_none_or(|effective| effective.value != entry.value) {
+                // The caller only sees the effective value of a field, so it would miss the tags in an overridden one.
+                tags_of_entries(values, service_name, field, entry.value, scope, resets);
             }
         }
     }
 }
 
-/// A mapping, the one that it merges by `<<`, the one that this merges, and so on. A chain is no longer than
-/// the file.
-fn merges(tree: &yaml::YamlTree, mapping: NodeId) -> impl Iterator<Item = NodeId> {
-    std::iter::successors(tree.resolve(mapping), |at| {
-        tree.resolve(pairs(tree, *at).iter().find(|p| tree.is_merge_key(p.0))?.1)
-    })
-}
-
-/// True if a mapping that `<<` merges has a tag itself.
-fn has_tagged_merge(values: &InterpolatedFile, mapping: NodeId) -> bool {
-    let tree = values.tree();
-    written(values, mapping)
-        .any(|(key, value, is_removed)| tree.is_merge_key(key) && (is_removed || values.is_override(value)))
-}
-
-/// Records tags on the entries of a mapping in a field.
+/// Adds a reset for each tagged entry in the `mapping` of a field, such as `A: !reset null` in `environment`.
+// RENAME collect_entry_tags
 pub(super) fn tags_of_entries(
     values: &InterpolatedFile,
-    name: &str,
+    service_name: &str,
     field: Field,
     mapping: NodeId,
     scope: u32,
     resets: &mut Vec<TagReset>,
 ) {
+    if has_tagged_merge(values, mapping) {
+        resets.push(TagReset::Field(service_name.into(), field));
+    }
+
     let tree = values.tree();
-    if merges(tree, mapping).any(|at| has_tagged_merge(values, at)) {
-        resets.push(TagReset::Field(name.into(), field));
-    }
-    for (key, inner, is_removed) in merges(tree, mapping).flat_map(|node| written(values, node)) {
-        if is_removed || values.is_override(inner) {
-            let at = ScopedNode { file: tree.file(), node: key, scope };
-            let (is_null, drops, is_base) = (false, Some(0), false);
-            let layer = FieldLayer { field, key, at, is_null, drops, is_base, document: 0, main: 0 };
-            resets.push(TagReset::Entry(name.into(), layer));
-        }
+    let entries = merge_chain(tree, mapping).flat_map(|node| written_entries(values, node));
+    for entry in entries.filter(|entry| entry.is_tagged(values)) {
+        // `drops` gets its real count when the reset is applied to the earlier layers.
+        let layer = FieldLayer {
+            field,
+            key: entry.key,
+            at: ScopedNode { file: tree.file(), node: entry.key, scope },
+            is_null: false,
+            drops: Some(0),
+            is_base: false,
+            document: 0,
+            main: 0,
+        };
+        resets.push(TagReset::Entry(service_name.into(), layer));
     }
 }
 
-/// The keys and values of a mapping as written, and whether a `!reset` removes each of them.
-fn written(values: &InterpolatedFile, mapping: NodeId) -> impl Iterator<Item = (NodeId, NodeId, bool)> {
-    let kept = pairs(values.tree(), mapping).iter().map(|p| (p.0, p.1, false));
-    kept.chain(values.file.removed(mapping).map(|p| (p.0, p.1, true)))
+/// Returns `true` if the value of a `<<` in the merge chain of `mapping` is tagged, as in `<<: !override {…}`.
+///
+/// Compose applies such a tag to `mapping` as a whole.
+fn has_tagged_merge(values: &InterpolatedFile, mapping: NodeId) -> bool {
+    let tree = values.tree();
+    merge_chain(tree, mapping)
+        .flat_map(|node| written_entries(values, node))
+        .any(|entry| tree.is_merge_key(entry.key) && entry.is_tagged(values))
 }
 
-/// The pairs of a mapping that are not removed.
-fn pairs(tree: &yaml::YamlTree, node: NodeId) -> &[(NodeId, NodeId)] {
+/// Returns `mapping`, the mapping that it merges with `<<`, the one that this merges, and so on.
+fn merge_chain(tree: &YamlTree, mapping: NodeId) -> impl Iterator<Item = NodeId> {
+    std::iter::successors(tree.resolve(mapping), |node| {
+        let (_, merged) = pairs(tree, *node).iter().find(|(key, _)| tree.is_merge_key(*key))?;
+        tree.resolve(*merged)
+    })
+}
+
+/// An entry of a mapping as it is written in the file.
+struct WrittenEntry {
+    key: NodeId,
+    value: NodeId,
+    /// Whether a `!reset` has removed the entry from the tree.
+    is_reset: bool,
+}
+
+impl WrittenEntry {
+    fn is_tagged(&self, values: &InterpolatedFile) -> bool {
+        self.is_reset || values.is_override(self.value)
+    }
+}
+
+/// Returns the entries of a mapping without expanding `<<`, followed by those that a `!reset` has removed.
+fn written_entries(values: &InterpolatedFile, mapping: NodeId) -> impl Iterator<Item = WrittenEntry> {
+    let kept = pairs(values.tree(), mapping).iter().map(|&(key, value)| WrittenEntry {
+        key,
+        value,
+        is_reset: false,
+    });
+    let removed =
+        values.file.removed(mapping).map(|(key, value)| WrittenEntry { key, value, is_reset: true });
+    kept.chain(removed)
+}
+
+/// Returns the keys and values of a mapping, and nothing for any other node.
+fn pairs(tree: &YamlTree, node: NodeId) -> &[(NodeId, NodeId)] {
     match tree.kind(node) {
-        yaml::YamlKind::Mapping(pairs) => pairs,
+        YamlKind::Mapping(pairs) => pairs,
         _ => &[],
     }
 }

@@ -16,80 +16,81 @@ use crate::text::Text;
 #[derive(Debug, Default)]
 pub(super) struct ComposeVariables {
     outer: Option<Rc<ComposeVariables>>,
-    own: NamedItems<Text>,
-    /// An env file could not be read, so variables that are not listed may be set as well.
-    incomplete: bool,
-    /// The variables that are set, but whose value is unknown unless an env file has it.
+    local: NamedItems<Text>,
+    /// Whether an env file could not be read, so that any other variable may be set as well.
+    is_incomplete: bool,
+    /// The names of variables that are set, but whose value is unknown unless an env file provides it.
+    // RENAME names_with_unknown_value
     pub(super) unknown: HashSet<String>,
-    /// There is a `.env`, or `--env-file` names one.
+    /// Whether there is a `.env`, or a file named by `--env-file`.
+    // RENAME has_env_file
     pub(super) has_file: bool,
 }
 
 impl ComposeVariables {
-    /// An empty scope inside `outer`.
+    /// Creates an empty scope inside `outer`.
     pub(super) fn inside(outer: Rc<ComposeVariables>) -> ComposeVariables {
         let has_file = outer.has_file;
         ComposeVariables { outer: Some(outer), has_file, ..ComposeVariables::default() }
     }
 
-    /// Sets a variable; the last value counts.
+    /// Sets a variable, replacing any earlier value in this scope.
     pub(super) fn set(&mut self, name: &str, value: Text) {
-        self.own.remove(name);
-        self.own.entry(name, || value);
+        self.local.remove(name);
+        self.local.entry(name, || value);
     }
 
-    /// Removes its own variables, except for some.
-    pub(super) fn keep(&mut self, wanted: impl Fn(&str) -> bool) {
-        self.own.retain(wanted);
+    /// Keeps only the variables of this scope whose name `should_keep` accepts. Outer scopes are not affected.
+    // RENAME retain
+    pub(super) fn keep(&mut self, should_keep: impl Fn(&str) -> bool) {
+        self.local.retain(should_keep);
     }
 
     /// Records that there may be more variables.
     pub(super) fn set_incomplete(&mut self) {
-        self.incomplete = true;
+        self.is_incomplete = true;
     }
 
-    /// The next outer scope.
+    /// Returns the enclosing scope, or an empty one if this is the outermost.
     pub(super) fn outer(&self) -> Rc<ComposeVariables> {
         self.outer.as_ref().map_or_else(Rc::default, Rc::clone)
     }
 
-    /// True if `inner` is `outer` or is inside it.
+    /// Returns `true` if `inner` is `outer` or is inside it.
     pub(super) fn is_inside(inner: &Rc<ComposeVariables>, outer: &Rc<ComposeVariables>) -> bool {
-        let mut at = Some(inner);
-        while let Some(variables) = at {
-            if Rc::ptr_eq(variables, outer) {
-                return true;
-            }
-            at = variables.outer.as_ref();
-        }
-        false
+        ComposeVariables::scopes_outwards(inner).any(|scope| Rc::ptr_eq(scope, outer))
     }
 
-    /// The innermost scope that contains both.
-    pub(super) fn common(one: &Rc<ComposeVariables>, other: &Rc<ComposeVariables>) -> Rc<ComposeVariables> {
-        let mut at = Some(one);
-        while let Some(variables) = at {
-            if ComposeVariables::is_inside(other, variables) {
-                return Rc::clone(variables);
-            }
-            at = variables.outer.as_ref();
-        }
-        Rc::clone(one)
+    /// Returns the innermost scope that contains both scopes, or `first` if they are unrelated.
+    // RENAME common_scope
+    pub(super) fn common(
+        first: &Rc<ComposeVariables>,
+        second: &Rc<ComposeVariables>,
+    ) -> Rc<ComposeVariables> {
+        let shared =
+            ComposeVariables::scopes_outwards(first).find(|scope| ComposeVariables::is_inside(second, scope));
+        Rc::clone(shared.unwrap_or(first))
     }
 
-    /// What is known about `name`.
+    /// Returns `innermost` and all scopes around it, from the inside out.
+    fn scopes_outwards(innermost: &Rc<ComposeVariables>) -> impl Iterator<Item = &Rc<ComposeVariables>> {
+        std::iter::successors(Some(innermost), |scope| scope.outer.as_ref())
+    }
+
+    /// Looks up a variable in the outer scopes first, and then in this one.
     pub(super) fn lookup(&self, name: &str) -> VariableValue<'_> {
-        let outer = self.outer.as_deref().map_or(VariableValue::Unset, |o| o.lookup(name));
-        match (outer, self.own.get(name)) {
+        let outer = self.outer.as_deref().map_or(VariableValue::Unset, |outer| outer.lookup(name));
+        match (outer, self.local.get(name)) {
             (VariableValue::Unset, Some(text)) => VariableValue::Set(text),
-            (VariableValue::Unset, None) if self.incomplete || self.unknown.contains(name) => {
+            (VariableValue::Unset, None) if self.is_incomplete || self.unknown.contains(name) => {
                 VariableValue::Unknown
             }
             (outer, _) => outer,
         }
     }
 
-    /// The value of `name`, if it is completely known.
+    /// Returns the value of a variable, if it is set and has no unknown parts.
+    // RENAME known_value
     pub(super) fn known(&self, name: &str) -> Option<&str> {
         match self.lookup(name) {
             VariableValue::Set(text) => text.known(),

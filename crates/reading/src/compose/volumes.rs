@@ -1,35 +1,74 @@
-//! The volumes that a project declares at the top level.
+//! Reads the volumes that a project declares at the top level.
 
 use super::merged_files::{MergedFiles, RawTop};
 use super::project::ComposeVolume;
 use super::project_loader::ProjectLoader;
 use super::scalar;
+use super::values::InterpolatedFile;
+use crate::text::Text;
+use crate::yaml::NodeId;
 
-pub(super) fn declared(state: &mut ProjectLoader<'_, '_>, model: &MergedFiles) -> Vec<ComposeVolume> {
-    let mut volumes = Vec::with_capacity(model.volumes.places());
-    volumes.extend(model.volumes.iter().filter_map(|(_, raw)| volume(state, raw)));
+/// Reads each entry of the top-level `volumes` section.
+// RENAME read_declared
+pub(super) fn declared(loader: &mut ProjectLoader<'_, '_>, merged: &MergedFiles) -> Vec<ComposeVolume> {
+    let mut volumes = Vec::with_capacity(merged.volumes.places());
+    volumes.extend(merged.volumes.iter().filter_map(|(_, raw)| read_volume(loader, raw)));
     volumes
 }
 
-fn volume(state: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<ComposeVolume> {
-    let key = state.values(raw.key.file, raw.key.scope);
-    let name = key.tree().text(raw.key.node)?;
+/// Merges all declarations of one volume. Later values override earlier ones.
+fn read_volume(loader: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<ComposeVolume> {
+    let name = loader.values(raw.key.file, raw.key.scope).tree().text(raw.key.node)?;
     let mut starts_empty = true;
     let (mut file_system, mut device, mut fixed_name) = (None, None, None);
-    for at in &raw.layers {
-        let values = state.values(at.file, at.scope);
-        let get = |key: &str| values.tree().get(at.node, key).map(|e| e.value);
-        let text = |key: &str| get(key).map(|node| values.text(node));
-        let is_external =
-            text("external").is_some_and(|t| t.is_none_or(|t| scalar::boolean(t.as_str()).unwrap_or(true)));
-        let is_local = text("driver")
-            .is_none_or(|t| t.is_some_and(|t| matches!(t.known(), Some("" | "local" | "default"))));
-        starts_empty &= !is_external && is_local && get("driver_opts").is_none();
-        let below = |key: &str, inner: &str| values.text(values.tree().get(get(key)?, inner)?.value);
-        file_system = below("driver_opts", "type").or(file_system);
-        device = below("driver_opts", "device").or(device);
-        let written = text("name").flatten().or_else(|| below("external", "name"));
-        fixed_name = written.or(fixed_name).or_else(|| is_external.then(|| name.clone()));
+
+    for layer in &raw.layers {
+        let declaration = Declaration { values: loader.values(layer.file, layer.scope), node: layer.node };
+        let is_external = declaration.is_external();
+        starts_empty &=
+            !is_external && declaration.has_local_driver() && declaration.get("driver_opts").is_none();
+        file_system = declaration.nested_text("driver_opts", "type").or(file_system);
+        device = declaration.nested_text("driver_opts", "device").or(device);
+
+        fixed_name = declaration.explicit_name().or(fixed_name);
+        // Compose does not prefix the name of an external volume with that of the project.
+        if is_external && fixed_name.is_none() {
+            fixed_name = Some(name.clone());
+        }
     }
     Some(ComposeVolume { name, starts_empty, file_system, device, fixed_name })
+}
+
+/// The declaration of a volume in one document.
+struct Declaration {
+    values: InterpolatedFile,
+    node: NodeId,
+}
+
+impl Declaration {
+    /// Returns `true` if `external` is present and not false. This includes the old form `external: {name: data}`.
+    fn is_external(&self) -> bool {
+        let Some(external) = self.get("external") else { return false };
+        self.values.text(external).is_none_or(|text| scalar::boolean(text.as_str()) != Some(false))
+    }
+
+    fn has_local_driver(&self) -> bool {
+        let Some(driver) = self.get("driver") else { return true };
+        self.values.text(driver).is_some_and(|text| matches!(text.known(), Some("" | "local" | "default")))
+    }
+
+    /// Returns the value of `name`, or else that of `external.name`.
+    fn explicit_name(&self) -> Option<Text> {
+        let name = self.get("name").and_then(|node| self.values.text(node));
+        name.or_else(|| self.nested_text("external", "name"))
+    }
+
+    fn nested_text(&self, outer_key: &str, inner_key: &str) -> Option<Text> {
+        let entry = self.values.tree().get(self.get(outer_key)?, inner_key)?;
+        self.values.text(entry.value)
+    }
+
+    fn get(&self, key: &str) -> Option<NodeId> {
+        self.values.tree().get(self.node, key).map(|entry| entry.value)
+    }
 }

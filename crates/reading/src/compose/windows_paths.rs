@@ -1,7 +1,7 @@
-//! Relative paths that are written with backslashes.
+//! Resolves relative paths that are written with backslashes, such as `..\kafka.env`.
 //!
 //! compose-go joins a path to its folder with Go's `filepath.Join` (`paths/resolve.go`, `paths/unix.go`). On Windows, both kinds of slash
-//! separate folders. Elsewhere a backslash is part of a name, so the file is not found. Rules get the file that was meant, on each system.
+//! separate folders. Elsewhere a backslash is part of a name, so the file is not found. The rules always get the file that was meant.
 
 use super::options::ProjectView;
 use super::problem::{ComposeProblem, WindowsPath};
@@ -9,39 +9,42 @@ use super::project_loader::ProjectLoader;
 use crate::source::path;
 use crate::text::Text;
 
-/// What a path is for.
+/// How Compose uses a path.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum PathUse {
-    /// Compose itself needs the file.
+    /// Compose itself needs the file, as for `env_file` or `include`.
     Reference,
-    /// It is the source of a mount.
+    /// The path is the source of a mount.
     Mount,
 }
 
-/// The path that is meant by `written`; `joined` is its location if backslashes are parts of names.
+/// Returns the path that `written` is meant to refer to, and reports a problem if it exists with backslashes read as separators.
+///
+/// `joined` is `written` joined to its folder, with the backslashes left as they are.
+// RENAME resolve_backslashes
 pub(super) fn follow(
     state: &mut ProjectLoader<'_, '_>,
     written: &Text,
     joined: String,
     usage: PathUse,
 ) -> String {
-    let is_relative = written.known().is_some_and(is_relative_with_backslash);
-    if !is_relative || state.view == ProjectView::Compose {
+    let is_windows_path = written.known().is_some_and(is_relative_with_backslash);
+    if !is_windows_path || state.view == ProjectView::Compose {
         return joined;
     }
 
-    let meant = path::normalise(&joined.replace('\\', "/"));
-    if state.store.is_there(&meant) {
+    let with_slashes = path::normalise(&joined.replace('\\', "/"));
+    if state.store.is_there(&with_slashes) {
         let span = written.span();
         let path =
             WindowsPath { span, written: written.as_str().to_owned(), is_mounted: usage == PathUse::Mount };
         state.problems.add(span, ComposeProblem::WindowsPath(path));
-        return meant;
+        return with_slashes;
     }
 
-    // A folder with such a name is what Docker creates for a mount that it does not find.
+    // A file may really be called `odd\name.env`. A folder with such a name is ignored, because Docker creates one for a missing mount.
     let has_backslash_in_name = state.store.is_there(&joined) && !state.store.is_folder(&joined);
-    if has_backslash_in_name { joined } else { meant }
+    if has_backslash_in_name { joined } else { with_slashes }
 }
 
 fn is_relative_with_backslash(written: &str) -> bool {

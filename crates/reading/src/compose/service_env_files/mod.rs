@@ -1,0 +1,293 @@
+//! Reads the files that a service or its `pre_start` hooks name in `env_file` and `label_file`.
+
+mod entries;
+
+use super::merged_files::RawService;
+use super::options::ProjectView;
+use super::problem::ComposeProblem;
+use super::project_loader::ProjectLoader;
+use super::values::InterpolatedFile;
+use super::variable_table::VariableTable;
+use super::variables::ComposeVariables;
+use super::windows_paths::{self, PathUse};
+use crate::container::Variable;
+use crate::dotenv;
+use crate::gap::{GapCause, InputGap};
+use crate::interpolate::VariableValue;
+use crate::source::{FileId, ReadError, Span, path};
+use crate::text::Text;
+use crate::yaml::NodeId;
+
+pub(super) use entries::{ServiceEnvFile, files};
+
+/// The index of the project's own scope, as opposed to that of an included or extended file.
+const PROJECT_SCOPE: u32 = 0;
+
+/// The keys with which a service names files of variables.
+#[derive(Clone, Copy)]
+enum FileKey {
+    EnvFile,
+    LabelFile,
+}
+
+impl FileKey {
+    fn as_str(self) -> &'static str {
+        match self {
+            FileKey::EnvFile => "env_file",
+            FileKey::LabelFile => "label_file",
+        }
+    }
+
+    /// Returns what messages call such a file.
+    fn noun(self) -> &'static str {
+        match self {
+            FileKey::EnvFile => "env file",
+            FileKey::LabelFile => "label file",
+        }
+    }
+}
+
+/// Reads one env file, and sets its variables in `from_files`, on top of those of earlier env files.
+///
+/// `inline` has the variables of the service's `environment`, to which the file may refer. If the file cannot be read
+/// completely, `gap` is set to the reason.
+// RENAME apply_env_file
+pub(super) fn one_file(
+    loader: &mut ProjectLoader<'_, '_>,
+    mut entry: ServiceEnvFile,
+    inline: &VariableTable,
+    from_files: &mut VariableTable,
+    gap: &mut Option<InputGap>,
+) {
+    let span = entry.path.span();
+    if let Some(host_file) = host_env_file_for(loader, &entry) {
+        entry.path = Text::decoded(host_file, span);
+        entry.folder = String::new();
+    }
+    let Some(file) = open_env_file(loader, &entry, span, gap) else { return };
+    let Some(is_raw) = is_raw_format(loader, &entry, gap) else { return };
+
+    let dotenv = loader.store.dotenv(file.id, is_raw);
+    loader.problems.add_dotenv(&dotenv);
+    if dotenv.is_refused() && loader.view == ProjectView::Rules {
+        let why = format!("env file {} could only be read in part", file.path);
+        *gap = Some(InputGap::new(span, GapCause::UnreadEnvFile, why));
+    }
+
+    // A variable is looked up in the project, then in `environment`, then in this file, and last in earlier env files.
+    let scope = loader.scope(PROJECT_SCOPE);
+    let before_file = |name: &str| match scope.variables.lookup(name) {
+        VariableValue::Unset => lookup(inline, name),
+        value => value,
+    };
+    let after_file = |name: &str| lookup(from_files, name);
+    let (resolved, limit_gap) =
+        dotenv::resolve_within_limit(&dotenv, &before_file, &after_file, loader.view.unset());
+    loader.problems.add_gap(limit_gap);
+    loader.problems.add_interpolation(&resolved.problems, &file.path, None, scope.variables.has_file);
+
+    for (name, value) in resolved.variables {
+        if value.is_some() {
+            from_files.set(Variable { name, value, from_file: true, listed: false, overrides: Vec::new() });
+        }
+    }
+}
+
+fn lookup<'t>(table: &'t VariableTable, name: &str) -> VariableValue<'t> {
+    table
+        .get(name)
+        .and_then(|variable| variable.value.as_ref())
+        .map_or(VariableValue::Unset, VariableValue::Set)
+}
+
+/// Returns the env file of the host for which the project is read, if `entry` stands for that file.
+///
+/// That is assumed for an unknown path such as `${HOST}.env`, and for a generic name such as `node.env`, to which each host
+/// copies its own file.
+fn host_env_file_for<'l>(loader: &'l ProjectLoader<'_, '_>, entry: &ServiceEnvFile) -> Option<&'l String> {
+    let host_file = loader.of_host.last()?;
+    let Some(written) = entry.path.known() else { return Some(host_file) };
+
+    let is_copy = matches!(path::file_name(written), ".env" | "node.env" | "host.env")
+        && !loader.of_host.contains(&path::join(&entry.folder, written));
+    if is_copy { Some(host_file) } else { None }
+}
+
+struct OpenedFile {
+    id: FileId,
+    path: String,
+}
+
+/// Opens the file of an `env_file` entry. Returns `None` if there is nothing to read, and sets `gap` if there should be.
+fn open_env_file(
+    loader: &mut ProjectLoader<'_, '_>,
+    entry: &ServiceEnvFile,
+    span: Span,
+    gap: &mut Option<InputGap>,
+) -> Option<OpenedFile> {
+    let Some(written) = entry.path.known() else {
+        let unknown_name = InputGap::new(span, GapCause::UnreadEnvFile, "the name of an env file is unknown");
+        loader.problems.add(span, ComposeProblem::NotSeen(unknown_name.clone()));
+        *gap = Some(unknown_name);
+        return None;
+    };
+    if written == "/dev/null" {
+        return None;
+    }
+
+    let (path, opened) = open(loader, &entry.folder, &entry.path);
+    match opened {
+        Ok(id) => {
+            loader.store.note(id, FileKey::EnvFile.noun());
+            Some(OpenedFile { id, path })
+        }
+        Err(ReadError::Missing) if !entry.is_required => None,
+        Err(reason) => {
+            *gap = Some(report_unreadable(loader, span, path, FileKey::EnvFile, &reason));
+            None
+        }
+    }
+}
+
+/// Returns whether the lines of an env file are taken literally.
+///
+/// Returns `None` if the `format` is invalid, which is reported, or unknown, which sets `gap`.
+fn is_raw_format(
+    loader: &mut ProjectLoader<'_, '_>,
+    entry: &ServiceEnvFile,
+    gap: &mut Option<InputGap>,
+) -> Option<bool> {
+    let Some(format) = &entry.format else { return Some(loader.has_raw_env_files) };
+    match format.known() {
+        Some("raw") => Some(true),
+        Some(invalid) => {
+            loader.problems.refuse(
+                format.span(),
+                None,
+                format!("`{invalid}` is not a valid format for an env file"),
+            );
+            None
+        }
+        None => {
+            let why = "the format of an env file is unknown";
+            *gap = Some(InputGap::new(format.span(), GapCause::UnreadEnvFile, why));
+            None
+        }
+    }
+}
+
+/// Checks that the files in `label_file` exist and are valid (`types/project.go`, `resolveLabels`). The labels are not used.
+pub(super) fn check_label_files(loader: &mut ProjectLoader<'_, '_>, service: &RawService) {
+    let mut labels = ComposeVariables::default();
+    for layer in service.named("label_file") {
+        let values = loader.values(layer.at.file, layer.at.scope);
+        read_label_files(loader, &values, layer.at.node, &mut labels);
+    }
+}
+
+/// Checks that the env files and label files of `pre_start` hooks exist and are valid (`types/project.go`). Their values are not used.
+pub(super) fn check_hook_files(loader: &mut ProjectLoader<'_, '_>, service: &RawService) {
+    for layer in service.named("pre_start") {
+        let values = loader.values(layer.at.file, layer.at.scope);
+        for hook in values.tree().items(layer.at.node) {
+            let get = |key: &str| values.tree().get(*hook, key).map(|entry| entry.value);
+            let mut variables = VariableTable::default();
+            for item in get("env_file").iter().flat_map(|node| values.tree().listed(node)) {
+                if let Some(entry) = ServiceEnvFile::parse(&values, *item) {
+                    one_file(loader, entry, &VariableTable::default(), &mut variables, &mut None);
+                }
+            }
+            if let Some(node) = get("label_file") {
+                read_label_files(loader, &values, node, &mut ComposeVariables::default());
+            }
+        }
+    }
+}
+
+/// Reads the label files that `node` lists into `labels`, so that later files can refer to the labels of earlier ones.
+fn read_label_files(
+    loader: &mut ProjectLoader<'_, '_>,
+    values: &InterpolatedFile,
+    node: NodeId,
+    labels: &mut ComposeVariables,
+) {
+    for item in values.tree().listed(&node) {
+        let Some(written) = values.string(*item) else { continue };
+        if written.known().is_none() {
+            continue;
+        }
+        let (path, opened) = open(loader, &values.scope.folder, &written);
+        let id = match opened {
+            Ok(id) => id,
+            Err(reason) => {
+                report_unreadable(loader, written.span(), path, FileKey::LabelFile, &reason);
+                continue;
+            }
+        };
+
+        loader.store.note(id, FileKey::LabelFile.noun());
+        let dotenv = loader.store.dotenv(id, false);
+        loader.problems.add_dotenv(&dotenv);
+        let resolved = dotenv::resolve(
+            &dotenv,
+            &|name| labels.lookup(name),
+            &|_| VariableValue::Unset,
+            loader.view.unset(),
+        );
+        let has_env_file = loader.scope(PROJECT_SCOPE).variables.has_file;
+        loader.problems.add_interpolation(&resolved.problems, &path, None, has_env_file);
+
+        for (name, value) in resolved.variables {
+            if let Some(value) = value {
+                labels.set(name.as_str(), value);
+            }
+        }
+    }
+}
+
+/// Resolves the path in `text` against `folder`, and returns it with the result of opening the file.
+fn open(
+    loader: &mut ProjectLoader<'_, '_>,
+    folder: &str,
+    text: &Text,
+) -> (String, Result<FileId, ReadError>) {
+    let written = text.as_str();
+    // Compose expands `~` to the user's home directory (`paths/home.go`).
+    if written.starts_with('~') {
+        return (written.to_owned(), Err(ReadError::Outside));
+    }
+    let path = windows_paths::follow(loader, text, path::join(folder, written), PathUse::Reference);
+    // An empty path stays empty in Compose, and matches no file.
+    let opened = if written.is_empty() { Err(ReadError::Missing) } else { loader.store.open(&path) };
+    (path, opened)
+}
+
+/// Reports why the file at `path` could not be read, and returns the resulting gap.
+fn report_unreadable(
+    loader: &mut ProjectLoader<'_, '_>,
+    span: Span,
+    path: String,
+    key: FileKey,
+    reason: &ReadError,
+) -> InputGap {
+    let cause = match (key, reason) {
+        (FileKey::EnvFile, ReadError::Missing) => GapCause::MissingEnvFile(path.clone()),
+        (FileKey::EnvFile, ReadError::Outside) if !path::is_absolute(&path) => GapCause::OutsideEnvFile,
+        (FileKey::EnvFile, _) => GapCause::UnreadEnvFile,
+        (FileKey::LabelFile, _) => GapCause::of_unreadable(reason),
+    };
+    let noun = key.noun();
+    let gap = InputGap::new(span, cause, format!("{noun} {path} could not be read: {reason}"));
+
+    let problem = match reason {
+        ReadError::Missing => ComposeProblem::MissingReference { span, path, what: key.as_str() },
+        ReadError::Directory => ComposeProblem::Invalid {
+            span,
+            message: format!("the {noun} {path} is a directory"),
+            service: None,
+        },
+        _ => ComposeProblem::NotSeen(gap.clone()),
+    };
+    loader.problems.add(span, problem);
+    gap
+}
