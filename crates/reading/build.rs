@@ -24,7 +24,7 @@ const PATTERNS: [(&str, &str); 7] = [
         "^(always|never|build|if_not_present|missing|refresh|daily|weekly|every_([0-9]+[wdhms])+)$",
         "PullPolicy",
     ),
-    // `service.rs` checks this only for the final value, with its own message.
+    // `service/mod.rs` checks this only for the final value, with its own message.
     ("[a-zA-Z0-9][a-zA-Z0-9_.-]+", "ContainerName"),
 ];
 
