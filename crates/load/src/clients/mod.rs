@@ -1,4 +1,4 @@
-//! The user's own applications, and the size limits in their settings and source code.
+//! Reads the user's Kafka clients: the applications themselves, their message size limits, and the source files that configure them.
 
 pub(crate) mod application;
 

@@ -1,32 +1,38 @@
-//! Makes the clients that the steps find, and adds them to those that are known.
+//! Creates clients from the broker addresses that were found in a file or container, and adds them to the model.
 
+use super::setting_names::is_ignored_by_spring;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::EmbeddedClientSettings;
 use crate::shared::properties::standalone;
 
-/// The client that a file with the brokers' addresses stands for. Its library is unknown.
-pub(super) fn of_file(reader: &Reader<'_>, file: FileId, bootstrap: Vec<(Text, Text)>) -> Client {
-    let (name, inside) = (reader.sources.name(file), EmbeddedClientSettings { bootstrap, parts: Vec::new() });
-    let client = standalone::program(file, reader.names.below_root(name), path::parent(name), inside);
+/// The name of a key, variable, option or file, followed by the address in it. This is the form of [`Client::bootstrap`].
+pub(super) type NamedAddress = (Text, Text);
+
+/// Creates the client that is configured by `file`. The release of its Kafka library is unknown.
+pub(super) fn client_for_file(reader: &Reader<'_>, file: FileId, bootstrap: Vec<NamedAddress>) -> Client {
+    let file_path = reader.sources.name(file);
+    let settings = EmbeddedClientSettings { bootstrap, parts: Vec::new() };
+    let client =
+        standalone::program(file, reader.names.below_root(file_path), path::parent(file_path), settings);
     Client { versions: VersionSet::NONE, ..client }
 }
 
-/// The client in a container.
-pub(super) fn of_process(
+/// Creates the client that runs in a container. Returns `None` if `bootstrap` is empty.
+pub(super) fn client_for_process(
     model: &Model,
-    at: ProcessRef,
+    process_ref: ProcessRef,
     name: &str,
-    bootstrap: Vec<(Text, Text)>,
+    bootstrap: Vec<NamedAddress>,
 ) -> Option<Client> {
     if bootstrap.is_empty() {
         return None;
     }
 
-    let place = (model.deployment_of(at)?, model.process(at)?);
-    Some(Client::of_process(name.to_owned(), at, place, bootstrap))
+    let (deployment, process) = (model.deployment_of(process_ref)?, model.process(process_ref)?);
+    Some(Client::of_process(name.to_owned(), process_ref, (deployment, process), bootstrap))
 }
 
-/// Adds known programs, each of which is a client, too.
+/// Adds known programs to the model, each both as a neighbour and as a client.
 pub(super) fn add_programs(model: &mut Model, programs: Vec<(Neighbour, Client)>) {
     for (neighbour, client) in programs {
         model.neighbours.push(neighbour);
@@ -34,34 +40,37 @@ pub(super) fn add_programs(model: &mut Model, programs: Vec<(Neighbour, Client)>
     }
 }
 
-/// Adds clients in containers. If a container is a client already, it gets the addresses that it does not have yet.
-pub(super) fn merge(clients: &mut Vec<Client>, found: Vec<Client>) {
-    if found.is_empty() {
+/// Adds clients that run in containers. If a container already has a client, its first client gets the new addresses instead.
+pub(super) fn merge(clients: &mut Vec<Client>, new_clients: Vec<Client>) {
+    if new_clients.is_empty() {
         return;
     }
-    let mut first: HashMap<Option<ProcessRef>, usize> =
-        clients.iter().enumerate().rev().map(|(i, client)| (client.process, i)).collect();
-    for mut new in found {
-        let at = *first.entry(new.process).or_insert(clients.len());
-        let Some(known) = clients.get_mut(at) else {
-            clients.push(new);
-            continue;
-        };
-        if new.asks_default {
-            known.bootstrap.retain(|(name, _)| !is_ignored_by_spring(name.as_str()));
-            known.asks_default = known.bootstrap.is_empty();
+
+    // In reverse order, so that the first client of a container overwrites the later ones.
+    let mut index_by_process: HashMap<Option<ProcessRef>, usize> =
+        clients.iter().enumerate().rev().map(|(index, client)| (client.process, index)).collect();
+    for new_client in new_clients {
+        let index = *index_by_process.entry(new_client.process).or_insert(clients.len());
+        match clients.get_mut(index) {
+            Some(existing) => add_addresses(existing, new_client),
+            None => clients.push(new_client),
         }
-        new.bootstrap.retain(|(_, value)| !known.bootstrap.iter().any(|(_, other)| overlap(value, other)));
-        known.bootstrap.extend(new.bootstrap);
     }
 }
 
-fn overlap(one: &Text, other: &Text) -> bool {
-    let (one, other) = (one.span(), other.span());
-    one.file == other.file && one.start < other.end && other.start < one.end
+/// Adds the addresses of `new_client` that `existing` does not already have from the same place in a file.
+fn add_addresses(existing: &mut Client, mut new_client: Client) {
+    // A Spring application that falls back to its default address does not read a variable such as `KAFKA_BROKERS`.
+    if new_client.asks_default {
+        existing.bootstrap.retain(|(name, _)| !is_ignored_by_spring(name.as_str()));
+        existing.asks_default = existing.bootstrap.is_empty();
+    }
+
+    let is_duplicate = |new: &Text| existing.bootstrap.iter().any(|(_, old)| overlap(new.span(), old.span()));
+    new_client.bootstrap.retain(|(_, address)| !is_duplicate(address));
+    existing.bootstrap.extend(new_client.bootstrap);
 }
 
-/// Other programs read the brokers' address from this variable, but Spring does not.
-pub(super) fn is_ignored_by_spring(variable: &str) -> bool {
-    matches!(variable, "KAFKA_BOOTSTRAP_SERVERS" | "KAFKA_BROKERS")
+fn overlap(left: Span, right: Span) -> bool {
+    left.file == right.file && left.start < right.end && right.start < left.end
 }

@@ -1,4 +1,5 @@
-//! Programs such as Connect and MirrorMaker whose property file is not a file of its own: it is in a ConfigMap, or under `configs`.
+//! Finds programs such as Connect and MirrorMaker whose property file is embedded in another file: in a Kubernetes ConfigMap, or under
+//! Compose's `configs`.
 
 use std::cell::LazyCell;
 
@@ -7,35 +8,51 @@ use crate::shared::programs::program;
 use kraftlint_knowledge::neighbour::{PropertiesParser, of_keys};
 use kraftlint_reading::properties;
 
-/// Those that the command of a container starts with that file.
-pub(crate) fn find(model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Neighbour> {
-    let known = LazyCell::new(|| model.neighbours.iter().map(|n| n.process).collect::<HashSet<_>>());
-    let found = unknown.iter().filter_map(|(at, name)| read(model, *at, name));
-    found.filter(|neighbour| !known.contains(&neighbour.process)).collect()
+/// Returns a neighbour for each of the `unknown` containers that starts a known program with an embedded property file, unless the
+/// container already is a neighbour.
+// RENAME find_inline_programs
+pub(crate) fn find_inline(model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Neighbour> {
+    let neighbour_processes =
+        LazyCell::new(|| model.neighbours.iter().map(|neighbour| neighbour.process).collect::<HashSet<_>>());
+    unknown
+        .iter()
+        .filter_map(|(process_ref, name)| read_program(model, *process_ref, name))
+        .filter(|neighbour| !neighbour_processes.contains(&neighbour.process))
+        .collect()
 }
 
-/// Does the command give this file to one of Kafka's programs as it is?
-fn is_named(process: &Process, mount: &Mount) -> bool {
-    let target = mount.target.as_str();
-    let is_program = |word: &str| word.contains("connect-") && !word.contains(' ');
-    matches!(mount.source, MountSource::Content(_))
-        && target.ends_with(".properties")
-        && process.words().next().is_some_and(|word| is_program(word.as_str()))
-        && process.words().nth(1).is_some_and(|word| word.as_str() == target)
-}
+fn read_program(model: &Model, process_ref: ProcessRef, name: &str) -> Option<Neighbour> {
+    let (deployment, process) = (model.deployment_of(process_ref)?, model.process(process_ref)?);
+    let content = embedded_properties(process)?;
+    let entries = program::entries(&properties::parse_text(content.slice()));
 
-fn read(model: &Model, at: ProcessRef, name: &str) -> Option<Neighbour> {
-    let (deployment, process) = model.deployment_of(at).zip(model.process(at))?;
-    let MountSource::Content(text) = &process.mounts.iter().find(|mount| is_named(process, mount))?.source
-    else {
+    // The program is recognised by its keys, so all of them must be known.
+    let mut keys = Vec::new();
+    for entry in &entries {
+        keys.push(entry.key.known()?);
+    }
+    let program = of_keys(&keys)?;
+    if program.parser != PropertiesParser::Java || program.connections.is_empty() {
         return None;
-    };
-    let entries = program::entries(&properties::parse_text(text.slice()));
-    let keys: Vec<&str> = entries.iter().map(|entry| entry.key.known()).collect::<Option<_>>()?;
-    let program = of_keys(&keys)
-        .filter(|program| program.parser == PropertiesParser::Java && !program.connections.is_empty())?;
-    Some(Neighbour {
-        process: Some(at),
-        ..program::of_file(program, text.file(), name, &deployment.folder, entries)
+    }
+
+    let neighbour = program::of_file(program, content.file(), name, &deployment.folder, entries);
+    Some(Neighbour { process: Some(process_ref), ..neighbour })
+}
+
+/// Returns the content of the embedded property file that the process is started with.
+fn embedded_properties(process: &Process) -> Option<&Text> {
+    process.mounts.iter().find_map(|mount| match &mount.source {
+        MountSource::Content(content) if starts_connect_with(process, mount.target.as_str()) => Some(content),
+        _ => None,
     })
+}
+
+/// Returns `true` if the command passes the property `file` directly to a Connect script, as in `connect-mirror-maker mm2.properties`.
+fn starts_connect_with(process: &Process, file: &str) -> bool {
+    // A word with a space is a shell script, which may change the file first.
+    let is_connect_script = |word: &str| word.contains("connect-") && !word.contains(' ');
+    file.ends_with(".properties")
+        && process.words().next().is_some_and(|word| is_connect_script(word.as_str()))
+        && process.words().nth(1).is_some_and(|word| word.as_str() == file)
 }

@@ -1,154 +1,160 @@
-//! The files with settings that a container mounts or has in its image, and the addresses in them.
+//! Finds the `host:port` addresses in the settings files that a container mounts or has in its image.
 
 use std::cell::OnceCell;
 
+use super::clients::NamedAddress;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::{addresses, addresses_in_content};
 
-/// The addresses in the configuration files that it mounts, each with its line up to there. `listed`: all files with settings, in order.
-pub(super) fn in_files(
+/// The sorted paths of all settings files, which are listed on first use.
+#[derive(Default)]
+pub(super) struct SettingsFileList(OnceCell<Vec<String>>);
+
+impl SettingsFileList {
+    fn get(&self, reader: &Reader<'_>) -> &[String] {
+        self.0.get_or_init(|| reader.files.listed(&is_settings_file))
+    }
+}
+
+/// Returns `true` if the file has the extension of a configuration format.
+pub(super) fn is_settings_file(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, extension)| by_name::SETTINGS_FORMATS.contains(&extension))
+}
+
+/// Returns the addresses in the settings files that a container mounts, each with the target path of its mount.
+pub(super) fn addresses_in_mounts(
     reader: &mut Reader<'_>,
     process: &Process,
-    listed: &OnceCell<Vec<String>>,
-) -> Vec<(Text, Text)> {
-    // Spring Cloud Config Server hands its files to other programs.
-    if process.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_")) {
+    settings_files: &SettingsFileList,
+) -> Vec<NamedAddress> {
+    // Spring Cloud Config Server only serves its files to other programs.
+    if process
+        .environment
+        .iter()
+        .any(|variable| variable.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_"))
+    {
         return Vec::new();
     }
 
-    let mut out = Vec::new();
+    let mut found = Vec::new();
     for mount in &process.mounts {
-        let text = match &mount.source {
-            MountSource::Content(text) if !is_of_server(text.as_str()) => {
-                let found = addresses_in_content(mount.target.as_str(), text);
-                out.extend(found.map(|a| (mount.target.clone(), a.to_text())));
-                continue;
+        let target = &mount.target;
+        match &mount.source {
+            MountSource::Content(content) if !is_broker_configuration(content.as_str()) => {
+                let in_content = addresses_in_content(target.as_str(), content);
+                found.extend(in_content.map(|address| (target.clone(), address.to_text())));
             }
-            MountSource::Bind(_, Some(source)) => source,
-            _ => continue,
-        };
-        match reader.files.kind(text) {
-            Kind::File if is_settings(path::file_name(text)) => {
-                out.extend(in_file(reader, text, &mount.target));
-            }
-            Kind::Directory => {
-                let listed = listed.get_or_init(|| reader.files.listed(&is_settings));
-                let below = path::all_below(listed, text);
-                // Statements are never data, whatever the folder, nor is a file that the command names.
-                let counts = |file: &&String| {
-                    let target = mount.target.as_str();
-                    path::parent(file) == text
-                        && (has_settings(target)
-                            || file.ends_with(".sql")
-                            || is_named(process, &path::child(target, path::file_name(file))))
-                };
-                for file in below.filter(counts) {
-                    out.extend(in_file(reader, file, &mount.target));
-                }
+            MountSource::Bind(_, Some(source)) => {
+                found.extend(addresses_in_bind_mount(reader, process, source, target, settings_files));
             }
             _ => {}
         }
     }
-    out
+    found
 }
 
-/// The addresses in the `config.yaml` or similar file that its image gets, if nothing may replace that file.
-pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text, Text)> {
-    let names_other = |text: &Text| text.as_str().to_ascii_lowercase().contains("conf");
-    let chooses = |variable: &str| contains_any(variable, &["ENV", "PROFILE", "STAGE"]);
-    let Some(build) = &process.build else { return Vec::new() };
-    let may_use_other_file = process.environment_incomplete.is_some()
-        || process.has_command()
-        || process.environment.iter().any(|v| names_other(&v.name) || chooses(v.name.as_str()))
-        || process.mounts.iter().any(|mount| names_other(&mount.target));
-    if may_use_other_file {
-        return Vec::new();
-    }
-
-    let folders = build
-        .folder
-        .iter()
-        .flat_map(|top| [top.clone(), path::child(top, "config"), path::child(top, "configs")]);
-    let mut files =
-        folders.flat_map(|folder| by_name::GENERAL_SETTINGS.map(|name| path::child(&folder, name)));
-    let Some(file) = files.find(|file| reader.files.kind(file) == Kind::File) else { return Vec::new() };
-    let Some((built, _)) = dockerfiles::read(reader, build) else { return Vec::new() };
-    let copy =
-        built.files.iter().find(|copy| copy.beside().is_some_and(|source| path::is_below(&file, source)));
-    let is_replaced = built.files.iter().any(|other| {
-        names_other(&other.target) && other.beside().is_none_or(|source| !path::is_below(&file, source))
-    });
-    match copy {
-        Some(copy) if !is_replaced => in_file(reader, &file, &copy.target),
+/// Returns the addresses in the settings file `source`, or in the settings files directly in the folder `source`.
+fn addresses_in_bind_mount(
+    reader: &mut Reader<'_>,
+    process: &Process,
+    source: &str,
+    target: &Text,
+    settings_files: &SettingsFileList,
+) -> Vec<NamedAddress> {
+    match reader.files.kind(source) {
+        Kind::File if is_settings_file(path::file_name(source)) => addresses_in_file(reader, source, target),
+        Kind::Directory => path::all_below(settings_files.get(reader), source)
+            .filter(|file| {
+                path::parent(file) == source && is_used_as_settings(process, target.as_str(), file)
+            })
+            .flat_map(|file| addresses_in_file(reader, file, target))
+            .collect(),
         _ => Vec::new(),
     }
 }
 
-/// The limit for messages in a file with a client's `bootstrap.servers`, in whatever format: the number that follows its key.
-pub(super) fn producer_limit(code: &Text) -> Option<Setting> {
-    const KEYS: [&str; 2] = ["max.request.size", "message.max.bytes"];
-    // The limit may then be for a consumer, for a pod that is read elsewhere, or for messages before they are compressed.
-    const UNCLEAR: [&str; 5] = ["group.id", "consumer", "fetch.", "apiVersion", "compression"];
-    let content = code.as_str();
-    if !content.contains("bootstrap.servers") || contains_any(content, &UNCLEAR) {
-        return None;
-    }
-    let mut found = KEYS.into_iter().flat_map(|key| content.match_indices(key));
-    let ((start, key), None) = (found.next()?, found.next()) else { return None };
-    let rest = content.get(start + key.len()..)?.lines().next()?;
-    // `{name: "message.max.bytes", value: 5000000}`
-    let number = rest
-        .trim_start_matches(['"', '\'', ',', ' '])
-        .trim_start_matches("value")
-        .trim_start_matches(['"', '\'', ':', '=', '>', ' ']);
-    let digits = number.find(['"', '\'', ',', '}', ' ', '\r']).unwrap_or(number.len());
-    number.get(..digits)?.parse::<u32>().ok()?;
-    let at = start + key.len() + rest.len() - number.len();
-
-    Some(Setting {
-        name: code.slice().range(start..start + key.len()).to_text(),
-        mapped: Some("max.request.size".into()),
-        value: code.slice().range(at..at + digits).to_text(),
-        origin: SettingOrigin::File,
-        overrides: Vec::new(),
-    })
-}
-
-pub(super) fn is_settings(name: &str) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, end)| by_name::SETTINGS_FORMATS.contains(&end))
-}
-
-/// Does the service's command name this file?
-fn is_named(process: &Process, file: &str) -> bool {
-    process.actions().mentions(file)
-}
-
-/// Is this a folder for settings, by its name in the container? Others may have a whole program.
-fn has_settings(target: &str) -> bool {
-    target.ends_with("/etc")
+/// Returns `true` if `file`, whose folder is mounted at `target`, configures the container rather than being data or part of a program.
+fn is_used_as_settings(process: &Process, target: &str, file: &str) -> bool {
+    let is_settings_folder = target.ends_with("/etc")
         || path::file_name(target).starts_with('.')
-        || contains_any(target, &["/etc/", "conf", "setting", "pipeline"])
+        || contains_any(target, &["/etc/", "conf", "setting", "pipeline"]);
+
+    // SQL statements, and files that the command names, are used in whichever folder they are.
+    is_settings_folder
+        || file.ends_with(".sql")
+        || process.actions().mentions(&path::child(target, path::file_name(file)))
 }
 
-/// The addresses in a server's own file are those at which it answers.
-fn is_of_server(content: &str) -> bool {
+/// Returns the addresses in a file such as `config.yaml` that is copied into the container's image, unless the container may use
+/// another file instead.
+pub(super) fn addresses_in_image_settings(reader: &mut Reader<'_>, process: &Process) -> Vec<NamedAddress> {
+    let Some(build) = &process.build else { return Vec::new() };
+    if may_select_other_settings(process) {
+        return Vec::new();
+    }
+    let Some(file) = build.folder.as_deref().and_then(|context| find_general_settings(reader, context))
+    else {
+        return Vec::new();
+    };
+    let Some((image, _)) = dockerfiles::read(reader, build) else { return Vec::new() };
+
+    let includes_file = |copy: &Mount| copy.beside().is_some_and(|source| path::is_below(&file, source));
+    let may_be_replaced =
+        image.files.iter().any(|copy| mentions_configuration(&copy.target) && !includes_file(copy));
+    match image.files.iter().find(|copy| includes_file(copy)) {
+        Some(copy) if !may_be_replaced => addresses_in_file(reader, &file, &copy.target),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns `true` if a command, a mount, or a variable such as `CONFIG_FILE` or `APP_ENV` may select another settings file than the
+/// one in the image.
+fn may_select_other_settings(process: &Process) -> bool {
+    let selects_settings = |name: &Text| {
+        mentions_configuration(name) || contains_any(name.as_str(), &["ENV", "PROFILE", "STAGE"])
+    };
+    process.environment_incomplete.is_some()
+        || process.has_command()
+        || process.environment.iter().any(|variable| selects_settings(&variable.name))
+        || process.mounts.iter().any(|mount| mentions_configuration(&mount.target))
+}
+
+fn mentions_configuration(name: &Text) -> bool {
+    name.as_str().to_ascii_lowercase().contains("conf")
+}
+
+/// Returns the first file with a general name such as `config.yaml` in the build `context`, or in its `config` or `configs` folder.
+fn find_general_settings(reader: &Reader<'_>, context: &str) -> Option<String> {
+    [context.to_owned(), path::child(context, "config"), path::child(context, "configs")]
+        .iter()
+        .flat_map(|folder| by_name::GENERAL_SETTINGS.map(|name| path::child(folder, name)))
+        .find(|file| reader.files.kind(file) == Kind::File)
+}
+
+/// Returns the addresses in `file`, each with the path `target`. `localhost` is only included if the file mentions Kafka.
+fn addresses_in_file(reader: &mut Reader<'_>, file: &str, target: &Text) -> Vec<NamedAddress> {
+    let Some(content) = reader.code_at(file) else { return Vec::new() };
+    if is_broker_configuration(content.as_str()) {
+        return Vec::new();
+    }
+
+    let mentions_kafka =
+        contains_any(&content.as_str().to_ascii_lowercase(), &["kafka", "bootstrap.servers"]);
+    addresses(content.slice())
+        .filter(|address| mentions_kafka || !address::is_loopback(address::host_of(address.as_str())))
+        .filter(|address| !is_jmx_exporter_target(*address))
+        .map(|address| (target.clone(), address.to_text()))
+        .collect()
+}
+
+/// Returns `true` for the content of a `server.properties`, whose addresses are those that the node listens on.
+fn is_broker_configuration(content: &str) -> bool {
     content.lines().any(|line| starts_with_any(line, &["process.roles", "advertised.listeners"]))
 }
 
-/// The addresses in a file. `localhost` only counts if the file is also about Kafka.
-fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Text)> {
-    let code = reader.code_at(name).filter(|code| !is_of_server(code.as_str()));
-    let Some(code) = code else { return Vec::new() };
-    let lower = code.as_str().to_ascii_lowercase();
-    let is_for_kafka = contains_any(&lower, &["kafka", "bootstrap.servers"]);
-    let found = addresses(code.slice())
-        .filter(|a| is_for_kafka || !address::is_loopback(address::host_of(a.as_str())));
-    found.filter(|a| !is_for_jmx(*a)).map(|a| (target.clone(), a.to_text())).collect()
-}
-
-/// Whether an address is the `hostPort` of Prometheus' JMX exporter, which speaks JMX and not Kafka's protocol.
-fn is_for_jmx(address: Slice<'_>) -> bool {
+/// Returns `true` if `address` is the `hostPort` of Prometheus' JMX exporter, which speaks JMX and not Kafka's protocol.
+fn is_jmx_exporter_target(address: Slice<'_>) -> bool {
     let before = address.text().as_str().get(..address.bounds().start).unwrap_or_default();
     before.trim_end_matches([' ', '"', '\'', ':']).ends_with("hostPort")
 }

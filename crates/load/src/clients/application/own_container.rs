@@ -1,77 +1,119 @@
-//! Known programs whose settings name `localhost` as the broker, although they run in a container of their own. This is wrong whatever ports the
-//! brokers publish, and for one of several clusters as well.
+//! Finds known programs whose settings name `localhost` as the broker, although they run in a container of their own.
+//!
+//! Such an address is wrong whichever ports the brokers publish, and even if the program has other clusters, too.
 
 use std::cell::LazyCell;
 
-use super::clients;
+use super::clients::client_for_process;
+use super::code_files::build_context;
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use crate::shared::search::addresses::is_local;
 
-/// A client with these addresses for each such container.
+/// Returns a client with the `localhost` addresses of each known program that runs in a container of its own.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
-    let givers = LazyCell::new(|| by_source(model));
-    let client = |neighbour: &Neighbour| {
-        let at = neighbour.process.or_else(|| started_with(reader, &givers, neighbour))?;
-        let is_alone = model.has_own_container(at) && model.node_of(at).is_none() && !model.is_joined(at);
-        let process = model.process(at).filter(|process| is_alone && !process.workload().is_template)?;
-        let mut local: Vec<_> = neighbour.servers().collect();
-        local.retain(|(_, value)| is_local(value) && !neighbour.ignores(value, process));
-        // Several connections may share a setting.
-        let mut seen = HashSet::default();
-        local.retain(|(_, value)| seen.insert(value.span()));
-        clients::of_process(model, at, process.name.as_str(), local)
-    };
-    model
-        .neighbours
-        .iter()
-        .filter(|n| n.links().any(|link| is_local(&link.servers.value)))
-        .filter_map(client)
-        .collect()
-}
+    let processes = LazyCell::new(|| processes_by_host_path(model));
 
-/// Processes by a file or folder from which they may get their settings, each with its position in the model.
-type BySource<'m> = HashMap<&'m str, Vec<(usize, ProcessRef, &'m Process)>>;
-
-fn by_source(model: &Model) -> BySource<'_> {
-    let mut found = BySource::default();
-    for (position, (at, process)) in model.processes().enumerate() {
-        let built_from = process.build.as_ref().and_then(|build| build.folder.as_deref());
-        for source in process.mounts.iter().filter_map(Mount::beside).chain(built_from) {
-            found.entry(source).or_default().push((position, at, process));
+    let mut clients = Vec::new();
+    for neighbour in &model.neighbours {
+        if !neighbour.links().any(|link| is_local(&link.servers.value)) {
+            continue;
+        }
+        let container =
+            neighbour.process.or_else(|| container_started_with(reader, &processes, neighbour.anchor.file));
+        if let Some(process_ref) = container {
+            clients.extend(localhost_client(model, neighbour, process_ref));
         }
     }
-    found
+    clients
 }
 
-/// The service whose command names this property file, as with MirrorMaker. It is mounted, or the Dockerfile copies it.
-fn started_with(reader: &mut Reader<'_>, givers: &BySource<'_>, neighbour: &Neighbour) -> Option<ProcessRef> {
-    let name = reader.sources.name(neighbour.anchor.file).to_owned();
-    let has_it = |mount: &Mount| mount.beside().is_some_and(|source| path::is_below(&name, source));
-    let names_it = |word: &Text| word.as_str().contains(path::file_name(&name));
-    let mut is_it = |process: &Process| {
-        if process.has_command() {
-            return process.mounts.iter().any(has_it) && process.actions().mentions(path::file_name(&name));
+/// Returns a client with the `localhost` addresses of `neighbour`, unless a broker or tunnel may listen on its container's `localhost`.
+fn localhost_client(model: &Model, neighbour: &Neighbour, process_ref: ProcessRef) -> Option<Client> {
+    let has_localhost_to_itself = model.has_own_container(process_ref)
+        && model.node_of(process_ref).is_none()
+        && !model.is_joined(process_ref);
+    let process = model.process(process_ref)?;
+    if !has_localhost_to_itself || process.workload().is_template {
+        return None;
+    }
+
+    // Several connections may share one setting, which must only be listed once.
+    let mut listed_spans = HashSet::default();
+    let bootstrap = neighbour
+        .servers()
+        .filter(|(_, value)| is_local(value) && !neighbour.ignores(value, process))
+        .filter(|(_, value)| listed_spans.insert(value.span()))
+        .collect();
+    client_for_process(model, process_ref, process.name.as_str(), bootstrap)
+}
+
+struct IndexedProcess<'m> {
+    /// The position among all processes of the model.
+    position: usize,
+    process_ref: ProcessRef,
+    process: &'m Process,
+}
+
+/// Maps a file or folder to the processes that mount it or are built from it.
+type ProcessesByHostPath<'m> = HashMap<&'m str, Vec<IndexedProcess<'m>>>;
+
+fn processes_by_host_path(model: &Model) -> ProcessesByHostPath<'_> {
+    let mut by_path = ProcessesByHostPath::default();
+    for (position, (process_ref, process)) in model.processes().enumerate() {
+        for host_path in process.mounts.iter().filter_map(Mount::beside).chain(build_context(process)) {
+            by_path.entry(host_path).or_default().push(IndexedProcess { position, process_ref, process });
         }
+    }
+    by_path
+}
 
-        let Some(build) = &process.build else { return false };
-        let is_in_context = build.folder.as_ref().is_some_and(|folder| path::is_below(&name, folder));
-        if !is_in_context || !process.mounts.is_empty() {
-            return false;
-        }
-        let Some((built, _)) = dockerfiles::read(reader, build) else { return false };
+/// Returns the first container that has `settings_file` and names it in its command, as MirrorMaker's command does.
+fn container_started_with(
+    reader: &mut Reader<'_>,
+    processes: &ProcessesByHostPath<'_>,
+    settings_file: FileId,
+) -> Option<ProcessRef> {
+    let file = reader.sources.name(settings_file).to_owned();
+    let mut candidates =
+        Vec::from_iter(path::upwards(&file).filter_map(|above| processes.get(above)).flatten());
+    candidates.order_by_key(|candidate| candidate.position);
 
-        let words = || built.entrypoint.iter().chain(&built.command).flat_map(|w| &w.words);
-        // A script of its own may change the file first.
-        let is_direct =
-            words().next().is_some_and(|program| path::file_name(program.as_str()).starts_with("connect-"));
-        is_direct
-            && built.files.iter().any(has_it)
-            && words().any(names_it)
-            && !built.runs.iter().any(|run| run.actions().mentions(path::file_name(&name)))
-    };
+    let started =
+        candidates.into_iter().find(|candidate| is_started_with(reader, candidate.process, &file))?;
+    Some(started.process_ref)
+}
 
-    let mut near = Vec::from_iter(path::upwards(&name).filter_map(|source| givers.get(source)).flatten());
-    near.order_by_key(|(position, ..)| *position);
-    near.into_iter().find(|(.., process)| is_it(process)).map(|(_, at, _)| *at)
+/// Returns `true` if the process mounts `file` and names it in its own command, or else if its image starts with the file.
+fn is_started_with(reader: &mut Reader<'_>, process: &Process, file: &str) -> bool {
+    if !process.has_command() {
+        return image_starts_with(reader, process, file);
+    }
+    process.mounts.iter().any(|mount| provides_file(mount, file))
+        && process.actions().mentions(path::file_name(file))
+}
+
+/// Returns `true` if the Dockerfile copies `file` and passes it to one of Kafka's `connect-*` scripts, and nothing may change the file.
+fn image_starts_with(reader: &mut Reader<'_>, process: &Process, file: &str) -> bool {
+    let Some(build) = &process.build else { return false };
+    let is_in_context = build.folder.as_ref().is_some_and(|context| path::is_below(file, context));
+    if !is_in_context || !process.mounts.is_empty() {
+        return false;
+    }
+    let Some((image, _)) = dockerfiles::read(reader, build) else { return false };
+
+    let file_name = path::file_name(file);
+    let argv = || image.entrypoint.iter().chain(&image.command).flat_map(|part| &part.words);
+    // A custom start script may change the file first.
+    let starts_connect_directly =
+        argv().next().is_some_and(|program| path::file_name(program.as_str()).starts_with("connect-"));
+
+    starts_connect_directly
+        && image.files.iter().any(|copy| provides_file(copy, file))
+        && argv().any(|word| word.as_str().contains(file_name))
+        && !image.runs.iter().any(|run| run.actions().mentions(file_name))
+}
+
+fn provides_file(mount: &Mount, file: &str) -> bool {
+    mount.beside().is_some_and(|source| path::is_below(file, source))
 }

@@ -1,12 +1,12 @@
-//! Containers that only pass connections on or watch a port, and so are no clients.
+//! Recognises containers that may have a broker's address without being Kafka clients: proxies, monitors and port probes.
 
 use crate::shared::image::dockerfiles;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::neighbour::proxy::PROXIES;
 
-/// Images that only look whether a port is open, or that Kafka connects to.
-const WATCHERS: [&str; 8] = [
+/// Images that only collect metrics or test whether a port is open, and ZooKeeper, which Kafka connects to.
+const MONITORS: [&str; 8] = [
     "blackbox-exporter",
     "prometheus",
     "grafana",
@@ -17,19 +17,19 @@ const WATCHERS: [&str; 8] = [
     "zookeeper",
 ];
 
-/// Is it a web server, a proxy or similar, and no application?
-pub(super) fn passes_on(reader: &mut Reader<'_>, process: &Process) -> bool {
-    let base = process
-        .build
-        .as_ref()
-        .and_then(|build| dockerfiles::read(reader, build))
-        .map(|(built, _)| built.base);
-    base.iter().chain(&process.image).any(|image| {
-        let name = ImageReference::parse(image.as_str()).name;
-        let name = path::file_name(name);
-        PROXIES.iter().chain(&WATCHERS).any(|p| {
-            name.strip_prefix(p).is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
-                || name.strip_suffix(p).is_some_and(|rest| rest.ends_with('-'))
-        })
+/// Returns `true` if the image of `process`, or the base image of its Dockerfile, is one of the [`PROXIES`] or [`MONITORS`].
+pub(super) fn is_proxy_or_monitor(reader: &mut Reader<'_>, process: &Process) -> bool {
+    let built_image = process.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
+    let base_image = built_image.map(|(image, _)| image.base);
+
+    base_image.iter().chain(&process.image).any(|image| {
+        let name = path::file_name(ImageReference::parse(image.as_str()).name);
+        PROXIES.iter().chain(&MONITORS).any(|program| is_image_of(name, program))
     })
+}
+
+/// Returns `true` if the image name is `program`, possibly with a prefix or a suffix, as in `cp-zookeeper` and `nginx-unprivileged`.
+fn is_image_of(image_name: &str, program: &str) -> bool {
+    image_name.strip_prefix(program).is_some_and(|suffix| suffix.is_empty() || suffix.starts_with('-'))
+        || image_name.strip_suffix(program).is_some_and(|prefix| prefix.ends_with('-'))
 }

@@ -1,65 +1,94 @@
-//! Metrics reporters inside the brokers that write to Kafka as clients of their own. They get nothing of the broker's login.
+//! Finds the metrics reporters that run inside a broker and write to Kafka as separate clients.
+//! They do not inherit the broker's authentication settings.
 
+use super::clients::NamedAddress;
 use crate::shared::prelude::*;
 use crate::shared::programs::program::EmbeddedClientSettings;
 use crate::shared::properties::standalone;
 
-/// The end of each reporter's class, and where its settings are (`CruiseControlMetricsReporterConfig`, `ConfluentMetricsReporterConfig`).
-const REPORTERS: [(&str, &str); 2] = [
-    (".CruiseControlMetricsReporter", "cruise.control.metrics.reporter."),
-    (".ConfluentMetricsReporter", "confluent.metrics.reporter."),
-];
-
-/// A client for each reporter whose brokers are known.
-pub(super) fn find(model: &Model) -> Vec<Client> {
-    model.nodes.iter().filter(|node| node.is_broker()).flat_map(clients).collect()
+struct Reporter {
+    /// The end of the reporter's class name in `metric.reporters`.
+    class_suffix: &'static str,
+    /// The prefix of the reporter's keys among the broker's settings.
+    key_prefix: &'static str,
+    /// Whether the reporter connects to the broker's first listener if it has no `bootstrap.servers`.
+    defaults_to_first_listener: bool,
 }
 
-fn clients(node: &Node) -> Vec<Client> {
-    let Some(classes) = node.settings.get("metric.reporters") else { return Vec::new() };
-    let is_used = |class: &str| classes.value.as_str().split(',').any(|used| used.trim().ends_with(class));
-    let client = |below: &str| {
-        let servers = match node.settings.get(&format!("{below}bootstrap.servers")) {
+const REPORTERS: [Reporter; 2] = [
+    // See `CruiseControlMetricsReporterConfig`, and `getBootstrapServers` for the default.
+    Reporter {
+        class_suffix: ".CruiseControlMetricsReporter",
+        key_prefix: "cruise.control.metrics.reporter.",
+        defaults_to_first_listener: true,
+    },
+    // See `ConfluentMetricsReporterConfig`.
+    Reporter {
+        class_suffix: ".ConfluentMetricsReporter",
+        key_prefix: "confluent.metrics.reporter.",
+        defaults_to_first_listener: false,
+    },
+];
+
+/// Returns a client for each reporter whose bootstrap address is known.
+pub(super) fn find(model: &Model) -> Vec<Client> {
+    let mut clients = Vec::new();
+    for broker in model.nodes.iter().filter(|node| node.is_broker()) {
+        let Some(classes) = broker.settings.get("metric.reporters") else { continue };
+        for reporter in &REPORTERS {
+            if classes.value.as_str().split(',').any(|class| class.trim().ends_with(reporter.class_suffix)) {
+                clients.extend(reporter_client(broker, reporter, classes));
+            }
+        }
+    }
+    clients
+}
+
+/// Returns the client for one reporter of a broker. `classes` is the broker's `metric.reporters` setting.
+fn reporter_client(broker: &Node, reporter: &Reporter, classes: &Setting) -> Option<Client> {
+    let (bootstrap_key, servers) =
+        match broker.settings.get(&format!("{}bootstrap.servers", reporter.key_prefix)) {
             Some(setting) => (setting.name.clone(), setting.value.clone()),
-            None if below.starts_with("cruise") => first_listener(node, classes)?,
+            None if reporter.defaults_to_first_listener => first_listener_address(broker, classes)?,
             None => return None,
         };
 
-        let mut login = KafkaSettings::default();
-        for setting in node.settings.iter() {
-            if let Some(key) = setting.key().strip_prefix(below) {
-                login.set(Setting { mapped: Some(key.into()), ..setting.clone() });
-            }
+    let mut login = KafkaSettings::default();
+    for setting in broker.settings.iter() {
+        if let Some(key) = setting.key().strip_prefix(reporter.key_prefix) {
+            login.set(Setting { mapped: Some(key.into()), ..setting.clone() });
         }
-        let (file, bootstrap) = (servers.0.span().file, vec![servers]);
-        let inside = EmbeddedClientSettings { bootstrap, parts: Vec::new() };
-        let name = format!("the metrics reporter of {}", node.name);
-        Some(Client {
-            files: node.files.clone(),
-            process: node.process,
-            is_whole: node.is_complete(),
-            login,
-            versions: VersionSet::NONE,
-            ..standalone::program(file, &name, &node.folder, inside)
-        })
-    };
-    REPORTERS.iter().filter(|(class, _)| is_used(class)).filter_map(|(_, below)| client(below)).collect()
+    }
+
+    let file = bootstrap_key.span().file;
+    let settings = EmbeddedClientSettings { bootstrap: vec![(bootstrap_key, servers)], parts: Vec::new() };
+    let name = format!("the metrics reporter of {}", broker.name);
+    Some(Client {
+        files: broker.files.clone(),
+        process: broker.process,
+        is_whole: broker.is_complete(),
+        login,
+        versions: VersionSet::NONE,
+        ..standalone::program(file, &name, &broker.folder, settings)
+    })
 }
 
-/// Without an address, the reporter of Cruise Control asks the broker's first listener (`getBootstrapServers`).
-fn first_listener(node: &Node, classes: &Setting) -> Option<(Text, Text)> {
-    if !node.is_complete() {
+/// Returns the address of the broker's first listener, with the name and location of the `classes` setting.
+fn first_listener_address(broker: &Node, classes: &Setting) -> Option<NamedAddress> {
+    if !broker.is_complete() {
         return None;
     }
-    let first = node.listeners()?.1.iter().next()?;
+    let (_, listeners) = broker.listeners()?;
+    let listener = listeners.iter().next()?;
 
     // Skip a controller listener: the finding would not say that the reporter has a setting for its address.
-    let controller_names = node.settings.get("controller.listener.names")?;
-    if controller_names.value.as_str().contains(first.name) {
+    let controller_names = broker.settings.get("controller.listener.names")?;
+    if controller_names.value.as_str().contains(listener.name) {
         return None;
     }
 
-    let host = first.host.known()?;
+    let host = listener.host.known()?;
     let host = if host.is_empty() || address::is_wildcard(host) { "localhost" } else { host };
-    Some((classes.name.clone(), Text::decoded(format!("{host}:{}", first.port()?), classes.value.span())))
+    let address = format!("{host}:{}", listener.port()?);
+    Some((classes.name.clone(), Text::decoded(address, classes.value.span())))
 }

@@ -1,30 +1,39 @@
-//! Programs that collect metrics, and the addresses from which they get them.
+//! Finds the containers that collect metrics, and the addresses that they scrape.
 
-use std::cell::OnceCell;
-
-use super::mounted_settings::in_files;
+use super::mounted_settings::{SettingsFileList, addresses_in_mounts};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_model::ScrapeTarget;
 
 /// Images that collect metrics over HTTP.
-const OVER_HTTP: [&str; 4] = ["prometheus", "vmagent", "victoria-metrics", "mimir"];
+const HTTP_SCRAPERS: [&str; 4] = ["prometheus", "vmagent", "victoria-metrics", "mimir"];
 
-/// The addresses in the files that such containers mount.
+/// Returns each of the `unknown` containers that collects metrics over HTTP or JMX, with the addresses in its mounted settings.
 pub(super) fn find(
     reader: &mut Reader<'_>,
     model: &Model,
     unknown: &[(ProcessRef, String)],
 ) -> Vec<(ProcessRef, Vec<ScrapeTarget>)> {
-    let listed = OnceCell::new();
-    let mut scrapes = |at: ProcessRef| {
-        let process = model.process(at)?;
-        let name = ImageReference::parse(process.image.as_ref()?.as_str()).name;
-        let is_http = OVER_HTTP.contains(&name);
-        let mut addresses = (is_http || name.contains("jmx")).then(|| in_files(reader, process, &listed))?;
-        // With this label, Prometheus passes targets on to another program, such as the blackbox exporter.
-        addresses.retain(|(_, address)| !reader.says(address.file(), &["__param_target"]));
-        Some((at, addresses.into_iter().map(|(_, address)| ScrapeTarget { address, is_http }).collect()))
-    };
-    unknown.iter().filter_map(|(at, _)| scrapes(*at)).collect()
+    let settings_files = SettingsFileList::default();
+
+    let mut scrapers = Vec::new();
+    for (process_ref, _) in unknown {
+        let Some(process) = model.process(*process_ref) else { continue };
+        let Some(image) = &process.image else { continue };
+        let image_name = ImageReference::parse(image.as_str()).name;
+        let is_http = HTTP_SCRAPERS.contains(&image_name);
+        if !is_http && !image_name.contains("jmx") {
+            continue;
+        }
+
+        let mut targets = Vec::new();
+        for (_, address) in addresses_in_mounts(reader, process, &settings_files) {
+            // With this label, Prometheus passes its targets on to another program, such as the blackbox exporter.
+            if !reader.says(address.file(), &["__param_target"]) {
+                targets.push(ScrapeTarget { address, is_http });
+            }
+        }
+        scrapers.push((*process_ref, targets));
+    }
+    scrapers
 }

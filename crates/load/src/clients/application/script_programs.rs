@@ -1,63 +1,76 @@
-//! Programs beside the brokers that a script or a systemd unit starts with options, outside of containers: `kafka_exporter --kafka.server=…`.
+//! Finds known programs that a script or systemd unit starts outside any container, such as `kafka_exporter --kafka.server=…`.
 
 use std::cell::LazyCell;
 
-use super::{clients, script_tools};
+use super::clients::client_for_file;
+use super::script_tools::paths_in_containers;
 use crate::shared::prelude::*;
 use crate::shared::programs::program;
-use kraftlint_knowledge::{neighbour as programs, version_number};
-use kraftlint_model::ScriptFile;
+use kraftlint_knowledge::neighbour::{self as programs, KnownProgram};
+use kraftlint_knowledge::version_number;
 
+/// Returns the programs that scripts start with a `--kafka.server` option, each both as a neighbour and as a client.
+/// A script that starts several known programs is skipped.
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
-    let in_containers = LazyCell::new(|| script_tools::in_containers(model));
-    let read = |script: &ScriptFile| {
+    let container_paths = LazyCell::new(|| paths_in_containers(model));
+
+    let mut found = Vec::new();
+    for script in model.scripts.iter().filter(|script| reader.mentions(script.file, &["--kafka.server"])) {
         let mut started =
-            script.actions.commands.iter().filter_map(|command| Some((program(command)?, command)));
-        let (Some((program, command)), None) = (started.next(), started.next()) else { return None };
-        let name = Some(reader.sources.name(script.file))
-            .filter(|name| !path::upwards(name).any(|path| in_containers.contains(path)))?;
-        let mut found = program::of_file(
-            program,
-            script.file,
-            reader.names.below_root(name),
-            path::parent(name),
-            Vec::new(),
-        );
-        let words: Vec<Text> = command.words.iter().map(|word| word.text.clone()).collect();
-        program::options(&words, &mut found.settings);
-        // `$OPTIONS` and `@file` may be any of them.
-        found.is_complete = !words.iter().any(|word| {
-            word.slice().is_all_hole() || word.as_str().starts_with("{{") || word.as_str().starts_with('@')
-        });
-        found.anchor = command.span;
-        found.release = words.first().map(release).unwrap_or_default();
-        let client = clients::of_file(reader, script.file, found.servers().collect());
-        (!client.bootstrap.is_empty()).then_some((found, client))
-    };
-    model
-        .scripts
-        .iter()
-        .filter(|script| reader.mentions(script.file, &["--kafka.server"]))
-        .filter_map(read)
-        .collect()
+            script.actions.commands.iter().filter_map(|command| Some((known_program(command)?, command)));
+        let (Some((program, command)), None) = (started.next(), started.next()) else { continue };
+        if path::upwards(reader.sources.name(script.file)).any(|above| container_paths.contains(above)) {
+            continue;
+        }
+
+        let neighbour = read_neighbour(reader, script.file, program, command);
+        let client = client_for_file(reader, script.file, neighbour.servers().collect());
+        if !client.bootstrap.is_empty() {
+            found.push((neighbour, client));
+        }
+    }
+    found
 }
 
-/// The known program that a command runs locally. Its executable has the same name as its image.
-fn program(command: &Command) -> Option<&'static programs::KnownProgram> {
+/// Returns the known program that a command runs locally, if that program is configured by options.
+fn known_program(command: &Command) -> Option<&'static KnownProgram> {
     if command.delegates || !command.hosts.is_empty() {
         return None;
     }
 
-    let word = command.words.first()?;
-    programs::of_image(path::file_name(word.text.as_str())).filter(|program| program.takes_options)
+    // The executable of such a program has the same name as its image.
+    let executable = path::file_name(command.words.first()?.text.as_str());
+    programs::of_image(executable).filter(|program| program.takes_options)
 }
 
-/// The release in `/opt/kafka_exporter-1.7.0.linux-amd64/kafka_exporter`.
-fn release(program: &Text) -> Vec<u32> {
-    let (folder, name) = (path::file_name(path::parent(program.as_str())), path::file_name(program.as_str()));
-    folder
-        .strip_prefix(name)
-        .and_then(|rest| rest.strip_prefix('-'))
-        .map(version_number::leading_numbers)
-        .unwrap_or_default()
+/// Returns the neighbour that `command` starts, with the command's options as its settings.
+fn read_neighbour(
+    reader: &Reader<'_>,
+    script: FileId,
+    program: &'static KnownProgram,
+    command: &Command,
+) -> Neighbour {
+    let script_path = reader.sources.name(script);
+    let name = reader.names.below_root(script_path);
+    let mut neighbour = program::of_file(program, script, name, path::parent(script_path), Vec::new());
+
+    let words: Vec<Text> = command.words.iter().map(|word| word.text.clone()).collect();
+    program::options(&words, &mut neighbour.settings);
+    neighbour.is_complete = !words.iter().any(may_expand_to_options);
+    neighbour.anchor = command.span;
+    neighbour.release =
+        words.first().and_then(|executable| release_in_path(executable.as_str())).unwrap_or_default();
+    neighbour
+}
+
+/// Returns `true` for a word such as `$OPTIONS`, `{{ options }}` or `@file`.
+fn may_expand_to_options(word: &Text) -> bool {
+    word.slice().is_all_hole() || word.as_str().starts_with("{{") || word.as_str().starts_with('@')
+}
+
+/// Returns the release in the path of an executable, such as `[1, 7, 0]` for `/opt/kafka_exporter-1.7.0.linux-amd64/kafka_exporter`.
+fn release_in_path(executable: &str) -> Option<Vec<u32>> {
+    let folder_name = path::file_name(path::parent(executable));
+    let version = folder_name.strip_prefix(path::file_name(executable))?.strip_prefix('-')?;
+    Some(version_number::leading_numbers(version))
 }

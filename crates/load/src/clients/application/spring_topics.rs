@@ -1,49 +1,85 @@
-//! Topics in the code of Spring applications, which Spring creates at their start.
+//! Finds the replication factors of the `NewTopic` beans in Spring applications. Spring creates these topics at startup.
 
-use super::code;
+use super::code_files::{files_worth_reading, read_code};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::neighbour::SPRING;
 
-/// For each neighbour: the numbers of replicas in its code, if it is the file of an application that defines topics.
-pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Text>>> {
-    let is_spring = |n: &Neighbour| n.program.name == SPRING && n.process.is_none();
-    let files = model.neighbours.iter().any(is_spring).then(|| reader.files.listed(&by_name::is_for_jvm));
-    let files = code::about_kafka(reader, files.unwrap_or_default());
-    let texts = files.iter().filter_map(|name| Some((name, code::read(reader, name)?)));
-    let code: Vec<(&String, Text)> = texts.filter(|(_, text)| text.as_str().contains("NewTopic")).collect();
-    let of_application = |spring: &Neighbour| {
-        if !is_spring(spring) {
-            return None;
-        }
-        let (top, _) = reader.sources.name(spring.anchor.file).split_once("src/main/")?;
-        if !code.iter().any(|(file, _)| file.starts_with(top)) {
-            return None;
-        }
-
-        let main = format!("{top}src/main/");
-        let own_code = code.iter().filter(|(file, _)| file.starts_with(&main));
-        Some(own_code.flat_map(|(_, text)| replicas(text)).collect())
-    };
-    model.neighbours.iter().map(of_application).collect()
+/// A source file that mentions `NewTopic`.
+struct TopicSource {
+    path: String,
+    code: Text,
 }
 
-/// `TopicBuilder.name("a").replicas(3)` and `new NewTopic("a", 6, (short) 3)`.
-fn replicas(code: &Text) -> Vec<Text> {
-    let all = code.as_str();
-    if !all.contains("@Bean") || contains_any(all, &["@Profile", "@Conditional", "if (", "if(", " ? "]) {
+/// Returns, for each of the model's neighbours, the replication factors in its code. The entry is `None` unless the neighbour is
+/// a configuration file of a Spring application that defines topics.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Text>>> {
+    let has_spring_files = model.neighbours.iter().any(is_spring_file);
+    let topic_sources = if has_spring_files { read_topic_sources(reader) } else { Vec::new() };
+    model.neighbours.iter().map(|neighbour| application_factors(reader, neighbour, &topic_sources)).collect()
+}
+
+fn is_spring_file(neighbour: &Neighbour) -> bool {
+    neighbour.program.name == SPRING && neighbour.process.is_none()
+}
+
+fn read_topic_sources(reader: &mut Reader<'_>) -> Vec<TopicSource> {
+    let mut topic_sources = Vec::new();
+    for path in files_worth_reading(reader, reader.files.listed(&by_name::is_for_jvm)) {
+        if let Some(code) = read_code(reader, &path)
+            && code.as_str().contains("NewTopic")
+        {
+            topic_sources.push(TopicSource { path, code });
+        }
+    }
+    topic_sources
+}
+
+/// Returns the replication factors below the `src/main` folder that has the Spring configuration file `neighbour`.
+fn application_factors(
+    reader: &Reader<'_>,
+    neighbour: &Neighbour,
+    topic_sources: &[TopicSource],
+) -> Option<Vec<Text>> {
+    if !is_spring_file(neighbour) {
+        return None;
+    }
+    let (module, _) = reader.sources.name(neighbour.anchor.file).split_once("src/main/")?;
+    if !topic_sources.iter().any(|source| source.path.starts_with(module)) {
+        return None;
+    }
+
+    let main_folder = format!("{module}src/main/");
+    let own_sources = topic_sources.iter().filter(|source| source.path.starts_with(&main_folder));
+    Some(own_sources.flat_map(|source| replication_factors(&source.code)).collect())
+}
+
+/// Returns the number in each `TopicBuilder.name("a").replicas(3)` and `new NewTopic("a", 6, (short) 3)`. The list is empty if the file
+/// defines no bean, or has a profile or condition on which the topics may depend.
+fn replication_factors(code: &Text) -> Vec<Text> {
+    let text = code.as_str();
+    if !text.contains("@Bean") || contains_any(text, &["@Profile", "@Conditional", "if (", "if(", " ? "]) {
         return Vec::new();
     }
-    let is_in_topic = |start: &usize| {
-        all.get(..*start)
-            .and_then(|before| before.rsplit(';').next())
-            .is_some_and(|statement| statement.contains("new NewTopic("))
-    };
-    let of_builder = all.match_indices(".replicas(").map(|(start, sign)| start + sign.len());
-    let of_class = all.match_indices("(short)").map(|(start, sign)| start + sign.len()).filter(is_in_topic);
-    let number = |start: usize| {
-        let length = all.get(start..)?.bytes().take(8).position(|byte| byte == b')')?;
-        let number = code.slice().range(start..start + length).trim();
-        number.as_str().parse::<u32>().is_ok().then(|| number.to_text())
-    };
-    of_builder.chain(of_class).filter_map(number).collect()
+
+    let offsets_after =
+        |marker: &'static str| text.match_indices(marker).map(move |(start, _)| start + marker.len());
+    let in_builders = offsets_after(".replicas(");
+    let in_constructors = offsets_after("(short)").filter(|offset| is_in_topic_constructor(text, *offset));
+    in_builders.chain(in_constructors).filter_map(|offset| number_before_parenthesis(code, offset)).collect()
+}
+
+/// Returns `true` if the statement at the byte `offset` has `new NewTopic(` before that offset.
+fn is_in_topic_constructor(text: &str, offset: usize) -> bool {
+    let statement = text.get(..offset).and_then(|before| before.rsplit(';').next());
+    statement.is_some_and(|statement| statement.contains("new NewTopic("))
+}
+
+/// Returns the number between the byte `start` and the next `)`, if there is nothing else.
+fn number_before_parenthesis(code: &Text, start: usize) -> Option<Text> {
+    const MAX_BYTES_TO_SEARCH: usize = 8;
+
+    let length =
+        code.as_str().get(start..)?.bytes().take(MAX_BYTES_TO_SEARCH).position(|byte| byte == b')')?;
+    let number = code.slice().range(start..start + length).trim();
+    number.as_str().parse::<u32>().is_ok().then(|| number.to_text())
 }
